@@ -1,5 +1,7 @@
 package io.phenixdb.planner.lowering;
 
+import io.phenixdb.planner.logical.scalar.Comparisons;
+import io.phenixdb.planner.optimizer.join.JoinKeys;
 import io.phenixdb.planner.plan.physical.AsofCondition;
 import io.phenixdb.planner.plan.physical.Expression;
 import io.phenixdb.planner.plan.physical.JoinKind;

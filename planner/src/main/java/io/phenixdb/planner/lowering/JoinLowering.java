@@ -1,7 +1,10 @@
 package io.phenixdb.planner.lowering;
 
 import io.phenixdb.planner.catalog.system.SystemTable;
+import io.phenixdb.planner.logical.convention.PhysicalPlans;
 import io.phenixdb.planner.logical.convention.Rewrites;
+import io.phenixdb.planner.logical.scalar.Comparisons;
+import io.phenixdb.planner.optimizer.join.JoinKeys;
 import io.phenixdb.planner.plan.physical.Expression;
 import io.phenixdb.planner.plan.physical.JoinKind;
 import io.phenixdb.planner.plan.physical.PhysicalPlan;
@@ -20,7 +23,7 @@ import org.apache.calcite.rex.RexNode;
 import org.apache.calcite.rex.RexUtil;
 import org.jspecify.annotations.Nullable;
 
-/** Chooses how a join runs: by looking keys up, by hashing, or by comparing all pairs. */
+/** Lowers a join that reads both sides whole: by hashing, or by comparing all pairs. */
 final class JoinLowering {
   private static final String ATTRIBUTES = "pg_attribute";
   private static final double MIN_SWAPPED_ROWS = 50_000;
@@ -37,16 +40,7 @@ final class JoinLowering {
     this.keys = JoinKeys.of(join);
   }
 
-  /** The join with lookups into one side, or null when they are not possible or not worth it. */
-  @Nullable PhysicalPlan byLookups() {
-    PhysicalPlan lookup = LookupJoin.lower(lowering, join);
-    return lookup == null ? TurnedJoin.lower(lowering, join) : lookup;
-  }
-
   PhysicalPlan lower() {
-    if (byLookups() instanceof PhysicalPlan lookup) {
-      return lookup;
-    }
     if (keys.left().isEmpty()) {
       return new PhysicalPlan.NestedLoopJoin(
           lowering.lower(join.getLeft()),
@@ -220,6 +214,6 @@ final class JoinLowering {
     for (int i = 0; i < columns.size(); i++) {
       order.add(i < leftWidth ? i + rightWidth : i - leftWidth);
     }
-    return ProjectionLowering.picked(turned(kind, turnedColumns), order, columns);
+    return PhysicalPlans.picked(turned(kind, turnedColumns), order, columns);
   }
 }

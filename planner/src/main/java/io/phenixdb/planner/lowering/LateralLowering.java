@@ -2,6 +2,7 @@ package io.phenixdb.planner.lowering;
 
 import io.phenixdb.planner.catalog.builtin.ArrayFunction;
 import io.phenixdb.planner.catalog.builtin.ScalarFunction;
+import io.phenixdb.planner.logical.convention.PhysicalPlans;
 import io.phenixdb.planner.logical.convention.PlanLowering;
 import io.phenixdb.planner.logical.convention.Rewrites;
 import io.phenixdb.planner.logical.operator.BuiltinOperator;
@@ -81,7 +82,7 @@ final class LateralLowering {
             .<Expression>mapToObj(i -> new Expression.Column(i, input.columns().get(i).type()))
             .toList();
     PhysicalPlan expanded = expanded(input, "UNNEST", arrays, function, false);
-    return ProjectionLowering.picked(
+    return PhysicalPlans.picked(
         expanded,
         IntStream.range(width, expanded.columns().size()).boxed().toList(),
         lowering.columns(function.getRowType()));

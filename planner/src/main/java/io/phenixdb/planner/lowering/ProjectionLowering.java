@@ -1,9 +1,9 @@
 package io.phenixdb.planner.lowering;
 
+import io.phenixdb.planner.logical.convention.PhysicalPlans;
 import io.phenixdb.planner.plan.physical.ColumnPositions;
 import io.phenixdb.planner.plan.physical.Expression;
 import io.phenixdb.planner.plan.physical.PhysicalPlan;
-import io.phenixdb.planner.plan.physical.PlanColumn;
 import java.util.ArrayList;
 import java.util.List;
 import org.apache.calcite.plan.RelOptUtil;
@@ -45,33 +45,12 @@ record ProjectionLowering(RelLowering lowering) {
     return new PhysicalPlan.Project(
         input,
         lowered,
-        typed(lowering.columns(project.getRowType()), lowered),
+        PhysicalPlans.typed(lowering.columns(project.getRowType()), lowered),
         lowering.notes(project));
-  }
-
-  /** Some columns of a plan under the names and with the nullability of others. */
-  static PhysicalPlan picked(
-      PhysicalPlan input, List<Integer> positions, List<PlanColumn> columns) {
-    List<Expression> picked = new ArrayList<>();
-    for (int position : positions) {
-      picked.add(new Expression.Column(position, input.columns().get(position).type()));
-    }
-    return new PhysicalPlan.Project(input, picked, typed(columns, picked), input.notes());
   }
 
   private static boolean picksColumns(PhysicalPlan.Project project) {
     return project.expressions().stream().allMatch(Expression.Column.class::isInstance);
-  }
-
-  /** Output columns have the types of the expressions behind them. */
-  private static List<PlanColumn> typed(List<PlanColumn> columns, List<Expression> expressions) {
-    List<PlanColumn> typed = new ArrayList<>();
-    for (int i = 0; i < columns.size(); i++) {
-      typed.add(
-          new PlanColumn(
-              columns.get(i).name(), expressions.get(i).type(), columns.get(i).nullable()));
-    }
-    return typed;
   }
 
   private static boolean isIdentity(List<Expression> expressions, PhysicalPlan input) {

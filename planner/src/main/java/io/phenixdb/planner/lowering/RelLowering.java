@@ -3,7 +3,9 @@ package io.phenixdb.planner.lowering;
 import io.phenixdb.planner.catalog.context.PlanningContext;
 import io.phenixdb.planner.catalog.system.SystemTable;
 import io.phenixdb.planner.logical.convention.PhenixRel;
+import io.phenixdb.planner.logical.convention.PhysicalPlans;
 import io.phenixdb.planner.logical.convention.PlanLowering;
+import io.phenixdb.planner.logical.scalar.RexLowering;
 import io.phenixdb.planner.logical.type.TypeMapping;
 import io.phenixdb.planner.optimizer.adapter.rpi.UnusedIndex;
 import io.phenixdb.planner.optimizer.adapter.segment.AccessPath;
@@ -13,6 +15,8 @@ import io.phenixdb.planner.optimizer.adapter.text.TextSearchRel;
 import io.phenixdb.planner.optimizer.estimate.JoinSelectivity;
 import io.phenixdb.planner.optimizer.fact.OperatorFacts;
 import io.phenixdb.planner.optimizer.fact.RowOrder;
+import io.phenixdb.planner.optimizer.join.IndexOrderLowering;
+import io.phenixdb.planner.optimizer.join.ParameterizedJoins;
 import io.phenixdb.planner.optimizer.rule.PerRowJoin;
 import io.phenixdb.planner.plan.physical.AggregateCall;
 import io.phenixdb.planner.plan.physical.Expression;
@@ -88,7 +92,7 @@ public final class RelLowering implements PlanLowering {
     this.accuracyPercent = accuracyPercent;
     this.expressions = new RexLowering(rexBuilder, subqueries);
     this.laterals = new LateralLowering(this);
-    this.joins = new ParameterizedJoins(this, laterals);
+    this.joins = new ParameterizedJoins(this);
     this.projections = new ProjectionLowering(this);
   }
 
@@ -102,13 +106,20 @@ public final class RelLowering implements PlanLowering {
     return planning.apply(query, this);
   }
 
-  /** The right side of a lateral join if its left side has at most one row, or else a fallback. */
+  @Override
   public PhysicalPlan forOneRow(Correlate join, PhysicalPlan fallback) {
     return joins.forOneRow(join, fallback);
   }
 
-  ParameterizedJoins joins() {
-    return joins;
+  @Override
+  public PhysicalPlan wholeJoin(Join join) {
+    return new JoinLowering(this, join).lower();
+  }
+
+  @Override
+  public PhysicalPlan.Apply apply(
+      PhysicalPlan left, Correlate join, Function<RelNode, PhysicalPlan> planning) {
+    return laterals.apply(left, join, planning);
   }
 
   @Override
@@ -262,7 +273,7 @@ public final class RelLowering implements PlanLowering {
         : rel.getInputs().stream().anyMatch(RelLowering::isLocking);
   }
 
-  /** The expression of a limit or an offset. */
+  @Override
   public Expression bigint(RexNode node) {
     return switch (expression(node)) {
       case Expression.Constant constant ->
@@ -277,7 +288,7 @@ public final class RelLowering implements PlanLowering {
     List<PlanColumn> columns = columns(union.getRowType());
     List<PhysicalPlan> inputs = new ArrayList<>();
     for (RelNode input : union.getInputs()) {
-      inputs.add(converted(lower(input), columns));
+      inputs.add(PhysicalPlans.converted(lower(input), columns));
     }
     PhysicalPlan all = new PhysicalPlan.UnionAll(inputs, columns, notes(union));
     return union.all ? all : distinct(all, union);
@@ -295,27 +306,18 @@ public final class RelLowering implements PlanLowering {
   private PhysicalPlan setOperation(
       List<RelNode> inputs, RelNode rel, boolean intersect, boolean all) {
     List<PlanColumn> columns = columns(rel.getRowType());
-    PhysicalPlan result = converted(lower(inputs.get(0)), columns);
+    PhysicalPlan result = PhysicalPlans.converted(lower(inputs.get(0)), columns);
     for (RelNode input : inputs.subList(1, inputs.size())) {
       result =
           new PhysicalPlan.SetOperation(
-              result, converted(lower(input), columns), intersect, all, columns, notes(rel));
+              result,
+              PhysicalPlans.converted(lower(input), columns),
+              intersect,
+              all,
+              columns,
+              notes(rel));
     }
     return result;
-  }
-
-  /** A plan whose columns have exactly the given types. */
-  static PhysicalPlan converted(PhysicalPlan plan, List<PlanColumn> columns) {
-    List<Expression> casts = new ArrayList<>();
-    boolean needed = false;
-    for (int i = 0; i < columns.size(); i++) {
-      DataType from = plan.columns().get(i).type();
-      Expression column = new Expression.Column(i, from);
-      Expression cast = RexLowering.cast(column, columns.get(i).type(), false);
-      needed |= cast != column;
-      casts.add(cast);
-    }
-    return needed ? new PhysicalPlan.Project(plan, casts, columns, plan.notes()) : plan;
   }
 
   private PhysicalPlan values(Values values) {
@@ -336,8 +338,8 @@ public final class RelLowering implements PlanLowering {
     List<PlanColumn> columns = columns(union.getRowType());
     return new PhysicalPlan.RecursiveUnion(
         name,
-        converted(lower(union.getSeedRel()), columns),
-        converted(lower(union.getIterativeRel()), columns),
+        PhysicalPlans.converted(lower(union.getSeedRel()), columns),
+        PhysicalPlans.converted(lower(union.getIterativeRel()), columns),
         !union.all,
         columns,
         notes(union));

@@ -10,6 +10,7 @@ import io.phenixdb.planner.logical.convention.Rewrites;
 import io.phenixdb.planner.logical.operator.AggregateOperator;
 import io.phenixdb.planner.logical.operator.GroupsOffset;
 import io.phenixdb.planner.logical.operator.WindowOperator;
+import io.phenixdb.planner.logical.scalar.RexLowering;
 import io.phenixdb.planner.logical.type.Casts;
 import io.phenixdb.planner.logical.type.TypeMapping;
 import io.phenixdb.planner.plan.physical.AggregateCall;

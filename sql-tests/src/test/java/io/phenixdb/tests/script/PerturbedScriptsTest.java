@@ -1,8 +1,8 @@
 package io.phenixdb.tests.script;
 
-import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertAll;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
 
 import io.phenixdb.tests.script.Databases.Way;
 import io.phenixdb.tests.script.SqlScript.Block;

@@ -13,11 +13,11 @@ import io.phenixdb.planner.logical.operator.Registry;
 import io.phenixdb.planner.logical.rel.OptimizerBarrier;
 import io.phenixdb.planner.logical.table.WorkingTable;
 import io.phenixdb.planner.logical.type.TypeMapping;
-import io.phenixdb.planner.optimizer.adapter.segment.AccessPath;
 import io.phenixdb.planner.syntax.Calls;
 import io.phenixdb.planner.syntax.ChangingQueries;
 import io.phenixdb.planner.syntax.error.StatementErrors;
 import io.phenixdb.storage.catalog.FunctionDefinition;
+import io.phenixdb.storage.catalog.TableDefinition;
 import io.phenixdb.storage.column.type.DataType;
 import io.phenixdb.storage.column.type.TypeKind;
 import io.phenixdb.storage.error.SqlState;
@@ -32,6 +32,7 @@ import org.apache.calcite.plan.RelOptUtil;
 import org.apache.calcite.rel.RelNode;
 import org.apache.calcite.rel.core.Aggregate;
 import org.apache.calcite.rel.core.Project;
+import org.apache.calcite.rel.core.TableScan;
 import org.apache.calcite.rel.logical.LogicalRepeatUnion;
 import org.apache.calcite.rel.type.RelDataType;
 import org.apache.calcite.sql.SqlCall;
@@ -166,13 +167,14 @@ final class CommonTables {
     }
 
     private boolean hasSearchableTable(RelNode rel) {
-      if (AccessPath.of(rel) instanceof AccessPath path) {
+      if (rel instanceof TableScan scan
+          && scan.getTable().unwrap(TableDefinition.class) instanceof TableDefinition table) {
         return !queries
             .expressions()
             .relations()
             .context()
             .catalog()
-            .vectorIndexesOf(path.table().id())
+            .vectorIndexesOf(table.id())
             .isEmpty();
       }
       return rel.getInputs().stream().anyMatch(this::hasSearchableTable);

@@ -9,7 +9,7 @@ import io.phenixdb.planner.binder.scope.Relation;
 import io.phenixdb.planner.binder.scope.Retyping;
 import io.phenixdb.planner.binder.scope.Scope;
 import io.phenixdb.planner.binder.scope.Source;
-import io.phenixdb.planner.lowering.ConstantFolder;
+import io.phenixdb.planner.logical.scalar.ConstantFolder;
 import io.phenixdb.planner.plan.physical.AggregateFunction;
 import io.phenixdb.planner.syntax.error.StatementErrors;
 import io.phenixdb.storage.catalog.KeyDefinition;

@@ -7,7 +7,10 @@ import io.phenixdb.planner.plan.physical.PlanNotes;
 import io.phenixdb.storage.catalog.TableDefinition;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Function;
 import org.apache.calcite.rel.RelNode;
+import org.apache.calcite.rel.core.Correlate;
+import org.apache.calcite.rel.core.Join;
 import org.apache.calcite.rel.type.RelDataType;
 import org.apache.calcite.rex.RexNode;
 
@@ -36,6 +39,23 @@ public interface PlanLowering {
    * a function that has no native evaluator.
    */
   Expression expression(RexNode node);
+
+  /** The expression of a limit or an offset. */
+  Expression bigint(RexNode node);
+
+  /** A join that reads both of its sides whole: by hashing, or by comparing all pairs. */
+  PhysicalPlan wholeJoin(Join join);
+
+  /**
+   * A lateral join that runs its right side once for each left row.
+   *
+   * @param planning plans the right side, in which the columns of that row are parameters
+   */
+  PhysicalPlan.Apply apply(
+      PhysicalPlan left, Correlate join, Function<RelNode, PhysicalPlan> planning);
+
+  /** The right side of a lateral join if its left side has at most one row, or else a fallback. */
+  PhysicalPlan forOneRow(Correlate join, PhysicalPlan fallback);
 
   /** The output columns of a row type. */
   List<PlanColumn> columns(RelDataType rowType);

@@ -39,6 +39,13 @@ public final class Verification {
     return ScopedValue.where(PLANNING, new Planning(this, settings)).call(planning::get);
   }
 
+  /** Plans with all rules and without a seed, for a decision that must not depend on either. */
+  public static <T> T withAllRules(Supplier<T> planning) {
+    return PLANNING.isBound()
+        ? PLANNING.get().verification().during(OptimizerSettings.DEFAULT, planning)
+        : planning.get();
+  }
+
   /** The settings of the statement that this thread plans. */
   public static OptimizerSettings settings() {
     return PLANNING.isBound() ? PLANNING.get().settings() : OptimizerSettings.DEFAULT;

@@ -159,6 +159,7 @@ final class AccessPathLowering {
         Stream.concat(
                 TableIndexes.intervals(table, lowering.context().catalog()),
                 TableIndexes.of(table, lowering.context().catalog()).stream())
+            .filter(index -> kept != null || !TableIndexes.isInverted(table, index))
             .filter(index ->
                 !TableIndexes.isPartial(table, index)
                     || implied.containsKey(index.columns().getLast()))

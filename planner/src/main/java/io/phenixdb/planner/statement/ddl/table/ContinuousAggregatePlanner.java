@@ -3,6 +3,7 @@ package io.phenixdb.planner.statement.ddl.table;
 import io.phenixdb.parser.ddl.ContinuousRefresh;
 import io.phenixdb.parser.ddl.TierStep;
 import io.phenixdb.planner.plan.physical.RepeatableRows;
+import io.phenixdb.planner.plan.verification.Verification;
 import io.phenixdb.planner.rewrite.time.AdditiveColumns;
 import io.phenixdb.planner.rewrite.time.AggregateQuery;
 import io.phenixdb.planner.statement.ddl.scope.DdlScope;
@@ -113,7 +114,8 @@ public final class ContinuousAggregatePlanner {
             "create it as a user who sees all of them");
       }
     }
-    if (!RepeatableRows.of(scope.queries().query(query.overStoredRows()).plan())) {
+    if (!RepeatableRows.of(
+        Verification.withAllRules(() -> scope.queries().query(query.overStoredRows()).plan()))) {
       throw AggregateQuery.refused(
           "depends on its tables alone, not on the moment, the session's time zone or chance",
           "name zones with AT TIME ZONE or as an argument of TIME_BUCKET, and leave conditions on"

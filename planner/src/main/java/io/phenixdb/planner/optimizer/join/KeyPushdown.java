@@ -1,6 +1,7 @@
-package io.phenixdb.planner.lowering;
+package io.phenixdb.planner.optimizer.join;
 
 import io.phenixdb.planner.logical.convention.LoweredRel;
+import io.phenixdb.planner.logical.convention.PlanLowering;
 import io.phenixdb.planner.logical.convention.Plans;
 import io.phenixdb.planner.logical.convention.Rewrites;
 import io.phenixdb.planner.logical.operator.ConversionOperator;
@@ -15,6 +16,7 @@ import io.phenixdb.storage.column.type.DataType;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.function.Predicate;
 import org.apache.calcite.rel.RelNode;
 import org.apache.calcite.rel.core.Aggregate;
 import org.apache.calcite.rel.core.AsofJoin;
@@ -40,8 +42,9 @@ import org.jspecify.annotations.Nullable;
  * them. The result has all rows with such a key, and perhaps others of the subplan.
  *
  * @param keys the relation that has the wanted values
+ * @param isRestriction whether a join was added by another pushdown
  */
-record KeyPushdown(RelLowering lowering, LoweredRel keys) {
+record KeyPushdown(PlanLowering lowering, LoweredRel keys, Predicate<Join> isRestriction) {
   /** A smaller table is scanned in about the time that passing keys to it takes. */
   static final double MIN_TABLE_ROWS = 1_000;
 
@@ -90,7 +93,7 @@ record KeyPushdown(RelLowering lowering, LoweredRel keys) {
       case Aggregate aggregate when aggregate.getGroupType() == Aggregate.Group.SIMPLE ->
           below(rel, 0, ofGroups(aggregate, wanted));
       case Correlate _, PerRowJoin _ -> below(rel, 0, ofSide(rel, 0, wanted));
-      case Join join when !(join instanceof AsofJoin) && !lowering.joins().isRestriction(join) ->
+      case Join join when !(join instanceof AsofJoin) && !isRestriction.test(join) ->
           joined(join, wanted);
       case SetOp operation -> branches(operation, wanted);
       default -> null;

@@ -1,10 +1,10 @@
-package io.phenixdb.planner.lowering.topn;
+package io.phenixdb.planner.optimizer.topn;
 
 import io.phenixdb.planner.logical.convention.LoweredRel;
+import io.phenixdb.planner.logical.convention.PlanLowering;
 import io.phenixdb.planner.logical.convention.Plans;
 import io.phenixdb.planner.logical.convention.Rewrites;
 import io.phenixdb.planner.logical.table.HiddenColumns;
-import io.phenixdb.planner.lowering.RelLowering;
 import io.phenixdb.planner.optimizer.adapter.rpi.RankedVectors;
 import io.phenixdb.planner.optimizer.adapter.search.Rank;
 import io.phenixdb.planner.optimizer.adapter.search.RankedRows;
@@ -53,7 +53,7 @@ import org.jspecify.annotations.Nullable;
 record SourcePlanner(
     OrderTrace.Source source,
     List<SortKey> order,
-    RelLowering lowering,
+    PlanLowering lowering,
     Function<RelNode, PhysicalPlan> planning) {
   /** A search probes its joins with about this many rows at a time. */
   private static final double PROBED_ROWS = 64;

@@ -4,6 +4,6 @@
  * <p>Internal: not part of the public API.
  */
 @NullMarked
-package io.phenixdb.planner.lowering.topn;
+package io.phenixdb.planner.optimizer.topn;
 
 import org.jspecify.annotations.NullMarked;

@@ -1,6 +1,8 @@
-package io.phenixdb.planner.lowering;
+package io.phenixdb.planner.optimizer.join;
 
 import io.phenixdb.planner.logical.convention.LoweredRel;
+import io.phenixdb.planner.logical.convention.PhysicalPlans;
+import io.phenixdb.planner.logical.convention.PlanLowering;
 import io.phenixdb.planner.logical.convention.Plans;
 import io.phenixdb.planner.optimizer.adapter.segment.AccessPath;
 import io.phenixdb.planner.optimizer.cost.PlanCost;
@@ -39,7 +41,7 @@ import org.jspecify.annotations.Nullable;
  *                               lookups of w.k in t
  * </pre>
  */
-final class ParameterizedJoins {
+public final class ParameterizedJoins {
   /**
    * The parameterized plan must be this many times cheaper, since its estimates are less certain.
    */
@@ -51,33 +53,33 @@ final class ParameterizedJoins {
   /** So many rows are joined one by one, whatever the estimates say. */
   private static final double FEW_RUNS = 200;
 
-  private final RelLowering lowering;
-  private final LateralLowering laterals;
+  private final PlanLowering lowering;
+
   private final Set<RelNode> keySources = Collections.newSetFromMap(new IdentityHashMap<>());
   private int rejections;
   private int names;
   private boolean inFallback;
 
-  ParameterizedJoins(RelLowering lowering, LateralLowering laterals) {
-    this.laterals = laterals;
+  /** The joins of one query. */
+  public ParameterizedJoins(PlanLowering lowering) {
     this.lowering = lowering;
   }
 
   /** Whether {@link KeyPushdown} has added a join. */
-  boolean isRestriction(Join join) {
+  private boolean isRestriction(Join join) {
     return keySources.contains(join.getRight());
   }
 
-  PhysicalPlan lower(Join join) {
-    JoinLowering ordinary = new JoinLowering(lowering, join);
+  /** The cheapest plan of a join. */
+  public PhysicalPlan lower(Join join) {
     if (inFallback || isRestriction(join)) {
-      return ordinary.lower();
+      return ordinary(join);
     }
     int first = leastRows(join.getRight()) < leastRows(join.getLeft()) ? 1 : 0;
     for (int outer : new int[] {first, 1 - first}) {
 
       if (AccessPath.of(join.getInput(1 - outer)) != null
-          && ordinary.byLookups() instanceof PhysicalPlan lookups) {
+          && byLookups(join) instanceof PhysicalPlan lookups) {
         return isByUniqueKey(lookups)
             ? lookups
             : Objects.requireNonNullElse(indexNestedLoop(join, outer), lookups);
@@ -92,22 +94,33 @@ final class ParameterizedJoins {
         return plan;
       }
     }
-    return ordinary.lower();
+    return ordinary(join);
+  }
+
+  /** A join by lookups into one side if they are cheaper, and else of both whole sides. */
+  private PhysicalPlan ordinary(Join join) {
+    return byLookups(join) instanceof PhysicalPlan lookups ? lookups : lowering.wholeJoin(join);
+  }
+
+  private @Nullable PhysicalPlan byLookups(Join join) {
+    return LookupJoin.lower(lowering, join) instanceof PhysicalPlan lookups
+        ? lookups
+        : TurnedJoin.lower(lowering, join);
   }
 
   /** Runs a lateral join row by row for few rows, and decorrelated for many. */
-  PhysicalPlan lower(PerRowJoin join) {
+  public PhysicalPlan lower(PerRowJoin join) {
     RelNode left = join.getInput();
     String name = "$outer" + ++names;
     List<PlanColumn> columns = lowering.columns(left.getRowType());
-    PhysicalPlan outer = RelLowering.converted(lowering.lower(left), columns);
+    PhysicalPlan outer = PhysicalPlans.converted(lowering.lower(left), columns);
     Correlate few =
         join.asCorrelate(LoweredRel.workingTable(left, name, columns, Plans.rows(left)));
-    PhysicalPlan.Apply body = laterals.apply(lowering.lower(few.getLeft()), few, lowering::plan);
+    PhysicalPlan.Apply body = lowering.apply(lowering.lower(few.getLeft()), few, lowering::plan);
 
     double many = Math.max(Plans.rows(left), Batch.TARGET_ROWS);
     PhysicalPlan fallback =
-        RelLowering.converted(
+        PhysicalPlans.converted(
             lowering.plan(join.asCorrelate(LoweredRel.workingTable(left, name, columns, many))),
             body.columns());
     if (!PerRowJoin.isAllowed(body.right(), lowering.context())) {
@@ -123,17 +136,17 @@ final class ParameterizedJoins {
         name, outer, body, fallback, maxRows, lowering.notes(join));
   }
 
-  /** See {@link RelLowering#forOneRow}. */
-  PhysicalPlan forOneRow(Correlate join, PhysicalPlan fallback) {
+  /** See {@link PlanLowering#forOneRow}. */
+  public PhysicalPlan forOneRow(Correlate join, PhysicalPlan fallback) {
     RelNode left = join.getLeft();
     String name = "$outer" + ++names;
     List<PlanColumn> columns = lowering.columns(left.getRowType());
     PhysicalPlan row = lowering.lower(LoweredRel.workingTable(left, name, columns, 1));
-    PhysicalPlan both = laterals.apply(row, join, lowering::plan);
+    PhysicalPlan both = lowering.apply(row, join, lowering::plan);
     return new AdaptivePlan.ParameterizedJoin(
         name,
-        RelLowering.converted(lowering.plan(left), columns),
-        ProjectionLowering.picked(
+        PhysicalPlans.converted(lowering.plan(left), columns),
+        PhysicalPlans.picked(
             both,
             IntStream.range(columns.size(), both.columns().size()).boxed().toList(),
             fallback.columns()),
@@ -185,14 +198,14 @@ final class ParameterizedJoins {
     List<PlanColumn> columns = lowering.columns(outer.getRowType());
     Join whole =
         (Join) Plans.withInput(join, side, LoweredRel.workingTable(outer, name, columns, rows));
-    PhysicalPlan fallback = new JoinLowering(lowering, whole).lower();
+    PhysicalPlan fallback = ordinary(whole);
     PlanCost costs = new PlanCost(lowering.context().statistics());
     double budget =
         Rule.INDEX_NESTED_LOOP_JOIN.isForced()
             ? Double.POSITIVE_INFINITY
             : costs.of(fallback) / MIN_GAIN;
     if (budget < rows * IndexNestedLoopJoin.RUN_COST
-        || !(new IndexNestedLoopJoin(lowering, whole, side).lower(laterals)
+        || !(new IndexNestedLoopJoin(lowering, whole, side).lower()
             instanceof PhysicalPlan.Apply body)) {
       return null;
     }
@@ -207,7 +220,7 @@ final class ParameterizedJoins {
     double estimate = Plans.rows(join);
     return new AdaptivePlan.ParameterizedJoin(
         name,
-        RelLowering.converted(lowering.lower(outer), columns),
+        PhysicalPlans.converted(lowering.lower(outer), columns),
         side == 0 ? body : TurnedJoin.withLeftFirst(lowering, join, body, columns.size()),
         fallback,
         (long) maxRows,
@@ -221,7 +234,8 @@ final class ParameterizedJoins {
     String name = "$outer" + (names + 1);
     List<PlanColumn> columns = lowering.columns(outer.getRowType());
     LoweredRel keys = LoweredRel.workingTable(outer, name, columns, rows);
-    RelNode restricted = new KeyPushdown(lowering, keys).restricted(inner, keys(join, side));
+    RelNode restricted =
+        new KeyPushdown(lowering, keys, this::isRestriction).restricted(inner, keys(join, side));
     if (restricted == null
         || VolatileCalls.areIn(inner)
         || !RexUtil.isDeterministic(join.getCondition())) {
@@ -231,8 +245,7 @@ final class ParameterizedJoins {
     names++;
     Join whole =
         (Join) Plans.withInput(join, side, LoweredRel.workingTable(outer, name, columns, rows));
-    PhysicalPlan body =
-        new JoinLowering(lowering, (Join) Plans.withInput(whole, 1 - side, restricted)).lower();
+    PhysicalPlan body = ordinary((Join) Plans.withInput(whole, 1 - side, restricted));
     inFallback = true;
     PhysicalPlan fallback = lower(whole);
     inFallback = false;
@@ -242,7 +255,7 @@ final class ParameterizedJoins {
       rejections++;
       return null;
     }
-    PhysicalPlan outerRows = RelLowering.converted(lowering.lower(outer), columns);
+    PhysicalPlan outerRows = PhysicalPlans.converted(lowering.lower(outer), columns);
     // An ordinary join need not read an outer table: it may look its rows up.
     if (AccessPath.of(outer) != null && costs.of(outerRows) > costs.of(fallback)) {
       rejections++;

@@ -1,7 +1,8 @@
-package io.phenixdb.planner.lowering;
+package io.phenixdb.planner.optimizer.join;
 
 import io.phenixdb.planner.logical.convention.LimitPushdown;
 import io.phenixdb.planner.logical.convention.LoweredRel;
+import io.phenixdb.planner.logical.convention.PlanLowering;
 import io.phenixdb.planner.logical.convention.Plans;
 import io.phenixdb.planner.optimizer.adapter.segment.SegmentScan;
 import io.phenixdb.planner.optimizer.adapter.segment.WantedOrder;
@@ -42,9 +43,9 @@ import org.jspecify.annotations.Nullable;
  * an index has only the leading sort keys, the sort stays and gets few rows. The keys after a
  * unique key need no sort, unless they are of a join that finds several matches for a row.
  */
-final class IndexOrderLowering {
+public final class IndexOrderLowering {
 
-  private final RelLowering lowering;
+  private final PlanLowering lowering;
   private PhysicalPlan.@Nullable IndexScan scan;
   private double wantedRows = PlanCost.UNKNOWN_LIMIT;
 
@@ -54,12 +55,12 @@ final class IndexOrderLowering {
   /** Whether a later sort key may depend on the right side of a join. */
   private boolean sortsByMatches;
 
-  private IndexOrderLowering(RelLowering lowering) {
+  private IndexOrderLowering(PlanLowering lowering) {
     this.lowering = lowering;
   }
 
   /** The plan of a sort whose input an index can order, or null. */
-  static @Nullable PhysicalPlan sort(RelLowering lowering, Sort sort, WantedOrder wanted) {
+  public static @Nullable PhysicalPlan sort(PlanLowering lowering, Sort sort, WantedOrder wanted) {
     IndexOrderLowering ordering = new IndexOrderLowering(lowering);
     ordering.turnsJoins = wanted.stopsEarly() && wanted.limit() == null;
     PhysicalPlan input = ordering.lower(sort.getInput(), wanted);
@@ -85,7 +86,7 @@ final class IndexOrderLowering {
    * For an aggregate of MIN and MAX alone, the rows that have the extreme values; null when some
    * call has no index.
    */
-  static @Nullable PhysicalPlan extremes(RelLowering lowering, Aggregate aggregate) {
+  public static @Nullable PhysicalPlan extremes(PlanLowering lowering, Aggregate aggregate) {
     List<RelNode> tables =
         aggregate.getInput() instanceof Union union && Plans.hasOneRowType(union)
             ? union.getInputs()

@@ -1,4 +1,4 @@
-package io.phenixdb.planner.lowering;
+package io.phenixdb.planner.logical.scalar;
 
 import io.phenixdb.planner.logical.type.TypeMapping;
 import io.phenixdb.planner.plan.physical.Expression;

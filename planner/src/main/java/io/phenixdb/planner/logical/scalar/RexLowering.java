@@ -1,4 +1,4 @@
-package io.phenixdb.planner.lowering;
+package io.phenixdb.planner.logical.scalar;
 
 import io.phenixdb.parser.error.CancelPoint;
 import io.phenixdb.planner.catalog.builtin.ArithmeticOperator;
@@ -35,7 +35,7 @@ import org.apache.calcite.util.Sarg;
 import org.jspecify.annotations.Nullable;
 
 /** Turns bound expressions into the executor's. Confined to one query. */
-final class RexLowering {
+public final class RexLowering {
   /** Points of a SEARCH from which a hashed list is made instead of comparisons. */
   private static final int LIST_POINTS = 4;
 
@@ -50,12 +50,12 @@ final class RexLowering {
    *
    * @param subqueries gives the expression for an internal parameter
    */
-  RexLowering(RexBuilder rexBuilder, IntFunction<@Nullable Expression> subqueries) {
+  public RexLowering(RexBuilder rexBuilder, IntFunction<@Nullable Expression> subqueries) {
     this.rexBuilder = rexBuilder;
     this.subqueries = subqueries;
   }
 
-  Expression lower(RexNode node) {
+  public Expression lower(RexNode node) {
     CancelPoint.check();
     return switch (node) {
       case RexInputRef reference -> new Expression.Column(reference.getIndex(), type(reference));
@@ -245,7 +245,7 @@ final class RexLowering {
   }
 
   /** A value in a type; the value itself if it needs no conversion. */
-  static Expression cast(Expression operand, DataType type, boolean safe) {
+  public static Expression cast(Expression operand, DataType type, boolean safe) {
     if (operand instanceof Expression.Constant constant && constant.value() == null) {
       return new Expression.Constant(null, type);
     }

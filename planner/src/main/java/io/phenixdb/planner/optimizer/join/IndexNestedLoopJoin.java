@@ -1,5 +1,6 @@
-package io.phenixdb.planner.lowering;
+package io.phenixdb.planner.optimizer.join;
 
+import io.phenixdb.planner.logical.convention.PlanLowering;
 import io.phenixdb.planner.logical.convention.Plans;
 import io.phenixdb.planner.logical.convention.Rewrites;
 import io.phenixdb.planner.optimizer.adapter.segment.AccessPath;
@@ -37,7 +38,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param side the input that has few rows
  */
-record IndexNestedLoopJoin(RelLowering lowering, Join join, int side) {
+record IndexNestedLoopJoin(PlanLowering lowering, Join join, int side) {
   /** The {@link PlanCost} of starting an index scan. */
   static final double RUN_COST = 3_000;
 
@@ -70,14 +71,14 @@ record IndexNestedLoopJoin(RelLowering lowering, Join join, int side) {
   }
 
   /** The join with the few rows on the left, or null if no index serves its condition. */
-  PhysicalPlan.@Nullable Apply lower(LateralLowering laterals) {
+  PhysicalPlan.@Nullable Apply lower() {
     RelNode outer = join.getInput(side);
     CorrelationId row = join.getCluster().createCorrel();
     JoinRelType type =
         join.getJoinType() == JoinRelType.RIGHT ? JoinRelType.LEFT : join.getJoinType();
     RelNode filtered = filtered(row);
     PhysicalPlan.Apply apply =
-        laterals.apply(
+        lowering.apply(
             lowering.lower(outer),
             LogicalCorrelate.create(
                 outer,

@@ -1,10 +1,10 @@
-package io.phenixdb.planner.lowering.topn;
+package io.phenixdb.planner.optimizer.topn;
 
 import static java.util.Objects.requireNonNull;
 
 import io.phenixdb.planner.logical.convention.LoweredRel;
+import io.phenixdb.planner.logical.convention.PlanLowering;
 import io.phenixdb.planner.logical.convention.Plans;
-import io.phenixdb.planner.lowering.RelLowering;
 import io.phenixdb.planner.optimizer.adapter.search.RankedRows;
 import io.phenixdb.planner.optimizer.cost.PlanCost;
 import io.phenixdb.planner.optimizer.fact.RowOrder;
@@ -42,13 +42,13 @@ final class RoundPlanner {
   /** A prefix may always grow to this size. */
   private static final double FEW_ROWS = 256;
 
-  private final RelLowering lowering;
+  private final PlanLowering lowering;
   private final Function<RelNode, PhysicalPlan> planning;
   private final PlanCost costs;
   private int sourceCount;
 
   /** {@code planning} gives the physical plan of a normalized one. */
-  RoundPlanner(RelLowering lowering, Function<RelNode, PhysicalPlan> planning) {
+  RoundPlanner(PlanLowering lowering, Function<RelNode, PhysicalPlan> planning) {
     this.lowering = lowering;
     this.planning = planning;
     this.costs = new PlanCost(lowering.context().statistics());

@@ -1,4 +1,4 @@
-package io.phenixdb.planner.lowering;
+package io.phenixdb.planner.optimizer.join;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -20,14 +20,14 @@ import org.apache.calcite.util.ImmutableBitSet;
  * @param equalities the conjuncts that the values come from
  * @param rest the other conjuncts, over the fields of both sides
  */
-record JoinKeys(
+public record JoinKeys(
     List<RexNode> left,
     List<RexNode> right,
     List<Boolean> nullSafe,
     List<RexNode> equalities,
     List<RexNode> rest) {
 
-  static JoinKeys of(Join join) {
+  public static JoinKeys of(Join join) {
     int leftWidth = join.getLeft().getRowType().getFieldCount();
     JoinKeys keys =
         new JoinKeys(

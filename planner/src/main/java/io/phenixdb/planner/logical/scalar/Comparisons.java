@@ -1,4 +1,4 @@
-package io.phenixdb.planner.lowering;
+package io.phenixdb.planner.logical.scalar;
 
 import io.phenixdb.planner.catalog.builtin.ScalarFunction;
 import io.phenixdb.planner.logical.type.Casts;
@@ -13,11 +13,11 @@ import org.apache.calcite.rel.type.RelDataTypeFactory;
 import org.apache.calcite.rex.RexNode;
 
 /** Comparisons with both operands in one type. */
-final class Comparisons {
+public final class Comparisons {
 
   private Comparisons() {}
 
-  static Expression of(
+  public static Expression of(
       ScalarFunction function,
       RexNode leftNode,
       Expression left,
@@ -33,7 +33,7 @@ final class Comparisons {
   }
 
   /** The type in which two values are compared, joined or grouped together. */
-  static DataType common(
+  public static DataType common(
       RelDataType leftRel,
       DataType left,
       RelDataType rightRel,

@@ -1,5 +1,7 @@
-package io.phenixdb.planner.lowering;
+package io.phenixdb.planner.optimizer.join;
 
+import io.phenixdb.planner.logical.convention.PhysicalPlans;
+import io.phenixdb.planner.logical.convention.PlanLowering;
 import io.phenixdb.planner.logical.convention.Plans;
 import io.phenixdb.planner.logical.type.Casts;
 import io.phenixdb.planner.optimizer.adapter.segment.AccessPath;
@@ -44,12 +46,12 @@ final class LookupJoin {
   /** Rows that a scan reads while an index finds one. */
   private static final double ROWS_AN_INDEX_LOOKUP = 16;
 
-  private final RelLowering lowering;
+  private final PlanLowering lowering;
   private final Join join;
   private final JoinKeys keys;
   private final AccessPath path;
 
-  private LookupJoin(RelLowering lowering, Join join, AccessPath path) {
+  private LookupJoin(PlanLowering lowering, Join join, AccessPath path) {
     this.lowering = lowering;
     this.join = join;
     this.keys = JoinKeys.of(join);
@@ -59,7 +61,7 @@ final class LookupJoin {
   /**
    * The join with lookups into its right side, or null when they are not possible or not worth it.
    */
-  static @Nullable PhysicalPlan lower(RelLowering lowering, Join join) {
+  static @Nullable PhysicalPlan lower(PlanLowering lowering, Join join) {
     AccessPath path = kind(join) == null ? null : AccessPath.of(join.getRight());
     return path == null
         ? null
@@ -225,7 +227,6 @@ final class LookupJoin {
     List<PlanColumn> wanted = lowering.columns(join.getRowType());
     return wanted.size() == columns.size()
         ? looked
-        : ProjectionLowering.picked(
-            looked, IntStream.range(0, wanted.size()).boxed().toList(), wanted);
+        : PhysicalPlans.picked(looked, IntStream.range(0, wanted.size()).boxed().toList(), wanted);
   }
 }

@@ -1,13 +1,13 @@
-package io.phenixdb.planner.lowering.topn;
+package io.phenixdb.planner.optimizer.topn;
 
 import static java.util.Objects.requireNonNull;
 import static java.util.Objects.requireNonNullElseGet;
 
 import io.phenixdb.planner.logical.convention.LimitPushdown;
 import io.phenixdb.planner.logical.convention.LoweredRel;
+import io.phenixdb.planner.logical.convention.PlanLowering;
 import io.phenixdb.planner.logical.convention.Plans;
 import io.phenixdb.planner.logical.rel.OptimizerBarrier;
-import io.phenixdb.planner.lowering.RelLowering;
 import io.phenixdb.planner.optimizer.adapter.search.Rank;
 import io.phenixdb.planner.optimizer.adapter.search.RankedRows;
 import io.phenixdb.planner.optimizer.adapter.search.Threshold;
@@ -64,12 +64,12 @@ public final class TopNPlanner {
       "exact: a vector index is not used, because exact_search is on";
 
   private final QueryOptimizer optimizer;
-  private final RelLowering lowering;
+  private final PlanLowering lowering;
   private final PlanCost costs;
   private final RoundPlanner rounds;
 
   /** A planner for one query. */
-  public TopNPlanner(QueryOptimizer optimizer, RelLowering lowering) {
+  public TopNPlanner(QueryOptimizer optimizer, PlanLowering lowering) {
     this.optimizer = optimizer;
     this.lowering = lowering;
     this.costs = new PlanCost(lowering.context().statistics());

@@ -1,5 +1,7 @@
-package io.phenixdb.planner.lowering;
+package io.phenixdb.planner.optimizer.join;
 
+import io.phenixdb.planner.logical.convention.PhysicalPlans;
+import io.phenixdb.planner.logical.convention.PlanLowering;
 import io.phenixdb.planner.logical.convention.Plans;
 import io.phenixdb.planner.logical.convention.Rewrites;
 import io.phenixdb.planner.optimizer.adapter.segment.AccessPath;
@@ -42,11 +44,11 @@ final class TurnedJoin {
   /**
    * The join with lookups into its left side, or null when they are not possible or not worth it.
    */
-  static @Nullable PhysicalPlan lower(RelLowering lowering, Join join) {
+  static @Nullable PhysicalPlan lower(PlanLowering lowering, Join join) {
     return Rule.TURNED_JOIN.attempt(() -> byLookups(lowering, join));
   }
 
-  private static @Nullable PhysicalPlan byLookups(RelLowering lowering, Join join) {
+  private static @Nullable PhysicalPlan byLookups(PlanLowering lowering, Join join) {
     if (AccessPath.of(join.getLeft()) == null) {
       return null;
     }
@@ -67,14 +69,14 @@ final class TurnedJoin {
    * Restores the column order of a join whose plan has this many columns before its left side's.
    */
   static PhysicalPlan withLeftFirst(
-      RelLowering lowering, Join join, PhysicalPlan turned, int inputWidth) {
+      PlanLowering lowering, Join join, PhysicalPlan turned, int inputWidth) {
     List<PlanColumn> columns = lowering.columns(join.getRowType());
     int leftWidth = join.getLeft().getRowType().getFieldCount();
     List<Integer> positions = new ArrayList<>();
     for (int i = 0; i < columns.size(); i++) {
       positions.add(i < leftWidth ? inputWidth + i : i - leftWidth);
     }
-    return ProjectionLowering.picked(turned, positions, columns);
+    return PhysicalPlans.picked(turned, positions, columns);
   }
 
   /** An inner join with its sides exchanged, and its columns as they were. */

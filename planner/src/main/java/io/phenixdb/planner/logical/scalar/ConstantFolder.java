@@ -1,4 +1,4 @@
-package io.phenixdb.planner.lowering;
+package io.phenixdb.planner.logical.scalar;
 
 import io.phenixdb.planner.catalog.builtin.ArithmeticOperator;
 import io.phenixdb.planner.catalog.builtin.ArrayFunction;

@@ -1,4 +1,4 @@
-package io.phenixdb.planner.lowering.topn;
+package io.phenixdb.planner.optimizer.topn;
 
 import io.phenixdb.planner.catalog.builtin.LibraryFunction;
 import io.phenixdb.planner.catalog.builtin.VectorFunction;
