@@ -95,14 +95,6 @@ public final class CalcitePlanner implements StatementPlanner {
   private static final int PLANS_A_TEMPLATE = 8;
   private static final int CACHED_TEXT_CHARACTERS = 20_000;
 
-  static {
-    // An assertion there counts outer columns that nothing reads any more, and fails for plans that
-    // are right in a JVM that runs tests.
-    SqlNode.class
-        .getClassLoader()
-        .setClassAssertionStatus("org.apache.calcite.sql2rel.RelDecorrelator", false);
-  }
-
   private final Cache<Key, Cached> cache = Caffeine.newBuilder().maximumSize(CACHED_PLANS).build();
   private final Cache<Key, List<CachedTemplate>> templatePlans =
       Caffeine.newBuilder().maximumSize(CACHED_PLANS).build();

@@ -4,6 +4,7 @@ import io.phenixdb.planner.plan.physical.PhysicalPlan;
 import io.phenixdb.planner.plan.physical.PlanColumn;
 import io.phenixdb.planner.plan.physical.PlanNotes;
 import java.util.List;
+import org.apache.calcite.plan.Convention;
 import org.apache.calcite.rel.AbstractRelNode;
 import org.apache.calcite.rel.RelNode;
 import org.apache.calcite.rel.RelWriter;
@@ -16,7 +17,7 @@ public final class LoweredRel extends AbstractRelNode implements PhenixRel {
 
   /** Stands for a relation, of which this many rows are expected to be read. */
   public LoweredRel(RelNode replaced, PhysicalPlan plan, double rows) {
-    super(replaced.getCluster(), replaced.getCluster().traitSetOf(PhenixConvention.INSTANCE));
+    super(replaced.getCluster(), replaced.getCluster().traitSetOf(Convention.NONE));
     this.rowType = replaced.getRowType();
     this.plan = plan;
     this.rows = rows;

@@ -5,7 +5,7 @@ import io.phenixdb.planner.plan.physical.RowFacts;
 import java.util.function.Function;
 import org.apache.calcite.rel.RelNode;
 
-/** A relational expression of {@link PhenixConvention}: an adapter's access path. */
+/** A relational operator of our own, which lowers itself. */
 public interface PhenixRel extends RelNode {
 
   /** The physical operator for this expression, its inputs lowered by {@code lowering}. */

@@ -1,5 +1,5 @@
 /**
- * The physical convention: relational expressions that know how to become physical plans. Uses
+ * Operators that lower themselves, and functions that build and rewrite logical plans. Uses
  * Calcite, {@code physical} and {@code expression}.
  *
  * <p>Internal: not part of the public API.

@@ -1,19 +1,13 @@
 package io.phenixdb.planner.optimizer.rule;
 
-import io.phenixdb.planner.logical.convention.Rewrites;
 import io.phenixdb.planner.optimizer.fact.RowOrder;
 import java.util.function.Predicate;
-import java.util.stream.Stream;
 import org.apache.calcite.plan.RelOptUtil;
 import org.apache.calcite.rel.RelNode;
-import org.apache.calcite.rel.core.Aggregate;
-import org.apache.calcite.rel.core.AsofJoin;
 import org.apache.calcite.rel.core.Correlate;
+import org.apache.calcite.rel.core.Filter;
 import org.apache.calcite.rel.core.Project;
-import org.apache.calcite.rex.RexNode;
-import org.apache.calcite.rex.RexOver;
-import org.apache.calcite.rex.RexUtil;
-import org.apache.calcite.rex.RexWindow;
+import org.apache.calcite.rel.core.Uncollect;
 
 /**
  * Decides whether a lateral join may become an ordinary one. If not, its right side runs once for
@@ -26,13 +20,17 @@ final class Decorrelation {
   static boolean isValid(Correlate join) {
     // Decorrelation computes the left side twice, and the right side once for equal values.
     return !VolatileCalls.areIn(join)
-        && !anyDependent(join.getRight(), Decorrelation::needsOwnRun)
+        && !isFunction(join.getRight())
+        && !anyDependent(
+            join.getRight(), rel -> RowOrder.consumesSort(rel) || !Unnesting.supports(rel))
         && !needsStoredLeft(join);
   }
 
   /** Whether the domain needs a second run of the left side, which may return other rows. */
   static boolean needsStoredLeft(Correlate join) {
-    return RowOrder.leavesRowsOpen(join.getLeft()) && OuterDomain.mustBeExact(join);
+    return RowOrder.leavesRowsOpen(join.getLeft())
+        && !isFunction(join.getRight())
+        && OuterDomain.mustBeExact(join);
   }
 
   /** Whether an operator that depends on an outer row passes a test. */
@@ -47,28 +45,16 @@ final class Decorrelation {
     return !RelOptUtil.getVariablesUsed(rel).isEmpty();
   }
 
-  /** Whether an operator cannot be computed for all outer rows together. */
-  private static boolean needsOwnRun(RelNode rel) {
-    return RowOrder.consumesSort(rel)
-        || switch (rel) {
-          // The decorrelator would take it for an ordinary join.
-          case AsofJoin _ -> true;
-          // The empty set has a row for an outer row without input, and the other sets have none.
-          case Aggregate aggregate ->
-              aggregate.hasEmptyGroup() && aggregate.getGroupSets().size() > 1;
-          case Project project ->
-              Rewrites.windows(project.getProjects()).stream()
-                  .anyMatch(Decorrelation::hasOuterOrderOrFrame);
-          default -> false;
-        };
-  }
-
-  /** The decorrelator would leave outer columns in these parts of a window. */
-  private static boolean hasOuterOrderOrFrame(RexOver over) {
-    RexWindow window = over.getWindow();
-    return window.orderKeys.stream().anyMatch(key -> RexUtil.containsCorrelation(key.left))
-        || Stream.of(window.getLowerBound(), window.getUpperBound())
-            .anyMatch(bound ->
-                bound.getOffset() instanceof RexNode offset && RexUtil.containsCorrelation(offset));
+  /**
+   * Whether the rows of a function are all that a right side adds. It has an operator of its own.
+   */
+  private static boolean isFunction(RelNode rel) {
+    return switch (rel) {
+      case Uncollect _ -> true;
+      case Project project -> !project.containsOver() && isFunction(project.getInput());
+      case Filter filter -> isFunction(filter.getInput());
+      case Correlate inner -> isFunction(inner.getLeft()) && isFunction(inner.getRight());
+      default -> false;
+    };
   }
 }

@@ -62,7 +62,7 @@ final class JoinSubqueries extends RelHomogeneousShuttle {
     List<RexNode> compared = new ArrayList<>();
     List<RexNode> above = new ArrayList<>();
     for (RexNode conjunct : RelOptUtil.conjunctions(join.getCondition())) {
-      ImmutableBitSet fields = RowReferences.fields(conjunct, join.getVariablesSet(), rex);
+      ImmutableBitSet fields = RowReferences.fields(conjunct, join.getVariablesSet());
       if (RexUtil.SubQueryFinder.find(conjunct) == null) {
         compared.add(conjunct);
       } else if (fields.length() <= leftWidth) {

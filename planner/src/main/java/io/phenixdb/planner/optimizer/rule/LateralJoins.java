@@ -1,88 +1,113 @@
 package io.phenixdb.planner.optimizer.rule;
 
 import io.phenixdb.planner.logical.convention.Plans;
-import io.phenixdb.planner.logical.convention.Rewrites;
+import io.phenixdb.planner.optimizer.pass.Rewrite;
+import io.phenixdb.planner.optimizer.pass.TreeRewriter;
+import io.phenixdb.planner.plan.verification.Rule;
+import java.util.ArrayList;
 import java.util.List;
-import java.util.function.UnaryOperator;
-import org.apache.calcite.rel.AbstractRelNode;
+import org.apache.calcite.plan.RelOptUtil;
 import org.apache.calcite.rel.RelNode;
-import org.apache.calcite.rel.RelWriter;
+import org.apache.calcite.rel.core.Aggregate;
 import org.apache.calcite.rel.core.Correlate;
-import org.apache.calcite.sql2rel.TopDownGeneralDecorrelator;
-import org.apache.calcite.tools.RelBuilder;
+import org.apache.calcite.rel.core.JoinRelType;
+import org.apache.calcite.rel.core.Project;
+import org.apache.calcite.rel.rules.CoreRules;
+import org.apache.calcite.rex.RexNode;
+import org.apache.calcite.rex.RexShuttle;
+import org.apache.calcite.rex.RexUtil;
+import org.apache.calcite.util.ImmutableBitSet;
 
 /**
- * Lateral joins as joins with what their right side is for all the rows of the left together
- * (Neumann, Improving Unnesting of Complex Queries, BTW 2025). A join stays as it is if its right
- * side reads a function's rows, or if {@link Decorrelation} does not allow the change.
- *
- * <p>Each one that reads no outer row is decorrelated separately, because Calcite confuses the
- * columns of consecutive ones.
- *
- * <p>The class that does this is experimental in Calcite, so an upgrade must run the random
- * queries.
+ * Turns lateral joins into ordinary joins with the right side for all outer values together, from
+ * the outermost join inwards. A join stays as it is unless {@link Decorrelation} allows the change.
+ * Stateless.
  */
 final class LateralJoins {
-  private final RelBuilder builder;
-
-  LateralJoins(RelBuilder builder) {
-    this.builder = builder;
-  }
+  private LateralJoins() {}
 
   /** The plan without the lateral joins that can be decorrelated. */
-  RelNode decorrelated(RelNode plan) {
-    if (!Plans.has(plan, Correlate.class)) {
-      return plan;
+  static RelNode decorrelated(RelNode plan) {
+    if (plan instanceof Correlate join) {
+      return decorrelated(
+          join.copy(join.getTraitSet(), List.of(decorrelated(join.getLeft()), join.getRight())));
     }
-    RelNode rel = OuterDomain.madeExact(withKeptJoins(plan.accept(new UnrelatedJoins())));
-    rel = unnested(rel.accept(new DependentFunctions(builder)).accept(new OuterEqualities()));
-    return Rewrites.bottomUp(rel, each -> each instanceof KeptJoin kept ? kept.join : each);
+    List<RelNode> inputs = plan.getInputs().stream().map(LateralJoins::decorrelated).toList();
+    return inputs.equals(plan.getInputs()) ? plan : Plans.replaced(plan, inputs);
   }
 
-  private RelNode withKeptJoins(RelNode rel) {
-    return rel instanceof Correlate join
-            && !Decorrelation.isDependent(join)
-            && !Decorrelation.isValid(join)
-        ? new KeptJoin(withIndependentParts(join, this::decorrelated))
-        : withInputs(rel, this::withKeptJoins);
-  }
-
-  private RelNode unnested(RelNode rel) {
-    return rel instanceof Correlate join
-        ? OuterDomain.withoutEarlierJoins(
-            TopDownGeneralDecorrelator.decorrelateQuery(
-                withIndependentParts(join, this::unnested), builder))
-        : withInputs(rel, this::unnested);
-  }
-
-  /** Rewrites the largest parts below an operator that read no outer row. */
-  private static RelNode withIndependentParts(RelNode rel, UnaryOperator<RelNode> rewrite) {
-    return withInputs(
-        rel,
-        input ->
-            Decorrelation.isDependent(input)
-                ? withIndependentParts(input, rewrite)
-                : rewrite.apply(input));
-  }
-
-  private static RelNode withInputs(RelNode rel, UnaryOperator<RelNode> rewrite) {
-    List<RelNode> inputs = rel.getInputs().stream().map(rewrite).toList();
-    return inputs.equals(rel.getInputs()) ? rel : rel.copy(rel.getTraitSet(), inputs);
-  }
-
-  /** Hides a join from the decorrelator, which rewrites all that it finds below another one. */
-  private static final class KeptJoin extends AbstractRelNode {
-    private final RelNode join;
-
-    KeptJoin(RelNode join) {
-      super(join.getCluster(), join.getTraitSet());
-      this.rowType = join.getRowType();
-      this.join = join;
+  /** A join whose left side is done. */
+  private static RelNode decorrelated(Correlate given) {
+    ImmutableBitSet read =
+        RelOptUtil.correlationColumns(given.getCorrelationId(), given.getRight());
+    if (read.isEmpty()) {
+      return product(given.getLeft(), given.getJoinType(), decorrelated(given.getRight()));
     }
-
-    @Override
-    public RelWriter explainTerms(RelWriter writer) {
-      return super.explainTerms(writer).item("join", join.getId());
+    Correlate join =
+        given.copy(
+            given.getTraitSet(),
+            given.getLeft(),
+            given.getRight(),
+            given.getCorrelationId(),
+            read,
+            given.getJoinType());
+    if (Decorrelation.isDependent(join) || !Decorrelation.isValid(join)) {
+      return join.copy(join.getTraitSet(), List.of(join.getLeft(), decorrelated(join.getRight())));
     }
+    RelNode joins = decorrelated(OuterDomain.withExactDomain(join, LateralJoins::unnested));
+    return TreeRewriter.apply(
+        OuterDomain.withoutEarlierJoins(joins),
+        new Rewrite(Rule.FILTER_BELOW_PROJECT, CoreRules.FILTER_PROJECT_TRANSPOSE),
+        new Rewrite(Rule.FILTER_INTO_JOIN, CoreRules.FILTER_INTO_JOIN),
+        new Rewrite(Rule.MERGE_PROJECTS, CoreRules.PROJECT_MERGE),
+        new Rewrite(Rule.REMOVE_PROJECT, CoreRules.PROJECT_REMOVE));
+  }
+
+  private static RelNode unnested(Correlate join) {
+    // A condition on the outer row is worth most where it reaches a table.
+    RelNode right =
+        TreeRewriter.apply(
+            join.getRight(),
+            new Rewrite(Rule.MERGE_FILTERS, CoreRules.FILTER_MERGE),
+            new Rewrite(Rule.FILTER_BELOW_PROJECT, CoreRules.FILTER_PROJECT_TRANSPOSE),
+            new Rewrite(Rule.FILTER_INTO_JOIN, CoreRules.FILTER_INTO_JOIN),
+            new Rewrite(Rule.FILTER_BELOW_LATERAL_JOIN, CoreRules.FILTER_CORRELATE));
+    return Plans.leadingColumns(joined(new Unnesting(join, right), join, right), join);
+  }
+
+  /**
+   * The left side joined with a part of the right side, and then other columns. An aggregate
+   * without groups has a row for each left row, so its outer join needs no domain.
+   */
+  private static RelNode joined(Unnesting unnesting, Correlate join, RelNode right) {
+    int width = join.getLeft().getRowType().getFieldCount();
+    if (right instanceof Aggregate aggregate && aggregate.hasEmptyGroup()) {
+      return unnesting.reads(aggregate)
+          ? unnesting.totalFor(join.getLeft(), join.getRequiredColumns().asList(), aggregate)
+          : product(join.getLeft(), JoinRelType.INNER, aggregate);
+    }
+    if (right instanceof Project project
+        && !project.containsOver()
+        && isTotal(project.getInput())) {
+      RelNode rows = joined(unnesting, join, project.getInput());
+      List<RexNode> columns = Plans.columns(rows);
+      List<RexNode> values = new ArrayList<>(columns.subList(0, width));
+      RexShuttle outer =
+          unnesting.outerValues(key -> columns.get(join.getRequiredColumns().nth(key)));
+      project.getProjects().forEach(value -> values.add(RexUtil.shift(value, width).accept(outer)));
+      return Plans.project(rows, values, null);
+    }
+    return unnesting.joinedTo(
+        join.getLeft(), join.getRequiredColumns().asList(), join.getJoinType(), right);
+  }
+
+  private static RelNode product(RelNode left, JoinRelType type, RelNode right) {
+    return Plans.join(left, type, right, left.getCluster().getRexBuilder().makeLiteral(true));
+  }
+
+  private static boolean isTotal(RelNode rel) {
+    return rel instanceof Project project
+        ? !project.containsOver() && isTotal(project.getInput())
+        : rel instanceof Aggregate aggregate && aggregate.hasEmptyGroup();
   }
 }

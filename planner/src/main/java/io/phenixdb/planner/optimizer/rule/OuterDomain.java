@@ -2,15 +2,17 @@ package io.phenixdb.planner.optimizer.rule;
 
 import static java.util.Objects.requireNonNullElseGet;
 
+import io.phenixdb.planner.catalog.builtin.ValueFunction;
 import io.phenixdb.planner.logical.convention.Plans;
 import io.phenixdb.planner.logical.convention.Rewrites;
-import io.phenixdb.planner.logical.operator.ConversionOperator;
+import io.phenixdb.planner.logical.operator.BuiltinOperator;
 import io.phenixdb.planner.logical.type.PhenixTypeFactory;
 import io.phenixdb.planner.optimizer.fact.EqualValues;
 import io.phenixdb.planner.optimizer.fact.Failure;
 import io.phenixdb.storage.column.type.DataType;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Function;
 import org.apache.calcite.plan.RelOptUtil;
 import org.apache.calcite.rel.RelNode;
 import org.apache.calcite.rel.core.Aggregate;
@@ -30,10 +32,10 @@ import org.jspecify.annotations.Nullable;
 /**
  * Makes decorrelation compute a right side for exactly the outer values, where that matters.
  *
- * <p>The domain of a lateral join is the set of distinct outer values. The decorrelator makes one
- * of all values that are equal. If the right side equates each outer column with one of its own,
- * the decorrelator omits the domain, and computes the right side for all of its own values. A
- * further column in the domain prevents both:
+ * <p>The domain of a lateral join is the set of distinct outer values. {@link Unnesting} makes one
+ * of all values that are equal. If the right side equates each outer column with one of its own, it
+ * omits the domain, and computes the right side for all of its own values. A further column in the
+ * domain prevents both:
  *
  * <ul>
  *   <li>the text of each outer column whose equal values the right side can tell apart
@@ -50,16 +52,12 @@ final class OuterDomain {
     return !furtherColumns(join, SelectedRows.computedFirst(join.getRight())).isEmpty();
   }
 
-  /** The plan with further columns in the domains that need them. */
-  static RelNode madeExact(RelNode plan) {
-    return Rewrites.bottomUp(plan, rel -> rel instanceof Correlate join ? exact(join) : rel);
-  }
-
-  private static RelNode exact(Correlate join) {
+  /** Rewrites a join after giving its domain the further columns that it needs. */
+  static RelNode withExactDomain(Correlate join, Function<Correlate, RelNode> rewrite) {
     RelNode right = SelectedRows.computedFirst(join.getRight());
     List<RexNode> further = furtherColumns(join, right);
     if (further.isEmpty()) {
-      return join;
+      return rewrite.apply(join);
     }
     List<RexNode> left = Plans.columns(join.getLeft());
     int width = left.size();
@@ -69,22 +67,20 @@ final class OuterDomain {
       left.add(column);
     }
     RelNode wider =
-        join.copy(
-            join.getTraitSet(),
-            Plans.project(join.getLeft(), left, names),
-            right,
-            join.getCorrelationId(),
-            join.getRequiredColumns().union(ImmutableBitSet.range(width, left.size())),
-            join.getJoinType());
+        rewrite.apply(
+            join.copy(
+                join.getTraitSet(),
+                Plans.project(join.getLeft(), left, names),
+                right,
+                join.getCorrelationId(),
+                join.getRequiredColumns().union(ImmutableBitSet.range(width, left.size())),
+                join.getJoinType()));
     List<RexNode> columns = Plans.columns(wider);
     columns.subList(width, left.size()).clear();
     return Plans.projectAs(wider, columns, join);
   }
 
   private static List<RexNode> furtherColumns(Correlate join, RelNode right) {
-    if (DependentFunctions.isChain(right)) {
-      return List.of();
-    }
     List<RexNode> columns = Plans.columns(join.getLeft());
     ImmutableBitSet distinguished = EqualValues.distinguishedBy(right, join.getCorrelationId());
     if (!distinguished.isEmpty()) {
@@ -100,7 +96,9 @@ final class OuterDomain {
     RelDataType type =
         ((PhenixTypeFactory) builder.getTypeFactory())
             .of(DataType.VARCHAR, value.getType().isNullable());
-    return builder.makeCall(type, new ConversionOperator(type, false), List.of(value));
+    // The standard dialect writes 24 hours as one day.
+    return builder.makeCall(
+        type, new BuiltinOperator(ValueFunction.POSTGRES_TEXT, type), List.of(value));
   }
 
   /** Whether an operator may fail for rows that the outer row selects. */

@@ -11,7 +11,6 @@ import io.phenixdb.planner.optimizer.adapter.rpi.VectorRangeRule;
 import io.phenixdb.planner.optimizer.adapter.rpi.VectorSearchRel;
 import io.phenixdb.planner.optimizer.adapter.rpi.VectorTopKRule;
 import io.phenixdb.planner.optimizer.adapter.segment.SegmentScans;
-import io.phenixdb.planner.optimizer.adapter.text.MatchedColumns;
 import io.phenixdb.planner.optimizer.adapter.text.TextMatchRule;
 import io.phenixdb.planner.optimizer.adapter.text.TextTopKRule;
 import io.phenixdb.planner.optimizer.fact.NestedQueries;
@@ -188,16 +187,7 @@ public final class QueryOptimizer {
         Rules.apply(
             rel,
             new Rewrite(Rule.NEAREST_NEIGHBOR_JOIN, new NearestNeighborJoinRule(context, false)));
-    return Passes.run(Rule.DECORRELATION, rel, each -> withoutLateralJoins(each, builder));
-  }
-
-  private static RelNode withoutLateralJoins(RelNode plan, RelBuilder builder) {
-    if (!Plans.has(plan, Correlate.class)) {
-      return plan;
-    }
-    RelNode rel = PlacedScan.placed(AggregateColumns.hide(OrderedAggregates.hide(plan)));
-    rel = new LateralJoins(builder).decorrelated(rel);
-    return PlacedScan.replaced(OrderedAggregates.reveal(AggregateColumns.reveal(rel)));
+    return Passes.run(Rule.DECORRELATION, rel, LateralJoins::decorrelated);
   }
 
   private RelNode withoutSubqueries(RelNode plan, RelBuilder builder) {
@@ -213,8 +203,7 @@ public final class QueryOptimizer {
   }
 
   private RelNode prepared(RelNode query, RelBuilder builder) {
-    RelNode rel = Passes.visit(Rule.MATCHED_COLUMN, query, new MatchedColumns(context.catalog()));
-    rel = Passes.run(Rule.VOLATILE_BARRIER, rel, VolatileBarrier::placed);
+    RelNode rel = Passes.run(Rule.VOLATILE_BARRIER, query, VolatileBarrier::placed);
     rel = Passes.visit(Rule.SIMPLIFY_CONDITION, rel, new SimplifiedConditions());
     return Passes.visit(Rule.CONSTANT_GROUP, rel, new ConstantGroups(builder));
   }
@@ -223,7 +212,6 @@ public final class QueryOptimizer {
     RelNode rel =
         prepared(Passes.visit(Rule.GUARDED_SUBQUERY, query, new GuardedSubqueries()), builder);
     rel = Passes.visit(Rule.JOIN_SUBQUERY, rel, new JoinSubqueries());
-    rel = Passes.visit(Rule.LATERAL_AGGREGATE, rel, new LateralAggregates());
     rel = Passes.visit(Rule.OPERAND_SUBQUERY, rel, new OperandSubqueries());
     return Passes.visit(Rule.ROW_MEMBERSHIP, rel, new RowMembership());
   }

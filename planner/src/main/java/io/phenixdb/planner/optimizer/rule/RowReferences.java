@@ -3,8 +3,8 @@ package io.phenixdb.planner.optimizer.rule;
 import io.phenixdb.planner.logical.convention.Rewrites;
 import java.util.Set;
 import java.util.function.IntFunction;
+import org.apache.calcite.plan.RelOptUtil;
 import org.apache.calcite.rel.core.CorrelationId;
-import org.apache.calcite.rex.RexBuilder;
 import org.apache.calcite.rex.RexInputRef;
 import org.apache.calcite.rex.RexNode;
 import org.apache.calcite.rex.RexShuttle;
@@ -35,14 +35,16 @@ final class RowReferences extends RexShuttle {
   }
 
   /** The fields that an expression reads, in itself or in subqueries. */
-  static ImmutableBitSet fields(RexNode expression, Set<CorrelationId> variables, RexBuilder rex) {
-    ImmutableBitSet.Builder fields = ImmutableBitSet.builder();
-    IntFunction<RexNode> record =
-        field -> {
-          fields.set(field);
-          return rex.makeLiteral(true);
-        };
-    expression.accept(new RowReferences(variables, record, record));
+  static ImmutableBitSet fields(RexNode expression, Set<CorrelationId> variables) {
+    ImmutableBitSet.Builder fields = RelOptUtil.InputFinder.bits(expression).rebuild();
+    var unused =
+        expression.accept(
+            PassedValues.inSubqueries(access -> {
+              if (variables.contains(PassedValues.variable(access))) {
+                fields.set(access.getField().getIndex());
+              }
+              return access;
+            }));
     return fields.build();
   }
 

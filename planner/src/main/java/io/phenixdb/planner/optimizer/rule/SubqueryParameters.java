@@ -83,7 +83,8 @@ public final class SubqueryParameters {
           @Override
           public RexNode visitSubQuery(RexSubQuery subquery) {
             if (!isSingle(subquery)) {
-              return subquery.clone(extract(subquery.rel)); // those within it may be
+              // Those in its operands and in its plan may be.
+              return ((RexSubQuery) super.visitSubQuery(subquery)).clone(extract(subquery.rel));
             }
             return add(subquery, subquery.getType());
           }

@@ -1,10 +1,10 @@
 package io.phenixdb.planner.rewrite.changes;
 
-import io.phenixdb.planner.logical.convention.PhenixConvention;
 import io.phenixdb.planner.logical.convention.PhenixRel;
 import io.phenixdb.planner.logical.convention.PlanLowering;
 import io.phenixdb.planner.plan.physical.PhysicalPlan;
 import java.util.List;
+import org.apache.calcite.plan.Convention;
 import org.apache.calcite.plan.RelOptCluster;
 import org.apache.calcite.rel.AbstractRelNode;
 import org.apache.calcite.rel.RelWriter;
@@ -24,7 +24,7 @@ final class ChangesRel extends AbstractRelNode implements PhenixRel {
       RelDataType rowType,
       ChangesFunction function,
       List<RexNode> operands) {
-    super(cluster, cluster.traitSetOf(PhenixConvention.INSTANCE));
+    super(cluster, cluster.traitSetOf(Convention.NONE));
     this.rowType = rowType;
     this.function = function;
     this.operands = List.copyOf(operands);

@@ -5,6 +5,7 @@ import io.phenixdb.planner.logical.type.TypeMapping;
 import io.phenixdb.planner.lowering.RelLowering;
 import io.phenixdb.planner.optimizer.adapter.jdbc.Pushdown;
 import io.phenixdb.planner.optimizer.adapter.rpi.KeptVectors;
+import io.phenixdb.planner.optimizer.adapter.text.MatchedColumns;
 import io.phenixdb.planner.optimizer.fact.OperatorFacts;
 import io.phenixdb.planner.optimizer.pass.Passes;
 import io.phenixdb.planner.optimizer.rule.LazySubqueries;
@@ -51,7 +52,8 @@ final class QueryPipeline {
     this.generated = generated;
   }
 
-  PhysicalPlan plan(RelNode query) {
+  PhysicalPlan plan(RelNode bound) {
+    RelNode query = Passes.visit(Rule.MATCHED_COLUMN, bound, new MatchedColumns(context.catalog()));
     if (services.substitute() instanceof QuerySubstitute substitute) {
       return substitute.plan(query, lowering());
     }

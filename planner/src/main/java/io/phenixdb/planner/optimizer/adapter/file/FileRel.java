@@ -1,11 +1,11 @@
 package io.phenixdb.planner.optimizer.adapter.file;
 
 import io.phenixdb.planner.catalog.file.FileTable;
-import io.phenixdb.planner.logical.convention.PhenixConvention;
 import io.phenixdb.planner.logical.convention.PhenixRel;
 import io.phenixdb.planner.logical.convention.PlanLowering;
 import io.phenixdb.planner.plan.physical.PhysicalPlan;
 import java.util.List;
+import org.apache.calcite.plan.Convention;
 import org.apache.calcite.plan.RelOptCluster;
 import org.apache.calcite.rel.AbstractRelNode;
 import org.apache.calcite.rel.RelWriter;
@@ -23,7 +23,7 @@ final class FileRel extends AbstractRelNode implements PhenixRel {
    * @param fields positions of the columns that are read
    */
   FileRel(RelOptCluster cluster, RelDataType rowType, FileTable file, List<Integer> fields) {
-    super(cluster, cluster.traitSetOf(PhenixConvention.INSTANCE));
+    super(cluster, cluster.traitSetOf(Convention.NONE));
     this.rowType = rowType;
     this.file = file;
     this.fields = List.copyOf(fields);

@@ -1,12 +1,12 @@
 package io.phenixdb.planner.optimizer.adapter.jdbc;
 
 import io.phenixdb.planner.catalog.foreign.ForeignQuery;
-import io.phenixdb.planner.logical.convention.PhenixConvention;
 import io.phenixdb.planner.logical.convention.PhenixRel;
 import io.phenixdb.planner.logical.convention.PlanLowering;
 import io.phenixdb.planner.plan.physical.Expression;
 import io.phenixdb.planner.plan.physical.PhysicalPlan;
 import java.util.List;
+import org.apache.calcite.plan.Convention;
 import org.apache.calcite.rel.AbstractRelNode;
 import org.apache.calcite.rel.RelNode;
 import org.apache.calcite.rel.RelWriter;
@@ -26,7 +26,7 @@ final class ForeignRel extends AbstractRelNode implements PhenixRel {
       ForeignQuery query,
       List<Expression> parameters,
       List<Expression> limits) {
-    super(replaced.getCluster(), replaced.getCluster().traitSetOf(PhenixConvention.INSTANCE));
+    super(replaced.getCluster(), replaced.getCluster().traitSetOf(Convention.NONE));
     this.rowType = replaced.getRowType();
     this.rows = rows;
     this.query = query;

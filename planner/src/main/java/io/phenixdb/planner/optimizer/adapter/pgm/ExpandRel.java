@@ -1,6 +1,5 @@
 package io.phenixdb.planner.optimizer.adapter.pgm;
 
-import io.phenixdb.planner.logical.convention.PhenixConvention;
 import io.phenixdb.planner.logical.convention.PhenixRel;
 import io.phenixdb.planner.logical.convention.PlanLowering;
 import io.phenixdb.planner.plan.physical.PhysicalPlan;
@@ -8,6 +7,7 @@ import io.phenixdb.storage.catalog.PropertyGraphDefinition;
 import io.phenixdb.storage.catalog.PropertyGraphDefinition.EdgeTable;
 import io.phenixdb.storage.catalog.TableDefinition;
 import java.util.List;
+import org.apache.calcite.plan.Convention;
 import org.apache.calcite.plan.RelOptCluster;
 import org.apache.calcite.plan.RelOptCost;
 import org.apache.calcite.plan.RelOptPlanner;
@@ -63,7 +63,7 @@ public final class ExpandRel extends SingleRel implements PhenixRel {
 
   /** Edges for each row of {@code input}. */
   public ExpandRel(RelOptCluster cluster, RelNode input, Edges edges) {
-    super(cluster, cluster.traitSetOf(PhenixConvention.INSTANCE), input);
+    super(cluster, cluster.traitSetOf(Convention.NONE), input);
     this.edges = edges;
   }
 

@@ -1,7 +1,6 @@
 package io.phenixdb.planner.optimizer.adapter.pgm;
 
 import io.phenixdb.planner.catalog.builtin.ArrayFunction;
-import io.phenixdb.planner.logical.convention.PhenixConvention;
 import io.phenixdb.planner.logical.convention.PhenixRel;
 import io.phenixdb.planner.logical.convention.PlanLowering;
 import io.phenixdb.planner.plan.physical.Expression;
@@ -11,6 +10,7 @@ import io.phenixdb.storage.column.type.Layout;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import org.apache.calcite.plan.Convention;
 import org.apache.calcite.plan.RelOptCluster;
 import org.apache.calcite.rel.AbstractRelNode;
 import org.apache.calcite.rel.RelWriter;
@@ -32,7 +32,7 @@ public final class GraphAlgorithmRel extends AbstractRelNode implements PhenixRe
       RelDataType rowType,
       GraphAlgorithmFunction function,
       List<RexNode> arguments) {
-    super(cluster, cluster.traitSetOf(PhenixConvention.INSTANCE));
+    super(cluster, cluster.traitSetOf(Convention.NONE));
     this.rowType = rowType;
     this.function = function;
     this.arguments = List.copyOf(arguments);

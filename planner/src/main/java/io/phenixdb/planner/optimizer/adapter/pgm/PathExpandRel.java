@@ -1,6 +1,5 @@
 package io.phenixdb.planner.optimizer.adapter.pgm;
 
-import io.phenixdb.planner.logical.convention.PhenixConvention;
 import io.phenixdb.planner.logical.convention.PhenixRel;
 import io.phenixdb.planner.logical.convention.PlanLowering;
 import io.phenixdb.planner.logical.type.PhenixTypeFactory;
@@ -9,6 +8,7 @@ import io.phenixdb.planner.plan.physical.PhysicalPlan;
 import io.phenixdb.planner.rewrite.graph.PathExpandFunction;
 import io.phenixdb.storage.index.pgm.path.PathSearch;
 import java.util.List;
+import org.apache.calcite.plan.Convention;
 import org.apache.calcite.plan.RelOptCluster;
 import org.apache.calcite.plan.RelOptCost;
 import org.apache.calcite.plan.RelOptPlanner;
@@ -56,7 +56,7 @@ public final class PathExpandRel extends SingleRel implements PhenixRel {
   /** Paths for each row of {@code input}. */
   public PathExpandRel(
       RelOptCluster cluster, RelNode input, PathExpandFunction function, Ends ends) {
-    super(cluster, cluster.traitSetOf(PhenixConvention.INSTANCE), input);
+    super(cluster, cluster.traitSetOf(Convention.NONE), input);
     this.function = function;
     this.ends = ends;
   }

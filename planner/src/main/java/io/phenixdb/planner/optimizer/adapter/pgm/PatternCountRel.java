@@ -1,11 +1,11 @@
 package io.phenixdb.planner.optimizer.adapter.pgm;
 
-import io.phenixdb.planner.logical.convention.PhenixConvention;
 import io.phenixdb.planner.logical.convention.PhenixRel;
 import io.phenixdb.planner.logical.convention.PlanLowering;
 import io.phenixdb.planner.plan.physical.PhysicalPlan;
 import java.util.ArrayList;
 import java.util.List;
+import org.apache.calcite.plan.Convention;
 import org.apache.calcite.plan.RelOptCluster;
 import org.apache.calcite.plan.RelTraitSet;
 import org.apache.calcite.rel.AbstractRelNode;
@@ -33,7 +33,7 @@ public final class PatternCountRel extends AbstractRelNode implements PhenixRel 
       RelDataType rowType,
       List<JoinPattern> patterns,
       List<RelNode> inputs) {
-    super(cluster, cluster.traitSetOf(PhenixConvention.INSTANCE));
+    super(cluster, cluster.traitSetOf(Convention.NONE));
     this.rowType = rowType;
     this.patterns = List.copyOf(patterns);
     this.inputs = List.copyOf(inputs);

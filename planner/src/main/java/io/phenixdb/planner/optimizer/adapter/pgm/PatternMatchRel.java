@@ -1,11 +1,11 @@
 package io.phenixdb.planner.optimizer.adapter.pgm;
 
-import io.phenixdb.planner.logical.convention.PhenixConvention;
 import io.phenixdb.planner.logical.convention.PhenixRel;
 import io.phenixdb.planner.logical.convention.PlanLowering;
 import io.phenixdb.planner.plan.physical.PhysicalPlan;
 import java.util.ArrayList;
 import java.util.List;
+import org.apache.calcite.plan.Convention;
 import org.apache.calcite.plan.RelOptCluster;
 import org.apache.calcite.plan.RelTraitSet;
 import org.apache.calcite.rel.AbstractRelNode;
@@ -40,7 +40,7 @@ public final class PatternMatchRel extends AbstractRelNode implements PhenixRel 
       List<Integer> outputs,
       List<RelNode> inputs,
       double rows) {
-    super(cluster, cluster.traitSetOf(PhenixConvention.INSTANCE));
+    super(cluster, cluster.traitSetOf(Convention.NONE));
     this.rowType = rowType;
     this.pattern = pattern;
     this.outputs = List.copyOf(outputs);

@@ -1,12 +1,12 @@
 package io.phenixdb.planner.optimizer.adapter.pgm;
 
-import io.phenixdb.planner.logical.convention.PhenixConvention;
 import io.phenixdb.planner.logical.convention.PhenixRel;
 import io.phenixdb.planner.logical.convention.PlanLowering;
 import io.phenixdb.planner.plan.physical.PhysicalPlan;
 import io.phenixdb.planner.rewrite.graph.PathExpandFunction;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
+import org.apache.calcite.plan.Convention;
 import org.apache.calcite.plan.RelOptCluster;
 import org.apache.calcite.rel.AbstractRelNode;
 import org.apache.calcite.rel.RelWriter;
@@ -19,7 +19,7 @@ public final class UnboundPathRel extends AbstractRelNode implements PhenixRel {
 
   /** The paths of a function. */
   public UnboundPathRel(RelOptCluster cluster, RelDataType rowType, PathExpandFunction function) {
-    super(cluster, cluster.traitSetOf(PhenixConvention.INSTANCE));
+    super(cluster, cluster.traitSetOf(Convention.NONE));
     this.rowType = rowType;
     this.function = function;
   }

@@ -1,6 +1,5 @@
 package io.phenixdb.planner.optimizer.adapter.rpi;
 
-import io.phenixdb.planner.logical.convention.PhenixConvention;
 import io.phenixdb.planner.logical.convention.PhenixRel;
 import io.phenixdb.planner.logical.convention.PlanLowering;
 import io.phenixdb.planner.logical.convention.Rewrites;
@@ -18,6 +17,7 @@ import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import org.apache.calcite.plan.Convention;
 import org.apache.calcite.plan.RelOptCluster;
 import org.apache.calcite.plan.RelOptCost;
 import org.apache.calcite.plan.RelOptPlanner;
@@ -83,7 +83,7 @@ public final class VectorSearchRel extends SingleRel implements PhenixRel {
       AccessPath path,
       Search search,
       @Nullable NullOrder ranked) {
-    super(cluster, cluster.traitSetOf(PhenixConvention.INSTANCE), input);
+    super(cluster, cluster.traitSetOf(Convention.NONE), input);
     this.path = path;
     this.search = search;
     this.ranked = ranked;

@@ -1,7 +1,6 @@
 package io.phenixdb.planner.optimizer.adapter.segment;
 
 import io.phenixdb.planner.catalog.statistics.Corrections;
-import io.phenixdb.planner.logical.convention.PhenixConvention;
 import io.phenixdb.planner.logical.convention.PhenixRel;
 import io.phenixdb.planner.logical.convention.PlanLowering;
 import io.phenixdb.planner.logical.table.Scans;
@@ -10,6 +9,7 @@ import io.phenixdb.planner.plan.physical.RowFacts;
 import io.phenixdb.storage.engine.read.ScanRequest;
 import java.util.List;
 import java.util.function.Function;
+import org.apache.calcite.plan.Convention;
 import org.apache.calcite.plan.RelOptCluster;
 import org.apache.calcite.plan.RelOptCost;
 import org.apache.calcite.plan.RelOptPlanner;
@@ -32,7 +32,7 @@ public final class SegmentScan extends AbstractRelNode implements PhenixRel {
 
   /** A scan of an access path. */
   public SegmentScan(RelOptCluster cluster, AccessPath path) {
-    super(cluster, cluster.traitSetOf(PhenixConvention.INSTANCE));
+    super(cluster, cluster.traitSetOf(Convention.NONE));
     this.path = path;
   }
 

@@ -1,7 +1,6 @@
 package io.phenixdb.planner.optimizer.adapter.text;
 
 import io.phenixdb.planner.catalog.builtin.SearchFunction;
-import io.phenixdb.planner.logical.convention.Rewrites;
 import io.phenixdb.planner.logical.rel.OptimizerBarrier;
 import io.phenixdb.planner.optimizer.estimate.ColumnOrigins;
 import io.phenixdb.planner.optimizer.selectivity.KnownColumn;
@@ -17,6 +16,7 @@ import java.util.List;
 import java.util.stream.Collectors;
 import org.apache.calcite.rel.RelHomogeneousShuttle;
 import org.apache.calcite.rel.RelNode;
+import org.apache.calcite.rel.core.Correlate;
 import org.apache.calcite.rel.core.Filter;
 import org.apache.calcite.rel.core.Join;
 import org.apache.calcite.rel.core.Project;
@@ -25,6 +25,8 @@ import org.apache.calcite.rex.RexBuilder;
 import org.apache.calcite.rex.RexCall;
 import org.apache.calcite.rex.RexInputRef;
 import org.apache.calcite.rex.RexNode;
+import org.apache.calcite.rex.RexShuttle;
+import org.apache.calcite.rex.RexSubQuery;
 import org.apache.calcite.rex.RexUtil;
 import org.apache.calcite.sql.type.SqlTypeName;
 import org.jspecify.annotations.Nullable;
@@ -45,7 +47,19 @@ public final class MatchedColumns extends RelHomogeneousShuttle {
   public RelNode visit(RelNode other) {
     RelNode rel = super.visit(other);
     return rel.accept(
-        Rewrites.calls(call -> MatchCall.isScore(call) ? withIndex(call, rel) : null));
+        new RexShuttle() {
+          @Override
+          public RexNode visitCall(RexCall call) {
+            return MatchCall.isScore(call) ? withIndex(call, rel) : super.visitCall(call);
+          }
+
+          @Override
+          public RexNode visitSubQuery(RexSubQuery subquery) {
+            RexSubQuery visited = (RexSubQuery) super.visitSubQuery(subquery);
+            RelNode plan = visited.rel.accept(MatchedColumns.this);
+            return plan.equals(visited.rel) ? visited : visited.clone(plan);
+          }
+        });
   }
 
   private RexNode withIndex(RexCall call, RelNode rel) {
@@ -104,7 +118,7 @@ public final class MatchedColumns extends RelHomogeneousShuttle {
               : null;
       case Filter filter -> origin(filter.getInput(), field);
       case OptimizerBarrier barrier -> origin(barrier.getInput(), field);
-      case Join join -> origin(join, RexInputRef.of(field, join.getRowType()));
+      case Join _, Correlate _ -> origin(rel, RexInputRef.of(field, rel.getRowType()));
       case Union union when union.getInputs().size() == 2 ->
           presentOf(origin(union.getInput(0), field), origin(union.getInput(1), field));
       default -> null;

@@ -1,6 +1,5 @@
 package io.phenixdb.planner.optimizer.adapter.text;
 
-import io.phenixdb.planner.logical.convention.PhenixConvention;
 import io.phenixdb.planner.logical.convention.PhenixRel;
 import io.phenixdb.planner.logical.convention.PlanLowering;
 import io.phenixdb.planner.optimizer.adapter.segment.AccessPath;
@@ -10,6 +9,7 @@ import io.phenixdb.planner.plan.physical.PhysicalPlan;
 import io.phenixdb.planner.plan.physical.TextQueryPlan;
 import java.math.BigDecimal;
 import java.util.Objects;
+import org.apache.calcite.plan.Convention;
 import org.apache.calcite.plan.RelOptCluster;
 import org.apache.calcite.plan.RelOptCost;
 import org.apache.calcite.plan.RelOptPlanner;
@@ -51,7 +51,7 @@ public final class TextSearchRel extends AbstractRelNode implements PhenixRel {
    * @param best null for all rows that match
    */
   TextSearchRel(RelOptCluster cluster, AccessPath path, MatchCall match, @Nullable Best best) {
-    super(cluster, cluster.traitSetOf(PhenixConvention.INSTANCE));
+    super(cluster, cluster.traitSetOf(Convention.NONE));
     this.path = path;
     this.match = match;
     this.best = best;
