@@ -1,15 +1,14 @@
 package io.phenixdb.torture.sql;
 
-import io.phenixdb.sqltests.random.RandomQueryCampaign;
+import io.phenixdb.sqltests.judge.Report;
+import io.phenixdb.sqltests.judge.Search;
+import io.phenixdb.sqltests.judge.Setup;
 import io.phenixdb.torture.campaign.Campaign;
 import io.phenixdb.torture.campaign.Tally;
 import java.nio.file.Path;
-import java.sql.SQLException;
 
-/** Random queries whose answers are compared with those of H2, of parts, and without indexes. */
+/** Generated statements over one random schema, compared with the reference evaluator. */
 final class RandomQueriesCampaign implements Campaign {
-  private static final int QUERIES_A_CASE = 8_000;
-
   @Override
   public String name() {
     return "random-queries";
@@ -17,15 +16,15 @@ final class RandomQueriesCampaign implements Campaign {
 
   @Override
   public String description() {
-    return "random queries against H2, partitioning, and the same tables without indexes";
+    return "generated statements against the reference evaluator";
   }
 
   @Override
-  public void run(long seed, Path work, Tally tally) throws SQLException {
-    RandomQueryCampaign.Outcome outcome = new RandomQueryCampaign(seed).run(QUERIES_A_CASE);
-    tally.count("queries", outcome.queries());
-    tally.count("compared", outcome.compared());
-    tally.count("refused by the oracle", outcome.refused());
-    outcome.findings().forEach(finding -> tally.fail("WRONG", finding.toString()));
+  public void run(long seed, Path work, Tally tally) {
+    Report report = new Report();
+    new Search(report, Search.USUAL_REPLAYS).run(Setup.of(seed, null), seed);
+    tally.count("queries", report.count(Report.STATEMENTS, Report.QUERIES));
+    tally.count("compared", report.count(Report.VERDICTS, Report.RIGHT));
+    report.findings().forEach(finding -> tally.fail("WRONG", finding));
   }
 }

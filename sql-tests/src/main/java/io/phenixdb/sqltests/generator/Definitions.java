@@ -1,0 +1,240 @@
+package io.phenixdb.sqltests.generator;
+
+import java.util.ArrayList;
+import java.util.EnumSet;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.IntStream;
+
+/**
+ * Draws a schema: tables, indexes, views, functions, triggers, a graph and row policies. Used once.
+ */
+final class Definitions {
+  /** Policies hide the rows whose id is a multiple of this. */
+  static final int HIDDEN_MODULUS = 4;
+
+  private final Grammar grammar;
+  private final Draw draw;
+  private final Schema schema;
+  private final List<Sql> statements = new ArrayList<>();
+
+  Definitions(Grammar grammar) {
+    this.grammar = grammar;
+    this.draw = grammar.draw();
+    this.schema = grammar.schema();
+  }
+
+  List<Sql> statements() {
+    boolean withPolicies = draw.chance(25);
+    add("CREATE TYPE mood AS ENUM ('sad', 'fine', 'happy', 'calm')");
+    StoredTables tables = new StoredTables(draw, schema);
+    IntStream.range(0, draw.number(3, 4))
+        .forEach(_ -> statements.addAll(tables.next(withPolicies)));
+    List<Table> stored = List.copyOf(schema.tables);
+    stored.forEach(this::addFeatures);
+    addGraph();
+    // The owner of a view sees all rows, so views must not read the secrets.
+    schema.tables.replaceAll(table -> without(Table.Trait.POLICY, table));
+    IntStream.range(0, draw.number(0, 2)).forEach(this::addView);
+    IntStream.range(0, stored.size()).forEach(i -> schema.tables.set(i, stored.get(i)));
+    IntStream.range(0, draw.number(0, 3)).forEach(this::addFunction);
+    if (withPolicies) {
+      addPolicies();
+    }
+    return statements;
+  }
+
+  private void add(String template, Object... parts) {
+    statements.add(Sql.of(template, parts));
+  }
+
+  /** A statement that changes no result, and that PostgreSQL does not get. */
+  private void addOwn(String template, Object... parts) {
+    statements.add(Sql.of(template, parts).inPostgres(null));
+  }
+
+  private static Table without(Table.Trait trait, Table table) {
+    Set<Table.Trait> traits = new HashSet<>(table.traits());
+    traits.remove(trait);
+    return new Table(table.name(), table.fields(), traits);
+  }
+
+  private void addFeatures(Table table) {
+    String name = table.name();
+    draw.times(0, 4, () -> index(table))
+        .forEach(index -> addOwn("CREATE INDEX ON {} {}", name, index));
+    if (table.has(Table.Trait.VECTORS)) {
+      draw.some(List.of("EUCLIDEAN", "DOT"), 0, 2)
+          .forEach(metric ->
+              addOwn(
+                  "CREATE VECTOR INDEX {}_{} ON {} (e) DISTANCE {} WITH TARGET ACCURACY 100",
+                  name,
+                  metric,
+                  name,
+                  metric));
+    }
+    if (table.has(Table.Trait.DOCUMENTS)) {
+      addOwn("CREATE FULLTEXT INDEX ON {} (body)", name);
+    }
+    if (table.has(Table.Trait.HISTORY)) {
+      addOwn("ALTER TABLE {} ADD SYSTEM VERSIONING", name);
+      add("UPDATE {} SET a = a + 1 WHERE id % 3 = 0", name);
+    }
+    if (table.has(Table.Trait.TRIGGER)) {
+      add(
+          "CREATE FUNCTION {}_change() RETURNS TRIGGER LANGUAGE plpgsql AS $$ BEGIN"
+              + " IF NEW.a = 3 THEN RETURN NULL; END IF; NEW.a := NEW.a % 5; RETURN NEW; END $$",
+          name);
+      add(
+          "CREATE TRIGGER change BEFORE INSERT OR UPDATE ON {} FOR EACH ROW EXECUTE FUNCTION {}_change()",
+          name,
+          name);
+    }
+  }
+
+  private Sql index(Table table) {
+    List<Table.Field> fields = draw.some(table.fields(), 1, draw.chance(60) ? 1 : 3);
+    Table.Field first = fields.getFirst();
+    if (List.of(Type.INTS, Type.TEXTS, Type.JSONB, Type.RANGE).contains(first.type())
+        && draw.chance(70)) {
+      return Sql.of("USING {} ({})", first.type() == Type.RANGE ? "gist" : "gin", first.name());
+    }
+    List<Form> forms =
+        Form.ALL.stream().filter(form -> form.operands().equals(List.of(first.type()))).toList();
+    Sql keys =
+        !forms.isEmpty() && draw.chance(20)
+            ? Sql.of("({})", draw.of(forms).applied(List.of(Sql.of(first.name()))))
+            : Sql.list(
+                fields.stream()
+                    .map(field -> Sql.of("{}{}", field.name(), draw.sometimes(20, " DESC")))
+                    .toList());
+    return Sql.of(
+        "({}){}",
+        keys,
+        draw.sometimes(20, " WHERE a " + draw.of("IS NOT NULL", "> 1", "= 1", "<= 2")));
+  }
+
+  private void addGraph() {
+    String key = Patterns.key(schema.tables.get(1));
+    Set<Type> refused =
+        EnumSet.of(
+            Type.CITEXT, Type.INTERVAL, Type.INTS, Type.TEXTS, Type.JSONB, Type.RANGE, Type.INET);
+    if (schema.tables.getFirst().fields().stream()
+        .anyMatch(field -> field.name().equals(key) && refused.contains(field.type()))) {
+      return;
+    }
+    addOwn(
+        "CREATE PROPERTY GRAPH net VERTEX TABLES (t0 KEY ({})) EDGE TABLES (t1 KEY (id)"
+            + " SOURCE KEY (r0) REFERENCES t0 ({}) DESTINATION KEY (r1) REFERENCES t0 ({}))",
+        key,
+        key,
+        key);
+    schema.hasGraph = true;
+  }
+
+  /** A query for a stored definition, which all oracles must read alike. */
+  private Relation portableQuery(Scope scope) {
+    while (true) {
+      draw.begin(1);
+      Relation query = grammar.selects().of(scope, List.of());
+      Rendering postgres = Rendering.of(query.sql(), Rendering.Reader.POSTGRES, Map.of());
+      if (postgres
+          .text()
+          .equals(Rendering.of(query.sql(), Rendering.Reader.ENGINE, Map.of()).text())) {
+        return query;
+      }
+    }
+  }
+
+  private void addView(int number) {
+    Table table = draw.of(schema.tables);
+    String name = "view" + number;
+    if (draw.chance(35)) {
+      add(
+          "CREATE VIEW {} AS SELECT * FROM {} WHERE id % 2 = 0 UNION ALL SELECT * FROM {} WHERE a > 1",
+          name, table.name(), table.name());
+      List<Table.Field> fields =
+          table.fields().stream()
+              .map(field -> new Table.Field(field.name(), field.type(), field.link(), false))
+              .toList();
+      schema.views.add(
+          new Table(
+              name,
+              fields,
+              table.has(Table.Trait.VECTORS) ? Set.of(Table.Trait.VECTORS) : Set.of()));
+    } else {
+      Relation query = portableQuery(Scope.EMPTY);
+      add(
+          "CREATE VIEW {}{} AS {}",
+          name,
+          draw.sometimes(20, " WITH (security_barrier)"),
+          query.sql());
+      schema.views.add(Table.of(name, query.types()));
+    }
+  }
+
+  private void addFunction(int number) {
+    String name = "f" + number;
+    Table table = draw.of(schema.tables);
+    Table.Field field = draw.of(table.fields());
+    Type type = field.type();
+    String head = "CREATE FUNCTION " + name + "(arg " + type.sql() + ") RETURNS ";
+    // PostgreSQL ignores the length of a parameter.
+    if (type == Type.CHAR || type == Type.DECIMAL || draw.chance(40)) {
+      String count =
+          "(SELECT CAST(count(*) AS INT) FROM "
+              + table.name()
+              + " WHERE "
+              + field.name()
+              + " <= arg)";
+      String body =
+          draw.of(
+              "sql STABLE AS $$ SELECT " + count,
+              "plpgsql STABLE AS $$ BEGIN RETURN " + count + "; END");
+      add("{}INT LANGUAGE {} $$", head, body);
+      schema.routines.add(new Schema.Routine(name, type, List.of(Type.INT), Schema.Kind.VALUE));
+      return;
+    }
+    boolean sorted = draw.chance(70);
+    add(
+        "{}TABLE (c0 INT, c1 INT) LANGUAGE sql STABLE AS $$ SELECT id, a FROM {} WHERE {} {} arg{} $$",
+        head,
+        table.name(),
+        field.name(),
+        grammar.conditions().operator(),
+        sorted ? " ORDER BY a DESC, id" + draw.of("", " LIMIT 3") : "");
+    schema.routines.add(
+        new Schema.Routine(
+            name,
+            type,
+            List.of(Type.INT, Type.INT),
+            sorted ? Schema.Kind.SORTED_ROWS : Schema.Kind.ROWS));
+  }
+
+  private void addPolicies() {
+    addOwn("CREATE ROLE reader");
+    add("GRANT ALL ON ALL TABLES IN SCHEMA public TO reader");
+    if (schema.hasGraph) {
+      addOwn("GRANT SELECT ON PROPERTY GRAPH net TO reader");
+    }
+    String visible = "id % " + HIDDEN_MODULUS + " <> 0";
+    add(
+        "CREATE TABLE allowed AS SELECT id FROM generate_series(-9, 70) AS g (id) WHERE {}",
+        visible);
+    add("GRANT SELECT ON allowed TO reader");
+    for (Table table : schema.tables) {
+      if (table.has(Table.Trait.POLICY)) {
+        // A path cannot read a table whose policy has a subquery.
+        boolean subquery =
+            draw.chance(schema.hasGraph && schema.tables.indexOf(table) < 2 ? 0 : 40);
+        add("ALTER TABLE {} ENABLE ROW LEVEL SECURITY", table.name());
+        add(
+            "CREATE POLICY own ON {} USING ({})",
+            table.name(),
+            subquery ? "id IN (SELECT id FROM allowed)" : visible);
+      }
+    }
+  }
+}

@@ -1,0 +1,190 @@
+package io.phenixdb.sqltests.generator;
+
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * Draws graph patterns over the first two tables. Each has an equivalent in standard SQL for the
+ * oracles, so that they do not share the expansion of patterns with the engine.
+ */
+record Patterns(Grammar grammar, Draw draw) {
+  /** An edge between two variables, as a pattern and as the condition of a join. */
+  private record Hop(String arrow, String condition) {}
+
+  private Table vertices() {
+    return grammar.schema().tables.get(0);
+  }
+
+  private Table edges() {
+    return grammar.schema().tables.get(1);
+  }
+
+  /** The column of the vertices that edges refer to. */
+  static String key(Table edges) {
+    return edges.fields().stream()
+        .filter(field -> field.name().equals("r0"))
+        .findFirst()
+        .orElseThrow()
+        .link()
+        .substring(3);
+  }
+
+  Relation of(Scope scope) {
+    return switch (draw.number(0, 14)) {
+      case 0 ->
+          vertices().has(Table.Trait.POLICY) || edges().has(Table.Trait.POLICY)
+              ? fixed(scope)
+              : degrees();
+      case 1, 2, 3, 4, 5, 6 -> fixed(scope);
+      default -> quantified(scope);
+    };
+  }
+
+  private Hop hop(String from, String edge, String to) {
+    String forward =
+        "(%2$s.r0 = %1$s.%4$s AND %2$s.r1 = %3$s.%4$s)".formatted(from, edge, to, key(edges()));
+    String backward =
+        "(%2$s.r1 = %1$s.%4$s AND %2$s.r0 = %3$s.%4$s)".formatted(from, edge, to, key(edges()));
+    return switch (draw.number(0, 3)) {
+      case 0 -> new Hop("<-[{}]-", backward);
+      case 1 -> new Hop("-[{}]-", "(" + forward + " OR " + backward + ")");
+      default -> new Hop("-[{}]->", forward);
+    };
+  }
+
+  /** A condition without subqueries, or TRUE. */
+  private Sql condition(int percent, List<Column> columns, Scope scope) {
+    Scope own = new Scope(columns, scope.outer(), List.of(), false);
+    return !draw.chance(percent)
+        ? Sql.TRUE
+        : !scope.outer().isEmpty() && draw.chance(50)
+            ? grammar.conditions().link(columns, scope.outer(), false)
+            : draw.withoutSubqueries(() -> grammar.conditions().of(own, 1));
+  }
+
+  /** A chain of up to three edges, which may end at its start. */
+  private Relation fixed(Scope scope) {
+    String start = draw.alias("v");
+    List<Column> columns = new ArrayList<>(vertices().columns(start));
+    Sql first = condition(50, columns, scope);
+    List<Sql> pattern = new ArrayList<>(List.of(Sql.of("({} WHERE {})", start, first)));
+    List<Sql> joins = new ArrayList<>(List.of(Sql.of("t0 AS {}", start)));
+    int length = draw.number(1, 3);
+    boolean cycle = draw.chance(35);
+    boolean showsEdges = !cycle && draw.chance(60);
+    String from = start;
+    for (int i = 1; i <= length; i++) {
+      boolean closes = cycle && i == length;
+      String edge = draw.alias("e");
+      String to = closes ? start : draw.alias("v");
+      Hop hop = hop(from, edge, to);
+      Sql onEdge = condition(15, edges().columns(edge), scope);
+      Sql arrow =
+          Sql.of(
+              hop.arrow(),
+              onEdge.equals(Sql.TRUE) ? Sql.of(edge) : Sql.of("{} WHERE {}", edge, onEdge));
+      pattern.add(Sql.of("{}({})", arrow, to));
+      String touches =
+          "%1$s.r0 = %2$s.%3$s OR %1$s.r1 = %2$s.%3$s".formatted(edge, from, key(edges()));
+      joins.add(
+          Sql.of(
+              " JOIN t1 AS {} ON ({}) AND {}", edge, closes ? hop.condition() : touches, onEdge));
+      if (!closes) {
+        joins.add(Sql.of(" JOIN t0 AS {} ON {}", to, hop.condition()));
+        columns.addAll(vertices().columns(to));
+      }
+      columns.addAll(showsEdges ? edges().columns(edge) : List.of());
+      from = to;
+    }
+    List<Column> outputs =
+        draw.some(
+            draw.chance(50)
+                ? columns
+                : columns.stream()
+                    .filter(each -> each.link().equals("t0." + key(edges())))
+                    .toList(),
+            1,
+            3);
+    Sql items = Relation.items(outputs.stream().map(Column::sql).toList());
+    Sql last = condition(25, columns, scope);
+    Sql own =
+        Sql.of(
+            "SELECT * FROM GRAPH_TABLE (net MATCH {} WHERE {} COLUMNS ({}))",
+            Sql.joined("", pattern),
+            last,
+            items);
+    Sql plain =
+        Sql.of("SELECT {} FROM {} WHERE {} AND {}", items, Sql.joined("", joins), first, last);
+    return new Relation(own.meaning(plain), outputs.stream().map(Column::type).toList());
+  }
+
+  /** A repeated edge. Its equivalent enumerates walks by a recursive query. */
+  private Relation quantified(Scope scope) {
+    Hop hop = hop("vx", "ve", "vy");
+    int least = draw.number(0, 2);
+    int most = draw.number(Math.max(1, least), 3);
+    String selector = draw.of("", "", "", "ANY SHORTEST", "ALL SHORTEST");
+    String mode = draw.of("", "", "TRAIL", "ACYCLIC");
+    Sql start = condition(70, vertices().columns("va"), scope);
+    Sql end = condition(25, vertices().columns("vb"), scope);
+    List<Column> ends = Scope.concat(vertices().columns("vx"), vertices().columns("vy"));
+    Sql onEdge = condition(25, edges().columns("ve"), Scope.EMPTY);
+    Sql onStep =
+        draw.chance(20)
+            ? grammar.conditions().link(vertices().columns("vx"), vertices().columns("vy"), false)
+            : condition(25, ends, Scope.EMPTY);
+    Sql arrow =
+        Sql.of(hop.arrow(), onEdge.equals(Sql.TRUE) ? Sql.of("ve") : Sql.of("ve WHERE {}", onEdge));
+    Sql own =
+        Sql.of(
+            "SELECT * FROM GRAPH_TABLE (net MATCH p = {} {} (va WHERE {}){}{}(vb WHERE {})"
+                + " COLUMNS (va.id AS c0, vb.id AS c1, CAST(PATH_LENGTH(p) AS INT) AS c2))",
+            selector,
+            mode,
+            start,
+            onStep.equals(Sql.TRUE) ? arrow : Sql.of("((vx){}(vy) WHERE {})", arrow, onStep),
+            "{" + least + "," + most + "}",
+            end);
+    Sql walks =
+        Sql.of(
+            "WITH RECURSIVE walk (s, d, n, es, vs) AS (SELECT va.id, va.id, 0, ARRAY[-99], ARRAY[va.id] FROM t0 AS va WHERE {}"
+                + " UNION ALL SELECT w.s, h.d, w.n + 1, w.es || h.e, w.vs || h.d FROM walk AS w JOIN"
+                + " (SELECT vx.id AS s, ve.id AS e, vy.id AS d FROM t0 AS vx JOIN t1 AS ve ON {} JOIN t0 AS vy ON {} WHERE {} AND {}) AS h"
+                + " ON h.s = w.d WHERE w.n < {}{})",
+            start,
+            "vx.%1$s = ve.r0 OR vx.%1$s = ve.r1".formatted(key(edges())),
+            hop.condition(),
+            onEdge,
+            onStep,
+            most,
+            mode.isEmpty()
+                ? ""
+                : mode.equals("TRAIL") ? " AND h.e <> ALL (w.es)" : " AND h.d <> ALL (w.vs)");
+    Sql plain =
+        Sql.of(
+            "{} SELECT {}s AS c0, d AS c1, n AS c2 FROM (SELECT w.s, w.d, w.n, min(w.n) OVER (PARTITION BY w.s, w.d) AS shortest"
+                + " FROM walk AS w JOIN t0 AS vb ON vb.id = w.d WHERE w.n >= {} AND {}) AS paths{}",
+            walks,
+            selector.startsWith("ANY") ? "DISTINCT " : "",
+            least,
+            end,
+            selector.isEmpty() ? "" : " WHERE n = shortest");
+    return new Relation(own.meaning(plain), List.of(Type.INT, Type.INT, Type.INT));
+  }
+
+  private Relation degrees() {
+    String key = key(edges());
+    Sql own =
+        Sql.of(
+            "SELECT v.id AS c0, CAST(d.degree AS BIGINT) AS c1 FROM TABLE(DEGREE(GRAPH => 'net', DIRECTION => 'OUT')) AS d"
+                + " JOIN t0 AS v ON v.{} = d.{}",
+            key,
+            key);
+    Sql plain =
+        Sql.of(
+            "SELECT v.id AS c0, (SELECT count(*) FROM t1 AS e JOIN t0 AS d ON e.r1 = d.{} WHERE e.r0 = v.{}) AS c1 FROM t0 AS v",
+            key,
+            key);
+    return new Relation(own.meaning(plain), List.of(Type.INT, Type.BIGINT));
+  }
+}

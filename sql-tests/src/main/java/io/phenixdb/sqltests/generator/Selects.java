@@ -1,0 +1,191 @@
+package io.phenixdb.sqltests.generator;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Supplier;
+
+/** Draws single SELECT blocks. */
+record Selects(Grammar grammar, Draw draw) {
+  /**
+   * The clauses from FROM to HAVING.
+   *
+   * @param scope what the select list can read
+   * @param featured aggregates and window functions, which the select list should show
+   * @param sorted whether the rows still have the order of a subquery
+   */
+  private record Body(Sql sql, Scope scope, List<Column> featured, boolean sorted) {}
+
+  /** A block with columns of the wanted types, or of any types if none are given. */
+  Relation of(Scope outer, List<Type> wanted) {
+    Sources.From from = grammar.sources().of(outer);
+    Body body = filtered(from, outer);
+    if (draw.chance(from.sorted() ? 35 : 22)) {
+      body = grouped(body, !from.sorted() && draw.chance(80));
+    }
+    if (draw.chance(18)) {
+      body = withWindows(body);
+    }
+    return finished(body, items(body, wanted));
+  }
+
+  /** A subquery that has at most one row, unless the scope allows errors. */
+  Sql scalar(Type type, Scope outer) {
+    Sources.From from = grammar.sources().of(outer);
+    List<Column> keys =
+        from.columns().stream().filter(each -> each.role() == Column.Role.KEY).toList();
+    Body body = filtered(from, outer);
+    Sql last = Sql.NOTHING;
+    if (draw.chance(45)) {
+      body = grouped(body, false);
+    } else if (outer.mayFail() && !keys.isEmpty() && draw.chance(50)) {
+      Sql link = grammar.conditions().link(keys, outer.outer(), true);
+      body =
+          new Body(Sql.of(" FROM {} WHERE {}", from.sql(), link), body.scope(), List.of(), false);
+    } else {
+      Sql order =
+          from.sorted() && draw.chance(70)
+              ? Sql.NOTHING
+              : summaries().orderBy(sortKeys(body), body.scope());
+      last = Sql.of("{} LIMIT 1{}", order, draw.sometimes(10, " OFFSET 1"));
+    }
+    return Sql.of("(SELECT {}{}{})", items(body, List.of(type)).getFirst().sql(), body.sql(), last);
+  }
+
+  private Summaries summaries() {
+    return new Summaries(grammar, draw);
+  }
+
+  private Body filtered(Sources.From from, Scope outer) {
+    Scope scope = outer.with(from.columns());
+    Sql where = from.sorted() && draw.chance(50) ? Sql.NOTHING : grammar.conditions().where(scope);
+    return new Body(Sql.of(" FROM {}{}", from.sql(), where), scope, List.of(), from.sorted());
+  }
+
+  private Body grouped(Body input, boolean withKeys) {
+    Scope rows = input.scope();
+    List<Column> keys =
+        withKeys
+            ? draw.some(rows.own(), 1, draw.chance(70) ? 1 : 3).stream()
+                .map(Selects::asKey)
+                .toList()
+            : List.of();
+    List<Column> calls = new ArrayList<>(draw.times(1, 2, () -> summaries().aggregate(rows)));
+    if (input.sorted() && !withKeys && summaries().inInputOrder(rows) instanceof Column list) {
+      calls = new ArrayList<>(List.of(list));
+    }
+    Sql list = Sql.joined(", ", keys.stream().map(Column::sql).toList());
+    Sql groupBy = withKeys ? Sql.of(" GROUP BY {}", list) : Sql.NOTHING;
+    if (withKeys && draw.chance(20)) {
+      String sets =
+          draw.of("ROLLUP ({})", "ROLLUP ({})", "CUBE ({})", "GROUPING SETS (({}), (), ())");
+      groupBy = Sql.of(" GROUP BY " + sets, list).or(groupBy);
+      calls.add(Column.computed(Sql.of("CAST(grouping({}) AS INT)", list), Type.INT));
+    }
+    Scope groups = rows.with(Scope.concat(keys, calls));
+    Sql having =
+        draw.sometimes(
+            withKeys ? 25 : 8,
+            () -> Sql.of(" HAVING {}", grammar.conditions().of(groups.failing(false), 1)));
+    // Without an aggregate, the block would not be a single group.
+    Sql single = withKeys ? Sql.NOTHING : Sql.of(" GROUP BY ()").optional();
+    return new Body(Sql.of("{}{}{}{}", input.sql(), groupBy, single, having), groups, calls, false);
+  }
+
+  private static Column asKey(Column column) {
+    return column.isName()
+        ? new Column(column.sql(), column.type(), column.link(), Column.Role.KEY)
+        : new Column(new Sql.Fixed(column.sql()), column.type(), "", column.role());
+  }
+
+  private Body withWindows(Body input) {
+    List<Column> windows =
+        draw.times(1, 2, () -> summaries().window(input.scope(), input.sorted()));
+    return new Body(
+        input.sql(),
+        input.scope().with(Scope.concat(input.scope().own(), windows)),
+        windows,
+        false);
+  }
+
+  private List<Column> items(Body body, List<Type> wanted) {
+    if (wanted.isEmpty()) {
+      List<Column> others =
+          draw.times(
+              body.featured().isEmpty() ? 1 : 0, 3, () -> grammar.values().any(body.scope()));
+      return Scope.concat(others, body.featured()).stream()
+          .map(item -> typed(item.sql(), item.type()))
+          .toList();
+    }
+    return wanted.stream().map(type -> typed(item(body, type), type)).toList();
+  }
+
+  private static Column typed(Sql item, Type type) {
+    return Column.computed(item.or(type.nullValue()), type);
+  }
+
+  private Sql item(Body body, Type type) {
+    for (Column column : draw.shuffled(body.featured())) {
+      if (column.type() == type) {
+        return column.sql();
+      }
+      if (type == Type.INT && column.type() == Type.BIGINT) {
+        return type.cast(column.sql());
+      }
+      if (type == Type.INT && column.type() == Type.INTS) {
+        return Sql.of("({})[{}]", column.sql(), draw.number(1, 2));
+      }
+    }
+    return grammar.values().of(type, body.scope());
+  }
+
+  /** Often a rank or a unique column first, which an index can serve. */
+  private List<Column> sortKeys(Body body) {
+    List<Column> columns = body.scope().own();
+    List<Column> ranks = columns.stream().filter(Column::isRank).toList();
+    List<Column> unique = columns.stream().filter(each -> each.role() == Column.Role.KEY).toList();
+    List<Column> first =
+        !ranks.isEmpty() && draw.chance(70)
+            ? ranks
+            : !unique.isEmpty() && draw.chance(35) ? unique : columns;
+    return Scope.concat(List.of(draw.of(first)), draw.some(columns, 0, draw.chance(50) ? 0 : 2));
+  }
+
+  private Relation finished(Body body, List<Column> items) {
+    List<Type> types = items.stream().map(Column::type).toList();
+    Sql list = Relation.items(items.stream().map(Column::sql).toList());
+    if (draw.chance(10)) {
+      Sql distinct = Sql.of("SELECT {}{}{}", Sql.of("DISTINCT ").optional(), list, body.sql());
+      return grammar.queries().sortedByOutputs(new Relation(distinct, types));
+    }
+    if (body.sorted() && draw.chance(50)) {
+      return new Relation(Sql.of("SELECT {}{}{}", list, body.sql(), limit(60)), types, true);
+    }
+    if (draw.chance(45)) {
+      return new Relation(Sql.of("SELECT {}{}{}", list, body.sql(), limit(2)), types);
+    }
+    List<Column> keys = sortKeys(body);
+    Sql distinct = Sql.NOTHING;
+    if (draw.chance(12) && draw.of(body.scope().own()) instanceof Column group && group.isName()) {
+      keys = Scope.concat(List.of(group), keys);
+      distinct = Sql.of("DISTINCT ON ({}) ", group.sql()).optional();
+    }
+    Sql limit =
+        draw.chance(5)
+            ? Sql.of(" FETCH FIRST {} ROWS WITH TIES", draw.number(1, 4)).optional()
+            : limit(55);
+    Sql order = summaries().orderBy(keys, body.scope()).optional();
+    return new Relation(
+        Sql.of("SELECT {}{}{}{}{}", distinct, list, body.sql(), order, limit), types, true);
+  }
+
+  Sql limit(int percent) {
+    Supplier<Sql> count = () -> Type.INT.literal(draw.of("1", "1", "2", "3", "3", "5", "8"));
+    return draw.sometimes(
+        percent,
+        () ->
+            Sql.of(
+                " LIMIT {}{}",
+                draw.chance(2) ? "0" : count.get(),
+                draw.sometimes(20, () -> Sql.of(" OFFSET {}", count.get()))));
+  }
+}

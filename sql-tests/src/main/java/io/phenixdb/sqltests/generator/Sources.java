@@ -1,0 +1,161 @@
+package io.phenixdb.sqltests.generator;
+
+import java.util.List;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** Draws FROM clauses. */
+record Sources(Grammar grammar, Draw draw) {
+  /**
+   * A table reference.
+   *
+   * @param sorted whether it is a single subquery with ORDER BY
+   */
+  record From(Sql sql, List<Column> columns, boolean sorted) {}
+
+  From of(Scope outer) {
+    Scope scope = outer.failing(false);
+    From from = single(scope);
+    for (int tables = 1;
+        tables < 4 && !(from.sorted() && draw.chance(60)) && draw.grows(40);
+        tables++) {
+      from = joined(from, scope);
+    }
+    return from;
+  }
+
+  private From joined(From left, Scope scope) {
+    if (draw.chance(25)) {
+      From right = dependent(scope.with(left.columns()).nested());
+      return join(left, draw.of("JOIN", "LEFT JOIN") + " LATERAL", right, Sql.TRUE);
+    }
+    From table = single(scope);
+    if (draw.chance(4) && asof(left, table) instanceof From asof) {
+      return asof;
+    }
+    From right = draw.grows(15) ? parenthesized(joined(table, scope)) : table;
+    String kind =
+        draw.of(
+            "JOIN", "JOIN", "JOIN", "JOIN", "LEFT JOIN", "LEFT JOIN", "RIGHT JOIN", "FULL JOIN");
+    Conditions conditions = grammar.conditions();
+    // PostgreSQL needs an equality for a FULL JOIN.
+    boolean full = kind.startsWith("FULL");
+    Sql link = conditions.link(left.columns(), right.columns(), full);
+    Scope both = scope.with(Scope.concat(left.columns(), right.columns()));
+    Sql more =
+        draw.sometimes(
+            25,
+            () ->
+                Sql.of(
+                    " AND {}",
+                    full || draw.chance(30)
+                        ? conditions.link(left.columns(), right.columns(), full)
+                        : conditions.of(both, 1)));
+    return join(left, kind, right, Sql.of("{}{}", link, more));
+  }
+
+  private static From parenthesized(From join) {
+    return new From(Sql.of("({})", join.sql()), join.columns(), false);
+  }
+
+  private static From join(From left, String kind, From right, Sql condition) {
+    return new From(
+        Sql.of("{} {} {} ON {}", left.sql(), kind, right.sql(), condition)
+            .or(left.sql(), right.sql()),
+        Scope.concat(left.columns(), right.columns()),
+        false);
+  }
+
+  private @Nullable From asof(From left, From right) {
+    List<List<Column>> times =
+        Stream.of(left, right)
+            .map(side ->
+                side.columns().stream()
+                    .filter(each -> each.type() == Type.INT && each.isName())
+                    .toList())
+            .toList();
+    if (times.stream().anyMatch(List::isEmpty)) {
+      return null;
+    }
+    Sql sql =
+        Sql.of(
+            "{} {}ASOF JOIN {} MATCH_CONDITION {} {} {} ON {}",
+            left.sql(),
+            draw.of("", "LEFT "),
+            right.sql(),
+            draw.of(times.getFirst()).sql(),
+            draw.of("<", "<=", ">", ">="),
+            draw.of(times.getLast()).sql(),
+            grammar.conditions().link(left.columns(), right.columns(), false));
+    return new From(sql.inPostgres(null), Scope.concat(left.columns(), right.columns()), false);
+  }
+
+  private From single(Scope scope) {
+    if (!scope.named().isEmpty() && draw.chance(55)) {
+      return named(draw.chance(70) ? scope.named().getLast() : draw.of(scope.named()), scope);
+    }
+    if (draw.grows(30)) {
+      return dependent(scope);
+    }
+    List<Table> views = grammar.schema().views;
+    return named(
+        draw.of(!views.isEmpty() && draw.chance(15) ? views : grammar.schema().tables), scope);
+  }
+
+  /** A subquery, a table function or a graph pattern. */
+  private From dependent(Scope scope) {
+    List<Schema.Routine> functions =
+        grammar.schema().routines.stream()
+            .filter(each -> each.kind() != Schema.Kind.VALUE)
+            .toList();
+    int kind = draw.number(0, 19);
+    if (kind < 3 && !functions.isEmpty()) {
+      Schema.Routine function = draw.of(functions);
+      Sql call =
+          Sql.of("{}({})", function.name(), grammar.values().leaf(function.argument(), scope));
+      return aliased(
+          new Relation(call, function.results(), function.kind() == Schema.Kind.SORTED_ROWS));
+    }
+    if (kind == 3) {
+      Sql array = grammar.values().leaf(Type.INTS, scope);
+      return aliased(
+          new Relation(
+              Sql.of("unnest({}) WITH ORDINALITY", array), List.of(Type.INT, Type.BIGINT)));
+    }
+    if (kind == 4) {
+      Sql series =
+          Sql.of("generate_series(1, LEAST({}, 4))", grammar.values().leaf(Type.INT, scope));
+      return aliased(new Relation(series, List.of(Type.INT)));
+    }
+    Relation query =
+        kind < 9 && grammar.schema().hasGraph
+            ? new Patterns(grammar, draw).of(scope)
+            : grammar.queries().of(scope, List.of());
+    return aliased(new Relation(Sql.of("({})", query.sql()), query.types(), query.sorted()));
+  }
+
+  private From aliased(Relation relation) {
+    String alias = draw.alias("s");
+    return new From(
+        Sql.of("{} AS {} ({})", relation.sql(), alias, Relation.names(relation.types().size())),
+        Table.of(alias, relation.types()).columns(alias),
+        relation.sorted());
+  }
+
+  From named(Table table, Scope scope) {
+    String alias = draw.alias("x");
+    Sql clause = Sql.NOTHING;
+    if (table.has(Table.Trait.HISTORY) && draw.chance(20)) {
+      clause = Sql.of(" FOR SYSTEM_TIME ALL").inPostgres(null).optional();
+    } else if (table.has(Table.Trait.STORED) && draw.chance(3)) {
+      clause =
+          Sql.of(" FOR TIER ({})", draw.of("HOT", "WARM", "HOT, WARM", "WARM, COLD"))
+              .inPostgres(null)
+              .optional();
+    }
+    return new From(
+        Sql.of("{}{} AS {}", table.name(), clause, alias),
+        Scope.concat(table.columns(alias), new Searches(grammar, draw).ranks(table, alias, scope)),
+        false);
+  }
+}

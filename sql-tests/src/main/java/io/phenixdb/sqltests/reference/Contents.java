@@ -1,0 +1,227 @@
+package io.phenixdb.sqltests.reference;
+
+import static java.util.Objects.requireNonNull;
+
+import io.phenixdb.storage.catalog.Catalog;
+import io.phenixdb.storage.catalog.ColumnDefinition;
+import io.phenixdb.storage.catalog.ForeignKeyDefinition;
+import io.phenixdb.storage.catalog.KeyDefinition;
+import io.phenixdb.storage.catalog.TableDefinition;
+import io.phenixdb.storage.column.type.DataType;
+import io.phenixdb.storage.column.type.TypeKind;
+import io.phenixdb.storage.error.SqlState;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayDeque;
+import java.util.Collection;
+import java.util.Deque;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The tables that a statement changes, as lists of rows with their keys and foreign keys. Confined
+ * to one evaluation.
+ */
+final class Contents {
+  private final Tables tables;
+  private final Scalars scalars;
+
+  /** By table, and then by row id. New rows get negative ids. */
+  private final Map<TableDefinition, Map<Long, Row>> changed = new LinkedHashMap<>();
+
+  private final Deque<Change> changes = new ArrayDeque<>();
+  private long lastId;
+
+  /** A row that was deleted or updated. */
+  private record Change(TableDefinition table, Row before, @Nullable Row after) {}
+
+  Contents(Evaluation evaluation) {
+    this.tables = evaluation.tables();
+    this.scalars = evaluation.scalars();
+  }
+
+  Map<TableDefinition, Map<Long, Row>> changed() {
+    return changed;
+  }
+
+  Map<Long, Row> of(TableDefinition table) {
+    return changed.computeIfAbsent(table, this::read);
+  }
+
+  private Map<Long, Row> read(TableDefinition table) {
+    Catalog catalog = tables.catalog();
+    if (!catalog.triggersOf(table.id()).isEmpty()) {
+      throw new NotEvaluated(Expectation.TRIGGERS);
+    }
+    if (table.validTime() != null
+        || catalog.indexesOf(table.id()).stream().anyMatch(index -> index.constraint() != null)) {
+      throw new NotEvaluated("a period, an exclusion constraint or a deferrable key");
+    }
+    int width = table.columns().size();
+    Map<Long, Row> rows = new LinkedHashMap<>();
+    tables
+        .rows(table)
+        .forEach(row -> rows.put((Long) requireNonNull(row.get(width)), row.slice(0, width)));
+    return rows;
+  }
+
+  long insert(TableDefinition table, Row row) {
+    of(table).put(--lastId, row);
+    return lastId;
+  }
+
+  void update(TableDefinition table, long id, Row row) {
+    changes.add(new Change(table, requireNonNull(of(table).put(id, row)), row));
+  }
+
+  void delete(TableDefinition table, long id) {
+    changes.add(new Change(table, requireNonNull(of(table).remove(id)), null));
+  }
+
+  /** The ids of the rows that have the same key as a row. */
+  List<Long> holders(TableDefinition table, KeyDefinition key, Row row) {
+    Row wanted = row.select(key.columns());
+    List<DataType> types = key.columns().stream().map(Tables.typesOf(table)::get).toList();
+    return wanted.hasNull() && (!key.nullsNotDistinct() || key.companion())
+        ? List.of()
+        : of(table).entrySet().stream()
+            .filter(other -> scalars.same(types, wanted, other.getValue().select(key.columns())))
+            .map(Map.Entry::getKey)
+            .toList();
+  }
+
+  /** Runs the referential actions, and then checks the constraints of all changed tables. */
+  void finish() {
+    while (!changes.isEmpty()) {
+      Change change = changes.remove();
+      for (TableDefinition child : tables.catalog().tables().values()) {
+        child.foreignKeysTo(change.table().id()).forEach(key -> follow(change, child, key));
+      }
+    }
+    for (TableDefinition table : List.copyOf(changed.keySet())) {
+      for (Row row : of(table).values()) {
+        for (KeyDefinition key : table.keys()) {
+          if (holders(table, key, row).size() > 1) {
+            throw new Violation(SqlState.UNIQUE_VIOLATION, key.name());
+          }
+        }
+        table.foreignKeys().forEach(key -> requireParent(table, key, row));
+      }
+    }
+  }
+
+  private void follow(Change change, TableDefinition child, ForeignKeyDefinition key) {
+    Row after = change.after();
+    Row oldKey = change.before().select(key.referencedColumns());
+    Row newKey = after == null ? null : after.select(key.referencedColumns());
+    if (oldKey.equals(newKey)) {
+      return;
+    }
+    for (Map.Entry<Long, Row> entry : new LinkedHashMap<>(of(child)).entrySet()) {
+      Row row = entry.getValue();
+      if (!refers(child, key, row, change.before())) {
+        continue;
+      }
+      switch (after == null ? key.onDelete() : key.onUpdate()) {
+        case null -> {}
+        case NO_ACTION -> {}
+        case RESTRICT -> throw new Violation(SqlState.FOREIGN_KEY_VIOLATION, key.name());
+        case SET_DEFAULT -> throw new NotEvaluated("ON DELETE SET DEFAULT");
+        case SET_NULL -> {
+          List<Integer> columns = after == null ? key.columnsSetOnDelete() : key.columns();
+          assign(child, entry.getKey(), columns, Row.nulls(columns.size()));
+        }
+        case CASCADE -> {
+          if (newKey == null) {
+            delete(child, entry.getKey());
+          } else {
+            Row values =
+                scalars.convert(
+                    newKey,
+                    types(change.table(), key.referencedColumns()),
+                    types(child, key.columns()));
+            assign(child, entry.getKey(), key.columns(), values);
+          }
+        }
+      }
+    }
+  }
+
+  private void assign(TableDefinition table, long id, List<Integer> columns, Row values) {
+    if (!table.checks().isEmpty()
+        || table.partitioning() != null
+        || table.columns().stream()
+            .anyMatch(each -> each.hasDomain() || (each.isGenerated() && !each.isHidden()))) {
+      throw new NotEvaluated("a referential action on a table with checks or generated columns");
+    }
+    Row old = requireNonNull(of(table).get(id));
+    Row row =
+        Row.of(old.width(), i -> columns.contains(i) ? values.get(columns.indexOf(i)) : old.get(i));
+    requireValues(table, row);
+    update(table, id, row);
+  }
+
+  static void requireValues(TableDefinition table, Row row) {
+    for (int i = 0; i < row.width(); i++) {
+      ColumnDefinition column = table.columns().get(i);
+      if (row.get(i) == null && !column.nullable() && !column.isHidden()) {
+        throw new Violation(SqlState.NOT_NULL_VIOLATION, column.name());
+      }
+    }
+  }
+
+  private void requireParent(TableDefinition child, ForeignKeyDefinition key, Row row) {
+    Row values = row.select(key.columns());
+    boolean exempt = key.matchFull() ? values.equals(Row.nulls(values.width())) : values.hasNull();
+    if (!exempt && parentRows(key).stream().noneMatch(parent -> refers(child, key, row, parent))) {
+      throw new Violation(SqlState.FOREIGN_KEY_VIOLATION, key.name());
+    }
+  }
+
+  private TableDefinition parent(ForeignKeyDefinition key) {
+    if (key.deferrable() || key.notValid() || key.childDisabled() || key.parentDisabled()) {
+      throw new NotEvaluated("a foreign key that is deferrable, disabled or not valid");
+    }
+    return requireNonNull(tables.catalog().table(key.referencedTableId()));
+  }
+
+  private Collection<Row> parentRows(ForeignKeyDefinition key) {
+    TableDefinition parent = parent(key);
+    return changed.containsKey(parent) ? of(parent).values() : tables.rows(parent);
+  }
+
+  private static List<DataType> types(TableDefinition table, List<Integer> columns) {
+    return columns.stream().map(Tables.typesOf(table)::get).toList();
+  }
+
+  private boolean refers(TableDefinition child, ForeignKeyDefinition key, Row row, Row parentRow) {
+    List<DataType> own = types(child, key.columns());
+    List<DataType> referenced = types(parent(key), key.referencedColumns());
+    return IntStream.range(0, own.size())
+        .allMatch(i ->
+            row.get(key.columns().get(i)) instanceof Object value
+                && parentRow.get(key.referencedColumns().get(i)) instanceof Object target
+                && refers(value, own.get(i), target, referenced.get(i)));
+  }
+
+  /** The type of the referenced key decides whether trailing blanks count. */
+  private boolean refers(Object value, DataType own, Object target, DataType referenced) {
+    if (referenced.hasNondeterministicCollation()) {
+      throw new NotEvaluated("a foreign key with a nondeterministic collation");
+    }
+    if (own.isText() && referenced.isText()) {
+      boolean padded = referenced.kind() == TypeKind.CHAR;
+      return text(value, padded || own.kind() == TypeKind.CHAR).equals(text(target, padded));
+    }
+    DataType common = own.isNumeric() && !own.equals(referenced) ? DataType.NUMERIC : referenced;
+    return scalars.same(
+        common, scalars.convert(value, own, common), scalars.convert(target, referenced, common));
+  }
+
+  private static String text(Object value, boolean trimmed) {
+    String text = new String((byte[]) value, StandardCharsets.UTF_8);
+    return trimmed ? text.replaceFirst(" +\\z", "") : text;
+  }
+}

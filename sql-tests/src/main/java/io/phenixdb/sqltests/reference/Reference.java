@@ -1,0 +1,74 @@
+package io.phenixdb.sqltests.reference;
+
+import io.phenixdb.executor.connection.EmbeddedSession;
+import io.phenixdb.executor.session.Session;
+import io.phenixdb.storage.error.DatabaseException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.function.Predicate;
+
+/**
+ * Evaluates statements as the next statement of a session would see them, without changing
+ * anything. Confined to the session's thread.
+ */
+public final class Reference {
+  /** How many combinations of open choices are tried. */
+  private static final int MAX_EVALUATIONS = 48;
+
+  private final EmbeddedSession session;
+
+  /** The reference for a session of an embedded database. */
+  public Reference(Session session) {
+    this.session = (EmbeddedSession) session;
+  }
+
+  /** What a statement may do. Call it before the engine runs a modification. */
+  public Expectation expect(String sql) {
+    return expect(sql, _ -> false);
+  }
+
+  /** The same, but it looks for further outcomes only until it has enough. */
+  public Expectation expect(String sql, Predicate<Expectation> enough) {
+    return session.inspect((planning, execution) -> {
+      List<Possibility> found = new ArrayList<>();
+      try {
+        BoundStatement statement = BoundStatement.of(sql, planning);
+        Tables tables = new Tables(execution.transaction());
+        Choices choices = new Choices();
+        while (true) {
+          found.add(new StatementRun(statement, execution, tables, choices).run());
+          if (!choices.advance()) {
+            return new Expectation(found, "");
+          }
+          Expectation some = new Expectation(found, Expectation.OPEN);
+          if (found.size() == MAX_EVALUATIONS || enough.test(some)) {
+            return some;
+          }
+        }
+      } catch (NotEvaluated e) {
+        return new Expectation(found, String.valueOf(e.getMessage()));
+      } catch (DatabaseException e) {
+        return new Expectation(List.of(), Expectation.NOT_BOUND);
+      }
+    });
+  }
+
+  /** The rows of tables, by their qualified names. Row policies do not apply. */
+  public Map<String, List<List<String>>> contents(Predicate<String> names) {
+    return session.inspect((_, execution) -> {
+      Tables tables = new Tables(execution.transaction());
+      Map<String, List<List<String>>> contents = new TreeMap<>();
+      tables
+          .catalog()
+          .tables()
+          .forEach((name, table) -> {
+            if (names.test(name.toString())) {
+              contents.put(name.toString(), Texts.of(table, tables.rows(table)));
+            }
+          });
+      return contents;
+    });
+  }
+}
