@@ -1,9 +1,7 @@
 package io.phenixdb.sqltests.reference;
 
-import static java.util.Objects.requireNonNull;
-
 import io.phenixdb.executor.value.codec.ValueText;
-import io.phenixdb.parser.grammar.GroupFrames;
+import io.phenixdb.planner.logical.operator.GroupsOffset;
 import io.phenixdb.planner.plan.physical.WindowFrame;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
@@ -11,8 +9,6 @@ import java.math.BigDecimal;
 import java.time.ZoneOffset;
 import java.util.List;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
-import org.apache.calcite.rex.RexLiteral;
 import org.apache.calcite.rex.RexNode;
 import org.apache.calcite.rex.RexOver;
 import org.apache.calcite.rex.RexWindow;
@@ -37,13 +33,7 @@ record Frames(
     if (!window.isRows()) {
       return WindowFrame.Unit.RANGE;
     }
-    return Stream.of(window.getLowerBound(), window.getUpperBound())
-            .anyMatch(bound ->
-                bound.getOffset() instanceof RexLiteral literal
-                    && literal.getValue() instanceof BigDecimal offset
-                    && offset.longValue() >= GroupFrames.MARK)
-        ? WindowFrame.Unit.GROUPS
-        : WindowFrame.Unit.ROWS;
+    return GroupsOffset.isIn(window) ? WindowFrame.Unit.GROUPS : WindowFrame.Unit.ROWS;
   }
 
   /** The arguments of the rows in the frame of a row. */
@@ -78,12 +68,9 @@ record Frames(
     if (bound.isCurrentRow()) {
       return Long.signum(distance);
     }
-    BigDecimal offset = number(requireNonNull(bound.getOffset()), current);
+    BigDecimal offset = number(GroupsOffset.amount(bound), current);
     if (offset == null || offset.signum() < 0) {
       throw new DatabaseException(SqlState.INVALID_ARGUMENT, "a frame offset is NULL or negative");
-    }
-    if (unit == WindowFrame.Unit.GROUPS) {
-      offset = offset.subtract(BigDecimal.valueOf(GroupFrames.MARK));
     }
     offset = bound.isPreceding() ? offset.negate() : offset;
     if (unit != WindowFrame.Unit.RANGE) {
