@@ -120,6 +120,9 @@ SqlNode ExplainableStatement() :
         statement = QueryOnly()
         [ LOOKAHEAD(2) statement = LockingClause(statement) ]
     |
+        LOOKAHEAD(1)
+        statement = ExecuteStatement()
+    |
         statement = ModificationStatement()
     )
     { return statement; }

@@ -28,6 +28,8 @@ import io.phenixdb.planner.lowering.distribute.FragmentPlanner;
 import io.phenixdb.planner.optimizer.rule.QueryOptimizer;
 import io.phenixdb.planner.optimizer.selectivity.SampleValues;
 import io.phenixdb.planner.plan.command.Command;
+import io.phenixdb.planner.plan.command.NamedExecution;
+import io.phenixdb.planner.plan.command.NamedStatement;
 import io.phenixdb.planner.plan.command.PlannedStatement;
 import io.phenixdb.planner.plan.command.ShownResults;
 import io.phenixdb.planner.plan.command.StatementTag;
@@ -50,6 +52,7 @@ import io.phenixdb.planner.security.access.StatementAuthorization;
 import io.phenixdb.planner.statement.ddl.ChangeBinder;
 import io.phenixdb.planner.statement.ddl.CommandPlanner;
 import io.phenixdb.planner.statement.ddl.scope.DdlScope;
+import io.phenixdb.planner.statement.ddl.session.ExecuteArguments;
 import io.phenixdb.planner.statement.definition.ConstantTexts;
 import io.phenixdb.planner.statement.dml.ModificationPlanner;
 import io.phenixdb.planner.statement.dml.ReferentialUpdatePlanner;
@@ -216,15 +219,63 @@ public final class CalcitePlanner implements StatementPlanner {
 
   @Override
   public PlannedStatement plan(String sql, PlanningContext context, ParameterCasts casts) {
+    return cached(
+        sql,
+        List.of(sql, casts),
+        context,
+        now -> planAnew(sql, now, casts, new SampleValues(List.of())));
+  }
+
+  @Override
+  public NamedExecution plan(
+      String sql, PlanningContext context, ParameterCasts casts, NamedStatement named) {
+    ExecuteArguments arguments =
+        translating(
+            sql,
+            context,
+            () -> PhenixParser.parseStatement(sql, casts::apply),
+            whole -> new ExecuteArguments(whole, named));
+    PlannedStatement statement =
+        cached(
+            sql + named.sql(),
+            List.of(sql, casts, named),
+            context,
+            now ->
+                translating(
+                    named.sql(),
+                    now,
+                    () -> arguments.statement(new StatementScope(now, services)),
+                    tree -> planFor(tree, now, new SampleValues(List.of()))));
+    return new NamedExecution(
+        statement,
+        arguments.query() instanceof SqlNode values
+            ? translating(
+                sql,
+                context,
+                () -> values,
+                query -> new StatementScope(context, services).query(query, statement.parameters()))
+            : null);
+  }
+
+  /**
+   * A plan from the cache, or a new one.
+   *
+   * @param source all that the plan depends on beside the context
+   */
+  private PlannedStatement cached(
+      String sql,
+      Object source,
+      PlanningContext context,
+      Function<PlanningContext, PlannedStatement> planning) {
     boolean cacheable =
         !context.internal()
             && context.resolution().binding() == null
             && context.catalog().isCommitted()
             && sql.length() <= CACHED_TEXT_CHARACTERS;
-    Key key = new Key(List.of(sql, casts), context);
+    Key key = new Key(source, context);
     Cached cached = cacheable ? cache.getIfPresent(key) : null;
     if (cached == null) {
-      return planAndKeep(sql, context, casts, cacheable ? key : null);
+      return planAndKeep(context, planning, cacheable ? key : null);
     }
     if (cached.holdsIn(context)) {
       return cached.statement().replay();
@@ -235,14 +286,14 @@ public final class CalcitePlanner implements StatementPlanner {
         .inTurn(() ->
             cache.getIfPresent(key) instanceof Cached renewed && renewed.holdsIn(context)
                 ? renewed.statement().replay()
-                : planAndKeep(sql, context, casts, key));
+                : planAndKeep(context, planning, key));
   }
 
   private PlannedStatement planAndKeep(
-      String sql, PlanningContext context, ParameterCasts casts, @Nullable Key key) {
-    var computed =
-        context.recording(recorded ->
-            Warnings.collect(() -> planAnew(sql, recorded, casts, new SampleValues(List.of()))));
+      PlanningContext context,
+      Function<PlanningContext, PlannedStatement> planning,
+      @Nullable Key key) {
+    var computed = context.recording(recorded -> Warnings.collect(() -> planning.apply(recorded)));
     PlannedStatement planned = computed.value().replay();
     PhysicalPlan plan = physicalPlan(planned);
     if (key != null
@@ -440,11 +491,8 @@ public final class CalcitePlanner implements StatementPlanner {
     return sample.during(() -> ShownResults.of(plan(statement, context, Map.of())));
   }
 
-  private static PlannedStatement translating(
-      String sql,
-      PlanningContext context,
-      Supplier<SqlNode> parse,
-      Function<SqlNode, PlannedStatement> plan) {
+  private static <T> T translating(
+      String sql, PlanningContext context, Supplier<SqlNode> parse, Function<SqlNode, T> plan) {
     try {
       SqlNode statement =
           BitwiseAnd.parsing(context.readsPostgresText() && !DialectComment.isIn(sql), parse);
@@ -475,11 +523,14 @@ public final class CalcitePlanner implements StatementPlanner {
   private PlannedStatement planTree(
       SqlNode statement, PlanningContext context, Map<String, DeclaredType.Row> tables) {
     if (statement instanceof ExplainStatement explain) {
-      return new PlannedStatement.Explain(
-          ShownResults.of(plan(explain.statement(), context, tables)),
-          explain.options().analyze(),
-          explain.options().format() == ExplainOptions.Format.JSON,
-          explain.options().verbose());
+      PlannedStatement explained = plan(explain.statement(), context, tables);
+      return explained instanceof Command.ExecuteNamed
+          ? explained
+          : new PlannedStatement.Explain(
+              ShownResults.of(explained),
+              explain.options().analyze(),
+              explain.options().format() == ExplainOptions.Format.JSON,
+              explain.options().verbose());
     }
     if (statement instanceof EntityStatement entity) {
       return planTree(EntityStatements.rewrite(entity, context), context, tables);

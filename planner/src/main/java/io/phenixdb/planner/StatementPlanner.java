@@ -6,6 +6,8 @@ import io.phenixdb.planner.cache.parameter.ParameterCasts;
 import io.phenixdb.planner.cache.parameter.ParameterUse;
 import io.phenixdb.planner.catalog.context.PlanningContext;
 import io.phenixdb.planner.plan.command.Command;
+import io.phenixdb.planner.plan.command.NamedExecution;
+import io.phenixdb.planner.plan.command.NamedStatement;
 import io.phenixdb.planner.plan.command.PlannedStatement;
 import io.phenixdb.planner.plan.command.Substatement;
 import io.phenixdb.planner.plan.physical.ReferentialUpdate;
@@ -38,6 +40,10 @@ public interface StatementPlanner {
 
   /** Plans one statement, some of whose parameters have given types. */
   PlannedStatement plan(String sql, PlanningContext context, ParameterCasts casts);
+
+  /** Plans a text whose plan is a {@link Command.ExecuteNamed}, with the statement of that name. */
+  NamedExecution plan(
+      String sql, PlanningContext context, ParameterCasts casts, NamedStatement named);
 
   /** Plans a part of a command, without the cache. */
   PlannedStatement plan(Substatement part, PlanningContext context);

@@ -27,6 +27,7 @@ record KeyedRow(
   /** The lookup that is the whole of a plan, or null. */
   static @Nullable KeyedRow of(PreparedPlan prepared) {
     if (!(prepared.body() instanceof QueryBody)
+        || prepared.arguments() != null
         || !prepared.warnings().isEmpty()
         || !(prepared.planned() instanceof PlannedStatement.Query query)) {
       return null;

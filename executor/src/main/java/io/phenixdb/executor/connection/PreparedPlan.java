@@ -32,6 +32,7 @@ import org.jspecify.annotations.Nullable;
  * @param columns columns of the rows that it returns, empty for none
  * @param literals values of the plan's parameters that the text holds, one each; empty when the
  *     parameters are the statement's own
+ * @param arguments computes the plan's parameters for an EXECUTE; else null
  * @param confirmation when the plan was last known to be the planner's choice
  * @param tracker where its executions are counted
  * @param corrections of estimates, with which it was planned
@@ -48,6 +49,7 @@ record PreparedPlan(
     Body body,
     List<ResultColumn> columns,
     List<Object> literals,
+    @Nullable ComputedArguments arguments,
     Confirmation confirmation,
     StatementTracker tracker,
     Corrections corrections,
@@ -210,6 +212,7 @@ record PreparedPlan(
   /** Whether it writes, or runs a routine that writes if the transaction lets it. */
   boolean mayWrite() {
     return writes()
+        || (arguments != null && arguments.query().writing())
         || switch (body) {
           case QueryBody query -> query.writing();
           case ExplainBody explain ->
@@ -225,11 +228,12 @@ record PreparedPlan(
 
   /** Whether its plans may call interpreted functions. */
   boolean callsRoutine() {
-    return switch (body) {
-      case QueryBody query -> query.routines();
-      case ModificationBody modification -> modification.routines();
-      case ExplainBody _, CommandBody _ -> !catalog.functions().isEmpty();
-    };
+    return (arguments != null && arguments.query().routines())
+        || switch (body) {
+          case QueryBody query -> query.routines();
+          case ModificationBody modification -> modification.routines();
+          case ExplainBody _, CommandBody _ -> !catalog.functions().isEmpty();
+        };
   }
 
   /** Whether it counts as a query, the first of which fixes the snapshot of a transaction. */
@@ -306,6 +310,9 @@ record PreparedPlan(
 
   /** Types of the parameters that a run takes values for. */
   List<DataType> parameters() {
+    if (arguments != null) {
+      return arguments.parameters();
+    }
     return literals.isEmpty() ? planned.parameters() : List.of();
   }
 
@@ -322,6 +329,7 @@ record PreparedPlan(
         body,
         columns,
         values,
+        arguments,
         confirmation,
         tracker,
         corrections,

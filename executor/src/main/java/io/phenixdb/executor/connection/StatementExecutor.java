@@ -109,8 +109,7 @@ final class StatementExecutor {
   private static boolean races(PreparedPlan plan) {
     return switch (plan.body()) {
       case ModificationBody _ -> true;
-      case QueryBody query -> query.writing();
-      case ExplainBody _ -> plan.mayWrite();
+      case QueryBody _, ExplainBody _ -> plan.mayWrite();
       case CommandBody body ->
           body.command() instanceof Command.LockTables
               || (plan.writes() && !(body.command() instanceof Command.CopyFrom));
@@ -172,6 +171,7 @@ final class StatementExecutor {
     boolean brief =
         prepared.body() instanceof ModificationBody modification
             && modification.brief()
+            && prepared.arguments() == null
             && !services.engine().writesOnEveryNode();
     // Before the snapshot is taken: one that had waited would be old, and in conflict with more.
     try (WriterTurns.Turn turn = services.writerTurns().begin(brief)) {
@@ -189,7 +189,7 @@ final class StatementExecutor {
     try {
       PreparedPlan plan = renewedWithin(prepared, statement);
       session.gate().leader().checkState(); // The snapshot may be without the temporary tables.
-      @Nullable Object[] parameters = parameters(plan, values);
+      @Nullable Object[] parameters = parameters(plan, values, statement);
       statement.track(values, 1);
       plan.warnings().forEach(statement::warnOnce);
       if (plan.readsFiles() || plan.body() instanceof CommandBody) {
@@ -338,7 +338,9 @@ final class StatementExecutor {
                 && (services.engine().mayWrite() || services.engine().writesOnEveryNode()));
     StatementUnit unit = transactions.begin(writes, plan.needsSnapshot());
     // Even a statement that does not write may wait for a sequence.
-    if (!(plan.body() instanceof QueryBody query) || query.effective()) {
+    if (!(plan.body() instanceof QueryBody query)
+        || query.effective()
+        || plan.arguments() != null) {
       unit.transaction()
           .setCaller(
               Caller.current(),
@@ -391,6 +393,14 @@ final class StatementExecutor {
   }
 
   private @Nullable Object[] parameters(
+      PreparedPlan plan, List<? extends @Nullable Object> values, RunningStatement statement) {
+    @Nullable Object[] bound = parameters(plan, values);
+    return plan.arguments() instanceof ComputedArguments computed
+        ? statement.cancellable(() -> computed.evaluate(statement.context(bound, null)))
+        : bound;
+  }
+
+  private @Nullable Object[] parameters(
       PreparedPlan plan, List<? extends @Nullable Object> values) {
     int wanted = plan.parameters().size();
     if (values.size() != wanted) {
@@ -398,9 +408,10 @@ final class StatementExecutor {
           SqlState.UNDEFINED_PARAMETER,
           "the statement has " + wanted + " parameters, " + values.size() + " were given");
     }
-    List<DataType> types = plan.planned().parameters();
+    List<DataType> types =
+        plan.arguments() == null ? plan.planned().parameters() : plan.parameters();
     List<? extends @Nullable Object> given = wanted == 0 ? plan.literals() : values;
-    @Nullable Object[] out = plan.newParameters();
+    @Nullable Object[] out = new @Nullable Object[types.size()];
     for (int i = 0; i < out.length; i++) {
       try {
         out[i] = session.environment().values().toLayout(given.get(i), types.get(i));
@@ -416,7 +427,7 @@ final class StatementExecutor {
       PreparedPlan prepared,
       ParameterBinder binder,
       List<? extends List<? extends @Nullable Object>> valueLists) {
-    if (!(prepared.body() instanceof ModificationBody)) {
+    if (!(prepared.body() instanceof ModificationBody) || prepared.arguments() != null) {
       return executeEach(prepared, binder, valueLists);
     }
     Cancellation cancellation = session.resources().limits().newCancellation(0);

@@ -19,6 +19,7 @@ import io.phenixdb.planner.catalog.context.Warnings;
 import io.phenixdb.planner.catalog.statistics.Corrections;
 import io.phenixdb.planner.catalog.statistics.PerturbedStatistics;
 import io.phenixdb.planner.plan.command.Command;
+import io.phenixdb.planner.plan.command.NamedExecution;
 import io.phenixdb.planner.plan.command.PlannedStatement;
 import io.phenixdb.planner.plan.command.PlannedStatement.ResultColumn;
 import io.phenixdb.storage.catalog.Catalog;
@@ -66,7 +67,7 @@ final class StatementPreparer {
 
   private final SessionStatistics statistics;
   private final TemplatePlans templates = new TemplatePlans();
-  private final NamedStatements named = new NamedStatements();
+  private final NamedStatements named = new NamedStatements(this::clear);
   private final String temporarySchema;
   private List<String> laterSchemas = List.of();
   private PreparedPlan.Epoch epoch;
@@ -154,13 +155,15 @@ final class StatementPreparer {
       return cached;
     }
     Key key = new Key(template.key().text(), GeneratedKeys.NONE, ParameterCasts.NONE);
-    PreparedPlan plan = compile(key, chosen.statement(), context, List.of());
+    PreparedPlan plan =
+        compile(key, new NamedExecution(chosen.statement(), null), context, List.of());
     templates.put(template, plan, chosen.estimates());
     return plan;
   }
 
   private PreparedPlan compile(
-      Key key, PlannedStatement planned, PlanningContext context, List<String> warnings) {
+      Key key, NamedExecution execution, PlanningContext context, List<String> warnings) {
+    PlannedStatement planned = execution.statement();
     Catalog catalog = context.catalog();
     String schema = context.schema();
     return new PreparedPlan(
@@ -174,6 +177,9 @@ final class StatementPreparer {
         body(planned),
         columns(planned),
         List.of(),
+        execution.arguments() instanceof PlannedStatement.Query query
+            ? new ComputedArguments((PreparedPlan.QueryBody) body(query), query.parameters())
+            : null,
         new PreparedPlan.Confirmation(epoch),
         tracker(key, planned, catalog, schema),
         context.statistics().corrections(),
@@ -256,25 +262,31 @@ final class StatementPreparer {
       return cached;
     }
     String sql = key.sql();
-    GeneratedKeys generatedKeys = key.generatedKeys();
+
     LongSupplier newId = transaction == null ? this::newObjectId : transaction::newObjectId;
     PlanningContext context = learnedContext(key, catalog, schema, newId);
-    Warnings.Collected<PlannedStatement> collected =
-        watch.watch(
-            sql, () -> Warnings.collect(() -> services.planner().plan(sql, context, key.casts())));
-    PlannedStatement planned = collected.value();
-    if (planned instanceof Command.ExecuteNamed execute) {
-      return prepare(named.text(execute), generatedKeys, key.casts(), catalog, schema, transaction);
-    }
-    if (cached != null && isPlanOf(cached, planned, catalog, schema)) {
+    Warnings.Collected<NamedExecution> collected =
+        watch.watch(sql, () -> Warnings.collect(() -> plan(key, context)));
+    PlannedStatement planned = collected.value().statement();
+    if (cached != null
+        && cached.arguments() == null
+        && isPlanOf(cached, planned, catalog, schema)) {
       cached.confirmation().renew(epoch);
       return cached;
     }
-    PreparedPlan plan = compile(key, planned, context, collected.warnings());
+    PreparedPlan plan = compile(key, collected.value(), context, collected.warnings());
     if (plan.reusable() && sql.length() <= MAX_KEPT_CHARACTERS) {
       plans.put(key, plan);
     }
     return plan;
+  }
+
+  /** The plan of a text; for an EXECUTE, that of the statement which it names. */
+  private NamedExecution plan(Key key, PlanningContext context) {
+    PlannedStatement planned = services.planner().plan(key.sql(), context, key.casts());
+    return planned instanceof Command.ExecuteNamed execute
+        ? services.planner().plan(key.sql(), context, key.casts(), named.find(execute.name()))
+        : new NamedExecution(planned, null);
   }
 
   /** The planner keeps plans too: the same object means the same choice. */
@@ -311,10 +323,7 @@ final class StatementPreparer {
     Function<Corrections, PlanningContext> contexts =
         learned -> context(key.generatedKeys(), catalog, schema, newId, false, learned);
     Function<Corrections, PlannedStatement> planning =
-        learned ->
-            watch.watch(
-                key.sql(),
-                () -> services.planner().plan(key.sql(), contexts.apply(learned), key.casts()));
+        learned -> watch.watch(key.sql(), () -> plan(key, contexts.apply(learned)).statement());
     return contexts.apply(
         optimizer.choosesBestPlans()
             ? services.learning().corrections(user, schema, key.sql(), planning)

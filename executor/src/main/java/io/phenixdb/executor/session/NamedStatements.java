@@ -1,6 +1,5 @@
 package io.phenixdb.executor.session;
 
-import io.phenixdb.planner.plan.command.Command;
 import io.phenixdb.planner.plan.command.NamedStatement;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
@@ -14,6 +13,13 @@ public final class NamedStatements {
   private static final int CAPACITY = 10_000;
 
   private final Map<String, NamedStatement> statements = new HashMap<>();
+
+  private final Runnable removed;
+
+  /** No statements yet; {@code removed} runs after any have been forgotten. */
+  public NamedStatements(Runnable removed) {
+    this.removed = removed;
+  }
 
   /** Remembers a statement; 42P05 when the name is taken. */
   public void add(String name, NamedStatement statement) {
@@ -36,22 +42,20 @@ public final class NamedStatements {
 
   /** Forgets a statement, or all for null; 26000 for an unknown name. */
   public void remove(@Nullable String name) {
+    int before = statements.size();
     if (name == null) {
       statements.clear();
     } else {
       NamedStatement unused = find(name);
       statements.remove(name);
     }
+    if (statements.size() < before) {
+      removed.run();
+    }
   }
 
-  /** The text to run for an EXECUTE; 26000 when there is no statement of the name. */
-  public String text(Command.ExecuteNamed execute) {
-    return execute.before()
-        + find(execute.name()).with(execute.name(), execute.arguments())
-        + execute.behind();
-  }
-
-  private NamedStatement find(String name) {
+  /** The statement of a name; 26000 when there is none. */
+  public NamedStatement find(String name) {
     NamedStatement statement = statements.get(name);
     if (statement == null) {
       throw new DatabaseException(

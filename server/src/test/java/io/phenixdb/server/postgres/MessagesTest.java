@@ -269,6 +269,8 @@ class MessagesTest {
       assertEquals("TDDCZ", types(client.query("EXECUTE \"Few\" (1 + 1, COALESCE(0, 1))")));
       assertEquals("42601", state(client.query("EXECUTE \"Few\" (1)")));
       assertEquals("42P05", state(client.query("PREPARE \"Few\" AS SELECT 1")));
+      client.query("CREATE TEMPORARY SEQUENCE taken MINVALUE 0");
+      assertEquals("TDDCZ", types(client.query("EXECUTE \"Few\" (2, nextval('taken'))")));
       client.query("DEALLOCATE \"Few\"");
       assertEquals("26000", state(client.query("EXECUTE \"Few\" (1, 1)")));
     }

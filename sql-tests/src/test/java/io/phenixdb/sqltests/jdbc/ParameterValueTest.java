@@ -196,7 +196,8 @@ class ParameterValueTest extends BothUrls {
       run(connection, "PREPARE reversed AS SELECT $2 - $1");
       assertEquals(List.of("20"), query(connection, "EXECUTE smaller (?, ?)", 20, 100));
       assertEquals(List.of("80"), query(connection, "EXECUTE reversed (20, ?)", 100));
-      assertState("0A000", () -> query(connection, "EXECUTE reversed (?, ?)", 20, 100));
+      assertEquals(List.of("80"), query(connection, "EXECUTE reversed (?, ?)", 20, 100));
+      assertEquals(List.of("80"), query(connection, "EXECUTE reversed (length(?), ?)", "ab", 82));
     }
   }
 }

@@ -5,6 +5,7 @@ import io.phenixdb.parser.dml.DeleteStatement;
 import io.phenixdb.parser.dml.InsertStatement;
 import io.phenixdb.parser.dml.MergeAction;
 import io.phenixdb.parser.dml.UpdateStatement;
+import io.phenixdb.parser.statement.ExecuteNamed;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
@@ -61,6 +62,7 @@ public final class ParameterUses {
         visit(delete.using(), ParameterUse.OPERAND);
         visit(delete.returning(), ParameterUse.OPERAND);
       }
+      case ExecuteNamed execute -> visit(execute.arguments(), ParameterUse.OPERAND);
       case SqlCase choice -> {
         visit(choice.getValueOperand(), ParameterUse.COMPARED);
         visit(choice.getWhenOperands(), ParameterUse.COMPARED);

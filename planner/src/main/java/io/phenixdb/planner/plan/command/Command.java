@@ -115,13 +115,8 @@ public sealed interface Command extends PlannedStatement {
   /** PREPARE: remembers a statement of the session, as text with {@code $1} for parameters. */
   record PrepareNamed(String name, NamedStatement statement) implements Command {}
 
-  /**
-   * EXECUTE, until the session has put the statement of that name in its place.
-   *
-   * @param before the text before it, as in CREATE TABLE ... AS EXECUTE
-   */
-  record ExecuteNamed(String name, List<String> arguments, String before, String behind)
-      implements Command {}
+  /** A statement with an EXECUTE, which is planned again with the session's statement of a name. */
+  record ExecuteNamed(String name) implements Command {}
 
   /** DEALLOCATE; null for all. */
   record DeallocateNamed(@Nullable String name) implements Command {}

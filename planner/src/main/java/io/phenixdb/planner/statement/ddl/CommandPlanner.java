@@ -174,7 +174,7 @@ public final class CommandPlanner {
     return switch (statement) {
       case ExplainStatement explain -> null;
       case CreateTable create when create.query() instanceof ExecuteNamed execute ->
-          NamedStatementPlanner.execute(execute, create);
+          NamedStatementPlanner.execute(execute);
       case CreateTable create -> new CreateTablePlanner(scope).plan(create);
       case AlterTable alter -> new AlterTablePlanner(scope).plan(alter);
       case PartitionStatement partition -> new PartitionPlanner(scope, partition).plan();
@@ -249,8 +249,8 @@ public final class CommandPlanner {
       case ShowCreate show -> new ShowPlanner(scope).showCreate(show);
       case DescribeTable describe -> new ShowPlanner(scope).describe(describe);
       case DescribeQuery describe -> new ShowPlanner(scope).describe(describe);
-      case PrepareNamed prepare -> NamedStatementPlanner.prepare(prepare);
-      case ExecuteNamed execute -> NamedStatementPlanner.execute(execute, execute);
+      case PrepareNamed prepare -> NamedStatementPlanner.prepare(prepare, context.dialect());
+      case ExecuteNamed execute -> NamedStatementPlanner.execute(execute);
       case DeallocateNamed deallocate -> {
         SqlIdentifier name = deallocate.name();
         yield new Command.DeallocateNamed(name == null ? null : CatalogNames.last(name));

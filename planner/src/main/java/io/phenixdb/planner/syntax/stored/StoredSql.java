@@ -2,6 +2,7 @@ package io.phenixdb.planner.syntax.stored;
 
 import io.phenixdb.parser.PhenixParser;
 import java.util.List;
+import java.util.function.UnaryOperator;
 import org.apache.calcite.sql.SqlCall;
 import org.apache.calcite.sql.SqlDataTypeSpec;
 import org.apache.calcite.sql.SqlNode;
@@ -33,6 +34,15 @@ public final class StoredSql {
   /** A statement in the body of a function. */
   public static SqlNode statement(String sql) {
     return ReleasedFrames.migrated(sql, PhenixParser.parseStatement(sql));
+  }
+
+  /**
+   * A statement that PREPARE has named.
+   *
+   * @param leaves gives the node that stands for a parameter or a name
+   */
+  public static SqlNode prepared(String sql, UnaryOperator<SqlNode> leaves) {
+    return PhenixParser.parseReplacing(sql, leaves);
   }
 
   /** The type of a function's parameter, result or variable. */

@@ -199,7 +199,8 @@ public final class ClientSession implements AutoCloseable {
       }
       for (StatementText text : texts) {
         current = text;
-        run(statements.resolve(text), texts.size() == 1);
+        statements.declareFor(text, session);
+        run(text, texts.size() == 1);
       }
       current = null;
       requests.complete();

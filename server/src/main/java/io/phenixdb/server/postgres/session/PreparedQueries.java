@@ -60,7 +60,10 @@ final class PreparedQueries implements AutoCloseable {
     for (int i = 0; i < declared.length; i++) {
       declared[i] = message.int32();
     }
-    current = texts.isEmpty() ? null : statements.resolve(texts.getFirst());
+    current = texts.isEmpty() ? null : texts.getFirst();
+    if (current != null) {
+      statements.declareFor(current, session);
+    }
     if (texts.size() > 1) {
       throw new DatabaseException(
           SqlState.SYNTAX_ERROR, "cannot insert multiple commands into a prepared statement");

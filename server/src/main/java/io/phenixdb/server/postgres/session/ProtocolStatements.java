@@ -1,9 +1,9 @@
 package io.phenixdb.server.postgres.session;
 
 import io.phenixdb.executor.session.PreparedStatement;
+import io.phenixdb.executor.session.Session;
 import io.phenixdb.parser.text.SqlTokens;
 import io.phenixdb.parser.text.TokenCursor;
-import io.phenixdb.planner.plan.command.NamedStatement;
 import io.phenixdb.planner.plan.command.StatementTag;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
@@ -12,7 +12,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
-import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -80,30 +79,28 @@ final class ProtocolStatements {
   }
 
   /**
-   * The text to run: for an EXECUTE of one of these, that statement with the arguments; else the
-   * same.
+   * Before an EXECUTE of one of these, gives the session that statement as PREPARE would.
    *
    * @throws DatabaseException 42P05 for a PREPARE under the name of one of these
    */
-  StatementText resolve(StatementText text) {
+  void declareFor(StatementText text, Session session) {
     if (sources.isEmpty()) {
-      return text;
+      return;
     }
     TokenCursor cursor = new TokenCursor(text.sql());
     String verb = cursor.takeAny("EXECUTE", "PREPARE");
     String name = verb != null && cursor.seesAnyName() ? cursor.name() : "";
     String source = sources.get(name);
-    if (source == null) {
-      return text;
-    }
-    if ("PREPARE".equals(verb)) {
+    if (source != null && "PREPARE".equals(verb)) {
       throw duplicate(name);
     }
-    List<String> arguments = list(cursor);
-    boolean wellFormed = cursor.atEnd() && (arguments.isEmpty() || cursor.follows(")"));
-    return wellFormed && text.parameters().isEmpty()
-        ? text.part(cut(source, List.of()).with(name, arguments), 0)
-        : text;
+    if (source != null && !declared.containsKey(name)) {
+      try (PreparedStatement prepare =
+          session.prepareOnce("PREPARE \"" + name.replace("\"", "\"\"") + "\" AS " + source)) {
+        prepare.execute(List.of(), 0, 0).close();
+      }
+      declared.put(name, source);
+    }
   }
 
   /** The error for a name that is taken. */
@@ -113,20 +110,19 @@ final class ProtocolStatements {
         "prepared statement \"" + name + "\" already exists");
   }
 
-  private static NamedStatement cut(String source, List<String> types) {
-    List<String> pieces = new ArrayList<>();
-    List<Integer> numbers = new ArrayList<>();
-    int end = 0;
+  private static String withCasts(String source, List<String> types) {
+    StringBuilder text = new StringBuilder();
     for (SqlTokens token = new SqlTokens(source); token.next(); ) {
-      if (token.kind() == SqlTokens.Kind.PARAMETER) {
-        pieces.add(source.substring(end, token.start()));
-        numbers.add(Integer.parseInt(source, token.start() + 1, token.end(), 10));
-        end = token.end();
-      }
+      int number =
+          token.kind() == SqlTokens.Kind.PARAMETER
+              ? Integer.parseInt(source, token.start() + 1, token.end(), 10)
+              : 0;
+      text.append(
+          number > 0 && number <= types.size()
+              ? "CAST(" + token.text() + " AS " + types.get(number - 1) + ")"
+              : token.text());
     }
-    pieces.add(source.substring(end));
-    return new NamedStatement(
-        pieces, numbers, types, numbers.stream().reduce(types.size(), Math::max));
+    return text.toString();
   }
 
   /** Runs a statement if it is a DEALLOCATE of one of these; returns whether it was. */
@@ -153,10 +149,7 @@ final class ProtocolStatements {
     String name = cursor.name();
     List<String> types = list(cursor);
     cursor.expect("AS");
-    NamedStatement statement = cut(prepare.substring(cursor.offset()), types);
-    List<String> parameters =
-        IntStream.rangeClosed(1, statement.parameters()).mapToObj(number -> "$" + number).toList();
-    declared.put(name, statement.with(name, parameters));
+    declared.put(name, withCasts(prepare.substring(cursor.offset()), types));
   }
 
   /** Takes the items of a list in parentheses, if one follows. */

@@ -159,9 +159,12 @@ public final class FunctionPlanner {
         TypeReference.of(type).kind() == TypeReference.Kind.TYPE_OF
             ? types.scalar(type).toString()
             : type;
-    return scope.context().dialect().isPostgres()
-        ? MODIFIED_TYPE.matcher(named).replaceFirst("$1")
-        : named;
+    return scope.context().dialect().isPostgres() ? withoutModifier(named) : named;
+  }
+
+  /** The text of a parameter's type without its length or precision, which PostgreSQL ignores. */
+  public static String withoutModifier(String type) {
+    return MODIFIED_TYPE.matcher(type).replaceFirst("$1");
   }
 
   private static FunctionDefinition changed(

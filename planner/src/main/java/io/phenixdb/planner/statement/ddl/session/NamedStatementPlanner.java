@@ -3,59 +3,48 @@ package io.phenixdb.planner.statement.ddl.session;
 import io.phenixdb.parser.CanonicalText;
 import io.phenixdb.parser.statement.ExecuteNamed;
 import io.phenixdb.parser.statement.PrepareNamed;
-import io.phenixdb.parser.text.SqlTokens;
 import io.phenixdb.planner.logical.lookup.BuiltInCalls;
 import io.phenixdb.planner.logical.lookup.CatalogNames;
 import io.phenixdb.planner.plan.command.Command;
 import io.phenixdb.planner.plan.command.NamedStatement;
-import java.util.ArrayList;
+import io.phenixdb.planner.statement.ddl.routine.FunctionPlanner;
+import io.phenixdb.planner.syntax.Calls;
+import io.phenixdb.storage.catalog.Dialect;
 import java.util.List;
+import org.apache.calcite.sql.SqlIdentifier;
 import org.apache.calcite.sql.SqlNode;
 
-/** Plans PREPARE and EXECUTE. Stateless. */
+/** Plans PREPARE, and finds the statement that an EXECUTE names. Stateless. */
 public final class NamedStatementPlanner {
   private NamedStatementPlanner() {}
 
-  /** Plans PREPARE. */
-  public static Command prepare(PrepareNamed prepare) {
-    String text = CanonicalText.of(BuiltInCalls.qualified(prepare.statement()));
-    List<String> pieces = new ArrayList<>();
-    List<Integer> numbers = new ArrayList<>();
-    int end = 0;
-    int highest = prepare.types().size();
-    for (SqlTokens token = new SqlTokens(text); token.next(); ) {
-      // Canonical text writes a parameter as the quoted name "$1".
-      int number = token.kind() == SqlTokens.Kind.NAME ? parameterNumber(token.identifier()) : 0;
-      if (number > 0) {
-        pieces.add(text.substring(end, token.start()));
-        numbers.add(number);
-        highest = Math.max(highest, number);
-        end = token.end();
-      }
-    }
-    pieces.add(text.substring(end));
-    List<String> types = prepare.types().stream().map(CanonicalText::of).toList();
+  /** Plans PREPARE. PostgreSQL ignores the lengths and precisions of the types. */
+  public static Command prepare(PrepareNamed prepare, Dialect dialect) {
+    int parameters =
+        Calls.within(prepare.statement(), SqlIdentifier.class).stream()
+            .mapToInt(NamedStatementPlanner::parameterNumber)
+            .reduce(prepare.types().size(), Math::max);
+    List<String> types =
+        prepare.types().stream()
+            .map(CanonicalText::of)
+            .map(type -> dialect.isPostgres() ? FunctionPlanner.withoutModifier(type) : type)
+            .toList();
+    String sql = CanonicalText.of(BuiltInCalls.qualified(prepare.statement()));
     return new Command.PrepareNamed(
-        CatalogNames.last(prepare.name()), new NamedStatement(pieces, numbers, types, highest));
+        CatalogNames.last(prepare.name()), new NamedStatement(sql, types, parameters));
   }
 
-  private static int parameterNumber(String name) {
-    return name.matches("\\$[1-9][0-9]{0,3}") ? Integer.parseInt(name.substring(1)) : 0;
+  /** The number of a parameter, from 1; 0 for any other node. */
+  static int parameterNumber(SqlNode node) {
+    return node instanceof SqlIdentifier name
+            && name.isSimple()
+            && name.getSimple().matches("\\$[1-9][0-9]{0,3}")
+        ? Integer.parseInt(name.getSimple().substring(1))
+        : 0;
   }
 
-  /**
-   * Plans EXECUTE.
-   *
-   * @param statement that is the EXECUTE, or has it as its query
-   */
-  public static Command execute(ExecuteNamed execute, SqlNode statement) {
-    String whole = CanonicalText.of(statement);
-    String own = CanonicalText.of(execute);
-    int start = whole.lastIndexOf(own);
-    return new Command.ExecuteNamed(
-        CatalogNames.last(execute.name()),
-        execute.arguments().stream().map(CanonicalText::of).toList(),
-        whole.substring(0, start),
-        whole.substring(start + own.length()));
+  /** Asks the session for the statement of a name; see {@link ExecuteArguments}. */
+  public static Command execute(ExecuteNamed execute) {
+    return new Command.ExecuteNamed(CatalogNames.last(execute.name()));
   }
 }
