@@ -4,7 +4,7 @@ import io.phenixdb.executor.operator.RowGoal;
 import io.phenixdb.storage.column.batch.Batch;
 import io.phenixdb.storage.engine.read.RowIdSet;
 import io.phenixdb.storage.index.vector.BatchFilter;
-import io.phenixdb.storage.index.vector.VectorMatches;
+import io.phenixdb.storage.index.vector.RankedMatches;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
@@ -21,11 +21,11 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>A later call for more rows resumes the search. For one query; confined to one thread.
  */
-public final class FilteredRanking {
+public final class FilteredRanking<M extends RankedMatches<M>> {
   /** A recheck ranks at most this many rows for each wanted one that the filter rejects. */
   private static final int MAX_RECHECKED = 12;
 
-  private final Index index;
+  private final Index<M> index;
   private final CandidateFilter filter;
   private final RowGoal.@Nullable Joins joins;
   private final @Nullable Batch input;
@@ -34,16 +34,17 @@ public final class FilteredRanking {
   private boolean gaveUpTesting;
 
   /** An index with its query. The best rows come first. */
-  public interface Index {
+  public interface Index<M> {
     /** The best among some rows, or among all for null. */
-    VectorMatches best(int count, @Nullable RowIdSet rows);
+    M best(int count, @Nullable RowIdSet rows);
 
     /** The best rows that pass a test; null if too few of the best ones do. */
-    @Nullable VectorMatches bestPassing(int count, BatchFilter test);
+    @Nullable M bestPassing(int count, BatchFilter test);
   }
 
   /** A ranking for one row of the search's input, if that has any. */
-  public FilteredRanking(Index index, CandidateFilter filter, @Nullable Batch input, int inputRow) {
+  public FilteredRanking(
+      Index<M> index, CandidateFilter filter, @Nullable Batch input, int inputRow) {
     this.index = index;
     this.filter = filter;
     this.joins = filter.joins();
@@ -52,13 +53,13 @@ public final class FilteredRanking {
   }
 
   /** So many best rows, or all if there are fewer. */
-  public VectorMatches best(int count) {
+  public M best(int count) {
     if (joins == null && filter.passesAll()) {
       return index.best(count, null);
     }
     boolean probes = joins == null || count / joins.share() <= joins.budget(filter.tableRows());
     if (probes && !gaveUpTesting && (filter.passesAll() || filter.areAsked())) {
-      VectorMatches found = index.bestPassing(count, test());
+      M found = index.bestPassing(count, test());
       filter.passingShare().observe(test().own.passed(), test().own.asked());
       if (found != null) {
         return found;
@@ -67,14 +68,13 @@ public final class FilteredRanking {
     }
     if (probes
         && filter.superset() instanceof RowIdSet rows
-        && rechecked(count, rows, joins == null ? 1 : joins.share())
-            instanceof VectorMatches found) {
+        && rechecked(count, rows, joins == null ? 1 : joins.share()) instanceof M found) {
       return found;
     }
     if (joins != null
         && !filter.passesAll()
         && filter.hasAllTiers()
-        && rechecked(count, joins.candidates(), 1) instanceof VectorMatches found) {
+        && rechecked(count, joins.candidates(), 1) instanceof M found) {
       return found;
     }
     return index.best(count, rows());
@@ -86,13 +86,13 @@ public final class FilteredRanking {
   }
 
   /** Null if too few of the best rows of a superset pass. */
-  private @Nullable VectorMatches rechecked(int count, RowIdSet superset, double joinedShare) {
+  private @Nullable M rechecked(int count, RowIdSet superset, double joinedShare) {
     if (joins == null && filter.isExactly(superset)) {
       return index.best(count, superset);
     }
     double most = Math.min(Integer.MAX_VALUE - 8, MAX_RECHECKED * (count / joinedShare));
     for (double wanted = count / joinedShare; wanted <= most; ) {
-      VectorMatches best = index.best((int) wanted, superset);
+      M best = index.best((int) wanted, superset);
       int[] positions = new int[best.count()];
       int passing = test().accepted(best.rowIds(), best.count(), positions);
       if (passing >= count || best.count() < (int) wanted) {

@@ -20,7 +20,6 @@ import io.phenixdb.storage.engine.read.TextReader;
 import io.phenixdb.storage.index.text.QueryText;
 import io.phenixdb.storage.index.text.postings.TextMatches;
 import io.phenixdb.storage.index.vector.BatchFilter;
-import io.phenixdb.storage.index.vector.VectorMatches;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Optional;
@@ -81,9 +80,9 @@ public final class TextSearchOperator implements Operator {
     if (most == 0) {
       return Cursors.empty();
     }
-    FilteredRanking ranking = new FilteredRanking(new Scores(index, prepared), candidates, null, 0);
-    VectorMatches found = ranking.best(most);
-    TextMatches best = new TextMatches(found.rowIds(), found.distances(), found.count());
+    FilteredRanking<TextMatches> ranking =
+        new FilteredRanking<>(new Scores(index, prepared), candidates, null, 0);
+    TextMatches best = ranking.best(most);
     return new MatchCursor(
         plan,
         plan.matchesOnly() || best.count() >= most
@@ -102,23 +101,16 @@ public final class TextSearchOperator implements Operator {
         StandardCharsets.UTF_8);
   }
 
-  /** Gives scores in the place of distances. */
   private record Scores(TextReader index, TextReader.Prepared query)
-      implements FilteredRanking.Index {
+      implements FilteredRanking.Index<TextMatches> {
     @Override
-    public VectorMatches best(int count, @Nullable RowIdSet rows) {
-      return ranked(index.best(query, count, rows));
+    public TextMatches best(int count, @Nullable RowIdSet rows) {
+      return index.best(query, count, rows);
     }
 
     @Override
-    public @Nullable VectorMatches bestPassing(int count, BatchFilter test) {
-      return index.bestAsking(query, count, test) instanceof TextMatches found
-          ? ranked(found)
-          : null;
-    }
-
-    private static VectorMatches ranked(TextMatches found) {
-      return new VectorMatches(found.rowIds(), found.scores(), found.count(), 0, 0);
+    public @Nullable TextMatches bestPassing(int count, BatchFilter test) {
+      return index.bestAsking(query, count, test);
     }
   }
 

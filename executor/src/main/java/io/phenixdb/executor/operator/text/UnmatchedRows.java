@@ -17,7 +17,8 @@ import org.jspecify.annotations.Nullable;
  *
  * @param candidates the rows that count
  */
-record UnmatchedRows(TableReader table, FilteredRanking candidates, ScanStatistics statistics) {
+record UnmatchedRows(
+    TableReader table, FilteredRanking<TextMatches> candidates, ScanStatistics statistics) {
 
   /** All rows that match, with others of the score 0 until there are enough. */
   TextMatches added(TextMatches matches, int wanted) {

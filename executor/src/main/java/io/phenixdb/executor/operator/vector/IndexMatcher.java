@@ -64,9 +64,9 @@ final class IndexMatcher implements VectorMatcher {
   }
 
   /** The rows that pass the filter for an input row, nearest first. */
-  FilteredRanking ranking(Batch input, int row, float[] query) {
-    FilteredRanking.Index nearest =
-        new FilteredRanking.Index() {
+  FilteredRanking<VectorMatches> ranking(Batch input, int row, float[] query) {
+    FilteredRanking.Index<VectorMatches> nearest =
+        new FilteredRanking.Index<>() {
           @Override
           public VectorMatches best(int count, @Nullable RowIdSet rows) {
             return counted(index.nearest(query, count, plan.accuracyPercent(), rows));
@@ -80,7 +80,7 @@ final class IndexMatcher implements VectorMatcher {
                 : null;
           }
         };
-    return new FilteredRanking(nearest, candidates, input, row);
+    return new FilteredRanking<>(nearest, candidates, input, row);
   }
 
   private VectorMatches counted(VectorMatches matches) {

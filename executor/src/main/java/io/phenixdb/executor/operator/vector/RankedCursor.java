@@ -56,9 +56,10 @@ final class RankedCursor implements BatchCursor {
   }
 
   /** The rounds of a top-N share one ranking, so each resumes the search. */
-  private static FilteredRanking ranking(
+  private static FilteredRanking<VectorMatches> ranking(
       IndexMatcher index, VectorColumn query, @Nullable RowGoal goal, PhysicalPlan plan) {
-    Supplier<FilteredRanking> begun = () -> index.ranking(Evaluator.ONE_ROW, 0, query.get(0));
+    Supplier<FilteredRanking<VectorMatches>> begun =
+        () -> index.ranking(Evaluator.ONE_ROW, 0, query.get(0));
     return goal == null ? begun.get() : goal.kept(plan, begun);
   }
 

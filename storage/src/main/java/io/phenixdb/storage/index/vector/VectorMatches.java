@@ -10,8 +10,9 @@ package io.phenixdb.storage.index.vector;
  * @param vectorsRanked candidates whose exact distance was computed
  */
 public record VectorMatches(
-    long[] rowIds, double[] distances, int count, long vectorsScanned, long vectorsRanked) {
-  /** The matches at the first {@code size} of some positions. */
+    long[] rowIds, double[] distances, int count, long vectorsScanned, long vectorsRanked)
+    implements RankedMatches<VectorMatches> {
+  @Override
   public VectorMatches select(int[] positions, int size) {
     long[] selectedRows = new long[size];
     double[] selectedDistances = new double[size];

@@ -12,12 +12,11 @@ import io.phenixdb.storage.index.text.QueryText;
 import io.phenixdb.storage.index.text.QueryWeights;
 import io.phenixdb.storage.index.text.TextQuery;
 import io.phenixdb.storage.index.text.TextScorer;
+import io.phenixdb.storage.index.text.postings.HighestScores;
 import io.phenixdb.storage.index.text.postings.TextIndex;
 import io.phenixdb.storage.index.text.postings.TextMatches;
 import io.phenixdb.storage.index.vector.BatchFilter;
-import io.phenixdb.storage.index.vector.NearestRows;
 import io.phenixdb.storage.index.vector.RowFilter;
-import io.phenixdb.storage.index.vector.VectorMatches;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
@@ -70,15 +69,11 @@ final class IndexTextReader implements TextReader {
       int[] positions = new int[candidates.count()];
       int accepted = filter.accepted(candidates.rowIds(), candidates.count(), positions);
       if (accepted >= limit || candidates.count() < most) {
-        int count = Math.min(accepted, limit);
-        long[] rowIds = new long[count];
-        double[] scores = new double[count];
-        for (int i = 0; i < count; i++) {
-          rowIds[i] = candidates.rowIds()[positions[i]];
-          scores[i] = candidates.scores()[positions[i]];
-        }
-        RowFilter own = ownAccepted(filter);
-        return withOwn(new TextMatches(rowIds, scores, count), query, limit, own);
+        return withOwn(
+            candidates.select(positions, Math.min(accepted, limit)),
+            query,
+            limit,
+            ownAccepted(filter));
       }
     }
     return null;
@@ -104,13 +99,12 @@ final class IndexTextReader implements TextReader {
     if (own.rows().size() == 0) {
       return committed;
     }
-    NearestRows best = new NearestRows(limit);
+    HighestScores best = new HighestScores(limit);
     for (int i = 0; i < committed.count(); i++) {
-      best.offer(-committed.scores()[i], committed.rowIds()[i]);
+      best.offer(committed.scores()[i], committed.rowIds()[i]);
     }
-    score(own, query, filter, (rowId, score) -> best.offer(-score, rowId));
-    VectorMatches merged = best.drain(rank -> -rank, 0, 0);
-    return new TextMatches(merged.rowIds(), merged.distances(), merged.count());
+    score(own, query, filter, (rowId, score) -> best.offer(score, rowId));
+    return best.drain();
   }
 
   @FunctionalInterface

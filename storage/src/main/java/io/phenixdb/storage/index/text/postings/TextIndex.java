@@ -5,9 +5,7 @@ import io.phenixdb.storage.index.text.CorpusStatistics;
 import io.phenixdb.storage.index.text.QueryWeights;
 import io.phenixdb.storage.index.text.TextAnalyzer;
 import io.phenixdb.storage.index.text.TextQuery;
-import io.phenixdb.storage.index.vector.NearestRows;
 import io.phenixdb.storage.index.vector.RowFilter;
-import io.phenixdb.storage.index.vector.VectorMatches;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.BitSet;
@@ -159,23 +157,23 @@ public final class TextIndex {
    * @param filter rows that count; asked about those alone whose scores suffice
    */
   public TextMatches best(TextQuery query, QueryWeights weights, int limit, RowFilter filter) {
-    NearestRows best = new NearestRows(limit);
+    HighestScores best = new HighestScores(limit);
     search(query, weights, MaxScoreSearch.of(query, weights), rows -> new Best(rows, filter, best));
-    VectorMatches found = best.drain(rank -> -rank, 0, 0);
-    return new TextMatches(found.rowIds(), found.distances(), found.count());
+    return best.drain();
   }
 
-  private record Best(RowRuns rows, RowFilter filter, NearestRows best) implements PartSearch.Hits {
+  private record Best(RowRuns rows, RowFilter filter, HighestScores best)
+      implements PartSearch.Hits {
     @Override
     public double least() {
-      return -best.bound();
+      return best.least();
     }
 
     @Override
     public void add(int document, double score) {
       long rowId = rows.rowId(document);
-      if (best.wants(-score, rowId) && filter.accepts(rowId)) {
-        best.offer(-score, rowId);
+      if (best.wants(score, rowId) && filter.accepts(rowId)) {
+        best.offer(score, rowId);
       }
     }
   }
