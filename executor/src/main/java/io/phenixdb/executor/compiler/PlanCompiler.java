@@ -414,8 +414,8 @@ public final class PlanCompiler implements PlanRunner {
     if (!(aggregate.input() instanceof PhysicalPlan.Project project)) {
       return operator(aggregate.input());
     }
-    List<Evaluator> evaluators =
-        new ArrayList<>(typed(project.expressions(), project.columns(), expressions));
+    List<Evaluator> declared = typed(project.expressions(), project.columns(), expressions);
+    List<Evaluator> evaluators = new ArrayList<>(declared);
     for (int i = 0; i < evaluators.size(); i++) {
       if (SummedColumns.only(aggregate, i)) {
         evaluators.set(i, DecimalArithmetic.narrowed(evaluators.get(i)));
@@ -423,7 +423,9 @@ public final class PlanCompiler implements PlanRunner {
     }
     Operator input = input(project, ReadColumns.all(project).below(project));
     boolean cheap = evaluators.stream().allMatch(Evaluator::cheap);
-    return measured(project, new ProjectOperator(input, evaluators, cheap));
+    ProjectOperator narrowed = new ProjectOperator(input, evaluators, cheap);
+    // A sized projection concatenates its steps, so their columns need the declared form.
+    return measured(project, narrowed.sized() ? new ProjectOperator(input, declared) : narrowed);
   }
 
   private SegmentScanOperator scan(PhysicalPlan.SegmentScan scan, PhysicalPlan counted) {
