@@ -77,6 +77,7 @@ public final class NumericFunctions {
       case TRIM_SCALE ->
           unary(value -> value instanceof BigDecimal finite ? finite.stripTrailingZeros() : value);
       case NUMERIC_WIDTH_BUCKET -> args -> (row, out) -> out.appendLong(bucket(args, row));
+      case NUMERIC_VARIANCE -> NumericFunctions::variance;
     };
   }
 
@@ -113,6 +114,19 @@ public final class NumericFunctions {
             out.appendNull();
           }
         };
+  }
+
+  private static RowFunction variance(Arguments args) {
+    return (row, out) -> {
+      long count = args.longAt(0, row);
+      Variances.Kind kind = new Variances.Kind(args.longAt(3, row) != 0, args.longAt(4, row) != 0);
+      if (count <= (kind.sample() ? 1 : 0)) {
+        out.appendNull();
+      } else {
+        NumericCodec.append(
+            out, Variances.of(count, args.number(1, row), args.number(2, row), kind));
+      }
+    };
   }
 
   private static Number sqrt(Number value) {

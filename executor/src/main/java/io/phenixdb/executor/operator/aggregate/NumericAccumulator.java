@@ -1,7 +1,7 @@
 package io.phenixdb.executor.operator.aggregate;
 
-import io.phenixdb.executor.function.numeric.Exponentials;
 import io.phenixdb.executor.function.numeric.NumericArithmetic;
+import io.phenixdb.executor.function.numeric.Variances;
 import io.phenixdb.executor.value.codec.NumericCodec;
 import io.phenixdb.planner.plan.physical.AggregateFunction;
 import io.phenixdb.storage.column.batch.Batch;
@@ -9,7 +9,6 @@ import io.phenixdb.storage.column.batch.ColumnBuilder;
 import io.phenixdb.storage.column.batch.ColumnVector;
 import io.phenixdb.storage.column.type.DataType;
 import java.math.BigDecimal;
-import java.math.RoundingMode;
 
 /** SUM, AVG, variance and standard deviation with a result of type NUMERIC, from exact sums. */
 final class NumericAccumulator implements AverageMerger.Averaging {
@@ -107,21 +106,10 @@ final class NumericAccumulator implements AverageMerger.Averaging {
   }
 
   private Number spread(int group, boolean sample) {
-    if (!(sums.get(group) instanceof BigDecimal sum
-        && squares.get(group) instanceof BigDecimal square)) {
-      return Double.NaN;
-    }
-    BigDecimal count = BigDecimal.valueOf(counts[group]);
-    BigDecimal dividend = count.multiply(square).subtract(sum.multiply(sum));
-    if (dividend.signum() <= 0) {
-      return BigDecimal.ZERO;
-    }
-    BigDecimal divisor = count.multiply(sample ? count.subtract(BigDecimal.ONE) : count);
-    int scale = NumericArithmetic.quotientScale(dividend, divisor);
-    BigDecimal variance = dividend.divide(divisor, scale, RoundingMode.HALF_UP);
-    return function == AggregateFunction.VAR_POP || function == AggregateFunction.VAR_SAMP
-        ? variance
-        : Exponentials.sqrt(variance, scale);
+    boolean root =
+        function == AggregateFunction.STDDEV_POP || function == AggregateFunction.STDDEV_SAMP;
+    return Variances.of(
+        counts[group], sums.get(group), squares.get(group), new Variances.Kind(sample, root));
   }
 
   @Override

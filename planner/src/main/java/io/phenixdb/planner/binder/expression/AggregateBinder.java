@@ -176,6 +176,8 @@ final class AggregateBinder {
       case "COUNT" -> count();
       case "SUM" -> sum();
       case "AVG" -> average();
+      case "VARIANCE", "VAR_SAMP", "VAR_POP", "STDDEV", "STDDEV_SAMP", "STDDEV_POP" ->
+          variance(name);
       case "XMLAGG", "RANGE_AGG", "RANGE_INTERSECT_AGG" ->
           binder.call("$" + name, syntax.call(), plain("ARRAY_AGG", arguments));
       case "JSON_AGG", "JSON_AGG_STRICT", "JSONB_AGG_STRICT", "JSONB_AGG", "JSON_ARRAYAGG" ->
@@ -353,6 +355,18 @@ final class AggregateBinder {
         syntax.call(),
         binder.coercion().convert(plain("SUM", arguments), DataType.NUMERIC),
         count());
+  }
+
+  private RexNode variance(String name) {
+    RexNode exact =
+        arguments.size() == 1 && binder.coercion().keepsOwnForms()
+            ? new ExactVariances(
+                    binder,
+                    syntax.call(),
+                    (part, value) -> part.equals("COUNT") ? count() : plain(part, List.of(value)))
+                .bind(name, arguments.getFirst(), syntax.isDistinct())
+            : null;
+    return exact != null ? exact : plain(name, arguments);
   }
 
   /** FILTER may be there to keep an argument from failing, so only its rows compute them. */

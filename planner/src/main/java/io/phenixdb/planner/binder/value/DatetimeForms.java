@@ -76,8 +76,11 @@ final class DatetimeForms {
     RexNode resolved =
         functions.declared(
             call.to("EXTRACT", field == null ? call.get(0) : make.text(field.name()), call.get(1)));
+    boolean ownForms = functions.coercion().keepsOwnForms();
     if (field == null) {
-      return resolved;
+      return ownForms && call.name().equals("DATE_PART")
+          ? functions.coercion().convert(resolved, DataType.DOUBLE)
+          : resolved;
     }
     DataType type = fieldType(field);
     if (functions.coercion().dialect().isPostgres()) {
@@ -90,7 +93,13 @@ final class DatetimeForms {
                   : DataType.NUMERIC;
     }
     if (BuiltinOperator.functionOf(resolved) != DatetimeFunction.EXTRACT) {
-      return functions.coercion().convert(resolved, type);
+      // A constant was folded with six fractional digits, which a NUMERIC would keep.
+      return ownForms && type.equals(DataType.NUMERIC) && !Expressions.isFlexible(call.get(1))
+          ? make.call(
+              DatetimeFunction.EXTRACT,
+              make.type(type, true),
+              List.of(make.text(field.name()), call.get(1)))
+          : functions.coercion().convert(resolved, type);
     }
     return make.call(
         DatetimeFunction.EXTRACT, make.type(type, true), ((RexCall) resolved).getOperands());

@@ -108,6 +108,7 @@ final class ValueForms {
     for (String name : List.of("POWER", "POW", "^", "EXP", "LN", "LOG", "LOG10", "SQRT")) {
       forms.put(name, ValueForms::exactly);
     }
+    forms.put("SIGN", Form.of(1, ValueForms::sign));
     forms.put("AGE", ValueForms::age);
     for (ExtendedKind kind :
         List.of(
@@ -149,6 +150,13 @@ final class ValueForms {
             && !hasDigits(call)
         ? functions.declared(
             call.to(call.name(), coercion.convert(call.get(0), DataType.NUMERIC), call.get(1)))
+        : null;
+  }
+
+  /** In PostgreSQL the sign of a decimal has no fractional digits. */
+  private static @Nullable RexNode sign(Functions functions, Call call) {
+    return call.type(0).kind() == TypeKind.DECIMAL && functions.coercion().keepsOwnForms()
+        ? functions.coercion().convert(functions.declared(call), DataType.decimal(1, 0))
         : null;
   }
 

@@ -2,6 +2,7 @@ package io.phenixdb.planner.catalog.builtin;
 
 import static io.phenixdb.planner.catalog.builtin.Parameters.takes;
 import static io.phenixdb.storage.column.type.DataType.BIGINT;
+import static io.phenixdb.storage.column.type.DataType.BOOLEAN;
 import static io.phenixdb.storage.column.type.DataType.INTEGER;
 import static io.phenixdb.storage.column.type.DataType.NUMERIC;
 
@@ -37,7 +38,13 @@ public enum NumericFunction implements ExtendedFunction {
   TRIM_SCALE(takes(NUMERIC).gives(NUMERIC)),
   /** Arguments: value, lower bound, upper bound, number of buckets. */
   NUMERIC_WIDTH_BUCKET(
-      takes(NUMERIC, NUMERIC, NUMERIC, INTEGER).gives(INTEGER).named("WIDTH_BUCKET"));
+      takes(NUMERIC, NUMERIC, NUMERIC, INTEGER).gives(INTEGER).named("WIDTH_BUCKET")),
+  /** Arguments: count, sum, sum of squares, whether of a sample, whether its square root. */
+  NUMERIC_VARIANCE(
+      takes(BIGINT, NUMERIC, NUMERIC, BOOLEAN, BOOLEAN)
+          .gives(NUMERIC)
+          .nullable()
+          .named("$VARIANCE"));
 
   private final Declaration declaration;
 

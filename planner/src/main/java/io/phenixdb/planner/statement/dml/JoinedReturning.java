@@ -83,7 +83,10 @@ final class JoinedReturning {
     return any ? new JoinedReturning(items, target, scope) : null;
   }
 
-  /** The clause of a MERGE, or null unless it reads the source. Its {@code *} is the target's. */
+  /**
+   * The clause of a MERGE, or null unless it reads the source. Its {@code *} is the target's
+   * columns, after those of the source in the PostgreSQL dialect.
+   */
   static @Nullable JoinedReturning ofMerge(
       @Nullable SqlNodeList returning,
       SqlNode from,
@@ -105,11 +108,23 @@ final class JoinedReturning {
                     names(source),
                     scope.columns(Selects.all(source)).stream().map(ResultColumn::label))
                 .anyMatch(foreign::contains);
+    boolean showsSource =
+        scope.context().dialect().isPostgres()
+            && returning.stream().anyMatch(JoinedReturning::isBareStar)
+            && names(source).noneMatch(String::isEmpty);
+    List<String> starred =
+        Stream.concat(showsSource ? names(source) : Stream.empty(), Stream.of(target.alias()))
+            .toList();
     List<SqlNode> items =
         returning.stream()
-            .map(item -> isBareStar(item) ? star(target.alias(), item) : item)
+            .flatMap(item ->
+                isBareStar(item)
+                    ? starred.stream().map(table -> star(table, item))
+                    : Stream.of(item))
             .toList();
-    return readsSource ? of(Trees.list(items), from, source, target, false, scope) : null;
+    return readsSource || showsSource
+        ? of(Trees.list(items), from, source, target, false, scope)
+        : null;
   }
 
   private static boolean isBareStar(SqlNode item) {

@@ -1,7 +1,10 @@
 package io.phenixdb.planner.statement.ddl.table;
 
+import io.phenixdb.planner.statement.ddl.scope.ObjectText;
+import io.phenixdb.storage.catalog.Catalog;
 import io.phenixdb.storage.catalog.ColumnDefinition;
 import io.phenixdb.storage.catalog.IdentityKind;
+import io.phenixdb.storage.catalog.SequenceDefinition;
 import io.phenixdb.storage.column.type.DataType;
 import io.phenixdb.storage.column.type.TypeKind;
 import java.util.List;
@@ -105,5 +108,13 @@ public final class ColumnChanges {
         column.initial(),
         column.collation(),
         column.declaredType());
+  }
+
+  /** The default of a column in another table. That of a serial column shares its sequence. */
+  static @Nullable String sharedDefault(ColumnDefinition column, Catalog catalog) {
+    return column.identity() == IdentityKind.SERIAL
+            && catalog.sequence(column.sequenceId()) instanceof SequenceDefinition sequence
+        ? "NEXTVAL(" + ObjectText.literal(ObjectText.name(sequence.name())) + ")"
+        : column.defaultSql();
   }
 }

@@ -145,7 +145,14 @@ final class LikePlanner {
   }
 
   private ColumnDefinition copy(ColumnDefinition column, List<CatalogChange> changes) {
-    SequenceDefinition sequence = like.includes(Part.IDENTITY) ? sequence(column) : null;
+    // In PostgreSQL a serial column has only a default, which names its sequence.
+    boolean shares =
+        column.identity() == IdentityKind.SERIAL
+            && like.includes(Part.DEFAULTS)
+            && scope.context().dialect().isPostgres();
+    String defaultSql =
+        shares ? ColumnChanges.sharedDefault(column, scope.catalog()) : column.defaultSql();
+    SequenceDefinition sequence = like.includes(Part.IDENTITY) && !shares ? sequence(column) : null;
     if (sequence != null) {
       changes.add(new CatalogChange.CreateSequence(sequence));
     }
@@ -155,7 +162,7 @@ final class LikePlanner {
         column.name(),
         column.type(),
         column.nullable(),
-        like.includes(Part.DEFAULTS) ? column.defaultSql() : null,
+        like.includes(Part.DEFAULTS) ? defaultSql : null,
         sequence == null ? IdentityKind.NONE : column.identity(),
         sequence == null ? 0 : sequence.id(),
         like.includes(Part.COMMENTS) ? column.comment() : null,

@@ -5,14 +5,12 @@ import io.phenixdb.parser.ddl.SetLineage;
 import io.phenixdb.planner.logical.lookup.CatalogNames;
 import io.phenixdb.planner.security.access.AccessCheck;
 import io.phenixdb.planner.statement.ddl.scope.DdlScope;
-import io.phenixdb.planner.statement.ddl.scope.ObjectText;
 import io.phenixdb.planner.syntax.error.StatementErrors;
 import io.phenixdb.storage.catalog.CatalogChange;
 import io.phenixdb.storage.catalog.CheckDefinition;
 import io.phenixdb.storage.catalog.ColumnDefinition;
 import io.phenixdb.storage.catalog.IdentityKind;
 import io.phenixdb.storage.catalog.Inheritance;
-import io.phenixdb.storage.catalog.SequenceDefinition;
 import io.phenixdb.storage.catalog.TableDefinition;
 import io.phenixdb.storage.catalog.TypeDefinition;
 import io.phenixdb.storage.catalog.access.SecuredObject;
@@ -61,11 +59,7 @@ public record LineagePlanner(DdlScope scope, TableDraft draft) {
         ColumnChanges.numbered(
             ColumnChanges.identified(column, IdentityKind.NONE, 0).withComment(null),
             draft.columns.size());
-    return column.identity() == IdentityKind.SERIAL
-            && scope.catalog().sequence(column.sequenceId()) instanceof SequenceDefinition sequence
-        ? ColumnChanges.defaulted(
-            plain, "NEXTVAL(" + ObjectText.literal(ObjectText.name(sequence.name())) + ")")
-        : plain;
+    return ColumnChanges.defaulted(plain, ColumnChanges.sharedDefault(column, scope.catalog()));
   }
 
   private void addColumn(SqlNode place, ColumnDefinition column, CreateTable statement) {
