@@ -34,7 +34,8 @@ public record NestedQueries(UnaryOperator<RelNode> rewrite) {
   }
 
   /** Whether a call or a subquery anywhere in a plan passes a test. */
-  public static boolean anyCall(RelNode rel, Predicate<RexCall> test) {
+  public static boolean anyCall(RelNode operator, Predicate<RexCall> test) {
+    RelNode rel = operator.stripped();
     boolean[] found = {false};
     var unused =
         rel.accept(

@@ -63,15 +63,18 @@ public final class RowOrder {
 
   /** Whether a window function takes its order from the input. */
   public static boolean isConsumedBy(RexOver over) {
+    return over.getWindow().orderKeys.isEmpty() && seesTies(over);
+  }
+
+  /** Whether the result of a window function depends on the order among peers. */
+  static boolean seesTies(RexOver over) {
     RexWindow window = over.getWindow();
     boolean whole = window.getLowerBound().isUnbounded() && window.getUpperBound().isUnbounded();
-    return window.orderKeys.isEmpty()
-        && switch (WindowOperator.functionOf(over)) {
-          case ROW_NUMBER, NTILE, LAG, LEAD, FIRST_VALUE, LAST_VALUE, NTH_VALUE, ANOMALY_SCORE ->
-              true;
-          case RANK, DENSE_RANK, PERCENT_RANK, CUME_DIST -> false;
-          case AGGREGATE -> isSensitive(over.getAggOperator()) || (window.isRows() && !whole);
-        };
+    return switch (WindowOperator.functionOf(over)) {
+      case ROW_NUMBER, NTILE, LAG, LEAD, FIRST_VALUE, LAST_VALUE, NTH_VALUE, ANOMALY_SCORE -> true;
+      case RANK, DENSE_RANK, PERCENT_RANK, CUME_DIST -> false;
+      case AGGREGATE -> isSensitive(over.getAggOperator()) || (window.isRows() && !whole);
+    };
   }
 
   /** Whether an operator returns rows in the order of its first input. */
@@ -95,18 +98,6 @@ public final class RowOrder {
   /** Whether an operator depends on the order of a sort below it. */
   public static boolean consumesSort(RelNode rel) {
     return useBy(rel) == Use.CONSUMED && isSorted(rel.getInput(0));
-  }
-
-  /** Whether two runs of a plan may return different rows, because a limit cuts among ties. */
-  public static boolean leavesRowsOpen(RelNode rel) {
-    return (rel instanceof Sort sort
-            && (sort.fetch != null || sort.offset != null)
-            && !isTotal(sort))
-        || rel.getInputs().stream().anyMatch(RowOrder::leavesRowsOpen);
-  }
-
-  private static boolean isTotal(Sort sort) {
-    return OperatorFacts.of(sort.getInput()).isUnique(sort.getCollation().getKeys());
   }
 
   /** The keys of a sort, each with an explicit position of NULL. */

@@ -6,7 +6,7 @@ import io.phenixdb.planner.logical.convention.Rewrites;
 import io.phenixdb.planner.optimizer.adapter.segment.AccessPath;
 import io.phenixdb.planner.optimizer.adapter.segment.SegmentScans;
 import io.phenixdb.planner.optimizer.adapter.segment.TableIndexes;
-import io.phenixdb.planner.optimizer.rule.VolatileCalls;
+import io.phenixdb.planner.optimizer.fact.Dependence;
 import io.phenixdb.planner.plan.physical.PhysicalPlan;
 import io.phenixdb.planner.plan.verification.Rule;
 import io.phenixdb.storage.catalog.Catalog;
@@ -57,7 +57,7 @@ record IndexNestedLoopJoin(PlanLowering lowering, Join join, int side) {
         && TableIndexes.areOn(path.table(), catalog)
         && catalog.sharding().of(path.table().id()) == null
         && RexUtil.isDeterministic(join.getCondition())
-        && !VolatileCalls.areIn(inner());
+        && !Dependence.isVolatile(inner());
   }
 
   private RelNode inner() {

@@ -1,14 +1,14 @@
 package io.phenixdb.planner.optimizer.join;
 
-import io.phenixdb.planner.logical.convention.LimitPushdown;
 import io.phenixdb.planner.logical.convention.LoweredRel;
 import io.phenixdb.planner.logical.convention.PlanLowering;
 import io.phenixdb.planner.logical.convention.Plans;
 import io.phenixdb.planner.optimizer.adapter.segment.SegmentScan;
 import io.phenixdb.planner.optimizer.adapter.segment.WantedOrder;
 import io.phenixdb.planner.optimizer.cost.PlanCost;
+import io.phenixdb.planner.optimizer.fact.LimitPushdown;
 import io.phenixdb.planner.plan.physical.Expression;
-import io.phenixdb.planner.plan.physical.JoinKind;
+import io.phenixdb.planner.plan.physical.InputOrder;
 import io.phenixdb.planner.plan.physical.PhysicalPlan;
 import io.phenixdb.planner.plan.physical.PlanColumn;
 import io.phenixdb.planner.plan.physical.PlanNotes;
@@ -133,7 +133,10 @@ public final class IndexOrderLowering {
     }
     PhysicalPlan plan = inOrder(rel, wanted);
     // Only the lowered joins tell whether they look up a unique key.
-    return plan != null && sortsByMatches && !leavesTies() && repeatsRows(plan)
+    return plan != null
+            && sortsByMatches
+            && !leavesTies()
+            && orderOf(plan) == InputOrder.KEPT_WITH_REPEATS
         ? inOrder(rel, wanted.ofRepeatedRows())
         : plan;
   }
@@ -141,19 +144,15 @@ public final class IndexOrderLowering {
   private @Nullable PhysicalPlan inOrder(RelNode rel, WantedOrder wanted) {
     RelNode ordered = ordered(rel, wanted);
     PhysicalPlan plan = ordered == null ? null : lowering.lower(ordered);
-    return plan != null && keepsOrder(plan) ? plan : null;
+    return plan != null && orderOf(plan) != InputOrder.LOST ? plan : null;
   }
 
   private boolean leavesTies() {
     return Objects.requireNonNull(Objects.requireNonNull(scan).order()).withTies();
   }
 
-  /** Whether a plan that keeps the order of the scan may return one of its rows several times. */
-  private static boolean repeatsRows(PhysicalPlan plan) {
-    return (plan instanceof PhysicalPlan.KeyLookupJoin join
-            && join.index() != null
-            && (join.kind() == JoinKind.INNER || join.kind() == JoinKind.LEFT))
-        || (plan instanceof PhysicalPlan.Unary unary && repeatsRows(unary.input()));
+  private InputOrder orderOf(PhysicalPlan plan) {
+    return InputOrder.between(plan, Objects.requireNonNull(scan));
   }
 
   /** The relation with an ordered scan at the bottom of its left side, or null. */
@@ -221,15 +220,5 @@ public final class IndexOrderLowering {
     }
     inputs.set(0, ordered);
     return rel.copy(rel.getTraitSet(), inputs);
-  }
-
-  private boolean keepsOrder(PhysicalPlan plan) {
-    return switch (plan) {
-      case PhysicalPlan.IndexScan found -> found.equals(scan);
-      case PhysicalPlan.Project project -> keepsOrder(project.input());
-      case PhysicalPlan.Filter filter -> keepsOrder(filter.input());
-      case PhysicalPlan.KeyLookupJoin join -> keepsOrder(join.input());
-      default -> false;
-    };
   }
 }

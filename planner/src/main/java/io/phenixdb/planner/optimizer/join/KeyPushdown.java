@@ -3,30 +3,26 @@ package io.phenixdb.planner.optimizer.join;
 import io.phenixdb.planner.logical.convention.LoweredRel;
 import io.phenixdb.planner.logical.convention.PlanLowering;
 import io.phenixdb.planner.logical.convention.Plans;
-import io.phenixdb.planner.logical.convention.Rewrites;
 import io.phenixdb.planner.logical.operator.ConversionOperator;
-import io.phenixdb.planner.logical.rel.OptimizerBarrier;
 import io.phenixdb.planner.logical.type.TypeMapping;
 import io.phenixdb.planner.optimizer.adapter.segment.AccessPath;
 import io.phenixdb.planner.optimizer.adapter.segment.SegmentScans;
-import io.phenixdb.planner.optimizer.adapter.segment.ValueForms;
-import io.phenixdb.planner.optimizer.rule.PerRowJoin;
+import io.phenixdb.planner.optimizer.fact.FilterPushdown;
+import io.phenixdb.planner.optimizer.fact.ValueForms;
 import io.phenixdb.planner.plan.verification.Rule;
 import io.phenixdb.storage.column.type.DataType;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.apache.calcite.rel.RelNode;
-import org.apache.calcite.rel.core.Aggregate;
+import org.apache.calcite.rel.SingleRel;
 import org.apache.calcite.rel.core.AsofJoin;
 import org.apache.calcite.rel.core.Correlate;
-import org.apache.calcite.rel.core.Filter;
 import org.apache.calcite.rel.core.Join;
 import org.apache.calcite.rel.core.JoinRelType;
-import org.apache.calcite.rel.core.Project;
 import org.apache.calcite.rel.core.SetOp;
-import org.apache.calcite.rel.core.Sort;
 import org.apache.calcite.rel.logical.LogicalUnion;
 import org.apache.calcite.rel.type.RelDataType;
 import org.apache.calcite.rex.RexBuilder;
@@ -80,19 +76,7 @@ record KeyPushdown(PlanLowering lowering, LoweredRel keys, Predicate<Join> isRes
           : null;
     }
     return switch (rel) {
-      case Filter _, OptimizerBarrier _ -> below(rel, 0, wanted);
-      case Sort sort when sort.fetch == null && sort.offset == null -> below(rel, 0, wanted);
-      case Project project ->
-          below(
-              rel,
-              0,
-              wanted.stream()
-                  .map(key -> key.with(project.getProjects().get(key.field())))
-                  .filter(key -> Rewrites.isPartitionKey(project, key.value()))
-                  .toList());
-      case Aggregate aggregate when aggregate.getGroupType() == Aggregate.Group.SIMPLE ->
-          below(rel, 0, ofGroups(aggregate, wanted));
-      case Correlate _, PerRowJoin _ -> below(rel, 0, ofSide(rel, 0, wanted));
+      case SingleRel _, Correlate _ -> below(rel, 0, ofInput(rel, wanted));
       case Join join when !(join instanceof AsofJoin) && !isRestriction.test(join) ->
           joined(join, wanted);
       case SetOp operation -> branches(operation, wanted);
@@ -138,11 +122,10 @@ record KeyPushdown(PlanLowering lowering, LoweredRel keys, Predicate<Join> isRes
     return input == null ? null : Plans.withInput(rel, side, input);
   }
 
-  private static List<Key> ofGroups(Aggregate aggregate, List<Key> wanted) {
-    RelDataType input = aggregate.getInput().getRowType();
+  private static List<Key> ofInput(RelNode rel, List<Key> wanted) {
     return wanted.stream()
-        .filter(key -> key.field() < aggregate.getGroupCount())
-        .map(key -> key.with(RexInputRef.of(aggregate.getGroupSet().nth(key.field()), input)))
+        .flatMap(
+            key -> Stream.ofNullable(FilterPushdown.comparedBelow(key.field(), rel)).map(key::with))
         .toList();
   }
 

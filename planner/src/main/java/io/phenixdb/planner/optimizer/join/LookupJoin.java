@@ -194,11 +194,12 @@ final class LookupJoin {
   private PhysicalPlan lookups(int key, @Nullable LookupIndex index, Values values, String remark) {
     int leftWidth = join.getLeft().getRowType().getFieldCount();
     List<Integer> tableColumns = new ArrayList<>(path.columns());
-    List<RexNode> conditions = new ArrayList<>(RelOptUtil.conjunctions(join.getCondition()));
-    conditions.removeAll(values.used());
-    for (RexNode conjunct : path.conjuncts()) {
-      conditions.add(conjunct.accept(path.placedIn(tableColumns, leftWidth)));
-    }
+    // The table's own conditions go first: among them are those of row policies.
+    List<RexNode> conditions =
+        new ArrayList<>(path.placedIn(tableColumns, leftWidth).apply(path.conjuncts()));
+    RelOptUtil.conjunctions(join.getCondition()).stream()
+        .filter(conjunct -> !values.used().contains(conjunct))
+        .forEach(conditions::add);
     AccessPath wide =
         new AccessPath(path.optTable(), path.table(), tableColumns, null, path.tiers());
     List<PlanColumn> columns = new ArrayList<>(lowering.columns(join.getLeft().getRowType()));

@@ -6,8 +6,8 @@ import io.phenixdb.planner.logical.convention.PlanLowering;
 import io.phenixdb.planner.logical.convention.Plans;
 import io.phenixdb.planner.optimizer.adapter.segment.AccessPath;
 import io.phenixdb.planner.optimizer.cost.PlanCost;
+import io.phenixdb.planner.optimizer.fact.Dependence;
 import io.phenixdb.planner.optimizer.rule.PerRowJoin;
-import io.phenixdb.planner.optimizer.rule.VolatileCalls;
 import io.phenixdb.planner.plan.physical.AdaptivePlan;
 import io.phenixdb.planner.plan.physical.PhysicalPlan;
 import io.phenixdb.planner.plan.physical.PlanColumn;
@@ -237,7 +237,7 @@ public final class ParameterizedJoins {
     RelNode restricted =
         new KeyPushdown(lowering, keys, this::isRestriction).restricted(inner, keys(join, side));
     if (restricted == null
-        || VolatileCalls.areIn(inner)
+        || Dependence.isVolatile(inner)
         || !RexUtil.isDeterministic(join.getCondition())) {
       return null;
     }

@@ -3,6 +3,7 @@ package io.phenixdb.planner.optimizer.joinorder;
 import io.phenixdb.planner.logical.convention.Plans;
 import io.phenixdb.planner.logical.convention.Rewrites;
 import io.phenixdb.planner.optimizer.adapter.segment.AccessPath;
+import io.phenixdb.planner.optimizer.fact.Dependence;
 import java.util.ArrayList;
 import java.util.List;
 import org.apache.calcite.plan.RelOptUtil;
@@ -15,7 +16,6 @@ import org.apache.calcite.rel.metadata.RelMetadataQuery;
 import org.apache.calcite.rex.RexInputRef;
 import org.apache.calcite.rex.RexNode;
 import org.apache.calcite.rex.RexShuttle;
-import org.apache.calcite.rex.RexUtil;
 import org.apache.calcite.util.ImmutableBitSet;
 
 /**
@@ -47,7 +47,7 @@ final class JoinGraphReader {
             return ofRestriction(join, inputs.size() + restricted);
           }
         }
-        case Filter filter when isMovable(filter.getCondition()) -> {
+        case Filter filter when Dependence.readsOnlyItsRow(filter.getCondition()) -> {
           List<Integer> fields = read(filter.getInput());
           addConjuncts(filter.getCondition(), fields);
           hasLateCondition = true;
@@ -86,7 +86,7 @@ final class JoinGraphReader {
    * there.
    */
   private static int restrictedInput(Join semi) {
-    if (!isMovable(semi.getCondition())) {
+    if (!Dependence.readsOnlyItsRow(semi.getCondition())) {
       return -1;
     }
     JoinGraphReader group = new JoinGraphReader();
@@ -183,13 +183,7 @@ final class JoinGraphReader {
   private static boolean isInner(RelNode rel) {
     return rel instanceof Join join
         && join.getJoinType() == JoinRelType.INNER
-        && isMovable(join.getCondition());
-  }
-
-  private static boolean isMovable(RexNode condition) {
-    return RexUtil.SubQueryFinder.find(condition) == null
-        && !RexUtil.containsCorrelation(condition)
-        && RexUtil.isDeterministic(condition);
+        && Dependence.readsOnlyItsRow(join.getCondition());
   }
 
   private static boolean picksColumns(Project project) {

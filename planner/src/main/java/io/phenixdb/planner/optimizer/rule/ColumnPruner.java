@@ -1,6 +1,7 @@
 package io.phenixdb.planner.optimizer.rule;
 
 import io.phenixdb.planner.logical.rel.OptimizerBarrier;
+import io.phenixdb.planner.logical.rel.VolatileBarrier;
 import io.phenixdb.planner.optimizer.adapter.segment.SegmentScan;
 import java.util.List;
 import java.util.Set;

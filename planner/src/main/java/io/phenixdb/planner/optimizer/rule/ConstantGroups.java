@@ -1,5 +1,6 @@
 package io.phenixdb.planner.optimizer.rule;
 
+import io.phenixdb.planner.optimizer.fact.Dependence;
 import java.util.ArrayList;
 import java.util.List;
 import org.apache.calcite.plan.RelOptUtil;
@@ -38,7 +39,7 @@ final class ConstantGroups extends RelHomogeneousShuttle {
         || aggregate.getGroupCount() == 0
         || aggregate.getGroupType() != Aggregate.Group.SIMPLE
         || !(aggregate.getInput() instanceof Project input)
-        || !RelOptUtil.getVariablesUsed(aggregate).isEmpty()) {
+        || Dependence.readsOuterRow(aggregate)) {
       return rel;
     }
     List<RexNode> keys = new ArrayList<>();

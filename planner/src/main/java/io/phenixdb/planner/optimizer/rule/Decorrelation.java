@@ -1,5 +1,6 @@
 package io.phenixdb.planner.optimizer.rule;
 
+import io.phenixdb.planner.optimizer.fact.Dependence;
 import io.phenixdb.planner.optimizer.fact.RowOrder;
 import java.util.function.Predicate;
 import org.apache.calcite.plan.RelOptUtil;
@@ -8,6 +9,7 @@ import org.apache.calcite.rel.core.Correlate;
 import org.apache.calcite.rel.core.Filter;
 import org.apache.calcite.rel.core.Project;
 import org.apache.calcite.rel.core.Uncollect;
+import org.apache.calcite.util.ImmutableBitSet;
 
 /**
  * Decides whether a lateral join may become an ordinary one. If not, its right side runs once for
@@ -19,30 +21,24 @@ final class Decorrelation {
   /** Whether a lateral join that reads no outer row has the same result when decorrelated. */
   static boolean isValid(Correlate join) {
     // Decorrelation computes the left side twice, and the right side once for equal values.
-    return !VolatileCalls.areIn(join)
+    return !Dependence.isVolatile(join)
         && !isFunction(join.getRight())
         && !anyDependent(
             join.getRight(), rel -> RowOrder.consumesSort(rel) || !Unnesting.supports(rel))
         && !needsStoredLeft(join);
   }
 
-  /** Whether the domain needs a second run of the left side, which may return other rows. */
+  /** Whether the domain cannot come from a second run of the left side, which may differ. */
   static boolean needsStoredLeft(Correlate join) {
-    return RowOrder.leavesRowsOpen(join.getLeft())
-        && !isFunction(join.getRight())
-        && OuterDomain.mustBeExact(join);
+    ImmutableBitSet read = RelOptUtil.correlationColumns(join.getCorrelationId(), join.getRight());
+    return !isFunction(join.getRight()) && !Dependence.hasRepeatableValues(join.getLeft(), read);
   }
 
   /** Whether an operator that depends on an outer row passes a test. */
   static boolean anyDependent(RelNode rel, Predicate<RelNode> test) {
-    return isDependent(rel)
+    return Dependence.readsOuterRow(rel)
         && (test.test(rel)
             || rel.getInputs().stream().anyMatch(input -> anyDependent(input, test)));
-  }
-
-  /** Whether a plan reads an outer row. */
-  static boolean isDependent(RelNode rel) {
-    return !RelOptUtil.getVariablesUsed(rel).isEmpty();
   }
 
   /**

@@ -4,6 +4,7 @@ import io.phenixdb.planner.logical.convention.Plans;
 import io.phenixdb.planner.logical.convention.Rewrites;
 import io.phenixdb.planner.logical.operator.AggregateOperator;
 import io.phenixdb.planner.optimizer.estimate.ColumnOrigins;
+import io.phenixdb.planner.optimizer.fact.Dependence;
 import io.phenixdb.planner.optimizer.fact.Failure;
 import io.phenixdb.planner.optimizer.joinorder.JoinReordering;
 import io.phenixdb.planner.optimizer.selectivity.KnownColumn;
@@ -75,13 +76,13 @@ final class EagerAggregation extends RelHomogeneousShuttle {
     RelNode input = aggregate.getInput();
     List<RexNode> columns =
         List.copyOf(input.getCluster().getRexBuilder().identityProjects(input.getRowType()));
-    while (input instanceof Project project && isPlain(project)) {
+    while (input instanceof Project project && Dependence.readsOnlyItsRow(project)) {
       columns = RelOptUtil.pushPastProject(columns, project);
       input = project.getInput();
     }
     if (input instanceof Join join
         && join.getJoinType() == JoinRelType.INNER
-        && isPlain(join.getCondition())) {
+        && Dependence.readsOnlyItsRow(join.getCondition())) {
       for (int side = 0; side < 2; side++) {
         Candidate candidate = new Candidate(aggregate, columns, join, side);
         if (candidate.isValid() && (Rule.EAGER_AGGREGATION.isForced() || candidate.pays())) {
@@ -90,17 +91,6 @@ final class EagerAggregation extends RelHomogeneousShuttle {
       }
     }
     return rel;
-  }
-
-  private static boolean isPlain(Project project) {
-    return !project.containsOver()
-        && project.getProjects().stream().allMatch(EagerAggregation::isPlain);
-  }
-
-  private static boolean isPlain(RexNode expression) {
-    return RexUtil.isDeterministic(expression)
-        && RexUtil.SubQueryFinder.find(expression) == null
-        && !RexUtil.containsCorrelation(expression);
   }
 
   private static boolean isDecomposable(AggregateCall call) {

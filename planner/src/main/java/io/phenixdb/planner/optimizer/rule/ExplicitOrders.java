@@ -4,6 +4,7 @@ import com.google.common.collect.ImmutableList;
 import io.phenixdb.planner.logical.convention.Plans;
 import io.phenixdb.planner.logical.convention.Rewrites;
 import io.phenixdb.planner.logical.operator.WindowOperator;
+import io.phenixdb.planner.optimizer.fact.Dependence;
 import io.phenixdb.planner.optimizer.fact.NestedQueries;
 import io.phenixdb.planner.optimizer.fact.OperatorFacts;
 import io.phenixdb.planner.optimizer.fact.RowOrder;
@@ -12,7 +13,6 @@ import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
-import org.apache.calcite.plan.RelOptUtil;
 import org.apache.calcite.rel.RelCollation;
 import org.apache.calcite.rel.RelCollations;
 import org.apache.calcite.rel.RelFieldCollation;
@@ -102,8 +102,7 @@ final class ExplicitOrders {
 
   /** Volatile calls must see the rows in order, so their sort stays below them. */
   private static boolean isAtRisk(RelNode rel) {
-    return (!RelOptUtil.getVariablesUsed(rel).isEmpty() || joinsAboveSort(rel))
-        && !VolatileCalls.areIn(rel);
+    return (Dependence.readsOuterRow(rel) || joinsAboveSort(rel)) && !Dependence.isVolatile(rel);
   }
 
   private static boolean joinsAboveSort(RelNode rel) {

@@ -1,7 +1,7 @@
 package io.phenixdb.planner.optimizer.rule;
 
 import io.phenixdb.planner.logical.convention.Plans;
-import io.phenixdb.planner.optimizer.fact.EqualValues;
+import io.phenixdb.planner.optimizer.fact.FilterPushdown;
 import io.phenixdb.planner.optimizer.pass.RuleCall;
 import java.util.ArrayList;
 import java.util.List;
@@ -12,14 +12,12 @@ import org.apache.calcite.rel.RelNode;
 import org.apache.calcite.rel.core.Aggregate;
 import org.apache.calcite.rel.core.Filter;
 import org.apache.calcite.rel.core.SetOp;
-import org.apache.calcite.rel.core.Union;
 import org.apache.calcite.rel.rules.CoreRules;
 import org.apache.calcite.rex.RexNode;
 
 /**
- * Moves conditions below aggregates and set operations with Calcite's rules. A condition stays
- * above if it can tell apart the equal values that the operator merges, or if a grouping set is
- * empty: that set has a row even without input.
+ * Moves conditions below aggregates and set operations with Calcite's rules. {@link FilterPushdown}
+ * decides which may move.
  */
 final class FilterBelowGroups extends RelOptRule {
   private static final List<RelOptRule> TRANSPOSE =
@@ -32,22 +30,21 @@ final class FilterBelowGroups extends RelOptRule {
   @Override
   public boolean matches(RelOptRuleCall call) {
     RelNode input = call.rel(1);
-    return input instanceof SetOp
-        || (input instanceof Aggregate aggregate && !aggregate.hasEmptyGroup());
+    return input instanceof SetOp || input instanceof Aggregate;
   }
 
   @Override
   public void onMatch(RelOptRuleCall call) {
     Filter filter = call.rel(0);
     RelNode input = call.rel(1);
-    boolean merges = !(input instanceof Union union && union.all);
+
     List<RexNode> above = new ArrayList<>();
     List<RexNode> below = new ArrayList<>();
     for (RexNode term : RelOptUtil.conjunctions(filter.getCondition())) {
-      (merges && !EqualValues.areAlikeTo(term) ? above : below).add(term);
+      (FilterPushdown.passes(term, input) ? below : above).add(term);
     }
     RelNode passing = above.isEmpty() ? filter : Plans.filter(input, below);
-    if (RuleCall.firstResult(TRANSPOSE, passing) instanceof RelNode moved) {
+    if (!below.isEmpty() && RuleCall.firstResult(TRANSPOSE, passing) instanceof RelNode moved) {
       call.transformTo(Plans.filter(moved, above));
     }
   }

@@ -1,6 +1,7 @@
 package io.phenixdb.planner.optimizer.rule;
 
 import io.phenixdb.planner.logical.convention.Plans;
+import io.phenixdb.planner.optimizer.fact.Dependence;
 import io.phenixdb.planner.optimizer.pass.Rewrite;
 import io.phenixdb.planner.optimizer.pass.TreeRewriter;
 import io.phenixdb.planner.plan.verification.Rule;
@@ -51,7 +52,7 @@ final class LateralJoins {
             given.getCorrelationId(),
             read,
             given.getJoinType());
-    if (Decorrelation.isDependent(join) || !Decorrelation.isValid(join)) {
+    if (Dependence.readsOuterRow(join) || !Decorrelation.isValid(join)) {
       return join.copy(join.getTraitSet(), List.of(join.getLeft(), decorrelated(join.getRight())));
     }
     RelNode joins = decorrelated(OuterDomain.withExactDomain(join, LateralJoins::unnested));

@@ -11,8 +11,10 @@ import io.phenixdb.planner.logical.operator.ExpressionBuilder;
 import io.phenixdb.planner.logical.table.WorkingTable;
 import io.phenixdb.planner.logical.type.PhenixTypeFactory;
 import io.phenixdb.planner.logical.type.TypeMapping;
+import io.phenixdb.planner.optimizer.fact.Dependence;
 import io.phenixdb.planner.optimizer.fact.Failure;
 import io.phenixdb.planner.optimizer.fact.NestedQueries;
+import io.phenixdb.planner.optimizer.fact.SubqueryParameters;
 import io.phenixdb.planner.plan.physical.AggregateFunction;
 import io.phenixdb.storage.column.type.DataType;
 import java.util.ArrayList;
@@ -125,7 +127,7 @@ public final class LazySubqueries extends RexShuttle {
   public RexNode visitSubQuery(RexSubQuery written) {
     RexSubQuery subquery = (RexSubQuery) super.visitSubQuery(written);
     Set<CorrelationId> outer = RelOptUtil.getVariablesUsed(subquery.rel);
-    boolean isVolatile = VolatileCalls.areIn(subquery.rel);
+    boolean isVolatile = Dependence.isVolatile(subquery.rel);
     if (outer.isEmpty() && subquery.getOperands().isEmpty()) {
       // It runs on first use. As a column it must not be copied or pruned, but a search needs a
       // constant vector.
@@ -167,7 +169,7 @@ public final class LazySubqueries extends RexShuttle {
               ? subquery.isA(SqlKind.SCALAR_QUERY)
               : !Plans.has(subquery.rel, TableScan.class)
                   && !Plans.has(subquery.rel, TableFunctionScan.class)
-                  && !RelOptUtil.getVariablesUsed(subquery.rel).isEmpty()
+                  && Dependence.readsOuterRow(subquery.rel)
                   && mayFail(subquery);
       case CHOICE -> recursive || mayFail(subquery);
       case LIMIT -> true;

@@ -7,6 +7,7 @@ import io.phenixdb.planner.logical.convention.Plans;
 import io.phenixdb.planner.logical.convention.Rewrites;
 import io.phenixdb.planner.logical.operator.BuiltinOperator;
 import io.phenixdb.planner.logical.type.PhenixTypeFactory;
+import io.phenixdb.planner.optimizer.fact.Dependence;
 import io.phenixdb.planner.optimizer.fact.EqualValues;
 import io.phenixdb.planner.optimizer.fact.Failure;
 import io.phenixdb.storage.column.type.DataType;
@@ -46,11 +47,6 @@ import org.jspecify.annotations.Nullable;
  */
 final class OuterDomain {
   private OuterDomain() {}
-
-  /** Whether the domain of a join needs further columns. */
-  static boolean mustBeExact(Correlate join) {
-    return !furtherColumns(join, SelectedRows.computedFirst(join.getRight())).isEmpty();
-  }
 
   /** Rewrites a join after giving its domain the further columns that it needs. */
   static RelNode withExactDomain(Correlate join, Function<Correlate, RelNode> rewrite) {
@@ -103,7 +99,7 @@ final class OuterDomain {
 
   /** Whether an operator may fail for rows that the outer row selects. */
   private static boolean mayFail(RelNode rel) {
-    boolean selected = rel.getInputs().stream().anyMatch(Decorrelation::isDependent);
+    boolean selected = rel.getInputs().stream().anyMatch(Dependence::readsOuterRow);
     return switch (rel) {
       case Project project ->
           selected && Failure.forSomeRows(project).isAtLeast(Failure.ON_OVERFLOW);

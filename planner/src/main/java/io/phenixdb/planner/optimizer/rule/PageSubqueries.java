@@ -1,7 +1,8 @@
 package io.phenixdb.planner.optimizer.rule;
 
-import io.phenixdb.planner.logical.convention.LimitPushdown;
 import io.phenixdb.planner.logical.convention.Plans;
+import io.phenixdb.planner.optimizer.fact.Dependence;
+import io.phenixdb.planner.optimizer.fact.LimitPushdown;
 import io.phenixdb.planner.optimizer.fact.NestedQueries;
 import java.util.ArrayList;
 import java.util.List;
@@ -55,7 +56,7 @@ final class PageSubqueries {
         below.add(value);
       }
     }
-    if (above.stream().allMatch(RexInputRef.class::isInstance) || VolatileCalls.areIn(project)) {
+    if (above.stream().allMatch(RexInputRef.class::isInstance) || Dependence.isVolatile(project)) {
       return null;
     }
     List<RelFieldCollation> order =

@@ -5,9 +5,11 @@ import io.phenixdb.planner.logical.convention.LoweredRel;
 import io.phenixdb.planner.logical.convention.PlanLowering;
 import io.phenixdb.planner.logical.convention.Plans;
 import io.phenixdb.planner.logical.convention.Rewrites;
+import io.phenixdb.planner.logical.rel.LateralRel;
 import io.phenixdb.planner.optimizer.adapter.segment.AccessPath;
 import io.phenixdb.planner.optimizer.adapter.segment.SegmentScans;
 import io.phenixdb.planner.optimizer.cost.PlanCost;
+import io.phenixdb.planner.optimizer.fact.Dependence;
 import io.phenixdb.planner.plan.physical.PhysicalPlan;
 import io.phenixdb.planner.plan.physical.SubqueryPlans;
 import io.phenixdb.planner.plan.verification.Rule;
@@ -49,7 +51,7 @@ import org.jspecify.annotations.Nullable;
  * or because its left rows must be stored first. Whether it runs row by row is decided when the
  * number of left rows is known. Immutable.
  */
-public final class PerRowJoin extends SingleRel {
+public final class PerRowJoin extends SingleRel implements LateralRel {
   private static final double MIN_TABLE_ROWS = 1_000;
 
   /**
@@ -105,8 +107,8 @@ public final class PerRowJoin extends SingleRel {
     // A join over a lowered part is the fallback of such a join.
     if (join.getLeft() instanceof LoweredRel
         || arguments.isEmpty()
-        || Decorrelation.isDependent(join)
-        || VolatileCalls.areIn(join.getRight())) {
+        || Dependence.readsOuterRow(join)
+        || Dependence.isVolatile(join.getRight())) {
       return null;
     }
     PerRowJoin candidate = new PerRowJoin(join.getLeft(), join, arguments);
@@ -189,6 +191,16 @@ public final class PerRowJoin extends SingleRel {
     return AccessPath.of(rel) instanceof AccessPath path
         ? Stream.of(path)
         : rel.getInputs().stream().flatMap(PerRowJoin::tables);
+  }
+
+  @Override
+  public JoinRelType getJoinType() {
+    return original.getJoinType();
+  }
+
+  @Override
+  public RelNode right() {
+    return original.getRight();
   }
 
   /** The input columns that the right side reads. */

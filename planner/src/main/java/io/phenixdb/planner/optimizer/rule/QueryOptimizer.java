@@ -187,6 +187,7 @@ public final class QueryOptimizer {
         Rules.apply(
             rel,
             new Rewrite(Rule.NEAREST_NEIGHBOR_JOIN, new NearestNeighborJoinRule(context, false)));
+    rel = Passes.visit(Rule.LATERAL_ROLLUP, rel, new LateralRollups());
     return Passes.run(Rule.DECORRELATION, rel, LateralJoins::decorrelated);
   }
 
@@ -203,7 +204,7 @@ public final class QueryOptimizer {
   }
 
   private RelNode prepared(RelNode query, RelBuilder builder) {
-    RelNode rel = Passes.run(Rule.VOLATILE_BARRIER, query, VolatileBarrier::placed);
+    RelNode rel = Passes.run(Rule.VOLATILE_BARRIER, query, VolatileCalls::protect);
     rel = Passes.visit(Rule.SIMPLIFY_CONDITION, rel, new SimplifiedConditions());
     return Passes.visit(Rule.CONSTANT_GROUP, rel, new ConstantGroups(builder));
   }

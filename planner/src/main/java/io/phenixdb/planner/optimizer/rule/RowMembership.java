@@ -2,6 +2,7 @@ package io.phenixdb.planner.optimizer.rule;
 
 import com.google.common.collect.ImmutableSet;
 import io.phenixdb.planner.logical.convention.Rewrites;
+import io.phenixdb.planner.optimizer.fact.Dependence;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -101,8 +102,7 @@ final class RowMembership extends RelHomogeneousShuttle {
                   || subquery.rel.getRowType().getFieldList().stream()
                       .anyMatch(field -> field.getType().isNullable()));
       case SOME ->
-          comparison(subquery).kind == SqlKind.NOT_EQUALS
-              || !RelOptUtil.getVariablesUsed(subquery.rel).isEmpty();
+          comparison(subquery).kind == SqlKind.NOT_EQUALS || Dependence.readsOuterRow(subquery.rel);
       default -> false;
     };
   }

@@ -3,8 +3,9 @@ package io.phenixdb.planner.optimizer.rule;
 import io.phenixdb.planner.logical.convention.Plans;
 import io.phenixdb.planner.logical.convention.Rewrites;
 import io.phenixdb.planner.logical.operator.WindowOperator;
+import io.phenixdb.planner.optimizer.adapter.segment.AccessPath;
+import io.phenixdb.planner.optimizer.fact.Dependence;
 import io.phenixdb.planner.plan.physical.WindowFunction;
-import io.phenixdb.storage.catalog.TableDefinition;
 import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.List;
@@ -20,7 +21,6 @@ import org.apache.calcite.rel.core.Filter;
 import org.apache.calcite.rel.core.JoinRelType;
 import org.apache.calcite.rel.core.Project;
 import org.apache.calcite.rel.core.Sort;
-import org.apache.calcite.rel.core.TableScan;
 import org.apache.calcite.rel.logical.LogicalJoin;
 import org.apache.calcite.rel.logical.LogicalSort;
 import org.apache.calcite.rex.RexBuilder;
@@ -66,7 +66,7 @@ final class RowNumberLimitRule extends RelOptRule {
     List<RexOver> windows = Rewrites.windows(project.getProjects());
     if (windows.size() != 1
         || call.rel(2) instanceof Sort
-        || (isRank(windows.getFirst()) && !isRepeatable(project.getInput()))
+        || (isRank(windows.getFirst()) && !canReadTwice(project.getInput()))
         || !(order(windows.getFirst()) instanceof RelCollation order)) {
       return;
     }
@@ -119,18 +119,10 @@ final class RowNumberLimitRule extends RelOptRule {
   }
 
   /** Whether reading an input twice is cheap and gives the same rows. */
-  private static boolean isRepeatable(RelNode input) {
-    return switch (input.stripped()) {
-      case Project project ->
-          project.getProjects().stream().allMatch(RexInputRef.class::isInstance)
-              && isRepeatable(project.getInput());
-      case Filter filter ->
-          RexUtil.isDeterministic(filter.getCondition()) && isRepeatable(filter.getInput());
-      case TableScan scan ->
-          scan.getTable().unwrap(TableDefinition.class) instanceof TableDefinition table
-              && !table.isForeign();
-      default -> false;
-    };
+  private static boolean canReadTwice(RelNode input) {
+    return AccessPath.of(input) instanceof AccessPath path
+        && !path.table().isForeign()
+        && Dependence.isRepeatable(input);
   }
 
   private static RelNode withTies(RelNode all, RelNode first, int key) {

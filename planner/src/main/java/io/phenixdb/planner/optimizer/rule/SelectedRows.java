@@ -2,6 +2,7 @@ package io.phenixdb.planner.optimizer.rule;
 
 import io.phenixdb.planner.logical.convention.Plans;
 import io.phenixdb.planner.logical.convention.Rewrites;
+import io.phenixdb.planner.optimizer.fact.Dependence;
 import io.phenixdb.planner.optimizer.fact.Failure;
 import io.phenixdb.planner.optimizer.fact.NestedQueries;
 import java.util.List;
@@ -38,7 +39,7 @@ final class SelectedRows {
     return Rewrites.bottomUp(
         right,
         rel ->
-            rel instanceof Filter filter && Decorrelation.isDependent(filter)
+            rel instanceof Filter filter && Dependence.readsOuterRow(filter)
                 ? filtered(filter)
                 : rel);
   }
@@ -73,7 +74,8 @@ final class SelectedRows {
             || hasFallibleColumn(project.getInput()));
   }
 
-  private static RexNode guarded(RexNode condition, RexBuilder builder) {
+  /** A condition whose fallible terms are computed only where those on the outer row hold. */
+  static RexNode guarded(RexNode condition, RexBuilder builder) {
     List<RexNode> terms = RelOptUtil.conjunctions(condition);
     List<RexNode> guards =
         terms.stream()
@@ -100,12 +102,23 @@ final class SelectedRows {
 
   /**
    * Whether the conditions of a filter may keep something from failing that is computed before a
-   * join: a key among them, or an expression below them. They must then be able to move down.
+   * join: the only key among them, or an expression below them. They must then be able to move
+   * down.
    */
   private static boolean mayProtect(Filter filter) {
-    return RelOptUtil.conjunctions(filter.getCondition()).stream()
-            .anyMatch(SelectedRows::isFallibleKey)
+    List<RexNode> terms = RelOptUtil.conjunctions(filter.getCondition());
+    return (terms.stream().anyMatch(SelectedRows::isFallibleKey)
+            && terms.stream().noneMatch(SelectedRows::isSafeKey))
         || NestedQueries.anyCall(filter.getInput(), SelectedRows::needsGuard);
+  }
+
+  /** Whether a condition equates a column with an outer value, and cannot fail for a row. */
+  static boolean isSafeKey(RexNode term) {
+    return term.isA(SqlKind.EQUALS)
+        && !needsGuard(term)
+        && ((RexCall) term).getOperands().stream().map(RexUtil::containsInputRef).distinct().count()
+            == 2
+        && RexUtil.containsCorrelation(term);
   }
 
   private static boolean isFallibleKey(RexNode term) {

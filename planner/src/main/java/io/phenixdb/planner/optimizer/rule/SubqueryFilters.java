@@ -1,6 +1,8 @@
 package io.phenixdb.planner.optimizer.rule;
 
 import com.google.common.collect.ImmutableSet;
+import io.phenixdb.planner.optimizer.adapter.segment.AccessPath;
+import io.phenixdb.planner.optimizer.fact.Dependence;
 import java.util.ArrayList;
 import java.util.List;
 import org.apache.calcite.plan.RelOptUtil;
@@ -50,17 +52,21 @@ final class SubqueryFilters {
   boolean take(RelNode subquery, boolean existence) {
     RelNode rel = existence ? withoutColumns(subquery) : subquery;
     List<RexNode> outputs = null;
-    if (rel instanceof Project project && (existence || isPlain(project))) {
+    if (rel instanceof Project project && (existence || Dependence.readsOnlyItsRow(project))) {
       outputs = existence ? null : project.getProjects();
       rel = project.getInput();
     }
+    List<Filter> filters = new ArrayList<>();
     while (rel instanceof Filter filter) {
+      filters.addFirst(filter);
+      rel = filter.getInput();
+    }
+    for (Filter filter : filters) {
       if (!takeConjuncts(filter)) {
         return false;
       }
-      rel = filter.getInput();
     }
-    if (!RelOptUtil.getVariablesUsed(rel).isEmpty()) {
+    if (Dependence.readsOuterRow(rel)) {
       return false;
     }
     RelNode base = rel;
@@ -102,17 +108,19 @@ final class SubqueryFilters {
     }
   }
 
-  private static boolean isPlain(Project project) {
-    return project.getProjects().stream()
-        .noneMatch(node ->
-            RexUtil.containsCorrelation(node)
-                || RexUtil.SubQueryFinder.find(node) != null
-                || !RexUtil.isDeterministic(node)
-                || RexOver.containsOver(node));
+  /** What may fail is computed only for the rows of a table that a key of the outer row selects. */
+  private static RexNode guarded(Filter filter) {
+    RexNode condition = filter.getCondition();
+    return AccessPath.of(filter.getInput()) != null
+            && RexUtil.SubQueryFinder.find(condition) == null
+            && RexUtil.isDeterministic(condition)
+            && RelOptUtil.conjunctions(condition).stream().anyMatch(SelectedRows::isSafeKey)
+        ? SelectedRows.guarded(condition, filter.getCluster().getRexBuilder())
+        : condition;
   }
 
   private boolean takeConjuncts(Filter filter) {
-    for (RexNode conjunct : RelOptUtil.conjunctions(filter.getCondition())) {
+    for (RexNode conjunct : RelOptUtil.conjunctions(guarded(filter))) {
       boolean nested = RexUtil.SubQueryFinder.find(conjunct) != null;
       if (nested) {
         if (refersToOuter(filter, conjunct)) {
@@ -142,7 +150,7 @@ final class SubqueryFilters {
     LogicalFilter alone =
         LogicalFilter.create(
             filter.getInput(), conjunct, ImmutableSet.copyOf(filter.getVariablesSet()));
-    return !RelOptUtil.getVariablesUsed(alone).isEmpty();
+    return Dependence.readsOuterRow(alone);
   }
 
   /** A condition over the outer row's fields, then those of the rows; null for another variable. */

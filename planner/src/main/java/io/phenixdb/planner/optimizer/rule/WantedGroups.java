@@ -1,8 +1,9 @@
 package io.phenixdb.planner.optimizer.rule;
 
 import io.phenixdb.planner.logical.convention.Plans;
-import io.phenixdb.planner.logical.convention.Rewrites;
 import io.phenixdb.planner.optimizer.adapter.segment.AccessPath;
+import io.phenixdb.planner.optimizer.fact.Dependence;
+import io.phenixdb.planner.optimizer.fact.FilterPushdown;
 import io.phenixdb.planner.optimizer.joinorder.JoinReordering;
 import io.phenixdb.planner.plan.verification.Rule;
 import java.util.ArrayList;
@@ -22,7 +23,6 @@ import org.apache.calcite.rex.RexBuilder;
 import org.apache.calcite.rex.RexCall;
 import org.apache.calcite.rex.RexInputRef;
 import org.apache.calcite.rex.RexNode;
-import org.apache.calcite.rex.RexOver;
 import org.apache.calcite.rex.RexUtil;
 import org.apache.calcite.sql.SqlKind;
 import org.apache.calcite.util.ImmutableBitSet;
@@ -98,19 +98,10 @@ final class WantedGroups extends RelHomogeneousShuttle {
       return wanted;
     }
     return switch (wanted) {
-      case Project project -> {
-        List<Equality> inner = new ArrayList<>();
-        for (Equality equality : equalities) {
-          if (project.getProjects().get(equality.wanted()) instanceof RexInputRef reference) {
-            inner.add(new Equality(equality.call(), reference.getIndex(), equality.wanting()));
-          }
-        }
-        yield project.containsOver()
-            ? reducedPartitions(project, wanting, inner)
-            : withInput(project, wanting, inner);
-      }
-      case Filter filter -> withInput(filter, wanting, equalities);
-      case Aggregate aggregate -> reduced(aggregate, wanting, equalities);
+      case Project project when !project.containsOver() ->
+          withInput(wanted, wanting, below(wanted, equalities));
+      case Filter _ -> withInput(wanted, wanting, equalities);
+      case Project _, Aggregate _ -> withSemiJoin(wanted, wanting, below(wanted, equalities));
       default -> wanted;
     };
   }
@@ -120,32 +111,15 @@ final class WantedGroups extends RelHomogeneousShuttle {
     return input.equals(rel.getInput(0)) ? rel : rel.copy(rel.getTraitSet(), List.of(input));
   }
 
-  private static RelNode reduced(Aggregate aggregate, RelNode wanting, List<Equality> equalities) {
-    if (aggregate.getGroupType() != Aggregate.Group.SIMPLE) {
-      return aggregate;
+  /** The equalities that may be applied to a column of an operator's input instead. */
+  private static List<Equality> below(RelNode rel, List<Equality> equalities) {
+    List<Equality> below = new ArrayList<>();
+    for (Equality equality : equalities) {
+      if (FilterPushdown.comparedBelow(equality.wanted(), rel) instanceof RexInputRef column) {
+        below.add(new Equality(equality.call(), column.getIndex(), equality.wanting()));
+      }
     }
-    List<Equality> keys =
-        equalities.stream()
-            .filter(each -> each.wanted() < aggregate.getGroupCount())
-            .map(each ->
-                new Equality(
-                    each.call(), aggregate.getGroupSet().nth(each.wanted()), each.wanting()))
-            .toList();
-    return withSemiJoin(aggregate, wanting, keys);
-  }
-
-  /** Keeps the partitions that are wanted. The equalities name fields of the project's input. */
-  private static RelNode reducedPartitions(
-      Project project, RelNode wanting, List<Equality> equalities) {
-    List<Equality> keys = new ArrayList<>(equalities);
-    for (RexOver over : Rewrites.windows(project.getProjects())) {
-      keys.removeIf(key ->
-          !over.getWindow()
-              .partitionKeys
-              .contains(RexInputRef.of(key.wanted(), project.getInput().getRowType())));
-    }
-
-    return withSemiJoin(project, wanting, keys);
+    return below;
   }
 
   /**
@@ -181,8 +155,7 @@ final class WantedGroups extends RelHomogeneousShuttle {
       RelNode rel, List<Integer> fields, List<Equality> keys, Source source) {
     if (rel instanceof Project project
         && AccessPath.of(rel) == null
-        && !project.containsOver()
-        && project.getProjects().stream().allMatch(RexUtil::isDeterministic)
+        && Dependence.readsOnlyItsRow(project)
         && fields.stream()
             .allMatch(field -> project.getProjects().get(field) instanceof RexInputRef)) {
       List<Integer> below =
@@ -235,7 +208,9 @@ final class WantedGroups extends RelHomogeneousShuttle {
         return inner;
       }
       boolean few = rel.getCluster().getMetadataQuery().getRowCount(rel) <= mostRows;
-      return few && isRepeatable(rel) && aggregates(rel) <= 1 ? new Source(rel, fields) : null;
+      return few && isRelational(rel) && Dependence.isRepeatable(rel) && aggregates(rel) <= 1
+          ? new Source(rel, fields)
+          : null;
     }
 
     private static @Nullable Source inner(RelNode rel, List<Integer> fields, double mostRows) {
@@ -269,20 +244,15 @@ final class WantedGroups extends RelHomogeneousShuttle {
           + rel.getInputs().stream().mapToInt(Source::aggregates).sum();
     }
 
-    /** Whether a plan gives the same rows when it is run twice. */
-    private static boolean isRepeatable(RelNode rel) {
-      boolean repeats =
+    /** Whether a plan has only operators whose cost the estimates cover. */
+    private static boolean isRelational(RelNode rel) {
+      boolean known =
           switch (rel) {
-            case TableScan scan -> true;
-            case Filter filter -> RexUtil.isDeterministic(filter.getCondition());
-            case Project project ->
-                !project.containsOver()
-                    && project.getProjects().stream().allMatch(RexUtil::isDeterministic);
-            case Join join -> RexUtil.isDeterministic(join.getCondition());
-            case Aggregate aggregate -> true;
+            case TableScan _, Filter _, Join _, Aggregate _ -> true;
+            case Project project -> !project.containsOver();
             default -> false;
           };
-      return repeats && rel.getInputs().stream().allMatch(Source::isRepeatable);
+      return known && rel.getInputs().stream().allMatch(Source::isRelational);
     }
   }
 }

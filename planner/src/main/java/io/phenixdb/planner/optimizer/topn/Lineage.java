@@ -1,11 +1,11 @@
 package io.phenixdb.planner.optimizer.topn;
 
-import io.phenixdb.planner.logical.convention.LimitPushdown;
 import io.phenixdb.planner.logical.convention.Plans;
 import io.phenixdb.planner.logical.convention.Rewrites;
+import io.phenixdb.planner.logical.rel.LateralRel;
 import io.phenixdb.planner.logical.rel.OptimizerBarrier;
 import io.phenixdb.planner.optimizer.adapter.segment.AccessPath;
-import io.phenixdb.planner.optimizer.rule.PerRowJoin;
+import io.phenixdb.planner.optimizer.fact.LimitPushdown;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.BiFunction;
@@ -39,7 +39,7 @@ record Lineage(int input, RexNode value) {
       case Sort sort when sort.fetch == null && sort.offset == null -> new Lineage(0, value);
       case Project project when LimitPushdown.passes(project) ->
           new Lineage(0, RelOptUtil.pushPastProject(value, project));
-      case Correlate _, PerRowJoin _ -> ofSide(rel, 0, value);
+      case Correlate _, LateralRel _ -> ofSide(rel, 0, value);
       case Join join when !(join instanceof AsofJoin) -> ofJoin(join, value);
       default -> null;
     };
@@ -117,7 +117,7 @@ record Lineage(int input, RexNode value) {
           : union.copy(union.getTraitSet(), inputs);
     }
     if (rel instanceof Correlate
-        || rel instanceof PerRowJoin
+        || rel instanceof LateralRel
         || !(of(rel, value) instanceof Lineage from)
         || !(appended(rel.getInput(from.input), from.value, atTable) instanceof RelNode input)) {
       return null;

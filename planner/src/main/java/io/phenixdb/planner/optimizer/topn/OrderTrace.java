@@ -1,6 +1,5 @@
 package io.phenixdb.planner.optimizer.topn;
 
-import io.phenixdb.planner.logical.convention.LimitPushdown;
 import io.phenixdb.planner.logical.convention.Plans;
 import io.phenixdb.planner.logical.convention.Rewrites;
 import io.phenixdb.planner.logical.operator.WindowOperator;
@@ -8,6 +7,7 @@ import io.phenixdb.planner.optimizer.adapter.search.Monotone;
 import io.phenixdb.planner.optimizer.adapter.search.Rank;
 import io.phenixdb.planner.optimizer.adapter.search.Threshold;
 import io.phenixdb.planner.optimizer.adapter.segment.AccessPath;
+import io.phenixdb.planner.optimizer.fact.LimitPushdown;
 import io.phenixdb.planner.plan.physical.SortKey;
 import java.util.ArrayList;
 import java.util.List;

@@ -3,7 +3,6 @@ package io.phenixdb.planner.optimizer.topn;
 import static java.util.Objects.requireNonNull;
 import static java.util.Objects.requireNonNullElseGet;
 
-import io.phenixdb.planner.logical.convention.LimitPushdown;
 import io.phenixdb.planner.logical.convention.LoweredRel;
 import io.phenixdb.planner.logical.convention.PlanLowering;
 import io.phenixdb.planner.logical.convention.Plans;
@@ -13,11 +12,12 @@ import io.phenixdb.planner.optimizer.adapter.search.RankedRows;
 import io.phenixdb.planner.optimizer.adapter.search.Threshold;
 import io.phenixdb.planner.optimizer.adapter.segment.AccessPath;
 import io.phenixdb.planner.optimizer.cost.PlanCost;
+import io.phenixdb.planner.optimizer.fact.Dependence;
+import io.phenixdb.planner.optimizer.fact.LimitPushdown;
 import io.phenixdb.planner.optimizer.fact.OperatorFacts;
 import io.phenixdb.planner.optimizer.fact.RowOrder;
 import io.phenixdb.planner.optimizer.rule.PerRowJoin;
 import io.phenixdb.planner.optimizer.rule.QueryOptimizer;
-import io.phenixdb.planner.optimizer.rule.VolatileCalls;
 import io.phenixdb.planner.plan.physical.AdaptivePlan;
 import io.phenixdb.planner.plan.physical.PhysicalPlan;
 import io.phenixdb.planner.plan.physical.SortKey;
@@ -25,7 +25,6 @@ import io.phenixdb.planner.plan.verification.Rule;
 import io.phenixdb.storage.catalog.TableDefinition;
 import java.math.BigDecimal;
 import java.util.List;
-import org.apache.calcite.plan.RelOptUtil;
 import org.apache.calcite.rel.RelCollations;
 import org.apache.calcite.rel.RelNode;
 import org.apache.calcite.rel.core.Aggregate;
@@ -112,9 +111,7 @@ public final class TopNPlanner {
 
   /** Whether a plan can be run several times, at a cost that can be estimated. */
   private static boolean canRepeat(Sort sort) {
-    return isRelational(sort)
-        && !VolatileCalls.areIn(sort)
-        && RelOptUtil.getVariablesUsed(sort).isEmpty();
+    return isRelational(sort) && !Dependence.isVolatile(sort) && !Dependence.readsOuterRow(sort);
   }
 
   private static boolean isRelational(RelNode rel) {

@@ -7,6 +7,7 @@ import io.phenixdb.planner.logical.table.WorkingTable;
 import io.phenixdb.planner.logical.type.TypeMapping;
 import io.phenixdb.planner.plan.physical.Expression;
 import io.phenixdb.planner.plan.physical.PhysicalPlan;
+import io.phenixdb.storage.catalog.Tier;
 import io.phenixdb.storage.column.type.DataType;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -59,10 +60,17 @@ final class PerRowValues {
       boolean pseudo = HiddenColumns.PSEUDO_COLUMNS.stream().anyMatch(field.getName()::startsWith);
       arguments.add(
           pseudo
-              ? new Expression.Constant(null, own)
+              ? new Expression.Constant(field.getType().isNullable() ? null : placeholder(own), own)
               : new Expression.Column(field.getIndex(), own));
     }
     return new Expression.Call(ValueFunction.PER_ROW, arguments, type);
+  }
+
+  /** The tier of a new row, or a row id that no row has. */
+  private static Object placeholder(DataType type) {
+    return type.isCharacter()
+        ? Tier.HOT.name().getBytes(StandardCharsets.UTF_8)
+        : (Object) Long.MIN_VALUE;
   }
 
   private static RelNode over(RelNode projections, RelNode rows) {

@@ -1,7 +1,7 @@
 package io.phenixdb.planner.statement.query;
 
 import io.phenixdb.planner.logical.rel.OptimizerBarrier;
-import io.phenixdb.planner.optimizer.rule.SubqueryParameters;
+import io.phenixdb.planner.optimizer.fact.SubqueryParameters;
 import io.phenixdb.planner.security.policy.RowConditions;
 import io.phenixdb.planner.security.policy.SecuredScan;
 import io.phenixdb.planner.syntax.Trees;

@@ -1,12 +1,12 @@
 package io.phenixdb.planner.optimizer.adapter.jdbc;
 
 import io.phenixdb.parser.error.CancelPoint;
-import io.phenixdb.planner.logical.convention.LimitPushdown;
 import io.phenixdb.planner.logical.convention.PlanLowering;
 import io.phenixdb.planner.logical.convention.Plans;
 import io.phenixdb.planner.logical.rel.OptimizerBarrier;
 import io.phenixdb.planner.logical.table.HiddenColumns;
 import io.phenixdb.planner.logical.type.Casts;
+import io.phenixdb.planner.optimizer.fact.LimitPushdown;
 import io.phenixdb.planner.plan.physical.Expression;
 import io.phenixdb.planner.plan.physical.Immutability;
 import io.phenixdb.planner.security.policy.SecuredScan;

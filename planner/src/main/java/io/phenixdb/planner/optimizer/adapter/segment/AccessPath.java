@@ -4,6 +4,7 @@ import io.phenixdb.parser.tier.TieredTable;
 import io.phenixdb.planner.logical.convention.PlanLowering;
 import io.phenixdb.planner.logical.convention.Rewrites;
 import io.phenixdb.planner.logical.table.HiddenColumns;
+import io.phenixdb.planner.optimizer.fact.ValueForms;
 import io.phenixdb.planner.optimizer.selectivity.KnownColumn;
 import io.phenixdb.planner.plan.physical.Expression;
 import io.phenixdb.planner.plan.physical.KeyCondition;

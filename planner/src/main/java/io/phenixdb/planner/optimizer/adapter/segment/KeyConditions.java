@@ -7,6 +7,7 @@ import io.phenixdb.planner.catalog.builtin.LogicOperator;
 import io.phenixdb.planner.catalog.builtin.PatternFunction;
 import io.phenixdb.planner.catalog.builtin.ScalarFunction;
 import io.phenixdb.planner.catalog.builtin.TextFunction;
+import io.phenixdb.planner.optimizer.fact.ValueForms;
 import io.phenixdb.planner.plan.physical.Expression;
 import io.phenixdb.planner.plan.physical.Immutability;
 import io.phenixdb.planner.plan.physical.KeyCondition;

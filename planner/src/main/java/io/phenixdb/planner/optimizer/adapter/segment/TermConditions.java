@@ -5,6 +5,7 @@ import io.phenixdb.planner.catalog.builtin.JsonFunction;
 import io.phenixdb.planner.catalog.builtin.LogicOperator;
 import io.phenixdb.planner.catalog.builtin.PatternFunction;
 import io.phenixdb.planner.catalog.builtin.TrigramFunction;
+import io.phenixdb.planner.optimizer.fact.ValueForms;
 import io.phenixdb.planner.plan.physical.Expression;
 import io.phenixdb.planner.plan.physical.Immutability;
 import io.phenixdb.planner.plan.physical.KeyCondition;

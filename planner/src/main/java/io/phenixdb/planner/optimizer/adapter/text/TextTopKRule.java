@@ -1,7 +1,7 @@
 package io.phenixdb.planner.optimizer.adapter.text;
 
 import io.phenixdb.planner.catalog.context.PlanningContext;
-import io.phenixdb.planner.logical.convention.LimitPushdown;
+import io.phenixdb.planner.optimizer.fact.LimitPushdown;
 import java.util.List;
 import org.apache.calcite.plan.RelOptRule;
 import org.apache.calcite.plan.RelOptRuleCall;

@@ -1,14 +1,12 @@
-package io.phenixdb.planner.optimizer.rule;
+package io.phenixdb.planner.optimizer.fact;
 
 import io.phenixdb.planner.logical.convention.Rewrites;
-import io.phenixdb.planner.optimizer.fact.NestedQueries;
 import io.phenixdb.planner.plan.physical.Expression;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
-import org.apache.calcite.plan.RelOptUtil;
 import org.apache.calcite.rel.RelNode;
 import org.apache.calcite.rel.type.RelDataType;
 import org.apache.calcite.rex.RexDynamicParam;
@@ -37,7 +35,7 @@ public final class SubqueryParameters {
   }
 
   /** A parameter for an uncorrelated scalar or EXISTS subquery. */
-  RexNode add(RexSubQuery subquery, RelDataType type) {
+  public RexNode add(RexSubQuery subquery, RelDataType type) {
     subqueries.add(subquery);
     return new RexDynamicParam(type, FIRST + subqueries.size() - 1);
   }
@@ -68,7 +66,7 @@ public final class SubqueryParameters {
 
   private static boolean isSingle(RexSubQuery subquery) {
     return (subquery.getKind() == SqlKind.SCALAR_QUERY || subquery.getKind() == SqlKind.EXISTS)
-        && RelOptUtil.getVariablesUsed(subquery.rel).isEmpty();
+        && !Dependence.readsOuterRow(subquery.rel);
   }
 
   /** The plan with parameters in place of its uncorrelated scalar and EXISTS subqueries. */

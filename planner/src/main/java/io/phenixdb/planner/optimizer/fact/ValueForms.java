@@ -1,4 +1,4 @@
-package io.phenixdb.planner.optimizer.adapter.segment;
+package io.phenixdb.planner.optimizer.fact;
 
 import io.phenixdb.storage.column.type.DataType;
 import io.phenixdb.storage.column.type.ExtendedKind;

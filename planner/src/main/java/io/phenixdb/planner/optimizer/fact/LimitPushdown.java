@@ -1,4 +1,4 @@
-package io.phenixdb.planner.logical.convention;
+package io.phenixdb.planner.optimizer.fact;
 
 import org.apache.calcite.rel.core.Project;
 
