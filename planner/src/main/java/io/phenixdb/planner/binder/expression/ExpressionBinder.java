@@ -28,6 +28,7 @@ import io.phenixdb.storage.column.type.DataType;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.BiFunction;
@@ -259,7 +260,12 @@ public final class ExpressionBinder {
     SqlNode otherwise = choice.getElseOperand();
     results.add(
         otherwise == null ? make.nullOf(DataType.NULL) : bind(otherwise, scope.conditional()));
-    return make.choice(conditions, new CommonTypes(coercion).unify(results, "CASE", choice));
+    // As in PostgreSQL, ELSE comes first for the choice of the type.
+    Collections.rotate(results, 1);
+    List<RexNode> unified =
+        new ArrayList<>(new CommonTypes(coercion).unify(results, "CASE", choice));
+    Collections.rotate(unified, -1);
+    return make.choice(conditions, unified);
   }
 
   /** The values of a row constructor, in which {@code t.*} stands for the columns of t. */

@@ -51,7 +51,9 @@ public final class BlankPadding {
 
   /** Two texts, or two arrays of texts, in the form in which they are compared. */
   Comparisons.Pair compared(RexNode left, RexNode right) {
-    return (isPadded(left) || isPadded(right)) && !typeOf(left).equals(typeOf(right))
+    boolean samePadding =
+        typeOf(left).equals(typeOf(right)) && elementType(left).precision() != DataType.UNBOUNDED;
+    return (isPadded(left) || isPadded(right)) && !samePadding
         ? new Comparisons.Pair(besideChar(left), besideChar(right))
         : new Comparisons.Pair(left, right);
   }

@@ -1,6 +1,7 @@
 package io.phenixdb.planner.binder.value;
 
 import static io.phenixdb.planner.binder.value.Expressions.typeOf;
+import static java.util.Objects.requireNonNull;
 
 import io.phenixdb.parser.vector.VectorLiterals;
 import io.phenixdb.planner.catalog.builtin.Parameters;
@@ -283,7 +284,10 @@ public final class OverloadResolver {
       common = Objects.requireNonNullElse(common(overload, common, own), common);
     }
     // A literal or a parameter may be longer than the CHAR beside it.
-    boolean padded = TypeMapping.dataType(common).kind() == TypeKind.CHAR && !anyUntyped;
+    if (anyUntyped && TypeMapping.dataType(common).kind() == TypeKind.CHAR) {
+      common = requireNonNull(common(overload, common, make.type(DataType.VARCHAR, false)));
+    }
+    boolean padded = TypeMapping.dataType(common).kind() == TypeKind.CHAR;
     return SqlTypeUtil.isCharacter(common) && Casts.isText(TypeMapping.dataType(common)) && !padded
         ? make.type(DataType.VARCHAR, false)
         : common;

@@ -394,11 +394,13 @@ final class ValueForms {
     }
     Expressions make = functions.make();
     RexNode padded =
-        make.call(
-            TextFunction.BLANK_PADDED,
-            DataType.VARCHAR,
-            call.get(0),
-            make.integer(call.type(0).precision()));
+        call.type(0).precision() == DataType.UNBOUNDED
+            ? PostgresTexts.of(make, call.get(0))
+            : make.call(
+                TextFunction.BLANK_PADDED,
+                DataType.VARCHAR,
+                call.get(0),
+                make.integer(call.type(0).precision()));
     return functions.declared(call.to(call.name(), padded));
   }
 

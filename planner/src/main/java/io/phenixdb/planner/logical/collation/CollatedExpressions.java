@@ -68,7 +68,8 @@ final class CollatedExpressions extends RexShuttle {
     return !(element instanceof JsonSqlType)
         && !(element instanceof EnumSqlType)
         && (element.getSqlTypeName() == SqlTypeName.VARCHAR
-            || element.getSqlTypeName() == SqlTypeName.CHAR);
+            || element.getSqlTypeName() == SqlTypeName.CHAR
+            || (element instanceof ExtendedSqlType opaque && opaque.dataType().isText()));
   }
 
   private static @Nullable DataType rowType(RelDataType type) {

@@ -6,8 +6,8 @@ import org.apache.calcite.rel.type.RelDataTypeFamily;
 import org.apache.calcite.sql.type.SqlTypeName;
 
 /**
- * An extended type inside the planner. It is opaque to Calcite, so no rule computes with its values
- * or converts them.
+ * An extended type, or CHAR without a length, inside the planner. It is opaque to Calcite, so no
+ * rule computes with its values or converts them.
  */
 public final class ExtendedSqlType extends MarkedSqlType<DataType> {
 

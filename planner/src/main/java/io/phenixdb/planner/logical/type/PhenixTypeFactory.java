@@ -154,12 +154,13 @@ public final class PhenixTypeFactory extends JavaTypeFactoryImpl implements Exte
         types.stream()
             .anyMatch(type -> type.isNullable() || type.getSqlTypeName() == SqlTypeName.NULL);
     ExtendedKind kind = distinct.getFirst().extension();
+    if (distinct.size() == 1) {
+      return of(distinct.getFirst(), nullable);
+    }
     if (kind == null || !distinct.stream().allMatch(type -> type.is(kind))) {
       return null;
     }
-    return of(
-        distinct.size() == 1 || kind == ExtendedKind.ROW ? distinct.getFirst() : DataType.of(kind),
-        nullable);
+    return of(kind == ExtendedKind.ROW ? distinct.getFirst() : DataType.of(kind), nullable);
   }
 
   private static boolean isPlainNumber(RelDataType type) {
@@ -314,7 +315,11 @@ public final class PhenixTypeFactory extends JavaTypeFactoryImpl implements Exte
       case REAL -> createSqlType(SqlTypeName.REAL);
       case DOUBLE -> createSqlType(SqlTypeName.DOUBLE);
       case DECIMAL -> createSqlType(SqlTypeName.DECIMAL, type.precision(), type.scale());
-      case CHAR -> text(SqlTypeName.CHAR, type.precision());
+      // Calcite would pad the values of a CHAR without a length.
+      case CHAR ->
+          type.precision() == DataType.UNBOUNDED
+              ? canonize(new ExtendedSqlType(DataType.ANY_CHAR, false))
+              : text(SqlTypeName.CHAR, type.precision());
       case VARCHAR -> text(SqlTypeName.VARCHAR, type.precision());
       case JSON -> createJsonType(type.equals(DataType.JSONB));
       case VARBINARY ->

@@ -19,7 +19,7 @@ public final class WiderTypes {
     return of(first, second, false);
   }
 
-  /** The same, but exact numbers keep their scales. */
+  /** The same, but exact numbers keep their scales, and CHAR values their padding. */
   public static @Nullable DataType keepingForms(DataType first, DataType second) {
     return of(first, second, true);
   }
@@ -45,9 +45,7 @@ public final class WiderTypes {
           : common;
     }
     if (Casts.isText(first) && Casts.isText(second)) {
-      return first.kind() == TypeKind.CHAR && second.kind() == TypeKind.CHAR
-          ? DataType.character(Math.max(first.precision(), second.precision()))
-          : DataType.VARCHAR;
+      return ofTexts(first, second, keepsForms);
     }
     if (first.kind() == second.kind() && first.extension() == second.extension()) {
       return ofOneKind(first, second);
@@ -58,6 +56,16 @@ public final class WiderTypes {
     return Casts.context(first, second) == CastContext.IMPLICIT
         ? unlimited(second)
         : Casts.context(second, first) == CastContext.IMPLICIT ? unlimited(first) : null;
+  }
+
+  /** PostgreSQL converts CHAR and VARCHAR both ways, so the first one decides. */
+  private static DataType ofTexts(DataType first, DataType second, boolean keepsForms) {
+    if (first.kind() != TypeKind.CHAR || !(keepsForms || second.kind() == TypeKind.CHAR)) {
+      return DataType.VARCHAR;
+    }
+    return keepsForms || Math.min(first.precision(), second.precision()) == DataType.UNBOUNDED
+        ? DataType.ANY_CHAR
+        : DataType.character(Math.max(first.precision(), second.precision()));
   }
 
   private static @Nullable DataType ofOneKind(DataType first, DataType second) {

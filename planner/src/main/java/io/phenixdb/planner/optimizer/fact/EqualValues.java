@@ -45,7 +45,6 @@ public final class EqualValues {
           INTEGER,
           BIGINT,
           DECIMAL,
-          CHAR,
           VARCHAR,
           VARBINARY,
           DATE,
@@ -57,6 +56,7 @@ public final class EqualValues {
           UUID,
           ENUM ->
           true;
+      case CHAR -> type.precision() != DataType.UNBOUNDED;
       case REAL, DOUBLE, JSON, VECTOR -> false;
       case ARRAY -> areIdentical(requireNonNull(type.component()));
       case EXTENDED -> areExtendedIdentical(type);

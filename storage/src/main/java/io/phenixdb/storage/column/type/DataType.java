@@ -57,6 +57,10 @@ public record DataType(
   public static final DataType REAL = of(TypeKind.REAL);
   public static final DataType DOUBLE = of(TypeKind.DOUBLE);
   public static final DataType VARCHAR = of(TypeKind.VARCHAR);
+
+  /** PostgreSQL's {@code bpchar}: each value keeps its own padding. No column has this type. */
+  public static final DataType ANY_CHAR = of(TypeKind.CHAR);
+
   public static final DataType VARBINARY = of(TypeKind.VARBINARY);
   public static final DataType DATE = of(TypeKind.DATE);
   public static final DataType TIME = new DataType(TypeKind.TIME, 6, 0, null, null);
