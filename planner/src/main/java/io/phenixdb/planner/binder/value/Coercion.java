@@ -299,6 +299,9 @@ public final class Coercion {
     if (dialect().isPostgres() && Casts.isText(to) && PostgresTexts.differs(this, node)) {
       return convert(PostgresTexts.of(make, node), target, safe);
     }
+    if (PostgresTexts.elementsDiffer(this, typeOf(node), to)) {
+      return convert(PostgresTexts.ofElements(this, node), target, safe);
+    }
     RexNode same = target instanceof ReferenceSqlType ? null : literals.exactly(node, to);
     RexNode named = same == null ? ObjectNames.converted(this, node, target, safe) : same;
     if (named != null) {

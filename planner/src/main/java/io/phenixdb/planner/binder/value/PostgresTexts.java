@@ -34,18 +34,41 @@ final class PostgresTexts {
           "JSON_BUILD_OBJECT",
           "JSONB_BUILD_OBJECT");
 
+  /** The definitions of a table keep the console's texts in these, and in nested values. */
+  private static final Set<String> OF_TRANSIENT_JSON =
+      Set.of("ARRAY_TO_JSON", "JSON_ARRAY_WITHOUT_NULLS", "JSON_OBJECT_WITHOUT_NULLS");
+
   private PostgresTexts() {}
 
   /** Whether the text of a value differs. */
   static boolean differs(Coercion coercion, RexNode value) {
     DataType type = Expressions.typeOf(value);
-    return isInterval(type)
-        || (Casts.isMoment(type) && coercion.followsDateStyle())
-        || type.layout() == Layout.DOUBLE
-        || type.kind() == TypeKind.VECTOR
-        || type.is(ExtendedKind.VECTOR)
-        || type.is(ExtendedKind.HALFVEC)
+    return differs(coercion, type)
         || (type.kind() == TypeKind.ARRAY && !ObjectNames.isShownAsText(value.getType()));
+  }
+
+  private static boolean differs(Coercion coercion, DataType scalar) {
+    return isInterval(scalar)
+        || (Casts.isMoment(scalar) && coercion.followsDateStyle())
+        || scalar.layout() == Layout.DOUBLE
+        || scalar.kind() == TypeKind.VECTOR
+        || scalar.is(ExtendedKind.VECTOR)
+        || scalar.is(ExtendedKind.HALFVEC);
+  }
+
+  /** Whether a cast makes texts of the elements of an array, and these differ. */
+  static boolean elementsDiffer(Coercion coercion, DataType from, DataType to) {
+    return from.component() != null
+        && to.component() != null
+        && Casts.isText(innermost(to))
+        && differs(coercion, innermost(from))
+        && coercion.keepsOwnForms();
+  }
+
+  /** An array with the text of each element. */
+  static RexNode ofElements(Coercion coercion, RexNode array) {
+    return coercion.convert(
+        of(coercion.make(), array), withInnermost(Expressions.typeOf(array), DataType.VARCHAR));
   }
 
   /** The text of a value. */
@@ -58,13 +81,31 @@ final class PostgresTexts {
    */
   static Call written(Coercion coercion, Call call) {
     boolean texts = coercion.dialect().isPostgres() && OF_TEXTS.contains(call.name());
-    if (!texts && !OF_JSON.contains(call.name())) {
+    if (call.name().equals("ARRAY_TO_STRING") && call.size() > 0) {
+      return joined(coercion, call);
+    }
+    boolean json =
+        OF_JSON.contains(call.name())
+            || (OF_TRANSIENT_JSON.contains(call.name()) && coercion.keepsOwnForms());
+    if (!texts && !json) {
       return call;
     }
     List<RexNode> arguments = new ArrayList<>(call.arguments());
     // A separator or a format is an ordinary text argument.
     int first = texts && !call.name().equals("CONCAT") ? Math.min(1, arguments.size()) : 0;
     arguments.subList(first, arguments.size()).replaceAll(value -> written(coercion, value, texts));
+    return new Call(call.name(), arguments, call.place());
+  }
+
+  private static Call joined(Coercion coercion, Call call) {
+    DataType element = innermost(call.type(0));
+    if (call.type(0).component() == null
+        || !(differs(coercion, element) || element.kind() == TypeKind.BOOLEAN)
+        || !coercion.keepsOwnForms()) {
+      return call;
+    }
+    List<RexNode> arguments = new ArrayList<>(call.arguments());
+    arguments.set(0, ofElements(coercion, call.get(0)));
     return new Call(call.name(), arguments, call.place());
   }
 
@@ -86,7 +127,7 @@ final class PostgresTexts {
 
   /**
    * Turns floating-point numbers into the NUMERIC of their text, which JSON has as 1 and not as
-   * 1.0, and object identifiers into names.
+   * 1.0, narrow intervals into an INTERVAL, and object identifiers into names.
    */
   private static RexNode forJson(Coercion coercion, RexNode value) {
     if (value.getType() instanceof ReferenceSqlType && ObjectNames.isShownAsText(value.getType())) {
@@ -94,10 +135,15 @@ final class PostgresTexts {
     }
     Expressions make = coercion.make();
     DataType type = Expressions.typeOf(value);
-    if (Objects.requireNonNullElse(type.component(), type).layout() == Layout.DOUBLE) {
-      return coercion.convert(
-          of(make, value),
-          type.component() == null ? DataType.NUMERIC : DataType.array(DataType.NUMERIC));
+    DataType element =
+        coercion.keepsOwnForms()
+            ? innermost(type)
+            : Objects.requireNonNullElse(type.component(), type);
+    if (element.layout() == Layout.DOUBLE) {
+      return coercion.convert(of(make, value), withInnermost(type, DataType.NUMERIC));
+    }
+    if (Casts.isInterval(element) && coercion.keepsOwnForms()) {
+      return coercion.convert(value, withInnermost(type, DataType.INTERVAL));
     }
     if (type.row() == null
         || !RexUtil.isDeterministic(value)
@@ -114,6 +160,16 @@ final class PostgresTexts {
     return value.getType().isNullable()
         ? make.when(make.test(SqlStdOperatorTable.IS_NOT_NULL, value), row)
         : row;
+  }
+
+  private static DataType innermost(DataType type) {
+    return type.component() instanceof DataType element ? innermost(element) : type;
+  }
+
+  private static DataType withInnermost(DataType type, DataType other) {
+    return type.component() instanceof DataType element
+        ? DataType.array(withInnermost(element, other))
+        : other;
   }
 
   private static boolean isInterval(DataType type) {
