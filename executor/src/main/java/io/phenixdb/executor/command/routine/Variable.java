@@ -123,6 +123,10 @@ sealed interface Variable {
     private final String name;
     private final boolean fixed;
     private DeclaredType.Row type;
+
+    /** The type of the row that a record has taken its own from. */
+    private DeclaredType.Row assigned = DeclaredType.Row.RECORD;
+
     private List<Scalar> fields = List.of();
     private boolean absent = true;
     private @Nullable Consumer<Value> constraints;
@@ -192,8 +196,9 @@ sealed interface Variable {
 
     void assign(Row given, ExecutionContext context) {
       Row row = fixed ? given.unpacked(type) : given;
-      if (!fixed && !row.type().equals(type)) {
-        shape(row.type());
+      if (!fixed && !row.type().equals(assigned)) {
+        assigned = row.type();
+        shape(context.dialect().isPostgres() ? assigned.unconstrained() : assigned);
       }
       absent = row.values() == null;
       for (int i = 0; i < fields.size(); i++) {

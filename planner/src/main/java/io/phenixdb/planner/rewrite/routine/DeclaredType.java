@@ -75,7 +75,19 @@ public sealed interface DeclaredType {
               .map(column ->
                   new Field(
                       column.label(),
-                      column.type().kind() == TypeKind.NULL ? DataType.VARCHAR : column.type()))
+                      column.type().kind() == TypeKind.NULL ? DataType.VARCHAR : column.type(),
+                      column.table().isEmpty()))
+              .toList());
+    }
+
+    /** The same with NUMERIC for each computed DECIMAL, whose scale no one has declared. */
+    public Row unconstrained() {
+      return new Row(
+          fields.stream()
+              .map(field ->
+                  field.computed() && field.type().kind() == TypeKind.DECIMAL
+                      ? new Field(field.name(), DataType.NUMERIC)
+                      : field)
               .toList());
     }
 
@@ -89,6 +101,15 @@ public sealed interface DeclaredType {
     }
   }
 
-  /** A field of a row. */
-  record Field(String name, DataType type) {}
+  /**
+   * A field of a row.
+   *
+   * @param computed whether it is a result of a query that is no column of a table
+   */
+  record Field(String name, DataType type, boolean computed) {
+    /** A field with a declared type. */
+    public Field(String name, DataType type) {
+      this(name, type, false);
+    }
+  }
 }
