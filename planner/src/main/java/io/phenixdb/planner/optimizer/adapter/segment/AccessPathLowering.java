@@ -305,6 +305,10 @@ final class AccessPathLowering {
   boolean sameLayout(int field, RexNode constant) {
     DataType column = path.table().columns().get(field).type();
     DataType value = TypeMapping.dataType(constant.getType());
+    if (!TableIndexes.findsEqualValues(column)
+        && !TableIndexes.findsEqualValues(lowering.expression(constant))) {
+      return false;
+    }
     if (column.isCharacter()) {
       return value.isCharacter() && value.kind() != TypeKind.CHAR && column.kind() != TypeKind.CHAR;
     }

@@ -140,7 +140,6 @@ public final class ConstraintPlanner {
     while (element.component() != null) {
       element = element.component();
     }
-    // Equal values of JSONB have one spelling.
     if (element.kind() == TypeKind.VECTOR || element.equals(DataType.JSON)) {
       throw StatementErrors.at(
           place,
