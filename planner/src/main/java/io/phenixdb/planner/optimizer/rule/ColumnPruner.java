@@ -1,5 +1,6 @@
 package io.phenixdb.planner.optimizer.rule;
 
+import io.phenixdb.planner.logical.convention.FieldTrimmer;
 import io.phenixdb.planner.logical.rel.OptimizerBarrier;
 import io.phenixdb.planner.logical.rel.VolatileBarrier;
 import io.phenixdb.planner.optimizer.adapter.segment.SegmentScan;
@@ -14,7 +15,6 @@ import org.apache.calcite.rel.logical.LogicalJoin;
 import org.apache.calcite.rel.logical.LogicalProject;
 import org.apache.calcite.rel.logical.LogicalTableScan;
 import org.apache.calcite.rel.type.RelDataTypeField;
-import org.apache.calcite.sql2rel.RelFieldTrimmer;
 import org.apache.calcite.tools.RelBuilder;
 import org.apache.calcite.util.ImmutableBitSet;
 import org.apache.calcite.util.mapping.Mapping;
@@ -28,9 +28,9 @@ import org.apache.calcite.util.mapping.Mappings;
  * starts with the operator's exact class, and each miss costs an exception. These overloads end the
  * search at once for the most common operators.
  */
-public final class ColumnPruner extends RelFieldTrimmer {
+public final class ColumnPruner extends FieldTrimmer {
   ColumnPruner(RelBuilder builder) {
-    super(null, builder);
+    super(builder);
   }
 
   /** Called by the superclass. */

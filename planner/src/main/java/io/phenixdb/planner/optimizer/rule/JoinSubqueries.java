@@ -48,7 +48,10 @@ final class JoinSubqueries extends RelHomogeneousShuttle {
   @Override
   public RelNode visit(RelNode other) {
     RelNode rel = super.visit(other);
-    return rel instanceof Join join && RexUtil.SubQueryFinder.find(join.getCondition()) != null
+    // A join keeps its variable when its subquery is simplified away.
+    return rel instanceof Join join
+            && (RexUtil.SubQueryFinder.find(join.getCondition()) != null
+                || !join.getVariablesSet().isEmpty())
         ? rewritten(join)
         : rel;
   }

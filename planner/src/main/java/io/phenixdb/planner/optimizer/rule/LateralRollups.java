@@ -49,18 +49,22 @@ final class LateralRollups extends RelHomogeneousShuttle {
   private static RelNode split(Aggregate aggregate) {
     List<ImmutableBitSet> sets = new ArrayList<>(aggregate.getGroupSets());
     sets.removeIf(ImmutableBitSet::isEmpty);
-    RelNode groups =
-        aggregate.copy(
-            aggregate.getTraitSet(),
-            aggregate.getInput(),
-            aggregate.getGroupSet(),
-            sets,
-            aggregate.getAggCallList());
-    List<RelNode> branches = new ArrayList<>(List.of(groups));
+    List<RelNode> branches = new ArrayList<>();
+    if (!sets.isEmpty()) {
+      branches.add(
+          aggregate.copy(
+              aggregate.getTraitSet(),
+              aggregate.getInput(),
+              aggregate.getGroupSet(),
+              sets,
+              aggregate.getAggCallList()));
+    }
     branches.addAll(
         Collections.nCopies(aggregate.getGroupSets().size() - sets.size(), total(aggregate)));
     return RelOptUtil.createCastRel(
-        LogicalUnion.create(branches, true), aggregate.getRowType(), true);
+        branches.size() == 1 ? branches.getFirst() : LogicalUnion.create(branches, true),
+        aggregate.getRowType(),
+        true);
   }
 
   /** The row of the empty set. */

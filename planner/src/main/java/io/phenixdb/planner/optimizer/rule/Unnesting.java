@@ -117,8 +117,7 @@ final class Unnesting {
       // Either side may lack the keys.
       case Join join -> join.getJoinType() != JoinRelType.FULL;
       // The empty set has a row for an outer row without input, and the other sets have none.
-      case Aggregate aggregate ->
-          !aggregate.hasEmptyGroup() || aggregate.getGroupSets().size() == 1;
+      case Aggregate aggregate -> !aggregate.hasEmptyGroup() || aggregate.getGroupCount() == 0;
       // A frame's offset is computed once.
       case Project project ->
           Rewrites.windows(project.getProjects()).stream()

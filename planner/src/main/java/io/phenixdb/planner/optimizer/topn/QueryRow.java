@@ -13,6 +13,7 @@ import org.apache.calcite.rel.core.CorrelationId;
 import org.apache.calcite.rel.core.Join;
 import org.apache.calcite.rel.core.JoinRelType;
 import org.apache.calcite.rel.core.Sort;
+import org.apache.calcite.rel.core.TableScan;
 import org.apache.calcite.rel.logical.LogicalCorrelate;
 import org.apache.calcite.rel.logical.LogicalValues;
 import org.apache.calcite.rex.RexBuilder;
@@ -71,6 +72,10 @@ final class QueryRow {
       return null;
     }
     RelNode input = rel.getInput(from.input());
+    // A row without a table may be the result of this rewrite.
+    if (!Plans.has(input, TableScan.class) && !Plans.has(input, LoweredRel.class)) {
+      return null;
+    }
     List<Integer> toInput = Lineage.plus(route, from.input());
     return Plans.rows(SegmentScans.gather(input)) <= MAX_ESTIMATED_ROWS
         ? correlated(sort, toInput, input)

@@ -1,5 +1,7 @@
 package io.phenixdb.planner.statement.query;
 
+import io.phenixdb.planner.logical.convention.Plans;
+import io.phenixdb.planner.logical.convention.Rewrites;
 import io.phenixdb.planner.logical.rel.OptimizerBarrier;
 import io.phenixdb.planner.optimizer.fact.SubqueryParameters;
 import io.phenixdb.planner.security.policy.RowConditions;
@@ -19,6 +21,7 @@ import org.apache.calcite.rel.RelNode;
 import org.apache.calcite.rel.core.Filter;
 import org.apache.calcite.rel.hint.RelHint;
 import org.apache.calcite.rel.logical.LogicalTableScan;
+import org.apache.calcite.rex.RexNode;
 import org.apache.calcite.rex.RexUtil;
 import org.apache.calcite.sql.SqlHint;
 import org.apache.calcite.sql.SqlIdentifier;
@@ -82,12 +85,19 @@ final class PolicyFilters {
     }
   }
 
-  private static RelNode secured(RelNode rows, Filter filter) {
+  private static RelNode secured(RelNode rows, Filter bound) {
+    // The columns of a history table are nullable where those of its table are not.
+    List<RexNode> columns = Plans.columns(rows);
+    Filter filter =
+        bound.copy(
+            bound.getTraitSet(),
+            rows,
+            bound.getCondition().accept(Rewrites.substituted(columns::get)));
     return rows instanceof LogicalTableScan scan
             && !SubqueryParameters.hasOtherSubqueries(filter.getCondition())
             && !RexUtil.containsCorrelation(filter.getCondition())
         ? new SecuredScan(scan, filter.getCondition())
-        : OptimizerBarrier.security(filter.copy(filter.getTraitSet(), List.of(rows)));
+        : OptimizerBarrier.security(filter);
   }
 
   private static Set<Command> commands(List<RelHint> hints) {

@@ -5,6 +5,7 @@ import io.phenixdb.planner.logical.convention.PhenixRel;
 import io.phenixdb.planner.logical.convention.PlanLowering;
 import io.phenixdb.planner.plan.physical.Expression;
 import io.phenixdb.planner.plan.physical.PhysicalPlan;
+import io.phenixdb.planner.plan.physical.PlanColumn;
 import java.util.List;
 import org.apache.calcite.plan.Convention;
 import org.apache.calcite.rel.AbstractRelNode;
@@ -46,7 +47,11 @@ final class ForeignRel extends AbstractRelNode implements PhenixRel {
 
   @Override
   public PhysicalPlan lower(PlanLowering lowering) {
-    return new PhysicalPlan.ForeignScan(
-        query, parameters, limits, lowering.columns(getRowType()), lowering.notes(this));
+    // A column that nothing reads is not fetched, and holds NULL.
+    List<PlanColumn> columns =
+        lowering.columns(getRowType()).stream()
+            .map(column -> new PlanColumn(column.name(), column.type(), true))
+            .toList();
+    return new PhysicalPlan.ForeignScan(query, parameters, limits, columns, lowering.notes(this));
   }
 }

@@ -1,5 +1,6 @@
 package io.phenixdb.planner.optimizer.adapter.pgm;
 
+import io.phenixdb.planner.logical.convention.FieldTrimmer;
 import io.phenixdb.planner.logical.convention.Plans;
 import java.util.ArrayList;
 import java.util.List;
@@ -10,7 +11,6 @@ import org.apache.calcite.rel.core.Correlate;
 import org.apache.calcite.rel.type.RelDataTypeField;
 import org.apache.calcite.rex.RexNode;
 import org.apache.calcite.rex.RexPermuteInputsShuttle;
-import org.apache.calcite.sql2rel.RelFieldTrimmer;
 import org.apache.calcite.tools.RelBuilder;
 import org.apache.calcite.util.ImmutableBitSet;
 import org.apache.calcite.util.mapping.IntPair;
@@ -19,11 +19,11 @@ import org.apache.calcite.util.mapping.MappingType;
 import org.apache.calcite.util.mapping.Mappings;
 
 /** Prunes the unused columns of expansions and graph algorithms, so that they are not fetched. */
-public final class GraphTrimmer extends RelFieldTrimmer {
+public final class GraphTrimmer extends FieldTrimmer {
 
   /** A trimmer that builds with the builder. */
   public GraphTrimmer(RelBuilder builder) {
-    super(null, builder);
+    super(builder);
   }
 
   /** Trims a plan that has an expansion or an algorithm; any other comes back as it is. */

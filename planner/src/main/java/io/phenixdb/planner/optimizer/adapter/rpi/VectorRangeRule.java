@@ -39,7 +39,7 @@ public final class VectorRangeRule extends RelOptRule {
   public void onMatch(RelOptRuleCall call) {
     Filter filter = call.rel(0);
     AccessPath input = AccessPath.of(call.rel(1));
-    if (input == null) {
+    if (input == null || AccessPath.of(filter) == null) {
       return;
     }
     List<RexNode> conjuncts = RelOptUtil.conjunctions(filter.getCondition());
