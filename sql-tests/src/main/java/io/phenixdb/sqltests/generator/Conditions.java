@@ -39,6 +39,12 @@ record Conditions(Grammar grammar, Draw draw) {
     Column left = values.any(scope);
     Sql value = left.sql();
     Type type = left.type();
+    if (draw.chance(3)) {
+      return draw.chance(40) ? Sql.of("FALSE") : Sql.of("(random() < 2)").meaning(Sql.TRUE);
+    }
+    if (left.role() == Column.Role.SCORE && draw.chance(50)) {
+      return Sql.of("({} > 0)", value);
+    }
     if (left.isRank()) {
       return Sql.of(
           "({} {} {})",
@@ -160,10 +166,18 @@ record Conditions(Grammar grammar, Draw draw) {
   /** A WHERE clause, or nothing. In a subquery it mostly reads the outer row. */
   Sql where(Scope scope) {
     List<Sql> terms = new ArrayList<>();
-    if (!scope.outer().isEmpty() && draw.chance(70)) {
+    if (!scope.outer().isEmpty()
+        && draw.chance(scope.own().stream().anyMatch(Column::isRank) ? 40 : 70)) {
       terms.add(link(scope.own(), scope.outer(), false));
     }
-    if (draw.chance(terms.isEmpty() ? 50 : 25)) {
+    scope.own().stream()
+        .filter(column -> column.role() == Column.Role.PREDICATE && draw.chance(50))
+        .forEach(column -> terms.add(column.sql().or(Sql.TRUE)));
+    List<Column> ranks = scope.own().stream().filter(Column::isRank).toList();
+    if (!ranks.isEmpty() && draw.chance(25)) {
+      terms.add(predicate(scope.with(ranks).failing(false)).or(Sql.TRUE));
+    }
+    if (draw.chance(scope.outer().isEmpty() ? 50 : 30)) {
       terms.add(of(scope.failing(false)));
     }
     return terms.isEmpty()

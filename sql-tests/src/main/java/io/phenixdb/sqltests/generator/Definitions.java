@@ -2,7 +2,6 @@ package io.phenixdb.sqltests.generator;
 
 import java.util.ArrayList;
 import java.util.EnumSet;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -26,7 +25,7 @@ final class Definitions {
     this.schema = grammar.schema();
   }
 
-  List<Sql> statements() {
+  List<Sql> statements(Generator.Surroundings surroundings) {
     boolean withPolicies = draw.chance(25);
     add("CREATE TYPE mood AS ENUM ('sad', 'fine', 'happy', 'calm')");
     StoredTables tables = new StoredTables(draw, schema);
@@ -36,12 +35,15 @@ final class Definitions {
     stored.forEach(this::addFeatures);
     addGraph();
     // The owner of a view sees all rows, so views must not read the secrets.
-    schema.tables.replaceAll(table -> without(Table.Trait.POLICY, table));
+    schema.tables.replaceAll(table -> table.without(Table.Trait.POLICY));
     IntStream.range(0, draw.number(0, 2)).forEach(this::addView);
     IntStream.range(0, stored.size()).forEach(i -> schema.tables.set(i, stored.get(i)));
     IntStream.range(0, draw.number(0, 3)).forEach(this::addFunction);
     if (withPolicies) {
       addPolicies();
+    } else if (draw.chance(surroundings.hasChangeFeed() ? 60 : 20)) {
+      schema.copies = new Copies(draw, surroundings);
+      statements.addAll(schema.copies.definitions());
     }
     return statements;
   }
@@ -53,12 +55,6 @@ final class Definitions {
   /** A statement that changes no result, and that PostgreSQL does not get. */
   private void addOwn(String template, Object... parts) {
     statements.add(Sql.of(template, parts).inPostgres(null));
-  }
-
-  private static Table without(Table.Trait trait, Table table) {
-    Set<Table.Trait> traits = new HashSet<>(table.traits());
-    traits.remove(trait);
-    return new Table(table.name(), table.fields(), traits);
   }
 
   private void addFeatures(Table table) {
@@ -74,6 +70,12 @@ final class Definitions {
                   metric,
                   name,
                   metric));
+    }
+    if (table.has(Table.Trait.VECTORS) && draw.chance(40)) {
+      addOwn(
+          "CREATE VECTOR INDEX {}_half ON {} ((CAST(e AS HALFVEC(2)))) DISTANCE EUCLIDEAN WITH TARGET ACCURACY 100",
+          name,
+          name);
     }
     if (table.has(Table.Trait.DOCUMENTS)) {
       addOwn("CREATE FULLTEXT INDEX ON {} (body)", name);
@@ -104,16 +106,25 @@ final class Definitions {
     List<Form> forms =
         Form.ALL.stream().filter(form -> form.operands().equals(List.of(first.type()))).toList();
     Sql keys =
-        !forms.isEmpty() && draw.chance(20)
-            ? Sql.of("({})", draw.of(forms).applied(List.of(Sql.of(first.name()))))
-            : Sql.list(
-                fields.stream()
-                    .map(field -> Sql.of("{}{}", field.name(), draw.sometimes(20, " DESC")))
-                    .toList());
-    return Sql.of(
-        "({}){}",
-        keys,
-        draw.sometimes(20, " WHERE a " + draw.of("IS NOT NULL", "> 1", "= 1", "<= 2")));
+        Sql.list(
+            fields.stream()
+                .map(field -> Sql.of("{}{}", field.name(), draw.sometimes(20, " DESC")))
+                .toList());
+    if (!forms.isEmpty() && draw.chance(20)) {
+      Form form = draw.of(forms);
+      keys = Sql.of("({})", form.applied(List.of(Sql.of(first.name()))));
+      schema.indexed.add(
+          new Schema.Indexed(
+              table.name(), first.name(), form.template(), form.result(), Column.Role.COMPUTED));
+    }
+    return Sql.of("({}){}", keys, draw.sometimes(20, () -> predicate(table)));
+  }
+
+  private Sql predicate(Table table) {
+    String template = "({} " + draw.of("IS NOT NULL", "> 1", "= 1", "<= 2") + ")";
+    schema.indexed.add(
+        new Schema.Indexed(table.name(), "a", template, Type.BOOLEAN, Column.Role.PREDICATE));
+    return Sql.of(" WHERE {}", Sql.of(template, "a"));
   }
 
   private void addGraph() {

@@ -1,22 +1,34 @@
 package io.phenixdb.sqltests.generator;
 
+import java.nio.file.Path;
 import java.util.List;
 
 /** Draws one schema, and then statements over it. Confined to one thread. */
 public final class Generator {
+  /** Creates the table that a foreign table reads. */
+  public static final String SOURCE_TABLE = Copies.SOURCE_TABLE;
+
   private final Draw draw;
   private final Grammar grammar;
   private final List<Sql> definitions;
+
+  /**
+   * What statements may use outside of the database.
+   *
+   * @param folder for files
+   * @param sourceUrl another database, in which {@link #SOURCE_TABLE} has run
+   */
+  public record Surroundings(Path folder, String sourceUrl, boolean hasChangeFeed) {}
 
   /**
    * Draws the schema.
    *
    * @param postgresDialect whether the session has PostgreSQL's types and text forms
    */
-  public Generator(long seed, boolean postgresDialect) {
+  public Generator(long seed, boolean postgresDialect, Surroundings surroundings) {
     this.draw = new Draw(seed, postgresDialect);
     this.grammar = new Grammar(draw, new Schema());
-    this.definitions = new Definitions(grammar).statements();
+    this.definitions = new Definitions(grammar).statements(surroundings);
   }
 
   /** The statements that create the objects and fill the tables. The last one may set a role. */
@@ -35,7 +47,14 @@ public final class Generator {
   public Sql query() {
     draw.begin(draw.number(1, draw.chance(70) ? 3 : 6));
     if (draw.chance(2)) {
-      Sources.From from = grammar.sources().named(draw.of(grammar.schema().tables), Scope.EMPTY);
+      Sources.From from =
+          grammar
+              .sources()
+              .named(
+                  draw.of(grammar.schema().tables)
+                      .without(Table.Trait.HISTORY)
+                      .without(Table.Trait.STORED),
+                  Scope.EMPTY);
       Scope scope = Scope.EMPTY.with(from.columns());
       Sql order = new Summaries(grammar, draw).orderBy(draw.some(scope.own(), 1, 2), scope);
       Sql item = draw.of(scope.own()).sql();
@@ -46,6 +65,11 @@ public final class Generator {
           grammar.conditions().where(scope),
           order,
           grammar.selects().limit(50));
+    }
+    if (draw.chance(1)) {
+      Sql query = grammar.queries().of(Scope.EMPTY, List.of(Type.INT)).sql();
+      Sql counted = Sql.of("SELECT count(c0) FROM ({}) AS q", query);
+      return Sql.of("COPY ({}) TO STDOUT", counted).meaning(counted);
     }
     return grammar.queries().of(Scope.EMPTY.failing(draw.chance(25)), List.of()).sql();
   }

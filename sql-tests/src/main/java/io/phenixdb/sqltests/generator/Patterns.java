@@ -52,6 +52,10 @@ record Patterns(Grammar grammar, Draw draw) {
     };
   }
 
+  private static Sql where(Sql condition) {
+    return condition.equals(Sql.TRUE) ? Sql.NOTHING : Sql.of(" WHERE {}", condition);
+  }
+
   /** A condition without subqueries, or TRUE. */
   private Sql condition(int percent, List<Column> columns, Scope scope) {
     Scope own = new Scope(columns, scope.outer(), List.of(), false);
@@ -66,8 +70,9 @@ record Patterns(Grammar grammar, Draw draw) {
   private Relation fixed(Scope scope) {
     String start = draw.alias("v");
     List<Column> columns = new ArrayList<>(vertices().columns(start));
-    Sql first = condition(50, columns, scope);
-    List<Sql> pattern = new ArrayList<>(List.of(Sql.of("({} WHERE {})", start, first)));
+    boolean counted = draw.chance(25);
+    Sql first = condition(counted ? 25 : 50, columns, scope);
+    List<Sql> pattern = new ArrayList<>(List.of(Sql.of("({}{})", start, where(first))));
     List<Sql> joins = new ArrayList<>(List.of(Sql.of("t0 AS {}", start)));
     int length = draw.number(1, 3);
     boolean cycle = draw.chance(35);
@@ -79,10 +84,7 @@ record Patterns(Grammar grammar, Draw draw) {
       String to = closes ? start : draw.alias("v");
       Hop hop = hop(from, edge, to);
       Sql onEdge = condition(15, edges().columns(edge), scope);
-      Sql arrow =
-          Sql.of(
-              hop.arrow(),
-              onEdge.equals(Sql.TRUE) ? Sql.of(edge) : Sql.of("{} WHERE {}", edge, onEdge));
+      Sql arrow = Sql.of(hop.arrow(), Sql.of("{}{}", edge, where(onEdge)));
       pattern.add(Sql.of("{}({})", arrow, to));
       String touches =
           "%1$s.r0 = %2$s.%3$s OR %1$s.r1 = %2$s.%3$s".formatted(edge, from, key(edges()));
@@ -109,13 +111,17 @@ record Patterns(Grammar grammar, Draw draw) {
     Sql last = condition(25, columns, scope);
     Sql own =
         Sql.of(
-            "SELECT * FROM GRAPH_TABLE (net MATCH {} WHERE {} COLUMNS ({}))",
+            "SELECT * FROM GRAPH_TABLE (net MATCH {}{} COLUMNS ({}))",
             Sql.joined("", pattern),
-            last,
+            where(last),
             items);
     Sql plain =
         Sql.of("SELECT {} FROM {} WHERE {} AND {}", items, Sql.joined("", joins), first, last);
-    return new Relation(own.meaning(plain), outputs.stream().map(Column::type).toList());
+    return counted
+        ? new Relation(
+            Sql.of("SELECT count(*) AS c0 FROM ({}) AS matches", own.meaning(plain)),
+            List.of(Type.BIGINT))
+        : new Relation(own.meaning(plain), outputs.stream().map(Column::type).toList());
   }
 
   /** A repeated edge. Its equivalent enumerates walks by a recursive query. */
@@ -133,18 +139,17 @@ record Patterns(Grammar grammar, Draw draw) {
         draw.chance(20)
             ? grammar.conditions().link(vertices().columns("vx"), vertices().columns("vy"), false)
             : condition(25, ends, Scope.EMPTY);
-    Sql arrow =
-        Sql.of(hop.arrow(), onEdge.equals(Sql.TRUE) ? Sql.of("ve") : Sql.of("ve WHERE {}", onEdge));
+    Sql arrow = Sql.of(hop.arrow(), Sql.of("ve{}", where(onEdge)));
     Sql own =
         Sql.of(
-            "SELECT * FROM GRAPH_TABLE (net MATCH p = {} {} (va WHERE {}){}{}(vb WHERE {})"
-                + " COLUMNS (va.id AS c0, vb.id AS c1, CAST(PATH_LENGTH(p) AS INT) AS c2))",
+            "SELECT * FROM GRAPH_TABLE (net MATCH route = {} {} (va{}){}{}(vb{})"
+                + " COLUMNS (va.id AS c0, vb.id AS c1, CAST(PATH_LENGTH(route) AS INT) AS c2))",
             selector,
             mode,
-            start,
+            where(start),
             onStep.equals(Sql.TRUE) ? arrow : Sql.of("((vx){}(vy) WHERE {})", arrow, onStep),
             "{" + least + "," + most + "}",
-            end);
+            where(end));
     Sql walks =
         Sql.of(
             "WITH RECURSIVE walk (s, d, n, es, vs) AS (SELECT va.id, va.id, 0, ARRAY[-99], ARRAY[va.id] FROM t0 AS va WHERE {}"

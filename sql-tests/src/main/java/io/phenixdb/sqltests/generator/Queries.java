@@ -41,7 +41,10 @@ record Queries(Grammar grammar, Draw draw) {
 
   private Relation combined(Scope scope, List<Type> wanted) {
     Relation left = of(scope, wanted);
-    Sql right = of(scope, left.types()).sql();
+    Sql right = (draw.grows(25) ? combined(scope, left.types()) : of(scope, left.types())).sql();
+    if (draw.chance(10)) {
+      right = Sql.of("SELECT * FROM ({}) AS nothing WHERE FALSE", right).or(right);
+    }
     String operator =
         draw.of(
             "UNION ALL",

@@ -2,6 +2,7 @@ package io.phenixdb.sqltests.generator;
 
 import java.util.ArrayList;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /** The objects that statements can use. It grows while they are created. */
 final class Schema {
@@ -12,7 +13,18 @@ final class Schema {
   final List<Table> views = new ArrayList<>();
 
   final List<Routine> routines = new ArrayList<>();
+  final List<Indexed> indexed = new ArrayList<>();
   boolean hasGraph;
+
+  /** Null unless the schema has them. */
+  @Nullable Copies copies;
+
+  /**
+   * An expression that an index keeps, or the condition of a partial index.
+   *
+   * @param template with <code>{}</code> in the place of a column of the table
+   */
+  record Indexed(String table, String column, String template, Type type, Column.Role role) {}
 
   /**
    * A function of one argument.

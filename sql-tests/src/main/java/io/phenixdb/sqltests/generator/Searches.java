@@ -27,29 +27,71 @@ record Searches(Grammar grammar, Draw draw) {
               "(MATCH ({}.body) AGAINST ({}))",
               alias,
               new Sql.Literal("'" + words + "'", "?", words));
-      ranks.add(rank(Type.DOUBLE.cast(score).or(score).inPostgres(null), Column.Role.SCORE));
+
       ranks.add(rank(score.inPostgres(null), Column.Role.SCORE));
     }
     return ranks;
   }
 
+  /** The distance between the vectors of two joined tables, if they have any. */
+  List<Column> between(List<Column> left, List<Column> right) {
+    return vectors(left).isEmpty() || vectors(right).isEmpty()
+        ? List.of()
+        : List.of(
+            rank(
+                Sql.of("({} <-> {})", draw.of(vectors(left)), draw.of(vectors(right))),
+                Column.Role.DISTANCE));
+  }
+
+  /** The vector columns of the tables whose primary keys are among some columns. */
+  List<String> vectors(List<Column> columns) {
+    List<String> vectors = new ArrayList<>();
+    for (Table table : grammar.schema().tables) {
+      for (Column column : columns) {
+        if (table.has(Table.Trait.VECTORS)
+            && column.role() == Column.Role.KEY
+            && column.link().equals(table.name() + ".id")
+            && column.sql() instanceof Sql.Text name
+            && name.template().matches("x\\d+\\.id")) {
+          vectors.add(name.template().replace(".id", ".e"));
+        }
+      }
+    }
+    return vectors;
+  }
+
   private Column distance(Table table, String alias, Scope scope) {
     String value = vector(draw);
-    Sql query = new Sql.Literal("'" + value + "'", "CAST(? AS VECTOR(2))", value);
-    if (draw.chance(scope.outer().isEmpty() ? 15 : 60)) {
-      Sql key = grammar.values().leaf(Type.INT, scope);
-      query =
-          (draw.chance(50)
-                  ? Sql.of("(SELECT q.e FROM {} AS q WHERE q.id = {})", table.name(), key)
-                  : Sql.of("CAST(ARRAY[COALESCE({}, 0), 1] AS VECTOR(2))", key))
-              .or(query);
-    }
-    Sql distance = Sql.of("({}.e {} {})", alias, draw.of("<->", "<->", "<->", "<#>"), query);
+    String operator = draw.of("<->", "<->", "<->", "<#>");
+    Sql distance =
+        draw.chance(12)
+            ? Sql.of("(CAST({}.e AS HALFVEC(2)) <-> '{}')", alias, value)
+            : Sql.of("({}.e {} {})", alias, operator, query(value, table, scope));
     return switch (draw.number(0, 6)) {
       case 0 -> rank(Sql.of("(1 - {})", distance), Column.Role.SCORE);
       case 1 -> rank(Sql.of("LEAST({}, 3)", distance), Column.Role.DISTANCE);
       default -> rank(distance, Column.Role.DISTANCE);
     };
+  }
+
+  private Sql query(String value, Table table, Scope scope) {
+    Sql constant =
+        new Sql.Literal(
+            "'" + value + "'",
+            draw.of("?", "CAST(? AS VECTOR(2))", "CAST(? AS VECTOR)", "CAST(? AS VECTOR)"),
+            value);
+    List<String> outer = vectors(scope.outer());
+    if (!outer.isEmpty() && draw.chance(80)) {
+      return Sql.of(draw.of(outer)).or(constant);
+    }
+    if (draw.chance(scope.outer().isEmpty() ? 85 : 50)) {
+      return constant;
+    }
+    Sql key = grammar.values().leaf(Type.INT, scope);
+    return (draw.chance(50)
+            ? Sql.of("(SELECT q.e FROM {} AS q WHERE q.id = {})", table.name(), key)
+            : Sql.of("CAST(ARRAY[COALESCE({}, 0), 1] AS VECTOR(2))", key))
+        .or(constant);
   }
 
   private static Column rank(Sql sql, Column.Role role) {

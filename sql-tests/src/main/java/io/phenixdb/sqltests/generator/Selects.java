@@ -17,6 +17,10 @@ record Selects(Grammar grammar, Draw draw) {
 
   /** A block with columns of the wanted types, or of any types if none are given. */
   Relation of(Scope outer, List<Type> wanted) {
+    if (draw.chance(new Searches(grammar, draw).vectors(outer.outer()).isEmpty() ? 12 : 35)
+        && grammar.sources().searchable(outer.failing(false)) instanceof Sources.From searched) {
+      return search(filtered(searched, outer), wanted);
+    }
     Sources.From from = grammar.sources().of(outer);
     Body body = filtered(from, outer);
     if (draw.chance(from.sorted() ? 35 : 22)) {
@@ -26,6 +30,30 @@ record Selects(Grammar grammar, Draw draw) {
       body = withWindows(body);
     }
     return finished(body, items(body, wanted));
+  }
+
+  /** The best rows by a distance or a score. */
+  private Relation search(Body rows, List<Type> wanted) {
+    Column rank = draw.of(rows.scope().own().stream().filter(Column::isRank).toList());
+    Body body = draw.chance(25) ? withWindows(rows) : rows;
+    if (draw.chance(10)) {
+      Sql place =
+          Sql.of(
+              "{}() OVER (ORDER BY {})",
+              draw.of("rank", "dense_rank", "row_number"),
+              summaries().sortKey(rank));
+      body =
+          new Body(rows.sql(), rows.scope(), List.of(Column.computed(place, Type.BIGINT)), false);
+    }
+    List<Column> items = items(body, wanted);
+    Sql sql =
+        Sql.of(
+            "SELECT {}{}{}{}",
+            Relation.items(items.stream().map(Column::sql).toList()),
+            body.sql(),
+            summaries().orderBy(List.of(rank), body.scope()).optional(),
+            limit(95));
+    return new Relation(sql, items.stream().map(Column::type).toList(), true);
   }
 
   /** A subquery that has at most one row, unless the scope allows errors. */
@@ -161,7 +189,7 @@ record Selects(Grammar grammar, Draw draw) {
       return new Relation(Sql.of("SELECT {}{}{}", list, body.sql(), limit(60)), types, true);
     }
     if (draw.chance(45)) {
-      return new Relation(Sql.of("SELECT {}{}{}", list, body.sql(), limit(2)), types);
+      return new Relation(Sql.of("SELECT {}{}{}", list, body.sql(), limit(8)), types);
     }
     List<Column> keys = sortKeys(body);
     Sql distinct = Sql.NOTHING;

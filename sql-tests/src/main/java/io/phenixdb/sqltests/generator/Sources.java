@@ -1,5 +1,6 @@
 package io.phenixdb.sqltests.generator;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -24,8 +25,20 @@ record Sources(Grammar grammar, Draw draw) {
     return from;
   }
 
+  /** A table with a distance or a score, which is sometimes joined. Null if there is none. */
+  @Nullable From searchable(Scope scope) {
+    for (Table table :
+        draw.shuffled(Scope.concat(grammar.schema().tables, grammar.schema().views))) {
+      From from = named(table, scope);
+      if (from.columns().stream().anyMatch(Column::isRank)) {
+        return draw.grows(25) ? joined(from, scope) : from;
+      }
+    }
+    return null;
+  }
+
   private From joined(From left, Scope scope) {
-    if (draw.chance(25)) {
+    if (draw.chance(left.columns().stream().anyMatch(Column::isRank) ? 40 : 25)) {
       From right = dependent(scope.with(left.columns()).nested());
       return join(left, draw.of("JOIN", "LEFT JOIN") + " LATERAL", right, Sql.TRUE);
     }
@@ -51,7 +64,17 @@ record Sources(Grammar grammar, Draw draw) {
                     full || draw.chance(30)
                         ? conditions.link(left.columns(), right.columns(), full)
                         : conditions.of(both, 1)));
-    return join(left, kind, right, Sql.of("{}{}", link, more));
+    List<Column> ranks = new Searches(grammar, draw).between(left.columns(), right.columns());
+    if (!ranks.isEmpty() && !full && draw.chance(40)) {
+      // One row gives the vector to search by.
+      link =
+          Sql.of(
+              "{} = {}",
+              right.columns().getFirst().sql(),
+              right.columns().getFirst().type().literal(draw));
+    }
+    From ranked = new From(right.sql(), Scope.concat(right.columns(), ranks), false);
+    return join(left, kind, ranked, Sql.of("{}{}", link, more));
   }
 
   private static From parenthesized(From join) {
@@ -93,6 +116,10 @@ record Sources(Grammar grammar, Draw draw) {
   private From single(Scope scope) {
     if (!scope.named().isEmpty() && draw.chance(55)) {
       return named(draw.chance(70) ? scope.named().getLast() : draw.of(scope.named()), scope);
+    }
+    if (grammar.schema().copies instanceof Copies copies && draw.chance(25)) {
+      Relation copy = copies.any();
+      return aliased(new Relation(Sql.of("({})", copy.sql()), copy.types()));
     }
     if (draw.grows(30)) {
       return dependent(scope);
@@ -153,9 +180,18 @@ record Sources(Grammar grammar, Draw draw) {
               .inPostgres(null)
               .optional();
     }
-    return new From(
-        Sql.of("{}{} AS {}", table.name(), clause, alias),
-        Scope.concat(table.columns(alias), new Searches(grammar, draw).ranks(table, alias, scope)),
-        false);
+    List<Column> columns = new ArrayList<>(table.columns(alias));
+    columns.addAll(new Searches(grammar, draw).ranks(table, alias, scope));
+    for (Schema.Indexed each : grammar.schema().indexed) {
+      if (each.table().equals(table.name()) && draw.chance(60)) {
+        columns.add(
+            new Column(
+                Sql.of(each.template(), alias + "." + each.column()),
+                each.type(),
+                "",
+                each.role()));
+      }
+    }
+    return new From(Sql.of("{}{} AS {}", table.name(), clause, alias), columns, false);
   }
 }

@@ -149,7 +149,10 @@ final class StoredTables {
   private List<Sql> partitions(Table table) {
     Set<Table.Trait> traits =
         table.has(Table.Trait.VECTORS) ? Set.of(Table.Trait.VECTORS) : Set.of();
-    schema.views.add(new Table(table.name() + "_low", table.fields(), traits));
+    // PostgreSQL does not apply the policies of a table to a query that names a partition.
+    if (!table.has(Table.Trait.POLICY)) {
+      schema.views.add(new Table(table.name() + "_low", table.fields(), traits));
+    }
     return Stream.of(
             "low PARTITION OF %1$s FOR VALUES FROM (1) TO (5)",
             "high PARTITION OF %1$s FOR VALUES FROM (8) TO (30)", "rest PARTITION OF %1$s DEFAULT")

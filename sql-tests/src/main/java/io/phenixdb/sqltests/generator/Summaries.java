@@ -12,7 +12,7 @@ record Summaries(Grammar grammar, Draw draw) {
   /** Sort keys. The unique columns that often follow them leave no ties. */
   Sql orderBy(List<Column> keys, Scope scope) {
     List<Sql> all = new ArrayList<>(keys.stream().map(this::sortKey).toList());
-    if (draw.chance(70)) {
+    if (draw.chance(keys.getFirst().isRank() ? 40 : 70)) {
       List<Column> unique =
           scope.own().stream().filter(each -> each.role() == Column.Role.KEY).toList();
       (unique.isEmpty() ? scope.own() : unique)
@@ -119,7 +119,9 @@ record Summaries(Grammar grammar, Draw draw) {
     Sql partition =
         draw.sometimes(
             sorted ? 10 : 45, () -> Sql.of(" PARTITION BY {}", draw.of(scope.own()).sql()));
-    List<Column> keys = draw.some(scope.own(), 1, 2);
+    List<Column> ranks = scope.own().stream().filter(Column::isRank).toList();
+    List<Column> keys =
+        ranks.isEmpty() || draw.chance(50) ? draw.some(scope.own(), 1, 2) : List.of(draw.of(ranks));
     if (draw.chance(35)) {
       Sql frame =
           draw.chance(50)

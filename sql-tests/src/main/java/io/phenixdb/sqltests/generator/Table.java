@@ -3,6 +3,7 @@ package io.phenixdb.sqltests.generator;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /**
@@ -47,6 +48,11 @@ record Table(String name, List<Field> fields, Set<Trait> traits) {
 
   boolean has(Trait trait) {
     return traits.contains(trait);
+  }
+
+  Table without(Trait trait) {
+    return new Table(
+        name, fields, traits.stream().filter(each -> each != trait).collect(Collectors.toSet()));
   }
 
   /** The columns under an alias. */

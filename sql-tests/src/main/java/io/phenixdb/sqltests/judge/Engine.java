@@ -10,35 +10,58 @@ import io.phenixdb.sqltests.generator.Sql;
 import io.phenixdb.sqltests.reference.Outcome;
 import io.phenixdb.sqltests.reference.Reference;
 import io.phenixdb.storage.catalog.Dialect;
+import io.phenixdb.storage.engine.JournalOptions;
+import io.phenixdb.storage.engine.StorageOptions;
 import java.util.List;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
-/** A new database in memory, with one session in verification mode. Confined to one thread. */
+/** A new database, with one session in verification mode. Confined to one thread. */
 final class Engine implements AutoCloseable {
   /** A statement over a few rows that takes longer does not end. */
   private static final long TIMEOUT_MILLIS = 60_000;
 
-  private final Database database = EmbeddedDatabase.open(DatabaseOptions.inMemory());
-  private final Session session = database.connect("tester");
-  private final Reference reference = new Reference(session);
+  /** Closes the database and opens it again. */
+  static final Sql REOPEN = Sql.of("/* Reopen the database. */").inPostgres(null);
+
+  private final Setup setup;
   private final Map<Sql, Sql> replacements;
+  private final @Nullable Folder folder;
+  private Database database;
+  private Session session;
 
   Engine(Setup setup, Map<Sql, Sql> replacements) {
+    this.setup = setup;
     this.replacements = replacements;
-    if (setup.postgresDialect()) {
-      session.setClientDialect(Dialect.POSTGRESQL);
-      require("SET catalog_names = 'postgresql'");
-    }
-    require("SET TIME ZONE 'UTC'");
-    require("SET verification = on");
+    this.folder = setup.onDisk() ? new Folder() : null;
+    open();
     if (setup.shards()) {
       require("ALTER DATABASE ADD SHARDS 3");
       require("ALTER SYSTEM SET distribute_new_tables = on");
     }
   }
 
+  private void open() {
+    DatabaseOptions options = DatabaseOptions.inMemory();
+    if (folder != null) {
+      StorageOptions files = StorageOptions.at(folder.path());
+      options =
+          new DatabaseOptions(
+              files.with(files.operations().withJournal(JournalOptions.off().withChanges(true))),
+              options.memoryBytes());
+    }
+    database = EmbeddedDatabase.open(options);
+    session = database.connect("tester");
+    if (setup.postgresDialect()) {
+      session.setClientDialect(Dialect.POSTGRESQL);
+      session.setOption("catalog_names", "postgresql");
+    }
+    session.setOption("timezone", "UTC");
+    session.setOption("verification", "on");
+  }
+
   Reference reference() {
-    return reference;
+    return new Reference(session);
   }
 
   /** Runs a statement that cannot fail, and returns its rows. */
@@ -52,6 +75,11 @@ final class Engine implements AutoCloseable {
 
   /** Runs a statement. Its failure does not end an open transaction. */
   Outcome run(Sql sql, Way way) {
+    if (sql.equals(REOPEN)) {
+      database.close();
+      open();
+      return new Outcome("", Outcome.NO_COUNT, List.of(), Map.of());
+    }
     perturb(way);
     return session.inTransaction() && !sql.equals(Trial.COMMIT)
         ? guarded(sql, way, true)
@@ -100,7 +128,7 @@ final class Engine implements AutoCloseable {
 
   /** The rows of the generated base tables. */
   Map<String, List<List<String>>> contents() {
-    return reference.contents(name -> name.matches(".*\\.t\\d"));
+    return reference().contents(name -> name.matches(".*\\.t\\d"));
   }
 
   private Outcome execute(Sql sql, Way way) {
@@ -120,5 +148,8 @@ final class Engine implements AutoCloseable {
   @Override
   public void close() {
     database.close();
+    if (folder != null) {
+      folder.close();
+    }
   }
 }

@@ -34,9 +34,7 @@ final class Reduction {
     this.replacements = trial.replacements();
     // PostgreSQL is still needed to excuse errors.
     this.setup =
-        difference.way() == null || difference.outcome().isDataError()
-            ? setup
-            : setup.withoutPostgres();
+        difference.way() == null || difference.outcome().failed() ? setup : setup.withoutPostgres();
     this.before = before;
     this.difference = difference;
     List<Way> ways = List.of(Objects.requireNonNullElse(difference.way(), Way.PLAIN));

@@ -29,11 +29,16 @@ public final class Search {
 
   /** Tries one schema. The seed decides it and all statements. */
   public void run(Setup setup, long seed) {
-    Generator generator = new Generator(seed, setup.postgresDialect());
+    try (Outside outside = new Outside(setup)) {
+      run(setup, seed, new Generator(seed, setup.postgresDialect(), outside.surroundings()));
+    }
+  }
+
+  private void run(Setup setup, long seed, Generator generator) {
     List<Step> history = new ArrayList<>();
     report.add(Report.STATEMENTS, "schemas");
     try (Trial trial = new Trial(setup, new IdentityHashMap<>())) {
-      for (Step step : steps(generator, new Random(seed))) {
+      for (Step step : steps(generator, setup, new Random(seed))) {
         if (trial.run(step, report) instanceof Difference difference) {
           String script = new Reduction(trial, history, step, difference).script(maxReplays);
           report.found("-- Schema " + seed + ", " + setup + "\n" + script);
@@ -49,7 +54,7 @@ public final class Search {
     }
   }
 
-  private static List<Step> steps(Generator generator, Random random) {
+  private static List<Step> steps(Generator generator, Setup setup, Random random) {
     List<Step> steps = new ArrayList<>();
     List<Sql> definitions = generator.definitions();
     definitions.forEach(sql -> steps.add(new Step.Command(sql)));
@@ -63,8 +68,10 @@ public final class Search {
       if (kind < 3) {
         steps.add(new Step.Command(inTransaction ? Trial.COMMIT : Trial.BEGIN));
         inTransaction = !inTransaction;
-      } else if (kind < 5 && !inTransaction && !generator.hasPolicies()) {
-        steps.add(new Step.Command(generator.maintenance()));
+      } else if (kind < 6 && !inTransaction && !generator.hasPolicies()) {
+        steps.add(
+            new Step.Command(
+                setup.onDisk() && random.nextBoolean() ? Engine.REOPEN : generator.maintenance()));
       } else if (kind < 20) {
         steps.add(new Step.Change(generator.modification(), ways(random), random.nextInt(3) == 0));
       } else if (kind < 23 && !queries.isEmpty()) {

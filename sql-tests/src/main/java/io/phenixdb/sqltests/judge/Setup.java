@@ -7,22 +7,25 @@ import org.jspecify.annotations.Nullable;
  *
  * @param postgresDialect whether the session has the dialect of the PostgreSQL port
  * @param shards whether all tables are distributed over shards
+ * @param onDisk whether the database is in files, has a change feed, and is sometimes reopened
  * @param postgresUrl a database of PostgreSQL with pgvector, whose schema {@code public} is
  *     replaced; null to use the reference alone
  */
-public record Setup(boolean postgresDialect, boolean shards, @Nullable String postgresUrl) {
-  /** The dialects take turns, and every fifth seed has shards. */
+public record Setup(
+    boolean postgresDialect, boolean shards, boolean onDisk, @Nullable String postgresUrl) {
+  /** The dialects take turns. Every fifth seed has shards, and every seventh has files. */
   public static Setup of(long seed, @Nullable String postgresUrl) {
-    return new Setup(seed % 2 == 0, seed % 5 == 0, postgresUrl);
+    return new Setup(seed % 2 == 0, seed % 5 == 0, seed % 7 == 3, postgresUrl);
   }
 
   Setup withoutPostgres() {
-    return new Setup(postgresDialect, shards, null);
+    return new Setup(postgresDialect, shards, onDisk, null);
   }
 
   @Override
   public String toString() {
     return (postgresDialect ? "PostgreSQL dialect" : "standard dialect")
-        + (shards ? ", shards" : "");
+        + (shards ? ", shards" : "")
+        + (onDisk ? ", on disk" : "");
   }
 }

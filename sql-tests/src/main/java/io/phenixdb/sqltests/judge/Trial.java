@@ -92,6 +92,11 @@ final class Trial implements AutoCloseable {
     changed = !own.failed();
     if (own.failed()) {
       report.refused("the engine", own, text(sql, Rendering.Reader.ENGINE));
+      if (!own.isRefusal()
+          && postgresFor(sql) instanceof Postgres peer
+          && !peer.run(text(sql, Rendering.Reader.POSTGRES)).failed()) {
+        return new Difference(Way.PLAIN, own, "no error, as in PostgreSQL", true);
+      }
     } else if (postgresFor(sql) instanceof Postgres peer) {
       Outcome other = peer.run(text(sql, Rendering.Reader.POSTGRES));
       if (other.failed()) {

@@ -6,6 +6,7 @@ import io.phenixdb.storage.catalog.Catalog;
 import io.phenixdb.storage.catalog.ColumnDefinition;
 import io.phenixdb.storage.catalog.ForeignKeyDefinition;
 import io.phenixdb.storage.catalog.KeyDefinition;
+import io.phenixdb.storage.catalog.SystemVersioning;
 import io.phenixdb.storage.catalog.TableDefinition;
 import io.phenixdb.storage.column.type.DataType;
 import io.phenixdb.storage.column.type.TypeKind;
@@ -28,14 +29,16 @@ final class Contents {
   private final Tables tables;
   private final Scalars scalars;
 
-  /** By table, and then by row id. New rows get negative ids. */
+  /** By table, and then by row id. */
   private final Map<TableDefinition, Map<Long, Row>> changed = new LinkedHashMap<>();
 
   private final Deque<Change> changes = new ArrayDeque<>();
-  private long lastId;
+
+  /** The ids of new rows count up from one that no stored row has. */
+  private long lastId = Long.MIN_VALUE;
 
   /** A row that was deleted or updated. */
-  private record Change(TableDefinition table, Row before, @Nullable Row after) {}
+  private record Change(TableDefinition table, long id, Row before, @Nullable Row after) {}
 
   Contents(Evaluation evaluation) {
     this.tables = evaluation.tables();
@@ -59,6 +62,11 @@ final class Contents {
         || catalog.indexesOf(table.id()).stream().anyMatch(index -> index.constraint() != null)) {
       throw new NotEvaluated("a period, an exclusion constraint or a deferrable key");
     }
+    if (!table.equals(catalog.table(table.name()))
+        || (table.versioning() instanceof SystemVersioning history
+            && table.visibleColumns().stream().anyMatch(history::isOf))) {
+      throw new NotEvaluated("a change of history, or of a table that shows its period");
+    }
     int width = table.columns().size();
     Map<Long, Row> rows = new LinkedHashMap<>();
     tables
@@ -67,17 +75,22 @@ final class Contents {
     return rows;
   }
 
+  /** Whether a row has been updated or deleted. */
+  boolean isChanged(TableDefinition table, long id) {
+    return changes.stream().anyMatch(change -> change.id() == id && change.table().equals(table));
+  }
+
   long insert(TableDefinition table, Row row) {
-    of(table).put(--lastId, row);
+    of(table).put(++lastId, row);
     return lastId;
   }
 
   void update(TableDefinition table, long id, Row row) {
-    changes.add(new Change(table, requireNonNull(of(table).put(id, row)), row));
+    changes.add(new Change(table, id, requireNonNull(of(table).put(id, row)), row));
   }
 
   void delete(TableDefinition table, long id) {
-    changes.add(new Change(table, requireNonNull(of(table).remove(id)), null));
+    changes.add(new Change(table, id, requireNonNull(of(table).remove(id)), null));
   }
 
   /** The ids of the rows that have the same key as a row. */

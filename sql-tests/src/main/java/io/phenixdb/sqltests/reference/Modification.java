@@ -6,6 +6,7 @@ import io.phenixdb.planner.plan.physical.Expression;
 import io.phenixdb.planner.plan.physical.ModifyPlan;
 import io.phenixdb.storage.catalog.TableDefinition;
 import io.phenixdb.storage.column.type.DataType;
+import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -98,13 +99,20 @@ final class Modification {
   }
 
   private void upsert(Row proposed, ModifyPlan.OnConflict rule) {
-    check(proposed, ModifyPlan.Check.Rule.INSERT_POLICY);
     List<Long> conflicts =
         (rule.key() < 0 ? table.keys() : List.of(table.key(rule.key())))
             .stream().flatMap(key -> contents.holders(table, key, proposed).stream()).toList();
     if (conflicts.isEmpty()) {
       insert(proposed);
-    } else if (rule.update() instanceof List<Expression> update) {
+      return;
+    }
+    try {
+      check(proposed, ModifyPlan.Check.Rule.INSERT_POLICY);
+    } catch (Violation e) {
+      // The row is not stored, so it need not be checked. PostgreSQL does check it.
+      throw new DatabaseException(e.state(), String.valueOf(e.getMessage()), e);
+    }
+    if (rule.update() instanceof List<Expression> update) {
       long id = untouched(conflicts.getFirst());
       Row existing = current(id);
       Row both = existing.plus(proposed);
@@ -126,7 +134,7 @@ final class Modification {
 
   private Row current(long id) {
     Row row = contents.of(table).get(id);
-    if (row == null) {
+    if (row == null || contents.isChanged(table, id)) {
       throw new NotEvaluated("two parts of a statement that change one row");
     }
     return row;

@@ -33,6 +33,7 @@ import org.apache.calcite.rel.core.Uncollect;
 import org.apache.calcite.rel.core.Values;
 import org.apache.calcite.rex.RexBuilder;
 import org.apache.calcite.rex.RexNode;
+import org.apache.calcite.rex.RexUtil;
 import org.apache.calcite.schema.TransientTable;
 import org.apache.calcite.sql.SqlKind;
 import org.jspecify.annotations.Nullable;
@@ -109,7 +110,10 @@ final class Queries {
   }
 
   private Rows filtered(Rows input, RexNode condition, RelNode rel, Environment outer) {
-    return input.flatMap(
+    // A subquery may become a join, in PostgreSQL too.
+    Rows rows =
+        RexUtil.SubQueryFinder.find(condition) == null ? input : Rows.unordered(input.all(choices));
+    return rows.flatMap(
         choices,
         row -> expressions.holds(condition, outer.at(row, rel)) ? List.of(row) : List.of());
   }

@@ -2,6 +2,7 @@ package io.phenixdb.sqltests.reference;
 
 import io.phenixdb.executor.connection.EmbeddedSession;
 import io.phenixdb.executor.session.Session;
+import io.phenixdb.planner.plan.physical.ModifyPlan;
 import io.phenixdb.storage.error.DatabaseException;
 import java.util.ArrayList;
 import java.util.List;
@@ -16,6 +17,9 @@ import java.util.function.Predicate;
 public final class Reference {
   /** How many combinations of open choices are tried. */
   private static final int MAX_EVALUATIONS = 48;
+
+  /** Nested loops could not finish over a larger table. */
+  private static final int MAX_ROWS = 5_000;
 
   private final EmbeddedSession session;
 
@@ -35,10 +39,15 @@ public final class Reference {
       List<Possibility> found = new ArrayList<>();
       try {
         BoundStatement statement = BoundStatement.of(sql, planning);
-        Tables tables = new Tables(execution.transaction());
+        if (statement.plan() instanceof ModifyPlan
+            && execution.setting("session_replication_role").equals("replica")) {
+          throw new NotEvaluated("a session that ignores foreign keys");
+        }
+        Tables tables = new Tables(execution.transaction(), MAX_ROWS);
         Choices choices = new Choices();
+        Steps steps = new Steps();
         while (true) {
-          found.add(new StatementRun(statement, execution, tables, choices).run());
+          found.add(new StatementRun(statement, execution, tables, choices, steps).run());
           if (!choices.advance()) {
             return new Expectation(found, "");
           }
@@ -48,7 +57,8 @@ public final class Reference {
           }
         }
       } catch (NotEvaluated e) {
-        return new Expectation(found, String.valueOf(e.getMessage()));
+        return new Expectation(
+            found, found.isEmpty() ? String.valueOf(e.getMessage()) : Expectation.OPEN);
       } catch (DatabaseException e) {
         return new Expectation(List.of(), Expectation.NOT_BOUND);
       }
@@ -58,7 +68,7 @@ public final class Reference {
   /** The rows of tables, by their qualified names. Row policies do not apply. */
   public Map<String, List<List<String>>> contents(Predicate<String> names) {
     return session.inspect((_, execution) -> {
-      Tables tables = new Tables(execution.transaction());
+      Tables tables = new Tables(execution.transaction(), Integer.MAX_VALUE);
       Map<String, List<List<String>>> contents = new TreeMap<>();
       tables
           .catalog()

@@ -29,21 +29,15 @@ import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The engine's scalar functions, applied to one row at a time. It also counts the steps of an
- * evaluation. Confined to one statement.
- */
+/** The engine's scalar functions, applied to one row at a time. Confined to one statement. */
 final class Scalars {
   static final Long TRUE = 1L;
   static final Long FALSE = 0L;
 
-  /** Nested loops over large tables end here, after a fraction of a second. */
-  private static final long MAX_STEPS = 400_000;
-
   private final ExecutionContext context;
   private final ExpressionCompiler compiler;
   private final Map<List<Object>, Computation> operators = new HashMap<>();
-  private long steps;
+  private final Steps steps;
 
   /** A compiled expression. */
   interface Computation {
@@ -55,7 +49,8 @@ final class Scalars {
    *
    * @param subqueries evaluates the subqueries in the expressions of a modification
    */
-  Scalars(ExecutionContext context, Function<PhysicalPlan, List<Row>> subqueries) {
+  Scalars(ExecutionContext context, Steps steps, Function<PhysicalPlan, List<Row>> subqueries) {
+    this.steps = steps;
     this.context = context;
     this.compiler =
         new ExpressionCompiler(plan ->
@@ -77,10 +72,7 @@ final class Scalars {
   }
 
   void step(int count) {
-    steps += count;
-    if (steps > MAX_STEPS) {
-      throw new NotEvaluated(Expectation.TOO_LARGE);
-    }
+    steps.take(count);
   }
 
   /** An expression over columns of the given types. */

@@ -19,9 +19,14 @@ final class StatementRun {
   private final Contents contents;
   private long count = Outcome.NO_COUNT;
 
-  StatementRun(BoundStatement statement, ExecutionContext context, Tables tables, Choices choices) {
+  StatementRun(
+      BoundStatement statement,
+      ExecutionContext context,
+      Tables tables,
+      Choices choices,
+      Steps steps) {
     this.statement = statement;
-    Scalars scalars = new Scalars(context, this::all);
+    Scalars scalars = new Scalars(context, steps, this::all);
     this.evaluation = new Evaluation(scalars, tables, choices, new HashMap<>());
     this.contents = new Contents(evaluation);
   }

@@ -23,13 +23,13 @@ import java.util.stream.Stream;
 
 /** The rows of tables before a statement, read by full scans. Confined to one statement. */
 final class Tables {
-  /** Nested loops could not finish over more rows. */
-  private static final int MAX_ROWS = 5_000;
-
   private final Transaction transaction;
+  private final int maxRows;
   private final Map<Long, List<Row>> scanned = new HashMap<>();
 
-  Tables(Transaction transaction) {
+  /** Tables of up to some rows. */
+  Tables(Transaction transaction, int maxRows) {
+    this.maxRows = maxRows;
     this.transaction = transaction;
   }
 
@@ -75,7 +75,7 @@ final class Tables {
             .toArray();
     try (BatchCursor cursor =
         transaction.read(table).scan(ScanRequest.of(columns), new ScanStatistics())) {
-      return rowsOf(cursor, MAX_ROWS);
+      return rowsOf(cursor, maxRows);
     }
   }
 

@@ -36,15 +36,21 @@ record Windows(Evaluation evaluation, Expressions expressions, Project project, 
   record Member(Environment input, int tie, Map<RexOver, Row> windows) {}
 
   Rows over(Rows input) {
+    Set<RexOver> calls = new LinkedHashSet<>();
+    project.getProjects().forEach(node -> collect(node, calls));
+    // Any window with keys may sort the rows for the others.
+    boolean keepsOrder =
+        calls.stream()
+            .map(RexOver::getWindow)
+            .allMatch(window -> window.partitionKeys.isEmpty() && window.orderKeys.isEmpty());
     List<Member> members = new ArrayList<>();
-    List<List<Row>> ties = input.settled(evaluation.choices());
+    List<List<Row>> ties =
+        keepsOrder ? input.settled(evaluation.choices()) : List.of(input.all(evaluation.choices()));
     for (int tie = 0; tie < ties.size(); tie++) {
       for (Row row : ties.get(tie)) {
         members.add(new Member(outer.at(row, project), tie, new HashMap<>()));
       }
     }
-    Set<RexOver> calls = new LinkedHashSet<>();
-    project.getProjects().forEach(node -> collect(node, calls));
     for (RexOver call : calls) {
       List<RexNode> keys = call.getWindow().partitionKeys;
       evaluation
@@ -53,14 +59,10 @@ record Windows(Evaluation evaluation, Expressions expressions, Project project, 
               members, each -> expressions.values(keys, each.input()), Expressions.typesOf(keys))
           .forEach(partition -> compute(call, partition));
     }
-    boolean keepsOrder =
-        calls.stream()
-            .map(RexOver::getWindow)
-            .allMatch(window -> window.partitionKeys.isEmpty() && window.orderKeys.isEmpty());
     Map<Integer, List<Row>> result = new TreeMap<>();
     for (Member each : members) {
       result
-          .computeIfAbsent(keepsOrder ? each.tie() : 0, _ -> new ArrayList<>())
+          .computeIfAbsent(each.tie(), _ -> new ArrayList<>())
           .add(expressions.values(project.getProjects(), each.input().with(each.windows())));
     }
     return Rows.of(List.copyOf(result.values()));
@@ -86,7 +88,7 @@ record Windows(Evaluation evaluation, Expressions expressions, Project project, 
     for (List<Member> peers :
         order.peers(partition, each -> expressions.values(keys, each.input()))) {
       groups.addAll(Collections.nCopies(peers.size(), groups.isEmpty() ? 0 : groups.getLast() + 1));
-      sorted.addAll(dependsOnPositions(call) ? arranged(peers, keys.isEmpty()) : peers);
+      sorted.addAll(dependsOnPositions(call) ? arranged(peers) : peers);
     }
     List<Row> arguments =
         sorted.stream().map(each -> expressions.values(call.getOperands(), each.input())).toList();
@@ -124,11 +126,10 @@ record Windows(Evaluation evaluation, Expressions expressions, Project project, 
     };
   }
 
-  /** Peers in some order. A window without ORDER BY has the order of its input. */
-  private List<Member> arranged(List<Member> peers, boolean inInputOrder) {
+  /** Peers in some order that agrees with that of the input. */
+  private List<Member> arranged(List<Member> peers) {
     Map<Integer, List<Member>> ties = new TreeMap<>();
-    peers.forEach(each ->
-        ties.computeIfAbsent(inInputOrder ? each.tie() : 0, _ -> new ArrayList<>()).add(each));
+    peers.forEach(each -> ties.computeIfAbsent(each.tie(), _ -> new ArrayList<>()).add(each));
     return ties.values().stream()
         .flatMap(tie -> evaluation.choices().permutation(tie, each -> each.input().row()).stream())
         .toList();
