@@ -278,6 +278,9 @@ final class FunctionCalls implements CatalogCalls {
       return null;
     }
     int parameters = modifier == null ? PostgresType.NO_MODIFIER : Math.toIntExact(modifier);
+    if (modifier != null && modifier < 0 && PostgresType.of((Long) oid) == PostgresType.BPCHAR) {
+      return "bpchar"; // The type character has the length 1.
+    }
     String text = types.text((Long) oid, parameters);
     return text == null ? "???" : text;
   }

@@ -16,6 +16,7 @@ import io.phenixdb.planner.syntax.error.StatementErrors;
 import io.phenixdb.storage.catalog.Dialect;
 import io.phenixdb.storage.column.type.DataType;
 import io.phenixdb.storage.column.type.EnumType;
+import io.phenixdb.storage.column.type.ExtendedKind;
 import io.phenixdb.storage.column.type.TypeKind;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
@@ -301,6 +302,9 @@ public final class Coercion {
     }
     if (PostgresTexts.elementsDiffer(this, typeOf(node), to)) {
       return convert(PostgresTexts.ofElements(this, node), target, safe);
+    }
+    if (to.is(ExtendedKind.CITEXT) && typeOf(node).kind() == TypeKind.CHAR && keepsOwnForms()) {
+      return convert(padding.asText(node), target, safe);
     }
     RexNode same = target instanceof ReferenceSqlType ? null : literals.exactly(node, to);
     RexNode named = same == null ? ObjectNames.converted(this, node, target, safe) : same;

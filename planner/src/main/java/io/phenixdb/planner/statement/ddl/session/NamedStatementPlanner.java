@@ -8,11 +8,11 @@ import io.phenixdb.planner.logical.lookup.CatalogNames;
 import io.phenixdb.planner.plan.command.Command;
 import io.phenixdb.planner.plan.command.NamedStatement;
 import io.phenixdb.planner.statement.ddl.routine.FunctionPlanner;
+import io.phenixdb.planner.statement.query.ExecuteArguments;
 import io.phenixdb.planner.syntax.Calls;
 import io.phenixdb.storage.catalog.Dialect;
 import java.util.List;
 import org.apache.calcite.sql.SqlIdentifier;
-import org.apache.calcite.sql.SqlNode;
 
 /** Plans PREPARE, and finds the statement that an EXECUTE names. Stateless. */
 public final class NamedStatementPlanner {
@@ -22,7 +22,7 @@ public final class NamedStatementPlanner {
   public static Command prepare(PrepareNamed prepare, Dialect dialect) {
     int parameters =
         Calls.within(prepare.statement(), SqlIdentifier.class).stream()
-            .mapToInt(NamedStatementPlanner::parameterNumber)
+            .mapToInt(ExecuteArguments::parameterNumber)
             .reduce(prepare.types().size(), Math::max);
     List<String> types =
         prepare.types().stream()
@@ -32,15 +32,6 @@ public final class NamedStatementPlanner {
     String sql = CanonicalText.of(BuiltInCalls.qualified(prepare.statement()));
     return new Command.PrepareNamed(
         CatalogNames.last(prepare.name()), new NamedStatement(sql, types, parameters));
-  }
-
-  /** The number of a parameter, from 1; 0 for any other node. */
-  static int parameterNumber(SqlNode node) {
-    return node instanceof SqlIdentifier name
-            && name.isSimple()
-            && name.getSimple().matches("\\$[1-9][0-9]{0,3}")
-        ? Integer.parseInt(name.getSimple().substring(1))
-        : 0;
   }
 
   /** Asks the session for the statement of a name; see {@link ExecuteArguments}. */

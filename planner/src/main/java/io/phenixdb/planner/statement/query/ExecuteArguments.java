@@ -1,4 +1,4 @@
-package io.phenixdb.planner.statement.ddl.session;
+package io.phenixdb.planner.statement.query;
 
 import static java.util.Objects.requireNonNull;
 
@@ -24,6 +24,7 @@ import java.util.stream.IntStream;
 import org.apache.calcite.sql.SqlCall;
 import org.apache.calcite.sql.SqlDynamicParam;
 import org.apache.calcite.sql.SqlFunction;
+import org.apache.calcite.sql.SqlIdentifier;
 import org.apache.calcite.sql.SqlKind;
 import org.apache.calcite.sql.SqlLiteral;
 import org.apache.calcite.sql.SqlNode;
@@ -84,6 +85,15 @@ public final class ExecuteArguments {
             .toList();
   }
 
+  /** The number of a parameter of a named statement, from 1; 0 for any other node. */
+  public static int parameterNumber(SqlNode node) {
+    return node instanceof SqlIdentifier name
+            && name.isSimple()
+            && name.getSimple().matches("\\$[1-9][0-9]{0,3}")
+        ? Integer.parseInt(name.getSimple().substring(1))
+        : 0;
+  }
+
   private SqlNode cast(SqlNode value, int index) {
     return SqlStdOperatorTable.CAST.createCall(
         value.getParserPosition(), value, StoredSql.type(named.types().get(index)));
@@ -141,7 +151,7 @@ public final class ExecuteArguments {
                     "a statement with ? cannot take computed values or parameters",
                     "write $1, $2 in PREPARE");
               }
-              int number = NamedStatementPlanner.parameterNumber(leaf);
+              int number = parameterNumber(leaf);
               return number == 0 ? leaf : value(number - 1, types);
             });
     if (fillsTable() && !body.isA(SqlKind.QUERY)) {
