@@ -1,5 +1,7 @@
 package io.phenixdb.sqltests.architecture;
 
+import static com.tngtech.archunit.core.domain.JavaCall.Predicates.target;
+import static com.tngtech.archunit.core.domain.properties.HasName.Predicates.nameMatching;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
@@ -42,6 +44,26 @@ abstract class PlannerRules {
         .dependOnClassesThat()
         .haveNameMatching(
             "org\\.apache\\.calcite\\.(sql\\.validate\\.SqlValidator(Impl)?|sql2rel\\.SqlToRelConverter|adapter\\.enumerable\\..*)")
+        .check(classes);
+  }
+
+  /** Otherwise a rule could be neither switched off nor counted, and would need no test. */
+  @Test
+  void calciteRunsRulesOnlyThroughTheirDeclarations() {
+    noClasses()
+        .that()
+        .resideOutsideOfPackage("io.phenixdb.planner.optimizer.pass")
+        .should()
+        .dependOnClassesThat()
+        .haveSimpleName("HepPlanner")
+        .check(classes);
+  }
+
+  @Test
+  void rulesTakeUniqueKeysFromTheFacts() {
+    noClasses()
+        .should()
+        .callMethodWhere(target(nameMatching("areColumnsUnique|areRowsUnique|getUniqueKeys")))
         .check(classes);
   }
 

@@ -17,7 +17,9 @@ record RuleCase(String head, List<String> statements, List<String> plan) {
     List<String> lines = block.lines().toList();
     List<String> first = lines.stream().takeWhile(line -> !line.equals(BEFORE_PLAN)).toList();
     return new RuleCase(
-        first.getFirst(), first.subList(1, first.size()), lines.stream().skip(first.size() + 1L).toList());
+        first.getFirst(),
+        first.subList(1, first.size()),
+        lines.stream().skip(first.size() + 1L).toList());
   }
 
   boolean isSetup() {

@@ -26,8 +26,8 @@ import org.junit.jupiter.api.function.Executable;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Runs the cases of {@code rules.txt}. In each, the rule fires or not, the plan is the expected one,
- * and the rows are the same without optional rules and under some seeds.
+ * Runs the cases of {@code rules.txt}. In each, the rule fires or not, the plan is the expected
+ * one, and the rows are the same without optional rules and under some seeds.
  */
 @Tag("long")
 @Tag("required")
@@ -48,7 +48,9 @@ class RulesTest {
     for (Rule rule : Rule.values()) {
       missing.addAll(List.of(rule.title() + " fires", rule.title() + " stays"));
     }
-    cases().stream().filter(RuleCase::isOfRule).forEach(each -> missing.remove(each.head().split(":", -1)[0]));
+    cases().stream()
+        .filter(RuleCase::isOfRule)
+        .forEach(each -> missing.remove(each.head().split(":", -1)[0]));
     assertEquals(Set.of(), missing);
   }
 
@@ -64,7 +66,8 @@ class RulesTest {
       rows(connection, "ALTER SYSTEM SET learn_plans = off");
       for (RuleCase each : cases()) {
         for (String statement : each.isSetup() ? each.statements() : List.<String>of()) {
-          assertEquals(List.of(), rows(connection, statement).stream().filter(RulesTest::isError).toList());
+          assertEquals(
+              List.of(), rows(connection, statement).stream().filter(RulesTest::isError).toList());
         }
         List<String> plan = each.isOfRule() ? run(each, connection, checks) : List.of();
         checks.add(() -> assertEquals(updates ? plan : each.plan(), plan, each.head()));
@@ -80,22 +83,27 @@ class RulesTest {
   /** Adds the checks of a case, and returns its plan. */
   private List<String> run(RuleCase each, Connection connection, List<Executable> checks) {
     String query = each.statements().getFirst();
-    String count = "SELECT times FROM sys.plan_coverage WHERE kind = 'rule' AND name = '" + each.rule() + "'";
+    String count =
+        "SELECT times FROM sys.plan_coverage WHERE kind = 'rule' AND name = '" + each.rule() + "'";
     List<String> before = timesOf(count, connection);
     List<String> plan = rows(connection, "EXPLAIN " + query);
     boolean fired = !before.equals(timesOf(count, connection));
     checks.add(() -> assertEquals(each.fires(), fired, each.head()));
     List<String> expected = rows(connection, query).stream().sorted().toList();
-    checks.add(() -> assertFalse(expected.stream().anyMatch(RulesTest::isError), each.head() + expected));
+    checks.add(
+        () -> assertFalse(expected.stream().anyMatch(RulesTest::isError), each.head() + expected));
     List<String> settings = new ArrayList<>(List.of("enable_rewrites = off"));
-    IntStream.rangeClosed(1, SEEDS).forEach(seed -> settings.add("verification_seed = " + (query.hashCode() + (long) seed)));
+    IntStream.rangeClosed(1, SEEDS)
+        .forEach(seed -> settings.add("verification_seed = " + (query.hashCode() + (long) seed)));
     for (String setting : settings) {
       rows(connection, "SET " + setting);
       List<String> actual = rows(connection, query).stream().sorted().toList();
       rows(connection, "RESET " + setting.substring(0, setting.indexOf(' ')));
       checks.add(() -> assertEquals(expected, actual, each.head() + ", " + setting));
     }
-    return plan.stream().map(line -> line.replaceAll(" \\(rows=\\d+\\)", "").replace(folder.toString(), "$FOLDER")).toList();
+    return plan.stream()
+        .map(line -> line.replaceAll(" \\(rows=\\d+\\)", "").replace(folder.toString(), "$FOLDER"))
+        .toList();
   }
 
   /** Reads a count without adding to any. */

@@ -169,8 +169,7 @@ public final class QueryOptimizer {
 
   /** Turns subqueries into lateral joins, and those into ordinary joins where that is valid. */
   private RelNode decorrelated(RelNode plan, RelBuilder builder) {
-    RelNode rel =
-        NestedQueries.areIn(plan) ? withoutSubqueries(plan, builder) : prepared(plan, builder);
+    RelNode rel = NestedQueries.areIn(plan) ? withoutSubqueries(plan, builder) : prepared(plan);
     // Of two filters that read one outer row the decorrelator would forget that it is one.
     rel = Rules.apply(rel, new Rewrite(Rule.JOIN_EXPRESSION, JOIN_PUSH_EXPRESSIONS), MERGE_FILTERS);
     if (!Plans.has(rel, Correlate.class)) {
@@ -193,7 +192,7 @@ public final class QueryOptimizer {
 
   private RelNode withoutSubqueries(RelNode plan, RelBuilder builder) {
     RelNode rel = Passes.run(Rule.EXPLICIT_ORDER, plan, ExplicitOrders::of);
-    rel = new NestedQueries(query -> preparedWithSubqueries(query, builder)).rewritten(rel);
+    rel = new NestedQueries(this::preparedWithSubqueries).rewritten(rel);
     rel = Rules.apply(rel, new Rewrite(Rule.SEMI_JOIN, new SemiJoinRule()));
     rel = Passes.visit(Rule.PASSED_VALUE, rel, new PassedValues());
     return Rules.apply(
@@ -203,15 +202,13 @@ public final class QueryOptimizer {
         new Rewrite(Rule.SUBQUERY_TO_LATERAL_JOIN, CoreRules.JOIN_SUB_QUERY_TO_CORRELATE));
   }
 
-  private RelNode prepared(RelNode query, RelBuilder builder) {
+  private RelNode prepared(RelNode query) {
     RelNode rel = Passes.run(Rule.VOLATILE_BARRIER, query, VolatileCalls::protect);
-    rel = Passes.visit(Rule.SIMPLIFY_CONDITION, rel, new SimplifiedConditions());
-    return Passes.visit(Rule.CONSTANT_GROUP, rel, new ConstantGroups(builder));
+    return Passes.visit(Rule.SIMPLIFY_CONDITION, rel, new SimplifiedConditions());
   }
 
-  private RelNode preparedWithSubqueries(RelNode query, RelBuilder builder) {
-    RelNode rel =
-        prepared(Passes.visit(Rule.GUARDED_SUBQUERY, query, new GuardedSubqueries()), builder);
+  private RelNode preparedWithSubqueries(RelNode query) {
+    RelNode rel = prepared(Passes.visit(Rule.GUARDED_SUBQUERY, query, new GuardedSubqueries()));
     rel = Passes.visit(Rule.JOIN_SUBQUERY, rel, new JoinSubqueries());
     rel = Passes.visit(Rule.OPERAND_SUBQUERY, rel, new OperandSubqueries());
     return Passes.visit(Rule.ROW_MEMBERSHIP, rel, new RowMembership());
