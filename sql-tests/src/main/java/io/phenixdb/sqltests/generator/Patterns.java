@@ -40,11 +40,22 @@ record Patterns(Grammar grammar, Draw draw) {
     };
   }
 
+  /** Whether an end of an edge refers to a vertex. It is compared in the type of the key. */
+  private String refers(String edge, String end, String vertex) {
+    String key = key(edges());
+    boolean padded =
+        vertices().fields().stream()
+            .anyMatch(field -> field.name().equals(key) && field.type() == Type.CHAR);
+    return (padded ? "rtrim(%s.%s) = %s.%s" : "%s.%s = %s.%s").formatted(edge, end, vertex, key);
+  }
+
+  private String touches(String edge, String vertex) {
+    return refers(edge, "r0", vertex) + " OR " + refers(edge, "r1", vertex);
+  }
+
   private Hop hop(String from, String edge, String to) {
-    String forward =
-        "(%2$s.r0 = %1$s.%4$s AND %2$s.r1 = %3$s.%4$s)".formatted(from, edge, to, key(edges()));
-    String backward =
-        "(%2$s.r1 = %1$s.%4$s AND %2$s.r0 = %3$s.%4$s)".formatted(from, edge, to, key(edges()));
+    String forward = "(" + refers(edge, "r0", from) + " AND " + refers(edge, "r1", to) + ")";
+    String backward = "(" + refers(edge, "r1", from) + " AND " + refers(edge, "r0", to) + ")";
     return switch (draw.number(0, 3)) {
       case 0 -> new Hop("<-[{}]-", backward);
       case 1 -> new Hop("-[{}]-", "(" + forward + " OR " + backward + ")");
@@ -86,11 +97,12 @@ record Patterns(Grammar grammar, Draw draw) {
       Sql onEdge = condition(15, edges().columns(edge), scope);
       Sql arrow = Sql.of(hop.arrow(), Sql.of("{}{}", edge, where(onEdge)));
       pattern.add(Sql.of("{}({})", arrow, to));
-      String touches =
-          "%1$s.r0 = %2$s.%3$s OR %1$s.r1 = %2$s.%3$s".formatted(edge, from, key(edges()));
       joins.add(
           Sql.of(
-              " JOIN t1 AS {} ON ({}) AND {}", edge, closes ? hop.condition() : touches, onEdge));
+              " JOIN t1 AS {} ON ({}) AND {}",
+              edge,
+              closes ? hop.condition() : touches(edge, from),
+              onEdge));
       if (!closes) {
         joins.add(Sql.of(" JOIN t0 AS {} ON {}", to, hop.condition()));
         columns.addAll(vertices().columns(to));
@@ -157,7 +169,7 @@ record Patterns(Grammar grammar, Draw draw) {
                 + " (SELECT vx.id AS s, ve.id AS e, vy.id AS d FROM t0 AS vx JOIN t1 AS ve ON {} JOIN t0 AS vy ON {} WHERE {} AND {}) AS h"
                 + " ON h.s = w.d WHERE w.n < {}{})",
             start,
-            "vx.%1$s = ve.r0 OR vx.%1$s = ve.r1".formatted(key(edges())),
+            touches("ve", "vx"),
             hop.condition(),
             onEdge,
             onStep,
@@ -187,9 +199,9 @@ record Patterns(Grammar grammar, Draw draw) {
             key);
     Sql plain =
         Sql.of(
-            "SELECT v.id AS c0, (SELECT count(*) FROM t1 AS e JOIN t0 AS d ON e.r1 = d.{} WHERE e.r0 = v.{}) AS c1 FROM t0 AS v",
-            key,
-            key);
+            "SELECT v.id AS c0, (SELECT count(*) FROM t1 AS e JOIN t0 AS d ON {} WHERE {}) AS c1 FROM t0 AS v",
+            refers("e", "r1", "d"),
+            refers("e", "r0", "v"));
     return new Relation(own.meaning(plain), List.of(Type.INT, Type.BIGINT));
   }
 }

@@ -1,6 +1,7 @@
 package io.phenixdb.planner.logical.collation;
 
 import io.phenixdb.planner.logical.operator.AggregateOperator;
+import io.phenixdb.planner.plan.physical.AggregateFunction;
 import java.util.ArrayList;
 import java.util.List;
 import org.apache.calcite.rel.RelCollations;
@@ -11,7 +12,6 @@ import org.apache.calcite.rel.core.AggregateCall;
 import org.apache.calcite.rel.type.RelDataType;
 import org.apache.calcite.rex.RexInputRef;
 import org.apache.calcite.rex.RexNode;
-import org.apache.calcite.sql.SqlKind;
 
 /**
  * Rewrites an aggregation: its groups, and the compared arguments and the order of its calls. Used
@@ -43,7 +43,11 @@ final class CollatedAggregate {
     List<AggregateCall> calls = new ArrayList<>();
     for (AggregateCall call : aggregate.getAggCallList()) {
       fields.add(derivation(call));
-      calls.add(call.getAggregation().getKind() == SqlKind.GROUPING ? call : rewritten(call));
+      calls.add(
+          AggregateOperator.functionOf(call.getAggregation(), call.getArgList().size())
+                  == AggregateFunction.GROUPING
+              ? call
+              : rewritten(call));
     }
     RelNode rel =
         aggregate.copy(

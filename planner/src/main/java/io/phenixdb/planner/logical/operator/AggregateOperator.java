@@ -35,13 +35,12 @@ public final class AggregateOperator extends SqlAggFunction {
   }
 
   /**
-   * The operator of a function. Decorrelation must know that COUNT is 0 over no rows, so that one
-   * is Calcite's own; every other result must have a nullable type.
+   * The operator of a function. Rules must know that COUNT is 0 over no rows, so that one is
+   * Calcite's own. Its GROUPING is not used: it becomes a constant of another type.
    */
   public static SqlAggFunction of(AggregateFunction function, RelDataType type) {
     return switch (function) {
       case COUNT, COUNT_ROWS -> SqlStdOperatorTable.COUNT;
-      case GROUPING -> SqlStdOperatorTable.GROUPING;
       default -> new AggregateOperator(function, type);
     };
   }
@@ -58,7 +57,6 @@ public final class AggregateOperator extends SqlAggFunction {
       case MAX -> AggregateFunction.MAX;
       case SINGLE_VALUE -> AggregateFunction.SINGLE_VALUE;
       case ANY_VALUE -> AggregateFunction.ANY_VALUE;
-      case GROUPING -> AggregateFunction.GROUPING;
       default -> throw new IllegalArgumentException("unexpected aggregate " + operator);
     };
   }

@@ -101,7 +101,7 @@ final class PartialAggregation {
             positions(whole.groupBy().size()),
             whole.groupingSets(),
             calls,
-            whole.columns(),
+            mergedColumns(),
             whole.notes());
     return withZeroCounts(merged);
   }
@@ -249,9 +249,20 @@ final class PartialAggregation {
   }
 
   /** A sum of no counts is NULL. Only the empty grouping set can have a group without rows. */
+  private boolean mayLackCounts() {
+    return whole.groupingSets().stream().anyMatch(List::isEmpty)
+        && whole.calls().stream().anyMatch(PartialAggregation::isCount);
+  }
+
+  private List<PlanColumn> mergedColumns() {
+    return whole.columns().stream()
+        .map(column ->
+            new PlanColumn(column.name(), column.type(), column.nullable() || mayLackCounts()))
+        .toList();
+  }
+
   private PhysicalPlan withZeroCounts(PhysicalPlan merged) {
-    if (whole.groupingSets().stream().noneMatch(List::isEmpty)
-        || whole.calls().stream().noneMatch(PartialAggregation::isCount)) {
+    if (!mayLackCounts()) {
       return merged;
     }
     List<Expression> values = new ArrayList<>();

@@ -26,6 +26,7 @@ import org.apache.calcite.rel.metadata.RelMetadataQuery;
 import org.apache.calcite.rex.RexCall;
 import org.apache.calcite.rex.RexDynamicParam;
 import org.apache.calcite.rex.RexInputRef;
+import org.apache.calcite.rex.RexLiteral;
 import org.apache.calcite.rex.RexNode;
 import org.apache.calcite.sql.SqlKind;
 import org.apache.calcite.util.ImmutableBitSet;
@@ -74,6 +75,19 @@ public final class RowCounts extends RelMetadataQuery {
     return rel.stripped() instanceof Join join && join.getJoinType() == JoinRelType.ANTI
         ? getMaxRowCount(join.getLeft())
         : super.getMaxRowCount(rel);
+  }
+
+  /** A limit or an offset that is a parameter may leave no row: Calcite ignores it. */
+  @Override
+  public @Nullable Double getMinRowCount(RelNode rel) {
+    if (rel.stripped() instanceof Sort sort && (isUnknown(sort.fetch) || isUnknown(sort.offset))) {
+      return 0.0;
+    }
+    return super.getMinRowCount(rel);
+  }
+
+  private static boolean isUnknown(@Nullable RexNode count) {
+    return count != null && !(count instanceof RexLiteral);
   }
 
   /** What is known of all rows; nothing where Calcite infers a comparison with NULL and fails. */

@@ -179,7 +179,7 @@ public final class StatementScope implements QueryPlanning {
       List<PlannedStatement.ResultColumn> columns,
       @Nullable Filling filling) {
     BoundQuery declared =
-        filling == null ? null : user.describing(() -> bind(withNames(filling.query())));
+        filling == null ? null : user.describing(() -> withNames(filling.query(), this::bind));
     Double estimatedRows = filling == null ? null : filling.estimatedRows();
     List<String> names = columns.stream().map(PlannedStatement.ResultColumn::label).toList();
     collations.declare(workingTable, types(columns));
@@ -259,12 +259,21 @@ public final class StatementScope implements QueryPlanning {
     return authorized.contains(plan);
   }
 
-  /** A query behind the WITH of the whole statement, which stored definitions do not see. */
-  private SqlNode withNames(SqlNode query) {
+  /**
+   * Binds a query behind the WITH of the whole statement, which stored definitions do not see. What
+   * is planned on the way, such as the conditions of a path, does not get that WITH a second time.
+   */
+  private <T> T withNames(SqlNode query, Function<SqlNode, T> binding) {
     SqlNodeList items = named;
-    return items == null || user.context().definition() != null
-        ? query
-        : new SqlWith(query.getParserPosition(), items, query);
+    if (items == null || user.context().definition() != null) {
+      return binding.apply(query);
+    }
+    named = null;
+    try {
+      return binding.apply(new SqlWith(query.getParserPosition(), items, query));
+    } finally {
+      named = items;
+    }
   }
 
   @Override
@@ -292,7 +301,7 @@ public final class StatementScope implements QueryPlanning {
         this,
         body -> {
           Map<String, RelNode> before = new LinkedHashMap<>();
-          BoundQuery bound = relations.collecting(before, () -> binding.apply(withNames(body)));
+          BoundQuery bound = relations.collecting(before, () -> withNames(body, binding));
           if (bound.columns().isEmpty() && !context.dialect().isPostgres()) {
             throw StatementErrors.unsupported(
                 body, "a result without columns needs the PostgreSQL port", "write SELECT 1");
@@ -304,12 +313,12 @@ public final class StatementScope implements QueryPlanning {
 
   @Override
   public List<PlannedStatement.ResultColumn> columns(SqlNode query) {
-    return columns(user.describing(() -> bind(withNames(query))), null);
+    return columns(user.describing(() -> withNames(query, this::bind)), null);
   }
 
   @Override
   public List<PlannedStatement.ResultColumn> tableColumns(SqlNode query) {
-    BoundQuery bound = user.describing(() -> bind(withNames(query)));
+    BoundQuery bound = user.describing(() -> withNames(query, this::bind));
     List<PlannedStatement.ResultColumn> columns = columns(bound, null);
     return context.dialect().isPostgres() ? ResultColumns.unconstrained(columns, bound) : columns;
   }
@@ -462,7 +471,7 @@ public final class StatementScope implements QueryPlanning {
   }
 
   private Scalars scalars(List<SqlNode> items, @Nullable SqlNode from, boolean mayCorrelate) {
-    SqlNode query = relations.prepared(withNames(Selects.of(items, from, null)));
+    SqlNode query = withNames(Selects.of(items, from, null), relations::prepared);
     BoundQuery bound =
         query instanceof SqlWith with
             ? binder.scalars((SqlSelect) with.body, binder.with(with.withList, Scope.root()))

@@ -46,6 +46,7 @@ record SearchChoice(
         || reference.getIndex() < pathOffset
         || reference.getIndex() >= pathOffset + width
         || dependsOn(query, pathOffset, width)
+        || RexUtil.containsCorrelation(query)
         || !RexUtil.isDeterministic(query)) {
       return null;
     }
