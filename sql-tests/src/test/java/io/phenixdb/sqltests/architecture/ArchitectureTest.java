@@ -52,5 +52,8 @@ class ArchitectureTest {
   class Executor extends ExecutorRules {}
 
   @Nested
+  class Reference extends ReferenceRules {}
+
+  @Nested
   class Storage extends StorageRules {}
 }
