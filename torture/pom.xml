@@ -16,7 +16,7 @@
     <dependency><groupId>io.phenixdb</groupId><artifactId>phenix-server</artifactId></dependency>
     <dependency><groupId>io.phenixdb</groupId><artifactId>phenix-cluster</artifactId></dependency>
     <dependency><groupId>org.postgresql</groupId><artifactId>postgresql</artifactId></dependency>
-    <!-- The random queries, with H2 to compare them with. -->
+    <!-- The generator of statements and the reference evaluator. -->
     <dependency><groupId>io.phenixdb</groupId><artifactId>phenix-sql-tests</artifactId><version>${project.version}</version></dependency>
     <!-- The tenant isolation test also runs through these ports. -->
     <dependency><groupId>io.phenixdb</groupId><artifactId>phenix-arrow</artifactId><version>${project.version}</version><scope>test</scope></dependency>
