@@ -6,6 +6,7 @@ import io.phenixdb.executor.expression.Evaluator;
 import io.phenixdb.executor.value.BoxedValues;
 import io.phenixdb.executor.value.Errors;
 import io.phenixdb.executor.value.codec.DatetimeInput;
+import io.phenixdb.executor.value.codec.Decimals;
 import io.phenixdb.executor.value.codec.NumericCodec;
 import io.phenixdb.executor.value.codec.RowCodec;
 import io.phenixdb.executor.value.codec.TypeCodec;
@@ -13,6 +14,7 @@ import io.phenixdb.storage.column.batch.ColumnVector;
 import io.phenixdb.storage.column.batch.LongColumn;
 import io.phenixdb.storage.column.type.DataType;
 import io.phenixdb.storage.column.type.ExtendedKind;
+import io.phenixdb.storage.column.type.Numerics;
 import io.phenixdb.storage.column.type.RowType;
 import java.math.BigDecimal;
 import java.time.ZoneOffset;
@@ -50,17 +52,30 @@ final class ExtendedConversions {
 
   static Conversion of(ColumnVector column, DataType to, EvaluationContext context) {
     DataType from = column.type();
-    if (to.is(ExtendedKind.NUMERIC) && NumericCasts.isInteger(from.kind())) {
-      return (row, out) ->
-          NumericCodec.append(out, BigDecimal.valueOf(((LongColumn) column).get(row)));
+    if (to.is(ExtendedKind.NUMERIC) && from.isNumeric() && column instanceof LongColumn longs) {
+      return toNumeric(longs, to);
     }
-    UnaryOperator<Object> conversion =
+UnaryOperator<Object> conversion =
         from.row() != null && to.row() != null
             ? ofFields(from, to, context)
             : ofCodecs(from, to, context.datetimeInput());
     return (row, out) ->
         BoxedValues.append(
             out, conversion.apply(Objects.requireNonNull(BoxedValues.get(column, row))));
+  }
+
+  private static Conversion toNumeric(LongColumn column, DataType to) {
+    int scale = Decimals.scale(column.type());
+    boolean rounds = to.precision() != DataType.UNBOUNDED;
+    byte[] buffer = new byte[Numerics.MAX_COMPACT_BYTES];
+    return (row, out) -> {
+      long unscaled = column.get(row);
+      if (rounds || !Numerics.isCompact(unscaled)) {
+        NumericCodec.append(out, BigDecimal.valueOf(unscaled, scale));
+      } else {
+        out.appendBytes(buffer, 0, Numerics.encode(unscaled, scale, buffer));
+      }
+    };
   }
 
   private static UnaryOperator<Object> ofCodecs(

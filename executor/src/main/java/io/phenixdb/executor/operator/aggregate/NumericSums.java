@@ -1,6 +1,7 @@
 package io.phenixdb.executor.operator.aggregate;
 
 import io.phenixdb.executor.function.numeric.NumericArithmetic;
+import io.phenixdb.executor.value.codec.Decimals;
 import java.math.BigDecimal;
 
 /**
@@ -36,9 +37,9 @@ final class NumericSums {
 
   void add(int group, Number value) {
     if (value instanceof BigDecimal finite
-        && finite.scale() == scales[group]
-        && isCompact(finite)) {
-      long sum = unscaled[group] + unscaledOf(finite);
+        && finite.scale() <= scales[group]
+        && (long) finite.precision() + scales[group] - finite.scale() <= COMPACT_DIGITS) {
+      long sum = unscaled[group] + unscaledOf(finite) * Decimals.power(scales[group] - finite.scale());
       if (Math.abs(sum) < COMPACT_LIMIT) {
         unscaled[group] = sum;
         return;

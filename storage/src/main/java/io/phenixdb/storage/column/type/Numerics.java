@@ -4,6 +4,7 @@ import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
 import java.math.BigDecimal;
 import java.math.RoundingMode;
+import java.util.stream.LongStream;
 
 /**
  * The values of NUMERIC. A finite one is a BigDecimal whose scale is not negative; NaN and the
@@ -35,6 +36,12 @@ public final class Numerics {
   /** So many pairs of digits always fit a long. */
   private static final int LONG_PAIRS = 9;
 
+  private static final long COMPACT_LIMIT = 1_000_000_000_000_000_000L;
+  private static final long[] POWERS = LongStream.iterate(1, power -> 10 * power).limit(2L * LONG_PAIRS + 1).toArray();
+
+  /** The longest stored form of a number of up to 18 digits. */
+  public static final int MAX_COMPACT_BYTES = HEADER_BYTES + LONG_PAIRS + 3;
+
   private Numerics() {}
 
   /** The stored form of a BigDecimal, or of a Double that is not finite; 22003 out of range. */
@@ -61,6 +68,48 @@ public final class Numerics {
     int exponent = digits.length() - value.scale();
     byte[] key = key(value.signum(), exponent, digits, significant);
     return ExtendedValues.of(key, zeros(scale - Math.max(0, significant - exponent)));
+  }
+
+  /** Whether {@link #encode(long, int, byte[])} takes an unscaled value. */
+  public static boolean isCompact(long unscaled) {
+    return unscaled > -COMPACT_LIMIT && unscaled < COMPACT_LIMIT;
+  }
+
+  /**
+   * Writes the stored form of a {@link #isCompact compact} number without allocating.
+   *
+   * @param scale 0 to 255
+   * @param out at least {@value #MAX_COMPACT_BYTES} bytes
+   * @return the length of the stored form
+   */
+  public static int encode(long unscaled, int scale, byte[] out) {
+    long digits = Math.abs(unscaled);
+    int stripped = 0;
+    for (; digits != 0 && digits % 10 == 0; digits /= 10) {
+      stripped++;
+    }
+    int significant = 0;
+    while (digits >= POWERS[significant]) {
+      significant++;
+    }
+    int header = ZERO + Long.signum(unscaled) * (EXPONENT_BIAS + significant + stripped - scale);
+    out[0] = (byte) (header >> 16);
+    out[1] = (byte) (header >> 8);
+    out[2] = (byte) header;
+    int length = HEADER_BYTES + (significant + 1) / 2;
+    digits *= significant % 2 == 0 ? 1 : 10;
+    for (int i = length - 1; i >= HEADER_BYTES; i--, digits /= 100) {
+      out[i] = (byte) (unscaled < 0 ? 99 - digits % 100 : digits % 100);
+    }
+    if (unscaled < 0) {
+      out[length++] = END_OF_NEGATIVE;
+    }
+    int zeros = unscaled == 0 ? scale : Math.min(scale, stripped);
+    if (zeros > 0) {
+      out[length++] = (byte) zeros;
+    }
+    out[length] = (byte) Integer.signum(zeros); // The length of the tail.
+    return length + 1;
   }
 
   /** Raises 22003 for a number with more digits than NUMERIC has. */
@@ -141,10 +190,16 @@ public final class Numerics {
     int from = start + HEADER_BYTES;
     int to = negative ? keyEnd - 1 : keyEnd;
     int significant = 2 * (to - from) - (pair(bytes[to - 1], negative) % 10 == 0 ? 1 : 0);
-    BigDecimal magnitude =
-        digits(bytes, from, to, negative).scaleByPowerOfTen(exponent - 2 * (to - from));
+    int scale = Math.max(0, significant - exponent) + zeros;
+    if (exponent + scale <= 2 * LONG_PAIRS) {
+      long whole = compactDigits(bytes, from, to, negative);
+      int shift = exponent + scale - 2 * (to - from);
+      long unscaled = shift < 0 ? whole / 10 : whole * POWERS[shift];
+      return BigDecimal.valueOf(negative ? -unscaled : unscaled, scale);
+    }
+    BigDecimal magnitude = digits(bytes, from, to, negative).scaleByPowerOfTen(exponent - 2 * (to - from));
     BigDecimal scaled =
-        magnitude.setScale(Math.max(0, significant - exponent) + zeros, RoundingMode.UNNECESSARY);
+        magnitude.setScale(scale, RoundingMode.UNNECESSARY);
     return negative ? scaled.negate() : scaled;
   }
 
@@ -160,11 +215,14 @@ public final class Numerics {
           .movePointRight(2 * (to - middle))
           .add(digits(bytes, middle, to, negative));
     }
-    long value = 0;
-    for (int i = from; i < to; i++) {
+    return BigDecimal.valueOf(compactDigits(bytes, from, to, negative));
+  }
+
+  private static long compactDigits(byte[] bytes, int from, int to, boolean negative) {
+    long value = 0; for (int i = from; i < to; i++) {
       value = value * 100 + pair(bytes[i], negative);
     }
-    return BigDecimal.valueOf(value);
+    return value;
   }
 
   /** The text of a number: all of its digits, or NaN, Infinity or -Infinity. */
