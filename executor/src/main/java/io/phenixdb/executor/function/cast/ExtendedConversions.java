@@ -55,7 +55,7 @@ final class ExtendedConversions {
     if (to.is(ExtendedKind.NUMERIC) && from.isNumeric() && column instanceof LongColumn longs) {
       return toNumeric(longs, to);
     }
-UnaryOperator<Object> conversion =
+    UnaryOperator<Object> conversion =
         from.row() != null && to.row() != null
             ? ofFields(from, to, context)
             : ofCodecs(from, to, context.datetimeInput());

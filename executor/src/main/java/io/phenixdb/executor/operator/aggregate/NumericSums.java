@@ -39,7 +39,8 @@ final class NumericSums {
     if (value instanceof BigDecimal finite
         && finite.scale() <= scales[group]
         && (long) finite.precision() + scales[group] - finite.scale() <= COMPACT_DIGITS) {
-      long sum = unscaled[group] + unscaledOf(finite) * Decimals.power(scales[group] - finite.scale());
+      long sum =
+          unscaled[group] + unscaledOf(finite) * Decimals.power(scales[group] - finite.scale());
       if (Math.abs(sum) < COMPACT_LIMIT) {
         unscaled[group] = sum;
         return;

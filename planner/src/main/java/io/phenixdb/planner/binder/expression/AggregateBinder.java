@@ -305,22 +305,12 @@ final class AggregateBinder {
       RexNode amount = binder.coercion().convert(arguments.getFirst(), DataType.NUMERIC);
       return binder.coercion().convert(plain("SUM", List.of(amount)), DataType.MONEY);
     }
-    if (sumOfChoice() instanceof RexNode fast) {
-      return fast;
-    }
+
     RexNode sum = plain("SUM", durations());
     return binder.coercion().dialect().isPostgres()
             && Expressions.typeOf(arguments.getFirst()).kind() == TypeKind.REAL
         ? binder.coercion().convert(sum, DataType.REAL)
         : sum;
-  }
-
-  /** See {@link FixedScales#sum}. The argument of a window may have to match a key of GROUP BY. */
-  private @Nullable RexNode sumOfChoice() {
-    return arguments.size() == 1 && overWindow == null && !syntax.isDistinct()
-        ? new FixedScales(binder.coercion())
-            .sum(arguments.getFirst(), (name, value) -> plain(name, List.of(value)))
-        : null;
   }
 
   /** In PostgreSQL the hours of a sum do not carry into days, which only INTERVAL can show. */
@@ -336,9 +326,12 @@ final class AggregateBinder {
 
   /** For PostgreSQL's clients the mean of exact numbers is their sum divided as a NUMERIC. */
   private RexNode average() {
-    if (sumOfChoice() instanceof RexNode sum) {
-      RexNode terms = new FixedScales(binder.coercion()).ofAnyScale(arguments.getFirst());
-      return binder.call("/", syntax.call(), sum, count(guarded(List.of(terms)), false, filter));
+    if (fixedTerms() instanceof RexNode terms) {
+      return binder.call(
+          "/",
+          syntax.call(),
+          plain("SUM", arguments),
+          count(guarded(List.of(terms)), false, filter));
     }
     DataType type =
         arguments.size() == 1 ? Expressions.typeOf(arguments.getFirst()) : DataType.NULL;
@@ -367,6 +360,22 @@ final class AggregateBinder {
                 .bind(name, arguments.getFirst(), syntax.isDistinct())
             : null;
     return exact != null ? exact : plain(name, arguments);
+  }
+
+  /**
+   * The argument as a DECIMAL if it is a NUMERIC choice whose sum is computed as one; else null.
+   */
+  private @Nullable RexNode fixedTerms() {
+    if (arguments.size() != 1 || overWindow != null || syntax.isDistinct()) {
+      return null;
+    }
+    RexNode given = arguments.getFirst();
+    RexNode fixed = new FixedScales(binder.coercion()).ofAnyScale(given);
+    return fixed.equals(given)
+            || !Expressions.typeOf(fixed).isNumeric()
+            || !RexUtil.isDeterministic(given)
+        ? null
+        : fixed;
   }
 
   /** FILTER may be there to keep an argument from failing, so only its rows compute them. */

@@ -9,6 +9,7 @@ import io.phenixdb.planner.binder.scope.Relation;
 import io.phenixdb.planner.binder.scope.Retyping;
 import io.phenixdb.planner.binder.scope.Scope;
 import io.phenixdb.planner.binder.scope.Source;
+import io.phenixdb.planner.binder.value.SummedChoices;
 import io.phenixdb.planner.logical.scalar.ConstantFolder;
 import io.phenixdb.planner.plan.physical.AggregateFunction;
 import io.phenixdb.planner.syntax.error.StatementErrors;
@@ -336,13 +337,14 @@ final class Grouping {
     }
     List<RelNode> aggregates =
         layers.stream()
-            .<RelNode>map(layer ->
+            .map(layer ->
                 LogicalAggregate.create(
                     input,
                     List.of(),
                     ImmutableBitSet.range(keys.size()),
                     List.copyOf(layer),
                     calls))
+            .map(new SummedChoices(binder.coercion())::rewritten)
             .toList();
     return new Relation(
         aggregates.size() == 1 ? aggregates.getFirst() : LogicalUnion.create(aggregates, true),

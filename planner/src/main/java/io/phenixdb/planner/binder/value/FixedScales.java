@@ -17,7 +17,6 @@ import io.phenixdb.storage.column.type.TypeKind;
 import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.function.BiFunction;
 import java.util.stream.IntStream;
 import org.apache.calcite.rel.type.RelDataType;
 import org.apache.calcite.rex.RexCall;
@@ -65,36 +64,41 @@ public final class FixedScales {
     return isChoice(node) && value(node) instanceof RexNode fixed ? fixed : node;
   }
 
-  /**
-   * The sum of a NUMERIC choice, which has the largest scale of its terms. Null for any other
-   * argument.
-   *
-   * @param aggregate computes the aggregate function of a name for an argument
-   */
-  public @Nullable RexNode sum(RexNode argument, BiFunction<String, RexNode, RexNode> aggregate) {
-    if (!coercion.keepsOwnForms()
-        || !isChoice(argument)
-        || !RexUtil.isDeterministic(argument)
-        || RexUtil.SubQueryFinder.find(argument) != null
-        || !(value(argument) instanceof RexNode fixed)
-        || !(scale(argument) instanceof RexNode scale)) {
-      return null;
+  /** The {@link #value} and the {@link #scale} of a NUMERIC; null unless it has both. */
+  @Nullable List<RexNode> valueAndScale(RexNode numeric) {
+    if (RexLiteral.isNullLiteral(numeric)) {
+      return List.of(make.nullOf(DataType.INTEGER), make.nullOf(DataType.INTEGER));
     }
+    return RexUtil.isDeterministic(numeric)
+            && RexUtil.SubQueryFinder.find(numeric) == null
+            && value(numeric) instanceof RexNode fixed
+            && scale(numeric) instanceof RexNode scale
+        ? List.of(fixed, scale)
+        : null;
+  }
+
+  /** The NUMERIC of a value and a scale. */
+  RexNode withScale(RexNode value, RexNode scale) {
     return make.call(
         NumericFunction.NUMERIC_ROUND,
         DataType.NUMERIC,
-        coercion.convert(aggregate.apply("SUM", fixed), DataType.NUMERIC),
-        aggregate.apply("MAX", scale));
+        coercion.convert(value, DataType.NUMERIC),
+        scale);
   }
 
   /** Whether a NUMERIC is a choice among values, or arithmetic over one. */
-  private static boolean isChoice(RexNode node) {
-    return node instanceof RexCall call
-        && typeOf(call).equals(DataType.NUMERIC)
-        && (call.isA(SqlKind.CASE)
-            || picksAnOperand(call)
-            || (arithmeticOf(call) != null
-                && call.getOperands().stream().anyMatch(FixedScales::isChoice)));
+  static boolean isChoice(RexNode node) {
+    if (!(node instanceof RexCall call) || !typeOf(call).equals(DataType.NUMERIC)) {
+      return false;
+    }
+    if (call.isA(SqlKind.CASE)) {
+      List<RexNode> values =
+          results(call).stream().filter(result -> !RexLiteral.isNullLiteral(result)).toList();
+      return values.size() > 1 || values.stream().anyMatch(FixedScales::isChoice);
+    }
+    return picksAnOperand(call)
+        || (arithmeticOf(call) != null
+            && call.getOperands().stream().anyMatch(FixedScales::isChoice));
   }
 
   private static boolean picksAnOperand(RexCall call) {
@@ -179,15 +183,25 @@ public final class FixedScales {
   /** Some NUMERIC values in one type that holds them all; null if there is none. */
   private @Nullable List<RexNode> unified(List<RexNode> numerics) {
     List<RexNode> values = new ArrayList<>();
-    DataType common = DataType.NULL;
     for (RexNode numeric : numerics) {
       RexNode fixed =
           RexLiteral.isNullLiteral(numeric) ? make.nullOf(DataType.NULL) : value(numeric);
-      if (fixed == null || Comparisons.exceedsDecimal(common, typeOf(fixed))) {
+      if (fixed == null) {
+        return null;
+      }
+      values.add(fixed);
+    }
+    return inOneType(values);
+  }
+
+  /** Some exact numbers in one type that holds them all; null if there is none. */
+  @Nullable List<RexNode> inOneType(List<RexNode> values) {
+    DataType common = DataType.NULL;
+    for (RexNode fixed : values) {
+      if (Comparisons.exceedsDecimal(common, typeOf(fixed))) {
         return null;
       }
       common = requireNonNull(WiderTypes.of(common, typeOf(fixed)));
-      values.add(fixed);
     }
     DataType type = common;
     return type.kind() == TypeKind.NULL

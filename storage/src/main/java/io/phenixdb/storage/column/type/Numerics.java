@@ -37,7 +37,8 @@ public final class Numerics {
   private static final int LONG_PAIRS = 9;
 
   private static final long COMPACT_LIMIT = 1_000_000_000_000_000_000L;
-  private static final long[] POWERS = LongStream.iterate(1, power -> 10 * power).limit(2L * LONG_PAIRS + 1).toArray();
+  private static final long[] POWERS =
+      LongStream.iterate(1, power -> 10 * power).limit(2L * LONG_PAIRS + 1).toArray();
 
   /** The longest stored form of a number of up to 18 digits. */
   public static final int MAX_COMPACT_BYTES = HEADER_BYTES + LONG_PAIRS + 3;
@@ -197,9 +198,9 @@ public final class Numerics {
       long unscaled = shift < 0 ? whole / 10 : whole * POWERS[shift];
       return BigDecimal.valueOf(negative ? -unscaled : unscaled, scale);
     }
-    BigDecimal magnitude = digits(bytes, from, to, negative).scaleByPowerOfTen(exponent - 2 * (to - from));
-    BigDecimal scaled =
-        magnitude.setScale(scale, RoundingMode.UNNECESSARY);
+    BigDecimal magnitude =
+        digits(bytes, from, to, negative).scaleByPowerOfTen(exponent - 2 * (to - from));
+    BigDecimal scaled = magnitude.setScale(scale, RoundingMode.UNNECESSARY);
     return negative ? scaled.negate() : scaled;
   }
 
@@ -219,7 +220,8 @@ public final class Numerics {
   }
 
   private static long compactDigits(byte[] bytes, int from, int to, boolean negative) {
-    long value = 0; for (int i = from; i < to; i++) {
+    long value = 0;
+    for (int i = from; i < to; i++) {
       value = value * 100 + pair(bytes[i], negative);
     }
     return value;
