@@ -24,7 +24,17 @@ public final class SessionDefaults {
             SettingDefinition.SYNCHRONOUS_COMMIT,
             durability.name().toLowerCase(Locale.ROOT),
             SettingDefinition.EXACT_SEARCH,
-            exactSearch ? "on" : "off");
+            exactSearch ? "on" : "off",
+            SettingDefinition.VERIFICATION,
+            property("phenix.verification", SettingDefinition.VERIFICATION),
+            SettingDefinition.VERIFICATION_SEED,
+            property("phenix.verification.seed", SettingDefinition.VERIFICATION_SEED));
+  }
+
+  /** The default that a system property gives a setting, so that all tests can have it. */
+  private static String property(String property, String name) {
+    SettingDefinition setting = SettingDefinition.of(name);
+    return setting.canonical().apply(System.getProperty(property, setting.defaultValue()));
   }
 
   /** What ALTER SYSTEM has changed; another map after each change. */

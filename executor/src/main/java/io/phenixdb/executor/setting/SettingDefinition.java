@@ -258,12 +258,12 @@ public record SettingDefinition(
             bool(ENABLE_REWRITES)),
         new SettingDefinition(
             VERIFICATION,
-            bool(VERIFICATION).apply(System.getProperty("phenix.verification", "off")),
+            "off",
             "Whether plans and batches are checked against what the planner claims of them.",
             bool(VERIFICATION)),
         new SettingDefinition(
             VERIFICATION_SEED,
-            seed(System.getProperty("phenix.verification.seed", "0")),
+            "0",
             "Any number but 0 turns verification on, and perturbs plans and their execution.",
             SettingDefinition::seed),
         new SettingDefinition(
