@@ -103,11 +103,10 @@ class ForeignQueriesTest {
     }
   }
 
-  private static RandomQuery.WithParameters question(RandomQuery query, Random random) {
-    String sql = query.oracle() == RandomQuery.Oracle.PARTITIONS ? query.other() : query.sql();
+  private static RandomQuery question(String sql, Random random) {
     return random.nextInt(4) == 0
-        ? RandomQuery.of(sql).withParameters()
-        : new RandomQuery.WithParameters(sql, List.of());
+        ? RandomQuery.withParameters(sql)
+        : new RandomQuery(sql, List.of());
   }
 
   /**
@@ -115,10 +114,7 @@ class ForeignQueriesTest {
    * the plan.
    */
   private static boolean ask(
-      RandomQuery.WithParameters query,
-      Connection copies,
-      Connection foreign,
-      List<String> differences) {
+      RandomQuery query, Connection copies, Connection foreign, List<String> differences) {
     try (PreparedQuestion local = new PreparedQuestion(copies, query.sql(), query.values());
         PreparedQuestion remote = new PreparedQuestion(foreign, query.sql(), query.values())) {
       Answer expected = local.answer();

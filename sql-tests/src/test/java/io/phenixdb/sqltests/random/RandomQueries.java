@@ -1,6 +1,5 @@
 package io.phenixdb.sqltests.random;
 
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
 
@@ -19,22 +18,20 @@ final class RandomQueries {
   }
 
   /** A query whose rows are compared in any order. */
-  RandomQuery next() {
+  String next() {
     return switch (random.nextInt(24)) {
       case 0, 1, 2, 3 -> partitioned();
-      case 4, 5, 6 -> RandomQuery.of(grouped());
+      case 4, 5, 6 -> grouped();
       case 7 -> rolledUp();
-      case 8, 9 -> RandomQuery.of(windowed());
-      case 10 -> RandomQuery.of(select() + setOperation() + select());
-      case 11 ->
-          RandomQuery.of(
-              "(" + select() + setOperation() + select() + ")" + setOperation() + select());
-      case 12 -> RandomQuery.of(named());
-      case 13 -> RandomQuery.of(recursive());
-      case 14, 15 -> RandomQuery.of(limited());
+      case 8, 9 -> windowed();
+      case 10 -> select() + setOperation() + select();
+      case 11 -> "(" + select() + setOperation() + select() + ")" + setOperation() + select();
+      case 12 -> named();
+      case 13 -> recursive();
+      case 14, 15 -> limited();
       case 16 -> lateral();
-      case 17 -> RandomQuery.of(fill("SELECT x0.id, {overflow} AS n FROM {table} x0", X0, 1));
-      default -> RandomQuery.of(select());
+      case 17 -> fill("SELECT x0.id, {overflow} AS n FROM {table} x0", X0, 1);
+      default -> select();
     };
   }
 
@@ -90,39 +87,17 @@ final class RandomQueries {
         + having;
   }
 
-  /** Several groupings at once, which H2 is asked for one by one. */
-  private RandomQuery rolledUp() {
+  private String rolledUp() {
     RandomSources.From from = sources.joined();
     String k = fill("{x}.a", from.aliases(), 0);
     String l = fill("{x}.s", from.aliases(), 0);
     String aggregate = fill("{aggregate}", from.aliases(), 2);
     String rest = " FROM " + from.sql() + where(from.aliases());
-    String both = "SELECT %s AS k, %s AS l, 0 AS g, %s AS h%s GROUP BY %s, %s";
-    String first = "SELECT %s, NULL, 1, %s%s GROUP BY %s".formatted(k, aggregate, rest, k);
-    String second = "SELECT NULL, %s, 2, %s%s GROUP BY %s".formatted(l, aggregate, rest, l);
-    String none = "SELECT NULL, NULL, 3, %s%s".formatted(aggregate, rest);
-    List<String> single = new ArrayList<>(List.of(both.formatted(k, l, aggregate, rest, k, l)));
     String groups =
-        switch (random.nextInt(3)) {
-          case 0 -> {
-            single.addAll(List.of(first, none));
-            yield "ROLLUP (%s, %s)";
-          }
-          case 1 -> {
-            single.addAll(List.of(first, second, none));
-            yield "CUBE (%s, %s)";
-          }
-          default -> {
-            single.addAll(List.of(second, none));
-            yield "GROUPING SETS ((%1$s, %2$s), (%2$s), ())";
-          }
-        };
-    return new RandomQuery(
-        "SELECT %s AS k, %s AS l, GROUPING(%s, %s) AS g, %s AS h%s GROUP BY "
-                .formatted(k, l, k, l, aggregate, rest)
-            + groups.formatted(k, l),
-        String.join(" UNION ALL ", single),
-        RandomQuery.Oracle.H2);
+        one("ROLLUP (%s, %s)", "CUBE (%s, %s)", "GROUPING SETS ((%1$s, %2$s), (%2$s), ())");
+    return "SELECT %s AS k, %s AS l, GROUPING(%s, %s) AS g, %s AS h%s GROUP BY "
+            .formatted(k, l, k, l, aggregate, rest)
+        + groups.formatted(k, l);
   }
 
   private String windowed() {
@@ -163,42 +138,32 @@ final class RandomQueries {
         2);
   }
 
-  /** A lateral subquery, which H2 is asked for as a join, a union or a scalar subquery. */
-  private RandomQuery lateral() {
+  private String lateral() {
     String table = fill("{table}", X0, 0);
     String outer = fill("{table} x0", X0, 0);
     String where = where(X0);
     if (random.nextInt(4) == 0) {
       String first = fill("{number}", X0, 3);
       String second = fill("{number}", X0, 3);
-      String row = "SELECT x0.id, %s AS n FROM %s%s";
-      return new RandomQuery(
-          "SELECT x0.id, v.n FROM %s, LATERAL (VALUES (%s), (%s)) v (n)%s"
-              .formatted(outer, first, second, where),
-          row.formatted(first, outer, where) + " UNION ALL " + row.formatted(second, outer, where),
-          RandomQuery.Oracle.H2);
+      return "SELECT x0.id, v.n FROM %s, LATERAL (VALUES (%s), (%s)) v (n)%s"
+          .formatted(outer, first, second, where);
     }
     if (random.nextBoolean()) {
       String on = fill("{condition}", List.of("x0", "l"), 2);
       String kind = one("JOIN", "LEFT JOIN");
       String select = fill("SELECT x0.id, {number} AS n FROM ", List.of("x0", "l"), 2) + outer;
-      return new RandomQuery(
-          "%s %s LATERAL (SELECT * FROM %s l WHERE %s) l ON TRUE%s"
-              .formatted(select, kind, table, on, where),
-          "%s %s %s l ON %s%s".formatted(select, kind, table, on, where),
-          RandomQuery.Oracle.H2);
+      return "%s %s LATERAL (SELECT * FROM %s l WHERE %s) l ON TRUE%s"
+          .formatted(select, kind, table, on, where);
     }
     String one =
         fill("SELECT {aggregate} AS g FROM ", List.of("l"), 2)
             + table
             + fill(" l WHERE {condition}", List.of("l", "x0"), 2);
-    return new RandomQuery(
-        "SELECT x0.id, v.g FROM %s CROSS JOIN LATERAL (%s) v%s".formatted(outer, one, where),
-        "SELECT x0.id, (%s) AS g FROM %s%s".formatted(one, outer, where),
-        RandomQuery.Oracle.H2);
+    return "SELECT x0.id, v.g FROM %s CROSS JOIN LATERAL (%s) v%s".formatted(outer, one, where);
   }
 
-  private RandomQuery partitioned() {
+  /** The rows for which a condition is true, false and unknown. */
+  private String partitioned() {
     RandomSources.From from = sources.joined();
     List<String> aliases = from.aliases();
     List<String> ids = aliases.stream().map(alias -> alias + ".id").toList();
@@ -211,6 +176,7 @@ final class RandomQueries {
           case 2 -> fill("{membership}", aliases, 3);
           default -> fill("{condition}", aliases, 4);
         };
-    return RandomQuery.partitioned(head, condition);
+    return "%1$s WHERE (%2$s) UNION ALL %1$s WHERE NOT (%2$s) UNION ALL %1$s WHERE (%2$s) IS NULL"
+        .formatted(head, condition);
   }
 }

@@ -19,8 +19,7 @@ final class RandomSources {
 
   private static final List<String> KINDS = List.of("JOIN", "LEFT JOIN", "RIGHT JOIN");
 
-  /** H2 has no FULL JOIN, so that one in this many joins is compared with our own answers alone. */
-  private static final int JOINS_A_FULL_ONE = 16;
+  private static final int JOINS_PER_FULL_JOIN = 16;
 
   private static final List<String> CONDITIONS =
       List.of(
@@ -53,7 +52,7 @@ final class RandomSources {
       String alias = "x" + i;
       String other = one(aliases);
       String on = one(CONDITIONS).formatted(other, alias);
-      String kind = random.nextInt(JOINS_A_FULL_ONE) == 0 ? "FULL JOIN" : one(KINDS);
+      String kind = random.nextInt(JOINS_PER_FULL_JOIN) == 0 ? "FULL JOIN" : one(KINDS);
       sql.append(' ').append(kind).append(' ').append(source()).append(' ').append(alias);
       sql.append(" ON ").append(expressions.fill(on, List.of(other, alias), 2));
       aliases.add(alias);

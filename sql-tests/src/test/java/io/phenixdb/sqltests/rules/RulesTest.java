@@ -34,7 +34,7 @@ import org.junit.jupiter.api.io.TempDir;
 class RulesTest {
   private static final Path FILE = Path.of("src/test/resources/rules/rules.txt");
   private static final String SOURCE = "jdbc:phenix:mem:source-of-rules";
-  private static final int SEEDS = Integer.getInteger("phenix.test.scale", 1) - 1;
+  private static final int SEEDS = Integer.getInteger("phenix.test.scale", 1);
 
   @TempDir private Path folder;
 
