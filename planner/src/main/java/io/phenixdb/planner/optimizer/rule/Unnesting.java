@@ -273,7 +273,9 @@ final class Unnesting {
     for (RexNode term : RelOptUtil.conjunctions(filter.getCondition())) {
       if (!defines(term, 0, columns) && !defines(term, 1, columns)) {
         conditions.add(term);
-      } else if (term.isA(SqlKind.EQUALS)) {
+      } else if (term.isA(SqlKind.EQUALS)
+          || ((RexCall) term)
+              .getOperands().stream().anyMatch(side -> !side.getType().isNullable())) {
         RexNode column =
             ((RexCall) term)
                 .getOperands().stream()
@@ -331,6 +333,12 @@ final class Unnesting {
         };
     List<RexNode> values =
         new ArrayList<>(partitioned.apply(outerValues(keys::get).apply(project.getProjects())));
+    // A key may differ from its outer value in nullability, and the operators above expect the
+    // latter.
+    for (int i = 0; i < values.size(); i++) {
+      values.set(
+          i, builder.ensureType(project.getProjects().get(i).getType(), values.get(i), false));
+    }
     values.addAll(keys);
     return new Keyed(Plans.project(input.rel(), values, null), input.rejectsNulls());
   }
