@@ -29,15 +29,6 @@ record StatementText(String sql, List<Integer> parameters, int offset) {
   }
 
   /**
-   * A part that is a statement, too.
-   *
-   * @param start how many characters stand before it
-   */
-  StatementText part(String part, int start) {
-    return new StatementText(part, parameters, offset + start);
-  }
-
-  /**
    * The statements of a text; none when it holds nothing but blanks and comments.
    *
    * @param numbered whether {@code $1} is a parameter
