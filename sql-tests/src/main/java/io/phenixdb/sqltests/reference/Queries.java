@@ -120,6 +120,10 @@ final class Queries {
 
   private Rows projected(Project project, Environment outer) {
     Rows input = rows(project.getInput(), outer);
+    if (isListed(project.getInput()) && RexUtil.SubQueryFinder.containsSubQuery(project)) {
+      // Only ORDER BY binds a plan that joins a subquery.
+      input = Rows.unordered(input.all(choices));
+    }
     return project.containsOver()
         ? new Windows(evaluation, expressions, project, outer).over(input)
         : input.map(row -> expressions.values(project.getProjects(), outer.at(row, project)));
@@ -162,6 +166,12 @@ final class Queries {
     return left.size() == 1 && isOneRow(join.getLeft())
         ? joined.apply(left.all(choices).getFirst())
         : left.flatMap(choices, row -> joined.apply(row).all(choices));
+  }
+
+  private static boolean isListed(RelNode rel) {
+    return rel instanceof Project || rel instanceof Filter
+        ? isListed(rel.getInput(0))
+        : rel instanceof Values || rel instanceof ExpressionRows;
   }
 
   private static boolean isOneRow(RelNode rel) {

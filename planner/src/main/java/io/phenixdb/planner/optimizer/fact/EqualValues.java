@@ -36,7 +36,8 @@ public final class EqualValues {
     return areIdentical(TypeMapping.dataType(type));
   }
 
-  private static boolean areIdentical(DataType type) {
+  /** The same for the type of a column. */
+  public static boolean areIdentical(DataType type) {
     return switch (type.kind()) {
       case NULL,
           BOOLEAN,

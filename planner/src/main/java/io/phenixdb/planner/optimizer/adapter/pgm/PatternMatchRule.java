@@ -3,6 +3,7 @@ package io.phenixdb.planner.optimizer.adapter.pgm;
 import io.phenixdb.planner.catalog.context.PlanningContext;
 import io.phenixdb.planner.logical.convention.Plans;
 import io.phenixdb.planner.logical.type.PhenixTypeFactory;
+import io.phenixdb.planner.optimizer.fact.EqualValues;
 import io.phenixdb.storage.catalog.PropertyGraphDefinition;
 import io.phenixdb.storage.catalog.PropertyGraphDefinition.VertexTable;
 import io.phenixdb.storage.catalog.TableDefinition;
@@ -122,8 +123,14 @@ final class PatternMatchRule extends RelOptRule {
       return projected(result);
     }
 
+    /** The vertex whose key can stand for a column; null if there is none. */
     private @Nullable Integer vertex(JoinTree.Column column) {
-      return pattern.vertexOfClass().get(joins.classOf(column.table(), column.ordinal()));
+      Integer vertex = pattern.vertexOfClass().get(joins.classOf(column.table(), column.ordinal()));
+      TableDefinition table = joins.tables().get(column.table()).table();
+      return vertex != null
+              && EqualValues.areIdentical(table.columns().get(column.ordinal()).type())
+          ? vertex
+          : null;
     }
 
     private RelDataType keyTypes() {

@@ -2,6 +2,7 @@ package io.phenixdb.planner.optimizer.adapter.pgm;
 
 import io.phenixdb.planner.logical.convention.Plans;
 import io.phenixdb.planner.optimizer.adapter.segment.AccessPath;
+import io.phenixdb.planner.optimizer.fact.EqualValues;
 import io.phenixdb.storage.catalog.PropertyGraphDefinition.EdgeTable;
 import io.phenixdb.storage.catalog.PropertyGraphDefinition.VertexTable;
 import io.phenixdb.storage.catalog.Tier;
@@ -32,8 +33,8 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>The adjacency lists only edges whose two vertices exist, and a key is unique: the join neither
  * drops nor repeats a row. Projections and filters may stand between. It does not fire when the
- * vertices are filtered or read from some tiers alone. It must run after {@link ExpandRule}, which
- * matches these joins.
+ * vertices are filtered or read from some tiers alone, or when an equal key may be spelled
+ * otherwise. It must run after {@link ExpandRule}, which matches these joins.
  */
 final class VertexJoinRule extends RelOptRule {
 
@@ -60,6 +61,8 @@ final class VertexJoinRule extends RelOptRule {
     AccessPath vertices = AccessPath.of(sides.replaced());
     if (vertices == null
         || vertices.filter() != null
+        || !sides.replaced().getRowType().getFieldList().stream()
+            .allMatch(key -> EqualValues.areIdentical(key.getType()))
         || vertices.tiers().size() < Tier.values().length) {
       return null;
     }
