@@ -6,11 +6,14 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 
 import io.phenixdb.tests.script.Databases.Way;
 import io.phenixdb.tests.script.SqlScript.Block;
+import java.math.BigDecimal;
+import java.math.RoundingMode;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.regex.Pattern;
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.TestFactory;
@@ -23,6 +26,7 @@ import org.junit.jupiter.api.function.Executable;
 @Tag("long")
 class PerturbedScriptsTest {
   private static final long FIRST_SEED = Long.getLong("phenix.test.seed", 1);
+  private static final Pattern LONG_FRACTION = Pattern.compile("\\d+\\.\\d{13,}");
   private static final int SEEDS = Integer.getInteger("phenix.test.scale", 1);
 
   @TestFactory
@@ -38,6 +42,34 @@ class PerturbedScriptsTest {
     return tests;
   }
 
+  private static Block rounded(Block block) {
+    return new Block(
+        block.line(), block.kind(), block.argument(), block.sql(), rounded(block.rows()), null);
+  }
+
+  private static Outcomes.Outcome rounded(Outcomes.Outcome outcome) {
+    return new Outcomes.Outcome(
+        outcome.state(),
+        outcome.message(),
+        outcome.count(),
+        outcome.columns(),
+        rounded(outcome.rows()));
+  }
+
+  /** The last digits of a floating-point aggregate depend on how its rows are split. */
+  private static List<String> rounded(List<String> rows) {
+    return rows.stream()
+        .map(row ->
+            LONG_FRACTION
+                .matcher(row)
+                .replaceAll(number ->
+                    new BigDecimal(number.group())
+                        .setScale(12, RoundingMode.HALF_UP)
+                        .stripTrailingZeros()
+                        .toPlainString()))
+        .toList();
+  }
+
   private static void run(SqlScript script, long seed) throws Exception {
     List<Executable> checks = new ArrayList<>();
     try (Databases database = Databases.open(Way.EMBEDDED, script.name() + "-perturbed");
@@ -48,7 +80,7 @@ class PerturbedScriptsTest {
         checks.add(
             block.sql().startsWith("EXPLAIN")
                 ? () -> assertNotEquals("XX000", outcome.state(), block.sql() + outcome.message())
-                : () -> Scripts.check(script, block.inAnyOrder(), outcome));
+                : () -> Scripts.check(script, rounded(block.inAnyOrder()), rounded(outcome)));
       }
     }
     assertAll("seed " + seed, checks);
