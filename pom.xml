@@ -107,6 +107,8 @@
     <phenix.test.jvmflags>--add-modules=jdk.incubator.vector --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow --add-exports=java.base/sun.nio.ch=ALL-UNNAMED --add-exports=java.base/jdk.internal.ref=ALL-UNNAMED --add-opens=java.base/java.lang.reflect=ALL-UNNAMED --add-opens=java.base/java.nio=ALL-UNNAMED -Dchronicle.analytics.disable=true -Xmx2g -XX:+UseParallelGC -ea</phenix.test.jvmflags>
     <!-- Error Prone's warnings fail no build and take most of its time; -Dphenix.lint.warnings= shows them. -->
     <phenix.lint.warnings>-XepDisableAllWarnings</phenix.lint.warnings>
+    <!-- Whether sessions check their plans and batches by default. -->
+    <phenix.test.verification>on</phenix.test.verification>
     <!-- A test that hangs fails, with the stacks of all threads in its output. -->
     <phenix.test.timeout>-Djunit.jupiter.execution.timeout.default=10m -Djunit.jupiter.execution.timeout.threaddump.enabled=true</phenix.test.timeout>
     <!-- Whether a module's tests are long without the tag, and its own JVM flags and compiler options. -->
@@ -125,7 +127,7 @@
     <!-- Modules whose long tests compute much, or run the SIMD kernels, choose the optimizing one. -->
     <phenix.test.jit.long>${phenix.test.jit.simple}</phenix.test.jit.long>
     <phenix.test.pages></phenix.test.pages>
-    <phenix.test.flags>${phenix.test.jvmflags} ${phenix.test.timeout} ${phenix.test.pages} ${phenix.test.module.flags}</phenix.test.flags>
+    <phenix.test.flags>${phenix.test.jvmflags} -Dphenix.verification=${phenix.test.verification} ${phenix.test.timeout} ${phenix.test.pages} ${phenix.test.module.flags}</phenix.test.flags>
   </properties>
 
   <dependencyManagement>

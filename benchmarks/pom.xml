@@ -10,6 +10,7 @@
   <name>PhenixDB benchmarks</name>
   <properties>
     <phenix.test.all.long>true</phenix.test.all.long>
+    <phenix.test.verification>off</phenix.test.verification>
     <phenix.test.jit.long>${phenix.test.jit.optimizing}</phenix.test.jit.long>
     <!-- Peers are measured in their current versions, whichever the other modules use. -->
     <h2.version>2.6.260</h2.version>
