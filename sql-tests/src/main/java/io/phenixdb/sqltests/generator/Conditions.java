@@ -163,12 +163,26 @@ record Conditions(Grammar grammar, Draw draw) {
     return Sql.of("({} {} {})", pair.getFirst().sql(), operator, pair.getLast().sql()).or(Sql.TRUE);
   }
 
+  /** Compares a column with a function of the outer row. */
+  private Sql linkToFunction(Scope scope) {
+    Scope outer = scope.with(List.of()).failing(false);
+    for (Column own : draw.shuffled(scope.own())) {
+      if (own.isName() && grammar.values().call(own.type(), outer, 0) instanceof Sql call) {
+        return Sql.of("({} {} {})", own.sql(), operator(), call).or(Sql.TRUE);
+      }
+    }
+    return Sql.TRUE;
+  }
+
   /** A WHERE clause, or nothing. In a subquery it mostly reads the outer row. */
   Sql where(Scope scope) {
     List<Sql> terms = new ArrayList<>();
     if (!scope.outer().isEmpty()
         && draw.chance(scope.own().stream().anyMatch(Column::isRank) ? 40 : 70)) {
       terms.add(link(scope.own(), scope.outer(), false));
+    }
+    if (!scope.outer().isEmpty() && draw.chance(20)) {
+      terms.add(linkToFunction(scope));
     }
     scope.own().stream()
         .filter(column -> column.role() == Column.Role.PREDICATE && draw.chance(50))

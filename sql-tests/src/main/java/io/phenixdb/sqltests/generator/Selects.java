@@ -56,6 +56,19 @@ record Selects(Grammar grammar, Draw draw) {
     return new Relation(sql, items.stream().map(Column::type).toList(), true);
   }
 
+  /** Some rows of a table in an order, in parentheses. */
+  Relation sortedTable(Scope outer) {
+    Body body = filtered(grammar.sources().named(draw.of(grammar.schema().tables), outer), outer);
+    List<Column> items = draw.some(body.scope().own(), 2, 4);
+    Sql sql =
+        Sql.of(
+            "(SELECT {}{}{})",
+            Relation.items(items.stream().map(Column::sql).toList()),
+            body.sql(),
+            summaries().orderBy(sortKeys(body), body.scope()).optional());
+    return new Relation(sql, items.stream().map(Column::type).toList(), true);
+  }
+
   /** A subquery that has at most one row, unless the scope allows errors. */
   Sql scalar(Type type, Scope outer) {
     Sources.From from = grammar.sources().of(outer);

@@ -121,6 +121,9 @@ record Sources(Grammar grammar, Draw draw) {
       Relation copy = copies.any();
       return aliased(new Relation(Sql.of("({})", copy.sql()), copy.types()));
     }
+    if (!scope.outer().isEmpty() && draw.chance(15)) {
+      return aliased(grammar.selects().sortedTable(scope));
+    }
     if (draw.grows(30)) {
       return dependent(scope);
     }
