@@ -34,8 +34,8 @@ public enum Rule {
   FILTER_BELOW_LATERAL_JOIN(Need.REQUIRED),
   NEAREST_NEIGHBOR_JOIN,
   PER_ROW_JOIN,
-  LATERAL_ROLLUP,
-  DECORRELATION,
+  LATERAL_ROLLUP(Need.BASIC),
+  DECORRELATION(Need.BASIC),
 
   // Normalization
   COMMON_FACTOR,
@@ -87,11 +87,11 @@ public enum Rule {
   EAGER_AGGREGATION,
 
   // Lowering
-  KEY_LOOKUP,
-  KEY_LIST,
-  INDEX_SCAN,
+  KEY_LOOKUP(Need.BASIC),
+  KEY_LIST(Need.BASIC),
+  INDEX_SCAN(Need.BASIC),
   KEPT_EXPRESSION,
-  SKIP_BLOCKS,
+  SKIP_BLOCKS(Need.BASIC),
   INDEX_ORDER,
   INDEX_EXTREMES,
   LOOKUP_JOIN,
@@ -108,6 +108,8 @@ public enum Rule {
 
   private enum Need {
     OPTIONAL,
+    /** Optional, but {@code enable_rewrites = off} keeps it: plans would be quadratic without. */
+    BASIC,
     REQUIRED
   }
 
@@ -128,7 +130,7 @@ public enum Rule {
 
   /** Whether every query has a correct plan without it. */
   public boolean isOptional() {
-    return need == Need.OPTIONAL;
+    return need != Need.REQUIRED;
   }
 
   /** Whether it may run for the statement that this thread plans. */
@@ -137,7 +139,7 @@ public enum Rule {
       return true;
     }
     OptimizerSettings settings = Verification.settings();
-    return settings.rewrites() && mode(settings) != MODES - 1;
+    return (settings.rewrites() || need == Need.BASIC) && mode(settings) != MODES - 1;
   }
 
   /** Whether it is to run wherever it is valid, even if it is estimated to gain nothing. */
