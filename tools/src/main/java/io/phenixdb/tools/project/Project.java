@@ -112,9 +112,10 @@ public record Project(Path root, List<Module> modules) {
       return Objects.requireNonNull(values.get(key), key);
     }
 
+    /** Maven leaves the folders of resources relative to their module. */
     private List<Path> paths(String key) {
       return Stream.of(value(key).split(File.pathSeparator))
-          .map(path -> Path.of(path).normalize())
+          .map(path -> Path.of(value("folder")).resolve(path).normalize())
           .toList();
     }
 
