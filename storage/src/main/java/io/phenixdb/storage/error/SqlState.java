@@ -165,8 +165,11 @@ public enum SqlState {
     return code;
   }
 
-  /** Whether it is of class 22, which a value causes. */
-  public boolean isDataException() {
-    return code().startsWith("22");
+  /**
+   * Whether the values that an expression has met cause it: a data exception, or a subquery with
+   * too many rows. A plan that computes an expression before it is needed must not raise these.
+   */
+  public boolean isCausedByValues() {
+    return code().startsWith("22") || this == CARDINALITY_VIOLATION;
   }
 }

@@ -19,7 +19,7 @@ public record GuardOperator(Evaluator condition, Operator body, Operator fallbac
     try {
       return condition.value(context) instanceof Long truth && truth != 0;
     } catch (DatabaseException e) {
-      if (!e.state().isDataException()) {
+      if (!e.state().isCausedByValues()) {
         throw e;
       }
       return false; // The fallback raises it again if it needs the value.

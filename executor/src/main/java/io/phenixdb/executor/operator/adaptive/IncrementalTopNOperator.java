@@ -71,7 +71,7 @@ public record IncrementalTopNOperator(
       }
     } catch (DatabaseException e) {
       // A key may fail for a row that a join or a policy removes. Else the fallback fails too.
-      if (!e.state().isDataException()) {
+      if (!e.state().isCausedByValues()) {
         throw e;
       }
     } finally {

@@ -131,7 +131,7 @@ final class EdgeTests {
     try {
       open.forEach(tested -> accepted.put(tested, accepted(tested)));
     } catch (DatabaseException e) {
-      if (!e.state().code().startsWith("22")) {
+      if (!e.state().isCausedByValues()) {
         throw e;
       }
       accepted.clear(); // the condition fails for some edge, which paths perhaps never meet

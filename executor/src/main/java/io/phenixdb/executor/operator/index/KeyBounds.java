@@ -56,7 +56,7 @@ interface KeyBounds {
         return bounds.boxes(context);
       } catch (DatabaseException e) {
         // A DECIMAL refuses NaN and Infinity as not supported.
-        if (!e.state().isDataException() && e.state() != SqlState.FEATURE_NOT_SUPPORTED) {
+        if (!e.state().isCausedByValues() && e.state() != SqlState.FEATURE_NOT_SUPPORTED) {
           throw e;
         }
         return List.of(KeyBox.ALL);

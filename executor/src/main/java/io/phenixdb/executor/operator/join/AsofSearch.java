@@ -82,7 +82,7 @@ final class AsofSearch {
     try {
       return part.evaluate(rows, context);
     } catch (DatabaseException e) {
-      if (!e.state().code().startsWith("22")) {
+      if (!e.state().isCausedByValues()) {
         throw e;
       }
       return null;

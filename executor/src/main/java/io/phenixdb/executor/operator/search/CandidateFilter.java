@@ -285,7 +285,7 @@ public final class CandidateFilter {
       dictionary.catchUp(table(), context.statistics(plan), context);
       return byMembers(members, dictionary, beforeScan);
     } catch (DatabaseException e) {
-      if (!e.state().isDataException()) {
+      if (!e.state().isCausedByValues()) {
         throw e;
       }
       return null; // The value may be of a row that is deleted, or that another condition rejects.
