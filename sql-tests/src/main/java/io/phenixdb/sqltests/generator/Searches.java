@@ -39,8 +39,13 @@ record Searches(Grammar grammar, Draw draw) {
         ? List.of()
         : List.of(
             rank(
-                Sql.of("({} <-> {})", draw.of(vectors(left)), draw.of(vectors(right))),
+                Sql.of("({} <-> {})", draw.of(vectors(left)), withAnyType(draw.of(vectors(right)))),
                 Column.Role.DISTANCE));
+  }
+
+  /** A vector, whose type sometimes has no dimension. */
+  private Sql withAnyType(String vector) {
+    return Sql.of(draw.chance(25) ? "CAST({} AS VECTOR)" : "{}", vector);
   }
 
   /** The vector columns of the tables whose primary keys are among some columns. */
@@ -89,7 +94,8 @@ record Searches(Grammar grammar, Draw draw) {
     }
     Sql key = grammar.values().leaf(Type.INT, scope);
     return (draw.chance(50)
-            ? Sql.of("(SELECT q.e FROM {} AS q WHERE q.id = {})", table.name(), key)
+            ? Sql.of(
+                "(SELECT {} FROM {} AS q WHERE q.id = {})", withAnyType("q.e"), table.name(), key)
             : Sql.of("CAST(ARRAY[COALESCE({}, 0), 1] AS VECTOR(2))", key))
         .or(constant);
   }

@@ -18,7 +18,8 @@ record Selects(Grammar grammar, Draw draw) {
   /** A block with columns of the wanted types, or of any types if none are given. */
   Relation of(Scope outer, List<Type> wanted) {
     if (draw.chance(new Searches(grammar, draw).vectors(outer.outer()).isEmpty() ? 12 : 35)
-        && grammar.sources().searchable(outer.failing(false)) instanceof Sources.From searched) {
+        && grammar.sources().searchable(outer.failing(false)) instanceof Sources.From searched
+        && searched.columns().stream().anyMatch(Column::isRank)) {
       return search(filtered(searched, outer), wanted);
     }
     Sources.From from = grammar.sources().of(outer);
@@ -187,8 +188,14 @@ record Selects(Grammar grammar, Draw draw) {
     List<Column> first =
         !ranks.isEmpty() && draw.chance(70)
             ? ranks
-            : !unique.isEmpty() && draw.chance(35) ? unique : columns;
-    return Scope.concat(List.of(draw.of(first)), draw.some(columns, 0, draw.chance(50) ? 0 : 2));
+            : !unique.isEmpty() && draw.chance(45) ? unique : columns;
+    // After a unique column, further keys matter only where a join repeats its rows.
+    boolean repeated =
+        first.equals(unique)
+            && unique.stream().filter(each -> each.link().endsWith(".id")).count() > 1;
+    List<Column> further =
+        repeated ? draw.some(columns, 1, 3) : draw.some(columns, 0, draw.chance(50) ? 0 : 2);
+    return Scope.concat(List.of(draw.of(first)), further);
   }
 
   private Relation finished(Body body, List<Column> items) {

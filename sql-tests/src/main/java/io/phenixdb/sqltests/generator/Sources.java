@@ -31,10 +31,30 @@ record Sources(Grammar grammar, Draw draw) {
         draw.shuffled(Scope.concat(grammar.schema().tables, grammar.schema().views))) {
       From from = named(table, scope);
       if (from.columns().stream().anyMatch(Column::isRank)) {
-        return draw.grows(25) ? joined(from, scope) : from;
+        return draw.grows(25)
+            ? joined(from, scope)
+            : draw.grows(12) ? withQueryRow(table, scope) : from;
       }
     }
     return null;
+  }
+
+  /** A table, joined to the row of it that gives the vector to search by, if it has vectors. */
+  private From withQueryRow(Table table, Scope scope) {
+    From rows = named(table, scope);
+    From query = named(table, scope);
+    Column key = query.columns().getFirst();
+    Sql link =
+        draw.sometimes(
+            60,
+            () ->
+                Sql.of(
+                    " AND {}", grammar.conditions().link(rows.columns(), query.columns(), false)));
+    From both =
+        join(rows, "JOIN", query, Sql.of("{} = {}{}", key.sql(), key.type().literal(draw), link));
+    List<Column> ranks = new Searches(grammar, draw).between(rows.columns(), query.columns());
+    List<Column> others = both.columns().stream().filter(column -> !column.isRank()).toList();
+    return ranks.isEmpty() ? both : new From(both.sql(), Scope.concat(others, ranks), false);
   }
 
   private From joined(From left, Scope scope) {
@@ -65,14 +85,6 @@ record Sources(Grammar grammar, Draw draw) {
                         ? conditions.link(left.columns(), right.columns(), full)
                         : conditions.of(both, 1)));
     List<Column> ranks = new Searches(grammar, draw).between(left.columns(), right.columns());
-    if (!ranks.isEmpty() && !full && draw.chance(40)) {
-      // One row gives the vector to search by.
-      link =
-          Sql.of(
-              "{} = {}",
-              right.columns().getFirst().sql(),
-              right.columns().getFirst().type().literal(draw));
-    }
     From ranked = new From(right.sql(), Scope.concat(right.columns(), ranks), false);
     return join(left, kind, ranked, Sql.of("{}{}", link, more));
   }
