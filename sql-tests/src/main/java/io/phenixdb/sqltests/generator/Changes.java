@@ -11,7 +11,15 @@ record Changes(Grammar grammar, Draw draw) {
   Sql any() {
     Table table = draw.of(grammar.schema().tables);
     // Only PostgreSQL judges triggers, and it cannot know the answers that SQL leaves open.
-    return table.has(Table.Trait.TRIGGER) ? draw.withoutSubqueries(() -> of(table)) : of(table);
+    return reachesTrigger(table) ? draw.withoutSubqueries(() -> of(table)) : of(table);
+  }
+
+  /** Whether a table has a trigger, or one that a referential action of it can change. */
+  private boolean reachesTrigger(Table table) {
+    return table.has(Table.Trait.TRIGGER)
+        || grammar.schema().tables.stream()
+            .filter(child -> child.fields().stream().anyMatch(field -> field.refersTo(table)))
+            .anyMatch(this::reachesTrigger);
   }
 
   private Sql of(Table table) {

@@ -13,6 +13,8 @@ record Column(Sql sql, Type type, String link, Role role) {
     KEY,
     /** An aggregate, a window function or another expression. Subqueries must not read it. */
     COMPUTED,
+    /** An expression that fails for the rows that a policy hides. */
+    SECRET,
     /** The condition of a partial index. */
     PREDICATE,
     /** A distance, whose smallest values an index can find. */

@@ -141,15 +141,15 @@ record Conditions(Grammar grammar, Draw draw) {
             .filter(pair -> pair.stream().noneMatch(Column::isRank))
             .filter(pair -> pair.getFirst().type().isComparableWith(pair.getLast().type()))
             .toList();
+    boolean hasSecret = pairs.stream().anyMatch(Conditions::readsSecret);
     List<List<Column>> preferred =
         pairs.stream()
             .filter(
-                draw.chance(70)
-                    ? pair ->
-                        !pair.getFirst().link().isEmpty()
-                            && pair.getFirst().link().equals(pair.getLast().link())
-                    : pair ->
-                        pair.getFirst().type() != Type.INT && pair.getLast().type() != Type.INT)
+                hasSecret && draw.chance(35)
+                    ? Conditions::readsSecret
+                    : draw.chance(70)
+                        ? Conditions::isReference
+                        : pair -> pair.stream().noneMatch(each -> each.type() == Type.INT))
             .toList();
     if (pairs.isEmpty()) {
       return Sql.TRUE;
@@ -161,6 +161,15 @@ record Conditions(Grammar grammar, Draw draw) {
             ? "="
             : draw.chance(25) ? "IS NOT DISTINCT FROM" : operator();
     return Sql.of("({} {} {})", pair.getFirst().sql(), operator, pair.getLast().sql()).or(Sql.TRUE);
+  }
+
+  private static boolean readsSecret(List<Column> pair) {
+    return pair.stream().anyMatch(each -> each.role() == Column.Role.SECRET);
+  }
+
+  private static boolean isReference(List<Column> pair) {
+    return !pair.getFirst().link().isEmpty()
+        && pair.getFirst().link().equals(pair.getLast().link());
   }
 
   /** Compares a column with a function of the outer row. */

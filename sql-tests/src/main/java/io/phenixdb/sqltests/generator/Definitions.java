@@ -61,8 +61,8 @@ final class Definitions {
     String name = table.name();
     draw.times(0, 4, () -> index(table))
         .forEach(index -> addOwn("CREATE INDEX ON {} {}", name, index));
-    table.fields().stream()
-        .filter(field -> !field.unique() && !field.link().isEmpty() && draw.chance(50))
+    table.references().stream()
+        .filter(_ -> draw.chance(60))
         .forEach(field -> addOwn("CREATE INDEX ON {} ({})", name, field.name()));
     if (table.has(Table.Trait.VECTORS)) {
       draw.some(List.of("EUCLIDEAN", "DOT"), 0, 2)

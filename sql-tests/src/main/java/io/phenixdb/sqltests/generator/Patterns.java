@@ -148,7 +148,7 @@ record Patterns(Grammar grammar, Draw draw) {
     List<Column> ends = Scope.concat(vertices().columns("vx"), vertices().columns("vy"));
     Sql onEdge = condition(25, edges().columns("ve"), Scope.EMPTY);
     Sql onStep =
-        draw.chance(20)
+        draw.chance(30)
             ? grammar.conditions().link(vertices().columns("vx"), vertices().columns("vy"), false)
             : condition(25, ends, Scope.EMPTY);
     Sql arrow = Sql.of(hop.arrow(), Sql.of("ve{}", where(onEdge)));

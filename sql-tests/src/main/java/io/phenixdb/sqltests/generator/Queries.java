@@ -106,7 +106,7 @@ record Queries(Grammar grammar, Draw draw) {
       previous = Table.of(draw.alias("w"), List.of(Type.INT, Type.INT));
       header = Sql.of("WITH {} AS (SELECT * FROM {}) ", previous.name(), name);
       scope = scope.naming(previous);
-      draw.allow(1);
+      draw.allow(2);
     }
     List<Column> columns = previous.columns("p");
     Sql join = Sql.NOTHING;

@@ -185,17 +185,17 @@ record Selects(Grammar grammar, Draw draw) {
     List<Column> columns = body.scope().own();
     List<Column> ranks = columns.stream().filter(Column::isRank).toList();
     List<Column> unique = columns.stream().filter(each -> each.role() == Column.Role.KEY).toList();
-    List<Column> first =
-        !ranks.isEmpty() && draw.chance(70)
-            ? ranks
-            : !unique.isEmpty() && draw.chance(45) ? unique : columns;
+    if (!ranks.isEmpty() && draw.chance(70)) {
+      return Scope.concat(List.of(draw.of(ranks)), draw.some(columns, 0, draw.of(List.of(0, 2))));
+    }
     // After a unique column, further keys matter only where a join repeats its rows.
-    boolean repeated =
-        first.equals(unique)
-            && unique.stream().filter(each -> each.link().endsWith(".id")).count() > 1;
-    List<Column> further =
-        repeated ? draw.some(columns, 1, 3) : draw.some(columns, 0, draw.chance(50) ? 0 : 2);
-    return Scope.concat(List.of(draw.of(first)), further);
+    if (unique.stream().filter(each -> each.link().endsWith(".id")).count() > 1
+        && draw.chance(60)) {
+      return Scope.concat(
+          List.of(draw.chance(60) ? unique.getFirst() : draw.of(unique)), draw.some(columns, 1, 3));
+    }
+    Column first = draw.of(!unique.isEmpty() && draw.chance(35) ? unique : columns);
+    return Scope.concat(List.of(first), draw.some(columns, 0, draw.of(List.of(0, 2))));
   }
 
   private Relation finished(Body body, List<Column> items) {
@@ -208,7 +208,7 @@ record Selects(Grammar grammar, Draw draw) {
     if (body.sorted() && draw.chance(50)) {
       return new Relation(Sql.of("SELECT {}{}{}", list, body.sql(), limit(60)), types, true);
     }
-    if (draw.chance(45)) {
+    if (draw.chance(body.scope().outer().isEmpty() ? 30 : 45)) {
       return new Relation(Sql.of("SELECT {}{}{}", list, body.sql(), limit(8)), types);
     }
     List<Column> keys = sortKeys(body);

@@ -16,13 +16,37 @@ record Sources(Grammar grammar, Draw draw) {
 
   From of(Scope outer) {
     Scope scope = outer.failing(false);
-    From from = single(scope);
+    From from = scope.named().isEmpty() && draw.grows(12) ? related(scope) : single(scope);
     for (int tables = 1;
         tables < 4 && !(from.sorted() && draw.chance(60)) && draw.grows(40);
         tables++) {
       from = joined(from, scope);
     }
     return from;
+  }
+
+  /** A table and one that refers to it, in either order. */
+  From related(Scope scope) {
+    List<Table> tables = grammar.schema().tables;
+    Table child = draw.of(tables.subList(1, tables.size()));
+    Table.Field reference = draw.of(child.references());
+    Table parent = tables.stream().filter(reference::refersTo).findFirst().orElseThrow();
+    List<From> sides = List.of(named(parent, scope), named(child, scope));
+    List<Sql> keys =
+        sides.stream()
+            .map(side ->
+                draw.of(
+                        side.columns().stream()
+                            .filter(each -> each.link().equals(reference.link()))
+                            .toList())
+                    .sql())
+            .toList();
+    List<From> written = draw.chance(70) ? sides : sides.reversed();
+    return join(
+        written.getFirst(),
+        draw.of("JOIN", "JOIN", "LEFT JOIN"),
+        written.getLast(),
+        Sql.of("{} = {}", keys.getFirst(), keys.getLast()));
   }
 
   /** A table with a distance or a score, which is sometimes joined. Null if there is none. */
@@ -126,17 +150,21 @@ record Sources(Grammar grammar, Draw draw) {
   }
 
   private From single(Scope scope) {
-    if (!scope.named().isEmpty() && draw.chance(55)) {
-      return named(draw.chance(70) ? scope.named().getLast() : draw.of(scope.named()), scope);
+    if (!scope.named().isEmpty() && draw.chance(70)) {
+      return named(draw.chance(80) ? scope.named().getLast() : draw.of(scope.named()), scope);
     }
     if (grammar.schema().copies instanceof Copies copies && draw.chance(25)) {
       Relation copy = copies.any();
       return aliased(new Relation(Sql.of("({})", copy.sql()), copy.types()));
     }
-    if (!scope.outer().isEmpty() && draw.chance(15)) {
+    if (!scope.outer().isEmpty() && draw.chance(25)) {
       return aliased(grammar.selects().sortedTable(scope));
     }
-    if (draw.grows(30)) {
+    if (grammar.schema().hasGraph && draw.grows(8)) {
+      Relation pattern = new Patterns(grammar, draw).of(scope);
+      return aliased(new Relation(Sql.of("({})", pattern.sql()), pattern.types()));
+    }
+    if (draw.grows(25)) {
       return dependent(scope);
     }
     List<Table> views = grammar.schema().views;

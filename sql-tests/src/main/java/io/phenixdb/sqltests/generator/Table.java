@@ -21,6 +21,10 @@ record Table(String name, List<Field> fields, Set<Trait> traits) {
     Field(String name, Type type) {
       this(name, type, "", false);
     }
+
+    boolean refersTo(Table table) {
+      return !unique && link.startsWith(table.name + ".");
+    }
   }
 
   /** What a table has besides its fields. */
@@ -46,6 +50,11 @@ record Table(String name, List<Field> fields, Set<Trait> traits) {
         Set.of());
   }
 
+  /** The columns whose values come from a key of another table. */
+  List<Field> references() {
+    return fields.stream().filter(field -> !field.unique() && !field.link().isEmpty()).toList();
+  }
+
   boolean has(Trait trait) {
     return traits.contains(trait);
   }
@@ -68,7 +77,8 @@ record Table(String name, List<Field> fields, Set<Trait> traits) {
               field.unique() ? Column.Role.KEY : Column.Role.PLAIN));
     }
     if (has(Trait.POLICY)) {
-      columns.add(Column.computed(Sql.of("CAST({}.secret AS INT)", alias), Type.INT));
+      columns.add(
+          new Column(Sql.of("CAST({}.secret AS INT)", alias), Type.INT, "", Column.Role.SECRET));
     }
     return columns;
   }

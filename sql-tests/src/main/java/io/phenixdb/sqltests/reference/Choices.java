@@ -43,6 +43,11 @@ final class Choices {
     return made.get(next++).taken();
   }
 
+  /** False at first, and then true. */
+  boolean either() {
+    return pick(2) == 1;
+  }
+
   Row oneOf(List<Row> rows) {
     List<Row> different = rows.stream().distinct().toList();
     return different.get(pick(different.size()));

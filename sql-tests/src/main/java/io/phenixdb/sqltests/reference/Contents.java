@@ -28,6 +28,7 @@ import org.jspecify.annotations.Nullable;
 final class Contents {
   private final Tables tables;
   private final Scalars scalars;
+  private final Choices choices;
 
   /** By table, and then by row id. */
   private final Map<TableDefinition, Map<Long, Row>> changed = new LinkedHashMap<>();
@@ -43,6 +44,7 @@ final class Contents {
   Contents(Evaluation evaluation) {
     this.tables = evaluation.tables();
     this.scalars = evaluation.scalars();
+    this.choices = evaluation.choices();
   }
 
   Map<TableDefinition, Map<Long, Row>> changed() {
@@ -95,18 +97,35 @@ final class Contents {
 
   /** The ids of the rows that have the same key as a row. */
   List<Long> holders(TableDefinition table, KeyDefinition key, Row row) {
+    return of(table).entrySet().stream()
+        .filter(other -> collide(table, key, row, other.getValue()))
+        .map(Map.Entry::getKey)
+        .toList();
+  }
+
+  private boolean collide(TableDefinition table, KeyDefinition key, Row row, Row other) {
     Row wanted = row.select(key.columns());
-    List<DataType> types = key.columns().stream().map(Tables.typesOf(table)::get).toList();
-    return wanted.hasNull() && (!key.nullsNotDistinct() || key.companion())
-        ? List.of()
-        : of(table).entrySet().stream()
-            .filter(other -> scalars.same(types, wanted, other.getValue().select(key.columns())))
-            .map(Map.Entry::getKey)
-            .toList();
+    return (!wanted.hasNull() || (key.nullsNotDistinct() && !key.companion()))
+        && scalars.same(types(table, key.columns()), wanted, other.select(key.columns()));
+  }
+
+  /** Whether an update gives its row a key that another updated row had. */
+  private boolean takesKey(Change change) {
+    TableDefinition table = change.table();
+    return change.after() instanceof Row after
+        && changes.stream()
+            .filter(other ->
+                other.table().equals(table) && other.id() != change.id() && other.after() != null)
+            .anyMatch(other ->
+                table.keys().stream().anyMatch(key -> collide(table, key, after, other.before())));
   }
 
   /** Runs the referential actions, and then checks the constraints of all changed tables. */
   void finish() {
+    // As in PostgreSQL, the order of the rows decides whether the other row has given it up yet.
+    if (changes.stream().anyMatch(this::takesKey) && choices.either()) {
+      throw new Violation(SqlState.UNIQUE_VIOLATION, "a key that another updated row had");
+    }
     while (!changes.isEmpty()) {
       Change change = changes.remove();
       for (TableDefinition child : tables.catalog().tables().values()) {
