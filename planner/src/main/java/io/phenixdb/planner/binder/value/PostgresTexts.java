@@ -79,7 +79,8 @@ final class PostgresTexts {
   /**
    * A call of a function that writes its arguments, with the client's texts for those that differ.
    */
-  static Call written(Coercion coercion, Call call) {
+  static Call written(Coercion coercion, Call given) {
+    Call call = OF_TEXTS.contains(given.name()) ? withObjectNames(coercion, given) : given;
     boolean texts = coercion.dialect().isPostgres() && OF_TEXTS.contains(call.name());
     if (call.name().equals("ARRAY_TO_STRING") && call.size() > 0) {
       return joined(coercion, call);
@@ -94,6 +95,16 @@ final class PostgresTexts {
     // A separator or a format is an ordinary text argument.
     int first = texts && !call.name().equals("CONCAT") ? Math.min(1, arguments.size()) : 0;
     arguments.subList(first, arguments.size()).replaceAll(value -> written(coercion, value, texts));
+    return new Call(call.name(), arguments, call.place());
+  }
+
+  /** In every dialect, an object identifier is written as its name. */
+  private static Call withObjectNames(Coercion coercion, Call call) {
+    List<RexNode> arguments = new ArrayList<>(call.arguments());
+    arguments.replaceAll(value ->
+        ObjectNames.isShownAsText(value.getType())
+            ? coercion.convert(value, DataType.VARCHAR)
+            : value);
     return new Call(call.name(), arguments, call.place());
   }
 
