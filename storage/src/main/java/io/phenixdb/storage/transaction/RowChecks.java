@@ -12,8 +12,8 @@ import io.phenixdb.storage.column.batch.VectorColumn;
 import io.phenixdb.storage.column.type.DataType;
 import io.phenixdb.storage.column.type.Layout;
 import io.phenixdb.storage.column.type.TypeKind;
+import io.phenixdb.storage.engine.NotNullCheck;
 import io.phenixdb.storage.error.DatabaseException;
-import io.phenixdb.storage.error.ErrorSubject;
 import io.phenixdb.storage.error.SqlState;
 
 /** Checks of rows on their own: columns, NULLs, lengths, vectors, size. Stateless. */
@@ -67,22 +67,7 @@ final class RowChecks {
           SqlState.DATATYPE_MISMATCH,
           "column " + definition.name() + " is " + type + ", but the value is " + column.type());
     }
-    if (!definition.nullable() && column.mayHaveNulls()) {
-      for (int row = 0; row < column.size(); row++) {
-        if (column.isNull(row)) {
-          throw new DatabaseException(
-                  SqlState.NOT_NULL_VIOLATION,
-                  "column "
-                      + definition.name()
-                      + " of table "
-                      + table.name()
-                      + " cannot be NULL; give it a value")
-              .about(
-                  new ErrorSubject(
-                      table.name().schema(), table.name().name(), definition.name(), ""));
-        }
-      }
-    }
+    NotNullCheck.check(table, definition, column);
     if (column instanceof VectorColumn vectors) {
       checkVectors(definition, vectors);
     } else if (column instanceof BytesColumn bytes && type.precision() != DataType.UNBOUNDED) {

@@ -5,6 +5,7 @@ import io.phenixdb.executor.operator.ExecutionContext;
 import io.phenixdb.executor.operator.Triggers;
 import io.phenixdb.storage.catalog.TableDefinition;
 import io.phenixdb.storage.column.batch.Batch;
+import io.phenixdb.storage.engine.NotNullCheck;
 import io.phenixdb.storage.error.DatabaseException;
 import java.util.ArrayList;
 import java.util.BitSet;
@@ -38,6 +39,7 @@ final class DeferredWriter implements RowWriter, AutoCloseable {
 
   @Override
   public long[] insert(TableDefinition table, Batch rows) {
+    checkNotNull(table, rows);
     changes.add(() -> transaction.insert(table, rows));
     return NONE;
   }
@@ -50,8 +52,16 @@ final class DeferredWriter implements RowWriter, AutoCloseable {
 
   @Override
   public long[] update(TableDefinition table, long[] rowIds, Batch rows, @Nullable BitSet changed) {
+    checkNotNull(table, rows);
     changes.add(() -> transaction.update(table, rowIds, rows, changed));
     return rowIds;
+  }
+
+  /** Later parts read the rows before they are written, and rely on NOT NULL. */
+  private static void checkNotNull(TableDefinition table, Batch rows) {
+    for (int i = 0; i < rows.width(); i++) {
+      NotNullCheck.check(table, table.columns().get(i), rows.column(i));
+    }
   }
 
   @Override
