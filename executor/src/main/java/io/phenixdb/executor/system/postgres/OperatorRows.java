@@ -100,7 +100,7 @@ final class OperatorRows {
   private static boolean isCompared(PostgresType type) {
     return switch (type) {
       case CHAR, UNKNOWN, ACLITEM, RECORD, VOID, TRIGGER, PG_NODE_TREE, JSON, XID, VARCHAR -> false;
-      case INT2VECTOR, OIDVECTOR -> false;
+      case INT2VECTOR, OIDVECTOR, LINE, LSEG, BOX, PATH, CIRCLE -> false;
       default -> !type.isReference();
     };
   }

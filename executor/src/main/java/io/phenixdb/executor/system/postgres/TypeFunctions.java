@@ -2,8 +2,11 @@ package io.phenixdb.executor.system.postgres;
 
 import io.phenixdb.planner.catalog.system.ObjectIds;
 import io.phenixdb.planner.catalog.system.PostgresType;
+import io.phenixdb.planner.catalog.system.PseudoType;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -13,28 +16,77 @@ import org.jspecify.annotations.Nullable;
 final class TypeFunctions {
   private static final String ARRAY = "array_";
 
+  private static final List<Long> TYPE_AND_MODIFIER =
+      List.of(PostgresType.OID.oid(), PostgresType.INT4.oid());
   private static final Map<String, Long> BY_NAME = new HashMap<>();
-  private static final Map<Long, String> BY_OID = new HashMap<>();
+  private static final Map<Long, Signature> BY_OID = new HashMap<>();
 
   static {
     NamedIds ids = new NamedIds();
     for (PostgresType type : PostgresType.values()) {
-      addAll(prefix(type), ids);
+      addAll(prefix(type), type.oid(), details(type), ids);
     }
-    for (String prefix : new String[] {ARRAY, "enum_", "domain_"}) {
-      addAll(prefix, ids);
+    addAll(ARRAY, PseudoType.ANYARRAY.oid(), TYPE_AND_MODIFIER, ids);
+    addAll("enum_", PseudoType.ANYENUM.oid(), List.of(PostgresType.OID.oid()), ids);
+    addAll("domain_", PseudoType.ANY.oid(), TYPE_AND_MODIFIER, ids);
+    for (PseudoType type : PseudoType.values()) {
+      for (Use use : List.of(Use.INPUT, Use.OUTPUT)) {
+        add(signature(type.typeName() + "_", use, type.oid(), List.of()), ids);
+      }
     }
   }
 
+  /** A function's name, and the OIDs of its types. */
+  private record Signature(String name, List<Long> arguments, long result) {}
+
   private TypeFunctions() {}
 
-  private static void addAll(String prefix, NamedIds ids) {
+  private static void addAll(String prefix, long type, List<Long> details, NamedIds ids) {
     for (Use use : Use.values()) {
-      String name = prefix + use.suffix;
-      long oid = ids.of(ObjectIds.FIRST_OWN, name);
-      BY_NAME.put(name, oid);
-      BY_OID.put(oid, name);
+      add(signature(prefix, use, type, details), ids);
     }
+  }
+
+  private static void add(Signature function, NamedIds ids) {
+    long oid = ids.of(ObjectIds.FIRST_OWN, function.name());
+    BY_NAME.put(function.name(), oid);
+    BY_OID.put(oid, function);
+  }
+
+  private static Signature signature(String prefix, Use use, long type, List<Long> details) {
+    String name = prefix + use.suffix;
+    return switch (use) {
+      case INPUT -> new Signature(name, arguments(PseudoType.CSTRING, details), type);
+      case RECEIVE -> new Signature(name, arguments(PseudoType.INTERNAL, details), type);
+      case OUTPUT -> new Signature(name, List.of(type), PseudoType.CSTRING.oid());
+      case SEND -> new Signature(name, List.of(type), PostgresType.BYTEA.oid());
+    };
+  }
+
+  private static List<Long> arguments(PseudoType source, List<Long> details) {
+    return Stream.concat(Stream.of(source.oid()), details.stream()).toList();
+  }
+
+  /** The types of the arguments that follow the source of a value that is read. */
+  private static List<Long> details(PostgresType type) {
+    return switch (type) {
+      case BPCHAR,
+          VARCHAR,
+          TIME,
+          TIMETZ,
+          TIMESTAMP,
+          TIMESTAMPTZ,
+          INTERVAL,
+          BIT,
+          VARBIT,
+          NUMERIC,
+          RECORD,
+          VECTOR,
+          HALFVEC,
+          SPARSEVEC ->
+          TYPE_AND_MODIFIER;
+      default -> List.of();
+    };
   }
 
   /** What a function does with values. */
@@ -79,6 +131,10 @@ final class TypeFunctions {
     return BY_NAME.getOrDefault(prefix(type) + use.suffix, 0L);
   }
 
+  static long of(PseudoType type, Use use) {
+    return BY_NAME.getOrDefault(type.typeName() + "_" + use.suffix, 0L);
+  }
+
   static long ofArrays(Use use) {
     return BY_NAME.getOrDefault(ARRAY + use.suffix, 0L);
   }
@@ -91,9 +147,38 @@ final class TypeFunctions {
     return BY_NAME.getOrDefault("domain_" + use.suffix, 0L);
   }
 
-  /** All of them by OID. */
-  static Map<Long, String> all() {
-    return BY_OID;
+  /** Adds their rows of pg_proc. */
+  static void addTo(CatalogRows rows) {
+    BY_OID.forEach((oid, function) ->
+        rows.add(
+            "oid",
+            oid,
+            "proname",
+            function.name(),
+            "pronamespace",
+            11,
+            "proowner",
+            10,
+            "prolang",
+            12,
+            "procost",
+            1,
+            "prokind",
+            'f',
+            "proisstrict",
+            true,
+            "provolatile",
+            'i',
+            "proparallel",
+            's',
+            "pronargs",
+            function.arguments().size(),
+            "prorettype",
+            function.result(),
+            "proargtypes",
+            function.arguments(),
+            "prosrc",
+            function.name()));
   }
 
   static @Nullable Long oid(String name) {
@@ -101,6 +186,6 @@ final class TypeFunctions {
   }
 
   static @Nullable String name(long oid) {
-    return BY_OID.get(oid);
+    return BY_OID.get(oid) instanceof Signature function ? function.name() : null;
   }
 }

@@ -2,6 +2,7 @@ package io.phenixdb.executor.system.postgres;
 
 import io.phenixdb.planner.catalog.system.ObjectIds;
 import io.phenixdb.planner.catalog.system.PostgresType;
+import io.phenixdb.planner.catalog.system.PseudoType;
 import io.phenixdb.storage.catalog.QualifiedName;
 import io.phenixdb.storage.catalog.TypeDefinition;
 import java.util.Arrays;
@@ -62,6 +63,9 @@ final class TypeNames {
     if (known != null) {
       return known.text(modifier);
     }
+    if (PseudoType.of(oid) instanceof PseudoType pseudo) {
+      return pseudo.sqlName();
+    }
     PostgresType element = BY_ARRAY.get(oid);
     if (element != null) {
       return element.text(modifier) + "[]";
@@ -95,7 +99,7 @@ final class TypeNames {
     Matcher array = ARRAY.matcher(name);
     if (array.matches()) {
       Long element = find(array.group(1));
-      return element == null ? null : arrayOf(element);
+      return element == null || PseudoType.of(element) != null ? null : arrayOf(element);
     }
     List<String> parts = ObjectNames.parts(name);
     TypeDefinition type = ObjectNames.find(parts, schemas, objects.catalog()::type);
@@ -114,6 +118,9 @@ final class TypeNames {
     if (ObjectNames.find(parts, schemas, objects::relation) instanceof Relation relation
         && relation.hasRows()) {
       return relation.typeOid();
+    }
+    if (PseudoType.named(last) instanceof PseudoType pseudo) {
+      return pseudo.oid();
     }
     return last.startsWith("_") ? find(last.substring(1) + "[]") : null;
   }

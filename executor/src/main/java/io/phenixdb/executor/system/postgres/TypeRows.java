@@ -5,6 +5,7 @@ import io.phenixdb.executor.value.codec.ArrayText;
 import io.phenixdb.planner.catalog.system.BuiltInCollations;
 import io.phenixdb.planner.catalog.system.ObjectIds;
 import io.phenixdb.planner.catalog.system.PostgresType;
+import io.phenixdb.planner.catalog.system.PseudoType;
 import io.phenixdb.storage.catalog.Catalog;
 import io.phenixdb.storage.catalog.Collation;
 import io.phenixdb.storage.catalog.FunctionDefinition;
@@ -74,6 +75,44 @@ final class TypeRows {
         array(rows, type.arrayOid(), "_" + type.typeName(), schemaOf(type), type.oid());
       }
     }
+    for (PseudoType type : PseudoType.values()) {
+      pseudo(rows, type);
+    }
+  }
+
+  private static void pseudo(CatalogRows rows, PseudoType type) {
+    int length = type.lengthBytes();
+    rows.add(
+        "oid",
+        type.oid(),
+        "typname",
+        type.typeName(),
+        "typnamespace",
+        11,
+        "typowner",
+        10,
+        "typlen",
+        length,
+        "typbyval",
+        length > 0,
+        "typtype",
+        'p',
+        "typcategory",
+        'P',
+        "typisdefined",
+        true,
+        "typdelim",
+        ',',
+        "typinput",
+        TypeFunctions.of(type, Use.INPUT),
+        "typoutput",
+        TypeFunctions.of(type, Use.OUTPUT),
+        "typalign",
+        length == 4 ? 'i' : length == -2 ? 'c' : 'd',
+        "typstorage",
+        length == -1 ? 'x' : 'p',
+        "typtypmod",
+        -1);
   }
 
   void types(CatalogRows rows) {
@@ -472,33 +511,7 @@ final class TypeRows {
     if (!rows.wanted().hasBuiltIns()) {
       return;
     }
-    TypeFunctions.all()
-        .forEach((oid, name) ->
-            rows.add(
-                "oid",
-                oid,
-                "proname",
-                name,
-                "pronamespace",
-                11,
-                "proowner",
-                10,
-                "prolang",
-                12,
-                "procost",
-                1,
-                "prokind",
-                'f',
-                "proisstrict",
-                true,
-                "provolatile",
-                'i',
-                "proparallel",
-                's',
-                "proargtypes",
-                List.of(),
-                "prosrc",
-                name));
+    TypeFunctions.addTo(rows);
   }
 
   void aggregates(CatalogRows rows) {

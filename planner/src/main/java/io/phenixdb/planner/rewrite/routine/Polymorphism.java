@@ -1,5 +1,6 @@
 package io.phenixdb.planner.rewrite.routine;
 
+import io.phenixdb.planner.catalog.system.PseudoType;
 import io.phenixdb.planner.logical.type.WiderTypes;
 import io.phenixdb.planner.syntax.error.StatementErrors;
 import io.phenixdb.planner.syntax.stored.StoredExpression;
@@ -28,25 +29,13 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Polymorphism {
 
-  private static final Map<String, Long> OIDS =
-      Map.ofEntries(
-          Map.entry("anyelement", 2283L),
-          Map.entry("anyarray", 2277L),
-          Map.entry("anynonarray", 2776L),
-          Map.entry("anyenum", 3500L),
-          Map.entry("anyrange", 3831L),
-          Map.entry("anymultirange", 4537L),
-          Map.entry("anycompatible", 5077L),
-          Map.entry("anycompatiblearray", 5078L),
-          Map.entry("anycompatiblenonarray", 5079L),
-          Map.entry("anycompatiblerange", 5080L),
-          Map.entry("anycompatiblemultirange", 4538L));
-
   private Polymorphism() {}
 
   /** PostgreSQL's OID of a polymorphic type; null for any other type. */
   public static @Nullable Long oid(String type) {
-    return OIDS.get(type.toLowerCase(Locale.ROOT));
+    return PseudoType.named(type) instanceof PseudoType known && known.isPolymorphic()
+        ? known.oid()
+        : null;
   }
 
   /** Whether the text of a type names a polymorphic one. */
