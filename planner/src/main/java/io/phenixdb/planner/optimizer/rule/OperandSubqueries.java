@@ -54,7 +54,7 @@ final class OperandSubqueries extends RelHomogeneousShuttle {
     }
     RelNode filtered =
         LogicalFilter.create(
-            operands.computed(filter.getVariablesSet()),
+            project(operands.computed(filter.getVariablesSet())),
             condition,
             ImmutableSet.copyOf(filter.getVariablesSet()));
     List<RexNode> columns = new ArrayList<>();
@@ -71,7 +71,7 @@ final class OperandSubqueries extends RelHomogeneousShuttle {
     return operands.taken.isEmpty()
         ? project
         : LogicalProject.create(
-            operands.computed(project.getVariablesSet()),
+            project(operands.computed(project.getVariablesSet())),
             project.getHints(),
             columns,
             project.getRowType(),
@@ -121,7 +121,7 @@ final class OperandSubqueries extends RelHomogeneousShuttle {
     }
 
     /** The input with the operands behind its columns, which have a variable of their own. */
-    RelNode computed(Set<CorrelationId> variables) {
+    Project computed(Set<CorrelationId> variables) {
       List<RexNode> columns = new ArrayList<>(builder.identityProjects(input.getRowType()));
       List<String> names = new ArrayList<>(input.getRowType().getFieldNames());
       for (int i = 0; i < taken.size(); i++) {
