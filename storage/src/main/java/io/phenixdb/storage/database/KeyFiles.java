@@ -1,6 +1,7 @@
 package io.phenixdb.storage.database;
 
 import io.phenixdb.storage.error.DatabaseException;
+import io.phenixdb.storage.index.key.KeyEncoder;
 import io.phenixdb.storage.index.key.KeyRuns;
 import io.phenixdb.storage.index.key.MappedRun;
 import io.phenixdb.storage.log.manifest.DurableFiles;
@@ -155,7 +156,10 @@ final class KeyFiles implements SavedKeys {
 
   private static List<String> types(StoredIndex index) {
     String suffix = index.columns().isInterval() ? " (interval)" : "";
-    return index.columns().types().stream().map(type -> type + suffix).toList();
+    // Earlier releases kept the spelling of the numbers in JSON.
+    return index.columns().types().stream()
+        .map(type -> type + (KeyEncoder.preservesOrder(type) ? "" : " (by value)") + suffix)
+        .toList();
   }
 
   private long frozenBelow(long tableId) {

@@ -1,7 +1,6 @@
 package io.phenixdb.executor.function.json;
 
 import io.phenixdb.executor.function.RowFunction;
-import io.phenixdb.executor.value.codec.CanonicalJson;
 import io.phenixdb.planner.catalog.builtin.JsonFunction;
 
 /**
@@ -61,8 +60,6 @@ public final class JsonFunctions {
               (row, out) ->
                   out.appendLong(JsonAccess.names(args, row).contains(args.string(1, row)) ? 1 : 0);
       case JSON_TERMS -> JsonTerms::ofValue;
-      case JSONB_KEY ->
-          args -> (row, out) -> out.appendString(CanonicalJson.of(args.string(0, row)));
       case JSON_NAME_TERMS -> JsonTerms::ofNames;
       case JSON_HAS_ANY_KEY -> JsonAccess::hasAnyKey;
       case JSON_HAS_ALL_KEYS -> JsonAccess::hasAllKeys;

@@ -143,9 +143,6 @@ public enum JsonFunction implements ScalarFunction {
   /** The terms of the names that {@link #JSON_HAS_KEY} looks for. Only plans call it. */
   JSON_NAME_TERMS(takes(TEXTS).gives(array(BIGINT)).named("$JSON_NAME_TERMS").hidden()),
 
-  /** A text that equal values of JSONB share, for unique keys. */
-  JSONB_KEY(takes(DataType.JSONB).gives(VARCHAR).hidden()),
-
   /** Arguments: JSON, name of a member or text of an element. */
   JSON_HAS_KEY(takes(JSON, VARCHAR).gives(BOOLEAN).named("JSONB_EXISTS")),
   /** Arguments: JSON, ARRAY of text. */

@@ -186,9 +186,6 @@ final class LookupJoin {
 
   /** Whether a value finds its equals in a column without a cast. */
   private static boolean isLookedUpAsItIs(DataType value, DataType column) {
-    if (!TableIndexes.findsEqualValues(column)) {
-      return false;
-    }
     return value.equals(column)
         || (value.layout() == Layout.LONG && Casts.isInteger(value) && Casts.isInteger(column))
         || (value.isText() && value.kind() == column.kind());

@@ -190,6 +190,10 @@ public final class KeyEncoder {
         }
         putBytes(source, from, end);
       }
+      case JSON -> {
+        byte[] key = JsonKey.of(source, from, to);
+        putBytes(key, 0, key.length);
+      }
       default -> putBytes(source, from, to);
     }
   }

@@ -147,7 +147,7 @@ final class AccessPathLowering {
   /** The table column that holds an expression over the path's output, or -1. */
   private int column(RexNode expression) {
     RexNode field = path.onFields(expression);
-    return (kept == null ? field : kept.replaced(field)) instanceof RexInputRef reference
+    return (kept == null ? field : kept.replacedKey(field)) instanceof RexInputRef reference
             && reference.getIndex() < path.table().columns().size()
         ? reference.getIndex()
         : -1;
@@ -305,10 +305,6 @@ final class AccessPathLowering {
   boolean sameLayout(int field, RexNode constant) {
     DataType column = path.table().columns().get(field).type();
     DataType value = TypeMapping.dataType(constant.getType());
-    if (!TableIndexes.findsEqualValues(column)
-        && !TableIndexes.findsEqualValues(lowering.expression(constant))) {
-      return false;
-    }
     if (column.isCharacter()) {
       return value.isCharacter() && value.kind() != TypeKind.CHAR && column.kind() != TypeKind.CHAR;
     }

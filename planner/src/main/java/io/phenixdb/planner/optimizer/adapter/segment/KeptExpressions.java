@@ -9,6 +9,7 @@ import io.phenixdb.planner.plan.physical.Expression;
 import io.phenixdb.planner.plan.physical.Operands;
 import io.phenixdb.storage.catalog.ColumnDefinition;
 import io.phenixdb.storage.catalog.TableDefinition;
+import io.phenixdb.storage.column.type.DataType;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
 import java.util.ArrayList;
@@ -20,7 +21,6 @@ import java.util.Objects;
 import java.util.Set;
 import org.apache.calcite.plan.RelOptTable;
 import org.apache.calcite.rex.RexBuilder;
-import org.apache.calcite.rex.RexCall;
 import org.apache.calcite.rex.RexInputRef;
 import org.apache.calcite.rex.RexNode;
 import org.apache.calcite.rex.RexUtil;
@@ -112,15 +112,23 @@ final class KeptExpressions {
   RexNode replaced(RexNode condition) {
     return condition.accept(
         Rewrites.calls(call -> {
-          Integer column = columnOf(call);
+          Integer column = columnOf(lowered(call));
           return column == null
               ? null
               : new RexInputRef(column, optTable.getRowType().getFieldList().get(column).getType());
         }));
   }
 
-  private @Nullable Integer columnOf(RexCall call) {
-    Expression expression = lowered(call);
+  /** A sort key as the column that has its order, if there is one. Padding has no effect on it. */
+  RexNode replacedKey(RexNode key) {
+    Integer column =
+        lowered(key) instanceof Expression value && value.type().equals(DataType.ANY_CHAR)
+            ? columnOf(UnpaddedChoices.asText(value))
+            : null;
+    return column == null ? replaced(key) : RexInputRef.of(column, optTable.getRowType());
+  }
+
+  private @Nullable Integer columnOf(@Nullable Expression expression) {
     for (Map.Entry<Integer, Expression> entry : kept.entrySet()) {
       if (entry.getValue().equals(expression)
           && !table.columns().get(entry.getKey()).isIndexTerms()) {
@@ -132,7 +140,7 @@ final class KeptExpressions {
 
   private @Nullable Expression lowered(RexNode node) {
     try {
-      return lowering.expression(node);
+      return UnpaddedChoices.of(lowering.expression(node));
     } catch (DatabaseException e) {
       if (e.state() == SqlState.FEATURE_NOT_SUPPORTED) {
         return null; // what has no native form is kept nowhere

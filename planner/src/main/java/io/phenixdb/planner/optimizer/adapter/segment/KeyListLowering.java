@@ -68,7 +68,6 @@ record KeyListLowering(AccessPath path, AccessPathLowering access, PlanLowering 
     }
     DataType element = lowering.expression(list.values().getFirst()).type().component();
     return element != null
-        && TableIndexes.findsEqualValues(element)
         && lookupType(element).equals(lookupType(path.table().columns().get(list.field()).type()));
   }
 

@@ -1,6 +1,5 @@
 package io.phenixdb.planner.optimizer.adapter.segment;
 
-import io.phenixdb.planner.plan.physical.Expression;
 import io.phenixdb.storage.catalog.Catalog;
 import io.phenixdb.storage.catalog.ForeignKeyDefinition;
 import io.phenixdb.storage.catalog.IndexDefinition;
@@ -8,8 +7,6 @@ import io.phenixdb.storage.catalog.IndexPrefix;
 import io.phenixdb.storage.catalog.KeyDefinition;
 import io.phenixdb.storage.catalog.LookupIndex;
 import io.phenixdb.storage.catalog.TableDefinition;
-import io.phenixdb.storage.column.type.DataType;
-import io.phenixdb.storage.column.type.TypeKind;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -44,36 +41,6 @@ public final class TableIndexes {
       }
     }
     return List.copyOf(indexes.values());
-  }
-
-  /**
-   * Whether a lookup finds all values of a type that equal its key. Indexes compare the text of
-   * JSONB, in which 1 and 1.0 differ.
-   */
-  public static boolean findsEqualValues(DataType type) {
-    return type.parts().noneMatch(part -> part.kind() == TypeKind.JSON);
-  }
-
-  /** The same for one key. JSON without numbers has a single spelling. */
-  static boolean findsEqualValues(Expression key) {
-    return findsEqualValues(key.type())
-        || (key instanceof Expression.Constant constant
-            && constant.value() instanceof byte[] json
-            && key.type().equals(DataType.JSONB)
-            && !hasNumber(json));
-  }
-
-  private static boolean hasNumber(byte[] json) {
-    boolean inString = false;
-    boolean escaped = false;
-    for (byte next : json) {
-      if (!inString && next >= '0' && next <= '9') {
-        return true;
-      }
-      inString ^= next == '"' && !escaped;
-      escaped = next == '\\' && !escaped;
-    }
-    return false;
   }
 
   /** Whether a table has any index. */

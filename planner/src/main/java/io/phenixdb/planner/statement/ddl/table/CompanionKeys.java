@@ -28,8 +28,8 @@ import org.apache.calcite.sql.parser.SqlParserPos;
 
 /**
  * Keeps the companions of a table's keys in step with them. A key compares bytes and passes over
- * NULL. Where it has NULLS NOT DISTINCT, a JSONB column or one with a nondeterministic collation, a
- * second key of the same name is over hidden columns that hold what counts as equal. Stateless.
+ * NULL. Where it has NULLS NOT DISTINCT or a column with a nondeterministic collation, a second key
+ * of the same name is over hidden columns that hold what counts as equal. Stateless.
  */
 public final class CompanionKeys {
   private CompanionKeys() {}
@@ -72,16 +72,14 @@ public final class CompanionKeys {
       DdlScope scope, TableDraft draft, ForeignKeyDefinition key, TableDefinition parent) {
     List<ColumnDefinition> targets =
         key.referencedColumns().stream().map(parent.columns()::get).toList();
-    boolean spellings =
+    boolean collated =
         targets.stream()
-            .anyMatch(each ->
-                each.type().equals(DataType.JSONB)
-                    || (each.collation() != null && !each.collation().deterministic()));
+            .anyMatch(each -> each.collation() != null && !each.collation().deterministic());
     IntPredicate widened =
         i ->
             KeyTypes.isWidened(
                 draft.columns.get(key.columns().get(i)).type(), targets.get(i).type());
-    if (!spellings && IntStream.range(0, targets.size()).noneMatch(widened)) {
+    if (!collated && IntStream.range(0, targets.size()).noneMatch(widened)) {
       return key.withSortKeys(null);
     }
     boolean nullsNotDistinct =
@@ -131,9 +129,6 @@ public final class CompanionKeys {
                   value,
                   SqlLiteral.createCharString(collation.locale(), position),
                   SqlLiteral.createBoolean(false, position)));
-    }
-    if (column.type().equals(DataType.JSONB)) {
-      value = FunctionOperator.call("jsonb_key", position, List.of(value));
     }
     if (nullsNotDistinct && !column.isIndexCondition()) {
       value = SqlStdOperatorTable.ARRAY_VALUE_CONSTRUCTOR.createCall(position, value);

@@ -140,6 +140,7 @@ public final class ConstraintPlanner {
     while (element.component() != null) {
       element = element.component();
     }
+
     if (element.kind() == TypeKind.VECTOR || element.equals(DataType.JSON)) {
       throw StatementErrors.at(
           place,
