@@ -254,7 +254,8 @@ public final class CalcitePlanner implements StatementPlanner {
                 context,
                 () -> values,
                 query -> new StatementScope(context, services).query(query, statement.parameters()))
-            : null);
+            : null,
+        arguments.text());
   }
 
   /**

@@ -140,7 +140,8 @@ final class StatementPreparer {
       return cached;
     }
     Key written = new Key(template.sql(), GeneratedKeys.NONE, ParameterCasts.NONE);
-    PlanningContext context = learnedContext(written, catalog, schema, this::newObjectId);
+    PlanningContext context =
+        learnedContext(written, written.sql(), catalog, schema, this::newObjectId);
     TemplatePlan chosen =
         watch
             .watch(
@@ -155,8 +156,7 @@ final class StatementPreparer {
       return cached;
     }
     Key key = new Key(template.key().text(), GeneratedKeys.NONE, ParameterCasts.NONE);
-    PreparedPlan plan =
-        compile(key, new NamedExecution(chosen.statement(), null), context, List.of());
+    PreparedPlan plan = compile(key, new NamedExecution(chosen.statement()), context, List.of());
     templates.put(template, plan, chosen.estimates());
     return plan;
   }
@@ -181,7 +181,7 @@ final class StatementPreparer {
             ? new ComputedArguments((PreparedPlan.QueryBody) body(query), query.parameters())
             : null,
         new PreparedPlan.Confirmation(epoch),
-        tracker(key, planned, catalog, schema),
+        tracker(key, planned, catalog, schema).countedAs(execution.sql()),
         context.statistics().corrections(),
         warnings);
   }
@@ -264,9 +264,15 @@ final class StatementPreparer {
     String sql = key.sql();
 
     LongSupplier newId = transaction == null ? this::newObjectId : transaction::newObjectId;
-    PlanningContext context = learnedContext(key, catalog, schema, newId);
-    Warnings.Collected<NamedExecution> collected =
-        watch.watch(sql, () -> Warnings.collect(() -> plan(key, context)));
+    PlanningContext context = learnedContext(key, sql, catalog, schema, newId);
+    Warnings.Collected<NamedExecution> collected = collect(key, context);
+    if (collected.value().sql() instanceof String counted) {
+      context = learnedContext(key, counted, catalog, schema, newId);
+      collected =
+          context.statistics().corrections().equals(Corrections.NONE)
+              ? collected
+              : collect(key, context);
+    }
     PlannedStatement planned = collected.value().statement();
     if (cached != null
         && cached.arguments() == null
@@ -281,12 +287,16 @@ final class StatementPreparer {
     return plan;
   }
 
+  private Warnings.Collected<NamedExecution> collect(Key key, PlanningContext context) {
+    return watch.watch(key.sql(), () -> Warnings.collect(() -> plan(key, context)));
+  }
+
   /** The plan of a text; for an EXECUTE, that of the statement which it names. */
   private NamedExecution plan(Key key, PlanningContext context) {
     PlannedStatement planned = services.planner().plan(key.sql(), context, key.casts());
     return planned instanceof Command.ExecuteNamed execute
         ? services.planner().plan(key.sql(), context, key.casts(), named.find(execute.name()))
-        : new NamedExecution(planned, null);
+        : new NamedExecution(planned);
   }
 
   /** The planner keeps plans too: the same object means the same choice. */
@@ -317,16 +327,16 @@ final class StatementPreparer {
         : name;
   }
 
-  /** The context of a statement, with what its executions have taught. */
+  /** The context of a statement, with what the executions counted under a text have taught. */
   private PlanningContext learnedContext(
-      Key key, Catalog catalog, String schema, LongSupplier newId) {
+      Key key, String counted, Catalog catalog, String schema, LongSupplier newId) {
     Function<Corrections, PlanningContext> contexts =
         learned -> context(key.generatedKeys(), catalog, schema, newId, false, learned);
     Function<Corrections, PlannedStatement> planning =
         learned -> watch.watch(key.sql(), () -> plan(key, contexts.apply(learned)).statement());
     return contexts.apply(
         optimizer.choosesBestPlans()
-            ? services.learning().corrections(user, schema, key.sql(), planning)
+            ? services.learning().corrections(user, schema, counted, planning)
             : Corrections.NONE);
   }
 

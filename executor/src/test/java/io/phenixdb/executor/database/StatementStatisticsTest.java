@@ -59,6 +59,19 @@ class StatementStatisticsTest {
   }
 
   @Test
+  void anExecuteCountsAsItsPreparedStatement() {
+    run(session, "PREPARE one AS SELECT v FROM t WHERE id = $1");
+    run(session, "PREPARE other AS SELECT v FROM t WHERE id = $1");
+    run(session, "EXECUTE one(1)");
+    run(session, "EXECUTE other(2)");
+    assertEquals(
+        List.of(List.of(2L, 2L)),
+        rows(
+            session,
+            "SELECT calls, rows FROM pg_stat_statements WHERE query = 'SELECT v FROM t WHERE id = $1'"));
+  }
+
+  @Test
   void onlyTheStartOfALongStatementIsCompared() {
     run(session, "CREATE TABLE loaded (v INT)");
     for (int rows : new int[] {9_000, 9_001}) {

@@ -27,6 +27,7 @@ public final class StatementTracker {
   private @Nullable PhysicalPlan plan;
   private @Nullable Variables variables;
   private @Nullable SessionCounters counters;
+  private @Nullable String countedSql;
 
   /**
    * A tracker that only counts. The advisor does not see its statement.
@@ -70,6 +71,12 @@ public final class StatementTracker {
     return tracker;
   }
 
+  /** Counts executions under another text than the client's, unless it is null. Returns this. */
+  public StatementTracker countedAs(@Nullable String sql) {
+    countedSql = sql;
+    return this;
+  }
+
   /** Null for a command and for a statement that reads files. */
   private static @Nullable PhysicalPlan planOf(PlannedStatement planned) {
     PhysicalPlan plan =
@@ -91,7 +98,7 @@ public final class StatementTracker {
     if (known != null && known.isAttached()) {
       return known;
     }
-    return session.isEnabled() ? attach(sql, values) : null;
+    return session.isEnabled() ? attach(countedSql == null ? sql : countedSql, values) : null;
   }
 
   private SessionCounters attach(String sql, List<? extends @Nullable Object> values) {

@@ -2,6 +2,7 @@ package io.phenixdb.planner.statement.query;
 
 import static java.util.Objects.requireNonNull;
 
+import io.phenixdb.parser.CanonicalText;
 import io.phenixdb.parser.ddl.CreateTable;
 import io.phenixdb.parser.statement.ExecuteNamed;
 import io.phenixdb.parser.tree.CopyingShuttle;
@@ -158,7 +159,22 @@ public final class ExecuteArguments {
       throw StatementErrors.at(
           execute, SqlState.WRONG_OBJECT_TYPE, "statement \"" + execute.name() + "\" is no query");
     }
-    SqlNode bound = fillsTable() && !computed.isEmpty() ? withValues(body) : body;
+    return inWhole(fillsTable() && !computed.isEmpty() ? withValues(body) : body);
+  }
+
+  /** The whole statement with the arguments as they are written, for statistics and the advisor. */
+  public String text() {
+    return CanonicalText.of(
+        inWhole(
+            StoredSql.prepared(
+                named.sql(),
+                leaf ->
+                    parameterNumber(leaf) == 0
+                        ? leaf
+                        : CopyingShuttle.copy(values.get(parameterNumber(leaf) - 1)))));
+  }
+
+  private SqlNode inWhole(SqlNode bound) {
     return requireNonNull(
         whole.accept(
             new SqlShuttle() {
