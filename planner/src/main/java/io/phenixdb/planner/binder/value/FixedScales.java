@@ -17,6 +17,7 @@ import io.phenixdb.storage.column.type.TypeKind;
 import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.IntStream;
 import org.apache.calcite.rel.type.RelDataType;
 import org.apache.calcite.rex.RexCall;
@@ -44,10 +45,18 @@ public final class FixedScales {
   private final Coercion coercion;
   private final Expressions make;
 
+  /** The values and scales of some NUMERIC columns of the input. */
+  private final Map<RexNode, List<RexNode>> columns;
+
   /** The rewrite over a statement's conversions. */
   public FixedScales(Coercion coercion) {
+    this(coercion, Map.of());
+  }
+
+  FixedScales(Coercion coercion, Map<RexNode, List<RexNode>> columns) {
     this.coercion = coercion;
     this.make = coercion.make();
+    this.columns = columns;
   }
 
   /** An expression that equals the given one but may have more trailing zeros. */
@@ -69,12 +78,56 @@ public final class FixedScales {
     if (RexLiteral.isNullLiteral(numeric)) {
       return List.of(make.nullOf(DataType.INTEGER), make.nullOf(DataType.INTEGER));
     }
-    return RexUtil.isDeterministic(numeric)
-            && RexUtil.SubQueryFinder.find(numeric) == null
+    return mayRepeat(numeric)
             && value(numeric) instanceof RexNode fixed
             && scale(numeric) instanceof RexNode scale
         ? List.of(fixed, scale)
         : null;
+  }
+
+  /**
+   * Splits a choice between the integer 0 and a value of one scale; null for any other expression.
+   *
+   * @return the value, which is NULL in place of 0; and a condition that holds where 0 is chosen,
+   *     and else only where the value is not NULL
+   */
+  @Nullable List<RexNode> valueOrZero(RexNode numeric) {
+    if (!(numeric instanceof RexCall call) || !mayRepeat(call)) {
+      return null;
+    }
+    boolean coalesce = call.isA(SqlKind.COALESCE);
+    List<RexNode> results =
+        coalesce ? call.getOperands() : call.isA(SqlKind.CASE) ? results(call) : List.of();
+    if (results.size() != 2) {
+      return null;
+    }
+    boolean zeroLast = isZero(results.getLast());
+    if (!(zeroLast || (!coalesce && isZero(results.getFirst())))
+        || !(results.get(zeroLast ? 0 : 1) instanceof RexCall other)
+        || !(beforeConversion(other) instanceof RexNode value)) {
+      return null;
+    }
+    if (coalesce) {
+      return List.of(value, make.truth(true));
+    }
+    RexNode first = conditions(call).getFirst();
+    RexNode none = make.nullOf(typeOf(value));
+    return List.of(
+        make.choice(List.of(first), zeroLast ? List.of(value, none) : List.of(none, value)),
+        !value.getType().isNullable()
+            ? make.truth(true)
+            : zeroLast ? make.test(SqlStdOperatorTable.IS_NOT_TRUE, first) : first);
+  }
+
+  private boolean isZero(RexNode numeric) {
+    return numeric instanceof RexCall call
+        && beforeConversion(call) instanceof RexLiteral number
+        && typeOf(number).scale() == 0
+        && BigDecimal.ZERO.equals(number.getValue());
+  }
+
+  private static boolean mayRepeat(RexNode node) {
+    return RexUtil.isDeterministic(node) && RexUtil.SubQueryFinder.find(node) == null;
   }
 
   /** The NUMERIC of a value and a scale. */
@@ -122,6 +175,9 @@ public final class FixedScales {
 
   /** A NUMERIC as a DECIMAL or an integer that holds all of its values; null if there is none. */
   private @Nullable RexNode value(RexNode node) {
+    if (columns.get(node) instanceof List<RexNode> parts) {
+      return parts.getFirst();
+    }
     if (!(node instanceof RexCall call) || !typeOf(node).equals(DataType.NUMERIC)) {
       return null;
     }
@@ -214,6 +270,9 @@ public final class FixedScales {
    * only a comparison of the operands would tell it.
    */
   private @Nullable RexNode scale(RexNode node) {
+    if (columns.get(node) instanceof List<RexNode> parts) {
+      return parts.getLast();
+    }
     if (!(node instanceof RexCall call)) {
       return make.nullOf(DataType.INTEGER);
     }
@@ -233,10 +292,22 @@ public final class FixedScales {
       return make.choice(conditions(call), scales);
     }
     return call.isA(SqlKind.COALESCE)
-        ? make.coalesce(scales)
+        ? firstKnown(scales)
         : arithmeticOf(call) instanceof ArithmeticOperator operator
             ? scaleOfResult(operator, scales)
             : null;
+  }
+
+  /** COALESCE of scales. One CASE is faster than a COALESCE of a CASE. */
+  private RexNode firstKnown(List<RexNode> scales) {
+    return scales.size() == 2
+            && scales.getFirst() instanceof RexCall choice
+            && choice.isA(SqlKind.CASE)
+            && choice.getOperands().size() == 3
+            && RexLiteral.isNullLiteral(choice.getOperands().getLast())
+            && !choice.getOperands().get(1).getType().isNullable()
+        ? make.choice(conditions(choice), List.of(choice.getOperands().get(1), scales.getLast()))
+        : make.coalesce(scales);
   }
 
   private RexNode scaleOfResult(ArithmeticOperator operator, List<RexNode> scales) {
