@@ -12,6 +12,7 @@ import io.phenixdb.executor.operator.modify.InsteadOfModification;
 import io.phenixdb.executor.operator.modify.LockModification;
 import io.phenixdb.executor.operator.modify.MergeModification;
 import io.phenixdb.executor.operator.modify.Modification;
+import io.phenixdb.executor.operator.modify.ModificationInput;
 import io.phenixdb.executor.operator.modify.RowEvaluators;
 import io.phenixdb.executor.operator.modify.UpdateModification;
 import io.phenixdb.executor.operator.modify.WithModifications;
@@ -58,13 +59,15 @@ final class ModificationCompiler {
               ? WithModifications.Part.of(part.name(), compile(modification), types)
               : WithModifications.Part.of(part.name(), plans.operator(part.plan()), types));
     }
+    int early = EarlyWrites.position(plan);
     return plan.last() instanceof ModifyPlan.OfTable last
-        ? WithModifications.before(compile(last), plan, parts)
-        : WithModifications.before(plans.operator(plan.last()), plan, parts);
+        ? WithModifications.before(compile(last), plan, parts, early)
+        : WithModifications.before(plans.operator(plan.last()), plan, parts, early);
   }
 
   private Modification compile(ModifyPlan.OfTable plan) {
-    Operator input = plans.input(plan, ReadColumns.all(plan.input()));
+    Operator rows = plans.input(plan, ReadColumns.all(plan.input()));
+    ModificationInput input = new ModificationInput(rows, () -> plans.triggeredInput(plan));
     RowEvaluators evaluators = evaluators(plan);
     if (plan.isOfView()) {
       return new InsteadOfModification(plan, input, evaluators);
@@ -77,7 +80,7 @@ final class ModificationCompiler {
               evaluators,
               conflict(insert.onConflict()),
               independent(insert.input(), insert.table().id()),
-              input instanceof RowByRowOperator
+              rows instanceof RowByRowOperator
                   ? null
                   : ParameterRowsCompiler.compile(insert, expressions));
       case ModifyPlan.Update update ->

@@ -114,8 +114,16 @@ public final class PlanCompiler implements PlanRunner {
 
   private PlanCompiler(
       PlanCompiler ofDatabase, @Nullable PhysicalPlan statement, OptimizerSettings settings) {
+    this(ofDatabase, statement, settings, false);
+  }
+
+  private PlanCompiler(
+      PlanCompiler ofDatabase,
+      @Nullable PhysicalPlan statement,
+      OptimizerSettings settings,
+      boolean triggered) {
     this.repeated = statement == null ? null : RepeatedParts.of(statement);
-    this.pipelines = statement == null ? RowPipelines.NONE : RowPipelines.of(statement);
+    this.pipelines = statement == null ? RowPipelines.NONE : RowPipelines.of(statement, triggered);
     this.foreignServers = ofDatabase.foreignServers;
     this.recentFilters = ofDatabase.recentFilters;
     this.verification = ofDatabase.verification;
@@ -130,6 +138,14 @@ public final class PlanCompiler implements PlanRunner {
   /** The compiler of one statement. */
   private PlanCompiler within(PhysicalPlan statement) {
     return repeated == null ? new PlanCompiler(this, statement, settings) : this;
+  }
+
+  /** The input of a modification whose table has triggers; null if they make no difference. */
+  @Nullable Operator triggeredInput(ModifyPlan.OfTable change) {
+    return RowPipelines.dependsOnTriggers(change)
+        ? new PlanCompiler(this, change, settings, true)
+            .input(change, ReadColumns.all(change.input()))
+        : null;
   }
 
   /**

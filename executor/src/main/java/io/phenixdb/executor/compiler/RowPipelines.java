@@ -1,23 +1,18 @@
 package io.phenixdb.executor.compiler;
 
-import static java.util.Objects.requireNonNull;
-
 import io.phenixdb.executor.operator.Operator;
 import io.phenixdb.executor.operator.RowByRowOperator;
-import io.phenixdb.planner.catalog.builtin.LogicOperator;
 import io.phenixdb.planner.plan.physical.CallOrder;
 import io.phenixdb.planner.plan.physical.Effects;
-import io.phenixdb.planner.plan.physical.Expression;
 import io.phenixdb.planner.plan.physical.ModifyPlan;
-import io.phenixdb.planner.plan.physical.Operands;
 import io.phenixdb.planner.plan.physical.PhysicalPlan;
 import io.phenixdb.planner.plan.physical.SubqueryPlans;
 import io.phenixdb.planner.plan.physical.TableReads;
 import io.phenixdb.storage.catalog.FunctionDefinition;
 import io.phenixdb.storage.catalog.TableDefinition;
-import io.phenixdb.storage.column.type.DataType;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -42,9 +37,16 @@ final class RowPipelines {
     this.writing = writing;
   }
 
-  static RowPipelines of(PhysicalPlan statement) {
-    boolean ordered = CallOrder.matters(statement);
-    if (!(statement instanceof ModifyPlan.OfTable change)
+  /**
+   * The pipelines of a statement.
+   *
+   * @param triggered whether triggers run for its rows, which can read sequences too
+   */
+  static RowPipelines of(PhysicalPlan statement, boolean triggered) {
+    boolean ordered = triggered || CallOrder.matters(statement);
+    PhysicalPlan writer =
+        statement instanceof ModifyPlan.WithModifications all ? EarlyWrites.step(all) : statement;
+    if (!(writer instanceof ModifyPlan.OfTable change)
         || change instanceof ModifyPlan.Lock
         || change.table().isForeign()) {
       return new RowPipelines(ordered, List.of());
@@ -54,10 +56,21 @@ final class RowPipelines {
         (ordered
                 || pipeline.stream()
                     .anyMatch(each -> CallOrder.callsRoutine(each, FunctionDefinition::isVolatile)))
-            && pipeline.stream().noneMatch(each -> needsOldRows(each, change.table()));
+            && pipeline.stream().noneMatch(each -> needsOldRows(each, Set.of(change.table().id())));
     return writesByRow && !pipeline.isEmpty()
         ? new RowPipelines(true, pipeline)
         : new RowPipelines(ordered, List.of());
+  }
+
+  /** Whether a trigger could see what the pipeline has done for a later row. */
+  static boolean dependsOnTriggers(ModifyPlan.OfTable change) {
+    return !pipeline(change).isEmpty() && !isOneRow(change.input());
+  }
+
+  private static boolean isOneRow(PhysicalPlan rows) {
+    return rows instanceof PhysicalPlan.Project project
+        ? isOneRow(project.input())
+        : rows instanceof PhysicalPlan.Values values && values.rows().size() == 1;
   }
 
   private static List<PhysicalPlan> pipeline(ModifyPlan.OfTable change) {
@@ -69,7 +82,7 @@ final class RowPipelines {
       operators.add(below);
       below = below.inputs().getFirst();
     }
-    if (below instanceof PhysicalPlan.Values || scanOf(below) != null) {
+    if (below instanceof PhysicalPlan.Values || OrderedConditions.above(below) != null) {
       operators.add(below);
     }
     while (!operators.isEmpty() && !CallOrder.isIn(operators.getLast())) {
@@ -79,19 +92,19 @@ final class RowPipelines {
   }
 
   /** Subqueries and stable routines must not see the statement's writes, but may run after one. */
-  private static boolean needsOldRows(PhysicalPlan operator, TableDefinition table) {
+  static boolean needsOldRows(PhysicalPlan operator, Set<Long> tableIds) {
     return CallOrder.callsRoutine(
             operator,
             routine -> routine.traits().volatility() == FunctionDefinition.Volatility.STABLE)
         || SubqueryPlans.of(operator).stream()
             .anyMatch(
-                subquery -> Effects.callsRoutine(subquery, _ -> true) || reads(subquery, table));
+                subquery -> Effects.callsRoutine(subquery, _ -> true) || reads(subquery, tableIds));
   }
 
-  private static boolean reads(PhysicalPlan plan, TableDefinition table) {
-    return (TableReads.table(plan) instanceof TableDefinition read && read.id() == table.id())
+  private static boolean reads(PhysicalPlan plan, Set<Long> tableIds) {
+    return (TableReads.table(plan) instanceof TableDefinition read && tableIds.contains(read.id()))
         || Stream.concat(plan.inputs().stream(), SubqueryPlans.of(plan).stream())
-            .anyMatch(part -> reads(part, table));
+            .anyMatch(part -> reads(part, tableIds));
   }
 
   /** Whether an operator computes its expressions for one row at a time. */
@@ -110,39 +123,11 @@ final class RowPipelines {
         : input;
   }
 
-  /** A scan with the ordered calls of its filter in an operator above it; null if it needs none. */
+  /**
+   * An operator with the ordered calls of its condition in a filter above it; null if it needs
+   * none.
+   */
   PhysicalPlan.@Nullable Filter withFilterAbove(PhysicalPlan plan) {
-    if (!byRow
-        || !(scanOf(plan) instanceof PhysicalPlan.SegmentScan scan)
-        || !CallOrder.isIn(scan.filter())) {
-      return null;
-    }
-    List<Expression> terms = Operands.terms(LogicOperator.AND, scan.filter());
-    PhysicalPlan.SegmentScan plain =
-        new PhysicalPlan.SegmentScan(
-            scan.table(),
-            scan.tableColumns(),
-            scan.ranges(),
-            scan.tiers(),
-            all(terms.stream().filter(term -> !CallOrder.isIn(term)).toList()),
-            scan.columns(),
-            scan.notes());
-    return new PhysicalPlan.Filter(
-        plan instanceof PhysicalPlan.IndexScan index
-            ? new PhysicalPlan.IndexScan(plain, index.alternatives(), index.order(), index.notes())
-            : plain,
-        requireNonNull(all(terms.stream().filter(CallOrder::isIn).toList())),
-        plan.columns(),
-        plan.notes());
-  }
-
-  private static @Nullable Expression all(List<Expression> terms) {
-    return terms.isEmpty() ? null : new Expression.Call(LogicOperator.AND, terms, DataType.BOOLEAN);
-  }
-
-  private static PhysicalPlan.@Nullable SegmentScan scanOf(PhysicalPlan plan) {
-    return plan instanceof PhysicalPlan.IndexScan index
-        ? index.scan()
-        : plan instanceof PhysicalPlan.SegmentScan scan ? scan : null;
+    return byRow ? OrderedConditions.above(plan) : null;
   }
 }

@@ -1,7 +1,6 @@
 package io.phenixdb.executor.operator.modify;
 
 import io.phenixdb.executor.operator.ExecutionContext;
-import io.phenixdb.executor.operator.Operator;
 import io.phenixdb.planner.plan.physical.ModifyPlan;
 import io.phenixdb.storage.column.batch.Batch;
 import io.phenixdb.storage.column.batch.LongColumn;
@@ -15,7 +14,7 @@ public final class DeleteModification extends Modification {
    * @param streams whether the input reads the table once, row by row
    */
   public DeleteModification(
-      ModifyPlan.Delete plan, Operator input, RowEvaluators evaluators, boolean streams) {
+      ModifyPlan.Delete plan, ModificationInput input, RowEvaluators evaluators, boolean streams) {
     super(plan, input, evaluators, streams);
   }
 

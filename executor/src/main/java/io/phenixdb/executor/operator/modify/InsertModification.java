@@ -2,7 +2,6 @@ package io.phenixdb.executor.operator.modify;
 
 import io.phenixdb.executor.operator.ExecutionContext;
 import io.phenixdb.executor.operator.ModifyResult;
-import io.phenixdb.executor.operator.Operator;
 import io.phenixdb.executor.operator.Triggers;
 import io.phenixdb.planner.plan.physical.Expression;
 import io.phenixdb.planner.plan.physical.ModifyPlan;
@@ -35,7 +34,7 @@ public final class InsertModification extends Modification {
    */
   public InsertModification(
       ModifyPlan.Insert plan,
-      Operator input,
+      ModificationInput input,
       RowEvaluators evaluators,
       @Nullable ConflictRule conflict,
       boolean streams,

@@ -1,7 +1,6 @@
 package io.phenixdb.executor.operator.modify;
 
 import io.phenixdb.executor.operator.ExecutionContext;
-import io.phenixdb.executor.operator.Operator;
 import io.phenixdb.executor.operator.Triggers;
 import io.phenixdb.planner.plan.physical.ModifyPlan;
 import io.phenixdb.storage.catalog.TriggerDefinition;
@@ -15,7 +14,8 @@ public final class InsteadOfModification extends Modification {
   private final RowEvaluators checks;
 
   /** A change whose input is as {@link ModifyPlan.OfTable#isOfView} describes it. */
-  public InsteadOfModification(ModifyPlan.OfTable plan, Operator input, RowEvaluators evaluators) {
+  public InsteadOfModification(
+      ModifyPlan.OfTable plan, ModificationInput input, RowEvaluators evaluators) {
     super(plan, input, evaluators, false);
     this.checks = evaluators;
     this.change = changes(plan).getFirst();

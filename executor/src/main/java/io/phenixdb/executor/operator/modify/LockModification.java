@@ -2,7 +2,6 @@ package io.phenixdb.executor.operator.modify;
 
 import io.phenixdb.executor.expression.Evaluator;
 import io.phenixdb.executor.operator.ExecutionContext;
-import io.phenixdb.executor.operator.Operator;
 import io.phenixdb.executor.operator.RowCount;
 import io.phenixdb.planner.plan.physical.ModifyPlan;
 import io.phenixdb.storage.catalog.TableDefinition;
@@ -28,7 +27,7 @@ public final class LockModification extends Modification {
   /** A lock over the input that its plan describes. */
   public LockModification(
       ModifyPlan.Lock plan,
-      Operator input,
+      ModificationInput input,
       RowEvaluators evaluators,
       @Nullable Evaluator limit,
       @Nullable Evaluator offset) {

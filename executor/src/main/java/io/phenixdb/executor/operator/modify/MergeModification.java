@@ -1,7 +1,6 @@
 package io.phenixdb.executor.operator.modify;
 
 import io.phenixdb.executor.operator.ExecutionContext;
-import io.phenixdb.executor.operator.Operator;
 import io.phenixdb.executor.operator.Triggers;
 import io.phenixdb.planner.plan.physical.ModifyPlan;
 import io.phenixdb.planner.plan.physical.ModifyPlan.Check.Rule;
@@ -24,7 +23,8 @@ public final class MergeModification extends Modification {
   /**
    * A merge; input: action, row id, values of all columns, and what RETURNING reads of the source.
    */
-  public MergeModification(ModifyPlan.Merge plan, Operator input, RowEvaluators evaluators) {
+  public MergeModification(
+      ModifyPlan.Merge plan, ModificationInput input, RowEvaluators evaluators) {
     super(plan, input, evaluators, false);
     this.updates =
         new Triggers.Change(plan.table(), TriggerDefinition.Event.UPDATE, plan.assigned());

@@ -39,7 +39,7 @@ public abstract sealed class Modification implements CompiledModification
         MergeModification,
         LockModification {
   private final ModifyPlan.OfTable plan;
-  final Operator input;
+  final ModificationInput input;
   final RowEvaluators evaluators;
   private final boolean streams;
 
@@ -48,7 +48,8 @@ public abstract sealed class Modification implements CompiledModification
    *
    * @param streams whether what the statement writes cannot change what the input reads
    */
-  Modification(ModifyPlan.OfTable plan, Operator input, RowEvaluators evaluators, boolean streams) {
+  Modification(
+      ModifyPlan.OfTable plan, ModificationInput input, RowEvaluators evaluators, boolean streams) {
     this.plan = plan;
     this.input = input;
     this.evaluators = evaluators;
@@ -97,7 +98,7 @@ public abstract sealed class Modification implements CompiledModification
     Run run =
         start(
             context, output, new DirectWriter(context.transaction(), counts, Triggers.NONE, false));
-    feed(run, context, streams);
+    feed(run, input.rows(false), context, streams);
     return new ModifyResult(run.updateCount(), output.batches());
   }
 
@@ -113,8 +114,8 @@ public abstract sealed class Modification implements CompiledModification
       boolean triggered = begin(triggers);
       RowEvaluators.Output output = evaluators.output(context);
       Run run = start(context, output, writer.apply(triggers));
-      boolean byRow = input instanceof RowByRowOperator && context.dialect().isPostgres();
-      feed(run, context, byRow || (streams && !triggered));
+      Operator rows = input.rows(triggered && context.dialect().isPostgres());
+      feed(run, rows, context, isWrittenByRow(rows, context) || (streams && !triggered));
       scope.complete(transaction, position);
       done = true;
       return measured(run, output, profile, started);
@@ -130,13 +131,27 @@ public abstract sealed class Modification implements CompiledModification
     OperatorProfile profile = context.profile(plan);
     long started = profile == null ? 0 : System.nanoTime();
     RowEvaluators.Output output = evaluators.output(context);
-    var unused = begin(writer.triggers());
+    Operator rows = input.rows(begin(writer.triggers()) && context.dialect().isPostgres());
     Run run = start(context, output, writer);
     if (plan instanceof ModifyPlan.Lock) {
-      feed(run, context, true); // It reads no further than its limit.
+      feed(run, rows, context, true); // It reads no further than its limit.
       return measured(run, output, profile, started);
     }
-    List<Batch> batches = Cursors.drain(input, context, writer.memory());
+    if (isWrittenByRow(rows, context)) {
+      boolean early = isWrittenByRow(input.rows(false), context);
+      try (BatchCursor cursor = rows.open(context)) {
+        for (Batch row = cursor.next(); row != null; row = cursor.next()) {
+          writer.memory().add(row);
+          run.add(row);
+          if (early) {
+            writer.apply();
+          }
+        }
+      }
+      run.finish();
+      return measured(run, output, profile, started);
+    }
+    List<Batch> batches = Cursors.drain(rows, context, writer.memory());
     if (comparesRows() && batches.size() > 1) {
       List<DataType> types = plan.input().columns().stream().map(PlanColumn::type).toList();
       batches = List.of(Columns.concat(batches, types));
@@ -147,6 +162,10 @@ public abstract sealed class Modification implements CompiledModification
     }
     run.finish();
     return measured(run, output, profile, started);
+  }
+
+  private static boolean isWrittenByRow(Operator rows, ExecutionContext context) {
+    return rows instanceof RowByRowOperator && context.dialect().isPostgres();
   }
 
   private static ModifyResult measured(
@@ -196,9 +215,9 @@ public abstract sealed class Modification implements CompiledModification
     };
   }
 
-  private void feed(Run run, ExecutionContext context, boolean streaming) {
+  private void feed(Run run, Operator source, ExecutionContext context, boolean streaming) {
     if (streaming) {
-      try (BatchCursor cursor = input.open(context)) {
+      try (BatchCursor cursor = source.open(context)) {
         for (Batch batch = cursor.next(); batch != null; batch = cursor.next()) {
           context.checkCancelled();
           run.add(batch);
@@ -212,7 +231,7 @@ public abstract sealed class Modification implements CompiledModification
     }
     List<DataType> types = plan.input().columns().stream().map(PlanColumn::type).toList();
     try (MaterializedRows rows = new MaterializedRows(plan, types, context)) {
-      rows.addAll(input);
+      rows.addAll(source);
       BatchCursor cursor = rows.read();
       for (Batch batch = cursor.next(); batch != null; batch = cursor.next()) {
         context.checkCancelled();

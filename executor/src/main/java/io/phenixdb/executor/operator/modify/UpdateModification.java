@@ -1,7 +1,6 @@
 package io.phenixdb.executor.operator.modify;
 
 import io.phenixdb.executor.operator.ExecutionContext;
-import io.phenixdb.executor.operator.Operator;
 import io.phenixdb.executor.operator.Triggers;
 import io.phenixdb.planner.plan.physical.ModifyPlan;
 import io.phenixdb.planner.plan.physical.ModifyPlan.Check.Rule;
@@ -26,7 +25,7 @@ public final class UpdateModification extends Modification {
    * @param streams whether the input reads the table once, row by row
    */
   public UpdateModification(
-      ModifyPlan.Update plan, Operator input, RowEvaluators evaluators, boolean streams) {
+      ModifyPlan.Update plan, ModificationInput input, RowEvaluators evaluators, boolean streams) {
     super(plan, input, evaluators, streams);
     change = new Triggers.Change(plan.table(), TriggerDefinition.Event.UPDATE, plan.assigned());
     assigned = new BitSet();
@@ -77,7 +76,7 @@ public final class UpdateModification extends Modification {
 
   @Override
   public void preview(ExecutionContext context, BiConsumer<long[], Batch> results) {
-    try (BatchCursor cursor = input.open(context)) {
+    try (BatchCursor cursor = input.rows(false).open(context)) {
       for (Batch batch = cursor.next(); batch != null; batch = cursor.next()) {
         context.checkCancelled();
         Batch rows = columns(batch, 1, evaluators.table().columns().size());

@@ -22,11 +22,17 @@ import java.util.List;
  * becomes the working table of its name; (2) so does the last statement; (3) all changes are made,
  * in the same order; (4) foreign keys are checked. So every part reads the state before the
  * statement, and runs once whether it is read or not.
+ *
+ * <p>In the PostgreSQL dialect, one step may call volatile routines that see the changes so far.
+ * These are then made before it.
  */
 public final class WithModifications implements CompiledModification {
   private final ModifyPlan.WithModifications plan;
   private final List<Part> parts;
   private final Last last;
+
+  /** The position of that step, counting the last statement after the parts; or -1. */
+  private final int early;
 
   /**
    * A modification or query that WITH names.
@@ -71,7 +77,9 @@ public final class WithModifications implements CompiledModification {
     ModifyResult run(ExecutionContext context, DeferredWriter writer);
   }
 
-  private WithModifications(ModifyPlan.WithModifications plan, List<Part> parts, Last last) {
+  private WithModifications(
+      ModifyPlan.WithModifications plan, List<Part> parts, Last last, int early) {
+    this.early = early;
     this.plan = plan;
     this.parts = List.copyOf(parts);
     this.last = last;
@@ -79,14 +87,15 @@ public final class WithModifications implements CompiledModification {
 
   /** Modifications before another one. */
   public static WithModifications before(
-      Modification last, ModifyPlan.WithModifications plan, List<Part> parts) {
-    return new WithModifications(plan, parts, last::run);
+      Modification last, ModifyPlan.WithModifications plan, List<Part> parts, int early) {
+    return new WithModifications(plan, parts, last::run, early);
   }
 
   /** Modifications before a query, whose rows the statement returns. */
   public static WithModifications before(
-      Operator query, ModifyPlan.WithModifications plan, List<Part> parts) {
-    return new WithModifications(plan, parts, (context, writer) -> rows(query, context, writer));
+      Operator query, ModifyPlan.WithModifications plan, List<Part> parts, int early) {
+    return new WithModifications(
+        plan, parts, (context, writer) -> rows(query, context, writer), early);
   }
 
   private static ModifyResult rows(
@@ -121,12 +130,14 @@ public final class WithModifications implements CompiledModification {
         DeferredWriter writer = new DeferredWriter(context, triggers.triggers())) {
       long counted = 0;
       for (Part part : parts) {
+        applyBefore(returned.size(), context, writer);
         MaterializedRows rows = new MaterializedRows(part, part.types(), context);
         returned.add(rows);
         long changed = part.source().run(context, writer, rows);
         counted += plan.counted().contains(part.name()) ? changed : 0;
         context.setWorkingTable(part.name(), rows);
       }
+      applyBefore(parts.size(), context, writer);
       ModifyResult own = last.run(context, writer);
       ModifyResult result =
           plan.last() instanceof ModifyPlan
@@ -142,6 +153,12 @@ public final class WithModifications implements CompiledModification {
       if (!done) {
         transaction.rollbackTo(position);
       }
+    }
+  }
+
+  private void applyBefore(int step, ExecutionContext context, DeferredWriter writer) {
+    if (step == early && context.dialect().isPostgres()) {
+      writer.apply();
     }
   }
 }

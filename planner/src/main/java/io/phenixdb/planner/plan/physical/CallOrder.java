@@ -57,14 +57,23 @@ public final class CallOrder {
             .forEach(uses::addAll);
       }
     } else {
-      SubqueryPlans.expressions(plan).flatMap(CallOrder::uses).forEach(uses::add);
+      expressions(plan).flatMap(CallOrder::uses).forEach(uses::add);
     }
     plan.inputs().forEach(input -> collect(input, uses));
   }
 
+  private static Stream<@Nullable Expression> expressions(PhysicalPlan operator) {
+    Stream<@Nullable Expression> own = SubqueryPlans.expressions(operator);
+    return operator instanceof ModifyPlan.Insert insert
+            && insert.onConflict() instanceof ModifyPlan.OnConflict conflict
+            && conflict.update() instanceof List<Expression> update
+        ? Stream.concat(own, Stream.concat(update.stream(), Stream.ofNullable(conflict.where())))
+        : own;
+  }
+
   /** Whether an operator itself makes such a call. */
   public static boolean isIn(PhysicalPlan operator) {
-    return SubqueryPlans.expressions(operator).anyMatch(CallOrder::isIn);
+    return expressions(operator).anyMatch(CallOrder::isIn);
   }
 
   /** Whether an expression makes such a call. */
@@ -79,7 +88,7 @@ public final class CallOrder {
             part instanceof Expression.Call call
                 && call.function() instanceof InterpretedFunction routine
                 && kind.test(routine.definition());
-    return SubqueryPlans.expressions(operator).anyMatch(expression -> has(expression, calls));
+    return expressions(operator).anyMatch(expression -> has(expression, calls));
   }
 
   private static boolean has(@Nullable Expression expression, Predicate<Expression> test) {

@@ -1,0 +1,113 @@
+package io.phenixdb.executor.compiler;
+
+import static java.util.Objects.requireNonNull;
+
+import io.phenixdb.planner.catalog.builtin.LogicOperator;
+import io.phenixdb.planner.plan.physical.CallOrder;
+import io.phenixdb.planner.plan.physical.Expression;
+import io.phenixdb.planner.plan.physical.JoinKind;
+import io.phenixdb.planner.plan.physical.Operands;
+import io.phenixdb.planner.plan.physical.PhysicalPlan;
+import io.phenixdb.storage.column.type.DataType;
+import java.util.List;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Moves the {@linkplain CallOrder ordered calls} in the condition of a scan or an inner join to a
+ * filter, which can get its rows one at a time. Stateless.
+ */
+final class OrderedConditions {
+  private OrderedConditions() {}
+
+  /** That filter over the rest of an operator; null unless it takes all of the operator's calls. */
+  static PhysicalPlan.@Nullable Filter above(PhysicalPlan plan) {
+    return switch (plan) {
+      case PhysicalPlan.SegmentScan scan -> split(plan, scan.filter(), rest -> with(scan, rest));
+      case PhysicalPlan.IndexScan index ->
+          split(
+              plan,
+              index.scan().filter(),
+              rest ->
+                  new PhysicalPlan.IndexScan(
+                      with(index.scan(), rest),
+                      index.alternatives(),
+                      index.order(),
+                      index.notes()));
+      case PhysicalPlan.NestedLoopJoin join when join.kind() == JoinKind.INNER ->
+          split(plan, join.condition(), rest -> with(join, rest));
+      case PhysicalPlan.HashJoin join when join.kind() == JoinKind.INNER ->
+          split(plan, join.condition(), rest -> with(join, rest));
+      case PhysicalPlan.KeyLookupJoin join when join.kind() == JoinKind.INNER ->
+          split(plan, join.condition(), rest -> with(join, rest));
+      default -> null;
+    };
+  }
+
+  private static PhysicalPlan.@Nullable Filter split(
+      PhysicalPlan plan,
+      @Nullable Expression condition,
+      Function<@Nullable Expression, PhysicalPlan> copy) {
+    if (condition == null || !CallOrder.isIn(condition)) {
+      return null;
+    }
+    List<Expression> terms = Operands.terms(LogicOperator.AND, condition);
+    PhysicalPlan rest =
+        copy.apply(all(terms.stream().filter(term -> !CallOrder.isIn(term)).toList()));
+    Expression ordered = requireNonNull(all(terms.stream().filter(CallOrder::isIn).toList()));
+    return CallOrder.isIn(rest)
+        ? null
+        : new PhysicalPlan.Filter(rest, ordered, plan.columns(), plan.notes());
+  }
+
+  private static @Nullable Expression all(List<Expression> terms) {
+    return terms.isEmpty() ? null : new Expression.Call(LogicOperator.AND, terms, DataType.BOOLEAN);
+  }
+
+  private static PhysicalPlan.SegmentScan with(
+      PhysicalPlan.SegmentScan scan, @Nullable Expression filter) {
+    return new PhysicalPlan.SegmentScan(
+        scan.table(),
+        scan.tableColumns(),
+        scan.ranges(),
+        scan.tiers(),
+        filter,
+        scan.columns(),
+        scan.notes());
+  }
+
+  private static PhysicalPlan with(
+      PhysicalPlan.NestedLoopJoin join, @Nullable Expression condition) {
+    return new PhysicalPlan.NestedLoopJoin(
+        join.left(), join.right(), join.kind(), condition, join.columns(), join.notes());
+  }
+
+  private static PhysicalPlan with(PhysicalPlan.HashJoin join, @Nullable Expression condition) {
+    return new PhysicalPlan.HashJoin(
+        join.left(),
+        join.right(),
+        join.kind(),
+        join.leftKeys(),
+        join.rightKeys(),
+        join.nullSafe(),
+        condition,
+        join.columns(),
+        join.notes());
+  }
+
+  private static PhysicalPlan with(
+      PhysicalPlan.KeyLookupJoin join, @Nullable Expression condition) {
+    return new PhysicalPlan.KeyLookupJoin(
+        join.input(),
+        join.table(),
+        join.key(),
+        join.index(),
+        join.keyValues(),
+        join.tableColumns(),
+        join.tiers(),
+        join.kind(),
+        condition,
+        join.columns(),
+        join.notes());
+  }
+}
