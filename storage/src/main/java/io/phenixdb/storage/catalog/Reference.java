@@ -12,6 +12,9 @@ public record Reference(long objectId, String name) implements Comparable<Refere
   /** The text has ONLY before a partitioned table, and reads no rows there. */
   public static final Reference ONLY_WITHOUT_PARTITIONS = toBuiltIn("$only");
 
+  /** The values in a definition of a table keep their own scale and padding. */
+  public static final Reference OWN_FORMS = toBuiltIn("$own_forms");
+
   /** A relation, graph, sequence, type or function. */
   public static Reference to(long objectId) {
     return new Reference(objectId, "");

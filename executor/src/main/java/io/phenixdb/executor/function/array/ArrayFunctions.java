@@ -2,6 +2,7 @@ package io.phenixdb.executor.function.array;
 
 import io.phenixdb.executor.function.Arguments;
 import io.phenixdb.executor.function.RowFunction;
+import io.phenixdb.executor.value.codec.CastText;
 import io.phenixdb.executor.value.codec.ValueText;
 import io.phenixdb.planner.catalog.builtin.ArrayFunction;
 import io.phenixdb.storage.column.batch.ArrayColumn;
@@ -10,6 +11,7 @@ import io.phenixdb.storage.column.batch.ColumnBuilder;
 import io.phenixdb.storage.column.batch.ColumnVector;
 import io.phenixdb.storage.column.batch.LongColumn;
 import io.phenixdb.storage.column.batch.PaddedTexts;
+import io.phenixdb.storage.column.type.DataType;
 
 /** Functions of arrays. */
 public final class ArrayFunctions {
@@ -24,6 +26,7 @@ public final class ArrayFunctions {
       case ARRAY_FLATTENED -> ArrayDimensions::flattened;
       case ARRAY_MERGED -> ArrayDimensions::merged;
       case ARRAY_UNPADDED -> ArrayFunctions::unpadded;
+      case ARRAY_TRUNCATED -> ArrayFunctions::truncated;
       case CARDINALITY ->
           args -> (row, out) -> out.appendLong(ArrayElements.of(args, 0, row).count());
       case ARRAY_CONTAINS, ARRAY_COMPARISON -> ArrayComparisons::quantified;
@@ -85,6 +88,27 @@ public final class ArrayFunctions {
       }
       out.endArray();
     };
+  }
+
+  private static RowFunction truncated(Arguments args) {
+    return (row, out) ->
+        appendTruncated(
+            args.arrays(0), args.position(0, row), DataType.varchar(args.intAt(1, row)), out);
+  }
+
+  private static void appendTruncated(
+      ColumnVector values, int row, DataType type, ColumnBuilder out) {
+    if (values.isNull(row)) {
+      out.appendNull();
+    } else if (values instanceof ArrayColumn arrays) {
+      for (int i = arrays.offsets()[row]; i < arrays.offsets()[row + 1]; i++) {
+        appendTruncated(arrays.elements(), i, type, out.elements());
+      }
+      out.endArray();
+    } else {
+      byte[] text = CastText.fitText(((BytesColumn) values).string(row), type, true);
+      out.appendBytes(text, 0, text.length);
+    }
   }
 
   private static RowFunction array(Arguments args) {

@@ -237,7 +237,11 @@ final class CastBinder {
     }
     RelDataType type =
         exact || name.isPlain() || (anyFields && Casts.isText(from))
-            ? make.type(TypeResolver.interval(name), false)
+            ? make.type(
+                coercion.keepsOwnForms()
+                    ? TypeResolver.postgresInterval(name)
+                    : TypeResolver.interval(name),
+                false)
             : make.types().createSqlIntervalType(fields);
     return coercion.cast(value, type, safe, place);
   }

@@ -7,6 +7,7 @@ import io.phenixdb.parser.type.SearchTypeNameSpec;
 import io.phenixdb.parser.type.VectorTypeNameSpec;
 import io.phenixdb.planner.binder.value.Expressions;
 import io.phenixdb.planner.catalog.context.PlanningContext;
+import io.phenixdb.planner.catalog.system.PostgresType;
 import io.phenixdb.planner.logical.type.PhenixTypeFactory;
 import io.phenixdb.planner.logical.type.TableRowType;
 import io.phenixdb.planner.logical.type.TypeMapping;
@@ -22,6 +23,7 @@ import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
 import java.util.Locale;
 import java.util.Objects;
+import org.apache.calcite.avatica.util.TimeUnit;
 import org.apache.calcite.rel.type.RelDataType;
 import org.apache.calcite.sql.SqlBasicTypeNameSpec;
 import org.apache.calcite.sql.SqlCollectionTypeNameSpec;
@@ -73,15 +75,23 @@ public final class TypeResolver {
 
   /** The type that holds an interval with the fields and the digits of a name. */
   static DataType interval(IntervalTypeNameSpec name) {
+    return interval(name, name.digits());
+  }
+
+  /** The same as PostgreSQL reads it, where {@code SECOND(n)} has n fractional digits. */
+  public static DataType postgresInterval(IntervalTypeNameSpec name) {
+    boolean seconds = name.qualifier().getStartUnit() == TimeUnit.SECOND && name.digits() < 0;
+    return interval(
+        name, seconds ? name.qualifier().getStartPrecisionPreservingDefault() : name.digits());
+  }
+
+  private static DataType interval(IntervalTypeNameSpec name, int digits) {
     IntervalRange range =
         name.isPlain()
             ? IntervalRange.ALL
             : IntervalRange.valueOf(name.qualifier().timeUnitRange.name());
     return DataType.interval(
-        range,
-        name.digits() < 0
-            ? DataType.INTERVAL.precision()
-            : Math.min(name.digits(), MAX_SECOND_DIGITS));
+        range, digits < 0 ? DataType.INTERVAL.precision() : Math.min(digits, MAX_SECOND_DIGITS));
   }
 
   private static DataType sized(ExtendedTypeNameSpec name) {
@@ -134,7 +144,11 @@ public final class TypeResolver {
           names.use(Reference.toBuiltIn(name.names.getLast()));
         }
       });
-      return Objects.requireNonNull(type);
+      return defined == null
+              && name.names.getLast().equals(PostgresType.BPCHAR.typeName())
+              && context.keepsOwnForms()
+          ? make.type(DataType.ANY_CHAR, false)
+          : Objects.requireNonNull(type);
     }
     if (context.find(name.names, context.catalog()::table) instanceof TableDefinition table) {
       context.note(names -> names.types.put(name.names, table));

@@ -2,6 +2,8 @@ package io.phenixdb.planner.binder.value;
 
 import static io.phenixdb.planner.binder.value.Expressions.typeOf;
 
+import io.phenixdb.planner.catalog.builtin.ArrayFunction;
+import io.phenixdb.planner.catalog.builtin.ScalarFunction;
 import io.phenixdb.planner.catalog.builtin.SearchFunction;
 import io.phenixdb.planner.catalog.builtin.TextFunction;
 import io.phenixdb.planner.catalog.context.PlanningContext;
@@ -183,7 +185,8 @@ public final class Coercion {
       int index = ((SqlDynamicParam) untyped.place()).getIndex();
       // A client sends these as text.
       DataType wanted =
-          target instanceof ReferenceSqlType || type.kind() == TypeKind.CHAR
+          target instanceof ReferenceSqlType
+                  || (type.kind() == TypeKind.CHAR && type.precision() != DataType.UNBOUNDED)
               ? DataType.VARCHAR
               : type;
       DataType decided = parameters.decide(index, wanted);
@@ -251,14 +254,19 @@ public final class Coercion {
           place, SqlState.CANNOT_COERCE, "cannot cast " + typeOf(node) + " to " + type);
     }
     requireDimension(typeOf(node), type, place);
-    if (!Casts.isText(type) || type.precision() == DataType.UNBOUNDED) {
+    DataType element = type;
+    DataType texts = DataType.VARCHAR;
+    for (; element.component() instanceof DataType inner; element = inner) {
+      texts = DataType.array(texts);
+    }
+    if (!Casts.isText(element)
+        || element.precision() == DataType.UNBOUNDED
+        || typeOf(node).equals(type)) {
       return convert(node, target, safe);
     }
-    RexNode text = convert(node, make.type(DataType.VARCHAR, false), safe);
-    return convert(
-        make.call(TextFunction.LEFT, DataType.VARCHAR, text, make.integer(type.precision())),
-        target,
-        false);
+    ScalarFunction cut = Casts.isText(type) ? TextFunction.LEFT : ArrayFunction.ARRAY_TRUNCATED;
+    RexNode whole = convert(node, make.type(texts, false), safe);
+    return convert(make.call(cut, texts, whole, make.integer(element.precision())), target, false);
   }
 
   /** Raises 22000 for two vector types with different dimensions. */

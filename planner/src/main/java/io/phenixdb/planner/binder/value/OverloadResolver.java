@@ -74,7 +74,8 @@ public final class OverloadResolver {
 
   /** The call with its best overload; 42883 if none fits. */
   public <F> Resolved<F> resolve(
-      String name, List<Overload<F>> overloads, List<RexNode> arguments, SqlNode place) {
+      String name, List<Overload<F>> overloads, List<RexNode> given, SqlNode place) {
+    List<RexNode> arguments = given.stream().map(this::withAllFields).toList();
     Overload<F> best = choose(overloads, arguments);
     if (best == null) {
       String hint =
@@ -108,6 +109,14 @@ public final class OverloadResolver {
     converted.forEach(
         argument -> coercion.noteComputed(typeOf(argument), TypeMapping.dataType(type)));
     return new Resolved<>(best, converted, type);
+  }
+
+  /** The fields and digits of an INTERVAL must not limit the result or the other arguments. */
+  private RexNode withAllFields(RexNode argument) {
+    DataType type = typeOf(argument);
+    return type.is(ExtendedKind.INTERVAL) && !type.equals(DataType.INTERVAL_IN_WORDS)
+        ? coercion.convert(argument, DataType.INTERVAL)
+        : argument;
   }
 
   /** The functions of text search read these as they read their texts. */

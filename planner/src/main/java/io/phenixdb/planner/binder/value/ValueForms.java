@@ -6,6 +6,7 @@ import io.phenixdb.planner.catalog.builtin.TextFunction;
 import io.phenixdb.planner.catalog.builtin.ValueFunction;
 import io.phenixdb.planner.logical.type.CastContext;
 import io.phenixdb.planner.logical.type.Casts;
+import io.phenixdb.planner.logical.type.WiderTypes;
 import io.phenixdb.planner.logical.type.ZeroBasedSqlType;
 import io.phenixdb.planner.syntax.error.StatementErrors;
 import io.phenixdb.storage.column.type.DataType;
@@ -101,7 +102,7 @@ final class ValueForms {
                                 || Expressions.typeOf(value).isCharacter()
                                 || Expressions.typeOf(value).extension() != null)
                     ? ofNumerics(functions, call)
-                    : null));
+                    : ofDecimal(functions, call)));
     for (String name : List.of("ROUND", "TRUNC")) {
       forms.put(name, ValueForms::rounded);
     }
@@ -150,13 +151,31 @@ final class ValueForms {
             && !hasDigits(call)
         ? functions.declared(
             call.to(call.name(), coercion.convert(call.get(0), DataType.NUMERIC), call.get(1)))
+        : ofDecimal(functions, call);
+  }
+
+  /** A call with an integer as a DECIMAL, where PostgreSQL has the function only for NUMERIC. */
+  private static @Nullable RexNode ofDecimal(Functions functions, Call call) {
+    return call.size() == 2 && Casts.isInteger(call.type(0)) && functions.coercion().keepsOwnForms()
+        ? functions.declared(
+            call.to(
+                call.name(),
+                functions.coercion().convert(call.get(0), WiderTypes.asDecimal(call.type(0))),
+                call.get(1)))
         : null;
   }
 
-  /** In PostgreSQL the sign of a decimal has no fractional digits. */
+  /**
+   * In PostgreSQL the sign of a decimal has no fractional digits, and that of an integer is a
+   * double.
+   */
   private static @Nullable RexNode sign(Functions functions, Call call) {
-    return call.type(0).kind() == TypeKind.DECIMAL && functions.coercion().keepsOwnForms()
-        ? functions.coercion().convert(functions.declared(call), DataType.decimal(1, 0))
+    boolean integer = Casts.isInteger(call.type(0));
+    return (integer || call.type(0).kind() == TypeKind.DECIMAL)
+            && functions.coercion().keepsOwnForms()
+        ? functions
+            .coercion()
+            .convert(functions.declared(call), integer ? DataType.DOUBLE : DataType.decimal(1, 0))
         : null;
   }
 
@@ -294,7 +313,7 @@ final class ValueForms {
         call.type(0).kind() == TypeKind.CHAR
             && !Expressions.isFlexible(call.get(1))
             && call.type(1).kind() == TypeKind.VARCHAR;
-    RexNode first = unpadded ? pair.left() : call.get(0);
+    RexNode first = unpadded ? pair.left() : promoted(functions.coercion(), call);
     if (!Expressions.isFlexible(first)
         && !pair.left().equals(first)
         && RexUtil.isDeterministic(first)
@@ -311,6 +330,21 @@ final class ValueForms {
     return Expressions.isFlexible(first)
         ? result
         : functions.coercion().convert(result, first.getType());
+  }
+
+  /** The first argument of NULLIF in the type in which PostgreSQL's operator takes it. */
+  private static RexNode promoted(Coercion coercion, Call call) {
+    DataType own = call.type(0);
+    DataType other = call.type(1);
+    if (!coercion.keepsOwnForms()
+        || !own.isNumeric()
+        || own.layout() == Layout.DOUBLE
+        || !other.isNumeric()
+        || Casts.isInteger(other)) {
+      return call.get(0);
+    }
+    return coercion.convert(
+        call.get(0), other.layout() == Layout.DOUBLE ? DataType.DOUBLE : WiderTypes.asDecimal(own));
   }
 
   /** Arguments: BOTH, LEADING or TRAILING; the characters; the text. */

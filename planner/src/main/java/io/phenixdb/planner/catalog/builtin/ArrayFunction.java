@@ -34,6 +34,8 @@ public enum ArrayFunction implements ScalarFunction {
   ARRAY_FLATTENED(Declaration.operator()),
   /** An array of texts, each without its trailing blanks. */
   ARRAY_UNPADDED(Declaration.operator()),
+  /** Arguments: an array of texts, the number of characters that each keeps. */
+  ARRAY_TRUNCATED(Declaration.operator()),
   /** The elements of the arrays in an array; NULL if there are none. */
   ARRAY_MERGED(Declaration.operator().nullable()),
   CARDINALITY(takes(ANY_ARRAY).gives(INTEGER).or(takes(ANY_VECTOR).gives(INTEGER))),

@@ -238,12 +238,15 @@ public record PlanningContext(
 
   /**
    * Whether values that share a type keep their own scale and padding, as in PostgreSQL. They do
-   * not in the definitions of a table and the immutable functions that these call, whose stored
-   * results must stay valid.
+   * not in indexes, partition keys, the definitions of a table that an earlier release stored, and
+   * the immutable functions that these call, whose stored results must stay valid.
    */
   public boolean keepsOwnForms() {
     if (!dialect.isPostgres() || isTransientPostgres()) {
       return dialect.isPostgres();
+    }
+    if (resolution.binding() instanceof Binding marked && marked.uses(Reference.OWN_FORMS)) {
+      return true;
     }
     long ownerId =
         definition != null ? definition.objectId() : requireNonNull(resolution.binding()).ownerId();

@@ -47,7 +47,8 @@ public final class ShardSafety {
     return switch (function) {
       case SessionFunction _, CatalogFunction _, LockFunction _, InterpretedFunction _ -> false;
       case SearchFunction.EMBED, SearchFunction.EMBED_LATER -> false; // A node may lack the model.
-      case ArrayFunction.ARRAY_UNPADDED -> false; // Nodes of release fa9bea57 lack it.
+      // Nodes of release fa9bea57 lack them.
+      case ArrayFunction.ARRAY_UNPADDED, ArrayFunction.ARRAY_TRUNCATED -> false;
       default -> function instanceof Enum<?> && function.isSteadyFor(Stability.SESSION);
     };
   }

@@ -94,7 +94,12 @@ public record RoutineTypes(PlanningContext context, QueryPlanning queries) {
   }
 
   private DataType resolved(String text) {
-    return queries.type(StoredSql.type(text));
+    // A routine and its callers must agree on this type, whatever their dialects are.
+    return switch (text.toLowerCase(Locale.ROOT).replace(" ", "")) {
+      case "bpchar" -> DataType.ANY_CHAR;
+      case "bpchar[]" -> DataType.array(DataType.ANY_CHAR);
+      default -> queries.type(StoredSql.type(text));
+    };
   }
 
   /** Whether the text of a type is {@code record}, which takes any row. */

@@ -61,7 +61,11 @@ public record Definitions(PlanningContext context, QueryPlanning queries) {
 
   /** Binds a text that the session has written. */
   public ResolvedText resolveNew(StoredText text) {
-    return ResolvedText.of(text, contextOf(text), queries);
+    ResolvedText resolved = ResolvedText.of(text, contextOf(text), queries);
+    if (context.dialect().isPostgres() && text.kind().keepsOwnForms()) {
+      resolved.names().use(Reference.OWN_FORMS);
+    }
+    return resolved;
   }
 
   /**

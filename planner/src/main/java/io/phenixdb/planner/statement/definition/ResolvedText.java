@@ -61,6 +61,9 @@ public record ResolvedText(
             .forEach(part -> names.use(Reference.to(part.definedId())));
       }
     }
+    if (context.resolution().binding() instanceof Binding old && old.uses(Reference.OWN_FORMS)) {
+      names.use(Reference.OWN_FORMS);
+    }
     return new ResolvedText(text, tree, names, context);
   }
 

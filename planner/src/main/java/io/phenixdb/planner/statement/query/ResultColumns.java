@@ -185,7 +185,6 @@ final class ResultColumns {
     return IntStream.range(0, columns.size())
         .mapToObj(i ->
             query.columns().get(i).computed()
-                    || columns.get(i).type().parts().anyMatch(ResultColumns::isAnyChar)
                 ? columns.get(i).withType(unconstrained(columns.get(i).type()))
                 : columns.get(i))
         .toList();
@@ -195,15 +194,8 @@ final class ResultColumns {
     if (type.component() instanceof DataType element) {
       return unconstrained(element).equals(element) ? type : DataType.array(unconstrained(element));
     }
-    if (isAnyChar(type)) {
-      return DataType.VARCHAR.withCollation(type.collation());
-    }
     return type.kind() == TypeKind.DECIMAL
         ? DataType.NUMERIC
         : Casts.isInterval(type) ? DataType.INTERVAL : type;
-  }
-
-  private static boolean isAnyChar(DataType type) {
-    return type.kind() == TypeKind.CHAR && type.precision() == DataType.UNBOUNDED;
   }
 }

@@ -319,7 +319,8 @@ public final class StatementScope implements QueryPlanning {
   @Override
   public List<PlannedStatement.ResultColumn> tableColumns(SqlNode query) {
     BoundQuery bound = user.describing(() -> withNames(query, this::bind));
-    List<PlannedStatement.ResultColumn> columns = columns(bound, null);
+    List<PlannedStatement.ResultColumn> columns =
+        columns(bound, null).stream().map(each -> each.withType(each.type().storable())).toList();
     return context.dialect().isPostgres() ? ResultColumns.unconstrained(columns, bound) : columns;
   }
 
@@ -410,6 +411,7 @@ public final class StatementScope implements QueryPlanning {
         .expressions()
         .getFirst()
         .type()
+        .storable()
         .withCollation(planned.columns().getFirst().type().anyCollation());
   }
 

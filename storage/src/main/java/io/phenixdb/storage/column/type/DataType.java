@@ -387,6 +387,16 @@ public record DataType(
     return collation != null && !collation.deterministic();
   }
 
+  /** The type of a column for these values: VARCHAR in place of {@link #ANY_CHAR}. */
+  public DataType storable() {
+    if (component() instanceof DataType element) {
+      return element.storable().equals(element) ? this : array(element.storable());
+    }
+    return kind == TypeKind.CHAR && precision == UNBOUNDED
+        ? VARCHAR.withCollation(collation())
+        : this;
+  }
+
   /** Whether the type is CHAR or VARCHAR. Unlike JSON, these are compared by their bytes. */
   public boolean isText() {
     return kind == TypeKind.CHAR || kind == TypeKind.VARCHAR;

@@ -48,7 +48,7 @@ record ColumnTypePlanner(DdlScope scope) {
     int ordinal = CatalogNames.column(draft.definition(), set.column());
     ColumnDefinition column = draft.columns.get(ordinal);
     // The collation changes last, because it converts no value.
-    DataType type = Collation.apply(column.collation(), scope.queries().type(set.type()));
+    DataType type = Collation.apply(column.collation(), scope.storedType(set.type()));
 
     if (draft.tiering != null
         && draft.tiering.column() == ordinal
@@ -142,7 +142,7 @@ record ColumnTypePlanner(DdlScope scope) {
         && cast.getKind() == SqlKind.CAST
         && cast.operand(0) instanceof SqlIdentifier name
         && name.names.equals(List.of(column.name()))
-        && scope.queries().type(cast.operand(1)).equals(type.withCollation(null));
+        && scope.storedType(cast.operand(1)).equals(type.withCollation(null));
   }
 
   private void convert(Alteration alteration, SetColumnType set, int ordinal, DataType type) {

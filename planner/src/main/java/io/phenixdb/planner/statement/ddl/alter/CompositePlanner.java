@@ -52,7 +52,7 @@ public record CompositePlanner(DdlScope scope) {
   }
 
   private RowType.Field field(String name, SqlDataTypeSpec type) {
-    return new RowType.Field(name, scope.queries().type(type), scope.domainId(type));
+    return new RowType.Field(name, scope.storedType(type), scope.domainId(type));
   }
 
   private static String requireNew(List<RowType.Field> fields, SqlIdentifier written) {

@@ -53,7 +53,7 @@ final class ForeignAlterations {
     ColumnDefinition old = draft.columns.get(ordinal);
     int id = 1 + draft.columns.stream().mapToInt(ColumnDefinition::id).max().orElseThrow();
     ColumnDefinition column =
-        ColumnChanges.numbered(ColumnChanges.typed(old, scope.queries().type(action.type())), id)
+        ColumnChanges.numbered(ColumnChanges.typed(old, scope.storedType(action.type())), id)
             .withDomain(scope.domainId(action.type()))
             .declaredAs(new ColumnPlanner(scope).declaredType(action.type()));
     draft.columns.set(ordinal, column);

@@ -41,6 +41,14 @@ public final class FunctionPlanner {
       Pattern.compile(
           "(?i)^(numeric|decimal|varchar|character\\s+varying|time(?:stamp)?(?:tz)?)\\s*\\([\\d\\s,]+\\)");
 
+  private static final Pattern CHAR_TYPE =
+      Pattern.compile(
+          "(?i)^(?:char|character|bpchar)(?:\\s*\\(\\s*\\d+\\s*\\))?(?=\\s*(?:$|\\[|array\\b))");
+
+  private static final Pattern INTERVAL_TYPE =
+      Pattern.compile(
+          "(?i)^(interval)(?:\\s+(?:year|month|day|hour|minute|second|to)\\b|\\s*\\([\\d\\s,]+\\))+");
+
   private final DdlScope scope;
   private final RoutineTypes types;
   private final RoutineNames names;
@@ -164,7 +172,10 @@ public final class FunctionPlanner {
 
   /** The text of a parameter's type without its length or precision, which PostgreSQL ignores. */
   public static String withoutModifier(String type) {
-    return MODIFIED_TYPE.matcher(type).replaceFirst("$1");
+    String unpadded = CHAR_TYPE.matcher(type).replaceFirst("bpchar");
+    return MODIFIED_TYPE
+        .matcher(INTERVAL_TYPE.matcher(unpadded).replaceFirst("$1"))
+        .replaceFirst("$1");
   }
 
   private static FunctionDefinition changed(

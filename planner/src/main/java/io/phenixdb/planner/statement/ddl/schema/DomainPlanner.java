@@ -51,7 +51,7 @@ public record DomainPlanner(DdlScope scope) {
       throw StatementErrors.at(
           statement, SqlState.SYNTAX_ERROR, "a domain has no identity and no generated values");
     }
-    DataType type = scope.queries().type(definition.type());
+    DataType type = scope.storedType(definition.type());
     long baseId = scope.domainId(definition.type());
     String defaultSql =
         properties.defaultValue() == null

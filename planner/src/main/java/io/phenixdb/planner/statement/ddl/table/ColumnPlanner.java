@@ -88,7 +88,7 @@ public record ColumnPlanner(DdlScope scope) {
           node, SqlState.PROGRAM_LIMIT_EXCEEDED, "a table has at most 1600 columns");
     }
     var properties = node.properties();
-    DataType type = scope.queries().type(node.type());
+    DataType type = scope.storedType(node.type());
     IdentityColumn identity = properties.identity();
     SqlNode defaultValue = properties.defaultValue();
     SqlNode generation = properties.generation();
