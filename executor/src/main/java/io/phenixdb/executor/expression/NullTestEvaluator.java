@@ -4,6 +4,7 @@ import io.phenixdb.storage.column.batch.Batch;
 import io.phenixdb.storage.column.batch.ColumnVector;
 import io.phenixdb.storage.column.batch.LongColumn;
 import io.phenixdb.storage.column.type.DataType;
+import java.util.Arrays;
 
 /** IS NULL, IS TRUE and their kin: tests whose result is never NULL. */
 public record NullTestEvaluator(Evaluator operand, Test test) implements Evaluator {
@@ -30,6 +31,9 @@ public record NullTestEvaluator(Evaluator operand, Test test) implements Evaluat
 
   @Override
   public ColumnVector evaluate(Batch input, EvaluationContext context) {
+    if ((test == Test.IS_TRUE || test == Test.IS_NOT_TRUE) && operand.narrows()) {
+      return ofSelection(input, context);
+    }
     ColumnVector column = operand.evaluate(input, context);
     int size = column.size();
     long[] out = new long[size];
@@ -42,6 +46,19 @@ public record NullTestEvaluator(Evaluator operand, Test test) implements Evaluat
       case IS_NOT_FALSE -> fillInverted(out, (LongColumn) column, 1, 0);
     }
     return new LongColumn(DataType.BOOLEAN, out, null, size);
+  }
+
+  /** Such a condition finds its true rows faster than it computes a value for each. */
+  private ColumnVector ofSelection(Batch input, EvaluationContext context) {
+    int[] positions = new int[input.size()];
+    int count = Selection.positions(operand, input, positions, context);
+    long whenTrue = test == Test.IS_TRUE ? 1 : 0;
+    long[] out = new long[input.size()];
+    Arrays.fill(out, 1 - whenTrue);
+    for (int i = 0; i < count; i++) {
+      out[positions[i]] = whenTrue;
+    }
+    return new LongColumn(DataType.BOOLEAN, out, null, out.length);
   }
 
   /** NULL rows get one value, true rows another, false rows its opposite. */

@@ -13,6 +13,7 @@ import io.phenixdb.storage.catalog.ChangeRecord;
 import io.phenixdb.storage.catalog.Dialect;
 import io.phenixdb.storage.catalog.QualifiedName;
 import io.phenixdb.storage.catalog.Reference;
+import io.phenixdb.storage.catalog.TableDefinition;
 import io.phenixdb.storage.catalog.ViewDefinition;
 import io.phenixdb.storage.database.DatabaseFiles;
 import io.phenixdb.storage.engine.IsolationLevel;
@@ -186,6 +187,33 @@ class UnboundDefinitionsTest {
             "SELECT v FROM early",
             "SELECT count(*) FROM recent",
             "DELETE FROM early RETURNING v"));
+  }
+
+  @Test
+  void aGeneratedColumnOfAnEarlierReleaseKeepsItsCommonScale() throws SQLException {
+    run(
+        "",
+        "SET catalog_names = postgresql",
+        "CREATE TABLE sale (price NUMERIC(8, 2), total NUMERIC GENERATED ALWAYS AS (coalesce(price, 0)) STORED)");
+    try (StorageEngine engine = DatabaseFiles.open(DatabaseOptions.at(folder).storage());
+        Transaction transaction = engine.begin(IsolationLevel.SNAPSHOT, false)) {
+      TableDefinition table =
+          requireNonNull(engine.catalog().table(new QualifiedName("main", "sale")));
+      String sql = requireNonNull(table.columns().getLast().generationSql());
+      List<Reference> used = List.of(Reference.to(table.id()), new Reference(table.id(), "price"));
+      transaction.change(
+          new CatalogChange.Bind(List.of(new Binding(table.id(), sql, Dialect.POSTGRESQL, used))));
+      transaction.commit();
+    }
+    String insert = "INSERT INTO sale DEFAULT VALUES RETURNING CAST(total AS TEXT)";
+    assertEquals(
+        List.of("0.00", "0.00"),
+        run(
+            "",
+            "SET catalog_names = postgresql",
+            insert,
+            "ALTER TABLE sale RENAME COLUMN price TO cost",
+            insert));
   }
 
   @Test

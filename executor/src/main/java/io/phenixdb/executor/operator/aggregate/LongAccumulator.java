@@ -33,6 +33,15 @@ final class LongAccumulator implements DecomposableAccumulator {
     LongColumn column = (LongColumn) input.column(argument);
     boolean nullable = column.mayHaveNulls();
     long[] in = column.values();
+    if (function == AggregateFunction.MAX && !nullable) {
+      for (int i = 0; i < input.size(); i++) {
+        if (in[i] > values[groups[i]] || seen[groups[i]] == 0) {
+          values[groups[i]] = in[i];
+          seen[groups[i]] = 1;
+        }
+      }
+      return;
+    }
     for (int i = 0; i < input.size(); i++) {
       if (!nullable || !column.isNull(i)) {
         int group = groups[i];

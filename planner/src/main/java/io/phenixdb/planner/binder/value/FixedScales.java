@@ -25,6 +25,7 @@ import org.apache.calcite.rex.RexLiteral;
 import org.apache.calcite.rex.RexNode;
 import org.apache.calcite.rex.RexUtil;
 import org.apache.calcite.sql.SqlKind;
+import org.apache.calcite.sql.SqlOperator;
 import org.apache.calcite.sql.fun.SqlStdOperatorTable;
 import org.jspecify.annotations.Nullable;
 
@@ -86,7 +87,7 @@ public final class FixedScales {
   }
 
   /**
-   * Splits a choice between the integer 0 and a value of one scale; null for any other expression.
+   * Splits a choice between the integer 0 and values of one scale; null for any other expression.
    *
    * @return the value, which is NULL in place of 0; and a condition that holds where 0 is chosen,
    *     and else only where the value is not NULL
@@ -95,28 +96,44 @@ public final class FixedScales {
     if (!(numeric instanceof RexCall call) || !mayRepeat(call)) {
       return null;
     }
-    boolean coalesce = call.isA(SqlKind.COALESCE);
-    List<RexNode> results =
-        coalesce ? call.getOperands() : call.isA(SqlKind.CASE) ? results(call) : List.of();
-    if (results.size() != 2) {
+    if (call.isA(SqlKind.COALESCE)) {
+      return call.getOperands().size() == 2
+              && isZero(call.getOperands().getLast())
+              && ofOneScale(call.getOperands().subList(0, 1)) instanceof List<RexNode> value
+          ? List.of(value.getFirst(), make.truth(true))
+          : null;
+    }
+    List<RexNode> results = new ArrayList<>(call.isA(SqlKind.CASE) ? results(call) : List.of());
+    int zero = results.size() == 2 && isZero(results.getFirst()) ? 0 : results.size() - 1;
+    if (zero < 0
+        || !isZero(results.remove(zero))
+        || !(ofOneScale(results) instanceof List<RexNode> values)) {
       return null;
     }
-    boolean zeroLast = isZero(results.getLast());
-    if (!(zeroLast || (!coalesce && isZero(results.getFirst())))
-        || !(results.get(zeroLast ? 0 : 1) instanceof RexCall other)
-        || !(beforeConversion(other) instanceof RexNode value)) {
-      return null;
-    }
-    if (coalesce) {
-      return List.of(value, make.truth(true));
-    }
-    RexNode first = conditions(call).getFirst();
-    RexNode none = make.nullOf(typeOf(value));
+    List<RexNode> branches = new ArrayList<>(values);
+    branches.add(zero, make.nullOf(typeOf(values.getFirst())));
+    SqlOperator takesZero =
+        zero == 0 ? SqlStdOperatorTable.IS_TRUE : SqlStdOperatorTable.IS_NOT_TRUE;
     return List.of(
-        make.choice(List.of(first), zeroLast ? List.of(value, none) : List.of(none, value)),
-        !value.getType().isNullable()
-            ? make.truth(true)
-            : zeroLast ? make.test(SqlStdOperatorTable.IS_NOT_TRUE, first) : first);
+        make.choice(conditions(call), branches),
+        Expressions.anyNullable(values)
+            ? make.test(takesZero, make.or(conditions(call)))
+            : make.truth(true));
+  }
+
+  /** Some NUMERIC values in one type, if all of them have its scale; else null. */
+  private @Nullable List<RexNode> ofOneScale(List<RexNode> numerics) {
+    List<RexNode> values = new ArrayList<>();
+    for (RexNode numeric : numerics) {
+      if (!(numeric instanceof RexCall call)
+          || !(beforeConversion(call) instanceof RexNode number)) {
+        return null;
+      }
+      values.add(number);
+    }
+    return values.stream().map(each -> typeOf(each).scale()).distinct().count() == 1
+        ? inOneType(values)
+        : null;
   }
 
   private boolean isZero(RexNode numeric) {

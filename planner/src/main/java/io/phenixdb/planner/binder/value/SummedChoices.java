@@ -42,7 +42,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <pre>
  * sum(CASE WHEN c THEN price ELSE 0 END)
- * coalesce(sum(CASE WHEN c THEN price END), CASE WHEN bool_or(c IS NOT TRUE) THEN 0 END)
+ * coalesce(sum(CASE WHEN c THEN price END), CASE WHEN max(c IS NOT TRUE) THEN 0 END)
  * </pre>
  *
  * <p>Confined to one statement.
@@ -83,13 +83,7 @@ public final class SummedChoices {
             PhenixTypeSystem.INSTANCE.deriveSumType(
                 make.types(), fields(wider).get(value).getType());
         calls.set(i, like(call, AggregateFunction.SUM, sum, value));
-        RexNode second = fields(wider).getLast();
-        calls.add(
-            like(
-                call,
-                isFlag(second) ? AggregateFunction.ANY_TRUE : AggregateFunction.MAX,
-                second.getType(),
-                value + 1));
+        calls.add(like(call, AggregateFunction.MAX, fields(wider).getLast().getType(), value + 1));
         sums.add(aggregate.getGroupCount() + i);
         input = wider;
       }
@@ -114,16 +108,12 @@ public final class SummedChoices {
 
   /** The NUMERIC of the two aggregates of a sum. */
   private RexNode joined(RexNode sum, RexNode second) {
-    return isFlag(second)
+    return Expressions.typeOf(second).equals(DataType.BOOLEAN)
         ? make.coalesce(
             List.of(
                 coercion.convert(sum, DataType.NUMERIC),
                 make.when(second, coercion.convert(make.integer(0), DataType.NUMERIC))))
         : scales.withScale(sum, second);
-  }
-
-  private static boolean isFlag(RexNode second) {
-    return Expressions.typeOf(second).equals(DataType.BOOLEAN);
   }
 
   private boolean isSumOfNumerics(AggregateCall call) {

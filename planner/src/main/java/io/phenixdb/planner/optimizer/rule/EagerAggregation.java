@@ -97,7 +97,7 @@ final class EagerAggregation extends RelHomogeneousShuttle {
     return !call.isDistinct()
         && !call.hasFilter()
         && call.getCollation().getFieldCollations().isEmpty()
-        && SqlTypeUtil.isNumeric(call.getType())
+        && (SqlTypeUtil.isNumeric(call.getType()) || SqlTypeUtil.isBoolean(call.getType()))
         && combining(call) != null;
   }
 
