@@ -61,8 +61,8 @@ public final class CommonTypes {
       known =
           Expressions.isFlexible(value) ? known : require(known, value.getType(), construct, place);
     }
-    if (known == null && values.stream().allMatch(RexLiteral::isNullLiteral)) {
-      return values;
+    if (known == null && values.stream().allMatch(value -> Untyped.of(value) == null)) {
+      return values; // All of them are NULL.
     }
     List<RexNode> typed =
         read(values, known == null ? make.type(DataType.VARCHAR, false) : known, construct);
