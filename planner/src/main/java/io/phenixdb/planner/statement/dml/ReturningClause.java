@@ -11,7 +11,6 @@ import io.phenixdb.planner.plan.physical.PhysicalPlan;
 import io.phenixdb.planner.plan.physical.PlanColumn;
 import io.phenixdb.planner.statement.query.StatementScope;
 import io.phenixdb.planner.syntax.Calls;
-import io.phenixdb.planner.syntax.InSchema;
 import io.phenixdb.planner.syntax.Selects;
 import io.phenixdb.planner.syntax.Trees;
 import io.phenixdb.planner.syntax.error.StatementErrors;
@@ -76,9 +75,7 @@ record ReturningClause(
     SqlWithItem unread = Trees.withItem(target.alias());
     String name = scope.workingTable(unread);
     SqlNode rows = ChangePlanner.named(scope.reading(unread, name, columns).query, target.alias());
-    boolean aliased = !target.alias().equals(target.name().name());
-    return new Rows(
-        name, versions.over(aliased ? rows : InSchema.of(rows, target.name().schema())));
+    return new Rows(name, versions.over(target.inSchema(rows)));
   }
 
   /**

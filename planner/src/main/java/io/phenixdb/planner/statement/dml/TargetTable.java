@@ -14,6 +14,7 @@ import io.phenixdb.planner.security.policy.RowConditions;
 import io.phenixdb.planner.statement.query.StatementScope;
 import io.phenixdb.planner.syntax.Assigned;
 import io.phenixdb.planner.syntax.DomainValue;
+import io.phenixdb.planner.syntax.InSchema;
 import io.phenixdb.planner.syntax.Trees;
 import io.phenixdb.planner.syntax.error.StatementErrors;
 import io.phenixdb.planner.syntax.stored.StoredExpression;
@@ -45,8 +46,7 @@ import org.jspecify.annotations.Nullable;
  * @param view through which it is changed, or null
  * @param partition the partition that the statement names in place of the table, or the view whose
  *     INSTEAD OF triggers make the change; else null
- * @param inherited for a table that is changed because the statement names its ancestor, the name
- *     of its rows; else null
+ * @param inherited for a table that is changed because the statement names its ancestor; else null
  * @param heirsOfView the same view over each table that inherits this one
  * @param empty whether the statement leaves out the partitions, which have all rows
  */
@@ -55,9 +55,12 @@ record TargetTable(
     String alias,
     @Nullable ViewRows view,
     @Nullable ViewDefinition partition,
-    @Nullable SqlIdentifier inherited,
+    @Nullable Inherited inherited,
     List<TargetTable> heirsOfView,
     boolean empty) {
+
+  /** The rows of an heir as those of the ancestor that the statement names. */
+  record Inherited(SqlIdentifier rows, QualifiedName ancestor) {}
 
   TargetTable(
       TableDefinition definition,
@@ -92,7 +95,13 @@ record TargetTable(
             .skip(1)
             .map(heir ->
                 new TargetTable(
-                    heir, alias, null, null, scope.asParent(heir, definition), List.of(), false))
+                    heir,
+                    alias,
+                    null,
+                    null,
+                    new Inherited(scope.asParent(heir, definition), definition.name()),
+                    List.of(),
+                    false))
             .toList();
   }
 
@@ -258,11 +267,17 @@ record TargetTable(
   /** For FROM: any row as the statement sees it. */
   SqlNode shown() {
     if (inherited != null) {
-      return ChangePlanner.named(inherited, alias);
+      return inSchema(ChangePlanner.named(inherited.rows(), alias));
     }
     return view == null
         ? StatementScope.source(name(), alias)
         : ChangePlanner.named(view.shown(), alias);
+  }
+
+  /** An item of FROM under {@link #alias}. A schema may qualify that, if it is the table's name. */
+  SqlNode inSchema(SqlNode item) {
+    QualifiedName written = inherited == null ? name() : inherited.ancestor();
+    return alias.equals(written.name()) ? InSchema.of(item, written.schema()) : item;
   }
 
   /** The row id in {@link #rows}. */
