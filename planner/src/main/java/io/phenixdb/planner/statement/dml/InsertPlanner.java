@@ -12,17 +12,18 @@ import io.phenixdb.planner.plan.physical.PlanNotes;
 import io.phenixdb.planner.statement.query.StatementScope;
 import io.phenixdb.planner.syntax.Assigned;
 import io.phenixdb.planner.syntax.Selects;
+import io.phenixdb.planner.syntax.Trees;
 import io.phenixdb.planner.syntax.error.StatementErrors;
 import io.phenixdb.storage.catalog.ColumnDefinition;
 import io.phenixdb.storage.catalog.IdentityKind;
 import io.phenixdb.storage.catalog.access.Privilege;
+import io.phenixdb.storage.column.type.DataType;
 import io.phenixdb.storage.error.SqlState;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import org.apache.calcite.sql.SqlBasicCall;
-import org.apache.calcite.sql.SqlCall;
 import org.apache.calcite.sql.SqlIdentifier;
 import org.apache.calcite.sql.SqlKind;
 import org.apache.calcite.sql.SqlNode;
@@ -141,38 +142,82 @@ final class InsertPlanner {
       return values(List.of(fullRow(List.of())));
     }
     SqlNode source = statement.getSource();
-    if (source.getKind() == SqlKind.VALUES && source instanceof SqlBasicCall rows) {
-      if (rows.operandCount() == 1 && SetFunctions.areCalledIn(rows)) {
-        SqlNodeList items =
-            SqlNodeList.of(rows.getParserPosition(), rows.<SqlCall>operand(0).getOperandList());
-        return query(Selects.of(rows.getParserPosition(), items, null, null));
-      }
-      PhysicalPlan direct = rows(rows);
-      if (direct != null) {
-        return direct;
+    if (source.getKind() != SqlKind.VALUES || !(source instanceof SqlBasicCall rows)) {
+      return query(source);
+    }
+    boolean returnsSets = rows.operandCount() == 1 && SetFunctions.areCalledIn(rows);
+    if (!returnsSets && rows(rows) instanceof PhysicalPlan direct) {
+      return direct;
+    }
+    DefaultFlags flags = DefaultFlags.of(rows);
+    SqlNode query = source;
+    if (returnsSets) {
+      SqlNodeList items =
+          SqlNodeList.of(rows.getParserPosition(), flags.flagged(flags.rows().getFirst()));
+      query = Selects.of(rows.getParserPosition(), items, null, null);
+    } else if (!flags.positions().isEmpty()) {
+      query = Trees.values(flags.rows().stream().map(flags::flagged).map(Trees::row).toList());
+    }
+    return flags.positions().isEmpty() ? query(query) : withDefaults(query, flags);
+  }
+
+  /** VALUES that need a query and have DEFAULT among them. */
+  private PhysicalPlan withDefaults(SqlNode query, DefaultFlags flags) {
+    int width = flags.rows().getFirst().size();
+    checkCount(width, statement.getSource());
+    flags.rows().forEach(this::noteSources);
+    PhysicalPlan plan = scope.query(query, types().subList(0, width)).plan();
+    List<Expression> row = new ArrayList<>();
+    for (int i = 0; i < width; i++) {
+      DataType type = types().get(i);
+      Expression value =
+          ScalarList.cast(new Expression.Column(i, plan.columns().get(i).type()), type);
+      int flag = flags.positions().indexOf(i);
+      row.add(
+          flag < 0
+              ? value
+              : new Expression.Case(
+                  List.of(new Expression.Column(width + flag, DataType.BOOLEAN)),
+                  List.of(ScalarList.cast(target.defaultValue(columns.get(i), scope), type)),
+                  value,
+                  type));
+    }
+    return new PhysicalPlan.Project(plan, typed(fullRow(row)), tableColumns(), plan.notes());
+  }
+
+  /** Notes which columns a row of VALUES gives, and checks that it may. */
+  private void noteSources(List<SqlNode> items) {
+    for (int i = 0; i < columns.size(); i++) {
+      if (i >= items.size() || DefaultFlags.isDefault(items.get(i))) {
+        defaulted.add(columns.get(i));
+      } else {
+        target.requireInsertable(columns.get(i), statement.overriding(), items.get(i));
+        given.add(columns.get(i));
       }
     }
-    return query(source);
+  }
+
+  /** The types of the columns that the statement gives values for. */
+  private List<DataType> types() {
+    return columns.stream()
+        .map(ordinal -> target.definition().columns().get(ordinal).type())
+        .toList();
   }
 
   private @Nullable PhysicalPlan rows(SqlBasicCall rows) {
     ScalarList scalars = new ScalarList(scope);
     List<List<Integer>> slots = new ArrayList<>();
     for (SqlNode row : rows.getOperandList()) {
-      List<SqlNode> items =
-          row.getKind() == SqlKind.ROW ? ((SqlCall) row).getOperandList() : List.of(row);
+      List<SqlNode> items = DefaultFlags.items(row);
       checkCount(items.size(), row);
+      noteSources(items);
       List<Integer> rowSlots = new ArrayList<>();
       for (int i = 0; i < columns.size(); i++) {
         ColumnDefinition column = target.definition().columns().get(columns.get(i));
-        if (i >= items.size() || items.get(i).getKind() == SqlKind.DEFAULT) {
-          rowSlots.add(scalars.add(target.defaultValue(columns.get(i), scope)));
-          defaulted.add(columns.get(i));
-        } else {
-          target.requireInsertable(columns.get(i), statement.overriding(), items.get(i));
-          rowSlots.add(scalars.add(items.get(i), column.type()));
-          given.add(columns.get(i));
-        }
+        rowSlots.add(
+            i >= items.size() || DefaultFlags.isDefault(items.get(i))
+                ? scalars.add(target.defaultValue(columns.get(i), scope))
+                : scalars.add(items.get(i), column.type()));
       }
       slots.add(rowSlots);
     }
@@ -253,14 +298,7 @@ final class InsertPlanner {
 
   private PhysicalPlan query(SqlNode source) {
     given.addAll(columns);
-    PhysicalPlan plan =
-        scope
-            .query(
-                withTypedParts(source),
-                columns.stream()
-                    .map(ordinal -> target.definition().columns().get(ordinal).type())
-                    .toList())
-            .plan();
+    PhysicalPlan plan = scope.query(withTypedParts(source), types()).plan();
     checkCount(plan.columns().size(), source);
     List<Expression> row = new ArrayList<>();
     for (int i = 0; i < plan.columns().size(); i++) {
