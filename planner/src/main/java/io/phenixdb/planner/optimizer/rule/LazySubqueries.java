@@ -101,9 +101,19 @@ public final class LazySubqueries extends RexShuttle {
     // Calcite takes a join that still declares variables for a lateral one.
     return lazy instanceof LogicalJoin join
             && !join.getVariablesSet().isEmpty()
-            && !NestedQueries.areAt(join)
+            && !readsOwnRow(join)
         ? Plans.join(join.getLeft(), join.getJoinType(), join.getRight(), join.getCondition())
         : lazy;
+  }
+
+  /** Whether a subquery in the condition reads the variables of a join. */
+  private static boolean readsOwnRow(LogicalJoin join) {
+    return NestedQueries.anyCall(
+        join,
+        call ->
+            call instanceof RexSubQuery subquery
+                && !Collections.disjoint(
+                    RelOptUtil.getVariablesUsed(subquery.rel), join.getVariablesSet()));
   }
 
   @Override
