@@ -131,7 +131,7 @@ final class KeyFiles implements SavedKeys {
     return nothing;
   }
 
-  private static long crc(SavedIndexes indexes) {
+  static long crc(SavedIndexes indexes) {
     CRC32C crc = new CRC32C();
     crc.update(JsonText.write(RecordJson.toJson(indexes)).getBytes(StandardCharsets.UTF_8));
     return crc.getValue();

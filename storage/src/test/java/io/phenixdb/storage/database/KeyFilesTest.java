@@ -14,19 +14,24 @@ import io.phenixdb.storage.engine.HotMemory.Overflow;
 import io.phenixdb.storage.engine.StorageEngine;
 import io.phenixdb.storage.engine.StorageOptions;
 import io.phenixdb.storage.engine.Transaction;
+import io.phenixdb.storage.engine.read.TableReader;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
 import io.phenixdb.storage.log.manifest.ManifestFile;
 import io.phenixdb.storage.runtime.file.LocalDisk;
+import io.phenixdb.storage.runtime.json.JsonText;
+import io.phenixdb.storage.runtime.json.RecordJson;
 import io.phenixdb.storage.tier.encryption.Encryption;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Random;
 import java.util.TreeMap;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -264,6 +269,65 @@ class KeyFilesTest {
       check(engine);
     }
     assertTrue(Files.readString(list).contains("\"formatVersion\": 2"));
+  }
+
+  /** Up to release fa9bea57, JSONB had the keys of its text. */
+  @Test
+  void keysOfJsonbByItsSpellingAreSortedAgain() throws IOException {
+    TableDefinition table =
+        Tables.table(1, "t")
+            .with("text", DataType.VARCHAR)
+            .with("json", DataType.JSONB)
+            .unique(0)
+            .unique(1)
+            .define();
+    Path path = folder.resolve("db");
+    try (StorageEngine engine = open(path)) {
+      Tables.create(engine, table);
+      for (int from = 0; from < 2 * ROWS; from += BATCH) {
+        Tables.insert(
+            engine,
+            table,
+            IntStream.range(from, from + BATCH)
+                .mapToObj(i -> Tables.row("[" + i + ".50]", "[" + i + ".50]"))
+                .toArray(Object[][]::new));
+      }
+    }
+    saveKeysOfTextAsThoseOfJsonb(path.resolve("keys").resolve("keys.json"));
+
+    try (StorageEngine engine = open(path);
+        Transaction transaction = Tables.begin(engine)) {
+      Object[] keys = IntStream.range(0, 2 * ROWS).mapToObj(i -> "[" + i + ".5]").toArray();
+      long[] found = new long[keys.length];
+      transaction.read(table).lookup(1, Tables.keys(DataType.JSONB, keys), found);
+      assertEquals(
+          keys.length, Arrays.stream(found).filter(id -> id != TableReader.NO_ROW).count());
+      assertEquals(List.of(), engine.check().problems());
+    }
+  }
+
+  private static void saveKeysOfTextAsThoseOfJsonb(Path list) throws IOException {
+    KeyFiles.SavedList saved =
+        RecordJson.fromJson(
+            JsonText.read(Files.readString(list), "list"), KeyFiles.SavedList.class, "list");
+    KeyFiles.SavedIndex text = saved.indexes().indexes().getFirst();
+    KeyFiles.SavedIndex json = saved.indexes().indexes().getLast();
+    assertEquals(List.of("JSONB (by value)"), json.types());
+    KeyFiles.SavedIndexes older =
+        new KeyFiles.SavedIndexes(
+            saved.indexes().databaseId(),
+            List.of(
+                new KeyFiles.SavedIndex(
+                    json.tableId(),
+                    json.columnIds(),
+                    List.of("JSONB"),
+                    text.below(),
+                    text.runs())));
+    Files.writeString(
+        list,
+        JsonText.write(
+            RecordJson.toJson(
+                new KeyFiles.SavedList(saved.formatVersion(), KeyFiles.crc(older), older))));
   }
 
   @Test
