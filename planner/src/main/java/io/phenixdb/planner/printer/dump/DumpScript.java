@@ -37,8 +37,6 @@ import io.phenixdb.storage.catalog.TriggerDefinition;
 import io.phenixdb.storage.catalog.TypeDefinition;
 import io.phenixdb.storage.catalog.ViewDefinition;
 import io.phenixdb.storage.column.type.DataType;
-import io.phenixdb.storage.column.type.ExtendedKind;
-import io.phenixdb.storage.column.type.IntervalRange;
 import io.phenixdb.storage.engine.SequencePlace;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -143,11 +141,10 @@ public final class DumpScript {
             ? object.name().schema()
             : usualSchema());
     boolean postgres =
-        texts.isEmpty()
-            ? statement.contains("INTERVAL ") && hasIntervalFields(object)
-            : catalog.binding(texts.getLast().ownerId(), texts.getLast().sql())
-                    instanceof Binding binding
-                && binding.dialect() == Dialect.POSTGRESQL;
+        !texts.isEmpty()
+            && catalog.binding(texts.getLast().ownerId(), texts.getLast().sql())
+                instanceof Binding binding
+            && binding.dialect() == Dialect.POSTGRESQL;
     (postgres
             ? Stream.of("SET catalog_names = postgresql", statement, "SET catalog_names = standard")
             : Stream.of(statement))
@@ -443,19 +440,5 @@ public final class DumpScript {
     access.owners().forEach(this::add);
     access.grants().forEach(this::add);
     use(Catalog.DEFAULT_SCHEMA);
-  }
-
-  /** Only the PostgreSQL dialect declares an INTERVAL with fields that holds all three parts. */
-  private static boolean hasIntervalFields(SchemaMember object) {
-    Stream<DataType> types =
-        switch (object) {
-          case TableDefinition table -> table.columns().stream().map(ColumnDefinition::type);
-          case TypeDefinition type -> Stream.of(type.type());
-          default -> Stream.empty();
-        };
-    return types
-        .flatMap(DataType::parts)
-        .anyMatch(
-            type -> type.is(ExtendedKind.INTERVAL) && !IntervalRange.of(type).sql().isEmpty());
   }
 }

@@ -1,7 +1,5 @@
 package io.phenixdb.planner.statement.ddl.scope;
 
-import io.phenixdb.parser.type.IntervalTypeNameSpec;
-import io.phenixdb.planner.binder.expression.TypeResolver;
 import io.phenixdb.planner.catalog.context.PlanningContext;
 import io.phenixdb.planner.logical.lookup.CatalogNames;
 import io.phenixdb.planner.plan.command.Command;
@@ -20,12 +18,10 @@ import io.phenixdb.storage.error.SqlState;
 import java.util.List;
 import java.util.function.Function;
 import org.apache.calcite.sql.SqlCall;
-import org.apache.calcite.sql.SqlCollectionTypeNameSpec;
 import org.apache.calcite.sql.SqlDataTypeSpec;
 import org.apache.calcite.sql.SqlDynamicParam;
 import org.apache.calcite.sql.SqlKind;
 import org.apache.calcite.sql.SqlNode;
-import org.apache.calcite.sql.SqlTypeNameSpec;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -88,23 +84,9 @@ public record DdlScope(PlanningContext context, QueryPlanning queries, CatalogNa
         schema, Naming.free(wanted, name -> isRelation(new QualifiedName(schema, name))));
   }
 
-  /**
-   * The type of a new column, domain or attribute. In the PostgreSQL dialect, an interval with
-   * fields keeps months, days and time apart.
-   */
+  /** The type of a new column, domain or attribute. */
   public DataType storedType(SqlDataTypeSpec written) {
-    return stored(written.getTypeNameSpec(), queries().type(written));
-  }
-
-  private DataType stored(SqlTypeNameSpec name, DataType type) {
-    if (name instanceof SqlCollectionTypeNameSpec array
-        && type.component() instanceof DataType element) {
-      return DataType.array(stored(array.getElementTypeName(), element));
-    }
-    if (name instanceof IntervalTypeNameSpec interval && context.dialect().isPostgres()) {
-      return TypeResolver.postgresInterval(interval);
-    }
-    return type.storable();
+    return queries().type(written).storable();
   }
 
   /** The id of the domain that a type names, or that its elements are of; else 0. */
