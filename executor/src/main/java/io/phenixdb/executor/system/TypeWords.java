@@ -8,7 +8,6 @@ import io.phenixdb.planner.catalog.system.SystemTableDefinitions;
 import io.phenixdb.storage.catalog.SchemaMember;
 import io.phenixdb.storage.column.type.DataType;
 import io.phenixdb.storage.column.type.EnumType;
-import io.phenixdb.storage.column.type.TypeKind;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -137,8 +136,7 @@ record TypeWords(
           schemaOfElements(type, reading),
           "_" + elements(type));
     }
-    boolean ofExtension =
-        type.kind() == TypeKind.VECTOR || known.oid() >= PostgresType.VECTOR.oid();
+    boolean ofExtension = known.oid() >= PostgresType.VECTOR.oid();
     boolean limited = type.precision() != DataType.UNBOUNDED;
     boolean decimal =
         known == PostgresType.NUMERIC && PostgresType.modifier(type) != PostgresType.NO_MODIFIER;
