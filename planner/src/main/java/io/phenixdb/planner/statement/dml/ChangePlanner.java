@@ -135,7 +135,11 @@ record ChangePlanner(StatementScope scope) {
       Expression value = defaults.get(i - 1);
       row.add(value != null ? value : new Expression.Column(i, input.columns().get(i).type()));
     }
-    return new PhysicalPlan.Project(input, row, input.columns(), input.notes());
+    return new PhysicalPlan.Project(
+        input,
+        row,
+        PlanColumn.orNull(input.columns(), i -> defaults.containsKey(i - 1)),
+        input.notes());
   }
 
   PlannedStatement.Modification delete(DeleteStatement statement) {

@@ -3,6 +3,7 @@ package io.phenixdb.planner.statement.dml;
 import io.phenixdb.planner.plan.physical.ColumnPositions;
 import io.phenixdb.planner.plan.physical.Expression;
 import io.phenixdb.planner.plan.physical.PhysicalPlan;
+import io.phenixdb.planner.plan.physical.PlanColumn;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -53,7 +54,11 @@ record GeneratedColumns(Map<Integer, Expression> expressions) {
                   ColumnPositions.moved(generated, position -> position + first),
                   rows.columns().get(i).type()));
     }
-    return new PhysicalPlan.Project(rows, row, rows.columns(), rows.notes());
+    return new PhysicalPlan.Project(
+        rows,
+        row,
+        PlanColumn.orNull(rows.columns(), i -> wanted.contains(i - first)),
+        rows.notes());
   }
 
   /** A new row, given as an expression a column, with some generated columns computed. */

@@ -9,6 +9,7 @@ import io.phenixdb.planner.plan.command.PlannedStatement;
 import io.phenixdb.planner.plan.physical.Expression;
 import io.phenixdb.planner.plan.physical.ModifyPlan;
 import io.phenixdb.planner.plan.physical.PhysicalPlan;
+import io.phenixdb.planner.plan.physical.PlanColumn;
 import io.phenixdb.planner.security.policy.RowConditions;
 import io.phenixdb.planner.statement.query.StatementScope;
 import io.phenixdb.planner.syntax.Assigned;
@@ -252,7 +253,11 @@ final class MergePlanner {
               : new Expression.Case(
                   List.of(inserts), List.of(ScalarList.cast(value, own.type())), own, own.type()));
     }
-    return new PhysicalPlan.Project(input, row, input.columns(), input.notes());
+    return new PhysicalPlan.Project(
+        input,
+        row,
+        PlanColumn.orNull(input.columns(), i -> defaults.containsKey(i - 2)),
+        input.notes());
   }
 
   private SqlNode join() {
