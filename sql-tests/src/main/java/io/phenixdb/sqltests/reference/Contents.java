@@ -5,6 +5,7 @@ import static java.util.Objects.requireNonNull;
 import io.phenixdb.storage.catalog.Catalog;
 import io.phenixdb.storage.catalog.ColumnDefinition;
 import io.phenixdb.storage.catalog.ForeignKeyDefinition;
+import io.phenixdb.storage.catalog.ForeignKeyDefinition.ReferentialAction;
 import io.phenixdb.storage.catalog.KeyDefinition;
 import io.phenixdb.storage.catalog.SystemVersioning;
 import io.phenixdb.storage.catalog.TableDefinition;
@@ -120,16 +121,34 @@ final class Contents {
                 table.keys().stream().anyMatch(key -> collide(table, key, after, other.before())));
   }
 
+  /** Whether a foreign key without an action refers to a deleted row. */
+  private boolean leavesChild(Change change) {
+    return change.after() == null
+        && tables.catalog().tables().values().stream()
+            .anyMatch(child ->
+                child
+                    .foreignKeysTo(change.table().id())
+                    .filter(key -> key.onDelete() == ReferentialAction.NO_ACTION)
+                    .anyMatch(key ->
+                        of(child).values().stream()
+                            .anyMatch(row -> refers(child, key, row, change.before()))));
+  }
+
   /** Runs the referential actions, and then checks the constraints of all changed tables. */
   void finish() {
-    // As in PostgreSQL, the order of the rows decides whether the other row has given it up yet.
+    // As in PostgreSQL, the order of the rows decides whether these two conflicts are over yet.
     if (changes.stream().anyMatch(this::takesKey) && choices.either()) {
       throw new Violation(SqlState.UNIQUE_VIOLATION, "a key that another updated row had");
     }
     while (!changes.isEmpty()) {
-      Change change = changes.remove();
-      for (TableDefinition child : tables.catalog().tables().values()) {
-        child.foreignKeysTo(change.table().id()).forEach(key -> follow(change, child, key));
+      if (changes.stream().anyMatch(this::leavesChild) && choices.either()) {
+        throw new Violation(SqlState.FOREIGN_KEY_VIOLATION, "a row that an action may yet change");
+      }
+      for (int left = changes.size(); left > 0; left--) {
+        Change change = changes.remove();
+        for (TableDefinition child : tables.catalog().tables().values()) {
+          child.foreignKeysTo(change.table().id()).forEach(key -> follow(change, child, key));
+        }
       }
     }
     for (TableDefinition table : List.copyOf(changed.keySet())) {

@@ -69,12 +69,18 @@ public final class RowCounts extends RelMetadataQuery {
 
   /**
    * At most all rows of the left side pass an anti-join: Calcite takes none for none on the right.
+   * It also forgets that each empty grouping set has a row without input.
    */
   @Override
   public @Nullable Double getMaxRowCount(RelNode rel) {
-    return rel.stripped() instanceof Join join && join.getJoinType() == JoinRelType.ANTI
-        ? getMaxRowCount(join.getLeft())
-        : super.getMaxRowCount(rel);
+    return switch (rel.stripped()) {
+      case Join join when join.getJoinType() == JoinRelType.ANTI -> getMaxRowCount(join.getLeft());
+      case Aggregate groups when groups.getGroupSets().size() > 1 ->
+          getMaxRowCount(groups.getInput()) instanceof Double rows
+              ? Double.valueOf(Math.max(1, rows) * groups.getGroupSets().size())
+              : null;
+      default -> super.getMaxRowCount(rel);
+    };
   }
 
   /** A limit or an offset that is a parameter may leave no row: Calcite ignores it. */

@@ -62,7 +62,7 @@ final class BindingOrder {
       return 1;
     }
     long left = Arrays.stream(weights).filter(weight -> weight != 0).count();
-    return Math.max(1, left) / (double) weights.length;
+    return Math.max(1, left) / (double) Math.max(1, weights.length);
   }
 
   /** How many vertices of the graph have edges at an end of an edge of the pattern. */
