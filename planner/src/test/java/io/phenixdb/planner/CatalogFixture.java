@@ -1,6 +1,5 @@
 package io.phenixdb.planner;
 
-import io.phenixdb.parser.CanonicalText;
 import io.phenixdb.parser.ParsedStatement;
 import io.phenixdb.parser.PhenixParser;
 import io.phenixdb.planner.catalog.context.GeneratedKeys;
@@ -10,7 +9,6 @@ import io.phenixdb.planner.plan.command.Command;
 import io.phenixdb.planner.plan.command.PlannedStatement;
 import io.phenixdb.planner.plan.physical.ConstantEvaluation;
 import io.phenixdb.planner.plan.physical.PhysicalPlan;
-import io.phenixdb.planner.rewrite.graph.GraphTableRewriter;
 import io.phenixdb.planner.statement.definition.ConstantTexts;
 import io.phenixdb.planner.statement.query.PlannerServices;
 import io.phenixdb.planner.statement.query.StatementScope;
@@ -98,11 +96,5 @@ public final class CatalogFixture {
   /** Plans a query. */
   public PhysicalPlan query(String sql) {
     return ((PlannedStatement.Query) command(sql)).plan();
-  }
-
-  /** The canonical text of a statement whose graph syntax is rewritten. */
-  public String rewritten(String sql) {
-    return CanonicalText.of(
-        GraphTableRewriter.rewrite(PhenixParser.parseStatement(sql), context(), scope()));
   }
 }

@@ -217,6 +217,9 @@ public final class ColumnReferences {
       Source source = scope.source(parts.subList(0, length), name);
       if (source != null) {
         Column column = Namespace.find(source.columns(), parts.get(length), name);
+        if (column == null && length == 1) {
+          column = scope.inPatterns(variables -> variables.property(name, scope));
+        }
         if (column == null) {
           column =
               parts.get(length).equals(TABLE_OID)

@@ -184,7 +184,10 @@ public final class ExpressionBinder {
               bind(call.<SqlNode>operand(0), scope), make.type(DataType.JSON, false), false, call);
       case DEFAULT ->
           throw StatementErrors.at(call, SqlState.SYNTAX_ERROR, "DEFAULT is not allowed here");
-      default -> calls.bind(call, scope);
+      default ->
+          scope.inPatterns(variables -> variables.call(call, scope)) instanceof RexNode value
+              ? value
+              : calls.bind(call, scope);
     };
   }
 

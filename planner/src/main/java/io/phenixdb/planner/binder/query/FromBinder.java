@@ -6,6 +6,7 @@ import io.phenixdb.parser.expression.RecordColumns;
 import io.phenixdb.parser.expression.RowsFrom;
 import io.phenixdb.parser.tier.TieredTable;
 import io.phenixdb.planner.binder.expression.ExpressionBinder;
+import io.phenixdb.planner.binder.graph.PatternBinder;
 import io.phenixdb.planner.binder.scope.Algebra;
 import io.phenixdb.planner.binder.scope.BoundQuery;
 import io.phenixdb.planner.binder.scope.Clause;
@@ -103,6 +104,9 @@ final class FromBinder {
       return withVersions(item(call.operand(0), before), versions);
     }
     Scope lateral = outer.child(before, Clause.FROM);
+    if (PatternBinder.isPattern(call)) {
+      return query(PatternBinder.bind(call, lateral, binder, queries::selectList), "");
+    }
     if (call.getOperator() == RowsFrom.INSTANCE || call.getOperator() == RecordColumns.INSTANCE) {
       return new TableFunctions(queries, lateral).bind(call);
     }

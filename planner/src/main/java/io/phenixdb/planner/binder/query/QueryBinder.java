@@ -16,6 +16,7 @@ import io.phenixdb.storage.column.type.DataType;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import org.apache.calcite.rex.RexNode;
 import org.apache.calcite.sql.SqlCall;
@@ -83,6 +84,16 @@ public final class QueryBinder {
    */
   public BoundQuery scalars(SqlSelect select, Scope scope) {
     return new SelectBinder(this, select, scope).rowExpressions();
+  }
+
+  /** See {@link SelectLists}. */
+  BoundQuery selectList(
+      List<SqlNode> items, Scope scope, Scope.Variables variables, Supplier<Relation> rows) {
+    return ordering.limited(
+        new SelectBinder(this, Selects.of(items, null, null), scope).bind(variables, rows),
+        null,
+        null,
+        scope);
   }
 
   /** The scope of what follows a WITH clause. */

@@ -8,6 +8,7 @@ import io.phenixdb.planner.binder.macro.TableNames;
 import io.phenixdb.planner.binder.scope.Algebra;
 import io.phenixdb.planner.binder.scope.BoundQuery;
 import io.phenixdb.planner.binder.scope.Clause;
+import io.phenixdb.planner.binder.scope.Namespace;
 import io.phenixdb.planner.binder.scope.OrderKey;
 import io.phenixdb.planner.binder.scope.Relation;
 import io.phenixdb.planner.binder.scope.Scope;
@@ -24,6 +25,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.apache.calcite.rel.RelFieldCollation;
@@ -82,18 +84,31 @@ final class SelectBinder {
   Ordering.Unordered bind(SqlNodeList orderList, boolean open) {
     HybridRanks.resolve(select, orderList, new TableNames(binder, outer));
     FromBinder.Bound from = new FromBinder(queries, outer).bind(select.getFrom());
+    return bind(from.names(), Scope.Fallback.NONE, from::rows, orderList, open);
+  }
+
+  /** The select list over the variables of a graph pattern, whose rows are made afterwards. */
+  Ordering.Unordered bind(Scope.Variables variables, Supplier<Relation> rows) {
+    return bind(variables.names(), variables, rows, SqlNodeList.EMPTY, false);
+  }
+
+  private Ordering.Unordered bind(
+      Namespace names,
+      Scope.Fallback fallback,
+      Supplier<Relation> from,
+      SqlNodeList orderList,
+      boolean open) {
     Scope scope =
-        outer.child(
-            Grouping.hasSets(select.getGroup())
-                ? from.names().nullable(make.types())
-                : from.names(),
-            Clause.SELECT);
+        outer
+            .child(
+                Grouping.hasSets(select.getGroup()) ? names.nullable(make.types()) : names,
+                Clause.SELECT)
+            .with(fallback);
     NamedWindows.define(select.getWindowList(), scope.level());
     SelectList list = SelectList.bind(select.getSelectList(), scope, binder);
     Relation rows =
         algebra.filter(
-            from.rows(),
-            condition(select.getWhere(), outer.child(from.names(), Clause.WHERE), "WHERE"));
+            from.get(), condition(select.getWhere(), outer.child(names, Clause.WHERE), "WHERE"));
 
     Grouping grouping = new Grouping(binder, scope);
     grouping.bindKeys(select.getGroup(), list);

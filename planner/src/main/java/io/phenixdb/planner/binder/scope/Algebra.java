@@ -8,6 +8,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.TreeMap;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.apache.calcite.plan.Convention;
@@ -31,6 +32,7 @@ import org.apache.calcite.rex.RexInputRef;
 import org.apache.calcite.rex.RexNode;
 import org.apache.calcite.rex.RexShuttle;
 import org.apache.calcite.rex.RexSubQuery;
+import org.apache.calcite.rex.RexUtil;
 import org.apache.calcite.sql.SqlOperator;
 import org.apache.calcite.sql.type.SqlTypeName;
 import org.apache.calcite.util.ImmutableBitSet;
@@ -75,23 +77,41 @@ public final class Algebra {
 
   /** The ids of the columns that expressions read, also in their subqueries. */
   public ImmutableBitSet columnsOf(List<? extends RexNode> expressions) {
-    ImmutableBitSet.Builder ids = ImmutableBitSet.builder();
-    RexShuttle finder =
-        new RexShuttle() {
-          @Override
-          public RexNode visitInputRef(RexInputRef reference) {
-            ids.set(reference.getIndex());
-            return reference;
-          }
+    return ImmutableBitSet.of(
+        expressions.stream()
+            .flatMap(each -> referencesIn(each).stream())
+            .map(RexInputRef::getIndex)
+            .toList());
+  }
 
-          @Override
-          public RexNode visitSubQuery(RexSubQuery subquery) {
-            ids.addAll(outer.in(subquery.rel));
-            return super.visitSubQuery(subquery);
-          }
-        };
-    expressions.forEach(expression -> expression.accept(finder));
-    return ids.build();
+  /** One reference to each column that an expression reads, also in its subqueries. */
+  public List<RexInputRef> referencesIn(RexNode expression) {
+    Map<Integer, RexInputRef> columns = new TreeMap<>();
+    var unused =
+        expression.accept(
+            new RexShuttle() {
+              @Override
+              public RexNode visitInputRef(RexInputRef reference) {
+                columns.put(reference.getIndex(), reference);
+                return reference;
+              }
+
+              @Override
+              public RexNode visitSubQuery(RexSubQuery subquery) {
+                outer.in(subquery.rel).forEach(id -> columns.put(id, outer.column(id)));
+                return super.visitSubQuery(subquery);
+              }
+            });
+    return List.copyOf(columns.values());
+  }
+
+  /** An empty relation that has some columns. */
+  public Relation withoutRows(List<RexInputRef> columns) {
+    return new Relation(
+        LogicalValues.createEmpty(
+            cluster,
+            RexUtil.createStructType(cluster.getTypeFactory(), List.<RexNode>copyOf(columns))),
+        columns.stream().map(RexInputRef::getIndex).toList());
   }
 
   /** The rows for which a condition is true. */

@@ -2,9 +2,10 @@ package io.phenixdb.planner.binder.scope;
 
 import io.phenixdb.parser.error.CancelPoint;
 import io.phenixdb.planner.logical.convention.Rewrites;
-import java.util.HashSet;
+import java.util.HashMap;
 import java.util.List;
-import java.util.Set;
+import java.util.Map;
+import java.util.Objects;
 import java.util.function.IntFunction;
 import org.apache.calcite.rel.RelNode;
 import org.apache.calcite.rex.RexBuilder;
@@ -23,7 +24,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class OuterReferences {
   private final RexBuilder builder;
-  private final Set<Integer> referenced = new HashSet<>();
+  private final Map<Integer, RexInputRef> referenced = new HashMap<>();
 
   OuterReferences(RexBuilder builder) {
     this.builder = builder;
@@ -31,13 +32,18 @@ final class OuterReferences {
 
   /** The placeholder of a column. */
   RexNode to(RexInputRef column) {
-    referenced.add(column.getIndex());
+    referenced.put(column.getIndex(), column);
     return new RexDynamicParam(column.getType(), -1 - column.getIndex());
+  }
+
+  /** The column with an id, for which a placeholder was made. */
+  RexInputRef column(int id) {
+    return Objects.requireNonNull(referenced.get(id));
   }
 
   /** Whether a placeholder was made for any of some columns. */
   boolean mayRead(List<Integer> ids) {
-    return !referenced.isEmpty() && ids.stream().anyMatch(referenced::contains);
+    return !referenced.isEmpty() && ids.stream().anyMatch(referenced::containsKey);
   }
 
   /** The ids of the outer columns that an operator and its inputs read. */

@@ -2,6 +2,7 @@ package io.phenixdb.planner.binder.scope;
 
 import io.phenixdb.planner.catalog.context.PlanningContext;
 import io.phenixdb.planner.rewrite.routine.InterpretedCalls;
+import io.phenixdb.planner.rewrite.spi.QueryPlanning;
 import io.phenixdb.storage.catalog.FunctionDefinition;
 import io.phenixdb.storage.catalog.TableDefinition;
 import java.util.List;
@@ -35,7 +36,7 @@ public interface Relations {
   /** The rows of a table or view, with privileges checked and row policies applied; else 42P01. */
   Named read(SqlIdentifier name, List<RelHint> hints);
 
-  /** A query whose graph patterns, files and history clauses have become tables and queries. */
+  /** A query whose graph algorithms, files and history clauses have become tables and queries. */
   SqlNode prepared(SqlNode query);
 
   /**
@@ -50,6 +51,9 @@ public interface Relations {
 
   /** Makes the calls of functions that the executor interprets. */
   InterpretedCalls interpreted();
+
+  /** Plans the expressions that a graph search evaluates by itself. */
+  QueryPlanning planning();
 
   /** Binds a stored definition in its own context. */
   <T> T in(PlanningContext other, Supplier<T> binding);

@@ -7,9 +7,11 @@ import io.phenixdb.storage.error.SqlState;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import org.apache.calcite.rex.RexInputRef;
 import org.apache.calcite.rex.RexNode;
+import org.apache.calcite.sql.SqlCall;
 import org.apache.calcite.sql.SqlIdentifier;
 import org.apache.calcite.sql.SqlNode;
 import org.apache.calcite.util.ImmutableBitSet;
@@ -44,6 +46,23 @@ public record Scope(
      * @param column the column of that name in the same scope, or null
      */
     @Nullable RexNode find(SqlIdentifier name, @Nullable Column column);
+  }
+
+  /** The variables of a graph pattern. Their values get columns when an expression reads them. */
+  public interface Variables extends Fallback {
+    /** A source for each variable. */
+    Namespace names();
+
+    /**
+     * The property that a qualified name begins with; null unless it means one of these variables.
+     */
+    @Nullable Column property(SqlIdentifier name, Scope scope);
+
+    /** The value of a call; null unless it is a function or an aggregate of these variables. */
+    @Nullable RexNode call(SqlCall call, Scope scope);
+
+    /** Whether one of some ids is that of a value of these variables. */
+    boolean definesAny(ImmutableBitSet ids);
   }
 
   /** A query that WITH names. */
@@ -118,10 +137,22 @@ public record Scope(
             && Catalog.DEFAULT_SCHEMA.equals(source.schema()));
   }
 
+  /** The first answer of the graph patterns around this place, or null. */
+  public <T> @Nullable T inPatterns(Function<Variables, @Nullable T> question) {
+    for (Scope scope = this; scope != null; scope = scope.parent) {
+      T answer = scope.fallback instanceof Variables variables ? question.apply(variables) : null;
+      if (answer != null) {
+        return answer;
+      }
+    }
+    return null;
+  }
+
   /** The innermost scope that defines one of some columns; this one if none does. */
   public Scope ownerOf(ImmutableBitSet ids) {
     for (Scope scope = this; scope != null; scope = scope.parent) {
-      if (scope.names.hasAny(ids)) {
+      if (scope.names.hasAny(ids)
+          || (scope.fallback instanceof Variables variables && variables.definesAny(ids))) {
         return scope;
       }
     }

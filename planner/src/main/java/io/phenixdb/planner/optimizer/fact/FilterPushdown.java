@@ -5,6 +5,7 @@ import io.phenixdb.planner.logical.convention.Rewrites;
 import io.phenixdb.planner.logical.operator.ConversionOperator;
 import io.phenixdb.planner.logical.rel.LateralRel;
 import io.phenixdb.planner.logical.rel.OptimizerBarrier;
+import io.phenixdb.planner.logical.rel.RowExpansion;
 import io.phenixdb.planner.logical.rel.VolatileBarrier;
 import io.phenixdb.planner.logical.type.TypeMapping;
 import java.util.EnumSet;
@@ -71,7 +72,7 @@ public final class FilterPushdown {
                   && Failure.overColumns(condition) != Failure.POSSIBLE;
           case VolatileBarrier barrier -> !read.intersects(barrier.volatileColumns());
           case OptimizerBarrier barrier -> barrier.isMaterialized() || isLeakproof(condition);
-          case Correlate _, LateralRel _ ->
+          case Correlate _, LateralRel _, RowExpansion _ ->
               read.length() <= rel.getInput(0).getRowType().getFieldCount();
           default -> false;
         };

@@ -81,7 +81,8 @@ final class JoinGraph {
     return ColumnOrigins.of(inputs.get(input), field - offsets[input]);
   }
 
-  private BitSet inputsOf(RexNode condition) {
+  /** The inputs that an expression reads. */
+  BitSet inputsOf(RexNode condition) {
     BitSet set = new BitSet();
     ImmutableBitSet fields = RelOptUtil.InputFinder.bits(condition);
     for (int field : fields) {

@@ -109,8 +109,8 @@ public final class JoinReordering {
     }
   }
 
-  private static RelNode projected(
-      JoinTreeBuilder.Built built, List<Integer> fields, RelDataType type) {
+  /** The built joins with the fields and the row type of the group that they replace. */
+  static RelNode projected(JoinTreeBuilder.Built built, List<Integer> fields, RelDataType type) {
     List<RexNode> projects = new ArrayList<>();
     int[] positions = built.positions();
     for (int i = 0; i < fields.size(); i++) {

@@ -6,6 +6,7 @@ import io.phenixdb.planner.logical.convention.PlanLowering;
 import io.phenixdb.planner.logical.convention.Plans;
 import io.phenixdb.planner.logical.convention.Rewrites;
 import io.phenixdb.planner.logical.rel.LateralRel;
+import io.phenixdb.planner.optimizer.adapter.pgm.PathSource;
 import io.phenixdb.planner.optimizer.adapter.segment.AccessPath;
 import io.phenixdb.planner.optimizer.adapter.segment.SegmentScans;
 import io.phenixdb.planner.optimizer.cost.PlanCost;
@@ -121,7 +122,7 @@ public final class PerRowJoin extends SingleRel implements LateralRel {
     }
     PlanningContext context = lowering.context();
     boolean few =
-        Plans.has(join.getRight(), Aggregate.class)
+        (Plans.has(join.getRight(), Aggregate.class) || PathSource.isIn(join.getRight()))
             && tables(join.getRight())
                 .allMatch(path -> context.catalog().sharding().of(path.table().id()) == null)
             && (onPage || Plans.rows(SegmentScans.gather(join.getLeft())) <= FEW_ROWS);

@@ -15,6 +15,7 @@ import io.phenixdb.planner.optimizer.adapter.text.TextMatchRule;
 import io.phenixdb.planner.optimizer.adapter.text.TextTopKRule;
 import io.phenixdb.planner.optimizer.fact.NestedQueries;
 import io.phenixdb.planner.optimizer.joinorder.JoinReordering;
+import io.phenixdb.planner.optimizer.joinorder.PatternOrder;
 import io.phenixdb.planner.optimizer.pass.Passes;
 import io.phenixdb.planner.optimizer.pass.Rewrite;
 import io.phenixdb.planner.optimizer.pass.Rules;
@@ -45,7 +46,7 @@ import org.apache.calcite.tools.RelBuilderFactory;
  *       nearest-neighbour queries become kNN joins
  *   <li>decorrelation, where it keeps the result
  *   <li>filters go down, projections merge, unused columns go away
- *   <li>searches of vectors and texts, and graph expansions, are recognised
+ *   <li>searches of vectors and texts are recognised; graph patterns start at their cheapest end
  *   <li>inner joins get the order that is estimated to be cheapest
  *   <li>foreign servers get the parts that they compute
  *   <li>aggregates go below joins where that is estimated to be cheaper
@@ -135,7 +136,11 @@ public final class QueryOptimizer {
 
   /** The remaining steps, for a normalized plan. The leaves of the result are access paths. */
   public RelNode optimize(RelNode plan) {
-    RelNode rel = Rules.apply(withSearches(plan), graphRules);
+    RelNode rel = withSearches(plan);
+    if (!context.catalog().graphs().isEmpty()) {
+      rel = Passes.run(Rule.PATTERN_ORDER, rel, new PatternOrder(context)::reorder);
+    }
+    rel = Rules.apply(rel, graphRules);
     rel = Rules.apply(rel, PgmRules.finishingRules());
     rel =
         Passes.run(
@@ -145,7 +150,6 @@ public final class QueryOptimizer {
     rel = Passes.visit(Rule.DISTINCT_OPERAND, rel, new DistinctOperands());
     rel = Passes.run(Rule.JOIN_ORDER, rel, new JoinReordering()::reorder);
     rel = Passes.visit(Rule.WANTED_GROUPS, rel, new WantedGroups());
-    rel = Passes.visit(Rule.WANTED_PATHS, rel, new WantedPaths());
     rel = Passes.run(Rule.FOREIGN_PUSHDOWN, rel, pushdown);
     return SegmentScans.gather(Passes.visit(Rule.EAGER_AGGREGATION, rel, new EagerAggregation()));
   }

@@ -1,7 +1,7 @@
 package io.phenixdb.planner.rewrite.graph;
 
 /** The kind of graph element that a pattern variable denotes. */
-enum ElementKind {
+public enum ElementKind {
   VERTEX("vertex"),
   EDGE("edge");
 
@@ -11,7 +11,8 @@ enum ElementKind {
     this.word = word;
   }
 
-  String word() {
+  /** Its name in messages. */
+  public String word() {
     return word;
   }
 }

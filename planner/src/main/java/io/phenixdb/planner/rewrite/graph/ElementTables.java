@@ -19,12 +19,13 @@ import org.apache.calcite.sql.parser.SqlParserPos;
 import org.jspecify.annotations.Nullable;
 
 /** The element tables of one graph with their tables, labels, keys and properties. Immutable. */
-final class ElementTables {
+public final class ElementTables {
   private final PropertyGraphDefinition graph;
   private final List<TableDefinition> vertices;
   private final List<TableDefinition> edges;
 
-  ElementTables(PropertyGraphDefinition graph, Catalog catalog) {
+  /** The tables of a graph in a catalog. */
+  public ElementTables(PropertyGraphDefinition graph, Catalog catalog) {
     this.graph = graph;
     this.vertices =
         graph.vertexTables().stream().map(vertex -> table(catalog, vertex.tableId())).toList();
@@ -35,15 +36,23 @@ final class ElementTables {
     return Objects.requireNonNull(catalog.table(id), () -> "element table " + id);
   }
 
-  PropertyGraphDefinition graph() {
+  /** The definition of the graph. */
+  public PropertyGraphDefinition graph() {
     return graph;
   }
 
-  int count(ElementKind kind) {
+  /** The number of vertex tables or of edge tables. */
+  public int count(ElementKind kind) {
     return kind == ElementKind.VERTEX ? vertices.size() : edges.size();
   }
 
-  TableDefinition table(ElementKind kind, int position) {
+  /** The positions of all vertex tables or of all edge tables. */
+  public List<Integer> all(ElementKind kind) {
+    return IntStream.range(0, count(kind)).boxed().toList();
+  }
+
+  /** The base table of an element table. */
+  public TableDefinition table(ElementKind kind, int position) {
     return (kind == ElementKind.VERTEX ? vertices : edges).get(position);
   }
 
@@ -51,11 +60,13 @@ final class ElementTables {
     return graph.vertexTables().get(position);
   }
 
-  EdgeTable edge(int position) {
+  /** The edge table at a position. */
+  public EdgeTable edge(int position) {
     return graph.edgeTables().get(position);
   }
 
-  List<Integer> key(ElementKind kind, int position) {
+  /** The ordinals of the key of an element table; none for edges without a key. */
+  public List<Integer> key(ElementKind kind, int position) {
     return kind == ElementKind.VERTEX ? vertex(position).keyColumns() : edge(position).keyColumns();
   }
 
@@ -64,7 +75,7 @@ final class ElementTables {
   }
 
   /** A property of an element table under any of its labels, or null. */
-  @Nullable Property property(ElementKind kind, int position, String name) {
+  public @Nullable Property property(ElementKind kind, int position, String name) {
     for (Label label : labels(kind, position)) {
       for (Property property : label.properties()) {
         if (property.name().equals(name)) {
@@ -75,8 +86,18 @@ final class ElementTables {
     return null;
   }
 
+  /** The names of the properties of some element tables, in the order of their definitions. */
+  public List<String> properties(ElementKind kind, List<Integer> positions) {
+    return positions.stream()
+        .flatMap(position -> labels(kind, position).stream())
+        .flatMap(label -> label.properties().stream())
+        .map(Property::name)
+        .distinct()
+        .toList();
+  }
+
   /** Whether any element table has a property. */
-  boolean isProperty(String name) {
+  public boolean isProperty(String name) {
     for (ElementKind kind : ElementKind.values()) {
       for (int i = 0; i < count(kind); i++) {
         if (property(kind, i, name) != null) {
@@ -88,7 +109,7 @@ final class ElementTables {
   }
 
   /** The positions of the element tables whose labels satisfy an expression; null accepts all. */
-  List<Integer> matching(ElementKind kind, @Nullable LabelExpression expression) {
+  public List<Integer> matching(ElementKind kind, @Nullable LabelExpression expression) {
     if (expression != null) {
       requireLabels(kind, expression);
     }

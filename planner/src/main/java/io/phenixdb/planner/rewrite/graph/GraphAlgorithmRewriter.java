@@ -10,6 +10,7 @@ import io.phenixdb.planner.logical.lookup.CatalogNames;
 import io.phenixdb.planner.rewrite.graph.GraphAlgorithm.Argument;
 import io.phenixdb.planner.security.access.AccessCheck;
 import io.phenixdb.planner.security.policy.RowConditions;
+import io.phenixdb.planner.syntax.Calls;
 import io.phenixdb.planner.syntax.error.StatementErrors;
 import io.phenixdb.storage.catalog.ColumnDefinition;
 import io.phenixdb.storage.catalog.PropertyGraphDefinition;
@@ -33,16 +34,37 @@ import org.apache.calcite.sql.SqlIdentifier;
 import org.apache.calcite.sql.SqlKind;
 import org.apache.calcite.sql.SqlNode;
 import org.apache.calcite.sql.SqlNumericLiteral;
+import org.apache.calcite.sql.util.SqlShuttle;
 import org.jspecify.annotations.Nullable;
 
 /** Resolves {@code TABLE(PAGERANK(GRAPH => 'g', ...))} and its kin. */
-final class GraphAlgorithmRewriter {
+public final class GraphAlgorithmRewriter {
   private static final Set<String> DIRECTIONS = Set.of("OUT", "IN", "ANY");
 
   private GraphAlgorithmRewriter() {}
 
+  /** The statement with its algorithms resolved; the same object if it has none. */
+  public static SqlNode rewrite(SqlNode root, PlanningContext context) {
+    if (!Calls.anyIn(root, call -> call.getKind() == SqlKind.COLLECTION_TABLE)) {
+      return root;
+    }
+    CatalogNames names = new CatalogNames(context);
+    SqlShuttle algorithms =
+        new SqlShuttle() {
+          @Override
+          public @Nullable SqlNode visit(SqlCall call) {
+            return call.getKind() == SqlKind.COLLECTION_TABLE
+                    && resolved(call, names, context) instanceof SqlNode algorithm
+                ? algorithm
+                : super.visit(call);
+          }
+        };
+    return requireNonNull(root.accept(algorithms));
+  }
+
   /** The resolved function in FROM, or null when the call is no graph algorithm. */
-  static @Nullable SqlNode rewrite(SqlCall table, CatalogNames names, PlanningContext context) {
+  private static @Nullable SqlNode resolved(
+      SqlCall table, CatalogNames names, PlanningContext context) {
     if (!(table.operand(0) instanceof SqlCall call)) {
       return null;
     }

@@ -16,11 +16,11 @@ import org.apache.calcite.sql.SqlNode;
  * Makes joins compare keys as the graph index and foreign keys do: the type and the collation of
  * the referenced key decide which values are equal. Stateless.
  */
-final class KeyEquality {
+public final class KeyEquality {
   private KeyEquality() {}
 
   /** A column that refers to a key column, in a form that {@code =} compares as the key does. */
-  static SqlNode referring(SqlNode value, ColumnDefinition own, ColumnDefinition key) {
+  public static SqlNode referring(SqlNode value, ColumnDefinition own, ColumnDefinition key) {
     SqlNode text = value;
     if (PaddedTexts.onlyFirstIsPadded(key.type(), own.type())) {
       text = Trees.call("RTRIM", value);
@@ -36,7 +36,7 @@ final class KeyEquality {
   }
 
   /** The value of a column, in a form that {@code =} compares by its bytes. */
-  static SqlNode bytewise(SqlNode value, ColumnDefinition column) {
+  public static SqlNode bytewise(SqlNode value, ColumnDefinition column) {
     return column.type().hasNondeterministicCollation()
         ? collated(value, SystemTableDefinitions.PG_CATALOG, "C")
         : value;

@@ -14,22 +14,25 @@ import org.apache.calcite.sql.fun.SqlStdOperatorTable;
 import org.apache.calcite.sql.parser.SqlParserPos;
 
 /** Makes the small pieces of syntax that rewriting needs; all at one position of the text. */
-record Names(SqlParserPos position) {
+public record Names(SqlParserPos position) {
 
-  SqlIdentifier name(String... parts) {
+  /** An identifier. */
+  public SqlIdentifier name(String... parts) {
     return new SqlIdentifier(List.of(parts), position);
   }
 
   /** A column of a FROM item. */
-  SqlIdentifier column(String alias, TableDefinition table, int ordinal) {
+  public SqlIdentifier column(String alias, TableDefinition table, int ordinal) {
     return name(alias, table.columns().get(ordinal).name());
   }
 
-  SqlNode equal(SqlNode left, SqlNode right) {
+  /** An equality. */
+  public SqlNode equal(SqlNode left, SqlNode right) {
     return SqlStdOperatorTable.EQUALS.createCall(position, left, right);
   }
 
-  SqlNode and(List<SqlNode> conditions) {
+  /** The conjunction of one or more conditions. */
+  public SqlNode and(List<SqlNode> conditions) {
     SqlNode result = conditions.getFirst();
     for (SqlNode condition : conditions.subList(1, conditions.size())) {
       result = SqlStdOperatorTable.AND.createCall(position, result, condition);
@@ -37,26 +40,24 @@ record Names(SqlParserPos position) {
     return result;
   }
 
-  SqlNode as(SqlNode node, String alias) {
+  /** An item with an alias. */
+  public SqlNode as(SqlNode node, String alias) {
     return SqlStdOperatorTable.AS.createCall(position, node, name(alias));
   }
 
-  SqlNode text(SqlNode node) {
+  /** A value cast to a text. */
+  public SqlNode text(SqlNode node) {
     return Trees.cast(node, DataType.VARCHAR);
   }
 
-  SqlNode integer(int value) {
-    return SqlLiteral.createExactNumeric(Integer.toString(value), position);
-  }
-
   /** How likely an edge of a graph's edge table is to lead on. */
-  SqlNode probability(PropertyGraphDefinition graph, int edgeTable, String alias) {
+  public SqlNode probability(PropertyGraphDefinition graph, int edgeTable, String alias) {
     return new ProbabilityCall(graph, edgeTable)
         .createCall(position, name(alias, HiddenColumns.ROW_ID));
   }
 
   /** A key as one value: the only column's, or {@code (a,b)} as text of several. */
-  SqlNode key(String alias, TableDefinition table, List<Integer> columns) {
+  public SqlNode key(String alias, TableDefinition table, List<Integer> columns) {
     if (columns.size() == 1) {
       return column(alias, table, columns.getFirst());
     }

@@ -1,10 +1,6 @@
 /**
- * Graph patterns as ordinary SQL: {@code GRAPH_TABLE} becomes a subquery of joins over vertex and
- * edge tables, its quantified parts become table functions, and so do graph algorithms. A syntax
- * tree enters and leaves. Uses {@code resolve}, {@code query}, {@code physical} and the syntax tree
- * of the parser.
- *
- * <p>Source: ISO/IEC 9075-16:2023, SQL/PGQ.
+ * Graph algorithms and statements about entities as ordinary SQL, and what they share with the
+ * binder of patterns: element tables, their keys, and resolved table functions.
  *
  * <p>Internal: not part of the public API.
  */

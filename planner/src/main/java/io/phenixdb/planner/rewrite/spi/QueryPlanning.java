@@ -10,6 +10,7 @@ import io.phenixdb.storage.catalog.TableDefinition;
 import io.phenixdb.storage.column.type.DataType;
 import io.phenixdb.storage.error.DatabaseException;
 import java.util.List;
+import org.apache.calcite.rel.RelNode;
 import org.apache.calcite.sql.SqlDataTypeSpec;
 import org.apache.calcite.sql.SqlNode;
 import org.jspecify.annotations.Nullable;
@@ -45,6 +46,12 @@ public interface QueryPlanning {
    * column. Its names do not depend on the session.
    */
   Expression storedExpression(SqlNode expression, TableDefinition table);
+
+  /** Plans a row policy over one row of its table. Its subqueries may read that row. */
+  Expression policyCondition(SqlNode condition, TableDefinition table);
+
+  /** Plans the only column of a bound projection, over the first operator below that is none. */
+  Expression rowExpression(RelNode projection);
 
   /** Whether two expressions over a table, as this session reads them, compute the same. */
   default boolean areEquivalent(String first, String second, TableDefinition table) {

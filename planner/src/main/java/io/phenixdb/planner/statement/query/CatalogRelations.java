@@ -89,7 +89,7 @@ final class CatalogRelations implements Relations {
    * The relations of a statement.
    *
    * @param queries binds a query that sees nothing of the one around it
-   * @param graphs expands the graph patterns, files and change feeds of a query
+   * @param graphs expands the graph algorithms, files and change feeds of a query
    */
   @SuppressWarnings("NullAway") // the part keeps this and calls it later
   CatalogRelations(
@@ -123,6 +123,11 @@ final class CatalogRelations implements Relations {
   @Override
   public InterpretedCalls interpreted() {
     return new InterpretedCalls(context(), planning);
+  }
+
+  @Override
+  public QueryPlanning planning() {
+    return planning;
   }
 
   @Override

@@ -43,6 +43,7 @@ import java.util.IdentityHashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.UUID;
 import java.util.function.Function;
@@ -438,7 +439,7 @@ public final class StatementScope implements QueryPlanning {
         () -> user.inside(table, () -> expression(expression, table, table.name().name())));
   }
 
-  /** Plans a row policy over a row that is being written. Its subqueries may read that row. */
+  @Override
   public Expression policyCondition(SqlNode condition, TableDefinition table) {
     Supplier<Scalars> planning =
         () ->
@@ -478,11 +479,32 @@ public final class StatementScope implements QueryPlanning {
         query instanceof SqlWith with
             ? binder.scalars((SqlSelect) with.body, binder.with(with.withList, Scope.root()))
             : binder.scalars((SqlSelect) query, Scope.root());
-    QueryPipeline pipeline = pipeline();
-    List<RexNode> values =
-        new ArrayList<>(cluster.getRexBuilder().identityProjects(bound.rel().getRowType()));
     RelNode shown = ResultColumns.shown(bound, binder.expressions()).rel();
-    RelNode rewritten = collated(shown);
+    if (rowExpressions(shown, mayCorrelate) instanceof List<Expression> expressions) {
+      return new Scalars(expressions, columns(bound, null));
+    }
+    UserFunctions functions = binder.expressions().userFunctions();
+    if (!functions.isInlining()) {
+      throw new DatabaseException(
+          SqlState.FEATURE_NOT_SUPPORTED, "this subquery is not supported here");
+    }
+    return functions.withoutInlining(() -> scalars(items, from, false));
+  }
+
+  @Override
+  public Expression rowExpression(RelNode projection) {
+    return Objects.requireNonNull(rowExpressions(projection, true)).getFirst();
+  }
+
+  /**
+   * The columns of some projections. Null if one has a subquery that would have to run for each
+   * row, and may not.
+   */
+  private @Nullable List<Expression> rowExpressions(RelNode projections, boolean mayCorrelate) {
+    QueryPipeline pipeline = pipeline();
+    RelNode rewritten = collated(projections);
+    List<RexNode> values =
+        new ArrayList<>(cluster.getRexBuilder().identityProjects(projections.getRowType()));
     for (RelNode rel = pipeline.withSubqueryParameters(rewritten);
         rel instanceof Project project;
         rel = project.getInput()) {
@@ -492,12 +514,8 @@ public final class StatementScope implements QueryPlanning {
     PlanLowering lowering = pipeline.lowering();
     for (RexNode value : values) {
       boolean correlated = RexUtil.SubQueryFinder.find(value) != null;
-      UserFunctions functions = binder.expressions().userFunctions();
-      if (correlated && !mayCorrelate && functions.isInlining()) {
-        return functions.withoutInlining(() -> scalars(items, from, false));
-      } else if (correlated && !mayCorrelate) {
-        throw new DatabaseException(
-            SqlState.FEATURE_NOT_SUPPORTED, "this subquery is not supported here");
+      if (correlated && !mayCorrelate) {
+        return null;
       }
       expressions.add(
           correlated
@@ -505,7 +523,7 @@ public final class StatementScope implements QueryPlanning {
                   rewritten, expressions.size(), "row$" + UUID.randomUUID(), this::plan)
               : lowering.expression(value));
     }
-    return new Scalars(expressions, columns(bound, null));
+    return expressions;
   }
 
   /**

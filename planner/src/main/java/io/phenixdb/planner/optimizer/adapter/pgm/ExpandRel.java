@@ -2,6 +2,7 @@ package io.phenixdb.planner.optimizer.adapter.pgm;
 
 import io.phenixdb.planner.logical.convention.PhenixRel;
 import io.phenixdb.planner.logical.convention.PlanLowering;
+import io.phenixdb.planner.logical.rel.RowExpansion;
 import io.phenixdb.planner.plan.physical.PhysicalPlan;
 import io.phenixdb.storage.catalog.PropertyGraphDefinition;
 import io.phenixdb.storage.catalog.PropertyGraphDefinition.EdgeTable;
@@ -26,7 +27,7 @@ import org.jspecify.annotations.Nullable;
  * For each input row the edges of one edge table at a vertex. Output: the input's columns, then
  * columns of the edge table. Immutable.
  */
-public final class ExpandRel extends SingleRel implements PhenixRel {
+public final class ExpandRel extends SingleRel implements PhenixRel, RowExpansion {
   private final Edges edges;
 
   /**

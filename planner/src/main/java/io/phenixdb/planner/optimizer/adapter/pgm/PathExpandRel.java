@@ -2,6 +2,7 @@ package io.phenixdb.planner.optimizer.adapter.pgm;
 
 import io.phenixdb.planner.logical.convention.PhenixRel;
 import io.phenixdb.planner.logical.convention.PlanLowering;
+import io.phenixdb.planner.logical.rel.RowExpansion;
 import io.phenixdb.planner.logical.type.PhenixTypeFactory;
 import io.phenixdb.planner.plan.physical.Expression;
 import io.phenixdb.planner.plan.physical.PhysicalPlan;
@@ -28,7 +29,7 @@ import org.jspecify.annotations.Nullable;
  * columns, the key columns of the vertex at the other end, then length, vertices and edges.
  * Immutable.
  */
-public final class PathExpandRel extends SingleRel implements PhenixRel {
+public final class PathExpandRel extends SingleRel implements PhenixRel, RowExpansion {
   private final PathExpandFunction function;
   private final Ends ends;
 

@@ -8,14 +8,15 @@ import io.phenixdb.storage.index.pgm.EdgeFilter;
 import io.phenixdb.storage.index.pgm.path.PathSearch;
 
 /** Guesses how many paths an expansion finds for each start, from row counts. */
-record PathFanout(PlanningContext context) {
+public record PathFanout(PlanningContext context) {
   /** A condition on edges lets this share pass. */
   private static final double CONDITION_SHARE = 0.5;
 
   /** Lengths beyond this count as this. */
   private static final int MAX_HOPS = 6;
 
-  double of(PathExpandFunction function, boolean destinationGiven) {
+  /** The number of paths from one vertex, to any other or to a given one. */
+  public double of(PathExpandFunction function, boolean destinationGiven) {
     PathSpecification path = function.path();
     PropertyGraphDefinition graph = function.graph();
     double vertices = rows(graph.vertexTables().get(path.endVertexTable()).tableId());

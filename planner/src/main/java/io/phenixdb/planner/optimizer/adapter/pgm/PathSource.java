@@ -23,10 +23,11 @@ import org.jspecify.annotations.Nullable;
  * @param output expressions over the function's columns
  * @param conditions over the function's columns
  */
-record PathSource(PathExpandFunction function, List<RexNode> output, List<RexNode> conditions) {
+public record PathSource(
+    PathExpandFunction function, List<RexNode> output, List<RexNode> conditions) {
 
   /** The source of a subtree, or null when it is anything else. */
-  static @Nullable PathSource of(RelNode rel) {
+  public static @Nullable PathSource of(RelNode rel) {
     RelNode node = rel.stripped();
     return switch (node) {
       case UnboundPathRel unbound -> all(unbound, unbound.function());
@@ -49,6 +50,13 @@ record PathSource(PathExpandFunction function, List<RexNode> output, List<RexNod
       }
       default -> null;
     };
+  }
+
+  /** Whether a plan reads paths whose ends are not bound yet. */
+  public static boolean isIn(RelNode plan) {
+    return plan.getInputs().isEmpty()
+        ? of(plan) != null
+        : plan.getInputs().stream().anyMatch(PathSource::isIn);
   }
 
   private static PathSource all(RelNode scan, PathExpandFunction function) {

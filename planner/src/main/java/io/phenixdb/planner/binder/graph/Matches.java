@@ -1,0 +1,100 @@
+package io.phenixdb.planner.binder.graph;
+
+import io.phenixdb.parser.graph.GraphTable;
+import io.phenixdb.parser.time.PastGraph;
+import io.phenixdb.planner.binder.expression.ExpressionBinder;
+import io.phenixdb.planner.binder.scope.Algebra;
+import io.phenixdb.planner.binder.scope.BoundQuery;
+import io.phenixdb.planner.binder.scope.Column;
+import io.phenixdb.planner.binder.scope.Namespace;
+import io.phenixdb.planner.binder.scope.Relation;
+import io.phenixdb.planner.binder.scope.Scope;
+import io.phenixdb.planner.binder.scope.Source;
+import io.phenixdb.planner.syntax.SelectBuilder;
+import io.phenixdb.planner.syntax.Trees;
+import io.phenixdb.planner.syntax.error.StatementErrors;
+import io.phenixdb.storage.error.SqlState;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.IntStream;
+import org.apache.calcite.rex.RexInputRef;
+import org.apache.calcite.rex.RexNode;
+import org.apache.calcite.sql.SqlNode;
+import org.apache.calcite.sql.SqlUtil;
+import org.apache.calcite.sql.type.SqlTypeUtil;
+
+/**
+ * The matches of a pattern: one join for each way to bind its variables to tables and directions.
+ */
+record Matches(PatternContext context, GraphTable written) {
+  private static final int MAX_BINDINGS = 256;
+
+  /** The matches, with a column for each of some values. */
+  Relation with(List<PatternValue> values) {
+    List<Binding> bindings = Binding.all(context.pattern(), context.tables(), MAX_BINDINGS);
+    if (bindings.size() > MAX_BINDINGS) {
+      throw StatementErrors.at(
+          written,
+          SqlState.STATEMENT_TOO_COMPLEX,
+          "the pattern fits more than " + MAX_BINDINGS + " combinations of tables and directions",
+          "name labels and directions");
+    }
+    ExpressionBinder binder = context.binder();
+    Algebra algebra = binder.algebra();
+    List<RexInputRef> columns = values.stream().map(PatternValue::reference).toList();
+    if (bindings.isEmpty()) {
+      return columns.isEmpty()
+          ? algebra.filter(algebra.oneRow(), binder.make().truth(false))
+          : algebra.withoutRows(columns);
+    }
+    Relation rows = algebra.relation(joins(bindings, values).rel());
+    if (columns.isEmpty()) {
+      return rows;
+    }
+    List<RexNode> converted =
+        IntStream.range(0, columns.size())
+            .mapToObj(i -> inTypeOf(columns.get(i), rows.column(i)))
+            .toList();
+    return new Relation(
+        converted.equals(rows.columns()) ? rows.rel() : algebra.project(rows, converted, null),
+        columns.stream().map(RexInputRef::getIndex).toList());
+  }
+
+  /** The tables of the bindings may be fewer than those that gave a value its type. */
+  private RexNode inTypeOf(RexNode declared, RexNode value) {
+    return SqlTypeUtil.equalSansNullability(declared.getType(), value.getType())
+        ? value
+        : context.binder().coercion().convert(value, declared.getType());
+  }
+
+  private BoundQuery joins(List<Binding> bindings, List<PatternValue> values) {
+    StepBinder steps = new StepBinder(context);
+    SqlNode query =
+        Trees.unionAll(bindings.stream().map(binding -> join(binding, steps, values)).toList());
+    if (context.past() instanceof PastGraph past) {
+      query = context.binder().relations().prepared(PastPattern.of(past, query, context.tables()));
+    }
+    List<Column> outer =
+        steps.given().stream().map(column -> new Column(JoinBlock.outer(column), column)).toList();
+    return context
+        .binder()
+        .query(query, Scope.root().with(Namespace.of(new Source(JoinBlock.OUTER, outer))));
+  }
+
+  private SqlNode join(Binding binding, StepBinder steps, List<PatternValue> values) {
+    List<SqlNode> items = new ArrayList<>();
+    for (PatternValue value : values) {
+      SqlNode item =
+          value
+              .syntax()
+              .apply(
+                  value.element() instanceof ElementVariable element ? binding.table(element) : 0);
+      items.add(SqlUtil.isNullLiteral(item, false) ? Trees.nullOf(value.type()) : item);
+    }
+    JoinBlock join = new JoinBlock(context, binding, steps, written.getParserPosition());
+    return SelectBuilder.select(items.isEmpty() ? List.of(Trees.truth(true)) : items)
+        .from(join.build())
+        .where(join.conditions().isEmpty() ? null : Trees.and(join.conditions()))
+        .build();
+  }
+}

@@ -1,0 +1,124 @@
+package io.phenixdb.planner.binder.graph;
+
+import io.phenixdb.parser.graph.GraphTable;
+import io.phenixdb.parser.time.PastGraph;
+import io.phenixdb.planner.binder.expression.ExpressionBinder;
+import io.phenixdb.planner.binder.scope.BoundQuery;
+import io.phenixdb.planner.binder.scope.Relation;
+import io.phenixdb.planner.binder.scope.Scope;
+import io.phenixdb.planner.catalog.context.PlanningContext;
+import io.phenixdb.planner.logical.lookup.CatalogNames;
+import io.phenixdb.planner.rewrite.graph.ElementTables;
+import io.phenixdb.planner.rewrite.graph.Names;
+import io.phenixdb.planner.security.access.AccessCheck;
+import io.phenixdb.planner.syntax.error.StatementErrors;
+import io.phenixdb.storage.catalog.PropertyGraphDefinition;
+import io.phenixdb.storage.error.SqlState;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Set;
+import org.apache.calcite.rex.RexNode;
+import org.apache.calcite.sql.SqlCall;
+import org.apache.calcite.sql.SqlFunction;
+import org.apache.calcite.sql.SqlIdentifier;
+import org.apache.calcite.sql.SqlKind;
+import org.apache.calcite.sql.SqlNode;
+
+/**
+ * Binds one GRAPH_TABLE: its columns are a select list over the matches that its conditions accept.
+ */
+public final class PatternBinder {
+  private final GraphTable written;
+  private final PatternContext context;
+  private final PatternScope match;
+
+  private PatternBinder(GraphTable written, PatternContext context) {
+    this.written = written;
+    this.context = context;
+    List<SqlNode> expressions = new ArrayList<>(written.columns());
+    expressions.addAll(conditions());
+    this.match = PatternScope.ofMatch(context, expressions);
+  }
+
+  /** Whether an item of FROM is a pattern. */
+  public static boolean isPattern(SqlNode item) {
+    return item instanceof GraphTable || item instanceof PastGraph;
+  }
+
+  /**
+   * The rows of a pattern.
+   *
+   * @param outer has the items of FROM before it
+   * @throws io.phenixdb.storage.error.DatabaseException 42704 for an unknown graph or label, 42703
+   *     for an unknown property or variable, 42601 for a pattern against the rules, 0A000 for what
+   *     is not supported
+   */
+  public static BoundQuery bind(
+      SqlNode item, Scope outer, ExpressionBinder binder, SelectLists selects) {
+    PastGraph past = item instanceof PastGraph moment ? moment : null;
+    GraphTable written = past == null ? (GraphTable) item : past.pattern();
+    PlanningContext planning = binder.relations().context();
+    PropertyGraphDefinition graph = new CatalogNames(planning).graph(written.graph());
+    new AccessCheck(planning).requireGraph(graph);
+    ElementTables tables = new ElementTables(graph, planning.catalog());
+    GraphPattern pattern = new PatternReader(tables, OuterNames.of(written, outer)).read(written);
+    return new PatternBinder(
+            written, new PatternContext(binder, selects, outer, pattern, tables, past))
+        .bind();
+  }
+
+  private BoundQuery bind() {
+    List<SqlNode> items = written.columns().stream().map(PatternBinder::named).toList();
+    BoundQuery query = context.selects().bind(items, context.outer(), match, this::rows);
+    Set<String> seen = new HashSet<>();
+    for (String name : query.names()) {
+      if (!seen.add(name)) {
+        throw StatementErrors.at(
+            seen.size() < items.size() ? written.columns().get(seen.size()) : written,
+            SqlState.DUPLICATE_COLUMN,
+            "column \"" + name + "\" of GRAPH_TABLE appears twice; give one another name with AS");
+      }
+    }
+    return query;
+  }
+
+  /** The conditions on whole matches. Those inside a quantified part belong to its search. */
+  private List<SqlNode> conditions() {
+    List<SqlNode> conditions = new ArrayList<>();
+    context.pattern().elements().values().stream()
+        .filter(ElementVariable::isJoined)
+        .forEach(element -> conditions.addAll(element.conditions));
+    if (written.where() instanceof SqlNode where) {
+      conditions.add(where);
+    }
+    return conditions;
+  }
+
+  private Relation rows() {
+    ExpressionBinder binder = context.binder();
+    Scope scope = match.inside(context.outer());
+    List<RexNode> conditions =
+        conditions().stream()
+            .map(condition -> binder.condition(condition, scope, "WHERE"))
+            .toList();
+    Relation matches = new Matches(context, written).with(match.values().all());
+    return conditions.isEmpty()
+        ? matches
+        : binder.algebra().filter(matches, binder.make().and(conditions));
+  }
+
+  /** A column is named after its property or its function. */
+  private static SqlNode named(SqlNode item) {
+    if (item.getKind() == SqlKind.AS || item instanceof SqlIdentifier) {
+      return item;
+    }
+    if (item instanceof SqlCall call && call.getOperator() instanceof SqlFunction function) {
+      return new Names(item.getParserPosition())
+          .as(item, function.getName().toLowerCase(Locale.ROOT));
+    }
+    throw StatementErrors.at(
+        item, SqlState.SYNTAX_ERROR, "an expression in COLUMNS needs a name: write AS name");
+  }
+}

@@ -1,0 +1,149 @@
+package io.phenixdb.planner.optimizer.joinorder;
+
+import static java.util.Objects.requireNonNullElse;
+
+import io.phenixdb.planner.catalog.context.PlanningContext;
+import io.phenixdb.planner.logical.convention.Plans;
+import io.phenixdb.planner.logical.convention.Rewrites;
+import io.phenixdb.planner.optimizer.adapter.pgm.PathSource;
+import io.phenixdb.planner.optimizer.adapter.segment.AccessPath;
+import io.phenixdb.planner.optimizer.fact.Dependence;
+import io.phenixdb.planner.optimizer.fact.Failure;
+import io.phenixdb.planner.plan.verification.Rule;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.stream.Stream;
+import org.apache.calcite.plan.RelOptUtil;
+import org.apache.calcite.rel.RelNode;
+import org.apache.calcite.rel.core.Join;
+import org.apache.calcite.rel.core.JoinRelType;
+import org.apache.calcite.rel.core.Project;
+import org.apache.calcite.rex.RexNode;
+import org.apache.calcite.rex.RexUtil;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Orders the inner joins around graph patterns, so that a search starts where it meets the fewest
+ * elements. The adjacency can only be followed from rows that are there, so the order is left-deep.
+ *
+ * <pre>
+ * Join(s.id = b.id)                 Join(a)
+ *   s                                 Join(paths)
+ *   Join(b)                   =&gt;        Join(s.id = b.id)
+ *     Join(paths)                         s
+ *       a                                 b
+ * </pre>
+ */
+public record PatternOrder(PlanningContext context) {
+  /** Without paths, the written start stays unless another costs less than this share of it. */
+  private static final double CLEAR_GAIN = 0.8;
+
+  /** So many of the smallest inputs are tried as the start. */
+  private static final int STARTS = 4;
+
+  /** The plan with its patterns in order. */
+  public RelNode reorder(RelNode rel) {
+    if (JoinGraphReader.isGroup(rel) && withProjectionsOnTop(rel) instanceof RelNode lifted) {
+      return reorder(lifted);
+    }
+    if (JoinGraphReader.isGroup(rel) && ordered(rel) instanceof RelNode ordered) {
+      return ordered;
+    }
+    List<RelNode> inputs = rel.getInputs().stream().map(this::reorder).toList();
+    return inputs.equals(rel.getInputs()) ? rel : rel.copy(rel.getTraitSet(), inputs);
+  }
+
+  /** Null if a group of joins has no pattern, or if its order stays. */
+  private @Nullable RelNode ordered(RelNode group) {
+    JoinGraphReader reader = new JoinGraphReader();
+    List<Integer> fields = reader.read(group);
+    boolean hasPaths = reader.inputs().stream().anyMatch(input -> PathSource.of(input) != null);
+    if (!hasPaths
+        && (reader.inputs().size() < 3 || reader.inputs().stream().noneMatch(this::isEdgeTable))) {
+      return null;
+    }
+    InputFilters filters = new InputFilters(reader.inputs().stream().map(this::reorder).toList());
+    var unused = filters.takeFrom(reader.conjuncts());
+    JoinGraph graph = new JoinGraph(filters.inputs(), filters.others());
+    Traversals traversals = new Traversals(graph, context, this::isEdgeTable);
+    List<Integer> starts = traversals.starts();
+    List<JoinTree> orders =
+        starts.stream()
+            .sorted(Comparator.comparingDouble(graph::rows))
+            .limit(STARTS)
+            .flatMap(start -> Stream.ofNullable(traversals.from(start)))
+            .toList();
+    JoinTree written = starts.isEmpty() ? null : traversals.from(starts.getFirst());
+    JoinTree best =
+        orders.stream()
+            .filter(order ->
+                written == null
+                    || order.cost() < CLEAR_GAIN * written.cost()
+                    || Rule.PATTERN_ORDER.isForced())
+            .min(Comparator.comparingDouble(JoinTree::cost))
+            .orElse(hasPaths ? written : null);
+    return best == null
+        ? null
+        : JoinReordering.projected(
+            new JoinTreeBuilder(graph, fields).build(best), fields, group.getRowType());
+  }
+
+  private boolean isEdgeTable(RelNode input) {
+    return AccessPath.of(input) instanceof AccessPath path
+        && context.catalog().graphs().values().stream()
+            .flatMap(graph -> graph.edgeTables().stream())
+            .anyMatch(edges -> edges.tableId() == path.table().id());
+  }
+
+  /**
+   * Moves a projection that computes the columns of a pattern with paths above a join, so that the
+   * tables on both sides become one group. Null if there is none.
+   */
+  private static @Nullable RelNode withProjectionsOnTop(RelNode rel) {
+    if (!(rel instanceof Join join)
+        || join.getJoinType() != JoinRelType.INNER
+        || !PathSource.isIn(join)) {
+      return null;
+    }
+    for (int side = 0; side < 2; side++) {
+      RelNode input = join.getInput(side);
+      if (requireNonNullElse(withProjectionsOnTop(input), input) instanceof Project project
+          && !project.isMapping()
+          && Plans.has(project, Join.class)
+          && PathSource.isIn(project)
+          && project.getProjects().stream().allMatch(Dependence::readsOnlyItsRow)
+          && above(join, side, project) instanceof RelNode lifted) {
+        return lifted;
+      }
+    }
+    return null;
+  }
+
+  /** Null if the condition would compute something that may fail for rows that match no pattern. */
+  private static @Nullable RelNode above(Join join, int side, Project project) {
+    RelNode other = join.getInput(1 - side);
+    RelNode left = side == 0 ? project.getInput() : other;
+    RelNode right = side == 0 ? other : project.getInput();
+    List<RexNode> columns =
+        new ArrayList<>(side == 0 ? project.getProjects() : Plans.columns(other));
+    columns.addAll(
+        RexUtil.shift(
+            side == 0 ? Plans.columns(other) : project.getProjects(),
+            left.getRowType().getFieldCount()));
+    boolean mayFail =
+        RelOptUtil.InputFinder.bits(join.getCondition()).asList().stream()
+            .anyMatch(
+                column -> Failure.overColumns(columns.get(column)).isAtLeast(Failure.ON_OVERFLOW));
+    return mayFail
+        ? null
+        : Plans.projectAs(
+            Plans.join(
+                left,
+                JoinRelType.INNER,
+                right,
+                join.getCondition().accept(Rewrites.substituted(columns::get))),
+            columns,
+            join);
+  }
+}
