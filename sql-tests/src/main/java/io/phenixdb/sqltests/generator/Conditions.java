@@ -113,7 +113,8 @@ record Conditions(Grammar grammar, Draw draw) {
     return types.isEmpty() ? type : draw.of(types);
   }
 
-  private Sql subquery(Scope scope) {
+  /** EXISTS, IN or a quantified comparison. */
+  Sql subquery(Scope scope) {
     Scope inner = scope.nested().failing(false);
     Queries queries = grammar.queries();
     if (draw.chance(40)) {

@@ -240,9 +240,7 @@ final class Definitions {
     add("GRANT SELECT ON allowed TO reader");
     for (Table table : schema.tables) {
       if (table.has(Table.Trait.POLICY)) {
-        // A path cannot read a table whose policy has a subquery.
-        boolean subquery =
-            draw.chance(schema.hasGraph && schema.tables.indexOf(table) < 2 ? 0 : 40);
+        boolean subquery = draw.chance(40);
         add("ALTER TABLE {} ENABLE ROW LEVEL SECURITY", table.name());
         add(
             "CREATE POLICY own ON {} USING ({})",

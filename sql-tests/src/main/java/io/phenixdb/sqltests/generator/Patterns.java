@@ -67,14 +67,14 @@ record Patterns(Grammar grammar, Draw draw) {
     return condition.equals(Sql.TRUE) ? Sql.NOTHING : Sql.of(" WHERE {}", condition);
   }
 
-  /** A condition without subqueries, or TRUE. */
+  /** A condition, or TRUE. */
   private Sql condition(int percent, List<Column> columns, Scope scope) {
     Scope own = new Scope(columns, scope.outer(), List.of(), false);
     return !draw.chance(percent)
         ? Sql.TRUE
         : !scope.outer().isEmpty() && draw.chance(50)
             ? grammar.conditions().link(columns, scope.outer(), false)
-            : draw.withoutSubqueries(() -> grammar.conditions().of(own, 1));
+            : grammar.conditions().of(own, 1);
   }
 
   /** A chain of up to three edges, which may end at its start. */
@@ -120,7 +120,11 @@ record Patterns(Grammar grammar, Draw draw) {
             1,
             3);
     Sql items = Relation.items(outputs.stream().map(Column::sql).toList());
-    Sql last = condition(25, columns, scope);
+    boolean same = draw.chance(50);
+    Sql identity = Sql.of("{}({}, {})", same ? "SAME" : "ALL_DIFFERENT", start, from);
+    Sql equality = Sql.of("{}.id {} {}.id", start, same ? "=" : "<>", from);
+    Sql last =
+        !cycle && draw.chance(15) ? identity.meaning(equality) : condition(25, columns, scope);
     Sql own =
         Sql.of(
             "SELECT * FROM GRAPH_TABLE (net MATCH {}{} COLUMNS ({}))",
@@ -146,22 +150,29 @@ record Patterns(Grammar grammar, Draw draw) {
     Sql start = condition(70, vertices().columns("va"), scope);
     Sql end = condition(25, vertices().columns("vb"), scope);
     List<Column> ends = Scope.concat(vertices().columns("vx"), vertices().columns("vy"));
-    Sql onEdge = condition(25, edges().columns("ve"), Scope.EMPTY);
+    Sql onEdge = condition(25, edges().columns("ve"), scope);
     Sql onStep =
         draw.chance(30)
             ? grammar.conditions().link(vertices().columns("vx"), vertices().columns("vy"), false)
             : condition(25, ends, Scope.EMPTY);
     Sql arrow = Sql.of(hop.arrow(), Sql.of("ve{}", where(onEdge)));
+    // Any of several shortest paths may be chosen, so only their length is known.
+    boolean ordered = !selector.startsWith("ANY") && draw.chance(30);
+    Sql measure =
+        ordered
+            ? Sql.of("(array_agg(ve.id ORDER BY ve.id DESC) FILTER (WHERE ve.id <> 2))[1]")
+            : Sql.of("CAST(PATH_LENGTH(route) AS INT)");
     Sql own =
         Sql.of(
             "SELECT * FROM GRAPH_TABLE (net MATCH route = {} {} (va{}){}{}(vb{})"
-                + " COLUMNS (va.id AS c0, vb.id AS c1, CAST(PATH_LENGTH(route) AS INT) AS c2))",
+                + " COLUMNS (va.id AS c0, vb.id AS c1, {} AS c2))",
             selector,
             mode,
             where(start),
             onStep.equals(Sql.TRUE) ? arrow : Sql.of("((vx){}(vy) WHERE {})", arrow, onStep),
             "{" + least + "," + most + "}",
-            where(end));
+            where(end),
+            measure);
     Sql walks =
         Sql.of(
             "WITH RECURSIVE walk (s, d, n, es, vs) AS (SELECT va.id, va.id, 0, ARRAY[-99], ARRAY[va.id] FROM t0 AS va WHERE {}"
@@ -179,10 +190,11 @@ record Patterns(Grammar grammar, Draw draw) {
                 : mode.equals("TRAIL") ? " AND h.e <> ALL (w.es)" : " AND h.d <> ALL (w.vs)");
     Sql plain =
         Sql.of(
-            "{} SELECT {}s AS c0, d AS c1, n AS c2 FROM (SELECT w.s, w.d, w.n, min(w.n) OVER (PARTITION BY w.s, w.d) AS shortest"
+            "{} SELECT {}s AS c0, d AS c1, {} AS c2 FROM (SELECT w.s, w.d, w.n, w.es, min(w.n) OVER (PARTITION BY w.s, w.d) AS shortest"
                 + " FROM walk AS w JOIN t0 AS vb ON vb.id = w.d WHERE w.n >= {} AND {}) AS paths{}",
             walks,
             selector.startsWith("ANY") ? "DISTINCT " : "",
+            ordered ? "(SELECT max(id) FROM unnest(es) AS u (id) WHERE id NOT IN (2, -99))" : "n",
             least,
             end,
             selector.isEmpty() ? "" : " WHERE n = shortest");

@@ -101,9 +101,9 @@ record Queries(Grammar grammar, Draw draw) {
         Sql.of(
             "SELECT 0, c0 FROM ({}) AS seed", grammar.selects().of(scope, List.of(Type.INT)).sql());
     Sql header = Sql.NOTHING;
-    Table previous = table;
-    if (draw.chance(50)) {
-      previous = Table.of(draw.alias("w"), List.of(Type.INT, Type.INT));
+    Table previous =
+        draw.chance(50) ? Table.of(draw.alias("w"), List.of(Type.INT, Type.INT)) : table;
+    if (!previous.equals(table)) {
       header = Sql.of("WITH {} AS (SELECT * FROM {}) ", previous.name(), name);
       scope = scope.naming(previous);
       draw.allow(2);
@@ -128,7 +128,14 @@ record Queries(Grammar grammar, Draw draw) {
             previous.name(),
             join,
             draw.number(2, 3),
-            draw.sometimes(60, () -> Sql.of(" AND {}", grammar.conditions().of(rows, 0))));
+            draw.sometimes(
+                70,
+                () ->
+                    Sql.of(
+                        " AND {}",
+                        previous.equals(table)
+                            ? grammar.conditions().of(rows, 0)
+                            : grammar.conditions().subquery(rows))));
     Relation body = grammar.selects().of(outer.naming(table), wanted);
     Sql sql =
         Sql.of(

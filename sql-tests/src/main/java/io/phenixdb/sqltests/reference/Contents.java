@@ -14,6 +14,7 @@ import io.phenixdb.storage.column.type.TypeKind;
 import io.phenixdb.storage.error.SqlState;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Deque;
 import java.util.LinkedHashMap;
@@ -144,12 +145,17 @@ final class Contents {
       if (changes.stream().anyMatch(this::leavesChild) && choices.either()) {
         throw new Violation(SqlState.FOREIGN_KEY_VIOLATION, "a row that an action may yet change");
       }
-      for (int left = changes.size(); left > 0; left--) {
-        Change change = changes.remove();
+      // An action may give a row the old key of another parent, so all children are found first.
+      List<Runnable> actions = new ArrayList<>();
+      for (Change change : changes) {
         for (TableDefinition child : tables.catalog().tables().values()) {
-          child.foreignKeysTo(change.table().id()).forEach(key -> follow(change, child, key));
+          child
+              .foreignKeysTo(change.table().id())
+              .forEach(key -> addActions(change, child, key, actions));
         }
       }
+      changes.clear();
+      actions.forEach(Runnable::run);
     }
     for (TableDefinition table : List.copyOf(changed.keySet())) {
       for (Row row : of(table).values()) {
@@ -163,38 +169,42 @@ final class Contents {
     }
   }
 
-  private void follow(Change change, TableDefinition child, ForeignKeyDefinition key) {
-    Row after = change.after();
+  private void addActions(
+      Change change, TableDefinition child, ForeignKeyDefinition key, List<Runnable> actions) {
     Row oldKey = change.before().select(key.referencedColumns());
-    Row newKey = after == null ? null : after.select(key.referencedColumns());
-    if (oldKey.equals(newKey)) {
+    Row newKey = change.after() instanceof Row after ? after.select(key.referencedColumns()) : null;
+    if (!oldKey.equals(newKey)) {
+      of(child)
+          .forEach((id, row) -> {
+            if (refers(child, key, row, change.before())) {
+              actions.add(() -> act(child, id, key, newKey));
+            }
+          });
+    }
+  }
+
+  /** Acts on a row whose parent has got a new key, or has been deleted if that is null. */
+  private void act(TableDefinition child, long id, ForeignKeyDefinition key, @Nullable Row newKey) {
+    if (!of(child).containsKey(id)) {
       return;
     }
-    for (Map.Entry<Long, Row> entry : new LinkedHashMap<>(of(child)).entrySet()) {
-      Row row = entry.getValue();
-      if (!refers(child, key, row, change.before())) {
-        continue;
+    switch (newKey == null ? key.onDelete() : key.onUpdate()) {
+      case null -> {}
+      case NO_ACTION -> {}
+      case RESTRICT -> throw new Violation(SqlState.FOREIGN_KEY_VIOLATION, key.name());
+      case SET_DEFAULT -> throw new NotEvaluated("ON DELETE SET DEFAULT");
+      case SET_NULL -> {
+        List<Integer> columns = newKey == null ? key.columnsSetOnDelete() : key.columns();
+        assign(child, id, columns, Row.nulls(columns.size()));
       }
-      switch (after == null ? key.onDelete() : key.onUpdate()) {
-        case null -> {}
-        case NO_ACTION -> {}
-        case RESTRICT -> throw new Violation(SqlState.FOREIGN_KEY_VIOLATION, key.name());
-        case SET_DEFAULT -> throw new NotEvaluated("ON DELETE SET DEFAULT");
-        case SET_NULL -> {
-          List<Integer> columns = after == null ? key.columnsSetOnDelete() : key.columns();
-          assign(child, entry.getKey(), columns, Row.nulls(columns.size()));
-        }
-        case CASCADE -> {
-          if (newKey == null) {
-            delete(child, entry.getKey());
-          } else {
-            Row values =
-                scalars.convert(
-                    newKey,
-                    types(change.table(), key.referencedColumns()),
-                    types(child, key.columns()));
-            assign(child, entry.getKey(), key.columns(), values);
-          }
+      case CASCADE -> {
+        if (newKey == null) {
+          delete(child, id);
+        } else {
+          Row values =
+              scalars.convert(
+                  newKey, types(parent(key), key.referencedColumns()), types(child, key.columns()));
+          assign(child, id, key.columns(), values);
         }
       }
     }

@@ -117,10 +117,15 @@ final class Modification {
       Row existing = current(id);
       Row both = existing.plus(proposed);
       List<DataType> bothTypes = Stream.concat(types.stream(), types.stream()).toList();
-      if (rule.where() != null && !Scalars.isTrue(value(rule.where(), both, bothTypes))) {
+      // The engine lets no condition see a hidden row. PostgreSQL evaluates WHERE first.
+      boolean hidden =
+          rule.reachable() != null && !Scalars.isTrue(value(rule.reachable(), existing, types));
+      if ((!hidden || choices.either())
+          && rule.where() != null
+          && !Scalars.isTrue(value(rule.where(), both, bothTypes))) {
         return;
       }
-      if (rule.reachable() != null && !Scalars.isTrue(value(rule.reachable(), existing, types))) {
+      if (hidden) {
         throw new Violation(SqlState.INSUFFICIENT_PRIVILEGE, "a row policy");
       }
       update(

@@ -163,9 +163,23 @@ final class Queries {
               : right.map(left::plus);
         };
     Rows left = rows(join.getLeft(), outer);
-    return left.size() == 1 && isOneRow(join.getLeft())
-        ? joined.apply(left.all(choices).getFirst())
-        : left.flatMap(choices, row -> joined.apply(row).all(choices));
+    if (left.size() == 1 && isOneRow(join.getLeft())) {
+      return joined.apply(left.all(choices).getFirst());
+    }
+    Rows rows = left.flatMap(choices, row -> joined.apply(row).all(choices));
+    return isJoin(join.getRight()) ? Rows.unordered(rows.all(choices)) : rows;
+  }
+
+  /**
+   * Whether the right side of a lateral join may have several rows of tables. Such a join has no
+   * order.
+   */
+  private static boolean isJoin(RelNode right) {
+    return switch (right) {
+      case Aggregate total when total.getGroupCount() == 0 -> false;
+      case TableScan _ -> true;
+      default -> right.getInputs().stream().anyMatch(Queries::isJoin);
+    };
   }
 
   private static boolean isListed(RelNode rel) {

@@ -9,6 +9,7 @@ import io.phenixdb.planner.plan.physical.Expression;
 import io.phenixdb.planner.plan.physical.PhysicalPlan;
 import io.phenixdb.storage.column.batch.Batch;
 import io.phenixdb.storage.column.batch.ColumnBuilder;
+import io.phenixdb.storage.column.type.DataType;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
 import java.sql.ResultSet;
@@ -61,12 +62,27 @@ final class ResultReader {
         break;
       }
       for (int i = 0; i < columns.size(); i++) {
+        if (query.outputs().get(i) == ForeignQuery.UNREAD && !plan.columns().get(i).nullable()) {
+          appendPlaceholder(columns.get(i), plan.columns().get(i).type());
+          continue;
+        }
         Object value = output(query.outputs().get(i));
         BoxedValues.append(columns.get(i), value);
         bytes += ValueReader.sizeBytes(value);
       }
     }
     return Batch.of(rows, columns.stream().map(ColumnBuilder::build).toList());
+  }
+
+  /** Any value, for a column that nothing reads but whose type promises that it is never NULL. */
+  private static void appendPlaceholder(ColumnBuilder column, DataType type) {
+    switch (type.layout()) {
+      case LONG -> column.appendLong(0);
+      case DOUBLE -> column.appendDouble(0);
+      case BYTES -> column.appendString("");
+      case VECTOR -> column.appendVector(new float[type.precision()], 0);
+      case ARRAY -> column.endArray();
+    }
   }
 
   private @Nullable Object output(int field) throws SQLException {

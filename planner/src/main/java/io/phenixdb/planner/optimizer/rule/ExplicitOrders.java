@@ -68,14 +68,28 @@ final class ExplicitOrders {
   /** The plan and the plans of its subqueries with explicit orders. */
   static RelNode of(RelNode plan) {
     RelNode rel =
-        new NestedQueries(query -> Rewrites.bottomUp(query, ExplicitOrders::consumer))
-            .rewritten(plan);
+        withPositions(
+            new NestedQueries(query -> Rewrites.bottomUp(query, ExplicitOrders::consumer))
+                .rewritten(plan));
     return RowOrder.isSorted(rel) && isAtRisk(rel) && keyed(rel) instanceof Keyed result
         ? result.sortedAs(rel, null, null)
         : rel;
   }
 
-  private static RelNode consumer(RelNode rel) {
+  /**
+   * The rows of VALUES and of a function have an order too, which a sort by their positions keeps.
+   */
+  private static RelNode withPositions(RelNode rel) {
+    return joinsAboveSort(rel) && !Dependence.isVolatile(rel) ? Positions.sorted(rel) : rel;
+  }
+
+  private static RelNode consumer(RelNode given) {
+    RelNode rel =
+        RowOrder.useBy(given) == RowOrder.Use.CONSUMED
+                && withPositions(given.getInput(0)) instanceof RelNode rows
+                && !rows.equals(given.getInput(0))
+            ? Plans.withInput(given, 0, rows)
+            : given;
     if (!RowOrder.consumesSort(rel)
         || !isAtRisk(rel)
         || !(keyed(rel.getInput(0)) instanceof Keyed input)) {

@@ -84,8 +84,8 @@ public final class ForeignRelation extends RelOptAbstractTable {
   private static RelDataType rowType(TableDefinition table, RelDataTypeFactory types) {
     RelDataTypeFactory.Builder row = types.builder();
     for (RelDataTypeField field : new BaseTable(table, _ -> 0).getRowType(types).getFieldList()) {
-      // A row has no tier and no times, and an id only while it is being changed.
-      boolean absent = field.getIndex() >= table.columns().size();
+      boolean absent =
+          field.getIndex() > table.columns().size(); // The tier and the times of a row.
       row.add(
           field.getName(),
           absent ? types.createTypeWithNullability(field.getType(), true) : field.getType());
