@@ -142,6 +142,13 @@ record Selects(Grammar grammar, Draw draw) {
   private Body withWindows(Body input) {
     List<Column> windows =
         draw.times(1, 2, () -> summaries().window(input.scope(), input.sorted()));
+    if (windows.size() > 1) {
+      // Equal windows order their ties alike, and parameters would make them differ.
+      windows =
+          windows.stream()
+              .map(each -> Column.computed(new Sql.Fixed(each.sql()), each.type()))
+              .toList();
+    }
     return new Body(
         input.sql(),
         input.scope().with(Scope.concat(input.scope().own(), windows)),
