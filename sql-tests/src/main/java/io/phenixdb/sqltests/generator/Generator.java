@@ -43,6 +43,19 @@ public final class Generator {
     return grammar.schema().tables.stream().anyMatch(table -> table.has(Table.Trait.POLICY));
   }
 
+  /**
+   * Whether PostgreSQL can judge the statements. In the standard dialect, the trailing blanks of a
+   * VARCHAR count beside a CHAR, as the manual says.
+   */
+  public boolean suitsPostgres() {
+    List<Type> types =
+        grammar.schema().tables.stream()
+            .flatMap(table -> table.fields().stream())
+            .map(Table.Field::type)
+            .toList();
+    return draw.isPostgresDialect() || !types.containsAll(List.of(Type.CHAR, Type.VARCHAR));
+  }
+
   /** A query. Most are small, because most faults need only two features. */
   public Sql query() {
     draw.begin(draw.number(1, draw.chance(70) ? 3 : 6));
