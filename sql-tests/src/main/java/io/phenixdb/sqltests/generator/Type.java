@@ -102,7 +102,10 @@ enum Type {
 
   /** A constant of exactly this type. */
   Sql literal(Draw draw) {
-    return literal(draw.of(draw.of(distinctValues())));
+    String value = draw.of(draw.of(distinctValues()));
+    // In the standard dialect they would count beside a CHAR, unlike in PostgreSQL.
+    boolean withoutBlanks = this == VARCHAR && !draw.isPostgresDialect();
+    return literal(withoutBlanks ? value.stripTrailing() : value);
   }
 
   Sql literal(String value) {
