@@ -47,11 +47,10 @@ final class ForeignRel extends AbstractRelNode implements PhenixRel {
 
   @Override
   public PhysicalPlan lower(PlanLowering lowering) {
-    // A column that nothing reads is not fetched, and holds NULL.
+    // A column that nothing reads is not fetched. It holds NULL, or a placeholder if it may not.
     List<PlanColumn> columns =
-        lowering.columns(getRowType()).stream()
-            .map(column -> new PlanColumn(column.name(), column.type(), true))
-            .toList();
+        PlanColumn.orNull(
+            lowering.columns(getRowType()), i -> query.outputs().get(i) != ForeignQuery.UNREAD);
     return new PhysicalPlan.ForeignScan(query, parameters, limits, columns, lowering.notes(this));
   }
 }
