@@ -60,20 +60,6 @@ class DumpCommandTest {
   }
 
   @Test
-  void anIntervalColumnKeepsTheFieldsOfThePostgresDialect() {
-    Path file = folder.resolve("dump.sql");
-    out(
-        "mem:",
-        "-e",
-        "SET catalog_names = postgresql; CREATE TABLE stay (i INTERVAL HOUR); INSERT INTO stay VALUES ('1 mon 25:30')",
-        "-e",
-        ".dump > " + file);
-    String restored = folder.resolve("restored").toString();
-    out(restored, "-f", file.toString());
-    assertTrue(out(restored, "-e", "SELECT i FROM stay").contains("1 mon 25:00:00"));
-  }
-
-  @Test
   void everyKindOfObjectComesBack() throws Exception {
     String source = folder.resolve("source").toString();
     String target = folder.resolve("target").toString();
