@@ -127,15 +127,10 @@ final class DatabaseCheck {
                 + " keys, if there is one, and open it again: then it is rebuilt");
       }
     }
-    boolean quiet = store.lastCommitTimestamp() <= snapshot;
-    if (quiet && visible != store.liveRows()) {
+    long counted = store.liveRowsAt(snapshot).orElse(visible);
+    if (visible != counted) {
       problems.add(
-          "table "
-              + table.name()
-              + " has "
-              + visible
-              + " visible rows, but counts "
-              + store.liveRows());
+          "table " + table.name() + " has " + visible + " visible rows, but counts " + counted);
     }
   }
 

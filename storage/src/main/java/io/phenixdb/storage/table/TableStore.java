@@ -21,6 +21,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalLong;
 import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -47,6 +48,9 @@ public final class TableStore {
   private volatile long lastCommitTimestamp;
   private volatile long restoredTimestamp;
   private volatile long liveRows;
+
+  /** The last commit that began to change the table. It is set before {@link #liveRows} changes. */
+  private volatile long lastBegunTimestamp;
 
   /** The commit that deleted the last row, until another commit begins. */
   private volatile long emptiedAt = Long.MAX_VALUE;
@@ -107,6 +111,12 @@ public final class TableStore {
   /** Rows that the newest snapshot sees. */
   public long liveRows() {
     return liveRows;
+  }
+
+  /** Rows that a snapshot sees, unless a later commit has begun to change the table. */
+  public OptionalLong liveRowsAt(long snapshot) {
+    long rows = liveRows;
+    return lastBegunTimestamp <= snapshot ? OptionalLong.of(rows) : OptionalLong.empty();
   }
 
   /** Whether it is known that a snapshot sees no row, and that none was committed since. */
@@ -280,6 +290,7 @@ public final class TableStore {
    */
   public void apply(long timestamp, TableEffects effects, PresortedKeys sorted, long oldest) {
     raiseOldestSnapshot(oldest);
+    lastBegunTimestamp = timestamp;
     if (liveRows == 0) {
       emptiedAt = Long.MAX_VALUE;
     }

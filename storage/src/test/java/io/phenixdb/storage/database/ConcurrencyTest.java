@@ -141,6 +141,32 @@ class ConcurrencyTest {
     }
   }
 
+  @Test
+  void aCheckBesideAWriterFindsNoProblem() throws InterruptedException {
+    AtomicBoolean done = new AtomicBoolean();
+    try (StorageEngine engine = open(Durability.OFF)) {
+      Random random = new Random(1);
+      Thread writer =
+          start(() -> {
+            while (!done.get()) {
+              assertTrue(transfer(engine, random));
+              Thread.yield();
+            }
+          });
+      Thread checker =
+          start(() -> {
+            try {
+              for (int i = 0; i < 5_000; i++) {
+                assertEquals(List.of(), engine.check().problems());
+              }
+            } finally {
+              done.set(true);
+            }
+          });
+      join(List.of(writer, checker));
+    }
+  }
+
   private static boolean transfer(StorageEngine engine, Random random) {
     // In order of the accounts, or two transfers could wait for each other.
     long first = random.nextInt(ACCOUNTS - 1);
