@@ -3,6 +3,7 @@ package io.phenixdb.executor.system;
 import io.phenixdb.executor.system.SystemRows.Reading;
 import io.phenixdb.executor.value.codec.DateTimes;
 import io.phenixdb.executor.value.codec.ValueText;
+import io.phenixdb.planner.plan.physical.ElementIdentifier;
 import io.phenixdb.planner.statement.ddl.graph.GraphText;
 import io.phenixdb.storage.catalog.PropertyGraphDefinition;
 import io.phenixdb.storage.catalog.PropertyGraphDefinition.EdgeTable;
@@ -14,7 +15,7 @@ import io.phenixdb.storage.column.batch.Batch;
 import io.phenixdb.storage.engine.read.GraphReader;
 import java.time.ZoneId;
 import java.util.List;
-import java.util.stream.Collectors;
+import java.util.Objects;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
@@ -104,14 +105,14 @@ final class GraphRows {
     }
   }
 
-  /** The key of a vertex as VERTEX_ID gives it, as text. */
+  /** The key of a vertex as text, without its table. */
   private static String key(GraphReader reader, int vertexTable, int vertex, ZoneId zone) {
     Batch key = reader.vertexKeys(vertexTable, new int[] {vertex}, 1);
-    String columns =
+    List<String> columns =
         IntStream.range(0, key.width())
-            .mapToObj(i -> ValueText.standard(key.column(i), 0, zone))
-            .collect(Collectors.joining(","));
-    return key.width() == 1 ? columns : "(" + columns + ")";
+            .mapToObj(i -> Objects.requireNonNull(ValueText.standard(key.column(i), 0, zone)))
+            .toList();
+    return key.width() == 1 ? columns.getFirst() : new ElementIdentifier("", columns).text();
   }
 
   /** Something to do with each label of each element table of each graph. */

@@ -175,8 +175,8 @@ class GraphAlgorithmTest {
   void severalVertexTablesAreToldApartAndChosenByLabel() {
     assertEquals(
         List.of(
-            Arrays.asList(null, "s1", 1, "stop", "(s1,1)"),
-            Arrays.asList(null, "s1", 2, "stop", "(s1,2)")),
+            Arrays.asList(null, "s1", 1, "stop", "stop(s1,1)"),
+            Arrays.asList(null, "s1", 2, "stop", "stop(s1,2)")),
         rows(
             session,
             "SELECT * FROM TABLE(WCC(GRAPH => 'mixed', VERTEX => 'stop')) ORDER BY line, nr"));

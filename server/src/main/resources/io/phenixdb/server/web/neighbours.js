@@ -7,8 +7,8 @@ const graphOf = new RegExp(`\\bGRAPH_TABLE\\s*\\(\\s*(?:(${word})\\s*\\.\\s*)?($
 
 /**
  * The neighbours of a picture's vertices, read from the property graph that its statement names.
- * Vertices are known by their keys, as `VERTICES(p)` gives them, or by the properties that the two
- * columns of ends show.
+ * Vertices are known by their identifiers, as `VERTICES(p)` gives them, or by the properties that
+ * the two columns of ends show.
  */
 export class Neighbours {
   #connection;
@@ -63,7 +63,7 @@ export class Neighbours {
   #readTables() {
     const {schema, name} = this.#graph;
     return this.#connection.rows(`
-      SELECT t.key_columns, p.label_name, p.property_name, p.property_expression, p.data_type
+      SELECT t.element_table_alias, t.key_columns, p.label_name, p.property_name, p.property_expression, p.data_type
       FROM information_schema.pg_element_tables t JOIN information_schema.pg_properties p
         ON p.property_graph_schema = t.property_graph_schema AND p.property_graph_name = t.property_graph_name
         AND p.element_table_alias = t.element_table_alias
@@ -80,11 +80,14 @@ export class Neighbours {
       : 'VERTICES(p) AS edge';
     const match = (from, to) =>
       `SELECT * FROM GRAPH_TABLE (${graph} MATCH p = (a${from})-[e]->(b${to}) COLUMNS (${columns}))`;
-    const condition = (variable, known) => ` IS ${quoted(known.label_name)} WHERE ${variable}.${quoted(known.property_name)} = ${text(vertex)}`;
+    const qualified = !this.#ends && new Set(this.#tables.map(known => known.element_table_alias)).size > 1;
+    const value = known => (qualified ? keyIn(vertex, known.element_table_alias) : vertex);
+    const condition = (variable, known) => ` IS ${quoted(known.label_name)} WHERE ${variable}.${quoted(known.property_name)} = ${text(value(known))}`
+      + (qualified ? ` AND VERTEX_ID(${variable}) = ${text(vertex)}` : '');
     const isEnd = end => known => (this.#ends
       ? known.property_name === this.#ends[end]
       : known.property_expression === known.key_columns);
-    const holds = known => !isNumber(known.data_type) || /^-?\d+(\.\d+)?$/.test(vertex);
+    const holds = known => value(known) !== null && (!isNumber(known.data_type) || /^-?\d+(\.\d+)?$/.test(value(known)));
     const parts = [
       ...this.#tables.filter(isEnd(0)).filter(holds).map(known => match(condition('a', known), '')),
       ...this.#tables.filter(isEnd(1)).filter(holds).map(known => match('', condition('b', known))),
@@ -114,6 +117,11 @@ function propertyOf(sql, column) {
 export function elements(array) {
   return [...(array ?? '').matchAll(/'((?:[^']|'')*)'|[^\s,[\]][^,[\]]*/g)]
     .map(([all, quotedText]) => quotedText?.replaceAll("''", "'") ?? all.trim());
+}
+
+/** The key in an identifier such as `person(1)`, or null if it is of another table. */
+function keyIn(identifier, table) {
+  return identifier.startsWith(`${table}(`) ? identifier.slice(table.length + 1, -1) : null;
 }
 
 function isNumber(type) {

@@ -9,7 +9,10 @@ import io.phenixdb.executor.value.codec.TextOutput;
 import io.phenixdb.executor.value.codec.ValueText;
 import io.phenixdb.planner.catalog.builtin.ValueFunction;
 import io.phenixdb.planner.catalog.system.PostgresType;
+import io.phenixdb.planner.plan.physical.ElementIdentifier;
 import io.phenixdb.storage.column.type.DataType;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
 
@@ -35,6 +38,7 @@ public final class ValueFunctions {
       case NUM_NONNULLS -> args -> (row, out) -> out.appendLong(args.count() - nulls(args, row));
       case POSTGRES_TEXT -> ValueFunctions::postgresText;
       case PG_SIZE_PRETTY -> args -> (row, out) -> out.appendString(size(args.longAt(0, row)));
+      case ELEMENT_ID -> args -> (row, out) -> out.appendString(elementId(args, row));
       case DOMAIN_VALUE -> DomainValues::of;
       case PARTITION_REMAINDER -> args -> PartitionHash.remainder(args, false);
       case PARTITION_HASH_REMAINDER -> args -> PartitionHash.remainder(args, true);
@@ -43,6 +47,16 @@ public final class ValueFunctions {
       case CHECKED_PARTS, PART, PER_ROW, LET, LET_VALUE ->
           throw new IllegalArgumentException(function + " has an evaluator of its own");
     };
+  }
+
+  private static String elementId(Arguments args, int row) {
+    List<String> key = new ArrayList<>();
+    for (int i = 1; i < args.count(); i++) {
+      key.add(
+          Objects.requireNonNull(
+              ValueText.standard(args.column(i), args.position(i, row), args.context().zone())));
+    }
+    return new ElementIdentifier(args.string(0, row), key).text();
   }
 
   private static long nulls(Arguments args, int row) {

@@ -5,6 +5,7 @@ import io.phenixdb.executor.function.cast.CastEvaluator;
 import io.phenixdb.executor.operator.ExecutionContext;
 import io.phenixdb.executor.value.Columns;
 import io.phenixdb.executor.value.codec.ValueText;
+import io.phenixdb.planner.plan.physical.ElementIdentifier;
 import io.phenixdb.storage.catalog.PropertyGraphDefinition;
 import io.phenixdb.storage.catalog.PropertyGraphDefinition.EdgeTable;
 import io.phenixdb.storage.catalog.TableDefinition;
@@ -18,11 +19,9 @@ import io.phenixdb.storage.engine.read.ScanRequest;
 import io.phenixdb.storage.engine.read.ScanStatistics;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 
-/**
- * The keys of vertices and edges as values: a single key column as it is, several as their texts in
- * parentheses; an edge without a key by its row id.
- */
+/** Reads the keys and the identifiers ({@link ElementIdentifier}) of vertices and edges. */
 final class ElementKeys {
   private final PropertyGraphDefinition graph;
   private final GraphReader reader;
@@ -50,7 +49,7 @@ final class ElementKeys {
     return Batch.of(count, columns);
   }
 
-  /** One value a vertex. */
+  /** The identifiers of vertices. */
   ColumnVector vertices(int[] vertices, int count, DataType type) {
     int[] tables = new int[count];
     for (int i = 0; i < count; i++) {
@@ -65,11 +64,12 @@ final class ElementKeys {
           for (int i = 0; i < size; i++) {
             chosen[i] = vertices[positions[i]];
           }
-          return reader.vertexKeys(table, chosen, size);
+          return identifiers(
+              ElementIdentifier.vertexTable(graph, table), reader.vertexKeys(table, chosen, size));
         });
   }
 
-  /** One value an edge. */
+  /** The identifiers of edges. An edge without a key has its row id as key. */
   ColumnVector edges(int[] edgeTables, long[] edgeRows, int count, DataType type) {
     return byTable(
         edgeTables,
@@ -86,13 +86,15 @@ final class ElementKeys {
           for (int i = 0; i < size; i++) {
             chosen[i] = edgeRows[positions[i]];
           }
-          return context.transaction().read(table).fetch(chosen, size, columns, statistics);
+          return identifiers(
+              ElementIdentifier.edgeTable(graph, edgeTable),
+              context.transaction().read(table).fetch(chosen, size, columns, statistics));
         });
   }
 
   @FunctionalInterface
   private interface KeyReader {
-    Batch read(int table, int[] positions, int size);
+    ColumnVector read(int table, int[] positions, int size);
   }
 
   /** Reads keys table by table and puts them back in order. */
@@ -114,9 +116,7 @@ final class ElementKeys {
           positions[size++] = i;
         }
       }
-      Batch rows = keys.read(tables[first], positions, size);
-      ColumnVector column = rows.width() == 1 ? rows.column(0) : composite(rows);
-      parts.add(Batch.of(size, typed(column, type)));
+      parts.add(Batch.of(size, typed(keys.read(tables[first], positions, size), type)));
       total += size;
     }
     if (parts.isEmpty()) {
@@ -126,15 +126,17 @@ final class ElementKeys {
     return parts.size() == 1 ? all : all.gather(places, count);
   }
 
-  private ColumnVector composite(Batch rows) {
+  private ColumnVector identifiers(String table, Batch keys) {
+    if (ElementIdentifier.isPlainKey(table, keys.width())) {
+      return keys.column(0);
+    }
     ColumnBuilder out = new ColumnBuilder(DataType.VARCHAR);
-    for (int row = 0; row < rows.size(); row++) {
-      StringBuilder text = new StringBuilder("(");
-      for (int i = 0; i < rows.width(); i++) {
-        text.append(i > 0 ? "," : "")
-            .append(ValueText.standard(rows.column(i), row, context.zone()));
+    for (int row = 0; row < keys.size(); row++) {
+      List<String> key = new ArrayList<>();
+      for (int i = 0; i < keys.width(); i++) {
+        key.add(Objects.requireNonNull(ValueText.standard(keys.column(i), row, context.zone())));
       }
-      out.appendString(text.append(')').toString());
+      out.appendString(new ElementIdentifier(table, key).text());
     }
     return out.build();
   }

@@ -120,19 +120,16 @@ final class PatternValues {
         .reference();
   }
 
-  /** The key of an element as one value of a type. An edge without a key has its row id. */
+  /** The identifier of an element in a type. */
   RexNode key(ElementVariable element, DataType type, SqlNode place) {
     Names names = new Names(place.getParserPosition());
     return of(
         element,
         List.of("key", type),
         table -> {
-          List<Integer> key = tables.key(element.kind, table);
-          SqlNode value =
-              key.isEmpty()
-                  ? names.name(element.name, HiddenColumns.ROW_ID)
-                  : names.key(element.name, tables.table(element.kind, table), key);
-          return new ElementKeys(tables).commonType(element.kind, List.of(table)).equals(type)
+          ElementKeys keys = new ElementKeys(tables);
+          SqlNode value = keys.identifier(element.kind, table, element.name, names);
+          return keys.commonType(element.kind, List.of(table)).equals(type)
               ? value
               : names.text(value);
         },

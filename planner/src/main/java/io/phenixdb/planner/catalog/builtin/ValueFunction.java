@@ -29,6 +29,9 @@ public enum ValueFunction implements ScalarFunction {
   PARTITION_HASH(takes(ANY).gives(DataType.BIGINT).hidden()),
   PARTITION_HASH_REMAINDER(
       takes(INTEGER, DataType.BIGINT).repeating().gives(INTEGER).seesNulls().hidden()),
+  /** Arguments: the alias of an element table or an empty text, then a key; its identifier. */
+  ELEMENT_ID(takes(ANY, ANY).repeating().gives(VARCHAR).named("$ELEMENT_ID").hidden()),
+
   /** Argument: a number of bytes. */
   PG_SIZE_PRETTY(takes(BIGINT).gives(VARCHAR)),
   /**

@@ -229,6 +229,7 @@ public enum Failure {
           RowValueFunction.FIELD,
           ValueFunction.GREATEST,
           ValueFunction.LEAST,
+          ValueFunction.ELEMENT_ID,
           ValueFunction.POSTGRES_TEXT ->
           true;
       default -> false;

@@ -1,17 +1,21 @@
 package io.phenixdb.planner.rewrite.graph;
 
+import io.phenixdb.planner.logical.table.HiddenColumns;
+import io.phenixdb.planner.plan.physical.ElementIdentifier;
+import io.phenixdb.planner.syntax.Trees;
 import io.phenixdb.storage.column.type.DataType;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
+import org.apache.calcite.sql.SqlNode;
 
 /**
- * The types of element keys where vertices or edges of several tables come together, as in
- * VERTICES(p): the key column's type when all have one key column of one type, else VARCHAR. The
- * executor writes keys the same way.
+ * The identifiers of vertices and edges, as in VERTEX_ID(v) and VERTICES(p). An identifier is the
+ * value of the only key column, or an {@link ElementIdentifier}.
  */
 public record ElementKeys(ElementTables tables) {
 
-  /** The common type of the keys of some element tables. */
+  /** The common type of the identifiers of some element tables. */
   public DataType commonType(ElementKind kind, Collection<Integer> positions) {
     DataType common = null;
     for (int position : positions) {
@@ -24,13 +28,37 @@ public record ElementKeys(ElementTables tables) {
     return common == null ? DataType.VARCHAR : common;
   }
 
-  /** The type of the keys of one table; edges without a key are known by their row id. */
+  /** The identifier of the row that a FROM item has of an element table. */
+  public SqlNode identifier(ElementKind kind, int position, String alias, Names names) {
+    List<SqlNode> parts = new ArrayList<>();
+    for (int column : tables.key(kind, position)) {
+      parts.add(names.column(alias, tables.table(kind, position), column));
+    }
+    if (parts.isEmpty()) {
+      parts.add(names.name(alias, HiddenColumns.ROW_ID));
+    }
+    if (ElementIdentifier.isPlainKey(table(kind, position), parts.size())) {
+      return parts.getFirst();
+    }
+    parts.addFirst(Trees.text(table(kind, position)));
+    return Trees.call("$ELEMENT_ID", parts);
+  }
+
+  /** The type of the identifiers of one table. An edge without a key has its row id as key. */
   private DataType type(ElementKind kind, int position) {
     List<Integer> key = tables.key(kind, position);
-    return switch (key.size()) {
-      case 0 -> DataType.BIGINT;
-      case 1 -> tables.table(kind, position).columns().get(key.getFirst()).type();
-      default -> DataType.VARCHAR;
+    if (!ElementIdentifier.isPlainKey(table(kind, position), key.size())) {
+      return DataType.VARCHAR;
+    }
+    return key.isEmpty()
+        ? DataType.BIGINT
+        : tables.table(kind, position).columns().get(key.getFirst()).type();
+  }
+
+  private String table(ElementKind kind, int position) {
+    return switch (kind) {
+      case VERTEX -> ElementIdentifier.vertexTable(tables.graph(), position);
+      case EDGE -> ElementIdentifier.edgeTable(tables.graph(), position);
     };
   }
 }

@@ -360,7 +360,17 @@ public final class GraphAlgorithmRewriter {
       throw StatementErrors.unsupported(
           value, "an argument that names vertices with several key columns is not supported", null);
     }
-    return new ElementKeys(tables).commonType(ElementKind.VERTEX, all);
+    return all.stream()
+        .map(i ->
+            tables.key(ElementKind.VERTEX, i).size() == 1
+                ? tables
+                    .table(ElementKind.VERTEX, i)
+                    .columns()
+                    .get(tables.key(ElementKind.VERTEX, i).getFirst())
+                    .type()
+                : DataType.VARCHAR)
+        .reduce((one, other) -> one.equals(other) ? one : DataType.VARCHAR)
+        .orElseThrow();
   }
 
   private static void requireKey(SqlNode element, DataType type) {

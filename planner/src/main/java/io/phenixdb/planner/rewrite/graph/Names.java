@@ -8,7 +8,6 @@ import io.phenixdb.storage.catalog.TableDefinition;
 import io.phenixdb.storage.column.type.DataType;
 import java.util.List;
 import org.apache.calcite.sql.SqlIdentifier;
-import org.apache.calcite.sql.SqlLiteral;
 import org.apache.calcite.sql.SqlNode;
 import org.apache.calcite.sql.fun.SqlStdOperatorTable;
 import org.apache.calcite.sql.parser.SqlParserPos;
@@ -54,26 +53,5 @@ public record Names(SqlParserPos position) {
   public SqlNode probability(PropertyGraphDefinition graph, int edgeTable, String alias) {
     return new ProbabilityCall(graph, edgeTable)
         .createCall(position, name(alias, HiddenColumns.ROW_ID));
-  }
-
-  /** A key as one value: the only column's, or {@code (a,b)} as text of several. */
-  public SqlNode key(String alias, TableDefinition table, List<Integer> columns) {
-    if (columns.size() == 1) {
-      return column(alias, table, columns.getFirst());
-    }
-    SqlNode result = string("(");
-    for (int i = 0; i < columns.size(); i++) {
-      result = i == 0 ? result : concat(result, string(","));
-      result = concat(result, text(column(alias, table, columns.get(i))));
-    }
-    return concat(result, string(")"));
-  }
-
-  private SqlNode string(String text) {
-    return SqlLiteral.createCharString(text, position);
-  }
-
-  private SqlNode concat(SqlNode left, SqlNode right) {
-    return SqlStdOperatorTable.CONCAT.createCall(position, left, right);
   }
 }
