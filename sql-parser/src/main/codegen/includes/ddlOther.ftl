@@ -17,7 +17,11 @@ Statement CreateStatement() :
         statement = CreateViewStatement(s, replace, true)
     |
         LOOKAHEAD(2)
-        statement = CreatePropertyGraphStatement(s, replace)
+        statement = CreatePropertyGraphStatement(s, replace, false)
+    |
+        LOOKAHEAD({ temporaryAhead(PROPERTY) })
+        [ <GLOBAL> | <LOCAL> ] SimpleIdentifier()
+        statement = CreatePropertyGraphStatement(s, replace, true)
     |
         { requireNoReplace(s, replace); }
         statement = CreateOtherStatement(s)

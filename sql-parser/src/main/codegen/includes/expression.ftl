@@ -74,6 +74,9 @@ SqlIdentifier CollationName() :
 {
     <DEFAULT_> { return new SqlIdentifier("default", getPos()); }
 |
+    LOOKAHEAD({ wordAhead("PG_CATALOG") && getToken(2).kind == DOT && getToken(3).kind == DEFAULT_ })
+    SimpleIdentifier() <DOT> <DEFAULT_> { return new SqlIdentifier("default", getPos()); }
+|
     name = CompoundIdentifier() { return name; }
 }
 

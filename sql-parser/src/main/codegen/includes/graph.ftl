@@ -1,6 +1,6 @@
 <#-- Property graphs: their definition. -->
 
-Statement CreatePropertyGraphStatement(Span s, boolean replace) :
+Statement CreatePropertyGraphStatement(Span s, boolean replace, boolean temporary) :
 {
     final boolean ifNotExists;
     final SqlIdentifier name;
@@ -10,10 +10,9 @@ Statement CreatePropertyGraphStatement(Span s, boolean replace) :
 {
     <PROPERTY> <GRAPH> ifNotExists = IfNotExists()
     name = CompoundIdentifier()
-    VertexTables(vertices)
-    [ EdgeTables(edges) ]
+    [ VertexTables(vertices) [ EdgeTables(edges) ] ]
     {
-        return new CreatePropertyGraph(s.end(this), name, replace, ifNotExists,
+        return new CreatePropertyGraph(s.end(this), name, replace, temporary, ifNotExists,
             nodes(vertices), nodes(edges));
     }
 }
@@ -26,8 +25,10 @@ Statement AlterPropertyGraphStatement(Span s) :
     final List<SqlNode> edges = new ArrayList<SqlNode>();
     final List<SqlNode> names = new ArrayList<SqlNode>();
     AlterPropertyGraph.Action action = AlterPropertyGraph.Action.ADD;
+    boolean cascade = false;
     SqlIdentifier word;
     final SqlIdentifier role;
+    final Statement element;
 }
 {
     <PROPERTY> <GRAPH> ifExists = IfExists()
@@ -47,24 +48,75 @@ Statement AlterPropertyGraphStatement(Span s) :
     |
         <DROP>
         (
-            ( <VERTEX> | <NODE> ) <TABLES> <LPAREN> AddSimpleIdentifiers(names) <RPAREN>
-            {
-                action = CascadeOption()
-                    ? AlterPropertyGraph.Action.DROP_VERTEX_TABLES_CASCADE
-                    : AlterPropertyGraph.Action.DROP_VERTEX_TABLES;
-            }
+            ( <VERTEX> | <NODE> ) { action = AlterPropertyGraph.Action.DROP_VERTEX_TABLES; }
         |
-            ( <EDGE> | <RELATIONSHIP> ) <TABLES> <LPAREN> AddSimpleIdentifiers(names) <RPAREN>
-            { action = AlterPropertyGraph.Action.DROP_EDGE_TABLES; }
+            ( <EDGE> | <RELATIONSHIP> ) { action = AlterPropertyGraph.Action.DROP_EDGE_TABLES; }
         )
+        <TABLES> <LPAREN> AddSimpleIdentifiers(names) <RPAREN> cascade = CascadeOption()
     |
         <RENAME> <TO> word = SimpleIdentifier()
         { names.add(word); action = AlterPropertyGraph.Action.RENAME; }
+    |
+        <SET> <SCHEMA> word = SimpleIdentifier()
+        { names.add(word); action = AlterPropertyGraph.Action.SET_SCHEMA; }
+    |
+        <ALTER> element = AlterElementTableTail(s, name, ifExists) { return element; }
     )
     {
         return new AlterPropertyGraph(s.end(this), name, ifExists, action,
-            nodes(vertices), nodes(edges), nodes(names));
+            nodes(vertices), nodes(edges), nodes(names), cascade);
     }
+}
+
+/** After ALTER PROPERTY GRAPH name ALTER: an element table and a change to its labels. */
+Statement AlterElementTableTail(Span s, SqlIdentifier graph, boolean ifExists) :
+{
+    final boolean edge;
+    final SqlIdentifier alias;
+    final AlterElementTable.Action action;
+    final List<SqlNode> labels = new ArrayList<SqlNode>();
+    final List<SqlNode> properties = new ArrayList<SqlNode>();
+    LabelClause.PropertyMode mode;
+    SqlIdentifier label;
+    boolean cascade = false;
+}
+{
+    ( ( <VERTEX> | <NODE> ) { edge = false; } | ( <EDGE> | <RELATIONSHIP> ) { edge = true; } )
+    <TABLE> alias = SimpleIdentifier()
+    (
+        ( <ADD> AddLabel(labels) )+ { action = AlterElementTable.Action.ADD_LABELS; }
+    |
+        (
+            <DROP> <LABEL> label = SimpleIdentifier() cascade = CascadeOption()
+            { action = AlterElementTable.Action.DROP_LABEL; }
+        |
+            <ALTER> <LABEL> label = SimpleIdentifier()
+            (
+                <ADD> <PROPERTIES> <LPAREN> AddNamedExpression(properties)
+                ( <COMMA> AddNamedExpression(properties) )* <RPAREN>
+                { action = AlterElementTable.Action.ADD_PROPERTIES; }
+            |
+                <DROP> <PROPERTIES> <LPAREN> AddSimpleIdentifiers(properties) <RPAREN>
+                cascade = CascadeOption() { action = AlterElementTable.Action.DROP_PROPERTIES; }
+            )
+        )
+        {
+            mode = properties.isEmpty() ? LabelClause.PropertyMode.NONE : LabelClause.PropertyMode.LISTED;
+            labels.add(new LabelClause(label.getParserPosition(), label, mode, nodes(properties)));
+        }
+    )
+    {
+        return new AlterElementTable(s.end(this), graph, ifExists, edge, alias, action,
+            nodes(labels), cascade);
+    }
+}
+
+void AddLabel(List<SqlNode> labels) :
+{
+    final SqlNode label;
+}
+{
+    label = LabelWithProperties() { labels.add(label); }
 }
 
 JAVACODE SqlNodeList nodes(List<SqlNode> list) {
@@ -165,9 +217,7 @@ SqlNodeList LabelClauses() :
     |
         ( LOOKAHEAD(1) label = LabelWithProperties() { list.add(label); } )*
     )
-    {
-        return list.isEmpty() ? SqlNodeList.EMPTY : new SqlNodeList(list, SqlParserPos.sum(list));
-    }
+    { return nodes(list); }
 }
 
 SqlNode PropertiesOnly() :
@@ -178,7 +228,7 @@ SqlNode PropertiesOnly() :
 }
 {
     mode = LabelProperties(s, properties)
-    { return new LabelClause(s.end(this), null, mode, propertyList(properties)); }
+    { return new LabelClause(s.end(this), null, mode, nodes(properties)); }
 }
 
 SqlNode LabelWithProperties() :
@@ -195,7 +245,7 @@ SqlNode LabelWithProperties() :
         <DEFAULT_> { s.add(this); } <LABEL>
     )
     [ mode = LabelProperties(s, properties) ]
-    { return new LabelClause(s.end(this), name, mode, propertyList(properties)); }
+    { return new LabelClause(s.end(this), name, mode, nodes(properties)); }
 }
 
 LabelClause.PropertyMode LabelProperties(Span s, List<SqlNode> properties) :
@@ -218,8 +268,4 @@ LabelClause.PropertyMode LabelProperties(Span s, List<SqlNode> properties) :
         <RPAREN>
         { return LabelClause.PropertyMode.LISTED; }
     )
-}
-
-JAVACODE SqlNodeList propertyList(List<SqlNode> properties) {
-    return properties.isEmpty() ? SqlNodeList.EMPTY : new SqlNodeList(properties, SqlParserPos.sum(properties));
 }

@@ -15,8 +15,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * {@code ALTER PROPERTY GRAPH [IF EXISTS] name} and one of {@code ADD [VERTEX TABLES (...)] [ADD
- * EDGE TABLES (...)]}, {@code DROP VERTEX TABLES (alias, ...) [CASCADE]}, {@code DROP EDGE TABLES
- * (alias, ...)} and {@code RENAME TO name}.
+ * EDGE TABLES (...)]}, {@code DROP VERTEX | EDGE TABLES (alias, ...) [CASCADE]}, {@code RENAME TO
+ * name} and {@code SET SCHEMA name}.
  */
 public final class AlterPropertyGraph extends Statement {
 
@@ -24,9 +24,9 @@ public final class AlterPropertyGraph extends Statement {
   public enum Action {
     ADD,
     DROP_VERTEX_TABLES,
-    DROP_VERTEX_TABLES_CASCADE,
     DROP_EDGE_TABLES,
-    RENAME
+    RENAME,
+    SET_SCHEMA
   }
 
   private final SqlIdentifier name;
@@ -35,6 +35,7 @@ public final class AlterPropertyGraph extends Statement {
   private final SqlNodeList vertices;
   private final SqlNodeList edges;
   private final SqlNodeList names;
+  private final boolean cascade;
 
   /**
    * Creates the node.
@@ -50,7 +51,8 @@ public final class AlterPropertyGraph extends Statement {
       Action action,
       SqlNodeList vertices,
       SqlNodeList edges,
-      SqlNodeList names) {
+      SqlNodeList names,
+      boolean cascade) {
     super(position);
     this.name = name;
     this.ifExists = ifExists;
@@ -58,6 +60,7 @@ public final class AlterPropertyGraph extends Statement {
     this.vertices = vertices;
     this.edges = edges;
     this.names = names;
+    this.cascade = cascade;
   }
 
   /** Returns the name, perhaps with its schema. */
@@ -90,6 +93,11 @@ public final class AlterPropertyGraph extends Statement {
     return names.stream().map(SqlIdentifier.class::cast).toList();
   }
 
+  /** Returns whether what depends on the dropped element tables is dropped too. */
+  public boolean cascade() {
+    return cascade;
+  }
+
   @Override
   public String title() {
     return "ALTER PROPERTY GRAPH";
@@ -109,12 +117,13 @@ public final class AlterPropertyGraph extends Statement {
         action,
         children.list(1),
         children.list(2),
-        children.list(3));
+        children.list(3),
+        cascade);
   }
 
   @Override
   protected List<Object> attributes() {
-    return List.of(ifExists, action);
+    return List.of(ifExists, action, cascade);
   }
 
   @Override
@@ -128,15 +137,10 @@ public final class AlterPropertyGraph extends Statement {
         Texts.listClause(writer, "ADD EDGE TABLES", edges.isEmpty() ? null : edges);
       }
       case DROP_VERTEX_TABLES -> Texts.listClause(writer, "DROP VERTEX TABLES", names);
-      case DROP_VERTEX_TABLES_CASCADE -> {
-        Texts.listClause(writer, "DROP VERTEX TABLES", names);
-        writer.keyword("CASCADE");
-      }
       case DROP_EDGE_TABLES -> Texts.listClause(writer, "DROP EDGE TABLES", names);
-      case RENAME -> {
-        writer.keyword("RENAME TO");
-        Texts.write(writer, names.get(0));
-      }
+      case RENAME -> Texts.clause(writer, "RENAME TO", names.get(0));
+      case SET_SCHEMA -> Texts.clause(writer, "SET SCHEMA", names.get(0));
     }
+    Texts.wordsIf(cascade, writer, "CASCADE");
   }
 }

@@ -14,13 +14,14 @@ import org.apache.calcite.sql.parser.SqlParserPos;
 import org.jspecify.annotations.Nullable;
 
 /**
- * {@code CREATE [OR REPLACE] PROPERTY GRAPH [IF NOT EXISTS] name VERTEX TABLES (...) [EDGE TABLES
- * (...)]}.
+ * {@code CREATE [OR REPLACE] [TEMPORARY] PROPERTY GRAPH [IF NOT EXISTS] name [VERTEX TABLES (...)
+ * [EDGE TABLES (...)]]}.
  */
 public final class CreatePropertyGraph extends Statement {
 
   private final SqlIdentifier name;
   private final boolean orReplace;
+  private final boolean temporary;
   private final boolean ifNotExists;
   private final SqlNodeList vertices;
   private final SqlNodeList edges;
@@ -30,12 +31,14 @@ public final class CreatePropertyGraph extends Statement {
       SqlParserPos position,
       SqlIdentifier name,
       boolean orReplace,
+      boolean temporary,
       boolean ifNotExists,
       SqlNodeList vertices,
       SqlNodeList edges) {
     super(position);
     this.name = name;
     this.orReplace = orReplace;
+    this.temporary = temporary;
     this.ifNotExists = ifNotExists;
     this.vertices = vertices;
     this.edges = edges;
@@ -49,6 +52,11 @@ public final class CreatePropertyGraph extends Statement {
   /** Returns whether an existing graph is replaced. */
   public boolean orReplace() {
     return orReplace;
+  }
+
+  /** Returns whether the graph lasts only as long as the session. */
+  public boolean temporary() {
+    return temporary;
   }
 
   /** Returns whether an existing graph is no error. */
@@ -89,20 +97,28 @@ public final class CreatePropertyGraph extends Statement {
   @Override
   protected SyntaxNode withChildren(SqlParserPos position, Children children) {
     return new CreatePropertyGraph(
-        position, children.name(0), orReplace, ifNotExists, children.list(1), children.list(2));
+        position,
+        children.name(0),
+        orReplace,
+        temporary,
+        ifNotExists,
+        children.list(1),
+        children.list(2));
   }
 
   @Override
   protected List<Object> attributes() {
-    return List.of(orReplace, ifNotExists);
+    return List.of(orReplace, temporary, ifNotExists);
   }
 
   @Override
   protected void write(SqlWriter writer) {
-    writer.keyword(orReplace ? "CREATE OR REPLACE PROPERTY GRAPH" : title());
+    writer.keyword(orReplace ? "CREATE OR REPLACE" : "CREATE");
+    Texts.wordsIf(temporary, writer, "TEMPORARY");
+    writer.keyword("PROPERTY GRAPH");
     Texts.wordsIf(ifNotExists, writer, "IF NOT EXISTS");
     Texts.write(writer, name);
-    Texts.listClause(writer, "VERTEX TABLES", vertices);
+    Texts.listClause(writer, "VERTEX TABLES", vertices.isEmpty() ? null : vertices);
     Texts.listClause(writer, "EDGE TABLES", edges.isEmpty() ? null : edges);
   }
 }

@@ -39,6 +39,7 @@ import io.phenixdb.parser.foreign.CreateForeignTable;
 import io.phenixdb.parser.foreign.CreateServer;
 import io.phenixdb.parser.foreign.ImportForeignSchema;
 import io.phenixdb.parser.foreign.UserMappingStatement;
+import io.phenixdb.parser.graph.AlterElementTable;
 import io.phenixdb.parser.graph.AlterPropertyGraph;
 import io.phenixdb.parser.graph.CreatePropertyGraph;
 import io.phenixdb.parser.routine.CallProcedure;
@@ -192,6 +193,9 @@ public final class CommandPlanner {
       case AlterSequence alter -> new SequencePlanner(scope).alter(alter);
       case CreateSchema create -> schema(create.forUser(context.user()), scope);
       case AlterPropertyGraph alter -> new AlterGraphPlanner(scope).plan(alter);
+      case AlterElementTable alter ->
+          throw StatementErrors.unsupported(
+              alter, "the labels of an element table cannot be altered", null);
       case CreatePropertyGraph create -> new GraphPlanner(scope).plan(create);
       case CreateEnum create -> new TypePlanner(scope).create(create);
       case CreateComposite create -> new CompositePlanner(scope).create(create);

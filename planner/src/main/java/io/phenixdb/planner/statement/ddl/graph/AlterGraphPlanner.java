@@ -51,9 +51,12 @@ public record AlterGraphPlanner(DdlScope scope) {
               now,
               now.vertices(),
               without(now.edges(), names(statement, aliases(now.edges()), "edge table")));
-      case DROP_VERTEX_TABLES -> dropVertexTables(statement, now, false);
-      case DROP_VERTEX_TABLES_CASCADE -> dropVertexTables(statement, now, true);
+      case DROP_VERTEX_TABLES -> dropVertexTables(statement, now, statement.cascade());
+
       case RENAME -> rename(statement, graph);
+      case SET_SCHEMA ->
+          throw StatementErrors.unsupported(
+              statement, "a property graph cannot move to another schema", null);
     };
   }
 
@@ -67,7 +70,13 @@ public record AlterGraphPlanner(DdlScope scope) {
             new GraphPlanner(scope)
                 .plan(
                     new CreatePropertyGraph(
-                        statement.getParserPosition(), now.name(), true, false, vertices, edges));
+                        statement.getParserPosition(),
+                        now.name(),
+                        true,
+                        false,
+                        false,
+                        vertices,
+                        edges));
     return DdlScope.changed(statement.title(), created.changes());
   }
 

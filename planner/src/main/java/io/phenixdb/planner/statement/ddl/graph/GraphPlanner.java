@@ -46,6 +46,10 @@ public final class GraphPlanner {
 
   /** Plans CREATE PROPERTY GRAPH. */
   public Command plan(CreatePropertyGraph statement) {
+    if (statement.temporary() || statement.vertices().isEmpty()) {
+      throw StatementErrors.unsupported(
+          statement, "a temporary or empty property graph is not supported", null);
+    }
     QualifiedName name = scope.names().created(statement.name());
     replaced = statement.orReplace() ? scope.catalog().graph(name) : null;
     if (statement.ifNotExists() && scope.isRelation(name)) {

@@ -32,6 +32,7 @@ record GraphSyntax(PropertyGraphDefinition graph, Catalog catalog) {
         name(graph.name()),
         false,
         false,
+        false,
         list(
             graph.vertexTables().stream()
                 .map(
