@@ -51,7 +51,7 @@ class PatternLimitsTest {
 
   @Test
   void searchesThatKeepTooManyPathsEndWithinTheirMemory() {
-    for (String search : List.of("SHORTEST 1000000", "ANY 1000000 ACYCLIC", "ALL SHORTEST TRAIL")) {
+    for (String search : List.of("SHORTEST 1000000", "ANY 1000000 ACYCLIC")) {
       assertState(
           SqlState.OUT_OF_MEMORY, () -> rows(session, count(search + " (a)-[e]->{6,9}(b)")));
       assertEquals(List.of(List.of(625L)), rows(session, count("(a)-[e]->(b)")));
@@ -63,6 +63,9 @@ class PatternLimitsTest {
     run(session, "SET statement_timeout = '200ms'");
     assertState(SqlState.QUERY_CANCELED, () -> rows(session, count("(a)-[e]->{1,9}(b)")));
     assertState(SqlState.QUERY_CANCELED, () -> rows(session, count("TRAIL (a)-[e]->{1,9}(b)")));
+    assertState(
+        SqlState.QUERY_CANCELED,
+        () -> rows(session, count("ALL SHORTEST TRAIL (a)-[e]->{6,9}(b)")));
     run(session, "SET statement_timeout = 0");
     String few =
         "SELECT b FROM GRAPH_TABLE (g MATCH (a)-[e]->{9,9}(b) COLUMNS (b.id AS b)) LIMIT 3";

@@ -12,6 +12,7 @@ import io.phenixdb.storage.index.pgm.Expansion;
 import io.phenixdb.storage.index.pgm.GraphTopology;
 import io.phenixdb.storage.index.pgm.path.EdgeTest;
 import io.phenixdb.storage.index.pgm.path.PatternTopology;
+import io.phenixdb.storage.index.pgm.path.PatternTransition;
 import io.phenixdb.storage.index.vector.RowFilter;
 import java.util.HashMap;
 import java.util.List;
@@ -59,7 +60,7 @@ final class EdgeTests {
     this.graph = graph;
     for (Transition transition : states.transitions()) {
       filters.computeIfAbsent(
-          transition.hop(), hop -> finding.filter(transition.steps(), transition.direction()));
+          transition.hop(), hop -> finding.steps(hop).edges(transition.direction()));
       for (Test test : transition.tests()) {
         tests.computeIfAbsent(
             test,
@@ -148,8 +149,16 @@ final class EdgeTests {
       sets.put(table, set);
       rows.put(table, set);
     }
-    PatternTopology.Transition step =
-        new PatternTopology.Transition(0, 1, edges, null, all(tested.tests()), List.of());
+    PatternTransition step =
+        new PatternTransition(
+            0,
+            1,
+            finding.steps(tested.hop()).restrict(graph),
+            edges,
+            List.of(),
+            List.of(),
+            all(tested.tests()),
+            List.of());
     Expansion found = new Expansion();
     int[] vertices = new int[CHUNK];
     for (int vertex = 0; vertex < graph.vertexLimit(); ) {

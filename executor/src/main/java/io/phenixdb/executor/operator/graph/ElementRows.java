@@ -4,8 +4,6 @@ import io.phenixdb.executor.expression.Evaluator;
 import io.phenixdb.executor.expression.Selection;
 import io.phenixdb.executor.operator.Buffer;
 import io.phenixdb.executor.operator.ExecutionContext;
-import io.phenixdb.executor.value.Errors;
-import io.phenixdb.storage.catalog.TableDefinition;
 import io.phenixdb.storage.catalog.Tier;
 import io.phenixdb.storage.column.batch.Batch;
 import io.phenixdb.storage.column.batch.BatchCursor;
@@ -15,81 +13,248 @@ import io.phenixdb.storage.column.batch.LongColumn;
 import io.phenixdb.storage.engine.read.RowIdSet;
 import io.phenixdb.storage.engine.read.ScanRequest;
 import io.phenixdb.storage.engine.read.ScanStatistics;
+import io.phenixdb.storage.engine.read.ShardRowIds;
+import io.phenixdb.storage.engine.read.TableReader;
+import io.phenixdb.storage.error.DatabaseException;
+import io.phenixdb.storage.index.pgm.LongIds;
+import java.util.Arrays;
 import java.util.EnumSet;
 import java.util.List;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The rows of an element table that satisfy a condition, and what they cost: one scan of the table.
+ * The condition and the cost of a step, evaluated for the rows of its element table that a search
+ * meets. Each row is evaluated once, and its cost only if it satisfies the condition.
  *
- * @param accepted null when there is no condition
- * @param costs null when there is no cost
+ * <p>Rows are fetched by id. Once a search has met an eighth of a large table, one scan evaluates
+ * the rest, which is cheaper. An error that the values of a row cause is raised only when that row
+ * is met. Confined to one thread.
  */
-record ElementRows(@Nullable RowIdSet accepted, @Nullable RowCosts costs) {
-  private static final int BYTES_A_ROW = 16;
+final class ElementRows implements AutoCloseable {
+  private static final int SCAN_AT_ONE_IN = 8;
 
-  boolean accepts(long row) {
-    return accepted == null || accepted.accepts(row);
+  /** A fetch from another shard takes about as long as this many local rows. */
+  private static final int REMOTE_FETCH_ROWS = 256;
+
+  private static final int UNKNOWN = -1;
+  private static final int REJECTED = 0;
+
+  /** Accepted, with a NULL cost or none. Higher states are positions in {@link #costs}. */
+  private static final int NO_COST = 1;
+
+  private final PathProgram.Step step;
+  private final TableReader table;
+  private final ScanStatistics statistics;
+  private final ExecutionContext context;
+  private final Buffer buffer;
+
+  /** The step's columns, then the row id. */
+  private final int[] columns;
+
+  private final LongIds states = new LongIds();
+  private double[] costs = new double[16];
+  private int costCount = NO_COST + 1;
+  private long fetchedRows;
+  private long scanAtRows = Batch.TARGET_ROWS;
+  private @Nullable Scanned scanned;
+
+  /**
+   * What the scan found.
+   *
+   * @param accepted stands in for {@link #states} if the step has no cost
+   * @param failed the rows of batches that raised an error, which are fetched when they are met
+   */
+  private record Scanned(RowIdSet accepted, RowIdSet failed) {}
+
+  /** The rows of a table, none of which is evaluated yet. */
+  ElementRows(
+      PathProgram.Step step, long tableId, ScanStatistics statistics, ExecutionContext context) {
+    this.step = step;
+    this.table = context.transaction().read(ElementTable.of(tableId, context));
+    this.statistics = statistics;
+    this.context = context;
+    this.buffer = new Buffer(context.memory());
+    this.columns =
+        IntStream.concat(
+                step.columns().stream().mapToInt(Integer::intValue),
+                IntStream.of(ScanRequest.ROW_ID))
+            .toArray();
   }
 
-  /** Evaluates a step over its table; 22023 for a negative cost. */
-  static ElementRows of(
-      PathProgram.Step step,
-      TableDefinition table,
-      ScanStatistics statistics,
-      Buffer buffer,
-      ExecutionContext context) {
-    if (step.condition() == null && step.cost() == null) {
-      return new ElementRows(null, null);
+  /** Whether the step has neither a condition nor a cost, so that no row is ever read. */
+  boolean isTrivial() {
+    return step.condition() == null && step.cost() == null;
+  }
+
+  /** Evaluates those of some visible rows that are met for the first time, in batches. */
+  void meet(long[] rows, int count) {
+    long[] unknown = unknown(rows, count);
+    if (unknown.length == 0) {
+      return;
     }
-    RowIdSet accepted = step.condition() == null ? null : new RowIdSet();
-    RowCosts costs = step.cost() == null ? null : new RowCosts();
-    int width = step.columns().size();
-    int[] ordinals = new int[width + 1];
-    for (int i = 0; i < width; i++) {
-      ordinals[i] = step.columns().get(i);
+    boolean remote = ShardRowIds.shard(unknown[unknown.length - 1]) > 0;
+    fetchedRows += Math.max(unknown.length, remote ? REMOTE_FETCH_ROWS : 0);
+    if (scanned == null && fetchedRows >= scanAtRows) {
+      scanAtRows = table.estimatedRows() / SCAN_AT_ONE_IN;
+      if (fetchedRows >= scanAtRows) {
+        scan();
+        unknown = unknown(unknown, unknown.length);
+      }
     }
-    ordinals[width] = ScanRequest.ROW_ID;
-    ScanRequest request = new ScanRequest(ordinals, List.of(), EnumSet.allOf(Tier.class));
-    try (BatchCursor cursor = context.transaction().read(table).scan(request, statistics)) {
+    for (int from = 0; from < unknown.length; from += Batch.TARGET_ROWS) {
+      fetch(Arrays.copyOfRange(unknown, from, Math.min(unknown.length, from + Batch.TARGET_ROWS)));
+    }
+    account();
+  }
+
+  /** Whether a visible row satisfies the condition. A row that was not met is fetched alone. */
+  boolean accepts(long row) {
+    return evaluatedState(row) != REJECTED;
+  }
+
+  /** Whether a visible row satisfies the condition and has a cost that is not NULL. */
+  boolean hasCost(long row) {
+    return evaluatedState(row) > NO_COST;
+  }
+
+  /** The cost of a visible row, which may be negative; NaN unless it {@link #hasCost}. */
+  double cost(long row) {
+    int state = evaluatedState(row);
+    return state > NO_COST ? costs[state] : Double.NaN;
+  }
+
+  private int evaluatedState(long row) {
+    int state = state(row);
+    if (state != UNKNOWN) {
+      return state;
+    }
+    meet(new long[] {row}, 1);
+    return state(row);
+  }
+
+  private int state(long row) {
+    if (isTrivial()) {
+      return NO_COST;
+    }
+    Scanned all = scanned;
+    if (all == null || all.failed().accepts(row)) {
+      return states.get(row);
+    }
+    if (step.cost() != null) {
+      return Math.max(REJECTED, states.get(row));
+    }
+    return all.accepted().accepts(row) ? NO_COST : REJECTED;
+  }
+
+  /** The rows that are not evaluated yet, each once and in ascending order. */
+  private long[] unknown(long[] rows, int count) {
+    long[] unknown = new long[count];
+    int size = 0;
+    for (int i = 0; i < count; i++) {
+      if (state(rows[i]) == UNKNOWN) {
+        unknown[size++] = rows[i];
+      }
+    }
+    Arrays.sort(unknown, 0, size);
+    int distinct = 0;
+    for (int i = 0; i < size; i++) {
+      if (distinct == 0 || unknown[i] != unknown[distinct - 1]) {
+        unknown[distinct++] = unknown[i];
+      }
+    }
+    return Arrays.copyOf(unknown, distinct);
+  }
+
+  private void fetch(long[] rows) {
+    for (long[] part : table.batches(rows, rows.length, columns, statistics)) {
+      context.checkCancelled();
+      note(accepted(table.peek(part, part.length, columns, statistics)));
+      for (long row : part) {
+        if (states.get(row) == UNKNOWN) {
+          states.put(row, REJECTED);
+        }
+      }
+    }
+  }
+
+  private void scan() {
+    Scanned all = new Scanned(new RowIdSet(), new RowIdSet());
+    ScanRequest request = new ScanRequest(columns, List.of(), EnumSet.allOf(Tier.class));
+    try (BatchCursor cursor = table.scan(request, statistics)) {
       for (Batch batch = cursor.next(); batch != null; batch = cursor.next()) {
         context.checkCancelled();
-        Batch rows = batch;
-        if (accepted != null && step.condition() != null) {
-          rows = selected(batch, step.condition(), context);
-          LongColumn ids = (LongColumn) rows.column(width);
-          for (int i = 0; i < rows.size(); i++) {
-            accepted.add(ids.get(i));
+        try {
+          if (step.cost() == null) {
+            addIds(accepted(batch), all.accepted());
+          } else {
+            note(accepted(batch));
           }
+        } catch (DatabaseException e) {
+          if (!e.state().isCausedByValues()) {
+            throw e;
+          }
+          addIds(batch, all.failed());
         }
-        if (costs != null && step.cost() != null) {
-          add(costs, rows, step.cost(), width, context);
-        }
-        buffer.add((long) rows.size() * BYTES_A_ROW);
+        account();
       }
     }
-    return new ElementRows(accepted, costs);
+    scanned = all;
   }
 
-  private static Batch selected(Batch batch, Evaluator condition, ExecutionContext context) {
-    int[] positions = new int[batch.size()];
-    int count = Selection.positions(condition, batch, positions, context);
-    return batch.select(positions, count);
+  private Batch accepted(Batch rows) {
+    if (!(step.condition() instanceof Evaluator condition)) {
+      return rows;
+    }
+    int[] positions = new int[rows.size()];
+    return rows.select(positions, Selection.positions(condition, rows, positions, context));
   }
 
-  private static void add(
-      RowCosts costs, Batch rows, Evaluator cost, int width, ExecutionContext context) {
-    ColumnVector values = cost.evaluate(rows, context);
-    LongColumn ids = (LongColumn) rows.column(width);
+  /** Records rows as accepted, with their costs. */
+  private void note(Batch rows) {
+    ColumnVector values =
+        rows.size() > 0 && step.cost() instanceof Evaluator cost
+            ? cost.evaluate(rows, context)
+            : null;
+    LongColumn ids = ids(rows);
     for (int i = 0; i < rows.size(); i++) {
-      if (!values.isNull(i)) {
-        double value = ((DoubleColumn) values).get(i);
-        if (!(value >= 0)) {
-          throw Errors.invalidArgument(
-              "the COST of an edge is " + value + "; it must be a number of at least 0");
-        }
-        costs.put(ids.get(i), value);
+      if (states.get(ids.get(i)) == UNKNOWN) {
+        states.put(
+            ids.get(i),
+            values == null || values.isNull(i) ? NO_COST : add(((DoubleColumn) values).get(i)));
       }
     }
+  }
+
+  private int add(double cost) {
+    if (costCount == costs.length) {
+      costs = Arrays.copyOf(costs, Math.multiplyExact(costCount, 2));
+    }
+    costs[costCount] = cost;
+    return costCount++;
+  }
+
+  private void addIds(Batch rows, RowIdSet set) {
+    LongColumn ids = ids(rows);
+    for (int i = 0; i < rows.size(); i++) {
+      set.add(ids.get(i));
+    }
+  }
+
+  private LongColumn ids(Batch rows) {
+    return (LongColumn) rows.column(columns.length - 1);
+  }
+
+  private void account() {
+    long setBytes =
+        scanned instanceof Scanned all
+            ? all.accepted().memoryBytes() + all.failed().memoryBytes()
+            : 0;
+    buffer.resize(states.memoryBytes() + 8L * costs.length + setBytes);
+  }
+
+  @Override
+  public void close() {
+    buffer.close();
   }
 }

@@ -1,17 +1,20 @@
 package io.phenixdb.executor.operator.graph;
 
+import static java.util.Objects.requireNonNull;
+
 import io.phenixdb.executor.expression.Evaluator;
-import io.phenixdb.executor.operator.Buffer;
 import io.phenixdb.executor.operator.ExecutionContext;
+import io.phenixdb.planner.plan.physical.PathAutomaton;
 import io.phenixdb.planner.plan.physical.PathSpecification;
 import io.phenixdb.planner.plan.physical.PhysicalPlan;
 import io.phenixdb.storage.column.batch.Batch;
 import io.phenixdb.storage.column.batch.ColumnVector;
 import io.phenixdb.storage.engine.read.GraphReader;
 import io.phenixdb.storage.index.pgm.EdgeFilter;
+import io.phenixdb.storage.index.pgm.path.PathFinder;
 import io.phenixdb.storage.index.pgm.path.PathIterator;
 import io.phenixdb.storage.index.pgm.path.PathSearch;
-import io.phenixdb.storage.index.vector.RowFilter;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -29,10 +32,12 @@ final class PathFinding implements AutoCloseable {
   private final ExecutionContext context;
   private final GraphReader graph;
   private final StatementGuard guard;
-  private final Buffer buffer;
   private final PathProgram program;
-  private final ElementRows[] rowsOfStep;
-  private final EdgeFilter edges;
+  private final List<ElementRows> opened = new ArrayList<>();
+
+  /** The steps of each edge pattern, in the order of the text. */
+  private final Map<Integer, EdgeSteps> stepsOfHop = new HashMap<>();
+
   private final ElementComparison comparison;
   private final @Nullable PatternSearch pattern;
   private final int startTable;
@@ -53,17 +58,19 @@ final class PathFinding implements AutoCloseable {
     this.context = context;
     this.graph = context.transaction().read(plan.graph());
     this.guard = new StatementGuard(context);
-    this.buffer = new Buffer(context.memory());
+
     PathSpecification path = plan.path();
     this.startTable = plan.reverse() ? path.endVertexTable() : path.startVertexTable();
     this.endTable = plan.reverse() ? path.startVertexTable() : path.endVertexTable();
-    this.rowsOfStep = new ElementRows[program.steps().size()];
-    for (int i = 0; i < rowsOfStep.length; i++) {
-      PathProgram.Step step = program.steps().get(i);
-      rowsOfStep[i] = rows(step, plan.graph().edgeTables().get(step.table()).tableId());
+    if (path.automaton() instanceof PathAutomaton automaton) {
+      for (PathAutomaton.Transition transition : automaton.states(plan.reverse()).transitions()) {
+        stepsOfHop.computeIfAbsent(
+            transition.hop(),
+            _ -> edgeSteps(transition.steps().stream().map(program.steps()::get).toList()));
+      }
+    } else {
+      stepsOfHop.put(0, edgeSteps(program.steps()));
     }
-    List<Integer> all = java.util.stream.IntStream.range(0, rowsOfStep.length).boxed().toList();
-    this.edges = filter(all, plan.reverse() ? turned(path.direction()) : path.direction());
     this.comparison = new ElementComparison(plan, graph, context);
     this.pattern =
         path.automaton() == null
@@ -71,36 +78,24 @@ final class PathFinding implements AutoCloseable {
             : new PatternSearch(path.automaton(), plan.reverse(), program, this, comparison);
   }
 
-  private static EdgeFilter.Direction turned(EdgeFilter.Direction direction) {
-    return switch (direction) {
-      case OUT -> EdgeFilter.Direction.IN;
-      case IN -> EdgeFilter.Direction.OUT;
-      case ANY -> EdgeFilter.Direction.ANY;
-    };
+  private EdgeSteps edgeSteps(List<PathProgram.Step> steps) {
+    return new EdgeSteps(
+        steps, step -> rows(step, plan.graph().edgeTables().get(step.table()).tableId()));
   }
 
-  ElementRows rows(PathProgram.Step step, long tableId) {
-    return ElementRows.of(
-        step, ElementTable.of(tableId, context), context.statistics(plan), buffer, context);
+  /** The condition that the steps of a vertex make up. */
+  VertexSteps vertexSteps(List<PathProgram.Step> steps) {
+    return new VertexSteps(
+        graph, steps, step -> rows(step, plan.graph().vertexTables().get(step.table()).tableId()));
   }
 
-  /** The rows of vertices that a step accepts. */
-  ElementRows vertexRows(PathProgram.Step step) {
-    return rows(step, plan.graph().vertexTables().get(step.table()).tableId());
+  private ElementRows rows(PathProgram.Step step, long tableId) {
+    opened.add(new ElementRows(step, tableId, context.statistics(plan), context));
+    return opened.getLast();
   }
 
-  /** A filter for the edges of some steps. */
-  EdgeFilter filter(List<Integer> steps, EdgeFilter.Direction direction) {
-    Map<Integer, RowFilter> rows = new HashMap<>();
-    for (int step : steps) {
-      RowFilter accepted = rowsOfStep[step].accepted();
-      if (accepted != null) {
-        rows.put(program.steps().get(step).table(), accepted);
-      }
-    }
-    List<Integer> tables =
-        steps.stream().map(step -> program.steps().get(step).table()).distinct().toList();
-    return new EdgeFilter(tables, direction, rows);
+  EdgeSteps steps(int hop) {
+    return requireNonNull(stepsOfHop.get(hop));
   }
 
   GraphReader graph() {
@@ -144,10 +139,15 @@ final class PathFinding implements AutoCloseable {
     }
     int target = destinationKey == null ? PathSearch.ANYWHERE : destinations[row];
     comparison.choose(row);
-    PatternSearch search = pattern;
-    return search == null
-        ? graph.paths(search(plan.path().minHops(), edges, destination(row), target), starts[row])
-        : search.open(starts[row], destination(row), target);
+    if (pattern != null) {
+      return pattern.open(starts[row], destination(row), target);
+    }
+    EdgeFilter.Direction direction = plan.path().direction();
+    EdgeFilter edges = steps(0).edges(plan.reverse() ? direction.reversed() : direction);
+    return PathFinder.open(
+        steps(0).restrict(graph.topology()),
+        search(plan.path().minHops(), edges, destination(row), target),
+        starts[row]);
   }
 
   PathSearch search(
@@ -181,16 +181,7 @@ final class PathFinding implements AutoCloseable {
 
   /** What following an edge costs: 0 without a cost, NaN when the cost is NULL. */
   double cost(int hop, int edgeTable, long edgeRow) {
-    PatternSearch search = pattern;
-    List<Integer> steps = search == null ? null : search.steps(hop);
-    for (int i = 0; i < (steps == null ? rowsOfStep.length : steps.size()); i++) {
-      int step = steps == null ? i : steps.get(i);
-      if (program.steps().get(step).table() == edgeTable) {
-        RowCosts costs = rowsOfStep[step].costs();
-        return costs == null ? 0 : costs.get(edgeRow);
-      }
-    }
-    return 0;
+    return steps(hop).cost(edgeTable, edgeRow);
   }
 
   private @Nullable IntPredicate destination(int row) {
@@ -207,6 +198,6 @@ final class PathFinding implements AutoCloseable {
   @Override
   public void close() {
     guard.close();
-    buffer.close();
+    opened.forEach(ElementRows::close);
   }
 }

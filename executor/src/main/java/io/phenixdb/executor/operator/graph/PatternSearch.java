@@ -1,18 +1,21 @@
 package io.phenixdb.executor.operator.graph;
 
 import io.phenixdb.planner.plan.physical.PathAutomaton;
-import io.phenixdb.storage.engine.read.GraphReader;
 import io.phenixdb.storage.index.pgm.EdgeFilter;
 import io.phenixdb.storage.index.pgm.GraphTopology;
 import io.phenixdb.storage.index.pgm.path.EdgeTest;
 import io.phenixdb.storage.index.pgm.path.PathFinder;
 import io.phenixdb.storage.index.pgm.path.PathIterator;
 import io.phenixdb.storage.index.pgm.path.PatternTopology;
+import io.phenixdb.storage.index.pgm.path.PatternTransition;
+import io.phenixdb.storage.index.pgm.path.VertexCondition;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.IntPredicate;
 import org.jspecify.annotations.Nullable;
 
@@ -24,18 +27,18 @@ final class PatternSearch {
   /** The transitions say which edges are followed. */
   static final EdgeFilter UNUSED = EdgeFilter.of(EdgeFilter.Direction.OUT);
 
-  private final PathAutomaton automaton;
   private final PathAutomaton.States states;
   private final PathFinding finding;
-  private final GraphReader graph;
 
   /** The part of the graph that the user may see. */
   private final GraphTopology permitted;
 
   private final EdgeTests edges;
-  private final List<IntPredicate> checks = new ArrayList<>();
+  private final List<VertexCondition> checks = new ArrayList<>();
   private final int[] hopOfState;
-  private final Map<Integer, List<Integer>> stepsOfHop = new HashMap<>();
+
+  /** For each state the checks that a vertex must pass however a path goes on from it. */
+  private final Map<Integer, Set<Integer>> entryChecks = new HashMap<>();
 
   /** For each state the ways in which a path may end there. */
   private final List<List<Ending>> ends = new ArrayList<>();
@@ -43,14 +46,18 @@ final class PatternSearch {
   /** Whether what an edge leads to depends on the row of the input. */
   private final boolean readsInput;
 
-  private List<PatternTopology.Transition> transitions;
+  private List<PatternTransition> transitions;
   private PatternTopology topology;
 
-  /** Conditions on the last vertex, and on what the path remembers; null for none. */
-  private record Ending(@Nullable IntPredicate vertex, @Nullable EdgeTest test) {
+  /** Conditions on the last vertex, and a test of what the path remembers, if there is one. */
+  private record Ending(List<VertexCondition> checks, @Nullable EdgeTest test) {
     boolean accepts(PatternTopology topology, int number) {
-      return (vertex == null || vertex.test(topology.base(number)))
-          && (test == null || topology.endsAt(number, test));
+      for (VertexCondition check : checks) {
+        if (!check.accepts(topology.base(number))) {
+          return false;
+        }
+      }
+      return test == null || topology.endsAt(number, test);
     }
   }
 
@@ -60,22 +67,23 @@ final class PatternSearch {
       PathProgram program,
       PathFinding finding,
       ElementComparison comparison) {
-    this.automaton = automaton;
+
     this.states = automaton.states(reverse);
     this.finding = finding;
-    this.graph = finding.graph();
+    GraphTopology graph = finding.graph().topology();
     this.hopOfState = new int[states.count()];
     for (List<PathProgram.Step> tables : program.checks()) {
-      checks.add(check(tables));
+      checks.add(finding.vertexSteps(tables));
     }
     for (PathAutomaton.Transition transition : states.transitions()) {
       hopOfState[transition.to()] = transition.hop();
-      stepsOfHop.put(transition.hop(), transition.steps());
+      addExit(transition.from(), transition.checks());
     }
+    states.ends().forEach(end -> addExit(end.state(), end.checks()));
     this.permitted =
         automaton.policyCheck() instanceof Integer policies
-            ? new PermittedGraph(graph.topology(), checks.get(policies))
-            : graph.topology();
+            ? new PermittedGraph(graph, checks.get(policies))
+            : graph;
     this.edges = new EdgeTests(automaton, states, program, finding, permitted, comparison);
     this.transitions = transitions();
     for (int state = 0; state < states.count(); state++) {
@@ -87,20 +95,42 @@ final class PatternSearch {
       ends.get(end.state())
           .add(
               new Ending(
-                  all(end.checks()), compared.isEmpty() ? null : EdgeTests.inTurn(compared)));
+                  exitChecks(end.state(), end.checks()),
+                  compared.isEmpty() ? null : EdgeTests.inTurn(compared)));
     }
     this.readsInput = !program.given().isEmpty();
     this.topology = newTopology();
   }
 
-  private List<PatternTopology.Transition> transitions() {
+  private void addExit(int state, Set<Integer> exitChecks) {
+    entryChecks
+        .computeIfAbsent(state, _ -> new TreeSet<>(state == 0 ? Set.of() : exitChecks))
+        .retainAll(exitChecks);
+  }
+
+  private Set<Integer> entryChecks(int state) {
+    return entryChecks.getOrDefault(state, Set.of());
+  }
+
+  /** Those of some checks that were not made when the state was entered. */
+  private List<VertexCondition> exitChecks(int state, Set<Integer> positions) {
+    return positions.stream()
+        .filter(position -> !entryChecks(state).contains(position))
+        .sorted()
+        .map(checks::get)
+        .toList();
+  }
+
+  private List<PatternTransition> transitions() {
     return states.transitions().stream()
         .map(transition ->
-            new PatternTopology.Transition(
+            new PatternTransition(
                 transition.from(),
                 transition.to(),
+                finding.steps(transition.hop()).restrict(permitted),
                 edges.edges(transition),
-                all(transition.checks()),
+                exitChecks(transition.from(), transition.checks()),
+                entryChecks(transition.to()).stream().map(checks::get).toList(),
                 edges.test(transition),
                 transition.remembered()))
         .toList();
@@ -110,32 +140,12 @@ final class PatternSearch {
     return new PatternTopology(permitted, states.count(), transitions);
   }
 
-  private IntPredicate check(List<PathProgram.Step> tables) {
-    Map<Integer, ElementRows> rows = new HashMap<>();
-    tables.forEach(step -> rows.put(step.table(), finding.vertexRows(step)));
-    return vertex -> {
-      ElementRows accepted = rows.get(graph.vertexTable(vertex));
-      if (accepted == null || accepted.accepted() == null) {
-        return accepted != null;
-      }
-      long[] row = new long[1];
-      graph.vertexRows(new int[] {vertex}, 1, row);
-      return accepted.accepts(row[0]);
-    };
-  }
-
-  /** Whether a vertex passes all of some checks; null for none. */
-  private @Nullable IntPredicate all(Set<Integer> positions) {
-    IntPredicate result = null;
-    for (int position : positions) {
-      IntPredicate next = checks.get(position);
-      result = result == null ? next : result.and(next);
-    }
-    return result;
-  }
-
   /** Says where the next paths begin. */
   void begin(int[] sources) {
+    if (permitted instanceof PermittedGraph secured) {
+      int[] present = Arrays.stream(sources).filter(source -> source >= 0).toArray();
+      secured.permitted().meet(present, 0, present.length);
+    }
     if (edges.begin(sources.length)) {
       transitions = transitions();
       topology = newTopology();
@@ -164,7 +174,7 @@ final class PatternSearch {
           }
           return false;
         };
-    return PathFinder.open(own, finding.search(0, UNUSED, ending, target), 0, own.start(source));
+    return PathFinder.open(own, finding.search(0, UNUSED, ending, target), own.start(source));
   }
 
   int base(int number) {
@@ -173,9 +183,5 @@ final class PatternSearch {
 
   int hop(int number) {
     return hopOfState[topology.state(number)];
-  }
-
-  List<Integer> steps(int hop) {
-    return stepsOfHop.getOrDefault(hop, List.of());
   }
 }

@@ -108,8 +108,12 @@ final class AutomatonBuilder {
   private List<Front> repeat(PathShape.Part part, List<Front> starts) {
     Quantifier quantifier = part.quantifier();
     List<Front> fronts = starts;
-    for (int i = 0; i < quantifier.minimum(); i++) {
+    boolean loopIsRequired = quantifier.isUnbounded() && quantifier.minimum() > 0;
+    for (int i = loopIsRequired ? 1 : 0; i < quantifier.minimum(); i++) {
       fronts = once(part, fronts);
+    }
+    if (loopIsRequired) {
+      return loop(part, fronts);
     }
     List<Front> ends = new ArrayList<>(fronts);
     if (quantifier.isUnbounded()) {
@@ -136,7 +140,7 @@ final class AutomatonBuilder {
     return fronts;
   }
 
-  /** Any number of repetitions: the edges into one copy of the part start from its end as well. */
+  /** One or more repetitions: the edges into one copy of the part start from its end as well. */
   private List<Front> loop(PathShape.Part part, List<Front> starts) {
     int entry = -1 - loops++;
     int from = links.size();

@@ -8,11 +8,7 @@ import io.phenixdb.storage.index.pgm.SearchGuard;
 import io.phenixdb.storage.index.pgm.SpreadActivation;
 import io.phenixdb.storage.index.pgm.analytics.VertexScores;
 import io.phenixdb.storage.index.pgm.dense.DenseGraph;
-import io.phenixdb.storage.index.pgm.path.GraphPath;
-import io.phenixdb.storage.index.pgm.path.PathIterator;
-import io.phenixdb.storage.index.pgm.path.PathSearch;
 import java.util.List;
-import java.util.function.Predicate;
 
 /**
  * A property graph's adjacency as one transaction sees it: base and recent edges filtered by
@@ -59,21 +55,6 @@ public interface GraphReader {
    *     by position
    */
   void expand(int[] vertices, int count, EdgeFilter filter, Expansion out);
-
-  /**
-   * Enumerates paths from source vertices as the search says; stops when the consumer returns
-   * false.
-   *
-   * @param sources start vertices
-   * @param consumer is given each path; the object is reused between calls
-   */
-  void paths(PathSearch search, int[] sources, int count, Predicate<GraphPath> consumer);
-
-  /**
-   * The paths from one vertex, searched for as they are asked for; to be used up before the view's
-   * transaction ends.
-   */
-  PathIterator paths(PathSearch search, int source);
 
   /** The graph as path searches over patterns see it. */
   GraphTopology topology();

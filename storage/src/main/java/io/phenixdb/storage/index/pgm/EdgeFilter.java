@@ -23,10 +23,24 @@ public record EdgeFilter(
     return new EdgeFilter(java.util.List.of(edgeTables), direction, Map.of());
   }
 
+  /** The same edges, followed from their other end. */
+  public EdgeFilter reversed() {
+    return new EdgeFilter(edgeTables, direction.reversed(), rows);
+  }
+
   /** Which way edges are followed. */
   public enum Direction {
     OUT,
     IN,
-    ANY
+    ANY;
+
+    /** The direction from the other end. */
+    public Direction reversed() {
+      return switch (this) {
+        case OUT -> IN;
+        case IN -> OUT;
+        case ANY -> ANY;
+      };
+    }
   }
 }

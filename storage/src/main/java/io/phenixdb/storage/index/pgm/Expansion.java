@@ -1,6 +1,7 @@
 package io.phenixdb.storage.index.pgm;
 
 import java.util.Arrays;
+import java.util.function.IntPredicate;
 
 /**
  * The edges that an expansion produced: parallel arrays that grow. Confined to one thread; reused
@@ -26,6 +27,24 @@ public final class Expansion {
   /** Forgets all but the first this many edges. */
   public void truncate(int edges) {
     count = edges;
+  }
+
+  /**
+   * Removes some of the edges from a position on, keeping the order of the others.
+   *
+   * @param kept is given the position of each edge before that edge is moved
+   */
+  public void retain(int from, IntPredicate kept) {
+    int size = from;
+    for (int edge = from; edge < count; edge++) {
+      if (kept.test(edge)) {
+        origins[size] = origins[edge];
+        neighbors[size] = neighbors[edge];
+        edgeTables[size] = edgeTables[edge];
+        edgeRows[size++] = edgeRows[edge];
+      }
+    }
+    count = size;
   }
 
   /** Appends one edge. */

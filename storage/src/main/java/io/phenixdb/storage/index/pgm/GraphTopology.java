@@ -24,6 +24,15 @@ public interface GraphTopology {
   }
 
   /**
+   * The work of expanding a vertex, in edges, or any number above {@code most} if it is more.
+   * Unlike {@link #edgesAt} it depends only on the visible rows, so choices based on it are
+   * repeatable.
+   */
+  default long expansionCost(int vertex, EdgeFilter filter, long most) {
+    return 1;
+  }
+
+  /**
    * The vertex of the graph that a vertex stands for: itself, but where a topology has several
    * places for one vertex. Path modes and the ends of paths go by it.
    */

@@ -25,10 +25,6 @@ import io.phenixdb.storage.index.pgm.analytics.PageRank;
 import io.phenixdb.storage.index.pgm.analytics.VertexScores;
 import io.phenixdb.storage.index.pgm.dense.DenseActivationSpread;
 import io.phenixdb.storage.index.pgm.dense.DenseGraph;
-import io.phenixdb.storage.index.pgm.path.GraphPath;
-import io.phenixdb.storage.index.pgm.path.PathFinder;
-import io.phenixdb.storage.index.pgm.path.PathIterator;
-import io.phenixdb.storage.index.pgm.path.PathSearch;
 import io.phenixdb.storage.index.vector.RowFilter;
 import io.phenixdb.storage.index.vector.SearchCancellation;
 import io.phenixdb.storage.table.search.GraphMaintainer.EdgeSide;
@@ -36,7 +32,6 @@ import io.phenixdb.storage.table.search.UncommittedGraph.OwnEdge;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.List;
-import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -52,6 +47,11 @@ final class GraphView implements GraphReader, GraphTopology {
   private static final int PAGE_MASK = (1 << PAGE_SHIFT) - 1;
   private static final byte VISIBLE = 1;
   private static final byte INVISIBLE = 2;
+
+  /** Vertices with at most this many edges all cost the same, which saves testing their rows. */
+  private static final int FEW_EDGES = 64;
+
+  private static final int COST_OF_FEW_EDGES = 8;
 
   private final GraphMaintainer graph;
   private final RowSource source;
@@ -230,6 +230,51 @@ final class GraphView implements GraphReader, GraphTopology {
     return edges;
   }
 
+  @Override
+  public long expansionCost(int vertex, EdgeFilter filter, long most) {
+    long edges = countEdges(vertex, filter, FEW_EDGES, false);
+    if (edges > FEW_EDGES) {
+      edges = countEdges(vertex, filter, Math.max(FEW_EDGES, most), true);
+    }
+    return edges > FEW_EDGES ? edges : COST_OF_FEW_EDGES;
+  }
+
+  /** Counts the edges of a vertex, all or the visible ones, up to one more than a limit. */
+  private long countEdges(int vertex, EdgeFilter filter, long most, boolean visibleOnly) {
+    long edges = 0;
+    for (int table : filter.edgeTables()) {
+      RowFilter counted = visibleOnly ? edgeReaders[table]::visible : RowFilter.ALL;
+      if (filter.direction() != Direction.IN) {
+        edges += countEdges(vertex, table, true, counted, most);
+      }
+      if (filter.direction() != Direction.OUT) {
+        edges += countEdges(vertex, table, false, counted, most);
+      }
+    }
+    return Math.min(edges, most + 1);
+  }
+
+  private long countEdges(int vertex, int table, boolean forward, RowFilter counted, long most) {
+    long edges = own.edges(table, vertex, forward).size();
+    if (vertex >= own.committedLimit()) {
+      return edges;
+    }
+    Adjacency.Snapshot snapshot = graph.edgeSides().get(table).adjacency().snapshot();
+    EdgeRows base = forward ? snapshot.out() : snapshot.in();
+    for (int edge = base.start(vertex), end = base.end(vertex);
+        edge < end && edges <= most;
+        edge++) {
+      edges += counted.equals(RowFilter.ALL) || counted.accepts(base.rowId(edge)) ? 1 : 0;
+    }
+    EdgeTail tail = snapshot.tail();
+    for (int edge = tail.last(vertex, forward);
+        edge >= 0 && edges <= most;
+        edge = tail.previous(edge, forward)) {
+      edges += counted.accepts(tail.rowId(edge)) ? 1 : 0;
+    }
+    return edges;
+  }
+
   private void expandOne(
       int vertex,
       int position,
@@ -299,16 +344,6 @@ final class GraphView implements GraphReader, GraphTopology {
         && rows.accepts(rowId)) {
       out.add(position, neighbor, edgeTable, rowId);
     }
-  }
-
-  @Override
-  public void paths(PathSearch search, int[] sources, int count, Predicate<GraphPath> consumer) {
-    PathFinder.find(this, search, sources, count, consumer);
-  }
-
-  @Override
-  public PathIterator paths(PathSearch search, int source) {
-    return PathFinder.open(this, search, 0, source);
   }
 
   @Override

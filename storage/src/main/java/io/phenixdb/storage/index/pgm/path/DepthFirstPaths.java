@@ -22,10 +22,10 @@ final class DepthFirstPaths implements PathIterator {
   private boolean started;
   private int steps;
 
-  DepthFirstPaths(GraphTopology graph, PathSearch search, int sourceIndex, int source) {
+  DepthFirstPaths(GraphTopology graph, PathSearch search, int source) {
     this.graph = graph;
     this.search = search;
-    path.start(sourceIndex, source);
+    path.start(source);
   }
 
   @Override

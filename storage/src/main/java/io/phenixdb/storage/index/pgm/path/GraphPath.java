@@ -11,14 +11,9 @@ public final class GraphPath {
   private int[] edgeTables = new int[8];
   private long[] edgeRows = new long[8];
   private int length;
-  private int sourceIndex;
 
-  /**
-   * Starts a path of no edges at a vertex; {@code sourceIndex} is its position among the sources of
-   * the search.
-   */
-  public void start(int sourceIndex, int vertex) {
-    this.sourceIndex = sourceIndex;
+  /** Starts a path of no edges at a vertex. */
+  public void start(int vertex) {
     this.vertices[0] = vertex;
     this.length = 0;
   }
@@ -44,11 +39,6 @@ public final class GraphPath {
   /** Number of edges. */
   public int length() {
     return length;
-  }
-
-  /** Position of the first vertex among the sources of the search. */
-  public int sourceIndex() {
-    return sourceIndex;
   }
 
   /** The first {@code length + 1} entries are the vertices from the first to the last. */

@@ -56,6 +56,13 @@ final class PathMemories {
     return memories.size() - 1;
   }
 
+  /** The number of the memory that holds one vertex in each of some slots. */
+  int ofVertex(int vertex, int slots) {
+    long[] values = new long[2 * slots];
+    Arrays.setAll(values, i -> i % 2 == 0 ? VERTEX : vertex);
+    return number(values);
+  }
+
   /** The edge table of an element, or {@link #VERTEX}. */
   int table(int memory, int slot) {
     return (int) memories.get(memory).values[2 * slot];

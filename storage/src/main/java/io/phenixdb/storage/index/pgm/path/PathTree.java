@@ -35,14 +35,8 @@ final class PathTree {
     this.graph = graph;
   }
 
-  /** Forgets everything and starts with a path of no edges: node 0. */
-  void start(int vertex) {
-    size = 0;
-    add(-1, vertex, 0, 0);
-  }
-
-  /** Adds a path; returns its node. */
-  int add(int parent, int vertex, int edgeTable, long edgeRow) {
+  /** Fails with 53200 if a search holds too many paths. */
+  static void checkSize(int size, long limit) {
     if (size >= limit || size == Integer.MAX_VALUE - 8) {
       throw new DatabaseException(
           SqlState.OUT_OF_MEMORY,
@@ -52,6 +46,11 @@ final class PathTree {
               + limit
               + ": bound the number of hops or restrict the vertices and edges");
     }
+  }
+
+  /** Adds a path, with the parent -1 if it has no edges; returns its node. */
+  int add(int parent, int vertex, int edgeTable, long edgeRow) {
+    checkSize(size, limit);
     int number = size >> PAGE_SHIFT;
     if (number == pageCount) {
       if (number == pages.length) {
@@ -83,7 +82,8 @@ final class PathTree {
     return pages[node >> PAGE_SHIFT].vertices[node & PAGE_NODES - 1];
   }
 
-  private int parent(int node) {
+  /** The path without its last edge, or -1. */
+  int parent(int node) {
     return pages[node >> PAGE_SHIFT].parents[node & PAGE_NODES - 1];
   }
 
@@ -95,8 +95,21 @@ final class PathTree {
     return pages[node >> PAGE_SHIFT].edgeRows[node & PAGE_NODES - 1];
   }
 
+  /** Whether the last edge of a path breaks a mode. */
+  boolean repeats(int node, PathSearch.Mode mode) {
+    int before = parent(node);
+    return switch (mode) {
+      case WALK -> false;
+      case TRAIL -> containsEdge(before, edgeTable(node), edgeRow(node));
+      case ACYCLIC -> containsVertex(before, vertex(node), true);
+      case SIMPLE ->
+          containsVertex(before, vertex(node), false)
+              || (before > 0 && graph.base(vertex(before)) == graph.base(vertex(0)));
+    };
+  }
+
   /** Whether a path holds a vertex; the first one counts if {@code first} says so. */
-  boolean containsVertex(int node, int vertex, boolean first) {
+  private boolean containsVertex(int node, int vertex, boolean first) {
     int base = graph.base(vertex);
     for (int at = node; at >= 0; at = parent(at)) {
       if (graph.base(vertex(at)) == base && (first || parent(at) >= 0)) {
@@ -106,8 +119,7 @@ final class PathTree {
     return false;
   }
 
-  /** Whether a path holds an edge. */
-  boolean containsEdge(int node, int edgeTable, long edgeRow) {
+  private boolean containsEdge(int node, int edgeTable, long edgeRow) {
     for (int at = node; parent(at) >= 0; at = parent(at)) {
       if (edgeRow(at) == edgeRow && edgeTable(at) == edgeTable) {
         return true;
@@ -117,16 +129,23 @@ final class PathTree {
   }
 
   /** Writes a path out. */
-  void copyTo(int node, int length, int sourceIndex, GraphPath out) {
+  void copyTo(int node, int length, GraphPath out) {
     int[] nodes = new int[length];
     int at = node;
     for (int i = length - 1; i >= 0; i--) {
       nodes[i] = at;
       at = parent(at);
     }
-    out.start(sourceIndex, vertex(at));
+    out.start(vertex(at));
     for (int step : nodes) {
       out.append(edgeTable(step), edgeRow(step), vertex(step));
+    }
+  }
+
+  /** Appends a path backward to another that ends at the same vertex. */
+  void appendReversed(int node, GraphPath out) {
+    for (int at = node; parent(at) >= 0; at = parent(at)) {
+      out.append(edgeTable(at), edgeRow(at), vertex(parent(at)));
     }
   }
 }

@@ -33,8 +33,6 @@ final class ShortestPathDag implements PathIterator {
   private int[] previousArrival = new int[64];
   private int arrivals;
 
-  private final int sourceIndex;
-
   /** Ends of paths to the hops of the shortest. */
   private final LongIds reported = new LongIds();
 
@@ -44,10 +42,10 @@ final class ShortestPathDag implements PathIterator {
   private int end = -1;
   private int[] way = {};
 
-  ShortestPathDag(GraphTopology graph, PathSearch search, int sourceIndex, int source) {
+  ShortestPathDag(GraphTopology graph, PathSearch search, int source) {
     this.graph = graph;
     this.search = search;
-    this.sourceIndex = sourceIndex;
+
     addNode(source, 0);
   }
 
@@ -140,9 +138,7 @@ final class ShortestPathDag implements PathIterator {
     graph.expand(chunk, count, search.edges(), edges);
     for (int edge = 0; edge < edges.count(); edge++) {
       int vertex = edges.neighbors()[edge];
-      if (search.mode() == PathSearch.Mode.ACYCLIC && vertex == vertices[0]) {
-        continue;
-      }
+
       int node = nodeOfState.get(state(vertex, level));
       if (node < 0) {
         node = addNode(vertex, level);
@@ -200,7 +196,7 @@ final class ShortestPathDag implements PathIterator {
   }
 
   private GraphPath emit() {
-    path.start(sourceIndex, vertices[0]);
+    path.start(vertices[0]);
     for (int i = 0; i < way.length; i++) {
       int reached = i + 1 < way.length ? origins[way[i + 1]] : end;
       path.append(edgeTables[way[i]], edgeRows[way[i]], vertices[reached]);

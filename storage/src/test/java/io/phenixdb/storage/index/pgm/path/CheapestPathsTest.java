@@ -51,7 +51,7 @@ class CheapestPathsTest {
                 1_000_000,
                 costOf,
                 SearchGuard.NONE);
-        PathIterator paths = PathFinder.open(graph, search, 0, 0);
+        PathIterator paths = PathFinder.open(graph, search, 0);
         for (GraphPath path = paths.next(); path != null; path = paths.next()) {
           long cost = 0;
           for (int i = 0; i < path.length(); i++) {
@@ -83,7 +83,7 @@ class CheapestPathsTest {
             100,
             (table, row, vertex) -> row == 3 ? Double.NaN : 7,
             SearchGuard.NONE);
-    PathIterator paths = PathFinder.open(graph, search, 0, 0);
+    PathIterator paths = PathFinder.open(graph, search, 0);
     GraphPath path = paths.next();
     assertEquals(2, path == null ? -1 : path.length());
     assertEquals(null, paths.next());

@@ -117,23 +117,17 @@ class PathFinderTest {
     return graph;
   }
 
-  private static List<Found> run(ListGraph graph, PathSearch search, int source) {
+  private static List<Found> run(GraphTopology graph, PathSearch search, int source) {
     List<Found> found = new ArrayList<>();
-    PathFinder.find(
-        graph,
-        search,
-        new int[] {source},
-        1,
-        path -> {
-          assertEquals(source, path.vertices()[0]);
-          assertEquals(0, path.sourceIndex());
-          found.add(
-              new Found(
-                  path.lastVertex(),
-                  path.length(),
-                  text(path.vertices(), path.edgeRows(), path.length())));
-          return true;
-        });
+    PathIterator paths = PathFinder.open(graph, search, source);
+    while (paths.next() instanceof GraphPath path) {
+      assertEquals(source, path.vertices()[0]);
+      found.add(
+          new Found(
+              path.lastVertex(),
+              path.length(),
+              text(path.vertices(), path.edgeRows(), path.length())));
+    }
     return found;
   }
 
@@ -244,26 +238,6 @@ class PathFinderTest {
   }
 
   @Test
-  void stopsWhenTheConsumerHasEnough() {
-    ListGraph graph = new ListGraph(3).edge(0, 1).edge(1, 2).edge(2, 0);
-    for (Selector selector : Selector.values()) {
-      List<Integer> lengths = new ArrayList<>();
-      PathSearch search =
-          new PathSearch(EdgeFilter.of(Direction.OUT, 0), 0, 5, selector, 2, Mode.WALK, null, MANY);
-      PathFinder.find(
-          graph,
-          search,
-          new int[] {0, 1},
-          2,
-          path -> {
-            lengths.add(path.length());
-            return lengths.size() < 2;
-          });
-      assertEquals(List.of(0, 1), lengths, selector.toString());
-    }
-  }
-
-  @Test
   void refusesEndlessWalks() {
     PathSearch search =
         new PathSearch(
@@ -290,7 +264,7 @@ class PathFinderTest {
       assertState(
           SqlState.OUT_OF_MEMORY,
           new PathSearch(
-              EdgeFilter.of(Direction.OUT, 0), 3, 9, selector, 50, Mode.TRAIL, null, 500),
+              EdgeFilter.of(Direction.OUT, 0), 3, 9, selector, 50, Mode.TRAIL, null, 100),
           graph);
       assertState(
           SqlState.OUT_OF_MEMORY,
@@ -333,10 +307,7 @@ class PathFinderTest {
   }
 
   private static void assertState(SqlState state, PathSearch search, GraphTopology graph) {
-    DatabaseException error =
-        assertThrows(
-            DatabaseException.class,
-            () -> PathFinder.find(graph, search, new int[] {0}, 1, path -> true));
+    DatabaseException error = assertThrows(DatabaseException.class, () -> run(graph, search, 0));
     assertEquals(state, error.state());
   }
 }
