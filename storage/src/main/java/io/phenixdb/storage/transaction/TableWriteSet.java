@@ -70,6 +70,7 @@ final class TableWriteSet {
   private long reservedBytes;
   private long indexBytes;
   private int standingCount;
+  private long reopenings;
   private boolean newKeys;
   private boolean removedKeys;
   private @Nullable BulkKeyCheck keyCheck;
@@ -390,6 +391,12 @@ final class TableWriteSet {
   void reopenOwn(int ordinal) {
     chunk(ordinal).reopen(position(ordinal));
     standingCount++;
+    reopenings++;
+  }
+
+  /** How often a rollback has restored an own row. */
+  long reopenings() {
+    return reopenings;
   }
 
   /** Committed rows ended by the transaction. */

@@ -2,6 +2,7 @@ package io.phenixdb.storage.transaction;
 
 import io.phenixdb.storage.catalog.TableDefinition;
 import io.phenixdb.storage.engine.IsolationLevel;
+import io.phenixdb.storage.engine.read.OwnRowIndex;
 import io.phenixdb.storage.engine.read.PartitionedScan;
 import io.phenixdb.storage.engine.read.RowSource;
 import io.phenixdb.storage.engine.read.ScanRequest;
@@ -14,7 +15,11 @@ import io.phenixdb.storage.table.TableScan;
 import io.phenixdb.storage.table.TableStore;
 import io.phenixdb.storage.table.state.DatabaseState;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** A transaction's reader for each table. Confined to the transaction's thread. */
@@ -26,6 +31,9 @@ final class TransactionReaders implements RowSource {
   private @Nullable TransactionReader first;
 
   private Map<Long, TransactionReader> others = Map.of();
+
+  /** The indexes of own rows, which outlive the readers. */
+  private @Nullable Map<Object, OwnRowFeed> feeds;
 
   TransactionReaders(EngineTransaction transaction, DatabaseState state) {
     this.transaction = transaction;
@@ -113,6 +121,34 @@ final class TransactionReaders implements RowSource {
   public UncommittedRows ownRows(long tableId) {
     long[] rowIds = ownRowIds(tableId);
     return rowIds.length == 0 ? UncommittedRows.NONE : UncommittedRows.of(reader(tableId), rowIds);
+  }
+
+  @Override
+  public <T extends OwnRowIndex> T indexOwnRows(
+      Object owner, Set<Long> tableIds, Class<T> type, Supplier<T> empty) {
+    WriteSet writes = transaction.writeSet();
+    List<TableWriteSet> written =
+        tableIds.stream().flatMap(id -> Stream.ofNullable(writes.find(id))).toList();
+    if (written.isEmpty()) {
+      return empty.get();
+    }
+    Map<Object, OwnRowFeed> kept = feeds == null ? new HashMap<>() : feeds;
+    feeds = kept;
+    kept.values().removeIf(feed -> !feed.follows(writes));
+    // The feed is put back only if it has caught up without an error.
+    OwnRowFeed feed =
+        kept.remove(owner) instanceof OwnRowFeed known
+            ? known
+            : new OwnRowFeed(empty.get(), writes);
+    written.forEach(rows -> feed.catchUp(rows, reader(rows.tableId())));
+    kept.put(owner, feed);
+    return type.cast(feed.index());
+  }
+
+  @Override
+  public boolean stands(long tableId, long rowId) {
+    return transaction.writeSet().find(tableId) instanceof TableWriteSet own
+        && own.standing(TableWriteSet.ordinal(rowId));
   }
 
   long[] ownRowIds(long tableId) {

@@ -1,5 +1,7 @@
 package io.phenixdb.storage.engine.read;
 
+import java.util.Set;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -22,4 +24,22 @@ public interface RowSource {
 
   /** Own uncommitted rows of a table; an empty batch when there are none. */
   UncommittedRows ownRows(long tableId);
+
+  /**
+   * An index over the own rows of some tables. A source may keep it between statements, and then
+   * adds only the new rows.
+   *
+   * @param owner identifies the index
+   */
+  default <T extends OwnRowIndex> T indexOwnRows(
+      Object owner, Set<Long> tableIds, Class<T> type, Supplier<T> empty) {
+    T index = empty.get();
+    tableIds.forEach(tableId -> index.add(tableId, ownRows(tableId)));
+    return index;
+  }
+
+  /** Whether a row in an index from {@link #indexOwnRows} is neither deleted nor rolled back. */
+  default boolean stands(long tableId, long rowId) {
+    return true;
+  }
 }
