@@ -7,6 +7,7 @@ SqlNode GraphTable() :
     final List<SqlNode> patterns = new ArrayList<SqlNode>();
     SqlNode pattern;
     SqlNode where = null;
+    PathRows rows = null;
     final SqlNodeList columns;
 }
 {
@@ -18,12 +19,12 @@ SqlNode GraphTable() :
     ( <COMMA> pattern = GraphPath() { patterns.add(pattern); } )*
     [ LOOKAHEAD(1) KeepClause() ]
     [ where = Where() ]
-    [ LOOKAHEAD(1) RowsPerMatch() ]
+    [ LOOKAHEAD(1) rows = RowsPerMatch() ]
     columns = GraphColumns()
     <RPAREN>
     {
         return new GraphTable(s.end(this), graph, new SqlNodeList(patterns, SqlParserPos.sum(patterns)), where,
-            columns);
+            rows, columns);
     }
 }
 
@@ -41,19 +42,66 @@ void KeepClause() :
     UnusedExtension()
 }
 
-/** ONE ROW PER MATCH is what we do; ONE ROW PER VERTEX and PER STEP are not supported. */
-void RowsPerMatch() :
+/** ONE ROW PER {MATCH | VERTEX (v) | STEP (v1, e, v2)} [IN (paths)]; null for MATCH. */
+PathRows RowsPerMatch() :
 {
+    final Span s;
+    final int count;
+    final SqlNodeList variables;
+    SqlNodeList paths = null;
 }
 {
-    LOOKAHEAD(4)
-    <ONE> <ROW> <PER> <MATCH>
-|
-    <ONE> <ROW> <PER>
+    <ONE> { s = span(); } <ROW> <PER>
+    (
+        <MATCH> { return null; }
+    |
+        ( <VERTEX> | <NODE> ) { count = 1; }
+    |
+        LOOKAHEAD({ wordAhead("STEP") }) SimpleIdentifier() { count = 3; }
+    )
+    variables = ParenthesizedSimpleIdentifierList()
     {
-        throw ParseError.unsupported(getPos(), "only ONE ROW PER MATCH is supported",
-            "list the nodes of a path with VERTICES(p) and its edges with EDGES(p)");
+        if (variables.size() != count) {
+            throw ParseError.syntax(variables.getParserPosition(),
+                "ONE ROW PER VERTEX takes one variable, and ONE ROW PER STEP takes three",
+                "write VERTEX (v) or STEP (v1, e, v2)");
+        }
     }
+    [ <IN> paths = ParenthesizedSimpleIdentifierList() ]
+    { return new PathRows(s.end(this), variables, paths); }
+}
+
+/** element IS [NOT] {LABELED labels | SOURCE OF edge | DESTINATION OF edge | DIRECTED}. */
+void ElementTest(List<Object> list, ExprContext exprContext, Span s) :
+{
+    boolean negated = false;
+    final ElementPredicate.Test test;
+    SqlIdentifier edge = null;
+    LabelExpression labels = null;
+}
+{
+    LOOKAHEAD({ elementTestAhead() })
+    <IS> [ <NOT> { negated = true; } ]
+    (
+        LOOKAHEAD({ wordAhead("LABELED") })
+        SimpleIdentifier() labels = GraphLabelExpression() { test = ElementPredicate.Test.LABELED; }
+    |
+        <SOURCE> <OF> edge = SimpleIdentifier() { test = ElementPredicate.Test.SOURCE; }
+    |
+        <DESTINATION> <OF> edge = SimpleIdentifier() { test = ElementPredicate.Test.DESTINATION; }
+    |
+        SimpleIdentifier() { test = ElementPredicate.Test.DIRECTED; }
+    )
+    {
+        if (!(list.get(list.size() - 1) instanceof SqlIdentifier)) {
+            throw ParseError.syntax(getPos(), "this predicate needs a variable of a graph pattern",
+                "write a vertex or edge variable before IS");
+        }
+        final SqlNode element = (SqlNode) list.remove(list.size() - 1);
+        list.add(new ElementPredicate(Span.of(element).end(this), element, test, negated, edge, labels));
+    }
+|
+    UnusedExtension()
 }
 
 SqlNodeList GraphColumns() :

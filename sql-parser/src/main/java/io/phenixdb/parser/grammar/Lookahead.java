@@ -168,6 +168,15 @@ abstract class Lookahead extends SqlAbstractParserImpl implements GeneratedParse
     return kind(next) == NORMALIZED || kind(next + 1) == NORMALIZED;
   }
 
+  /** Whether a predicate on a vertex or an edge comes next, from its IS on. */
+  boolean elementTestAhead() {
+    return kind(1) == IS
+        && switch (getToken(kind(2) == NOT ? 3 : 2).image.toUpperCase(Locale.ROOT)) {
+          case "LABELED", "SOURCE", "DESTINATION", "DIRECTED" -> true;
+          default -> false;
+        };
+  }
+
   /** Whether an action of ALTER TABLE comes next that takes one name. */
   boolean namedActionAhead() {
     return switch ((getToken(1).image + " " + getToken(2).image).toUpperCase(Locale.ROOT)) {

@@ -12,12 +12,16 @@ import org.apache.calcite.sql.SqlWriter;
 import org.apache.calcite.sql.parser.SqlParserPos;
 import org.jspecify.annotations.Nullable;
 
-/** {@code GRAPH_TABLE (graph MATCH patterns [WHERE condition] COLUMNS (...))}, a factor of FROM. */
+/**
+ * {@code GRAPH_TABLE (graph MATCH patterns [WHERE condition] [ONE ROW PER ...] COLUMNS (...))}, a
+ * factor of FROM.
+ */
 public final class GraphTable extends SyntaxNode {
 
   private final SqlIdentifier graph;
   private final SqlNodeList patterns;
   private final @Nullable SqlNode where;
+  private final @Nullable PathRows rows;
   private final SqlNodeList columns;
 
   /** Creates the node. */
@@ -26,11 +30,13 @@ public final class GraphTable extends SyntaxNode {
       SqlIdentifier graph,
       SqlNodeList patterns,
       @Nullable SqlNode where,
+      @Nullable PathRows rows,
       SqlNodeList columns) {
     super(position);
     this.graph = graph;
     this.patterns = patterns;
     this.where = where;
+    this.rows = rows;
     this.columns = columns;
   }
 
@@ -47,6 +53,11 @@ public final class GraphTable extends SyntaxNode {
   /** Returns the condition over all patterns, or null. */
   public @Nullable SqlNode where() {
     return where;
+  }
+
+  /** Returns how a match becomes several rows, or null for one row. */
+  public @Nullable PathRows rows() {
+    return rows;
   }
 
   /** Returns expressions, with AS where they are named. */
@@ -66,13 +77,18 @@ public final class GraphTable extends SyntaxNode {
 
   @Override
   protected List<@Nullable SqlNode> children() {
-    return Arrays.asList(graph, patterns, where, columns);
+    return Arrays.asList(graph, patterns, where, rows, columns);
   }
 
   @Override
   protected SyntaxNode withChildren(SqlParserPos position, Children children) {
     return new GraphTable(
-        position, children.name(0), children.list(1), children.findNode(2), children.list(3));
+        position,
+        children.name(0),
+        children.list(1),
+        children.findNode(2),
+        children.find(3, PathRows.class),
+        children.list(4));
   }
 
   @Override
@@ -82,6 +98,9 @@ public final class GraphTable extends SyntaxNode {
     writer.keyword("MATCH");
     Texts.commaList(writer, patterns);
     Texts.clause(writer, "WHERE", where);
+    if (rows != null) {
+      Texts.write(writer, rows);
+    }
     Texts.listClause(writer, "COLUMNS", columns);
     writer.endFunCall(frame);
   }

@@ -5,14 +5,15 @@ package io.phenixdb.parser.graph;
  *
  * @param minimum at least 0
  * @param maximum at least {@code minimum}, or {@link #UNBOUNDED}
+ * @param written whether the text has one; the variables under it are then group variables
  */
-public record Quantifier(int minimum, int maximum) {
+public record Quantifier(int minimum, int maximum, boolean written) {
 
   /** No upper bound. */
   public static final int UNBOUNDED = Integer.MAX_VALUE;
 
   /** Exactly once, without a quantifier in the text. */
-  public static final Quantifier ONCE = new Quantifier(1, 1);
+  public static final Quantifier ONCE = new Quantifier(1, 1, false);
 
   /** Checks the bounds. */
   public Quantifier {
@@ -21,9 +22,14 @@ public record Quantifier(int minimum, int maximum) {
     }
   }
 
-  /** Returns whether the element stands exactly once. */
+  /** A quantifier that is written. */
+  public Quantifier(int minimum, int maximum) {
+    this(minimum, maximum, true);
+  }
+
+  /** Returns whether the element stands once, without a quantifier. */
   public boolean isOnce() {
-    return equals(ONCE);
+    return !written;
   }
 
   /** Returns whether there is no upper bound. */

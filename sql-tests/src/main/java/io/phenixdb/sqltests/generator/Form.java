@@ -93,7 +93,8 @@ record Form(Type result, String template, List<Type> operands) {
           of(BOOLEAN, "({} && {})", TEXTS, TEXTS),
           of(BOOLEAN, "({} @> {})", JSONB, JSONB),
           of(BOOLEAN, "({} && {})", RANGE, RANGE),
-          of(BOOLEAN, "({} @> {})", RANGE, INT),
+          // PostgreSQL folds an empty range that contains NULL to FALSE.
+          of(BOOLEAN, "({} @> COALESCE({}, 3))", RANGE, INT),
           of(BOOLEAN, "({} <<= {})", INET, INET));
 
   private static Form of(Type result, String template, Type... operands) {

@@ -89,6 +89,7 @@ record Patterns(Grammar grammar, Draw draw) {
     boolean cycle = draw.chance(35);
     boolean showsEdges = !cycle && draw.chance(60);
     String from = start;
+    String lastEdge = "";
     for (int i = 1; i <= length; i++) {
       boolean closes = cycle && i == length;
       String edge = draw.alias("e");
@@ -109,6 +110,7 @@ record Patterns(Grammar grammar, Draw draw) {
       }
       columns.addAll(showsEdges ? edges().columns(edge) : List.of());
       from = to;
+      lastEdge = edge;
     }
     List<Column> outputs =
         draw.some(
@@ -123,6 +125,10 @@ record Patterns(Grammar grammar, Draw draw) {
     boolean same = draw.chance(50);
     Sql identity = Sql.of("{}({}, {})", same ? "SAME" : "ALL_DIFFERENT", start, from);
     Sql equality = Sql.of("{}.id {} {}.id", start, same ? "=" : "<>", from);
+    if (draw.chance(50)) {
+      identity = Sql.of("{} IS {} OF {}", start, same ? "SOURCE" : "DESTINATION", lastEdge);
+      equality = Sql.of(refers(lastEdge, same ? "r0" : "r1", start));
+    }
     Sql last =
         !cycle && draw.chance(15) ? identity.meaning(equality) : condition(25, columns, scope);
     Sql own =
@@ -156,23 +162,15 @@ record Patterns(Grammar grammar, Draw draw) {
             ? grammar.conditions().link(vertices().columns("vx"), vertices().columns("vy"), false)
             : condition(25, ends, Scope.EMPTY);
     Sql arrow = Sql.of(hop.arrow(), Sql.of("ve{}", where(onEdge)));
-    // Any of several shortest paths may be chosen, so only their length is known.
-    boolean ordered = !selector.startsWith("ANY") && draw.chance(30);
-    Sql measure =
-        ordered
-            ? Sql.of("(array_agg(ve.id ORDER BY ve.id DESC) FILTER (WHERE ve.id <> 2))[1]")
-            : Sql.of("CAST(PATH_LENGTH(route) AS INT)");
-    Sql own =
+    Sql path =
         Sql.of(
-            "SELECT * FROM GRAPH_TABLE (net MATCH route = {} {} (va{}){}{}(vb{})"
-                + " COLUMNS (va.id AS c0, vb.id AS c1, {} AS c2))",
+            "route = {} {} (va{}){}{}(vb{})",
             selector,
             mode,
             where(start),
             onStep.equals(Sql.TRUE) ? arrow : Sql.of("((vx){}(vy) WHERE {})", arrow, onStep),
             "{" + least + "," + most + "}",
-            where(end),
-            measure);
+            where(end));
     Sql walks =
         Sql.of(
             "WITH RECURSIVE walk (s, d, n, es, vs) AS (SELECT va.id, va.id, 0, ARRAY[-99], ARRAY[va.id] FROM t0 AS va WHERE {}"
@@ -188,17 +186,56 @@ record Patterns(Grammar grammar, Draw draw) {
             mode.isEmpty()
                 ? ""
                 : mode.equals("TRAIL") ? " AND h.e <> ALL (w.es)" : " AND h.d <> ALL (w.vs)");
-    Sql plain =
+    Sql found =
         Sql.of(
-            "{} SELECT {}s AS c0, d AS c1, {} AS c2 FROM (SELECT w.s, w.d, w.n, w.es, min(w.n) OVER (PARTITION BY w.s, w.d) AS shortest"
-                + " FROM walk AS w JOIN t0 AS vb ON vb.id = w.d WHERE w.n >= {} AND {}) AS paths{}",
+            "({} SELECT * FROM (SELECT w.*, min(w.n) OVER (PARTITION BY w.s, w.d) AS shortest"
+                + " FROM walk AS w JOIN t0 AS vb ON vb.id = w.d WHERE w.n >= {} AND {}) AS paths{}) AS found",
             walks,
-            selector.startsWith("ANY") ? "DISTINCT " : "",
-            ordered ? "(SELECT max(id) FROM unnest(es) AS u (id) WHERE id NOT IN (2, -99))" : "n",
             least,
             end,
             selector.isEmpty() ? "" : " WHERE n = shortest");
-    return new Relation(own.meaning(plain), List.of(Type.INT, Type.INT, Type.INT));
+    Output output = output(selector.startsWith("ANY"));
+    Sql own = Sql.of("SELECT * FROM GRAPH_TABLE (net MATCH {} {})", path, output.clauses());
+    return new Relation(
+        own.meaning(Sql.of(output.query(), found)), List.of(Type.INT, Type.INT, Type.INT));
+  }
+
+  /**
+   * Three integer columns of paths.
+   *
+   * @param clauses from ONE ROW PER or COLUMNS on
+   * @param query the same over walks with the ends s and d, the length n, and the arrays vs and es;
+   *     es begins with -99
+   */
+  private record Output(String clauses, String query) {}
+
+  /** Any of several shortest paths may be chosen, so only their ends and length are known. */
+  private Output output(boolean anyPath) {
+    String ends = "COLUMNS (va.id AS c0, vb.id AS c1, %s AS c2)";
+    String plain = "SELECT s AS c0, d AS c1, %s AS c2 FROM {}";
+    return switch (anyPath ? 0 : draw.number(0, 9)) {
+      case 1, 2 ->
+          new Output(
+              ends.formatted("(array_agg(ve.id ORDER BY ve.id DESC) FILTER (WHERE ve.id <> 2))[1]"),
+              plain.formatted(
+                  "(SELECT max(id) FROM unnest(es) AS u (id) WHERE id NOT IN (2, -99))"));
+      case 3 ->
+          new Output(
+              ends.formatted("CAST(route #>> '{vertices,1,properties,id}' AS INT)"),
+              plain.formatted("vs[2]"));
+      case 4 ->
+          new Output(
+              "ONE ROW PER VERTEX (vi) COLUMNS (va.id AS c0, vi.id AS c1, CAST(ELEMENT_NUMBER(vi) AS INT) AS c2)",
+              "SELECT s AS c0, u.v AS c1, CAST(2 * u.i - 1 AS INT) AS c2 FROM {}, unnest(vs) WITH ORDINALITY AS u (v, i)");
+      case 5 ->
+          new Output(
+              "ONE ROW PER STEP (vi, ei, vj) COLUMNS (vi.id AS c0, ei.id AS c1, vj.id AS c2)",
+              "SELECT vs[i] AS c0, es[i + 1] AS c1, vs[i + 1] AS c2 FROM {}, generate_series(1, GREATEST(n, 1)) AS g (i)");
+      default ->
+          new Output(
+              ends.formatted("CAST(PATH_LENGTH(route) AS INT)"),
+              plain.formatted("n").replace("SELECT", anyPath ? "SELECT DISTINCT" : "SELECT"));
+    };
   }
 
   private Relation degrees() {

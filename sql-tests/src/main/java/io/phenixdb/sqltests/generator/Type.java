@@ -103,6 +103,10 @@ enum Type {
   /** A constant of exactly this type. */
   Sql literal(Draw draw) {
     String value = draw.of(draw.of(distinctValues()));
+    if (this == INTERVAL && !draw.isPostgresDialect()) {
+      // A plain constant would be an INTERVAL DAY TO SECOND.
+      return cast(TEXT.literal(value));
+    }
     // In the standard dialect they would count beside a CHAR, unlike in PostgreSQL.
     boolean withoutBlanks = this == VARCHAR && !draw.isPostgresDialect();
     return literal(withoutBlanks ? value.stripTrailing() : value);

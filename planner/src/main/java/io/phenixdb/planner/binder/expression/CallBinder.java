@@ -1,6 +1,7 @@
 package io.phenixdb.planner.binder.expression;
 
 import io.phenixdb.parser.expression.Variadic;
+import io.phenixdb.parser.graph.ElementPredicate;
 import io.phenixdb.parser.type.TypeNames;
 import io.phenixdb.planner.binder.scope.Scope;
 import io.phenixdb.planner.binder.value.Call;
@@ -64,6 +65,13 @@ final class CallBinder {
   }
 
   RexNode bind(SqlCall call, Scope scope) {
+    if (call instanceof ElementPredicate predicate) {
+      throw StatementErrors.at(
+          call,
+          SqlState.UNDEFINED_COLUMN,
+          "%s needs a variable of a graph pattern; %s is none"
+              .formatted(predicate.title(), predicate.element()));
+    }
     if (AggregateSyntax.isClause(call) || binder.userFunctions().isAggregate(call)) {
       return aggregate(call, scope);
     }

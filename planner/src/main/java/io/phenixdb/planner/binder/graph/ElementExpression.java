@@ -77,7 +77,7 @@ record ElementExpression(
    */
   Expression inTable(int table, List<Integer> columns) {
     return ColumnPositions.replaced(
-        expression, column -> inTable(values.get(column.index()), table, columns));
+        expression, column -> inTable(context, values.get(column.index()), table, columns));
   }
 
   /** The expression for each table that its element can be of. */
@@ -85,10 +85,11 @@ record ElementExpression(
     return steps(element, this::inTable);
   }
 
-  /** One of its values for each table that the value's element can be of. */
-  List<Step> inTables(PatternValue value) {
+  /** A value for each table that its element can be of. */
+  static List<Step> inTables(PatternContext context, PatternValue value) {
     return steps(
-        requireNonNull(value.element()), (table, columns) -> inTable(value, table, columns));
+        requireNonNull(value.element()),
+        (table, columns) -> inTable(context, value, table, columns));
   }
 
   private static List<Step> steps(
@@ -102,17 +103,16 @@ record ElementExpression(
     return steps;
   }
 
-  private Expression inTable(PatternValue value, int position, List<Integer> columns) {
+  private static Expression inTable(
+      PatternContext context, PatternValue value, int position, List<Integer> columns) {
     ElementVariable element = requireNonNull(value.element());
     TableDefinition table = context.tables().table(element.kind, position);
-    Expression planned =
-        context.planning().expression(value.syntax().apply(position), table, element.name);
+    Expression planned = context.planning().expression(value.in(position), table, element.name);
     if (!planned.type().equals(value.type())) {
       planned =
           context
               .planning()
-              .expression(
-                  Trees.cast(value.syntax().apply(position), value.type()), table, element.name);
+              .expression(Trees.cast(value.in(position), value.type()), table, element.name);
     }
     return overColumns(planned, table, columns);
   }

@@ -1,6 +1,8 @@
 package io.phenixdb.planner.binder.graph;
 
+import io.phenixdb.planner.plan.physical.PathOutput;
 import io.phenixdb.planner.rewrite.graph.ElementKind;
+import io.phenixdb.planner.rewrite.graph.ElementTables;
 import java.util.ArrayList;
 import java.util.List;
 import org.apache.calcite.sql.SqlNode;
@@ -32,6 +34,9 @@ final class ElementVariable {
   /** Whether an expression reads this member of a path, which is then joined behind it. */
   boolean demanded;
 
+  /** The place in each step of a path that it stands for; null unless it is an iterator. */
+  PathOutput.@Nullable Place iterates;
+
   ElementVariable(String name, ElementKind kind, boolean group, List<Integer> labelled) {
     this.name = name;
     this.kind = kind;
@@ -42,6 +47,21 @@ final class ElementVariable {
 
   /** Whether it is one row of its own in FROM from the start. */
   boolean isJoined() {
-    return !group && member == null;
+    return !group && member == null && iterates == null;
+  }
+
+  /** Whether it may have no element: a path without edges has a step with only a first vertex. */
+  boolean isOptional() {
+    return iterates != null && iterates != PathOutput.Place.BEFORE;
+  }
+
+  /** A variable that stands for the element at a place of each step of a path. */
+  static ElementVariable iterator(
+      String name, PathOutput.Place place, GraphPattern.PathVariable path, ElementTables tables) {
+    ElementKind kind = place == PathOutput.Place.EDGE ? ElementKind.EDGE : ElementKind.VERTEX;
+    ElementVariable variable = new ElementVariable(name, kind, false, tables.all(kind));
+    variable.tables = kind == ElementKind.EDGE ? path.edgeTables() : path.vertexTables(tables);
+    variable.iterates = place;
+    return variable;
   }
 }

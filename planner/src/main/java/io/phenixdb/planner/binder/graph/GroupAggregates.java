@@ -15,7 +15,6 @@ import io.phenixdb.planner.syntax.SelectBuilder;
 import io.phenixdb.planner.syntax.Trees;
 import io.phenixdb.planner.syntax.error.StatementErrors;
 import io.phenixdb.storage.column.type.DataType;
-import io.phenixdb.storage.error.SqlState;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -63,7 +62,7 @@ record GroupAggregates(PatternContext context, PatternScope match) {
         : overArrays(call, groups.getFirst(), scope);
   }
 
-  private static boolean isAggregate(SqlCall call) {
+  static boolean isAggregate(SqlCall call) {
     return call.isA(Set.of(SqlKind.FILTER, SqlKind.WITHIN_GROUP))
         ? isAggregate(call.operand(0))
         : AggregateSyntax.isAggregate(call);
@@ -112,8 +111,11 @@ record GroupAggregates(PatternContext context, PatternScope match) {
         call.getFunctionQuantifier() instanceof SqlLiteral quantifier
             && quantifier.getValueAs(SqlSelectKeyword.class) == SqlSelectKeyword.DISTINCT;
     SqlNode argument = call.operand(0);
-    if (argument instanceof SqlIdentifier variable && variable.isSimple()) {
-      return count(variable, group, function == AggregateFunction.COUNT && !distinct);
+    if (argument instanceof SqlIdentifier variable
+        && variable.isSimple()
+        && function == AggregateFunction.COUNT
+        && !distinct) {
+      return count(group);
     }
     PatternScope each = PatternScope.ofEach(context, group, argument);
     RexNode bound =
@@ -132,14 +134,7 @@ record GroupAggregates(PatternContext context, PatternScope match) {
         : null;
   }
 
-  private RexNode count(SqlIdentifier variable, ElementVariable group, boolean isPlainCount) {
-    if (!isPlainCount) {
-      throw StatementErrors.at(
-          variable,
-          SqlState.GROUPING_ERROR,
-          "variable " + variable + " is no value",
-          "name a property, as in SUM(e.weight)");
-    }
+  private RexNode count(ElementVariable group) {
     PatternLink link = link(group);
     return requireNonNull(link.path()).shape() == null
         ? match.values().length(link)
@@ -167,7 +162,7 @@ record GroupAggregates(PatternContext context, PatternScope match) {
         throw StatementErrors.unsupported(
             place, "this aggregate cannot read the arrays of a path's elements", null);
       }
-      List<Step> steps = ElementExpression.of(context, value.reference(), each).inTables(value);
+      List<Step> steps = ElementExpression.inTables(context, value);
       arrays.add(
           output(
               group,

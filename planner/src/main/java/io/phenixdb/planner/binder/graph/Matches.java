@@ -16,12 +16,9 @@ import io.phenixdb.planner.syntax.error.StatementErrors;
 import io.phenixdb.storage.error.SqlState;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.stream.IntStream;
 import org.apache.calcite.rex.RexInputRef;
-import org.apache.calcite.rex.RexNode;
 import org.apache.calcite.sql.SqlNode;
 import org.apache.calcite.sql.SqlUtil;
-import org.apache.calcite.sql.type.SqlTypeUtil;
 
 /**
  * The matches of a pattern: one join for each way to bind its variables to tables and directions.
@@ -48,23 +45,7 @@ record Matches(PatternContext context, GraphTable written) {
           : algebra.withoutRows(columns);
     }
     Relation rows = algebra.relation(joins(bindings, values).rel());
-    if (columns.isEmpty()) {
-      return rows;
-    }
-    List<RexNode> converted =
-        IntStream.range(0, columns.size())
-            .mapToObj(i -> inTypeOf(columns.get(i), rows.column(i)))
-            .toList();
-    return new Relation(
-        converted.equals(rows.columns()) ? rows.rel() : algebra.project(rows, converted, null),
-        columns.stream().map(RexInputRef::getIndex).toList());
-  }
-
-  /** The tables of the bindings may be fewer than those that gave a value its type. */
-  private RexNode inTypeOf(RexNode declared, RexNode value) {
-    return SqlTypeUtil.equalSansNullability(declared.getType(), value.getType())
-        ? value
-        : context.binder().coercion().convert(value, declared.getType());
+    return columns.isEmpty() ? rows : context.asColumns(rows, columns);
   }
 
   private BoundQuery joins(List<Binding> bindings, List<PatternValue> values) {
@@ -85,10 +66,7 @@ record Matches(PatternContext context, GraphTable written) {
     List<SqlNode> items = new ArrayList<>();
     for (PatternValue value : values) {
       SqlNode item =
-          value
-              .syntax()
-              .apply(
-                  value.element() instanceof ElementVariable element ? binding.table(element) : 0);
+          value.in(value.element() instanceof ElementVariable element ? binding.table(element) : 0);
       items.add(SqlUtil.isNullLiteral(item, false) ? Trees.nullOf(value.type()) : item);
     }
     JoinBlock join = new JoinBlock(context, binding, steps, written.getParserPosition());

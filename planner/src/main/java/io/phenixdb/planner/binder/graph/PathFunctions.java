@@ -1,9 +1,11 @@
 package io.phenixdb.planner.binder.graph;
 
+import io.phenixdb.planner.binder.expression.ExpressionBinder;
 import io.phenixdb.planner.binder.graph.GraphPattern.PathVariable;
 import io.phenixdb.planner.binder.value.CommonTypes;
 import io.phenixdb.planner.catalog.builtin.ArithmeticOperator;
 import io.phenixdb.planner.plan.physical.PathOutput;
+import io.phenixdb.planner.plan.physical.PathOutput.Place;
 import io.phenixdb.planner.rewrite.graph.ElementKeys;
 import io.phenixdb.planner.rewrite.graph.ElementKind;
 import io.phenixdb.planner.syntax.Trees;
@@ -12,13 +14,11 @@ import io.phenixdb.storage.column.type.DataType;
 import io.phenixdb.storage.error.SqlState;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Set;
-import java.util.TreeSet;
 import org.apache.calcite.rex.RexNode;
-import org.apache.calcite.sql.SqlCall;
+import org.apache.calcite.sql.SqlNode;
 
-/** Binds one call of a function of a path, which may have single edges and quantified parts. */
-record PathFunctions(PatternContext context, PatternScope variables, SqlCall call) {
+/** Binds a function or the value of a path, which may have single edges and quantified parts. */
+record PathFunctions(PatternContext context, PatternScope variables, SqlNode call) {
 
   RexNode length(PathVariable path) {
     List<PatternLink> searched = path.links().stream().filter(link -> link.path() != null).toList();
@@ -59,15 +59,9 @@ record PathFunctions(PatternContext context, PatternScope variables, SqlCall cal
   }
 
   RexNode vertices(PathVariable path) {
-    Set<Integer> tables = new TreeSet<>();
-    path.vertices().forEach(vertex -> tables.addAll(vertex.tables));
-    for (PatternLink link : path.links()) {
-      for (int table : link.path() == null ? List.<Integer>of() : link.edge().tables) {
-        tables.add(context.tables().edge(table).sourceVertexTable());
-        tables.add(context.tables().edge(table).destinationVertexTable());
-      }
-    }
-    DataType type = new ElementKeys(context.tables()).commonType(ElementKind.VERTEX, tables);
+    DataType type =
+        new ElementKeys(context.tables())
+            .commonType(ElementKind.VERTEX, path.vertexTables(context.tables()));
     if (isFixed(path)) {
       return keys(path.vertices(), type);
     }
@@ -92,9 +86,8 @@ record PathFunctions(PatternContext context, PatternScope variables, SqlCall cal
       throw StatementErrors.unsupported(
           call, "EDGES of a path without edges is not supported", null);
     }
-    Set<Integer> tables = new TreeSet<>();
-    path.edges().forEach(edge -> tables.addAll(edge.tables));
-    DataType type = new ElementKeys(context.tables()).commonType(ElementKind.EDGE, tables);
+    DataType type =
+        new ElementKeys(context.tables()).commonType(ElementKind.EDGE, path.edgeTables());
     return isFixed(path)
         ? keys(path.edges(), type)
         : concatenated(
@@ -106,6 +99,25 @@ record PathFunctions(PatternContext context, PatternScope variables, SqlCall cal
                             .values()
                             .ofPath(link, new PathOutput.Edges(DataType.array(type))))
                 .toList());
+  }
+
+  /** A JSONB object with the arrays {@code vertices} and {@code edges}. */
+  RexNode json(PathVariable path) {
+    PathArrays arrays = new PathArrays(context, variables, path, call);
+    ExpressionBinder binder = context.binder();
+    RexNode edges = binder.call("TO_JSONB", call, arrays.steps(json(path, Place.EDGE), Place.EDGE));
+    return binder.call(
+        "JSONB_BUILD_OBJECT",
+        call,
+        binder.make().text("vertices"),
+        arrays.vertices(json(path, Place.BEFORE)),
+        binder.make().text("edges"),
+        binder.make().coalesce(List.of(edges, binder.call("JSONB_BUILD_ARRAY", call))));
+  }
+
+  private PatternValue json(PathVariable path, Place place) {
+    return new PatternValues(context)
+        .json(ElementVariable.iterator("$each", place, path, context.tables()), call);
   }
 
   private static boolean isFixed(PathVariable path) {

@@ -103,10 +103,19 @@ public final class PatternBinder {
         conditions().stream()
             .map(condition -> binder.condition(condition, scope, "WHERE"))
             .toList();
-    Relation matches = new Matches(context, written).with(match.values().all());
-    return conditions.isEmpty()
-        ? matches
-        : binder.algebra().filter(matches, binder.make().and(conditions));
+    if (match.values().includeRowValue(binder.algebra().columnsOf(conditions))) {
+      throw StatementErrors.at(
+          written,
+          SqlState.INVALID_COLUMN_REFERENCE,
+          "MATCHNUM and the variables of ONE ROW PER can be read only in COLUMNS",
+          "filter the rows of GRAPH_TABLE instead");
+    }
+    MatchRows rows = new MatchRows(context, match, written);
+    Relation matches = new Matches(context, written).with(rows.ofMatches());
+    return rows.of(
+        conditions.isEmpty()
+            ? matches
+            : binder.algebra().filter(matches, binder.make().and(conditions)));
   }
 
   /** A column is named after its property or its function. */

@@ -7,6 +7,7 @@ import io.phenixdb.parser.graph.NodePattern;
 import io.phenixdb.parser.graph.PathGroup;
 import io.phenixdb.parser.graph.PathPattern;
 import io.phenixdb.parser.graph.PathPrefix;
+import io.phenixdb.parser.graph.PathRows;
 import io.phenixdb.parser.graph.Quantifier;
 import io.phenixdb.planner.binder.graph.GraphPattern.PathVariable;
 import io.phenixdb.planner.binder.graph.PatternLink.PathSearching;
@@ -49,9 +50,8 @@ final class PatternReader {
   }
 
   GraphPattern read(GraphTable graphTable) {
-    for (PathPattern pattern : graphTable.pathPatterns()) {
-      readPath(pattern);
-    }
+    List<PathVariable> written =
+        SingleRepetitions.paths(graphTable).stream().map(this::readPath).toList();
     for (String path : paths.keySet()) {
       if (elements.containsKey(path)) {
         throw StatementErrors.at(
@@ -60,12 +60,14 @@ final class PatternReader {
             "variable " + path + " names both a path and an element");
       }
     }
-    GraphPattern pattern = new GraphPattern(elements, links, paths);
+    GraphPattern pattern = new GraphPattern(elements, links, paths, null);
     TablePruning.prune(pattern, tables);
-    return pattern;
+    return graphTable.rows() instanceof PathRows rows
+        ? new Iterators(pattern, tables).declare(rows, written)
+        : pattern;
   }
 
-  private void readPath(PathPattern pattern) {
+  private PathVariable readPath(PathPattern pattern) {
     WrittenPath written = WrittenPath.of(pattern);
     List<SqlNode> nodes = written.nodes();
     PathPrefix prefix = written.prefix();
@@ -106,7 +108,9 @@ final class PatternReader {
       }
     }
     List<ElementVariable> edges = own.stream().map(PatternLink::edge).toList();
-    written.names().forEach(name -> name(name, new PathVariable(vertices, edges, own)));
+    PathVariable path = new PathVariable(vertices, edges, own);
+    written.names().forEach(name -> name(name, path));
+    return path;
   }
 
   /** Notes the name of a path or of a part of one. */

@@ -1,5 +1,8 @@
 package io.phenixdb.planner.binder.graph;
 
+import static java.util.Objects.requireNonNull;
+
+import io.phenixdb.planner.binder.graph.GraphPattern.PathVariable;
 import io.phenixdb.planner.binder.scope.Clause;
 import io.phenixdb.planner.binder.scope.Column;
 import io.phenixdb.planner.binder.scope.Namespace;
@@ -115,20 +118,28 @@ final class PatternScope implements Scope.Variables {
     return inSight == null;
   }
 
+  /** The path that an expression here reads. Raises an error if it may not. */
+  PathVariable path(SqlIdentifier name) {
+    if (!seesWholeMatches()) {
+      throw StatementErrors.unsupported(
+          name,
+          "path variable " + name + " cannot be read inside a path",
+          "write the condition in the WHERE after the pattern");
+    }
+    return requireNonNull(context.pattern().paths().get(name.getSimple())).requireSingle(name);
+  }
+
   @Override
   public boolean definesAny(ImmutableBitSet ids) {
-    return values.all().stream().anyMatch(value -> ids.get(value.reference().getIndex()));
+    return values.defineAny(ids);
   }
 
   @Override
   public @Nullable RexNode find(SqlIdentifier name, @Nullable Column column) {
     if (name.isSimple() && sources.containsKey(name.getSimple())) {
-      throw StatementErrors.at(
-          name,
-          SqlState.UNDEFINED_COLUMN,
-          "variable " + name + " is no value",
-          "name a property, as in %s.name, or use %<s.*, VERTEX_ID, EDGE_ID or PATH_LENGTH"
-              .formatted(name));
+      return context.pattern().element(name.getSimple()) instanceof ElementVariable element
+          ? values.json(readable(element, name), name).reference()
+          : new PathFunctions(context, this, name).json(path(name));
     }
     if (name.isSimple()
         && context.tables().isProperty(name.getSimple())

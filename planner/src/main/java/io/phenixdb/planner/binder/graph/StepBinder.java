@@ -157,7 +157,9 @@ final class StepBinder {
         condition.values().stream()
             .map(value ->
                 new PathAutomaton.ElementValue(
-                    elements.indexOf(value.element()), condition.inTables(value), value.type()))
+                    elements.indexOf(value.element()),
+                    ElementExpression.inTables(context, value),
+                    value.type()))
             .toList(),
         condition.given().stream().map(given::indexOf).toList(),
         condition.expression());

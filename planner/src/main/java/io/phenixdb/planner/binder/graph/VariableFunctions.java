@@ -1,8 +1,12 @@
 package io.phenixdb.planner.binder.graph;
 
+import static java.util.Objects.requireNonNull;
+
+import io.phenixdb.parser.graph.ElementPredicate;
 import io.phenixdb.planner.binder.graph.GraphPattern.PathVariable;
 import io.phenixdb.planner.binder.scope.Scope;
 import io.phenixdb.planner.binder.value.Expressions;
+import io.phenixdb.planner.catalog.builtin.ArithmeticOperator;
 import io.phenixdb.planner.rewrite.graph.ElementKeys;
 import io.phenixdb.planner.rewrite.graph.ElementKind;
 import io.phenixdb.planner.rewrite.graph.Names;
@@ -14,7 +18,6 @@ import java.util.Locale;
 import org.apache.calcite.rex.RexNode;
 import org.apache.calcite.sql.SqlCall;
 import org.apache.calcite.sql.SqlIdentifier;
-import org.apache.calcite.sql.SqlKind;
 import org.apache.calcite.sql.SqlNode;
 import org.jspecify.annotations.Nullable;
 
@@ -23,11 +26,19 @@ record VariableFunctions(PatternContext context, PatternScope variables) {
 
   /** The value of a call, or null if it is no such function. */
   @Nullable RexNode bind(SqlCall call, Scope scope) {
-    if (call.operandCount() == 0
-        || !(call.operand(0) instanceof SqlIdentifier first)
+    if (call.operandCount() == 0) {
+      return name(call).equals("MATCHNUM") && variables.seesWholeMatches()
+          ? variables.values().counter(PatternValues.Counter.MATCH)
+          : null;
+    }
+    if (!(call.operand(0) instanceof SqlIdentifier first)
         || !first.isSimple()
         || !variables.declares(first.getSimple(), first, scope)) {
       return null;
+    }
+    if (call instanceof ElementPredicate predicate) {
+      RexNode holds = holds(predicate);
+      return predicate.negated() ? context.binder().make().not(holds) : holds;
     }
     PathFunctions paths = new PathFunctions(context, variables, call);
     return switch (name(call)) {
@@ -39,6 +50,7 @@ record VariableFunctions(PatternContext context, PatternScope variables) {
       case "EDGE_EQUAL" -> compared(call, ElementKind.EDGE, true);
       case "ALL_DIFFERENT" -> compared(call, null, false);
       case "PROPERTY_EXISTS" -> propertyExists(call);
+      case "ELEMENT_NUMBER" -> elementNumber(call);
       case "PATH_LENGTH" -> paths.length(path(call));
       case "TOTAL_COST" -> paths.cost(path(call));
       case "VERTICES" -> paths.vertices(path(call));
@@ -68,7 +80,7 @@ record VariableFunctions(PatternContext context, PatternScope variables) {
         .of(
             edge,
             "probability",
-            table -> names.probability(context.tables().graph(), table, edge.name),
+            (alias, table) -> names.probability(context.tables().graph(), table, alias),
             call);
   }
 
@@ -84,39 +96,55 @@ record VariableFunctions(PatternContext context, PatternScope variables) {
     List<RexNode> conditions = new ArrayList<>();
     for (int i = 0; i < (same ? 1 : elements.size()); i++) {
       for (ElementVariable other : elements.subList(i + 1, elements.size())) {
-        RexNode equal = areSame(elements.get(i), other, call);
+        RexNode equal = predicates(call).areSame(elements.get(i), other);
         conditions.add(same ? equal : make.not(equal));
       }
     }
     return make.and(conditions);
   }
 
-  /** An element is identified by its table and its key. */
-  private RexNode areSame(ElementVariable one, ElementVariable other, SqlCall place) {
-    Expressions make = context.binder().make();
-    List<Integer> common = one.tables.stream().filter(other.tables::contains).toList();
-    if (one.kind != other.kind || common.isEmpty()) {
-      return make.truth(false);
-    }
-    List<RexNode> cases = new ArrayList<>();
-    for (int table : common) {
-      List<RexNode> equal =
-          new ArrayList<>(
-              List.of(isOf(one, List.of(table), place), isOf(other, List.of(table), place)));
-      for (int i = 0; i < Math.max(1, context.tables().key(one.kind, table).size()); i++) {
-        equal.add(
-            context
-                .binder()
-                .comparisons()
-                .compare(
-                    SqlKind.EQUALS,
-                    variables.values().keyColumn(one, table, i, place),
-                    variables.values().keyColumn(other, table, i, place),
-                    place));
+  private ElementPredicates predicates(SqlCall call) {
+    return new ElementPredicates(context, variables.values(), call);
+  }
+
+  private RexNode holds(ElementPredicate call) {
+    ElementPredicates predicates = predicates(call);
+    return switch (call.test()) {
+      case LABELED -> {
+        ElementVariable element = element(call, call.element(), null);
+        yield predicates.isOf(element, context.tables().matching(element.kind, call.labels()));
       }
-      cases.add(make.and(equal));
+      case SOURCE, DESTINATION ->
+          predicates.isEnd(
+              element(call, call.element(), ElementKind.VERTEX),
+              element(call, requireNonNull(call.edge()), ElementKind.EDGE),
+              call.test() == ElementPredicate.Test.SOURCE);
+      case DIRECTED ->
+          predicates.ifPresent(
+              element(call, call.element(), ElementKind.EDGE), context.binder().make().truth(true));
+    };
+  }
+
+  /** Vertices have the odd numbers of a path, and edges the even ones. */
+  private RexNode elementNumber(SqlCall call) {
+    requireOperands(call, call.operandCount() == 1, "one variable");
+    ElementVariable element = element(call, call.operand(0), null);
+    if (element.iterates == null) {
+      throw undefined(call, call.operand(0), "ONE ROW PER");
     }
-    return make.or(cases);
+    int offset =
+        switch (element.iterates) {
+          case BEFORE -> -1;
+          case EDGE -> 0;
+          case AFTER -> 1;
+        };
+    Expressions make = context.binder().make();
+    RexNode row = variables.values().counter(PatternValues.Counter.ROW);
+    RexNode twice = make.call(ArithmeticOperator.ADD, row.getType(), List.of(row, row));
+    RexNode shift = context.inType(make.integer(offset), row.getType());
+    return predicates(call)
+        .ifPresent(
+            element, make.call(ArithmeticOperator.ADD, row.getType(), List.of(twice, shift)));
   }
 
   private RexNode propertyExists(SqlCall call) {
@@ -128,29 +156,12 @@ record VariableFunctions(PatternContext context, PatternScope variables) {
         "a variable and the name of a property");
     ElementVariable element = element(call, call.operand(0), null);
     String property = call.<SqlIdentifier>operand(1).getSimple();
-    return isOf(
-        element,
-        element.tables.stream()
-            .filter(table -> context.tables().property(element.kind, table, property) != null)
-            .toList(),
-        call);
-  }
-
-  /** Whether an element is of one of some tables. */
-  private RexNode isOf(ElementVariable element, List<Integer> tables, SqlNode place) {
-    Expressions make = context.binder().make();
-    if (tables.isEmpty() || tables.containsAll(element.tables)) {
-      return make.truth(!tables.isEmpty());
-    }
-    RexNode own = variables.values().table(element, place);
-    return make.or(
-        tables.stream()
-            .map(table ->
-                context
-                    .binder()
-                    .comparisons()
-                    .compare(SqlKind.EQUALS, own, make.integer(table), place))
-            .toList());
+    return predicates(call)
+        .isOf(
+            element,
+            element.tables.stream()
+                .filter(table -> context.tables().property(element.kind, table, property) != null)
+                .toList());
   }
 
   /** The element that an argument names, which must be of a kind unless that is null. */
@@ -167,24 +178,10 @@ record VariableFunctions(PatternContext context, PatternScope variables) {
   private PathVariable path(SqlCall call) {
     requireOperands(call, call.operandCount() == 1, "one variable");
     SqlIdentifier argument = call.operand(0);
-    PathVariable path = context.pattern().paths().get(argument.getSimple());
-    if (path == null) {
+    if (!context.pattern().paths().containsKey(argument.getSimple())) {
       throw undefined(call, argument, "path");
     }
-    if (!variables.seesWholeMatches()) {
-      throw StatementErrors.unsupported(
-          call,
-          name(call) + " is not supported inside a path",
-          "write it in the WHERE after the pattern");
-    }
-    if (path.vertices().getFirst().group) {
-      throw StatementErrors.at(
-          call,
-          SqlState.GROUPING_ERROR,
-          "variable " + argument.getSimple() + " refers to all repetitions of a part",
-          "aggregate its elements, as in COUNT(e), or name the whole path");
-    }
-    return path;
+    return variables.path(argument);
   }
 
   private static void requireOperands(SqlCall call, boolean fit, String wanted) {

@@ -240,6 +240,7 @@ public final class HitContext {
             name(graph.name()),
             SqlNodeList.of(path(label)),
             null,
+            null,
             list(shown));
     return select(columns("g", innerKeys))
         .items(List.of(name("h", "score"), name("g", "steps")))

@@ -68,6 +68,7 @@ public class TableNameShuttle extends SqlShuttle {
                 renaming.apply(inner.graph()),
                 inner.patterns(),
                 inner.where(),
+                inner.rows(),
                 inner.columns());
       }
       default -> super.visit(call);

@@ -7,6 +7,7 @@ import io.phenixdb.storage.column.type.DataType;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
+import java.util.stream.Stream;
 import org.apache.calcite.sql.SqlNode;
 
 /**
@@ -37,11 +38,16 @@ public record ElementKeys(ElementTables tables) {
     if (parts.isEmpty()) {
       parts.add(names.name(alias, HiddenColumns.ROW_ID));
     }
-    if (ElementIdentifier.isPlainKey(table(kind, position), parts.size())) {
-      return parts.getFirst();
-    }
-    parts.addFirst(Trees.text(table(kind, position)));
-    return Trees.call("$ELEMENT_ID", parts);
+    return identifier(kind, position, parts);
+  }
+
+  /** The identifier of the element of a table that has a key. */
+  public SqlNode identifier(ElementKind kind, int position, List<SqlNode> key) {
+    String table = table(kind, position);
+    return ElementIdentifier.isPlainKey(table, key.size())
+        ? key.getFirst()
+        : Trees.call(
+            "$ELEMENT_ID", Stream.concat(Stream.of(Trees.text(table)), key.stream()).toList());
   }
 
   /** The type of the identifiers of one table. An edge without a key has its row id as key. */

@@ -70,7 +70,13 @@ public final class ElementTables {
     return kind == ElementKind.VERTEX ? vertex(position).keyColumns() : edge(position).keyColumns();
   }
 
-  private List<Label> labels(ElementKind kind, int position) {
+  /** The name of an element table in the graph. */
+  public String alias(ElementKind kind, int position) {
+    return kind == ElementKind.VERTEX ? vertex(position).alias() : edge(position).alias();
+  }
+
+  /** The labels of an element table. */
+  public List<Label> labels(ElementKind kind, int position) {
     return kind == ElementKind.VERTEX ? vertex(position).labels() : edge(position).labels();
   }
 

@@ -275,7 +275,12 @@ public final class EntityStatements {
     SqlNode elsewhere = Trees.not(equal(Trees.columns("a", key), Trees.columns("b", key)));
     GraphTable search =
         new GraphTable(
-            ZERO, statement.target(), Trees.list(List.of(path)), elsewhere, Trees.list(columns));
+            ZERO,
+            statement.target(),
+            Trees.list(List.of(path)),
+            elsewhere,
+            null,
+            Trees.list(columns));
     return ordered(
         select(Trees.star()).from(search, "paths").build(),
         Stream.concat(Stream.of(likeliestFirst(), name("hops")), Trees.names(key).stream())

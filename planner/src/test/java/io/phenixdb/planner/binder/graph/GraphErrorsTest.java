@@ -39,7 +39,7 @@ final class GraphErrorsTest {
         "42704 | (a)-[e IS ^hates]->(b) COLUMNS (a.name)",
         "42703 | (a IS person) COLUMNS (^a.code)",
         "42703 | (a IS person) COLUMNS (a.id, ^name)",
-        "42703 | (a IS person) WHERE ^a COLUMNS (a.id)",
+        "42804 | (a IS person) WHERE ^a COLUMNS (a.id)",
         "42703 | (a IS person) COLUMNS (VERTEX_ID(^b))",
         "42601 | (a)^-[e IS knows]->*(b) COLUMNS (a.id)",
         "42601 | (a)^-[a IS knows]->(b) COLUMNS (a.id)",
@@ -54,7 +54,7 @@ final class GraphErrorsTest {
         "42803 | (a) ((x)-[IS knows]->(y)){1,2} (m) ((z)-[f]->() WHERE ^f.since > x.id){2} (b)"
             + " COLUMNS (a.id)",
         "42804 | ANY (a) ((x)-[IS knows]->(y) WHERE ^x.id + y.id){1,2} (b) COLUMNS (a.id)",
-        "42803 | ANY (a) (q = (x)-[IS knows]->(y))+ (b) COLUMNS (^PATH_LENGTH(q) AS n)",
+        "42803 | ANY (a) (q = (x)-[IS knows]->(y))+ (b) COLUMNS (PATH_LENGTH(^q) AS n)",
         "0A000 | (a)-[e IS knows COST ^1]->(b) COLUMNS (a.id)",
         "42883 | p = ANY (a)-[e IS knows]->+(b) COLUMNS (^TOTAL_COST(p))",
         "42703 | (a)-[e IS knows WHERE e.since < ^a.birth]->{1,2}(b) COLUMNS (a.id)",
