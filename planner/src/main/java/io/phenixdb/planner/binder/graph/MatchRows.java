@@ -1,9 +1,9 @@
 package io.phenixdb.planner.binder.graph;
 
-import com.google.common.collect.ImmutableList;
 import io.phenixdb.planner.binder.graph.GraphPattern.Iteration;
 import io.phenixdb.planner.binder.scope.Algebra;
 import io.phenixdb.planner.binder.scope.Relation;
+import io.phenixdb.planner.logical.convention.Plans;
 import io.phenixdb.planner.plan.physical.PathOutput.Place;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -12,9 +12,7 @@ import java.util.Map;
 import org.apache.calcite.rel.core.JoinRelType;
 import org.apache.calcite.rex.RexInputRef;
 import org.apache.calcite.rex.RexNode;
-import org.apache.calcite.rex.RexWindowBounds;
 import org.apache.calcite.sql.SqlNode;
-import org.apache.calcite.sql.fun.SqlStdOperatorTable;
 
 /**
  * Turns each match into its rows. With ONE ROW PER VERTEX or PER STEP, each value of an iterator
@@ -66,7 +64,11 @@ final class MatchRows {
     Algebra algebra = context.binder().algebra();
     Relation numbered =
         match.values().findCounter(PatternValues.Counter.MATCH) instanceof RexInputRef number
-            ? algebra.extend(matches, Map.of(rowNumber(number), number))
+            ? algebra.extend(
+                matches,
+                Map.of(
+                    Plans.rowNumber(context.binder().make().builder(), List.of(), List.of()),
+                    number))
             : matches;
     if (arrays.isEmpty()) {
       return numbered;
@@ -80,25 +82,5 @@ final class MatchRows {
         context.asColumns(elements, columns),
         JoinRelType.INNER,
         context.binder().make().truth(true));
-  }
-
-  private RexNode rowNumber(RexInputRef column) {
-    return context
-        .binder()
-        .make()
-        .builder()
-        .makeOver(
-            column.getType(),
-            SqlStdOperatorTable.ROW_NUMBER,
-            List.of(),
-            List.of(),
-            ImmutableList.of(),
-            RexWindowBounds.UNBOUNDED_PRECEDING,
-            RexWindowBounds.CURRENT_ROW,
-            true,
-            true,
-            false,
-            false,
-            false);
   }
 }

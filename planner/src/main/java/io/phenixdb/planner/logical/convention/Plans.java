@@ -1,5 +1,6 @@
 package io.phenixdb.planner.logical.convention;
 
+import com.google.common.collect.ImmutableList;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -12,8 +13,13 @@ import org.apache.calcite.rel.core.Union;
 import org.apache.calcite.rel.logical.LogicalFilter;
 import org.apache.calcite.rel.logical.LogicalJoin;
 import org.apache.calcite.rel.logical.LogicalProject;
+import org.apache.calcite.rex.RexBuilder;
+import org.apache.calcite.rex.RexFieldCollation;
 import org.apache.calcite.rex.RexNode;
 import org.apache.calcite.rex.RexUtil;
+import org.apache.calcite.rex.RexWindowBounds;
+import org.apache.calcite.sql.fun.SqlStdOperatorTable;
+import org.apache.calcite.sql.type.SqlTypeName;
 import org.apache.calcite.sql.type.SqlTypeUtil;
 import org.jspecify.annotations.Nullable;
 
@@ -36,6 +42,24 @@ public final class Plans {
   public static LogicalProject project(
       RelNode input, List<? extends RexNode> values, @Nullable List<String> names) {
     return LogicalProject.create(input, List.of(), values, names, Set.of());
+  }
+
+  /** ROW_NUMBER over a window. */
+  public static RexNode rowNumber(
+      RexBuilder builder, List<RexNode> partition, List<RexFieldCollation> order) {
+    return builder.makeOver(
+        builder.getTypeFactory().createSqlType(SqlTypeName.BIGINT),
+        SqlStdOperatorTable.ROW_NUMBER,
+        List.of(),
+        partition,
+        ImmutableList.copyOf(order),
+        RexWindowBounds.UNBOUNDED_PRECEDING,
+        RexWindowBounds.CURRENT_ROW,
+        true,
+        true,
+        false,
+        false,
+        false);
   }
 
   /** A projection with the column names of the operator that it replaces. */

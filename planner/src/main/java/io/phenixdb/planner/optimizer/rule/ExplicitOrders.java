@@ -151,9 +151,14 @@ final class ExplicitOrders {
     return withKeys(input, values, project.getVariablesSet());
   }
 
-  /** Null if a left row may get several partners: the keys do not order those. */
+  /**
+   * Null if the keys cannot keep the partners of each left row together, or if those have an order
+   * of their own.
+   */
   private static @Nullable Keyed joined(Correlate join, Keyed left) {
-    if (!OperatorFacts.of(join.getRight()).hasAtMostOneRow()) {
+    if (!OperatorFacts.of(join.getRight()).hasAtMostOneRow()
+        && (!OperatorFacts.of(left.rows()).isUnique(left.order().getKeys())
+            || RowOrder.isSorted(Positions.sorted(join.getRight())))) {
       return null;
     }
     RelNode rows = join.copy(join.getTraitSet(), List.of(left.rows(), join.getRight()));

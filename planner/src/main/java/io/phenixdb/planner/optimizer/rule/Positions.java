@@ -8,6 +8,7 @@ import java.util.List;
 import org.apache.calcite.rel.RelCollation;
 import org.apache.calcite.rel.RelCollations;
 import org.apache.calcite.rel.RelNode;
+import org.apache.calcite.rel.core.TableScan;
 import org.apache.calcite.rel.core.Uncollect;
 import org.apache.calcite.rel.core.Values;
 import org.apache.calcite.rel.logical.LogicalSort;
@@ -15,11 +16,13 @@ import org.apache.calcite.rel.logical.LogicalValues;
 import org.apache.calcite.rel.type.RelDataType;
 import org.apache.calcite.rex.RexBuilder;
 import org.apache.calcite.rex.RexLiteral;
+import org.apache.calcite.rex.RexNode;
+import org.apache.calcite.schema.TransientTable;
 import org.apache.calcite.sql.type.SqlTypeName;
 
 /**
- * Turns the order in which VALUES and set-returning functions give their rows into a sort.
- * Stateless.
+ * Turns the order in which VALUES, set-returning functions and RETURNING give their rows into a
+ * sort. Stateless.
  */
 final class Positions {
   private Positions() {}
@@ -33,6 +36,8 @@ final class Positions {
               function);
       case Values values when values.getTuples().size() > 1 ->
           byLastColumn(numbered(values), values);
+      case TableScan scan when scan.getTable().unwrap(TransientTable.class) != null ->
+          byLastColumn(numbered(scan), scan);
       case RelNode _
           when RowOrder.isKeptBy(rel)
               && sorted(rel.getInput(0)) instanceof RelNode input
@@ -45,6 +50,12 @@ final class Positions {
   private static RelNode byLastColumn(RelNode numbered, RelNode original) {
     RelCollation order = RelCollations.of(numbered.getRowType().getFieldCount() - 1);
     return Plans.leadingColumns(LogicalSort.create(numbered, order, null, null), original);
+  }
+
+  private static RelNode numbered(TableScan rows) {
+    List<RexNode> columns = Plans.columns(rows);
+    columns.add(Plans.rowNumber(rows.getCluster().getRexBuilder(), List.of(), List.of()));
+    return Plans.project(rows, columns, null);
   }
 
   private static RelNode numbered(Values values) {

@@ -2,7 +2,6 @@ package io.phenixdb.planner.optimizer.rule;
 
 import static java.util.Objects.requireNonNull;
 
-import com.google.common.collect.ImmutableList;
 import io.phenixdb.planner.logical.convention.Plans;
 import io.phenixdb.planner.logical.convention.Rewrites;
 import java.math.BigDecimal;
@@ -45,10 +44,8 @@ import org.apache.calcite.rex.RexNode;
 import org.apache.calcite.rex.RexShuttle;
 import org.apache.calcite.rex.RexUtil;
 import org.apache.calcite.rex.RexWindow;
-import org.apache.calcite.rex.RexWindowBounds;
 import org.apache.calcite.sql.SqlKind;
 import org.apache.calcite.sql.fun.SqlStdOperatorTable;
-import org.apache.calcite.sql.type.SqlTypeName;
 import org.apache.calcite.sql.type.SqlTypeUtil;
 import org.apache.calcite.util.ImmutableBitSet;
 import org.jspecify.annotations.Nullable;
@@ -378,21 +375,12 @@ final class Unnesting {
     }
     List<RexNode> values = Plans.columns(input.rel());
     RexNode rowNumber =
-        builder.makeOver(
-            builder.getTypeFactory().createSqlType(SqlTypeName.BIGINT),
-            SqlStdOperatorTable.ROW_NUMBER,
-            List.of(),
+        Plans.rowNumber(
+            builder,
             keys(input.rel()),
             sort.getCollation().getFieldCollations().stream()
                 .map(key -> sortKey(values.get(key.getFieldIndex()), key))
-                .collect(ImmutableList.toImmutableList()),
-            RexWindowBounds.UNBOUNDED_PRECEDING,
-            RexWindowBounds.CURRENT_ROW,
-            true,
-            true,
-            false,
-            false,
-            false);
+                .toList());
     values.add(rowNumber);
     RelNode numbered = Plans.project(input.rel(), values, null);
     RexNode number = Plans.columns(numbered).getLast();
