@@ -104,7 +104,11 @@ final class Definitions {
     Table.Field first = fields.getFirst();
     if (List.of(Type.INTS, Type.TEXTS, Type.JSONB, Type.RANGE).contains(first.type())
         && draw.chance(70)) {
-      return Sql.of("USING {} ({})", first.type() == Type.RANGE ? "gist" : "gin", first.name());
+      return Sql.of(
+          "USING {} ({}){}",
+          first.type() == Type.RANGE ? "gist" : "gin",
+          first.name(),
+          draw.sometimes(30, () -> predicate(table)));
     }
     List<Form> forms =
         Form.ALL.stream().filter(form -> form.operands().equals(List.of(first.type()))).toList();

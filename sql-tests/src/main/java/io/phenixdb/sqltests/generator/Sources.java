@@ -186,11 +186,8 @@ record Sources(Grammar grammar, Draw draw) {
       return aliased(
           new Relation(call, function.results(), function.kind() == Schema.Kind.SORTED_ROWS));
     }
-    if (kind == 3) {
-      Sql array = grammar.values().leaf(Type.INTS, scope);
-      return aliased(
-          new Relation(
-              Sql.of("unnest({}) WITH ORDINALITY", array), List.of(Type.INT, Type.BIGINT)));
+    if (kind == 3 || (kind == 19 && !scope.outer().isEmpty())) {
+      return elements(scope);
     }
     if (kind == 4) {
       Sql series =
@@ -202,6 +199,35 @@ record Sources(Grammar grammar, Draw draw) {
             ? new Patterns(grammar, draw).of(scope)
             : grammar.queries().of(scope, List.of());
     return aliased(new Relation(Sql.of("({})", query.sql()), query.types(), query.sorted()));
+  }
+
+  /** The elements of an array, sometimes under a filter and a projection. */
+  private From elements(Scope scope) {
+    Values values = grammar.values();
+    Sql array =
+        draw.chance(50)
+            ? values.leaf(Type.INTS, scope)
+            : Sql.of(
+                "array_remove(ARRAY[{}, {}], NULL)",
+                values.leaf(Type.INT, scope),
+                values.leaf(Type.INT, scope));
+    From elements =
+        aliased(
+            draw.chance(50)
+                ? new Relation(
+                    Sql.of("unnest({}) WITH ORDINALITY", array), List.of(Type.INT, Type.BIGINT))
+                : new Relation(Sql.of("unnest({})", array), List.of(Type.INT)));
+    if (draw.chance(40)) {
+      return elements;
+    }
+    Scope rows = scope.with(elements.columns());
+    Sql query =
+        Sql.of(
+            "(SELECT {} FROM {}{})",
+            Relation.items(List.of(values.of(Type.INT, rows), values.of(Type.INT, rows))),
+            elements.sql(),
+            draw.sometimes(50, () -> grammar.conditions().where(rows)));
+    return aliased(new Relation(query, List.of(Type.INT, Type.INT)));
   }
 
   private From aliased(Relation relation) {

@@ -28,6 +28,9 @@ final class StoredTables {
 
   private final Map<String, Type> keyTypes = new HashMap<>();
 
+  /** The references of the current table that no constraint checks. */
+  private final List<Table.Field> dangling = new ArrayList<>();
+
   StoredTables(Draw draw, Schema schema) {
     this.draw = draw;
     this.schema = schema;
@@ -42,11 +45,21 @@ final class StoredTables {
     Set<Table.Trait> traits = traits(withPolicies);
     Table table = new Table(name, fields(name, traits.contains(Table.Trait.PARTITIONS)), traits);
     schema.tables.add(table);
+    dangling.clear();
+    table.references().stream().filter(_ -> draw.chance(30)).forEach(dangling::add);
     List<Sql> statements = new ArrayList<>(List.of(create(table)));
     if (table.has(Table.Trait.PARTITIONS)) {
       statements.addAll(partitions(table));
     }
     statements.addAll(inserts(table));
+    for (Table.Field field : draw.some(dangling, 0, 2)) {
+      statements.add(
+          Sql.of(
+              "ALTER TABLE {} ADD FOREIGN KEY ({}){} NOT VALID",
+              name,
+              field.name(),
+              references(field)));
+    }
     return statements;
   }
 
@@ -137,13 +150,17 @@ final class StoredTables {
     if (field.link().isEmpty()) {
       return field.name().equals("a") ? draw.sometimes(10, " CHECK (a < 20)") : Sql.NOTHING;
     }
+    return dangling.contains(field) ? Sql.NOTHING : references(field).optional();
+  }
+
+  private Sql references(Table.Field field) {
     String action =
         draw.of(
             "",
             " ON DELETE CASCADE ON UPDATE CASCADE",
             " ON DELETE CASCADE",
             " ON DELETE SET NULL");
-    return draw.sometimes(70, " REFERENCES " + field.link().replace(".", " (") + ")" + action);
+    return Sql.of(" REFERENCES " + field.link().replace(".", " (") + ")" + action);
   }
 
   private List<Sql> partitions(Table table) {
@@ -204,7 +221,7 @@ final class StoredTables {
       List<List<String>> choices =
           field.unique()
               ? List.of(unique.apply(field.name()))
-              : field.link().isEmpty()
+              : field.link().isEmpty() || (dangling.contains(field) && draw.chance(20))
                   ? field.type().distinctValues()
                   : requireNonNull(keys.get(field.link()));
       boolean required = field.unique() && !field.link().isEmpty();

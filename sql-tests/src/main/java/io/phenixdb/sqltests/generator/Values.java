@@ -37,7 +37,13 @@ record Values(Grammar grammar, Draw draw) {
       return grammar.selects().scalar(type, scope.nested()).or(leaf);
     }
     if (scope.mayFail() && type == Type.INT && draw.chance(30)) {
-      return Sql.of("(60 / ({} - {}))", leaf, draw.number(1, 5)).or(leaf);
+      String failing =
+          draw.of(
+              "(60 / ({} - {}))",
+              "(60 / ({} - {}))",
+              "CAST(CAST({} * {} * 6000 AS SMALLINT) AS INT)",
+              "length(substring('abc', 1, {} - {}))");
+      return Sql.of(failing, leaf, draw.number(1, 5)).or(leaf);
     }
     if (depth == 0 || draw.chance(50)) {
       return leaf;
