@@ -4,7 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * A block of {@code rules.txt}.
+ * A block of a file of cases.
  *
  * @param head its first line
  * @param statements one, unless it is a setup
@@ -26,7 +26,7 @@ record RuleCase(String head, List<String> statements, List<String> plan) {
     return head.equals("setup");
   }
 
-  boolean isOfRule() {
+  boolean hasPlan() {
     return !isSetup() && !head.startsWith("#");
   }
 
@@ -42,7 +42,7 @@ record RuleCase(String head, List<String> statements, List<String> plan) {
   String text(List<String> actualPlan) {
     List<String> lines = new ArrayList<>(List.of(head));
     lines.addAll(statements);
-    if (isOfRule()) {
+    if (hasPlan()) {
       lines.add(BEFORE_PLAN);
       lines.addAll(actualPlan);
     }
