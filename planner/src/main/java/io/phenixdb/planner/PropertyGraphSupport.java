@@ -8,7 +8,6 @@ import io.phenixdb.planner.optimizer.adapter.pgm.PgmRules;
 import io.phenixdb.planner.optimizer.pass.Rewrite;
 import io.phenixdb.planner.plan.verification.Rule;
 import io.phenixdb.planner.rewrite.changes.ChangesRewriter;
-import io.phenixdb.planner.rewrite.graph.GraphAlgorithmRewriter;
 import io.phenixdb.planner.rewrite.spi.QueryPlanning;
 import io.phenixdb.planner.statement.query.GraphSupport;
 import java.util.ArrayList;
@@ -27,7 +26,7 @@ record PropertyGraphSupport(FileTables files) implements GraphSupport {
   @Override
   public SqlNode rewrite(SqlNode statement, PlanningContext context, QueryPlanning queries) {
     SqlNode withFiles = FileRewriter.rewrite(statement, context, files, queries::type);
-    return GraphAlgorithmRewriter.rewrite(ChangesRewriter.rewrite(withFiles, context), context);
+    return ChangesRewriter.rewrite(withFiles, context);
   }
 
   @Override

@@ -273,7 +273,7 @@ public final class PlanCompiler implements PlanRunner {
       case PhysicalPlan.PatternMatch match ->
           new PatternMatchOperator(match, match.inputs().stream().map(this::operator).toList());
       case PhysicalPlan.GraphAlgorithm algorithm ->
-          new GraphAlgorithmOperator(algorithm, arguments(algorithm));
+          new GraphAlgorithmOperator(algorithm, arguments(algorithm), this::steps);
       case PhysicalPlan.Changes changes ->
           new ChangesOperator(
               changes, changes.arguments().stream().map(expressions::compile).toList());

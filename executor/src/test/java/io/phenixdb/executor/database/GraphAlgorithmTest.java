@@ -254,6 +254,23 @@ class GraphAlgorithmTest {
   }
 
   @Test
+  void conditionsWeightsAndSeedsTakeParameters() {
+    String sql =
+        "SELECT MAX(distance) FROM TABLE(SSSP(GRAPH => 'roads', WEIGHT => e.km + ?, SOURCE => ?,"
+            + " EDGE_WHERE => e.km < ?, VERTEX_WHERE => v.id <> ?, MAX_DISTANCE => ?))";
+    assertEquals(10.5, Sessions.value(session, sql, 1, 1, 9, 0, 99));
+    assertEquals(4.0, Sessions.value(session, sql, 1, 1, 5, 0, 99));
+    assertEquals(1.0, Sessions.value(session, sql, 0, 1, 9, 3, 99));
+    assertEquals(5.5, Sessions.value(session, sql, 0, 3, 9, 0, 6));
+    assertEquals(
+        List.of(List.of(2)),
+        rows(
+            session,
+            "SELECT nr FROM TABLE(PERSONALIZED_PAGERANK(GRAPH => 'mixed', SEEDS => ARRAY[?]))",
+            "stop(s1,2)"));
+  }
+
+  @Test
   void wrongArgumentsAreRefused() {
     assertState(SqlState.INVALID_ARGUMENT, () -> values("BFS(GRAPH => 'roads', SOURCE => 77)"));
     assertState(

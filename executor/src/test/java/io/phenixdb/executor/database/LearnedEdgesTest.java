@@ -235,6 +235,9 @@ class LearnedEdgesTest {
                 "SELECT activation FROM TABLE(SPREAD_ACTIVATION(GRAPH => 'memory', SEEDS =>"
                     + " ARRAY[1], MAX_HOPS => 1)) WHERE id = 4"),
         1e-9);
+    assertEquals(
+        List.of(List.of(2), List.of(3)),
+        rows(session, spread.replace("0.1)", "0.24, VERTEX_WHERE => v.id <> 4)")));
   }
 
   @Test

@@ -11,6 +11,7 @@ import io.phenixdb.planner.plan.physical.PathSpecification;
 import io.phenixdb.planner.plan.physical.PhysicalPlan;
 import io.phenixdb.planner.plan.physical.PlanColumn;
 import io.phenixdb.planner.plan.physical.ShardGather;
+import io.phenixdb.planner.plan.physical.Subgraph;
 import io.phenixdb.storage.catalog.LookupIndex;
 import io.phenixdb.storage.catalog.PartialIndexKeys;
 import io.phenixdb.storage.catalog.PropertyGraphDefinition;
@@ -26,6 +27,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.IntFunction;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -102,13 +104,7 @@ record OperatorText(String name, String subject, Map<String, String> details) {
           of(
               "PatternMatch",
               match.graph().name().name() + " " + pattern(match.graph(), match.pattern()));
-      case PhysicalPlan.GraphAlgorithm algorithm ->
-          of(
-              "GraphAlgorithm",
-              algorithm.function()
-                  + " "
-                  + algorithm.graph().name().name()
-                  + arguments(algorithm.arguments()));
+      case PhysicalPlan.GraphAlgorithm algorithm -> algorithm(algorithm);
       case PhysicalPlan.Changes changes -> of("Changes", changes.table().name().name());
       case PhysicalPlan.SystemScan scan -> of("SystemScan", scan.schema() + "." + scan.table());
       case PhysicalPlan.Records records -> of("Records", records.format());
@@ -340,6 +336,34 @@ record OperatorText(String name, String subject, Map<String, String> details) {
                 ? null
                 : ExpressionText.list(expand.destinationKey(), input))
         .with("edges", conditions.isEmpty() ? null : conditions);
+  }
+
+  private static OperatorText algorithm(PhysicalPlan.GraphAlgorithm algorithm) {
+    PropertyGraphDefinition graph = algorithm.graph();
+    Subgraph part = algorithm.elements();
+    Subgraph whole = Subgraph.whole(graph);
+    return of(
+            "GraphAlgorithm",
+            algorithm.function() + " " + graph.name().name() + arguments(algorithm.arguments()))
+        .with(
+            "vertices",
+            part.vertices().equals(whole.vertices())
+                ? null
+                : steps(part.vertices(), table -> graph.vertexTables().get(table).alias()))
+        .with(
+            "edges",
+            part.edges().equals(whole.edges())
+                ? null
+                : steps(part.edges(), table -> graph.edgeTables().get(table).alias()));
+  }
+
+  private static String steps(List<PathSpecification.Step> steps, IntFunction<String> alias) {
+    return steps.stream()
+        .map(step ->
+            alias.apply(step.table())
+                + (step.condition() == null ? "" : " filtered")
+                + (step.cost() == null ? "" : " weighted"))
+        .collect(Collectors.joining(", "));
   }
 
   private static String arguments(Map<String, Expression> arguments) {

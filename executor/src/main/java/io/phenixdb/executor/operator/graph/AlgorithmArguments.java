@@ -1,41 +1,37 @@
 package io.phenixdb.executor.operator.graph;
 
+import static java.util.Objects.requireNonNull;
+
 import io.phenixdb.executor.expression.Evaluator;
 import io.phenixdb.executor.function.cast.CastEvaluator;
 import io.phenixdb.executor.operator.ExecutionContext;
 import io.phenixdb.executor.value.Errors;
 import io.phenixdb.executor.value.codec.ValueText;
-import io.phenixdb.storage.catalog.PropertyGraphDefinition;
-import io.phenixdb.storage.catalog.PropertyGraphDefinition.EdgeTable;
-import io.phenixdb.storage.catalog.PropertyGraphDefinition.Label;
-import io.phenixdb.storage.catalog.TableDefinition;
+import io.phenixdb.planner.plan.physical.Subgraph;
 import io.phenixdb.storage.column.batch.ArrayColumn;
-import io.phenixdb.storage.column.batch.Batch;
 import io.phenixdb.storage.column.batch.ColumnVector;
 import io.phenixdb.storage.column.batch.DoubleColumn;
 import io.phenixdb.storage.column.type.DataType;
-import io.phenixdb.storage.engine.read.GraphReader;
-import io.phenixdb.storage.index.pgm.EdgeFilter;
 import io.phenixdb.storage.index.pgm.Seeds;
-import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.HashSet;
+import java.util.EnumSet;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
-/** The named arguments of a graph algorithm, evaluated. */
+/**
+ * The named arguments of a graph algorithm, evaluated. NULL means the default; 22023 for a wrong
+ * value.
+ */
 final class AlgorithmArguments {
-  private final PropertyGraphDefinition graph;
+  private static final int MAX_COUNT = 1_000_000;
+
   private final Map<String, Evaluator> arguments;
   private final ExecutionContext context;
 
-  AlgorithmArguments(
-      PropertyGraphDefinition graph, Map<String, Evaluator> arguments, ExecutionContext context) {
-    this.graph = graph;
+  AlgorithmArguments(Map<String, Evaluator> arguments, ExecutionContext context) {
     this.arguments = arguments;
     this.context = context;
   }
@@ -50,6 +46,49 @@ final class AlgorithmArguments {
     return value == null ? otherwise : (Long) value;
   }
 
+  /** A number of at least 0. */
+  double amount(String name, double otherwise) {
+    double amount = number(name, otherwise);
+    if (!(amount >= 0)) {
+      throw Errors.invalidArgument(name + " is " + amount + ", it must be at least 0");
+    }
+    return amount;
+  }
+
+  /** A number from 0 to 1. */
+  double fraction(String name, double otherwise) {
+    double fraction = number(name, otherwise);
+    if (!(fraction >= 0 && fraction <= 1)) {
+      throw Errors.invalidArgument(name + " is " + fraction + ", it must be between 0 and 1");
+    }
+    return fraction;
+  }
+
+  /** An integer from 1 to a million. */
+  int count(String name, int otherwise) {
+    long count = integer(name, otherwise);
+    if (count < 1 || count > MAX_COUNT) {
+      throw Errors.invalidArgument(
+          name + " is " + count + ", it must be between 1 and " + MAX_COUNT);
+    }
+    return (int) count;
+  }
+
+  /** The constant that a text names, in any case. */
+  <E extends Enum<E>> E choice(String name, E otherwise) {
+    ColumnVector given = values(name);
+    if (given == null) {
+      return otherwise;
+    }
+    String text = ValueText.standard(given, 0, context.zone());
+    Set<E> choices = EnumSet.allOf(otherwise.getDeclaringClass());
+    return choices.stream()
+        .filter(choice -> choice.name().equalsIgnoreCase(text))
+        .findFirst()
+        .orElseThrow(() ->
+            Errors.invalidArgument(name + " is '" + text + "', it must be one of " + choices));
+  }
+
   private @Nullable Object value(String name, DataType type) {
     Evaluator argument = arguments.get(name);
     return argument == null ? null : new CastEvaluator(argument, type, false).value(context);
@@ -60,107 +99,36 @@ final class AlgorithmArguments {
     return arguments.containsKey(name);
   }
 
-  /** The vertex tables that take part: VERTEX, else all. */
-  List<Integer> vertexTables() {
-    Set<String> labels = labels("VERTEX");
-    List<Integer> tables = new ArrayList<>();
-    for (int i = 0; i < graph.vertexTables().size(); i++) {
-      if (labels == null || hasLabel(graph.vertexTables().get(i).labels(), labels)) {
-        tables.add(i);
-      }
-    }
-    if (tables.isEmpty()) {
-      throw Errors.invalidArgument(
-          "no vertex table of " + graph.name() + " has a label of VERTEX: " + labels);
-    }
-    return tables;
+  /** The values of outer rows that conditions and weights read, as one row. */
+  List<ColumnVector> outerValues(int count) {
+    return IntStream.range(0, count)
+        .mapToObj(i ->
+            requireNonNull(arguments.get(Subgraph.outerValue(i)))
+                .evaluate(Evaluator.ONE_ROW, context))
+        .toList();
   }
 
-  /** The edges to follow: DIRECTION and EDGE, between vertices that take part. */
-  EdgeFilter edges() {
-    String direction = text("DIRECTION");
-    EdgeFilter.Direction way;
-    try {
-      way =
-          direction == null
-              ? EdgeFilter.Direction.OUT
-              : EdgeFilter.Direction.valueOf(direction.toUpperCase(Locale.ROOT));
-    } catch (IllegalArgumentException e) {
-      throw Errors.invalidArgument("DIRECTION is '" + direction + "', it must be OUT, IN or ANY");
+  /** The vertices that SEEDS names, with their STRENGTHS. A seed that names none is skipped. */
+  Seeds seeds(AlgorithmGraph graph) {
+    if (!has("SEEDS")) {
+      throw Errors.invalidArgument("SEEDS is missing: write SEEDS => ARRAY[1, 7]");
     }
-    Set<String> labels = labels("EDGE");
-    List<Integer> vertices = vertexTables();
-    List<Integer> tables = new ArrayList<>();
-    boolean known = labels == null;
-    for (int i = 0; i < graph.edgeTables().size(); i++) {
-      EdgeTable edge = graph.edgeTables().get(i);
-      boolean wanted = labels == null || hasLabel(edge.labels(), labels);
-      known |= wanted;
-      if (wanted
-          && vertices.contains(edge.sourceVertexTable())
-          && vertices.contains(edge.destinationVertexTable())) {
-        tables.add(i);
-      }
-    }
-    if (!known) {
-      throw Errors.invalidArgument(
-          "no edge table of " + graph.name() + " has a label of EDGE: " + labels);
-    }
-    return new EdgeFilter(tables, way, Map.of());
-  }
-
-  private static boolean hasLabel(List<Label> labels, Set<String> wanted) {
-    return labels.stream().anyMatch(label -> wanted.contains(label.name()));
-  }
-
-  @Nullable String text(String name) {
-    Evaluator argument = arguments.get(name);
-    Object value = argument == null ? null : argument.value(context);
-    return argument == null || value == null
-        ? null
-        : ValueText.standard(argument.type(), value, context.zone());
-  }
-
-  private @Nullable Set<String> labels(String name) {
-    Evaluator argument = arguments.get(name);
-    if (argument == null) {
-      return null;
-    }
-    ColumnVector column = argument.evaluate(Evaluator.ONE_ROW, context);
-    if (column.isNull(0)) {
-      return null;
-    }
-    ColumnVector names = column instanceof ArrayColumn array ? array.elements() : column;
-    Set<String> labels = new HashSet<>();
-    for (int i = 0; i < names.size(); i++) {
-      String label = ValueText.standard(names, i, context.zone());
-      if (label != null) {
-        labels.add(label);
-      }
-    }
-    return labels;
-  }
-
-  /** The vertices of SEEDS, keys of vertices with a single key column, as strong as STRENGTHS. */
-  Seeds seeds(GraphReader reader) {
-    ColumnVector keys = elements("SEEDS");
+    ColumnVector keys = values("SEEDS");
     if (keys == null) {
-      throw Errors.invalidArgument(
-          "SPREAD_ACTIVATION needs SEEDS, an array of vertex keys: SEEDS => ARRAY[1, 7]");
+      return Seeds.of();
     }
-    int[] ids = vertices(reader, keys);
-    int[] found = IntStream.range(0, ids.length).filter(i -> ids[i] >= 0).toArray();
+    List<NamedVertices.Found> found = new NamedVertices(graph, keys, context).find();
     double[] strengths = strengths(keys.size());
     return Seeds.of(
-        Arrays.stream(found).map(i -> ids[i]).toArray(),
-        Arrays.stream(found).mapToDouble(i -> strengths[i % keys.size()]).toArray());
+        found.stream().mapToInt(NamedVertices.Found::vertex).toArray(),
+        found.stream().mapToDouble(seed -> strengths[seed.position()]).toArray());
   }
 
-  /** With what activation each seed begins: STRENGTHS, else 1. */
+  /** The strength of each seed: STRENGTHS, else 1. */
   private double[] strengths(int seeds) {
     double[] strengths = new double[seeds];
     Arrays.fill(strengths, 1);
-    ColumnVector given = elements("STRENGTHS");
+    ColumnVector given = values("STRENGTHS");
     if (given == null) {
       return strengths;
     }
@@ -180,7 +148,7 @@ final class AlgorithmArguments {
   }
 
   /** The values of an array, or a single value as one; null when it is NULL or was not given. */
-  private @Nullable ColumnVector elements(String name) {
+  private @Nullable ColumnVector values(String name) {
     Evaluator argument = arguments.get(name);
     ColumnVector column = argument == null ? null : argument.evaluate(Evaluator.ONE_ROW, context);
     if (column == null || column.isNull(0)) {
@@ -189,50 +157,25 @@ final class AlgorithmArguments {
     return column instanceof ArrayColumn array ? array.elements() : column;
   }
 
-  /** The vertex of SOURCE; 22023 when there is none. */
-  int source(GraphReader reader) {
-    Evaluator argument = arguments.get("SOURCE");
-    ColumnVector column = argument == null ? null : argument.evaluate(Evaluator.ONE_ROW, context);
-    int[] found =
-        column == null || column.isNull(0)
-            ? new int[0]
-            : Arrays.stream(vertices(reader, column)).filter(id -> id >= 0).toArray();
-    if (found.length != 1) {
-      String key = column == null ? null : ValueText.standard(column, 0, context.zone());
+  /** The vertex of SOURCE; 22023 unless there is exactly one. */
+  int source(AlgorithmGraph graph) {
+    ColumnVector key = values("SOURCE");
+    List<NamedVertices.Found> found =
+        key == null ? List.of() : new NamedVertices(graph, key, context).find();
+    if (found.size() != 1) {
       throw Errors.invalidArgument(
-          "SOURCE is "
-              + key
-              + ", the key of "
-              + found.length
-              + " vertices of "
-              + graph.name()
-              + "; it must be that of one: VERTEX names the tables to look in");
+          "SOURCE is %s, which names %d vertices of %s; it must name one%s"
+              .formatted(
+                  key == null ? "NULL" : ValueText.standard(key, 0, context.zone()),
+                  found.size(),
+                  graph.definition().name(),
+                  found.isEmpty() ? "" : ": write its table too, as in 'person(1)'"));
     }
-    return found[0];
+    return found.getFirst().vertex();
   }
 
-  /**
-   * The vertices of some keys: for each table that takes part and has a single key column, as many
-   * as there are keys, -1 where it has none.
-   */
-  private int[] vertices(GraphReader reader, ColumnVector keys) {
-    int[] vertices = new int[0];
-    for (int table : vertexTables()) {
-      var vertex = graph.vertexTables().get(table);
-      if (vertex.keyColumns().size() != 1) {
-        continue;
-      }
-      TableDefinition definition = ElementTable.of(vertex.tableId(), context);
-      DataType type = definition.columns().get(vertex.keyColumns().getFirst()).type();
-      Evaluator key =
-          new CastEvaluator(
-              new io.phenixdb.executor.expression.ColumnEvaluator(0, keys.type()), type, false);
-      int[] ids =
-          GraphKeys.vertices(reader, table, List.of(key), Batch.of(keys.size(), keys), context);
-      int start = vertices.length;
-      vertices = Arrays.copyOf(vertices, start + ids.length);
-      System.arraycopy(ids, 0, vertices, start, ids.length);
-    }
-    return vertices;
+  /** Whether an argument was given as NULL. */
+  boolean isNull(String name) {
+    return has(name) && values(name) == null;
   }
 }

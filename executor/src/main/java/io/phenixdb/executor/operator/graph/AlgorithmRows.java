@@ -3,6 +3,9 @@ package io.phenixdb.executor.operator.graph;
 import io.phenixdb.storage.column.batch.Batch;
 import io.phenixdb.storage.column.batch.BatchCursor;
 import io.phenixdb.storage.column.batch.ColumnVector;
+import io.phenixdb.storage.column.batch.DoubleColumn;
+import io.phenixdb.storage.column.batch.LongColumn;
+import io.phenixdb.storage.column.type.DataType;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
@@ -56,5 +59,25 @@ final class AlgorithmRows implements BatchCursor {
   @Override
   public void close() {
     next = count;
+  }
+
+  static Results doubles(double[] values) {
+    return (from, count) ->
+        new DoubleColumn(
+            DataType.DOUBLE, Arrays.copyOfRange(values, from, from + count), null, count);
+  }
+
+  static Results longs(long[] values) {
+    return (from, count) ->
+        new LongColumn(
+            DataType.BIGINT, Arrays.copyOfRange(values, from, from + count), null, count);
+  }
+
+  static Results integers(int[] values) {
+    return (from, count) -> {
+      long[] part = new long[count];
+      Arrays.setAll(part, i -> values[from + i]);
+      return new LongColumn(DataType.INTEGER, part, null, count);
+    };
   }
 }

@@ -1,82 +1,71 @@
 package io.phenixdb.executor.operator.graph;
 
-import io.phenixdb.executor.expression.ColumnEvaluator;
-import io.phenixdb.executor.function.cast.CastEvaluator;
 import io.phenixdb.executor.operator.ExecutionContext;
-import io.phenixdb.storage.catalog.PropertyGraphDefinition;
-import io.phenixdb.storage.catalog.PropertyGraphDefinition.EdgeTable;
-import io.phenixdb.storage.catalog.PropertyGraphDefinition.Label;
-import io.phenixdb.storage.catalog.PropertyGraphDefinition.Property;
-import io.phenixdb.storage.catalog.TableDefinition;
+import io.phenixdb.executor.value.Errors;
+import io.phenixdb.planner.plan.physical.PhysicalPlan;
 import io.phenixdb.storage.column.batch.Batch;
-import io.phenixdb.storage.column.batch.ColumnVector;
 import io.phenixdb.storage.column.batch.DoubleColumn;
-import io.phenixdb.storage.column.type.DataType;
 import io.phenixdb.storage.engine.read.ScanStatistics;
-import io.phenixdb.storage.index.pgm.dense.DenseGraph;
+import io.phenixdb.storage.engine.read.TableReader;
 import java.util.Arrays;
+import java.util.List;
+import java.util.Objects;
 
-/** Reads a numeric property of the edges of a graph. */
-final class EdgeWeights {
+/**
+ * Computes the weights of edges from their rows. Unlike {@link ElementRows} it keeps nothing,
+ * because an algorithm reads each edge once.
+ */
+record EdgeWeights(
+    PhysicalPlan.GraphAlgorithm plan, List<PathProgram.Step> steps, ExecutionContext context) {
   private static final int ROWS_AT_ONCE = 1 << 14;
 
-  private final PropertyGraphDefinition graph;
-  private final ScanStatistics statistics;
-  private final ExecutionContext context;
-
-  EdgeWeights(PropertyGraphDefinition graph, ScanStatistics statistics, ExecutionContext context) {
-    this.graph = graph;
-    this.statistics = statistics;
-    this.context = context;
-  }
-
-  /** The property of each edge; NaN where it is NULL or the edge's table does not have it. */
-  double[] of(DenseGraph dense, String property) {
-    double[] weights = new double[dense.edgeCount()];
-    Arrays.fill(weights, Double.NaN);
-    for (int table = 0; table < graph.edgeTables().size(); table++) {
-      int column = column(graph.edgeTables().get(table), property);
-      if (column >= 0) {
-        read(dense, table, column, weights);
+  /**
+   * The weight of each edge, NaN for NULL; 22023 if one is negative, or infinite except in SSSP.
+   */
+  double[] of(int[] tables, long[] rows, int count) {
+    double[] weights = new double[count];
+    int[] edges = new int[Math.min(count, ROWS_AT_ONCE)];
+    for (PathProgram.Step step : steps) {
+      int size = 0;
+      for (int edge = 0; edge < count; edge++) {
+        if (tables[edge] == step.table()) {
+          edges[size++] = edge;
+        }
+        if (size == edges.length || (size > 0 && edge == count - 1)) {
+          read(step, Arrays.copyOf(edges, size), rows, weights);
+          size = 0;
+        }
       }
     }
     return weights;
   }
 
-  private static int column(EdgeTable edges, String name) {
-    for (Label label : edges.labels()) {
-      for (Property property : label.properties()) {
-        if (property.name().equals(name)) {
-          return property.column();
-        }
+  private void read(PathProgram.Step step, int[] edges, long[] rows, double[] weights) {
+    long tableId = plan.graph().edgeTables().get(step.table()).tableId();
+    TableReader table = context.transaction().read(ElementTable.of(tableId, context));
+    ScanStatistics statistics = context.statistics(plan);
+    int[] columns = step.columns().stream().mapToInt(Integer::intValue).toArray();
+    long[] ids = Arrays.stream(edges).mapToLong(edge -> rows[edge]).toArray();
+    int next = 0;
+    for (long[] part : table.batches(ids, ids.length, columns, statistics)) {
+      context.checkCancelled();
+      Batch input =
+          columns.length == 0
+              ? Batch.of(part.length)
+              : table.peek(part, part.length, columns, statistics);
+      DoubleColumn values =
+          (DoubleColumn) Objects.requireNonNull(step.cost()).evaluate(input, context);
+      for (int i = 0; i < part.length; i++) {
+        weights[edges[next++]] = values.isNull(i) ? Double.NaN : checked(values.get(i));
       }
     }
-    return -1;
   }
 
-  private void read(DenseGraph dense, int edgeTable, int column, double[] weights) {
-    TableDefinition table = ElementTable.of(graph.edgeTables().get(edgeTable).tableId(), context);
-    DataType type = table.columns().get(column).type();
-    CastEvaluator asDouble =
-        new CastEvaluator(new ColumnEvaluator(0, type), DataType.DOUBLE, false);
-    int[] edges = new int[ROWS_AT_ONCE];
-    long[] rows = new long[ROWS_AT_ONCE];
-    int count = 0;
-    for (int edge = 0; edge <= weights.length; edge++) {
-      if (edge < weights.length && dense.edgeTables()[edge] == edgeTable) {
-        edges[count] = edge;
-        rows[count++] = dense.edgeRows()[edge];
-      }
-      if (count == ROWS_AT_ONCE || (edge == weights.length && count > 0)) {
-        context.checkCancelled();
-        Batch read =
-            context.transaction().read(table).fetch(rows, count, new int[] {column}, statistics);
-        ColumnVector values = asDouble.evaluate(read, context);
-        for (int i = 0; i < count; i++) {
-          weights[edges[i]] = values.isNull(i) ? Double.NaN : ((DoubleColumn) values).get(i);
-        }
-        count = 0;
-      }
+  private double checked(double weight) {
+    if (weight < 0 || (Double.isInfinite(weight) && !plan.function().equals("SSSP"))) {
+      throw Errors.invalidArgument(
+          "the WEIGHT of an edge is " + weight + "; it must be finite and at least 0");
     }
+    return weight;
   }
 }

@@ -14,6 +14,8 @@ import io.phenixdb.storage.engine.read.GraphReader;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.function.IntUnaryOperator;
+import java.util.stream.IntStream;
 
 /**
  * The rows of a graph algorithm: key columns by their names, {@code vertex_table} where the plan
@@ -79,9 +81,10 @@ final class VertexRows {
     return Batch.of(count, out);
   }
 
-  /** The keys of vertices, one value each. */
-  ColumnVector keys(int[] vertices, DataType type) {
-    return keys.vertices(vertices, vertices.length, type);
+  /** A result column with the identifiers of vertices. */
+  AlgorithmRows.Results identifiers(IntUnaryOperator vertexOfRow, DataType type) {
+    return (from, count) ->
+        keys.vertices(IntStream.range(from, from + count).map(vertexOfRow).toArray(), count, type);
   }
 
   private Batch keyRows(int table, int[] vertices, int size, List<PlanColumn> wanted) {

@@ -208,7 +208,8 @@ class GraphOperatorsTest {
 
   private PhysicalPlan algorithm(
       String function, Map<String, Expression> arguments, PlanColumn... columns) {
-    return new PhysicalPlan.GraphAlgorithm(graph, function, arguments, List.of(columns), NOTES);
+    return new PhysicalPlan.GraphAlgorithm(
+        graph, function, null, arguments, List.of(columns), NOTES);
   }
 
   private static final PlanColumn ID = new PlanColumn("id", LONG, false);

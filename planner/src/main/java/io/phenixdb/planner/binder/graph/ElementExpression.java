@@ -103,7 +103,7 @@ record ElementExpression(
     return steps;
   }
 
-  private static Expression inTable(
+  static Expression inTable(
       PatternContext context, PatternValue value, int position, List<Integer> columns) {
     ElementVariable element = requireNonNull(value.element());
     TableDefinition table = context.tables().table(element.kind, position);

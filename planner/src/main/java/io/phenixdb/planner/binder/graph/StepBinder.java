@@ -240,7 +240,7 @@ final class StepBinder {
   }
 
   /** A condition that is evaluated only for the rows that the policies of its table accept. */
-  private @Nullable Expression withPolicies(
+  @Nullable Expression withPolicies(
       @Nullable Expression condition, TableDefinition table, List<Integer> columns) {
     RowConditions policies = context.planning().policies(table);
     if (policies == null) {

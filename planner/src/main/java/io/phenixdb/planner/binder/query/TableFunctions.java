@@ -6,6 +6,7 @@ import io.phenixdb.planner.binder.expression.ExpressionBinder;
 import io.phenixdb.planner.binder.expression.SetFunctions;
 import io.phenixdb.planner.binder.expression.TypeResolver;
 import io.phenixdb.planner.binder.expression.WindowBinder;
+import io.phenixdb.planner.binder.graph.AlgorithmBinder;
 import io.phenixdb.planner.binder.macro.TableNames;
 import io.phenixdb.planner.binder.scope.Algebra;
 import io.phenixdb.planner.binder.scope.BoundQuery;
@@ -198,9 +199,13 @@ final class TableFunctions {
 
   private FromBinder.Bound function(SqlCall call, boolean ordinality) {
     String name = call.getOperator().getName().toLowerCase(Locale.ROOT);
-    FunctionDefinition own = binder.userFunctions().find(call, scope);
+    FunctionDefinition own =
+        AlgorithmBinder.namesGraph(call) ? null : binder.userFunctions().find(call, scope);
     if (own != null) {
       return rows(name, binder.userFunctions().rows(own, call, scope), ordinality);
+    }
+    if (AlgorithmBinder.isAlgorithm(call)) {
+      return rows("", AlgorithmBinder.bind(call, scope, binder, queries::selectList), ordinality);
     }
     if (call.getOperator() instanceof TableOperator operator) {
       RelDataType rowType = operator.rowType(binder.make().types());

@@ -444,17 +444,24 @@ public sealed interface PhysicalPlan
    * A graph algorithm as a table: the vertex table's key columns, then the algorithm's result
    * columns.
    *
-   * @param function PAGERANK or SPREAD_ACTIVATION and their kin
-   * @param arguments by upper-case name: constants or parameters
+   * @param function its name in upper case, such as PAGERANK
+   * @param subgraph null for the whole graph; this operator never runs on another node
+   * @param arguments by upper-case name; they read no input
    */
   @WireName("GraphAlgorithm")
   record GraphAlgorithm(
       PropertyGraphDefinition graph,
       String function,
+      @NotSent @Nullable Subgraph subgraph,
       java.util.Map<String, Expression> arguments,
       List<PlanColumn> columns,
       PlanNotes notes)
-      implements Leaf {}
+      implements Leaf {
+    /** The vertices and edges that take part. */
+    public Subgraph elements() {
+      return subgraph == null ? Subgraph.whole(graph) : subgraph;
+    }
+  }
 
   /**
    * What commits have done to a table, oldest first: change, moment, commit, then the table's

@@ -49,7 +49,9 @@ public final class SubqueryPlans {
               expand.destinationKey() == null
                   ? Stream.empty()
                   : Objects.requireNonNull(expand.destinationKey()).stream());
-      case PhysicalPlan.GraphAlgorithm algorithm -> algorithm.arguments().values().stream();
+      case PhysicalPlan.GraphAlgorithm algorithm ->
+          Stream.concat(
+              algorithm.arguments().values().stream(), algorithm.elements().expressions());
       case PhysicalPlan.Changes changes -> changes.arguments().stream();
       case PhysicalPlan.Values values -> values.rows().stream().flatMap(List::stream);
       case PhysicalPlan.TableFunction function -> function.arguments().stream();

@@ -1,9 +1,11 @@
 package io.phenixdb.planner.rewrite.graph;
 
 import io.phenixdb.planner.logical.type.PhenixTypeFactory;
+import io.phenixdb.planner.plan.physical.Subgraph;
 import io.phenixdb.storage.catalog.PropertyGraphDefinition;
 import io.phenixdb.storage.column.type.DataType;
 import java.util.List;
+import java.util.stream.Stream;
 import org.apache.calcite.rel.type.RelDataType;
 import org.apache.calcite.rel.type.RelDataTypeFactory;
 
@@ -14,6 +16,7 @@ import org.apache.calcite.rel.type.RelDataTypeFactory;
 public final class GraphAlgorithmFunction extends TableOperator {
   private final PropertyGraphDefinition graph;
   private final String function;
+  private final Subgraph subgraph;
   private final List<String> arguments;
   private final List<Column> columns;
   private final int resultCount;
@@ -32,12 +35,14 @@ public final class GraphAlgorithmFunction extends TableOperator {
   public GraphAlgorithmFunction(
       PropertyGraphDefinition graph,
       String function,
+      Subgraph subgraph,
       List<String> arguments,
       List<Column> columns,
       int resultCount) {
-    super(function + "(" + graph.name() + ", " + arguments + ")");
+    super(function + "(" + graph.name() + ", " + subgraph + ", " + arguments + ")");
     this.graph = graph;
     this.function = function;
+    this.subgraph = subgraph;
     this.arguments = List.copyOf(arguments);
     this.columns = List.copyOf(columns);
     this.resultCount = resultCount;
@@ -51,6 +56,16 @@ public final class GraphAlgorithmFunction extends TableOperator {
   /** The algorithm's name in upper case. */
   public String function() {
     return function;
+  }
+
+  /** The vertices and edges that take part. */
+  public Subgraph subgraph() {
+    return subgraph;
+  }
+
+  /** Whether it reads only the neighbourhood of the vertices that its arguments name. */
+  public boolean isLocal() {
+    return Stream.of("SEEDS", "MAX_HOPS", "MAX_DISTANCE").anyMatch(arguments::contains);
   }
 
   /** The upper-case names of the operands in order. */

@@ -6,6 +6,7 @@ import io.phenixdb.parser.expression.MergedAlias;
 import io.phenixdb.parser.graph.GraphTable;
 import io.phenixdb.parser.tier.TieredTable;
 import io.phenixdb.parser.time.PastTable;
+import io.phenixdb.planner.binder.graph.AlgorithmBinder;
 import io.phenixdb.planner.binder.macro.ItemNames;
 import io.phenixdb.planner.catalog.context.ResolvedNames;
 import io.phenixdb.planner.syntax.Calls;
@@ -20,8 +21,10 @@ import io.phenixdb.storage.catalog.StoredText.Kind;
 import io.phenixdb.storage.catalog.TableDefinition;
 import io.phenixdb.storage.column.type.DataType;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -64,6 +67,9 @@ final class RenamedText extends NameWriter {
 
   /** The names in the graph patterns around the current node. Properties keep their names. */
   private Set<String> variables = Set.of();
+
+  private final Set<SqlNode> algorithmArguments =
+      Collections.newSetFromMap(new IdentityHashMap<>());
 
   RenamedText(ResolvedText source, CatalogDifference difference, ConstantTexts constants) {
     super(source, difference.after());
@@ -224,6 +230,12 @@ final class RenamedText extends NameWriter {
       Calls.within(graph.patterns(), SqlIdentifier.class).stream()
           .filter(SqlIdentifier::isSimple)
           .forEach(name -> variables.add(name.getSimple()));
+    } else if (AlgorithmBinder.namesGraph(call)) {
+      algorithmArguments.addAll(call.getOperandList());
+    } else if (algorithmArguments.contains(call)
+        && AlgorithmBinder.variable(call) instanceof String name) {
+      variables = new HashSet<>(outer);
+      variables.add(name);
     }
     SqlNode copy = super.visit(call);
     variables = outer;

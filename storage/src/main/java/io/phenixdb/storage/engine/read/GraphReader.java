@@ -2,11 +2,10 @@ package io.phenixdb.storage.engine.read;
 
 import io.phenixdb.storage.column.batch.Batch;
 import io.phenixdb.storage.index.pgm.EdgeFilter;
+import io.phenixdb.storage.index.pgm.EdgeSource;
 import io.phenixdb.storage.index.pgm.Expansion;
 import io.phenixdb.storage.index.pgm.GraphTopology;
 import io.phenixdb.storage.index.pgm.SearchGuard;
-import io.phenixdb.storage.index.pgm.SpreadActivation;
-import io.phenixdb.storage.index.pgm.analytics.VertexScores;
 import io.phenixdb.storage.index.pgm.dense.DenseGraph;
 import java.util.List;
 
@@ -77,17 +76,19 @@ public interface GraphReader {
    */
   DenseGraph edges(int edgeTable, SearchGuard guard);
 
-  /** PageRank over all vertices (LDBC Graphalytics definition: dangling mass spread evenly). */
-  VertexScores pageRank(EdgeFilter filter, double damping, int maxIterations, double tolerance);
+  /** The visible vertices of some vertex tables, in the order of {@link #compareVertices}. */
+  int[] vertices(List<Integer> vertexTables);
+
+  /** Compares two vertices by their tables, then by their keys. */
+  int compareVertices(int one, int other);
 
   /**
-   * Spreading activation from seeds, each edge of a vertex as likely as was learned, or as the
-   * others; vertices in descending activation, ties by id.
+   * The edges of a subgraph, weighted by their learned probabilities. They are not grouped by
+   * vertex.
    *
-   * @param guard asked while activation spreads
+   * @param atMillis as for {@link #learnedEdges}
    */
-  SpreadActivation.Result spreadActivation(
-      EdgeFilter filter, SpreadActivation.Request request, SearchGuard guard);
+  EdgeSource likelyEdges(GraphTopology subgraph, EdgeFilter filter, long atMillis);
 
   /**
    * How likely the edges of an edge table are to lead on.

@@ -4,12 +4,10 @@ import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
 import java.util.Arrays;
 import java.util.stream.IntStream;
-import org.jspecify.annotations.Nullable;
 
 /**
- * Spreading activation: the seeds fire with the activation that they are given; a vertex that fires
- * passes {@code activation * decay} on, shared among the edges that it follows by how likely they
- * are: alike, unless something else is known.
+ * Spreading activation (Collins and Loftus, 1975). The seeds start with their strengths. A vertex
+ * that fires distributes {@code activation * decay} over its edges in proportion to their weights.
  *
  * <ol>
  *   <li>In each hop the vertices of the frontier fire, in order of their ids.
@@ -18,137 +16,120 @@ import org.jspecify.annotations.Nullable;
  *   <li>It ends with an empty frontier or after the last hop.
  * </ol>
  *
- * <p>The result holds the vertices at or above the threshold, seeds included. Deterministic.
+ * <p>The result holds the vertices at or above the threshold, seeds included. Deterministic. It
+ * reads only the edges of the vertices that fire.
  */
 public final class ActivationSpread {
-  private static final byte QUIET = 0;
-  private static final byte AWAKE = 1;
-  private static final byte FIRED = 2;
+  private static final int VERTICES_AT_ONCE = 1024;
+  private static final int BYTES_A_VERTEX = 17;
 
-  private final GraphTopology graph;
-  private final Edges followed;
-  private final double decay;
-  private final double threshold;
+  private final EdgeSource followed;
+  private final Options options;
+  private final SearchGuard guard;
   private final LongIds indexOfVertex = new LongIds();
   private final Expansion edges = new Expansion();
   private int[] vertices = new int[64];
   private double[] activations = new double[64];
   private int[] hops = new int[64];
-  private byte[] states = new byte[64];
+  private boolean[] fired = new boolean[64];
   private int count;
 
-  /** The edges that activation spreads along. */
-  @FunctionalInterface
-  public interface Edges {
-    /**
-     * Appends the edges of vertices.
-     *
-     * @param out receives them with the position of their vertex
-     * @return by edge, how likely it is compared with the others of its vertex, at least 0; null
-     *     when all are alike
-     */
-    double @Nullable [] expand(int[] vertices, Expansion out);
-  }
-
-  private ActivationSpread(GraphTopology graph, Edges followed, double decay, double threshold) {
-    this.graph = graph;
-    this.followed = followed;
-    this.decay = decay;
-    this.threshold = threshold;
-  }
-
   /**
-   * Spreads activation.
+   * How far activation spreads; 22023 for a value that is out of range.
    *
-   * @param seeds invisible ones are skipped
    * @param decay what remains of activation after a hop, above 0 and at most 1
    * @param threshold activation below which a vertex does not fire and is not reported, at least 0
    * @param maxHops at least 0
    */
-  public static SpreadActivation.Result compute(
-      GraphTopology graph,
-      EdgeFilter filter,
-      Seeds seeds,
-      double decay,
-      double threshold,
-      int maxHops) {
-    Edges alike =
-        (vertices, out) -> {
-          graph.expand(vertices, vertices.length, filter, out);
-          return null;
-        };
-    return compute(graph, alike, seeds, decay, threshold, maxHops);
-  }
-
-  /** Spreads activation along edges of which something is known. */
-  public static SpreadActivation.Result compute(
-      GraphTopology graph,
-      Edges followed,
-      Seeds seeds,
-      double decay,
-      double threshold,
-      int maxHops) {
-    check(decay, threshold, maxHops);
-    return new ActivationSpread(graph, followed, decay, threshold).run(seeds, maxHops);
-  }
-
-  /** Refuses arguments that are out of range: 22023. */
-  public static void check(double decay, double threshold, int maxHops) {
-    if (!(decay > 0 && decay <= 1) || !(threshold >= 0) || maxHops < 0) {
-      throw new DatabaseException(
-          SqlState.INVALID_ARGUMENT,
-          "spreading activation needs a decay above 0 and at most 1, a threshold and a number of"
-              + " hops of at least 0, not "
-              + decay
-              + ", "
-              + threshold
-              + " and "
-              + maxHops);
+  public record Options(double decay, double threshold, int maxHops) {
+    public Options {
+      if (!(decay > 0 && decay <= 1) || !(threshold >= 0) || maxHops < 0) {
+        throw new DatabaseException(
+            SqlState.INVALID_ARGUMENT,
+            "spreading activation needs a decay above 0 and at most 1, a threshold and a number of"
+                + " hops of at least 0, not %s, %s and %s".formatted(decay, threshold, maxHops));
+      }
     }
   }
 
-  private SpreadActivation.Result run(Seeds seeds, int maxHops) {
-    Seeds visible = seeds.renumbered(vertex -> graph.isVisible(vertex) ? vertex : -1);
-    int[] frontier = visible.vertices();
+  /** Vertices in descending activation, ties by id, with the hop that first reached each. */
+  public record Result(int[] vertices, double[] activations, int[] hops) {}
+
+  private ActivationSpread(EdgeSource followed, Options options, SearchGuard guard) {
+    this.followed = followed;
+    this.options = options;
+    this.guard = guard;
+  }
+
+  /** Spreads activation from visible seeds. */
+  public static Result compute(
+      EdgeSource followed, Seeds seeds, Options options, SearchGuard guard) {
+    return new ActivationSpread(followed, options, guard).run(seeds);
+  }
+
+  private Result run(Seeds seeds) {
+    int[] frontier = seeds.vertices();
     for (int i = 0; i < frontier.length; i++) {
       int index = index(frontier[i], 0);
-      activations[index] = visible.strengths()[i];
-      states[index] = AWAKE;
+      activations[index] = seeds.strengths()[i];
     }
-    for (int hop = 1; hop <= maxHops && frontier.length > 0; hop++) {
-      frontier = fire(frontier, hop);
+    for (int hop = 1; hop <= options.maxHops() && frontier.length > 0; hop++) {
+      guard.progress(hop - 1, options.maxHops());
+      fire(frontier, hop);
+      frontier = nextFrontier();
     }
     return result();
   }
 
-  private int[] fire(int[] frontier, int hop) {
-    edges.clear();
-    double[] likelihoods = followed.expand(frontier, edges);
-    double[] totals = new double[frontier.length];
-    for (int edge = 0; edge < edges.count(); edge++) {
-      totals[edges.origins()[edge]] += likelihoods == null ? 1 : likelihoods[edge];
-    }
-    double[] passed = new double[frontier.length];
+  private void fire(int[] frontier, int hop) {
+    // Activation that arrives in this hop is not passed on in it.
+    double[] amounts = new double[frontier.length];
     for (int i = 0; i < frontier.length; i++) {
       int index = indexOfVertex.get(frontier[i]);
-      states[index] = FIRED;
-      passed[i] = activations[index] * decay / (totals[i] > 0 ? totals[i] : 1);
+      fired[index] = true;
+      amounts[i] = activations[index] * options.decay();
+    }
+    for (int from = 0; from < frontier.length; from += VERTICES_AT_ONCE) {
+      guard.check();
+      int to = Math.min(frontier.length, from + VERTICES_AT_ONCE);
+      pass(Arrays.copyOfRange(frontier, from, to), Arrays.copyOfRange(amounts, from, to), hop);
+      guard.hold(
+          (long) BYTES_A_VERTEX * vertices.length
+              + indexOfVertex.memoryBytes()
+              + edges.memoryBytes());
+    }
+  }
+
+  private void pass(int[] origins, double[] amounts, int hop) {
+    edges.clear();
+    double[] weights = followed.expand(origins, edges);
+    double[] totals = new double[origins.length];
+    for (int edge = 0; edge < edges.count(); edge++) {
+      double weight = weights == null ? 1 : weights[edge];
+      totals[edges.origins()[edge]] += weight > 0 ? weight : 0;
+    }
+    for (int i = 0; i < origins.length; i++) {
+      amounts[i] /= totals[i] > 0 ? totals[i] : 1;
     }
     for (int edge = 0; edge < edges.count(); edge++) {
-      double likelihood = likelihoods == null ? 1 : likelihoods[edge];
-      if (likelihood > 0) {
+      double weight = weights == null ? 1 : weights[edge];
+      if (weight > 0) {
         int index = index(edges.neighbors()[edge], hop);
-        activations[index] += passed[edges.origins()[edge]] * likelihood;
+        activations[index] += amounts[edges.origins()[edge]] * weight;
       }
     }
-    int[] awake =
-        IntStream.range(0, count)
-            .filter(i -> states[i] == QUIET && activations[i] >= threshold)
-            .toArray();
-    for (int index : awake) {
-      states[index] = AWAKE;
+  }
+
+  private int[] nextFrontier() {
+    int[] next = new int[count];
+    int size = 0;
+    for (int i = 0; i < count; i++) {
+      if (!fired[i] && activations[i] >= options.threshold()) {
+        next[size++] = vertices[i];
+      }
     }
-    return Arrays.stream(awake).map(index -> vertices[index]).sorted().toArray();
+    Arrays.sort(next, 0, size);
+    return Arrays.copyOf(next, size);
   }
 
   private int index(int vertex, int hop) {
@@ -160,7 +141,7 @@ public final class ActivationSpread {
       vertices = Arrays.copyOf(vertices, count * 2);
       activations = Arrays.copyOf(activations, count * 2);
       hops = Arrays.copyOf(hops, count * 2);
-      states = Arrays.copyOf(states, count * 2);
+      fired = Arrays.copyOf(fired, count * 2);
     }
     vertices[count] = vertex;
     hops[count] = hop;
@@ -168,16 +149,13 @@ public final class ActivationSpread {
     return count++;
   }
 
-  private SpreadActivation.Result result() {
-    int[] reported = IntStream.range(0, count).filter(i -> activations[i] >= threshold).toArray();
-    int[] outVertices = new int[reported.length];
-    double[] outActivations = new double[reported.length];
-    int[] outHops = new int[reported.length];
-    for (int i = 0; i < reported.length; i++) {
-      outVertices[i] = vertices[reported[i]];
-      outActivations[i] = activations[reported[i]];
-      outHops[i] = hops[reported[i]];
-    }
-    return SpreadActivation.Result.ordered(outVertices, outActivations, outHops);
+  private Result result() {
+    int[] reported =
+        IntStream.range(0, count).filter(i -> activations[i] >= options.threshold()).toArray();
+    int[] order = RadixOrder.byDescendingScore(vertices, activations, reported);
+    return new Result(
+        Arrays.stream(order).map(i -> vertices[i]).toArray(),
+        Arrays.stream(order).mapToDouble(i -> activations[i]).toArray(),
+        Arrays.stream(order).map(i -> hops[i]).toArray());
   }
 }

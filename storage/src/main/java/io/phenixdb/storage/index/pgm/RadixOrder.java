@@ -47,4 +47,23 @@ public final class RadixOrder {
     }
     return from;
   }
+
+  /**
+   * Some positions in descending order of their scores, ties by ascending vertex. O(n).
+   *
+   * @param scores by position; not negative, not NaN
+   * @param positions those to order; the array is overwritten
+   */
+  public static int[] byDescendingScore(int[] vertices, double[] scores, int[] positions) {
+    long[] keys = new long[vertices.length];
+    for (int position : positions) {
+      keys[position] = vertices[position];
+    }
+    int[] order = ascending(keys, positions);
+    for (int position : order) {
+      // The bits of doubles that are not negative ascend with them.
+      keys[position] = ~Double.doubleToRawLongBits(scores[position] + 0.0);
+    }
+    return ascending(keys, order);
+  }
 }

@@ -1,18 +1,16 @@
 package io.phenixdb.storage.index.pgm;
 
 import java.util.Arrays;
-import java.util.function.IntUnaryOperator;
-import java.util.stream.IntStream;
 
 /**
- * The vertices that spreading activation begins with. Immutable.
+ * The vertices that an algorithm starts from. Immutable.
  *
  * @param vertices ascending, without repetitions
- * @param strengths the activation that each begins with, not negative
+ * @param strengths of each, not negative
  */
 public record Seeds(int[] vertices, double[] strengths) {
 
-  /** Vertices in any order that begin with an activation of 1. */
+  /** Vertices in any order with a strength of 1. */
   public static Seeds of(int... vertices) {
     double[] ones = new double[vertices.length];
     Arrays.fill(ones, 1);
@@ -28,18 +26,5 @@ public record Seeds(int[] vertices, double[] strengths) {
       greatest[place] = Math.max(greatest[place], strengths[i]);
     }
     return new Seeds(distinct, greatest);
-  }
-
-  /**
-   * The same seeds by other numbers.
-   *
-   * @param number that of a vertex, or -1 to leave it out
-   */
-  public Seeds renumbered(IntUnaryOperator number) {
-    int[] numbers = Arrays.stream(vertices).map(number).toArray();
-    int[] kept = IntStream.range(0, numbers.length).filter(i -> numbers[i] >= 0).toArray();
-    return of(
-        Arrays.stream(kept).map(i -> numbers[i]).toArray(),
-        Arrays.stream(kept).mapToDouble(i -> strengths[i]).toArray());
   }
 }

@@ -8,22 +8,17 @@ import io.phenixdb.storage.engine.read.GraphReader;
 import io.phenixdb.storage.engine.read.RowSource;
 import io.phenixdb.storage.engine.read.ScanStatistics;
 import io.phenixdb.storage.engine.read.TableReader;
-import io.phenixdb.storage.index.pgm.ActivationSpread;
 import io.phenixdb.storage.index.pgm.Adjacency;
 import io.phenixdb.storage.index.pgm.EdgeFilter;
 import io.phenixdb.storage.index.pgm.EdgeFilter.Direction;
 import io.phenixdb.storage.index.pgm.EdgeRows;
+import io.phenixdb.storage.index.pgm.EdgeSource;
 import io.phenixdb.storage.index.pgm.EdgeTail;
 import io.phenixdb.storage.index.pgm.Expansion;
 import io.phenixdb.storage.index.pgm.GraphTopology;
 import io.phenixdb.storage.index.pgm.SearchGuard;
-import io.phenixdb.storage.index.pgm.Seeds;
-import io.phenixdb.storage.index.pgm.SpreadActivation;
 import io.phenixdb.storage.index.pgm.VertexDirectory;
 import io.phenixdb.storage.index.pgm.VertexKey;
-import io.phenixdb.storage.index.pgm.analytics.PageRank;
-import io.phenixdb.storage.index.pgm.analytics.VertexScores;
-import io.phenixdb.storage.index.pgm.dense.DenseActivationSpread;
 import io.phenixdb.storage.index.pgm.dense.DenseGraph;
 import io.phenixdb.storage.index.vector.RowFilter;
 import io.phenixdb.storage.index.vector.SearchCancellation;
@@ -370,11 +365,8 @@ final class GraphView implements GraphReader, GraphTopology {
 
   @Override
   public DenseGraph edges(int edgeTable, SearchGuard guard) {
-    return inOrderOfIds(EdgeFilter.of(Direction.OUT, edgeTable), versions(), guard);
-  }
-
-  private DenseGraph inOrderOfIds(
-      EdgeFilter filter, long @Nullable [] versions, SearchGuard guard) {
+    EdgeFilter filter = EdgeFilter.of(Direction.OUT, edgeTable);
+    long[] versions = versions();
     return versions == null
         ? DenseGraph.of(this, filter, guard)
         : graph
@@ -390,8 +382,7 @@ final class GraphView implements GraphReader, GraphTopology {
 
   private DenseGraph copy(
       EdgeFilter filter, List<Integer> vertexTables, boolean withRows, SearchGuard guard) {
-    int[] vertices = new VertexOrder(this, graph, own).of(vertexTables);
-    return DenseGraph.of(this, filter, vertices, withRows, guard);
+    return DenseGraph.of(this, filter, vertices(vertexTables), withRows, guard);
   }
 
   /** Versions of all tables, or null when the transaction sees its own uncommitted changes. */
@@ -412,9 +403,13 @@ final class GraphView implements GraphReader, GraphTopology {
   }
 
   @Override
-  public VertexScores pageRank(
-      EdgeFilter filter, double damping, int maxIterations, double tolerance) {
-    return PageRank.compute(this, filter, damping, maxIterations, tolerance);
+  public int[] vertices(List<Integer> vertexTables) {
+    return new VertexOrder(this, graph, own).of(vertexTables);
+  }
+
+  @Override
+  public int compareVertices(int one, int other) {
+    return new VertexOrder(this, graph, own).compare(one, other);
   }
 
   @Override
@@ -460,22 +455,8 @@ final class GraphView implements GraphReader, GraphTopology {
   }
 
   @Override
-  public SpreadActivation.Result spreadActivation(
-      EdgeFilter filter, SpreadActivation.Request request, SearchGuard guard) {
-    Seeds seeds = request.seeds();
-    double decay = request.decay();
-    double threshold = request.threshold();
-    int maxHops = request.maxHops();
-    LearnedSpread learned = LearnedSpread.of(this, filter, request.atMillis(), guard, maxHops);
-    if (learned != null) {
-      return ActivationSpread.compute(this, learned, seeds, decay, threshold, maxHops);
-    }
-    long[] versions = versions();
-    if (versions == null || !filter.rows().isEmpty()) {
-      return ActivationSpread.compute(this, filter, seeds, decay, threshold, maxHops);
-    }
-    DenseGraph dense = inOrderOfIds(filter, versions, guard);
-    return DenseActivationSpread.compute(dense, seeds, decay, threshold, maxHops);
+  public EdgeSource likelyEdges(GraphTopology subgraph, EdgeFilter filter, long atMillis) {
+    return LearnedSpread.of(this, subgraph, filter, atMillis);
   }
 
   @Override

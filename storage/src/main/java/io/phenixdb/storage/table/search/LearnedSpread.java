@@ -1,45 +1,34 @@
 package io.phenixdb.storage.table.search;
 
-import io.phenixdb.storage.index.pgm.ActivationSpread;
 import io.phenixdb.storage.index.pgm.EdgeFilter;
 import io.phenixdb.storage.index.pgm.EdgeFilter.Direction;
+import io.phenixdb.storage.index.pgm.EdgeSource;
 import io.phenixdb.storage.index.pgm.Expansion;
-import io.phenixdb.storage.index.pgm.SearchGuard;
+import io.phenixdb.storage.index.pgm.GraphTopology;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import org.jspecify.annotations.Nullable;
 
 /**
  * The edges along which activation spreads, as likely as was learned. The edges of a vertex with
  * the same table and direction keep their unweighted share, and divide it by their probabilities.
- * Tables without learned edges are therefore unaffected. Used for one run.
+ * Tables without learned edges are therefore unaffected.
  */
-final class LearnedSpread implements ActivationSpread.Edges {
-  private final GraphView graph;
+final class LearnedSpread implements EdgeSource {
+  private final GraphTopology graph;
   private final EdgeFilter filter;
   private final Map<Integer, LearnedEdgeReader> learned;
-  private final SearchGuard guard;
-  private final int maxHops;
-  private int hops;
 
   private LearnedSpread(
-      GraphView graph,
-      EdgeFilter filter,
-      Map<Integer, LearnedEdgeReader> learned,
-      SearchGuard guard,
-      int maxHops) {
+      GraphTopology graph, EdgeFilter filter, Map<Integer, LearnedEdgeReader> learned) {
     this.graph = graph;
     this.filter = filter;
     this.learned = learned;
-    this.guard = guard;
-    this.maxHops = maxHops;
   }
 
-  /** The edges that a filter follows; null when nothing is learned of them. */
-  static @Nullable LearnedSpread of(
-      GraphView graph, EdgeFilter filter, long atMillis, SearchGuard guard, int maxHops) {
+  /** The edges of a subgraph that a filter follows; without weights if nothing is learned. */
+  static EdgeSource of(GraphView graph, GraphTopology subgraph, EdgeFilter filter, long atMillis) {
     Map<Integer, LearnedEdgeReader> learned = new TreeMap<>();
     for (int edgeTable : filter.edgeTables()) {
       LearnedEdgeReader reader = graph.learnedEdges(edgeTable, atMillis);
@@ -47,13 +36,14 @@ final class LearnedSpread implements ActivationSpread.Edges {
         learned.put(edgeTable, reader);
       }
     }
-    return learned.isEmpty() ? null : new LearnedSpread(graph, filter, learned, guard, maxHops);
+    return learned.isEmpty()
+        ? EdgeSource.of(subgraph, filter)
+        : new LearnedSpread(subgraph, filter, learned);
   }
 
   @Override
   public double[] expand(int[] vertices, Expansion out) {
-    guard.check();
-    guard.progress(hops++, maxHops);
+
     double[] likelihoods = {};
     for (int edgeTable : filter.edgeTables()) {
       if (filter.direction() != Direction.IN) {

@@ -52,6 +52,13 @@ final class VertexOrder {
     }
   }
 
+  int compare(int one, int other) {
+    int table = view.vertexTable(one);
+    return table != view.vertexTable(other)
+        ? Integer.compare(table, view.vertexTable(other))
+        : compare(one, other, graph.vertexSides().get(table).key());
+  }
+
   private int compare(int one, int other, KeyColumns key) {
     return key.singleLong()
         ? Long.compare(longKey(one), longKey(other))

@@ -8,8 +8,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
 import io.phenixdb.storage.index.pgm.EdgeFilter.Direction;
-import io.phenixdb.storage.index.pgm.dense.DenseActivationSpread;
-import io.phenixdb.storage.index.pgm.dense.DenseGraph;
 import java.util.SplittableRandom;
 import org.junit.jupiter.api.Test;
 
@@ -17,23 +15,18 @@ class ActivationSpreadTest {
   private static final EdgeFilter OUT = EdgeFilter.of(Direction.OUT, 0);
   private static final EdgeFilter ANY = EdgeFilter.of(Direction.ANY, 0);
 
-  /** The result, which both forms of the algorithm give to the last bit. */
-  private static SpreadActivation.Result compute(
+  private static ActivationSpread.Result compute(
       GraphTopology graph,
       EdgeFilter filter,
       Seeds seeds,
       double decay,
       double threshold,
       int maxHops) {
-    SpreadActivation.Result result =
-        ActivationSpread.compute(graph, filter, seeds, decay, threshold, maxHops);
-    SpreadActivation.Result dense =
-        DenseActivationSpread.compute(
-            DenseGraph.of(graph, filter), seeds, decay, threshold, maxHops);
-    assertArrayEquals(result.vertices(), dense.vertices());
-    assertArrayEquals(result.activations(), dense.activations());
-    assertArrayEquals(result.hops(), dense.hops());
-    return result;
+    return ActivationSpread.compute(
+        EdgeSource.of(graph, filter),
+        seeds,
+        new ActivationSpread.Options(decay, threshold, maxHops),
+        SearchGuard.NONE);
   }
 
   @Test
@@ -41,14 +34,10 @@ class ActivationSpreadTest {
     Seeds seeds = Seeds.of(new int[] {7, 2, 7}, new double[] {0.25, 3, 0.5});
     assertArrayEquals(new int[] {2, 7}, seeds.vertices());
     assertArrayEquals(new double[] {3, 0.5}, seeds.strengths());
-    Seeds renumbered = seeds.renumbered(vertex -> vertex == 2 ? 9 : 0);
-    assertArrayEquals(new int[] {0, 9}, renumbered.vertices());
-    assertArrayEquals(new double[] {0.5, 3}, renumbered.strengths());
-    assertArrayEquals(new int[] {2}, seeds.renumbered(vertex -> vertex == 2 ? 2 : -1).vertices());
   }
 
   @Test
-  void bothFormsAgreeOnRandomGraphs() {
+  void resultsAreInOrderOfActivationAndThenOfIds() {
     for (long seed = 0; seed < 200; seed++) {
       SplittableRandom random = new SplittableRandom(seed);
       int vertices = 1 + random.nextInt(60);
@@ -58,10 +47,10 @@ class ActivationSpreadTest {
       }
       int[] chosen = random.ints(1 + random.nextInt(3), 0, vertices).toArray();
       Seeds seeds = Seeds.of(chosen, random.doubles(chosen.length, 0, 2).toArray());
-      SpreadActivation.Result result =
+      ActivationSpread.Result result =
           compute(
               graph, random.nextBoolean() ? OUT : ANY, seeds, 0.9, random.nextDouble() * 0.1, 6);
-      for (int i = 1; i < result.count(); i++) {
+      for (int i = 1; i < result.vertices().length; i++) {
         boolean ordered =
             result.activations()[i - 1] > result.activations()[i]
                 || (result.activations()[i - 1] == result.activations()[i]
@@ -74,7 +63,7 @@ class ActivationSpreadTest {
   @Test
   void activationIsSharedAmongTheEdgesAndDecaysWithEachHop() {
     ListGraph graph = new ListGraph(5).edge(0, 1).edge(0, 2).edge(1, 3).edge(3, 4);
-    SpreadActivation.Result result = compute(graph, OUT, Seeds.of(0), 0.5, 0.01, 10);
+    ActivationSpread.Result result = compute(graph, OUT, Seeds.of(0), 0.5, 0.01, 10);
     assertResult(
         result,
         new int[] {0, 1, 2, 3, 4},
@@ -85,21 +74,21 @@ class ActivationSpreadTest {
   @Test
   void vertexFiresOnceAndStillReceives() {
     ListGraph graph = new ListGraph(2).edge(0, 1);
-    SpreadActivation.Result result = compute(graph, ANY, Seeds.of(0), 0.5, 0.01, 10);
+    ActivationSpread.Result result = compute(graph, ANY, Seeds.of(0), 0.5, 0.01, 10);
     assertResult(result, new int[] {0, 1}, new double[] {1.25, 0.5}, new int[] {0, 1});
   }
 
   @Test
   void belowTheThresholdNothingFiresOrIsReported() {
     ListGraph graph = new ListGraph(4).edge(0, 1).edge(1, 2).edge(2, 3);
-    SpreadActivation.Result result = compute(graph, OUT, Seeds.of(0), 0.5, 0.3, 10);
+    ActivationSpread.Result result = compute(graph, OUT, Seeds.of(0), 0.5, 0.3, 10);
     assertResult(result, new int[] {0, 1}, new double[] {1, 0.5}, new int[] {0, 1});
   }
 
   @Test
   void activationThatArrivesInPartsAddsUp() {
     ListGraph graph = new ListGraph(5).edge(0, 1).edge(0, 2).edge(1, 3).edge(2, 3).edge(3, 4);
-    SpreadActivation.Result result = compute(graph, OUT, Seeds.of(0), 1, 0.5, 3);
+    ActivationSpread.Result result = compute(graph, OUT, Seeds.of(0), 1, 0.5, 3);
     assertResult(
         result,
         new int[] {0, 3, 4, 1, 2},
@@ -110,8 +99,8 @@ class ActivationSpreadTest {
   @Test
   void maxHopsEndsTheRun() {
     ListGraph graph = new ListGraph(3).edge(0, 1).edge(1, 2);
-    assertEquals(2, compute(graph, OUT, Seeds.of(0), 0.5, 0, 1).count());
-    assertEquals(1, compute(graph, OUT, Seeds.of(0, 0), 0.5, 0, 0).count());
+    assertEquals(2, compute(graph, OUT, Seeds.of(0), 0.5, 0, 1).vertices().length);
+    assertEquals(1, compute(graph, OUT, Seeds.of(0, 0), 0.5, 0, 0).vertices().length);
   }
 
   @Test
@@ -129,13 +118,14 @@ class ActivationSpreadTest {
           @Override
           public void hold(long bytes) {}
         };
-    DenseGraph graph = DenseGraph.of(new ListGraph(2).edge(0, 1), OUT, guard);
-    assertEquals(2, DenseActivationSpread.compute(graph, Seeds.of(0), 0.5, 0, 1).count());
+    EdgeSource edges = EdgeSource.of(new ListGraph(2).edge(0, 1), OUT);
+    ActivationSpread.Options options = new ActivationSpread.Options(0.5, 0, 1);
+    assertEquals(2, ActivationSpread.compute(edges, Seeds.of(0), options, guard).vertices().length);
     cancelled[0] = true;
     DatabaseException error =
         assertThrows(
             DatabaseException.class,
-            () -> DenseActivationSpread.compute(graph, Seeds.of(0), 0.5, 0, 1));
+            () -> ActivationSpread.compute(edges, Seeds.of(0), options, guard));
     assertEquals(SqlState.QUERY_CANCELED, error.state());
   }
 
@@ -151,8 +141,8 @@ class ActivationSpreadTest {
   }
 
   private static void assertResult(
-      SpreadActivation.Result result, int[] vertices, double[] activations, int[] hops) {
-    assertArrayEquals(vertices, java.util.Arrays.copyOf(result.vertices(), result.count()));
+      ActivationSpread.Result result, int[] vertices, double[] activations, int[] hops) {
+    assertArrayEquals(vertices, result.vertices());
     assertArrayEquals(activations, result.activations(), 1e-12);
     assertArrayEquals(hops, result.hops());
   }

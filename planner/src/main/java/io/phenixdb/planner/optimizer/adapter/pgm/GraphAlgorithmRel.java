@@ -13,15 +13,18 @@ import java.util.Map;
 import org.apache.calcite.plan.Convention;
 import org.apache.calcite.plan.RelOptCluster;
 import org.apache.calcite.rel.AbstractRelNode;
+import org.apache.calcite.rel.RelNode;
 import org.apache.calcite.rel.RelWriter;
 import org.apache.calcite.rel.metadata.RelMetadataQuery;
 import org.apache.calcite.rel.type.RelDataType;
 import org.apache.calcite.rel.type.RelDataTypeField;
 import org.apache.calcite.rex.RexNode;
+import org.apache.calcite.rex.RexShuttle;
 
-/** A graph algorithm over a whole graph: one row a vertex. Immutable. */
+/** A graph algorithm as a table. Its arguments may read outer rows. Immutable. */
 public final class GraphAlgorithmRel extends AbstractRelNode implements PhenixRel {
   private static final double GUESSED_VERTICES = 10_000;
+  private static final double GUESSED_NEIGHBORHOOD = 100;
 
   private final GraphAlgorithmFunction function;
   private final List<RexNode> arguments;
@@ -57,7 +60,15 @@ public final class GraphAlgorithmRel extends AbstractRelNode implements PhenixRe
 
   @Override
   public double estimateRowCount(RelMetadataQuery query) {
-    return GUESSED_VERTICES;
+    return function.isLocal() ? GUESSED_NEIGHBORHOOD : GUESSED_VERTICES;
+  }
+
+  @Override
+  public RelNode accept(RexShuttle shuttle) {
+    List<RexNode> visited = shuttle.apply(arguments);
+    return visited.equals(arguments)
+        ? this
+        : new GraphAlgorithmRel(getCluster(), getRowType(), function, visited);
   }
 
   @Override
@@ -76,6 +87,7 @@ public final class GraphAlgorithmRel extends AbstractRelNode implements PhenixRe
     return new PhysicalPlan.GraphAlgorithm(
         function.graph(),
         function.function(),
+        function.subgraph(),
         lowered,
         lowering.columns(getRowType()),
         lowering.notes(this));

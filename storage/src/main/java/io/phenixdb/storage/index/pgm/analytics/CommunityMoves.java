@@ -4,8 +4,8 @@ import io.phenixdb.storage.index.pgm.SearchGuard;
 import java.util.Arrays;
 
 /**
- * Moves the vertices of a graph, each at first a community of its own, to the neighbouring
- * community that raises modularity most, until none moves.
+ * Moves the vertices of a graph to the neighbouring community that raises modularity most, until
+ * none moves.
  *
  * <p>Several threads choose for a batch of vertices at a time, all from the communities before it.
  * Then the vertices move one after the other, in their order; where an earlier one of the batch has
@@ -53,7 +53,7 @@ final class CommunityMoves {
   }
 
   /**
-   * Nothing has moved yet.
+   * Starts with each vertex in a community of its own.
    *
    * @param resolution above 1 for more and smaller communities
    * @param batchWork {@link #BATCH_WORK}, less in tests
@@ -70,6 +70,16 @@ final class CommunityMoves {
     this.batches = (int) Math.clamp(((long) graph.end(count - 1) + count) / batchWork, 1, count);
     Arrays.setAll(communities, vertex -> vertex);
     Arrays.setAll(totals, graph::strength);
+  }
+
+  /** Starts from given communities, whose numbers are below the number of vertices. */
+  CommunityMoves(WeightedGraph graph, int[] start, double resolution, SearchGuard guard) {
+    this(graph, resolution, guard, BATCH_WORK);
+    Arrays.fill(totals, 0);
+    for (int vertex = 0; vertex < start.length; vertex++) {
+      communities[vertex] = start[vertex];
+      totals[start[vertex]] += graph.strength(vertex);
+    }
   }
 
   /** The community of each vertex: the number of a vertex that has been in it. */

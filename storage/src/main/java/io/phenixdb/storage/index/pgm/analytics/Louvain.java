@@ -53,7 +53,7 @@ public final class Louvain {
     return firstVertices(result);
   }
 
-  private static double[] checked(double[] weights) {
+  static double[] checked(double[] weights) {
     double[] checked = weights.clone();
     for (int edge = 0; edge < checked.length; edge++) {
       if (checked[edge] < 0) {
@@ -69,7 +69,7 @@ public final class Louvain {
   }
 
   /** Numbers the communities from 0 in the order of their first vertices; returns how many. */
-  private static int renumber(int[] communities) {
+  static int renumber(int[] communities) {
     int[] numbers = new int[communities.length];
     int count = 0;
     for (int vertex = 0; vertex < communities.length; vertex++) {
@@ -82,7 +82,7 @@ public final class Louvain {
     return count;
   }
 
-  private static int[] firstVertices(int[] communities) {
+  static int[] firstVertices(int[] communities) {
     int[] firsts = new int[communities.length];
     Arrays.fill(firsts, -1);
     int[] result = new int[communities.length];

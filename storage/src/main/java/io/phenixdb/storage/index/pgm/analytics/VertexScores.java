@@ -1,4 +1,4 @@
 package io.phenixdb.storage.index.pgm.analytics;
 
-/** A score for each of {@code count} vertices, ascending by vertex id. */
+/** A score for each of {@code count} vertices. */
 public record VertexScores(int[] vertices, double[] scores, int count) {}

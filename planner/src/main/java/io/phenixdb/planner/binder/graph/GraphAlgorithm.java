@@ -1,4 +1,4 @@
-package io.phenixdb.planner.rewrite.graph;
+package io.phenixdb.planner.binder.graph;
 
 import io.phenixdb.planner.rewrite.graph.GraphAlgorithmFunction.Column;
 import io.phenixdb.storage.column.type.DataType;
@@ -15,13 +15,28 @@ import org.jspecify.annotations.Nullable;
 enum GraphAlgorithm {
   PAGERANK(
       Map.of(
+          "DAMPING",
+          Argument.FRACTION,
+          "ITERATIONS",
+          Argument.COUNT,
+          "TOLERANCE",
+          Argument.AMOUNT,
+          "WEIGHT",
+          Argument.WEIGHT),
+      Result.of("score", DataType.DOUBLE)),
+  PERSONALIZED_PAGERANK(
+      Map.of(
+          "SEEDS", Argument.KEYS,
+          "STRENGTHS", Argument.AMOUNTS,
+          "WEIGHT", Argument.WEIGHT,
           "DAMPING", Argument.FRACTION,
-          "ITERATIONS", Argument.COUNT,
           "TOLERANCE", Argument.AMOUNT),
       Result.of("score", DataType.DOUBLE)),
-  BFS(Map.of("SOURCE", Argument.KEY), Result.orNull("depth", DataType.INTEGER)),
+  BFS(
+      Map.of("SOURCE", Argument.KEY, "MAX_HOPS", Argument.COUNT),
+      Result.orNull("depth", DataType.INTEGER)),
   SSSP(
-      Map.of("SOURCE", Argument.KEY, "WEIGHT", Argument.PROPERTY),
+      Map.of("SOURCE", Argument.KEY, "WEIGHT", Argument.WEIGHT, "MAX_DISTANCE", Argument.AMOUNT),
       Result.orNull("distance", DataType.DOUBLE)),
   WCC(Map.of(), Result.vertex("component")),
   SCC(Map.of(), Result.vertex("component")),
@@ -33,8 +48,19 @@ enum GraphAlgorithm {
   CLOSENESS(Map.of(), Result.of("centrality", DataType.DOUBLE)),
   KCORE(Map.of(), Result.of("core", DataType.INTEGER)),
   LOUVAIN(
-      Map.of("WEIGHT", Argument.PROPERTY, "RESOLUTION", Argument.AMOUNT),
+      Map.of("WEIGHT", Argument.WEIGHT, "RESOLUTION", Argument.AMOUNT), Result.vertex("community")),
+  LEIDEN(
+      Map.of(
+          "WEIGHT", Argument.WEIGHT, "RESOLUTION", Argument.AMOUNT, "ITERATIONS", Argument.COUNT),
       Result.vertex("community")),
+  NODE_SIMILARITY(
+      Map.of(
+          "SEEDS", Argument.KEYS,
+          "METRIC", Argument.METRIC,
+          "TOP_K", Argument.COUNT,
+          "WEIGHT", Argument.WEIGHT),
+      Result.vertex("seed"),
+      Result.of("similarity", DataType.DOUBLE)),
   NODE2VEC(
       Map.of(
           "DIMENSIONS", Argument.DIMENSION,
@@ -49,7 +75,7 @@ enum GraphAlgorithm {
       Map.of(
           "SEEDS", Argument.KEYS,
           "STRENGTHS", Argument.AMOUNTS,
-          "WEIGHT", Argument.PROPERTY,
+          "WEIGHT", Argument.WEIGHT,
           "DECAY", Argument.FRACTION,
           "THRESHOLD", Argument.AMOUNT,
           "MAX_HOPS", Argument.COUNT),
@@ -68,9 +94,9 @@ enum GraphAlgorithm {
     COUNT,
     /** The dimension of the result: a literal. */
     DIMENSION,
-    /** A vertex key. */
+    /** The key or the identifier of a vertex. */
     KEY,
-    /** An array of vertex keys. */
+    /** An array of them. */
     KEYS,
     /** A vertex label, or an array of them. */
     VERTEX_LABELS,
@@ -78,14 +104,18 @@ enum GraphAlgorithm {
     EDGE_LABELS,
     /** OUT, IN or ANY. */
     DIRECTION,
-    /** The name of a numeric edge property. */
-    PROPERTY
+    /** JACCARD, OVERLAP or COSINE. */
+    METRIC,
+    /** A condition on the vertex v or on the edge e. */
+    CONDITION,
+    /** The name of a numeric edge property, or an expression over the edge e. */
+    WEIGHT
   }
 
   /**
    * A result column.
    *
-   * @param type null for the key of a vertex
+   * @param type null for the identifier of a vertex
    */
   private record Result(String name, @Nullable DataType type, boolean nullable) {
     static Result of(String name, DataType type) {
@@ -108,6 +138,8 @@ enum GraphAlgorithm {
     Map<String, Argument> all = new TreeMap<>(own);
     all.put("VERTEX", Argument.VERTEX_LABELS);
     all.put("EDGE", Argument.EDGE_LABELS);
+    all.put("VERTEX_WHERE", Argument.CONDITION);
+    all.put("EDGE_WHERE", Argument.CONDITION);
     all.put("DIRECTION", Argument.DIRECTION);
     this.arguments = all;
     this.results = List.of(results);
@@ -134,7 +166,9 @@ enum GraphAlgorithm {
     if (arguments.containsKey("SOURCE")) {
       return "SOURCE => key";
     }
-    return arguments.containsKey("SEEDS") ? "SEEDS => ARRAY[key, ...]" : null;
+    return arguments.containsKey("SEEDS") && this != NODE_SIMILARITY
+        ? "SEEDS => ARRAY[key, ...]"
+        : null;
   }
 
   /** How many columns stand behind those of the vertex's key. */
