@@ -10,18 +10,19 @@ import org.apache.calcite.plan.RelOptUtil;
 import org.apache.calcite.rel.RelNode;
 import org.apache.calcite.rel.SingleRel;
 import org.apache.calcite.rel.core.Aggregate;
+import org.apache.calcite.rel.core.Correlate;
 import org.apache.calcite.rel.core.Filter;
 import org.apache.calcite.rel.core.Project;
 import org.apache.calcite.rex.RexNode;
 
 /**
  * Moves conditions below the operators that Calcite's rules do not pass: barriers, sorts and
- * windows.
+ * windows. It also moves them to the left side of a lateral join that was not decorrelated.
  */
 final class FilterPushdownRule extends RelOptRule {
 
   FilterPushdownRule() {
-    super(operand(Filter.class, operand(SingleRel.class, any())), "FilterPushdownRule");
+    super(operand(Filter.class, operand(RelNode.class, any())), "FilterPushdownRule");
   }
 
   @Override
@@ -29,13 +30,14 @@ final class FilterPushdownRule extends RelOptRule {
     RelNode rel = call.rel(1);
     return rel instanceof Project project
         ? project.containsOver()
-        : !(rel instanceof Filter || rel instanceof Aggregate);
+        : rel instanceof Correlate
+            || (rel instanceof SingleRel && !(rel instanceof Filter || rel instanceof Aggregate));
   }
 
   @Override
   public void onMatch(RelOptRuleCall call) {
     Filter filter = call.rel(0);
-    SingleRel rel = call.rel(1);
+    RelNode rel = call.rel(1);
     List<RexNode> above = new ArrayList<>();
     List<RexNode> below = new ArrayList<>();
     for (RexNode term : RelOptUtil.conjunctions(filter.getCondition())) {
@@ -47,7 +49,7 @@ final class FilterPushdownRule extends RelOptRule {
     }
     if (!below.isEmpty()) {
       call.transformTo(
-          Plans.filter(Plans.withInput(rel, 0, Plans.filter(rel.getInput(), below)), above));
+          Plans.filter(Plans.withInput(rel, 0, Plans.filter(rel.getInput(0), below)), above));
     }
   }
 }
