@@ -17,16 +17,18 @@ import java.util.Objects;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
-import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
-/** The examples of docs/guides/graphs.md: what stands below a query is its result. */
+/** The examples of the graph guides: what stands below a query is its result. */
 class GraphGuideTest {
   private static final Pattern EXAMPLE =
       Pattern.compile("```sql\n(.*?)```\n(?:```\n(.*?)```)?", Pattern.DOTALL);
 
-  @Test
-  void theExamplesOfTheGuideRun() throws IOException {
-    Path guide = Path.of("..", "docs", "guides", "graphs.md");
+  @ParameterizedTest
+  @CsvSource({"graphs.md, 6", "graphrag.md, 1"})
+  void theExamplesOfTheGuideRun(String page, int minResults) throws IOException {
+    Path guide = Path.of("..", "docs", "guides", page);
     Matcher example = EXAMPLE.matcher(Files.readString(guide));
     int results = 0;
     try (Database database = EmbeddedDatabase.open(DatabaseOptions.inMemory());
@@ -46,7 +48,7 @@ class GraphGuideTest {
         }
       }
     }
-    assertTrue(results > 5, "the guide has " + results + " results");
+    assertTrue(results >= minResults, "the guide has " + results + " results");
   }
 
   private static String text(List<List<Object>> rows) {

@@ -67,7 +67,12 @@ public final class DocumentTable {
   }
 
   private String indexName(String end) {
-    return table.substring(table.indexOf('.') + 1) + '_' + end;
+    return simpleName() + '_' + end;
+  }
+
+  /** The table's name without its schema. */
+  public String simpleName() {
+    return table.substring(table.indexOf('.') + 1);
   }
 
   /** Stores documents; one with a known id replaces the old one. */
@@ -113,14 +118,56 @@ public final class DocumentTable {
       search.setObject(1, query);
       int next = bind(search, 2, filter);
       search.setInt(next, count);
-      List<FoundDocument> found = new ArrayList<>();
-      try (ResultSet rows = search.executeQuery()) {
-        while (rows.next() && rows.getDouble(5) <= greatestDistance) {
-          found.add(found(rows));
-        }
-      }
-      return found;
+      return within(greatestDistance, search);
     }
+  }
+
+  /**
+   * The nearest of the documents that a graph connects to the nearest ones, in one statement.
+   *
+   * @param count the most to return, seeds included
+   * @param greatestDistance cosine distance beyond which a document is not returned
+   * @param filter applies to the seeds and to the results
+   */
+  public List<FoundDocument> searchGraph(
+      float[] query,
+      GraphExpansion expansion,
+      int count,
+      double greatestDistance,
+      @Nullable MetadataFilter filter)
+      throws SQLException {
+    String sql =
+        ("WITH phenix_seed AS (SELECT id FROM %s%s ORDER BY embedding <=> ? LIMIT ?)"
+                + " SELECT %s, embedding <=> ? AS distance FROM (%s) AS documents%2$s"
+                + " ORDER BY distance, id LIMIT ?")
+            .formatted(
+                table,
+                filter == null ? "" : " WHERE " + filter.sql(),
+                COLUMNS,
+                expansion.reached());
+    try (Connection connection = source.getConnection();
+        PreparedStatement search = connection.prepareStatement(sql)) {
+      int next = bind(search, 1, filter);
+      search.setObject(next++, query);
+      search.setInt(next++, expansion.seeds());
+      search.setObject(next++, query);
+      for (Object value : expansion.parameters()) {
+        search.setObject(next++, value);
+      }
+      search.setInt(bind(search, next, filter), count);
+      return within(greatestDistance, search);
+    }
+  }
+
+  private static List<FoundDocument> within(double greatestDistance, PreparedStatement search)
+      throws SQLException {
+    List<FoundDocument> found = new ArrayList<>();
+    try (ResultSet rows = search.executeQuery()) {
+      while (rows.next() && rows.getDouble(5) <= greatestDistance) {
+        found.add(found(rows));
+      }
+    }
+    return found;
   }
 
   private static FoundDocument found(ResultSet row) throws SQLException {

@@ -14,6 +14,7 @@ import dev.langchain4j.store.embedding.RelevanceScore;
 import dev.langchain4j.store.embedding.filter.Filter;
 import io.phenixdb.documents.DocumentTable;
 import io.phenixdb.documents.FoundDocument;
+import io.phenixdb.documents.GraphExpansion;
 import io.phenixdb.documents.MetadataFilter;
 import io.phenixdb.documents.StoredDocument;
 import java.util.ArrayList;
@@ -158,9 +159,24 @@ public final class PhenixEmbeddingStore implements EmbeddingStore<TextSegment> {
                     .map(ranked -> match(ranked.found(), ranked.score()))
                     .toList()
                 : table.search(meaning, count, 2 * (1 - request.minScore()), filter).stream()
-                    .map(found ->
-                        match(found, RelevanceScore.fromCosineSimilarity(1 - found.distance())))
+                    .map(PhenixEmbeddingStore::match)
                     .toList()));
+  }
+
+  String tableName() {
+    return table.simpleName();
+  }
+
+  List<EmbeddingMatch<TextSegment>> searchGraph(
+      float[] meaning, GraphExpansion expansion, int count, @Nullable MetadataFilter filter) {
+    return PhenixStoreException.run(() ->
+        table.searchGraph(meaning, expansion, count, Double.POSITIVE_INFINITY, filter).stream()
+            .map(PhenixEmbeddingStore::match)
+            .toList());
+  }
+
+  private static EmbeddingMatch<TextSegment> match(FoundDocument found) {
+    return match(found, RelevanceScore.fromCosineSimilarity(1 - found.distance()));
   }
 
   private static EmbeddingMatch<TextSegment> match(FoundDocument found, double score) {

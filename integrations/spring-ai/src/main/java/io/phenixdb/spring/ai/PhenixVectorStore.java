@@ -2,6 +2,7 @@ package io.phenixdb.spring.ai;
 
 import io.phenixdb.documents.DocumentTable;
 import io.phenixdb.documents.FoundDocument;
+import io.phenixdb.documents.GraphExpansion;
 import io.phenixdb.documents.MetadataFilter;
 import io.phenixdb.documents.StoredDocument;
 import java.sql.SQLException;
@@ -130,11 +131,9 @@ public final class PhenixVectorStore extends AbstractObservationVectorStore {
 
   @Override
   public List<Document> doSimilaritySearch(SearchRequest request) {
-    Filter.@Nullable Expression given = request.getFilterExpression();
-    MetadataFilter filter = given == null ? null : Filters.toSql(given);
+    MetadataFilter filter = filter(request);
     float[] meaning = embeddingModel.embed(request.getQuery());
     double least = request.getSimilarityThreshold();
-    double farthest = least == SearchRequest.SIMILARITY_THRESHOLD_ACCEPT_ALL ? 2 : 1 - least;
     return DatabaseWork.run(() ->
         hybrid
             ? documents
@@ -142,9 +141,33 @@ public final class PhenixVectorStore extends AbstractObservationVectorStore {
                 .stream()
                 .map(ranked -> document(ranked.found(), ranked.score()))
                 .toList()
-            : documents.search(meaning, request.getTopK(), farthest, filter).stream()
+            : documents.search(meaning, request.getTopK(), farthest(request), filter).stream()
                 .map(found -> document(found, 1 - found.distance())) // the cosine similarity
                 .toList());
+  }
+
+  String tableName() {
+    return documents.simpleName();
+  }
+
+  List<Document> searchGraph(SearchRequest request, GraphExpansion expansion) {
+    float[] meaning = embeddingModel.embed(request.getQuery());
+    return DatabaseWork.run(() ->
+        documents
+            .searchGraph(meaning, expansion, request.getTopK(), farthest(request), filter(request))
+            .stream()
+            .map(found -> document(found, 1 - found.distance()))
+            .toList());
+  }
+
+  private static @Nullable MetadataFilter filter(SearchRequest request) {
+    Filter.@Nullable Expression given = request.getFilterExpression();
+    return given == null ? null : Filters.toSql(given);
+  }
+
+  private static double farthest(SearchRequest request) {
+    double least = request.getSimilarityThreshold();
+    return least == SearchRequest.SIMILARITY_THRESHOLD_ACCEPT_ALL ? 2 : 1 - least;
   }
 
   private static Document document(FoundDocument found, double score) {

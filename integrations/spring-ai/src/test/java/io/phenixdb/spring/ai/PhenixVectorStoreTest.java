@@ -22,7 +22,7 @@ import org.springframework.ai.vectorstore.VectorStore;
 
 class PhenixVectorStoreTest {
   /** Counts the letters of a text: near texts have near counts. */
-  private static final class LetterCounts implements EmbeddingModel {
+  static final class LetterCounts implements EmbeddingModel {
     @Override
     public EmbeddingResponse call(EmbeddingRequest request) {
       List<Embedding> embeddings = new ArrayList<>();
