@@ -6,7 +6,11 @@ import io.phenixdb.storage.column.batch.Batch;
 import io.phenixdb.storage.column.batch.BatchCursor;
 import io.phenixdb.storage.column.type.DataType;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -19,6 +23,8 @@ public final class MaterializedRows implements AutoCloseable {
   private final ExecutionContext context;
   private final Buffer buffer;
   private final List<Batch> held = new ArrayList<>();
+  private final Map<Class<?>, Object> derived = new HashMap<>();
+  private final List<Buffer> derivedBuffers = new ArrayList<>();
   private long heldBytes;
   private long size;
   private @Nullable SpillFile file;
@@ -65,6 +71,22 @@ public final class MaterializedRows implements AutoCloseable {
         add(batch);
       }
     }
+  }
+
+  /**
+   * A structure that is derived from the rows, such as an index. It is built by the first call for
+   * its type, and lasts as long as the rows.
+   *
+   * @param build gets the buffer that counts its memory
+   */
+  public synchronized <T> T derived(Class<T> type, Function<Buffer, T> build) {
+    if (!derived.containsKey(type)) {
+      Buffer memory = new Buffer(context.memory());
+      derivedBuffers.add(memory);
+      T built = build.apply(memory);
+      derived.put(type, built);
+    }
+    return type.cast(Objects.requireNonNull(derived.get(type)));
   }
 
   /** The number of rows. */
@@ -121,6 +143,8 @@ public final class MaterializedRows implements AutoCloseable {
   public void close() {
     held.clear();
     buffer.close();
+    derivedBuffers.forEach(Buffer::close);
+    derived.clear();
     if (file != null) {
       file.close();
     }

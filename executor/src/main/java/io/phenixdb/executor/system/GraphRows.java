@@ -29,7 +29,7 @@ final class GraphRows {
           reading.database(),
           reading.schema(graph.name().schema()),
           graph.name().name(),
-          new GraphText(reading.catalog()::table).of(graph));
+          new GraphText(reading.catalog()).of(graph));
     }
   }
 

@@ -250,8 +250,13 @@ final class CatalogModel {
           graph.vertexTables().get(edges.sourceVertexTable());
       PropertyGraphDefinition.VertexTable to =
           graph.vertexTables().get(edges.destinationVertexTable());
-      List<Column> fromKey = columns(from.tableId(), from.keyColumns());
-      List<Column> toKey = columns(to.tableId(), to.keyColumns());
+      List<Column> fromKey =
+          columns(
+              from.tableId(), Objects.requireNonNullElse(edges.sourceTargets(), from.keyColumns()));
+      List<Column> toKey =
+          columns(
+              to.tableId(),
+              Objects.requireNonNullElse(edges.destinationTargets(), to.keyColumns()));
       List<Column> source = columns(edges.tableId(), edges.sourceColumns());
       List<Column> destination = columns(edges.tableId(), edges.destinationColumns());
       if (Stream.of(fromKey, toKey, source, destination).noneMatch(List::isEmpty)) {

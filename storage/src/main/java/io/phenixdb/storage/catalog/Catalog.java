@@ -112,6 +112,11 @@ public interface Catalog {
 
   SortedMap<QualifiedName, PropertyGraphDefinition> graphs();
 
+  /** The graphs that have an adjacency index, in the order of their names. */
+  default List<PropertyGraphDefinition> indexedGraphs() {
+    return graphs().values().stream().filter(graph -> !graph.unindexed()).toList();
+  }
+
   /** Whether a graph learns from the reads of a table. */
   boolean isLearnedFrom(long tableId);
 
@@ -259,7 +264,7 @@ public interface Catalog {
   /** The sequences that a table owns. */
   List<SequenceDefinition> sequencesOf(long tableId);
 
-  /** The graphs that have a table among their elements. */
+  /** The graphs that have a table or view among their elements. */
   List<PropertyGraphDefinition> graphsOf(long tableId);
 
   /** The functions and procedures of a schema. */

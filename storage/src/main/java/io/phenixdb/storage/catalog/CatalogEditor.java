@@ -121,7 +121,8 @@ final class CatalogEditor {
   }
 
   void put(PropertyGraphDefinition graph) {
-    stored = stored.withGraph(graphs.get(graph.name()), graph);
+    stored =
+        stored.withGraph(graphs.get(graph.id()), null).withGraph(graphs.get(graph.name()), graph);
     graphs = graphs.with(graph);
   }
 
@@ -172,6 +173,9 @@ final class CatalogEditor {
         views = views.with(create.view());
         if (replaced != null) {
           inherit(SecuredObject.Kind.VIEW, replaced.id(), create.view().id());
+          graphs
+              .ofTable(replaced.id())
+              .forEach(graph -> put(GraphColumns.afterReplacement(graph, replaced, create.view())));
         }
       }
       case CatalogChange.DropView drop -> {
@@ -528,14 +532,12 @@ final class CatalogEditor {
     if (!replace || !graphs.byName().containsKey(graph.name())) {
       requireFreeRelation(graph.name());
     }
-    graph.vertexTables().forEach(t -> requireColumns(t.tableId(), t.keyColumns()));
-    graph
-        .edgeTables()
-        .forEach(t -> {
-          requireColumns(t.tableId(), t.keyColumns());
-          requireColumns(t.tableId(), t.sourceColumns());
-          requireColumns(t.tableId(), t.destinationColumns());
-        });
+    for (long id : graph.tableIds()) {
+      if (!graph.unindexed() || views.get(id) == null) {
+        requireColumns(id, List.copyOf(GraphColumns.used(graph, id)));
+      }
+    }
+    // One with the id of an existing graph renames that.
     PropertyGraphDefinition replaced = graphs.get(graph.name());
     put(graph);
     if (replaced != null) {

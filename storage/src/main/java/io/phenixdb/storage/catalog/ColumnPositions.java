@@ -1,11 +1,6 @@
 package io.phenixdb.storage.catalog;
 
-import io.phenixdb.storage.catalog.PropertyGraphDefinition.EdgeTable;
-import io.phenixdb.storage.catalog.PropertyGraphDefinition.Label;
-import io.phenixdb.storage.catalog.PropertyGraphDefinition.Property;
-import io.phenixdb.storage.catalog.PropertyGraphDefinition.VertexTable;
 import java.util.List;
-import java.util.Set;
 
 /**
  * Maps the column ordinals of an altered table, so that dependent definitions can be updated.
@@ -47,77 +42,6 @@ public record ColumnPositions(TableDefinition before, TableDefinition after) {
 
   /** A graph with its element tables that are this table; the same object where nothing moves. */
   public PropertyGraphDefinition moved(PropertyGraphDefinition graph) {
-    PropertyGraphDefinition moved =
-        new PropertyGraphDefinition(
-            graph.id(),
-            graph.name(),
-            graph.vertexTables().stream()
-                .map(vertex -> vertex.tableId() == before.id() ? moved(vertex) : vertex)
-                .toList(),
-            graph.edgeTables().stream()
-                .map(edge -> edge.tableId() == before.id() ? moved(edge) : edge)
-                .toList(),
-            graph.sql());
-    return moved.equals(graph) ? graph : moved;
-  }
-
-  private VertexTable moved(VertexTable vertex) {
-    return new VertexTable(
-        vertex.alias(), vertex.tableId(), moved(vertex.keyColumns()), movedLabels(vertex.labels()));
-  }
-
-  private EdgeTable moved(EdgeTable edge) {
-    return new EdgeTable(
-        edge.alias(),
-        edge.tableId(),
-        moved(edge.keyColumns()),
-        moved(edge.sourceColumns()),
-        edge.sourceVertexTable(),
-        moved(edge.destinationColumns()),
-        edge.destinationVertexTable(),
-        movedLabels(edge.labels()),
-        edge.learnedTableId());
-  }
-
-  private List<Label> movedLabels(List<Label> labels) {
-    return labels.stream()
-        .map(
-            label -> new Label(label.name(), label.properties().stream().map(this::moved).toList()))
-        .toList();
-  }
-
-  private Property moved(Property property) {
-    return property.column() < 0
-        ? property
-        : new Property(property.name(), moved(property.column()), property.expressionSql());
-  }
-
-  /** Adds the ordinals of the columns of a table that a graph uses. */
-  static void addGraphOrdinals(PropertyGraphDefinition graph, long tableId, Set<Integer> ordinals) {
-    for (PropertyGraphDefinition.VertexTable vertex : graph.vertexTables()) {
-      if (vertex.tableId() == tableId) {
-        ordinals.addAll(vertex.keyColumns());
-        addPropertyOrdinals(vertex.labels(), ordinals);
-      }
-    }
-    for (PropertyGraphDefinition.EdgeTable edge : graph.edgeTables()) {
-      if (edge.tableId() == tableId) {
-        ordinals.addAll(edge.keyColumns());
-        ordinals.addAll(edge.sourceColumns());
-        ordinals.addAll(edge.destinationColumns());
-        addPropertyOrdinals(edge.labels(), ordinals);
-      }
-    }
-  }
-
-  private static void addPropertyOrdinals(
-      List<PropertyGraphDefinition.Label> labels, Set<Integer> ordinals) {
-    for (PropertyGraphDefinition.Label label : labels) {
-      for (PropertyGraphDefinition.Property property : label.properties()) {
-        if (property.column() >= 0) {
-          ordinals.add(property.column());
-        }
-      }
-    }
+    return new GraphColumns(before.id(), before.id(), this::moved).in(graph);
   }
 }

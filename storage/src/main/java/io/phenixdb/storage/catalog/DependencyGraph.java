@@ -117,7 +117,10 @@ public final class DependencyGraph {
       case CatalogChange.DropType drop -> before.type(drop.typeId());
       case CatalogChange.PutFunction put -> before.function(put.function().id());
       case CatalogChange.DropFunction drop -> before.function(drop.functionId());
-      case CatalogChange.CreateGraph create -> before.graph(create.graph().name());
+      case CatalogChange.CreateGraph create ->
+          before.graph(create.graph().id()) instanceof PropertyGraphDefinition same
+              ? same
+              : before.graph(create.graph().name());
       case CatalogChange.DropGraph drop -> before.graph(drop.graphId());
       default -> null;
     };

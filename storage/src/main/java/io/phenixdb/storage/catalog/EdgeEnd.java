@@ -8,6 +8,7 @@ import io.phenixdb.storage.column.batch.PaddedTexts;
 import io.phenixdb.storage.column.type.DataType;
 import io.phenixdb.storage.runtime.protocol.WireName;
 import java.util.List;
+import java.util.Objects;
 
 /**
  * One end of the edges of an edge table: the graph's adjacency finds the rows that name a vertex
@@ -35,12 +36,27 @@ public record EdgeEnd(PropertyGraphDefinition graph, int edgeTable, boolean isSo
     return isSource ? definition().sourceVertexTable() : definition().destinationVertexTable();
   }
 
+  /** The ordinals of the columns of the vertex table that the columns refer to. */
+  public List<Integer> targets() {
+    return Objects.requireNonNullElse(
+        isSource ? definition().sourceTargets() : definition().destinationTargets(),
+        vertices().keyColumns());
+  }
+
+  /** The vertex table that the columns refer to. */
+  public VertexTable vertices() {
+    return graph.vertexTables().get(vertexTable());
+  }
+
   /**
    * Whether the rows that name one vertex have the same bytes as its key. Only then can the
-   * adjacency answer a comparison or a join of the end's columns.
+   * adjacency answer a comparison or a join of the end's columns. False without an index.
    */
   public boolean isExact(Catalog catalog) {
-    VertexTable vertices = graph.vertexTables().get(vertexTable());
+    if (graph.unindexed()) {
+      return false;
+    }
+    VertexTable vertices = vertices();
     TableDefinition edgeRows = requireNonNull(catalog.table(definition().tableId()));
     TableDefinition vertexRows = requireNonNull(catalog.table(vertices.tableId()));
     for (int i = 0; i < columns().size(); i++) {
@@ -53,7 +69,8 @@ public record EdgeEnd(PropertyGraphDefinition graph, int edgeTable, boolean isSo
     return true;
   }
 
-  private EdgeTable definition() {
+  /** The edge table. */
+  public EdgeTable definition() {
     return graph.edgeTables().get(edgeTable);
   }
 }

@@ -67,7 +67,13 @@ public record Inheritance(Catalog catalog) {
     refuse(
         !catalog.tables.linked(Link.Kind.SOURCE, id).isEmpty(),
         "be read by a continuous aggregate");
-    refuse(!catalog.graphs.ofTable(id).isEmpty(), "be in a property graph");
+    refuse(
+        catalog.graphs.ofTable(id).stream()
+            .anyMatch(graph ->
+                !graph.unindexed()
+                    || graph.elementTables().stream()
+                        .anyMatch(each -> each.tableId() == id && each.keyColumns().isEmpty())),
+        "be in a property graph that was created before the inheritance");
   }
 
   private static void refuse(boolean violated, String what) {

@@ -1,39 +1,87 @@
 package io.phenixdb.storage.catalog;
 
+import io.phenixdb.storage.runtime.protocol.NotSent;
 import java.util.List;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
  * A property graph (ISO/IEC 9075-16): a view over vertex and edge tables.
  *
+ * <p>The engine maintains an adjacency index for a graph over base tables whose edges refer to
+ * enforced keys. Any other graph is <em>unindexed</em>, and a statement that searches it makes a
+ * copy of its elements. Only there can an element table be a view.
+ *
  * @param sql canonical text of its CREATE statement
+ * @param copies the element tables, if this describes a statement's copy of a graph; else null
  */
 public record PropertyGraphDefinition(
     long id,
     QualifiedName name,
     List<VertexTable> vertexTables,
     List<EdgeTable> edgeTables,
-    String sql)
+    String sql,
+    @NotSent boolean unindexed,
+    @NotSent @Nullable List<TableDefinition> copies)
     implements SchemaMember {
   public PropertyGraphDefinition {
     vertexTables = List.copyOf(vertexTables);
     edgeTables = List.copyOf(edgeTables);
+    copies = copies == null ? null : List.copyOf(copies);
+  }
+
+  /** A graph with an adjacency index. */
+  public PropertyGraphDefinition(
+      long id,
+      QualifiedName name,
+      List<VertexTable> vertexTables,
+      List<EdgeTable> edgeTables,
+      String sql) {
+    this(id, name, vertexTables, edgeTables, sql, false, null);
   }
 
   /** The same graph as another catalog object. */
   public PropertyGraphDefinition withId(long otherId) {
-    return new PropertyGraphDefinition(otherId, name, vertexTables, edgeTables, sql);
+    return new PropertyGraphDefinition(
+        otherId, name, vertexTables, edgeTables, sql, unindexed, copies);
+  }
+
+  /** The same graph with another name and text. */
+  public PropertyGraphDefinition with(QualifiedName otherName, String otherSql) {
+    return new PropertyGraphDefinition(
+        id, otherName, vertexTables, edgeTables, otherSql, unindexed, copies);
+  }
+
+  /** The same graph with other element tables. */
+  public PropertyGraphDefinition with(List<VertexTable> vertices, List<EdgeTable> edges) {
+    return new PropertyGraphDefinition(id, name, vertices, edges, sql, unindexed, copies);
+  }
+
+  /** A vertex table or an edge table. */
+  public sealed interface ElementTable permits VertexTable, EdgeTable {
+    /** Its name within the graph, unique among all element tables. */
+    String alias();
+
+    /** The id of its table or view. */
+    long tableId();
+
+    /** The ordinals of its key. */
+    List<Integer> keyColumns();
+
+    /** Its labels with their properties. */
+    List<Label> labels();
   }
 
   /**
    * A vertex table of the graph.
    *
    * @param alias its name within the graph, unique among all element tables
-   * @param keyColumns ordinals in the table; they form one of its enforced keys
+   * @param keyColumns ordinals in the table; in an indexed graph, one of its enforced keys
    */
   public record VertexTable(
-      String alias, long tableId, List<Integer> keyColumns, List<Label> labels) {
+      String alias, long tableId, List<Integer> keyColumns, List<Label> labels)
+      implements ElementTable {
     public VertexTable {
       keyColumns = List.copyOf(keyColumns);
       labels = List.copyOf(labels);
@@ -53,6 +101,9 @@ public record PropertyGraphDefinition(
    * @param destinationVertexTable position of the destination vertex table
    * @param learnedTableId id of the {@link LearnedTable} that keeps how likely the edges are to
    *     lead on; 0 where that is not learned
+   * @param sourceTargets the columns of the source vertex table that the edges refer to; null for
+   *     its key
+   * @param destinationTargets the same for the destination vertex table
    */
   public record EdgeTable(
       String alias,
@@ -63,15 +114,45 @@ public record PropertyGraphDefinition(
       List<Integer> destinationColumns,
       int destinationVertexTable,
       List<Label> labels,
-      long learnedTableId) {
+      long learnedTableId,
+      @NotSent @Nullable List<Integer> sourceTargets,
+      @NotSent @Nullable List<Integer> destinationTargets)
+      implements ElementTable {
     public EdgeTable {
       keyColumns = List.copyOf(keyColumns);
       sourceColumns = List.copyOf(sourceColumns);
       destinationColumns = List.copyOf(destinationColumns);
+      sourceTargets = sourceTargets == null ? null : List.copyOf(sourceTargets);
+      destinationTargets = destinationTargets == null ? null : List.copyOf(destinationTargets);
       labels = List.copyOf(labels);
     }
 
-    /** An edge table of which nothing is learned. */
+    /** An edge table whose ends refer to the keys of their vertex tables. */
+    public EdgeTable(
+        String alias,
+        long tableId,
+        List<Integer> keyColumns,
+        List<Integer> sourceColumns,
+        int sourceVertexTable,
+        List<Integer> destinationColumns,
+        int destinationVertexTable,
+        List<Label> labels,
+        long learnedTableId) {
+      this(
+          alias,
+          tableId,
+          keyColumns,
+          sourceColumns,
+          sourceVertexTable,
+          destinationColumns,
+          destinationVertexTable,
+          labels,
+          learnedTableId,
+          null,
+          null);
+    }
+
+    /** The same if nothing is learned. */
     public EdgeTable(
         String alias,
         long tableId,
@@ -114,18 +195,30 @@ public record PropertyGraphDefinition(
    */
   public record Property(String name, int column, @Nullable String expressionSql) {}
 
-  /** Whether both ends of an edge table are {@linkplain EdgeEnd#isExact exact}. */
+  /**
+   * Whether the graph is indexed and both ends of an edge table are {@linkplain EdgeEnd#isExact
+   * exact}.
+   */
   public boolean hasExactEnds(int edgeTable, Catalog catalog) {
     return new EdgeEnd(this, edgeTable, true).isExact(catalog)
         && new EdgeEnd(this, edgeTable, false).isExact(catalog);
   }
 
-  /** The ids of the vertex tables, followed by those of the edge tables, each once. */
+  /** The vertex tables, followed by the edge tables. */
+  public List<ElementTable> elementTables() {
+    return Stream.<ElementTable>concat(vertexTables.stream(), edgeTables.stream()).toList();
+  }
+
+  /** The ids of the tables and views of its {@link #elementTables}, each once. */
   public List<Long> tableIds() {
-    return Stream.concat(
-            vertexTables.stream().map(VertexTable::tableId),
-            edgeTables.stream().map(EdgeTable::tableId))
-        .distinct()
+    return elementTables().stream().map(ElementTable::tableId).distinct().toList();
+  }
+
+  /** Both ends of each edge table. */
+  public List<EdgeEnd> ends() {
+    return IntStream.range(0, edgeTables.size())
+        .boxed()
+        .flatMap(i -> Stream.of(new EdgeEnd(this, i, true), new EdgeEnd(this, i, false)))
         .toList();
   }
 }

@@ -102,9 +102,6 @@ public record StoredTexts(Function<StoredText, String> replacement) {
             .tierPoliciesOf(ownerId)
             .forEach(each -> all.add(new CatalogChange.PutTierPolicy(each)));
         catalog.triggersOf(ownerId).forEach(each -> all.add(new CatalogChange.PutTrigger(each)));
-        catalog
-            .graphsOf(ownerId)
-            .forEach(each -> all.add(new CatalogChange.CreateGraph(each, true)));
       }
       // The view of a partition is derived from its bound.
       case ViewDefinition view when catalog.partitioned(ownerId) == null ->
@@ -113,6 +110,7 @@ public record StoredTexts(Function<StoredText, String> replacement) {
       case FunctionDefinition function -> all.add(new CatalogChange.PutFunction(function));
       case null, default -> {}
     }
+    catalog.graphsOf(ownerId).forEach(each -> all.add(new CatalogChange.CreateGraph(each, true)));
     return all;
   }
 
@@ -282,9 +280,7 @@ public record StoredTexts(Function<StoredText, String> replacement) {
   }
 
   private PropertyGraphDefinition graph(PropertyGraphDefinition graph) {
-    return new PropertyGraphDefinition(
-        graph.id(),
-        graph.name(),
+    return graph.with(
         graph.vertexTables().stream()
             .map(each ->
                 new VertexTable(
@@ -304,9 +300,10 @@ public record StoredTexts(Function<StoredText, String> replacement) {
                     each.destinationColumns(),
                     each.destinationVertexTable(),
                     labels(graph, each.tableId(), each.labels()),
-                    each.learnedTableId()))
-            .toList(),
-        graph.sql());
+                    each.learnedTableId(),
+                    each.sourceTargets(),
+                    each.destinationTargets()))
+            .toList());
   }
 
   private List<Label> labels(PropertyGraphDefinition graph, long tableId, List<Label> labels) {

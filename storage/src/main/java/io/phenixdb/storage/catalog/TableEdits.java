@@ -117,7 +117,7 @@ record TableEdits(CatalogEditor editor) {
       }
     }
     for (PropertyGraphDefinition graph : editor.graphs.ofTable(tableId)) {
-      ColumnPositions.addGraphOrdinals(graph, tableId, ordinals);
+      ordinals.addAll(GraphColumns.used(graph, tableId));
     }
     return ordinals;
   }

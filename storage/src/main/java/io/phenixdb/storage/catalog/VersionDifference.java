@@ -59,9 +59,9 @@ public record VersionDifference(CatalogVersion before, CatalogVersion after) {
     return added(version -> version.textIndexes);
   }
 
-  /** The graphs that only the second version has. */
+  /** The indexed graphs that only the second version has. */
   public Stream<PropertyGraphDefinition> newGraphs() {
-    return added(version -> version.graphs);
+    return added(version -> version.graphs).filter(graph -> !graph.unindexed());
   }
 
   private <K extends Comparable<K>, T> List<PersistentMap.Change<Long, T>> changes(

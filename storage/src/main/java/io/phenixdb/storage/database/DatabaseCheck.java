@@ -66,7 +66,7 @@ final class DatabaseCheck {
     for (TextIndexDefinition index : catalog.textIndexes().values()) {
       compare(index.id(), "full-text index " + index.name(), catalog, pin.snapshot());
     }
-    for (PropertyGraphDefinition graph : catalog.graphs().values()) {
+    for (PropertyGraphDefinition graph : catalog.indexedGraphs()) {
       compare(graph.id(), "property graph " + graph.name(), catalog, pin.snapshot());
     }
     return new CheckReport(blocks, rows, entries, problems);

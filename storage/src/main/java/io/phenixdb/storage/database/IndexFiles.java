@@ -115,7 +115,7 @@ final class IndexFiles implements IndexFollowers.SavedIndexes {
     List<Owner> owners = new ArrayList<>();
     catalog.vectorIndexes().values().forEach(it -> owners.add(new Owner(it.id(), it.name())));
     catalog.textIndexes().values().forEach(it -> owners.add(new Owner(it.id(), it.name())));
-    catalog.graphs().values().forEach(it -> owners.add(new Owner(it.id(), it.name())));
+    catalog.indexedGraphs().forEach(it -> owners.add(new Owner(it.id(), it.name())));
     return owners;
   }
 

@@ -23,8 +23,11 @@ record CatalogChecks(TransactionSystem system) {
         TableDefinition table = Objects.requireNonNull(after.table(create.index().tableId()));
         system.factory().create(create.index(), table).close();
       }
-      case CatalogChange.CreateGraph create ->
+      case CatalogChange.CreateGraph create -> {
+        if (!create.graph().unindexed()) {
           system.factory().create(create.graph(), after).close();
+        }
+      }
       case CatalogChange.CreateSchema ignored -> {}
       case CatalogChange.Bind _ -> {}
       case CatalogChange.DropSchema ignored -> {}

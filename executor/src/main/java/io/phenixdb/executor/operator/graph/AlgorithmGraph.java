@@ -96,7 +96,7 @@ final class AlgorithmGraph implements AutoCloseable {
     this.plan = plan;
     this.program = steps.given(arguments.outerValues(plan.elements().outerValues()));
     this.context = context;
-    this.reader = context.transaction().read(plan.graph());
+    this.reader = ElementTable.graph(plan.graph(), context);
     this.guard = new StatementGuard(context);
     this.permitted = new VertexSteps(reader, program.permitted(), this::vertexRows);
     this.accepted = new VertexSteps(reader, program.vertices(), this::vertexRows);

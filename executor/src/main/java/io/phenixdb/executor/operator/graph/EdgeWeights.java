@@ -42,7 +42,7 @@ record EdgeWeights(
 
   private void read(PathProgram.Step step, int[] edges, long[] rows, double[] weights) {
     long tableId = plan.graph().edgeTables().get(step.table()).tableId();
-    TableReader table = context.transaction().read(ElementTable.of(tableId, context));
+    TableReader table = ElementTable.reader(ElementTable.of(tableId, context), context);
     ScanStatistics statistics = context.statistics(plan);
     int[] columns = step.columns().stream().mapToInt(Integer::intValue).toArray();
     long[] ids = Arrays.stream(edges).mapToLong(edge -> rows[edge]).toArray();

@@ -88,7 +88,7 @@ final class ElementKeys {
           }
           return identifiers(
               ElementIdentifier.edgeTable(graph, edgeTable),
-              context.transaction().read(table).fetch(chosen, size, columns, statistics));
+              ElementTable.reader(table, context).fetch(chosen, size, columns, statistics));
         });
   }
 

@@ -71,7 +71,7 @@ final class ElementRows implements AutoCloseable {
   ElementRows(
       PathProgram.Step step, long tableId, ScanStatistics statistics, ExecutionContext context) {
     this.step = step;
-    this.table = context.transaction().read(ElementTable.of(tableId, context));
+    this.table = ElementTable.reader(ElementTable.of(tableId, context), context);
     this.statistics = statistics;
     this.context = context;
     this.buffer = new Buffer(context.memory());

@@ -79,7 +79,7 @@ final class ElementValues {
     TableDefinition table = ElementTable.of(tableIds.get(step.table()), context);
     int[] columns = step.columns().stream().mapToInt(Integer::intValue).toArray();
     Batch batch =
-        context.transaction().read(table).fetch(rows, size, columns, context.statistics(plan));
+        ElementTable.reader(table, context).fetch(rows, size, columns, context.statistics(plan));
     Evaluator value = Objects.requireNonNull(step.condition());
     return value.evaluate(batch, context);
   }

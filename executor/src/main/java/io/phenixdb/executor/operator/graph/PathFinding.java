@@ -56,7 +56,7 @@ final class PathFinding implements AutoCloseable {
     this.destinationKey = destinationKey;
     this.program = program;
     this.context = context;
-    this.graph = context.transaction().read(plan.graph());
+    this.graph = ElementTable.graph(plan.graph(), context);
     this.guard = new StatementGuard(context);
 
     PathSpecification path = plan.path();

@@ -60,7 +60,7 @@ final class RelationReader {
               Relation.GRAPH,
               Kind.GRAPH,
               List.of(),
-              new GraphText(catalog::table).of(graph));
+              new GraphText(catalog).of(graph));
       case TypeDefinition type when !type.isDomain() && type.type().row() instanceof RowType row ->
           composite(type, row);
       default -> null;

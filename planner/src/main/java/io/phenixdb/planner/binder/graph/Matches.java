@@ -1,7 +1,6 @@
 package io.phenixdb.planner.binder.graph;
 
 import io.phenixdb.parser.graph.GraphTable;
-import io.phenixdb.parser.time.PastGraph;
 import io.phenixdb.planner.binder.expression.ExpressionBinder;
 import io.phenixdb.planner.binder.scope.Algebra;
 import io.phenixdb.planner.binder.scope.BoundQuery;
@@ -52,9 +51,6 @@ record Matches(PatternContext context, GraphTable written) {
     StepBinder steps = new StepBinder(context);
     SqlNode query =
         Trees.unionAll(bindings.stream().map(binding -> join(binding, steps, values)).toList());
-    if (context.past() instanceof PastGraph past) {
-      query = context.binder().relations().prepared(PastPattern.of(past, query, context.tables()));
-    }
     List<Column> outer =
         steps.given().stream().map(column -> new Column(JoinBlock.outer(column), column)).toList();
     return context

@@ -19,6 +19,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
+import java.util.function.Predicate;
 import org.apache.calcite.rex.RexNode;
 import org.apache.calcite.sql.SqlCall;
 import org.apache.calcite.sql.SqlFunction;
@@ -62,10 +63,17 @@ public final class PatternBinder {
     PlanningContext planning = binder.relations().context();
     PropertyGraphDefinition graph = new CatalogNames(planning).graph(written.graph());
     new AccessCheck(planning).requireGraph(graph);
-    ElementTables tables = new ElementTables(graph, planning.catalog());
+    GraphSource source = new GraphSource(graph, past, item, binder.relations());
+    Predicate<String> properties = UsedProperties.of(written);
+    ElementTables tables = source.forJoins(properties);
     GraphPattern pattern = new PatternReader(tables, OuterNames.of(written, outer)).read(written);
-    return new PatternBinder(
-            written, new PatternContext(binder, selects, outer, pattern, tables, past))
+    if (!source.isIndexed()
+        && !graph.vertexTables().isEmpty()
+        && pattern.links().stream().anyMatch(link -> link.path() != null)) {
+      tables = source.forSearch(properties);
+      pattern = new PatternReader(tables, OuterNames.of(written, outer)).read(written);
+    }
+    return new PatternBinder(written, new PatternContext(binder, selects, outer, pattern, tables))
         .bind();
   }
 

@@ -1,6 +1,5 @@
 package io.phenixdb.planner.binder.graph;
 
-import io.phenixdb.parser.time.PastGraph;
 import io.phenixdb.planner.binder.expression.ExpressionBinder;
 import io.phenixdb.planner.binder.scope.BoundQuery;
 import io.phenixdb.planner.binder.scope.Relation;
@@ -14,22 +13,18 @@ import java.util.stream.IntStream;
 import org.apache.calcite.rel.type.RelDataType;
 import org.apache.calcite.rex.RexInputRef;
 import org.apache.calcite.rex.RexNode;
+import org.apache.calcite.sql.SqlIdentifier;
 import org.apache.calcite.sql.SqlNode;
 import org.apache.calcite.sql.type.SqlTypeUtil;
 import org.jspecify.annotations.Nullable;
 
-/**
- * What all parts of one GRAPH_TABLE are bound with.
- *
- * @param past its FOR SYSTEM_TIME clause, or null
- */
+/** What all parts of one GRAPH_TABLE are bound with. */
 record PatternContext(
     ExpressionBinder binder,
     SelectLists selects,
     Scope outer,
     GraphPattern pattern,
-    ElementTables tables,
-    @Nullable PastGraph past) {
+    ElementTables tables) {
 
   QueryPlanning planning() {
     return binder.relations().planning();
@@ -37,8 +32,8 @@ record PatternContext(
 
   /** An element table under the name of a variable. */
   SqlNode table(ElementVariable element, int position, Names names) {
-    QualifiedName table = tables.table(element.kind, position).name();
-    return names.as(names.name(table.schema(), table.name()), element.name);
+    return names.as(
+        new SqlIdentifier(tables.source(element.kind, position), names.position()), element.name);
   }
 
   /** A value in a type. It may come from fewer tables than those that gave the type. */

@@ -46,6 +46,21 @@ public interface Relations {
    */
   @Nullable Supplier<RelNode> computeOnce(String name, RelNode rows);
 
+  /** A name for a query that sees nothing of the one around it. It is bound for each reference. */
+  SqlIdentifier define(SqlNode query);
+
+  /**
+   * A query whose rows are computed before the statement's result.
+   *
+   * @param rows a name for FROM
+   * @param number is unique in the statement, and {@link PhysicalPlan.WorkingTable#kept} names the
+   *     working table by it
+   */
+  record Kept(SqlIdentifier rows, int number) {}
+
+  /** Has a query computed once; null where the statement cannot do that. */
+  @Nullable Kept keep(SqlNode query);
+
   /** How often the text bound so far reads a table that the statement changes. */
   int readsOfChangedTables();
 

@@ -91,7 +91,7 @@ public record PatternOrder(PlanningContext context) {
 
   private boolean isEdgeTable(RelNode input) {
     return AccessPath.of(input) instanceof AccessPath path
-        && context.catalog().graphs().values().stream()
+        && context.catalog().indexedGraphs().stream()
             .flatMap(graph -> graph.edgeTables().stream())
             .anyMatch(edges -> edges.tableId() == path.table().id());
   }

@@ -743,7 +743,12 @@ public sealed interface PhysicalPlan
 
   /** The kept rows of a named query, or those that the last turn of a recursive one has added. */
   @WireName("WorkingTable")
-  record WorkingTable(String name, List<PlanColumn> columns, PlanNotes notes) implements Leaf {}
+  record WorkingTable(String name, List<PlanColumn> columns, PlanNotes notes) implements Leaf {
+    /** The name of the working table with the copy of an element table of a graph. */
+    public static String kept(long number) {
+      return "elements$" + number;
+    }
+  }
 
   /**
    * INTERSECT or EXCEPT; with {@code all} by multiplicity. NULLs are equal. UNION is an Aggregate

@@ -5,6 +5,8 @@ import io.phenixdb.planner.statement.ddl.scope.FunctionBodies;
 import io.phenixdb.storage.catalog.Binding;
 import io.phenixdb.storage.catalog.Catalog;
 import io.phenixdb.storage.catalog.FunctionDefinition;
+import io.phenixdb.storage.catalog.GraphColumns;
+import io.phenixdb.storage.catalog.PropertyGraphDefinition;
 import io.phenixdb.storage.catalog.QualifiedName;
 import io.phenixdb.storage.catalog.Reference;
 import io.phenixdb.storage.catalog.SchemaMember;
@@ -36,8 +38,11 @@ public final class DumpOrder {
   }
 
   /** The names of all permanent ones but partitions. */
-  static List<QualifiedName> ofViews(Catalog catalog) {
+  static List<QualifiedName> ofGraphsAndViews(Catalog catalog) {
     DumpOrder order = new DumpOrder(catalog);
+    catalog.graphs().values().stream()
+        .filter(graph -> DumpScript.isPermanent(graph.name().schema()))
+        .forEach(order::visit);
     order.views.forEach(order::visit);
     return order.ordered;
   }
@@ -74,6 +79,9 @@ public final class DumpOrder {
       Stream.concat(views.stream(), catalog.functions().stream())
           .filter(each -> FunctionBodies.mentions(function.body(), each.name().name()))
           .forEach(this::visit);
+    } else if (object instanceof PropertyGraphDefinition graph) {
+      graph.elementTables().forEach(table -> visit(GraphColumns.relation(catalog, table)));
+      ordered.add(graph.name());
     } else if (query(object) instanceof StoredText text) {
       references(text, catalog).stream()
           .flatMap(each -> Stream.ofNullable(SchemaMember.of(catalog, each.objectId())))

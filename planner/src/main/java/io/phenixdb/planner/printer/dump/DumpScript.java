@@ -289,23 +289,24 @@ public final class DumpScript {
 
   private void indexesAndViews() {
     tables.stream().filter(table -> table.continuous() == null).forEach(this::indexes);
-    for (PropertyGraphDefinition graph : permanent(catalog.graphs())) {
-      add(graph, text.of(graph));
-      if (graph.edgeTables().stream().anyMatch(PropertyGraphDefinition.EdgeTable::isLearned)) {
-        steps.add(
-            DumpStep.warning(
-                "the learned edge probabilities of graph " + graph.name() + " are left out"));
+    for (QualifiedName name : DumpOrder.ofGraphsAndViews(catalog)) {
+      switch (requireNonNull(SchemaMember.relation(catalog, name))) {
+        case PropertyGraphDefinition graph -> graph(graph);
+        case TableDefinition table ->
+            add(table, new TableStatements(table, catalog).materialization(state));
+        case SchemaMember view -> add(view, text.of((ViewDefinition) view));
       }
     }
-    for (QualifiedName name : DumpOrder.ofViews(catalog)) {
-      TableDefinition table = catalog.table(name);
-      add(
-          requireNonNull(SchemaMember.relation(catalog, name)),
-          table == null
-              ? text.of(requireNonNull(catalog.view(name)))
-              : new TableStatements(table, catalog).materialization(state));
-    }
     tables.stream().filter(table -> table.continuous() != null).forEach(this::indexes);
+  }
+
+  private void graph(PropertyGraphDefinition graph) {
+    add(graph, text.of(graph));
+    if (graph.edgeTables().stream().anyMatch(PropertyGraphDefinition.EdgeTable::isLearned)) {
+      steps.add(
+          DumpStep.warning(
+              "the learned edge probabilities of graph " + graph.name() + " are left out"));
+    }
   }
 
   private void indexes(TableDefinition table) {

@@ -1,13 +1,20 @@
 package io.phenixdb.planner.rewrite.graph;
 
 import io.phenixdb.parser.graph.LabelExpression;
+import io.phenixdb.planner.plan.command.PlannedStatement;
+import io.phenixdb.planner.rewrite.spi.QueryPlanning;
+import io.phenixdb.planner.syntax.Selects;
+import io.phenixdb.planner.syntax.Trees;
 import io.phenixdb.planner.syntax.error.StatementErrors;
 import io.phenixdb.storage.catalog.Catalog;
+import io.phenixdb.storage.catalog.ColumnDefinition;
 import io.phenixdb.storage.catalog.PropertyGraphDefinition;
 import io.phenixdb.storage.catalog.PropertyGraphDefinition.EdgeTable;
 import io.phenixdb.storage.catalog.PropertyGraphDefinition.Label;
 import io.phenixdb.storage.catalog.PropertyGraphDefinition.Property;
 import io.phenixdb.storage.catalog.PropertyGraphDefinition.VertexTable;
+import io.phenixdb.storage.catalog.QualifiedName;
+import io.phenixdb.storage.catalog.SchemaMember;
 import io.phenixdb.storage.catalog.TableDefinition;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
@@ -15,6 +22,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.stream.IntStream;
+import org.apache.calcite.sql.SqlIdentifier;
 import org.apache.calcite.sql.parser.SqlParserPos;
 import org.jspecify.annotations.Nullable;
 
@@ -23,17 +31,63 @@ public final class ElementTables {
   private final PropertyGraphDefinition graph;
   private final List<TableDefinition> vertices;
   private final List<TableDefinition> edges;
+  private final List<SqlIdentifier> sources;
 
-  /** The tables of a graph in a catalog. */
+  /** The tables of an indexed graph in a catalog. */
   public ElementTables(PropertyGraphDefinition graph, Catalog catalog) {
-    this.graph = graph;
-    this.vertices =
-        graph.vertexTables().stream().map(vertex -> table(catalog, vertex.tableId())).toList();
-    this.edges = graph.edgeTables().stream().map(edge -> table(catalog, edge.tableId())).toList();
+    this(
+        graph,
+        graph.elementTables().stream()
+            .map(each -> Objects.requireNonNull(catalog.table(each.tableId())))
+            .toList());
   }
 
-  private static TableDefinition table(Catalog catalog, long id) {
-    return Objects.requireNonNull(catalog.table(id), () -> "element table " + id);
+  /** A graph with the table of each vertex table, and then of each edge table. */
+  public ElementTables(PropertyGraphDefinition graph, List<TableDefinition> tables) {
+    this(graph, tables, tables.stream().map(table -> Trees.name(table.name())).toList());
+  }
+
+  /** The same with the names under which FROM reads the tables. */
+  public ElementTables(
+      PropertyGraphDefinition graph, List<TableDefinition> tables, List<SqlIdentifier> sources) {
+    this.graph = graph;
+    this.vertices = List.copyOf(tables.subList(0, graph.vertexTables().size()));
+    this.edges = List.copyOf(tables.subList(vertices.size(), tables.size()));
+    this.sources = List.copyOf(sources);
+  }
+
+  /** A table itself, or a table with the id, the name and the columns of a view. */
+  public static TableDefinition columnsOf(SchemaMember relation, QueryPlanning queries) {
+    return relation instanceof TableDefinition table
+        ? table
+        : tableOf(
+            relation.id(),
+            relation.name(),
+            queries.columns(Selects.all(Trees.name(relation.name()))));
+  }
+
+  /** A table without constraints that has the columns of a query. */
+  public static TableDefinition tableOf(
+      long id, QualifiedName name, List<PlannedStatement.ResultColumn> columns) {
+    return new TableDefinition(
+        id,
+        name,
+        IntStream.range(0, columns.size())
+            .mapToObj(i ->
+                new ColumnDefinition(
+                    i, columns.get(i).label(), columns.get(i).type().storable(), true))
+            .toList(),
+        null,
+        List.of(),
+        List.of(),
+        List.of(),
+        null,
+        null);
+  }
+
+  /** The name under which FROM reads an element table. */
+  public List<String> source(ElementKind kind, int position) {
+    return sources.get(kind == ElementKind.VERTEX ? position : vertices.size() + position).names;
   }
 
   /** The definition of the graph. */
@@ -51,7 +105,7 @@ public final class ElementTables {
     return IntStream.range(0, count(kind)).boxed().toList();
   }
 
-  /** The base table of an element table. */
+  /** The columns of an element table. */
   public TableDefinition table(ElementKind kind, int position) {
     return (kind == ElementKind.VERTEX ? vertices : edges).get(position);
   }

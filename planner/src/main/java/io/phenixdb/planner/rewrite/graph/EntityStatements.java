@@ -110,7 +110,7 @@ public final class EntityStatements {
         }
       }
     }
-    for (PropertyGraphDefinition graph : context.catalog().graphs().values()) {
+    for (PropertyGraphDefinition graph : context.catalog().indexedGraphs()) {
       for (int i = 0;
           mayRead(graph.name(), SecuredObject.Kind.GRAPH, graph.id())
               && i < graph.edgeTables().size();
@@ -185,6 +185,10 @@ public final class EntityStatements {
 
   private SqlNode entangle() {
     PropertyGraphDefinition graph = names.graph(statement.target());
+    if (graph.unindexed()) {
+      throw StatementErrors.unsupported(
+          statement.target(), "ENTANGLE needs an indexed graph", "insert the edge into its table");
+    }
     SqlIdentifier named = statement.edges();
     List<EdgeTable> candidates =
         graph.edgeTables().stream()

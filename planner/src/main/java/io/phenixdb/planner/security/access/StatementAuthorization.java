@@ -12,10 +12,11 @@ import io.phenixdb.storage.catalog.Catalog;
 import io.phenixdb.storage.catalog.CatalogChange;
 import io.phenixdb.storage.catalog.ColumnDefinition;
 import io.phenixdb.storage.catalog.Comment;
+import io.phenixdb.storage.catalog.DependencyGraph;
 import io.phenixdb.storage.catalog.ForeignKeyDefinition;
 import io.phenixdb.storage.catalog.FunctionDefinition;
-import io.phenixdb.storage.catalog.PropertyGraphDefinition;
 import io.phenixdb.storage.catalog.QualifiedName;
+import io.phenixdb.storage.catalog.SchemaMember;
 import io.phenixdb.storage.catalog.SecuredObjects;
 import io.phenixdb.storage.catalog.SequenceDefinition;
 import io.phenixdb.storage.catalog.TableDefinition;
@@ -304,8 +305,7 @@ public final class StatementAuthorization {
         }
       }
       case CatalogChange.CreateGraph create -> {
-        PropertyGraphDefinition replaced = catalog.graph(create.graph().name());
-        if (replaced != null) {
+        if (DependencyGraph.replacedBy(create, catalog) instanceof SchemaMember replaced) {
           owner(Kind.GRAPH, replaced.id());
         }
         check.requireCreate(create.graph().name().schema());
@@ -500,7 +500,7 @@ public final class StatementAuthorization {
               ? null
               : SecuredObject.of(Kind.FUNCTION, put.function().id());
       case CatalogChange.CreateGraph create ->
-          catalog.graph(create.graph().name()) != null
+          DependencyGraph.replacedBy(create, catalog) != null
               ? null
               : SecuredObject.of(Kind.GRAPH, create.graph().id());
       case CatalogChange.PutType put ->

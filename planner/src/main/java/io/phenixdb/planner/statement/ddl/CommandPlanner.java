@@ -193,9 +193,7 @@ public final class CommandPlanner {
       case AlterSequence alter -> new SequencePlanner(scope).alter(alter);
       case CreateSchema create -> schema(create.forUser(context.user()), scope);
       case AlterPropertyGraph alter -> new AlterGraphPlanner(scope).plan(alter);
-      case AlterElementTable alter ->
-          throw StatementErrors.unsupported(
-              alter, "the labels of an element table cannot be altered", null);
+      case AlterElementTable alter -> new AlterGraphPlanner(scope).plan(alter);
       case CreatePropertyGraph create -> new GraphPlanner(scope).plan(create);
       case CreateEnum create -> new TypePlanner(scope).create(create);
       case CreateComposite create -> new CompositePlanner(scope).create(create);

@@ -14,6 +14,7 @@ import io.phenixdb.storage.catalog.DependencyGraph;
 import io.phenixdb.storage.catalog.Dialect;
 import io.phenixdb.storage.catalog.FunctionDefinition;
 import io.phenixdb.storage.catalog.Reference;
+import io.phenixdb.storage.catalog.SchemaMember;
 import io.phenixdb.storage.catalog.StoredText;
 import io.phenixdb.storage.catalog.StoredText.Kind;
 import io.phenixdb.storage.catalog.StoredTexts;
@@ -195,11 +196,13 @@ public record Definitions(PlanningContext context, QueryPlanning queries) {
         .toList();
   }
 
-  /** The id of an object, and those of the views that use it directly or through other views. */
+  /** The id of an object, and those of the views and graphs that use it, directly or not. */
   public Set<Long> withViews(long objectId) {
     Set<Long> found = new LinkedHashSet<>(List.of(objectId));
     for (Deque<Long> open = new ArrayDeque<>(found); !open.isEmpty(); ) {
-      for (StoredText text : dependents(Reference.to(open.pop()))) {
+      long id = open.pop();
+      catalog().graphsOf(id).stream().map(SchemaMember::id).filter(found::add).forEach(open::add);
+      for (StoredText text : dependents(Reference.to(id))) {
         if (text.kind().isView() && found.add(text.ownerId())) {
           open.add(text.ownerId());
         }

@@ -18,10 +18,12 @@ import io.phenixdb.storage.catalog.Binding;
 import io.phenixdb.storage.catalog.Dialect;
 import io.phenixdb.storage.catalog.FunctionDefinition;
 import io.phenixdb.storage.catalog.Reference;
+import io.phenixdb.storage.catalog.SchemaMember;
 import io.phenixdb.storage.catalog.StoredText;
 import io.phenixdb.storage.catalog.StoredText.Kind;
 import io.phenixdb.storage.catalog.TableDefinition;
 import io.phenixdb.storage.catalog.TypeDefinition;
+import io.phenixdb.storage.catalog.ViewDefinition;
 import io.phenixdb.storage.column.type.DataType;
 import java.util.ArrayList;
 import java.util.List;
@@ -116,6 +118,7 @@ public record ResolvedText(
               row(table, RowVariables.OLD));
       case TableDefinition table when text.kind() != Kind.DEFAULT ->
           select(value, row(table, table.name().name()));
+      case ViewDefinition view -> select(value, row(view, view.name().name()));
       case TypeDefinition domain when text.kind() == Kind.DOMAIN_CHECK ->
           select(
               value,
@@ -152,7 +155,7 @@ public record ResolvedText(
     return items.isEmpty() ? null : Trees.as(Selects.of(items, null, null), function.name().name());
   }
 
-  private static SqlNode row(TableDefinition table, String alias) {
+  private static SqlNode row(SchemaMember table, String alias) {
     return Trees.as(
         OnlyName.withPartitions(
             new SqlIdentifier(Trees.name(table.name()).names, ResolvedNames.OWN_ROW)),

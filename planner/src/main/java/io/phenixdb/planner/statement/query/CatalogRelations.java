@@ -1,6 +1,7 @@
 package io.phenixdb.planner.statement.query;
 
 import io.phenixdb.parser.time.PastTable;
+import io.phenixdb.parser.tree.CopyingShuttle;
 import io.phenixdb.parser.tree.OnlyName;
 import io.phenixdb.planner.binder.scope.BoundQuery;
 import io.phenixdb.planner.binder.scope.Origin;
@@ -21,6 +22,7 @@ import io.phenixdb.planner.logical.table.SystemTableAdapter;
 import io.phenixdb.planner.logical.table.WorkingTable;
 import io.phenixdb.planner.logical.type.PhenixTypeFactory;
 import io.phenixdb.planner.optimizer.adapter.jdbc.ForeignRelation;
+import io.phenixdb.planner.plan.physical.PhysicalPlan;
 import io.phenixdb.planner.rewrite.routine.InterpretedCalls;
 import io.phenixdb.planner.rewrite.spi.QueryPlanning;
 import io.phenixdb.planner.rewrite.time.AggregateQueries;
@@ -155,15 +157,39 @@ final class CatalogRelations implements Relations {
 
   @Override
   public @Nullable Supplier<RelNode> computeOnce(String name, RelNode rows) {
+    return computedOnce == null || user.isDescribing()
+        ? null
+        : computeAs(name + "$once" + ++computedOnceCount, rows);
+  }
+
+  private @Nullable Supplier<RelNode> computeAs(String table, RelNode rows) {
     Map<String, RelNode> queries = computedOnce;
-    if (queries == null || user.isDescribing()) {
+    if (queries == null) {
       return null;
     }
-    String table = name + "$once" + ++computedOnceCount;
     queries.put(table, rows);
     RelDataType row = rows.getRowType();
     return () ->
         WorkingTable.scan(cluster, table, RelOptUtil.getFieldTypeList(row), row.getFieldNames());
+  }
+
+  @Override
+  public SqlIdentifier define(SqlNode query) {
+    PlanningContext now = context();
+    return define(() -> user.as(now, () -> bind(CopyingShuttle.copy(query))));
+  }
+
+  @Override
+  public @Nullable Kept keep(SqlNode query) {
+    if (user.isDescribing()) {
+      return new Kept(define(query), ++computedOnceCount);
+    }
+    BoundQuery bound = bind(CopyingShuttle.copy(query));
+    int number = ++computedOnceCount;
+    return computeAs(PhysicalPlan.WorkingTable.kept(number), bound.rel())
+            instanceof Supplier<RelNode> rows
+        ? new Kept(define(() -> new BoundQuery(rows.get(), bound.columns())), number)
+        : null;
   }
 
   /** Binds a query, and adds what must be computed before it to a map by working table. */

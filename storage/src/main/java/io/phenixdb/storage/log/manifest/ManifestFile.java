@@ -8,6 +8,7 @@ import io.phenixdb.storage.catalog.ForeignKeyDefinition.ReferentialAction;
 import io.phenixdb.storage.catalog.FunctionDefinition;
 import io.phenixdb.storage.catalog.IdentityKind;
 import io.phenixdb.storage.catalog.KeyDefinition;
+import io.phenixdb.storage.catalog.PropertyGraphDefinition;
 import io.phenixdb.storage.catalog.TableDefinition;
 import io.phenixdb.storage.catalog.TriggerDefinition;
 import io.phenixdb.storage.catalog.TypeDefinition;
@@ -45,7 +46,10 @@ public final class ManifestFile {
   public static final long SEALED_VERSION = 4;
 
   private static final String FORMAT = "phenixdb";
-  private static final long FORMAT_VERSION = 15;
+  private static final long FORMAT_VERSION = 16;
+
+  /** The version of a catalog without unindexed graphs, which came with version 16. */
+  private static final long FIFTEENTH_VERSION = 15;
 
   /** The version of a catalog without any of the members that came with version 15. */
   private static final long FOURTEENTH_VERSION = 14;
@@ -99,7 +103,9 @@ public final class ManifestFile {
     Map<String, Object> json = new LinkedHashMap<>();
     json.put("format", FORMAT);
     boolean pending = manifest.tables().stream().anyMatch(table -> table.pendingColumns() != null);
-    json.put("formatVersion", pending ? FORMAT_VERSION : versionOf(manifest.catalog()));
+    json.put(
+        "formatVersion",
+        Math.max(pending ? FIFTEENTH_VERSION : FIRST_VERSION, versionOf(manifest.catalog())));
     json.put("crc32c", JsonText.checksum(body));
     json.put("manifest", body);
     DurableFiles.replace(
@@ -126,6 +132,9 @@ public final class ManifestFile {
    * know, so a release without triggers would open a database with some and not run them.
    */
   private static long versionOf(CatalogContents catalog) {
+    if (catalog.graphs().stream().anyMatch(PropertyGraphDefinition::unindexed)) {
+      return FORMAT_VERSION;
+    }
     if (!catalog.restricted().isEmpty()
         || hasNewKindOfObject(catalog)
         || hasTypeOfFifteenthVersion(catalog)
@@ -138,7 +147,7 @@ public final class ManifestFile {
         || foreignKeys(catalog)
             .anyMatch(key ->
                 key.childDisabled() || key.parentDisabled() || key.sortKeyColumns() != null)) {
-      return FORMAT_VERSION;
+      return FIFTEENTH_VERSION;
     }
     if (catalog.sharding() != null) {
       return FOURTEENTH_VERSION;

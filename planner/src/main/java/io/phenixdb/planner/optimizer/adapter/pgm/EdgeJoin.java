@@ -43,7 +43,7 @@ record EdgeJoin(
         || path.conjuncts().stream().anyMatch(conjunct -> readsHidden(path, conjunct))) {
       return result; // neither tiers nor pseudo-columns are known to the adjacency
     }
-    for (PropertyGraphDefinition graph : catalog.graphs().values()) {
+    for (PropertyGraphDefinition graph : catalog.indexedGraphs()) {
       for (int i = 0; i < graph.edgeTables().size(); i++) {
         if (graph.edgeTables().get(i).tableId() != path.table().id()
             || !graph.hasExactEnds(i, catalog)) {

@@ -54,7 +54,7 @@ final class PatternCountRule extends RelOptRule {
       }
       trees.add(joins);
     }
-    for (PropertyGraphDefinition graph : context.catalog().graphs().values()) {
+    for (PropertyGraphDefinition graph : context.catalog().indexedGraphs()) {
       List<JoinPattern> patterns = patterns(trees, graph, call.getMetadataQuery());
       if (patterns.size() == trees.size()) {
         call.transformTo(count(aggregate, patterns, trees));

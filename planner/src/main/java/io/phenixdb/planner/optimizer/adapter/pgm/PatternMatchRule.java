@@ -59,7 +59,7 @@ final class PatternMatchRule extends RelOptRule {
       return;
     }
     RelMetadataQuery query = call.getMetadataQuery();
-    for (PropertyGraphDefinition graph : context.catalog().graphs().values()) {
+    for (PropertyGraphDefinition graph : context.catalog().indexedGraphs()) {
       JoinPattern pattern = JoinPattern.of(joins, graph, context.catalog());
       if (pattern != null
           && pattern.hasCycle()

@@ -116,7 +116,7 @@ record DropConstraintPlanner(DdlScope scope) {
           graph.vertexTables().stream()
               .anyMatch(vertex ->
                   vertex.tableId() == draft.id && Set.copyOf(vertex.keyColumns()).equals(columns));
-      if (needs) {
+      if (needs && !graph.unindexed()) {
         requireCascade(drop, "property graph " + graph.name());
         drops.add(graph);
       }

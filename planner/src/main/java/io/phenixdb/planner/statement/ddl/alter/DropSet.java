@@ -130,7 +130,7 @@ public final class DropSet {
   }
 
   /** Drops some of the definitions that use an object or a column. */
-  void addDependents(Reference used, String what, Predicate<StoredText> wanted) {
+  public void addDependents(Reference used, String what, Predicate<StoredText> wanted) {
     open.add(() -> {
       for (StoredText text : scope.definitions().dependents(used)) {
         if (wanted.test(text)

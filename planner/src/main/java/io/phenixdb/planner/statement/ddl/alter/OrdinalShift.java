@@ -1,9 +1,9 @@
 package io.phenixdb.planner.statement.ddl.alter;
 
 import io.phenixdb.storage.catalog.ForeignKeyDefinition;
+import io.phenixdb.storage.catalog.GraphColumns;
 import io.phenixdb.storage.catalog.KeyDefinition;
 import io.phenixdb.storage.catalog.PropertyGraphDefinition;
-import io.phenixdb.storage.catalog.PropertyGraphDefinition.Label;
 import io.phenixdb.storage.catalog.VectorIndexDefinition;
 import java.util.ArrayList;
 import java.util.List;
@@ -58,35 +58,13 @@ record OrdinalShift(int dropped) {
         index.options());
   }
 
-  /** The labels of the element tables of a graph that are a certain table. */
-  static List<Label> labels(PropertyGraphDefinition graph, long tableId) {
-    List<Label> labels = new ArrayList<>();
-    graph.vertexTables().stream()
-        .filter(vertex -> vertex.tableId() == tableId)
-        .forEach(vertex -> labels.addAll(vertex.labels()));
-    graph.edgeTables().stream()
-        .filter(edge -> edge.tableId() == tableId)
-        .forEach(edge -> labels.addAll(edge.labels()));
-    return labels;
-  }
-
   /** Whether a graph uses the dropped column as key, end point or property. */
   boolean isUsed(PropertyGraphDefinition graph, long tableId) {
-    return labels(graph, tableId).stream()
-            .flatMap(label -> label.properties().stream())
-            .anyMatch(property -> property.column() == dropped)
-        || isKey(graph, tableId);
+    return GraphColumns.used(graph, tableId).contains(dropped);
   }
 
   /** Whether a graph uses the column as key or end point. */
   boolean isKey(PropertyGraphDefinition graph, long tableId) {
-    return graph.vertexTables().stream()
-            .anyMatch(vertex -> vertex.tableId() == tableId && hits(vertex.keyColumns()))
-        || graph.edgeTables().stream()
-            .anyMatch(edge ->
-                edge.tableId() == tableId
-                    && (hits(edge.keyColumns())
-                        || hits(edge.sourceColumns())
-                        || hits(edge.destinationColumns())));
+    return GraphColumns.keys(graph, tableId).contains(dropped);
   }
 }

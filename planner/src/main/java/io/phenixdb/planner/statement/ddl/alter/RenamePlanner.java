@@ -6,14 +6,12 @@ import io.phenixdb.parser.ddl.alter.RenameColumn;
 import io.phenixdb.parser.ddl.alter.RenameTable;
 import io.phenixdb.planner.logical.lookup.CatalogNames;
 import io.phenixdb.planner.plan.command.Command;
-import io.phenixdb.planner.security.access.AccessCheck;
 import io.phenixdb.planner.statement.ddl.scope.DdlScope;
 import io.phenixdb.planner.statement.ddl.scope.FunctionBodies;
 import io.phenixdb.planner.statement.ddl.table.ColumnChanges;
 import io.phenixdb.planner.statement.ddl.table.ColumnPlanner;
 import io.phenixdb.planner.statement.ddl.table.TableDraft;
 import io.phenixdb.planner.syntax.error.StatementErrors;
-import io.phenixdb.storage.catalog.Catalog;
 import io.phenixdb.storage.catalog.CatalogChange;
 import io.phenixdb.storage.catalog.QualifiedName;
 import io.phenixdb.storage.catalog.SequenceDefinition;
@@ -24,8 +22,6 @@ import io.phenixdb.storage.error.SqlState;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
-import java.util.stream.Stream;
-import org.apache.calcite.sql.SqlIdentifier;
 import org.apache.calcite.sql.SqlNode;
 
 /** Plans RENAME COLUMN, RENAME TO and SET SCHEMA. Stored texts follow when the command is bound. */
@@ -100,15 +96,7 @@ record RenamePlanner(DdlScope scope) {
     if (action instanceof RenameTable rename) {
       name = new QualifiedName(old.schema(), CatalogNames.last(rename.newName()));
     } else {
-      SqlIdentifier schema = ((NamedAction) action).name();
-      name = new QualifiedName(scope.context().schemaNamed(CatalogNames.last(schema)), old.name());
-      scope.names().requireOwnSchema(schema, name.schema());
-      if (Stream.of(old, name)
-          .anyMatch(each -> each.schema().startsWith(Catalog.TEMPORARY_SCHEMA_PREFIX))) {
-        throw StatementErrors.unsupported(
-            action, "objects cannot move into or out of a temporary schema", null);
-      }
-      new AccessCheck(scope.context()).requireCreate(name.schema());
+      name = scope.movedTo(((NamedAction) action).name(), old);
     }
     scope.requireFree(action, name);
     return name;

@@ -1,168 +1,212 @@
 package io.phenixdb.planner.statement.ddl.graph;
 
+import io.phenixdb.parser.graph.AlterElementTable;
 import io.phenixdb.parser.graph.AlterPropertyGraph;
-import io.phenixdb.parser.graph.CreatePropertyGraph;
 import io.phenixdb.parser.graph.EdgeTable;
 import io.phenixdb.parser.graph.VertexTable;
 import io.phenixdb.planner.logical.lookup.CatalogNames;
 import io.phenixdb.planner.plan.command.Command;
+import io.phenixdb.planner.statement.ddl.alter.DropSet;
 import io.phenixdb.planner.statement.ddl.scope.DdlScope;
-import io.phenixdb.planner.syntax.Trees;
+import io.phenixdb.planner.statement.definition.ResolvedText;
 import io.phenixdb.planner.syntax.error.StatementErrors;
+import io.phenixdb.storage.catalog.Catalog;
 import io.phenixdb.storage.catalog.CatalogChange;
 import io.phenixdb.storage.catalog.PropertyGraphDefinition;
 import io.phenixdb.storage.catalog.QualifiedName;
+import io.phenixdb.storage.catalog.Reference;
+import io.phenixdb.storage.catalog.StoredText;
 import io.phenixdb.storage.error.SqlState;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.apache.calcite.sql.SqlIdentifier;
 import org.apache.calcite.sql.SqlNode;
-import org.apache.calcite.sql.SqlNodeList;
 
 /**
- * Plans ALTER PROPERTY GRAPH. The text of the current definition is parsed, changed and planned
- * like CREATE OR REPLACE, so the result is validated in the same way.
+ * Plans ALTER PROPERTY GRAPH. The syntax of the current definition is changed and checked like that
+ * of a new graph.
  */
 public record AlterGraphPlanner(DdlScope scope) {
+  private static final String TITLE = "ALTER PROPERTY GRAPH";
 
-  /** Plans ALTER PROPERTY GRAPH. */
+  /** Plans a change to the element tables or the name of a graph. */
   public Command plan(AlterPropertyGraph statement) {
-    PropertyGraphDefinition graph = scope.names().find(statement.name(), scope.catalog()::graph);
-    if (graph == null) {
-      String text = "property graph \"" + CatalogNames.text(statement.name()) + "\" does not exist";
-      if (statement.ifExists()) {
-        return DdlScope.skipped(statement.title(), text);
-      }
-      throw StatementErrors.at(statement.name(), SqlState.UNDEFINED_OBJECT, text);
+    if (!(scope.names().find(statement.name(), scope.catalog()::graph)
+        instanceof PropertyGraphDefinition graph)) {
+      return missing(statement.name(), statement.ifExists());
     }
-    CreatePropertyGraph now = new GraphSyntax(graph, scope.catalog()).statement();
-    return switch (statement.action()) {
-      case ADD ->
-          replaced(
-              statement,
-              now,
-              added(now.vertices(), statement.vertices()),
-              added(now.edges(), statement.edges()));
-      case DROP_EDGE_TABLES ->
-          replaced(
-              statement,
-              now,
-              now.vertices(),
-              without(now.edges(), names(statement, aliases(now.edges()), "edge table")));
-      case DROP_VERTEX_TABLES -> dropVertexTables(statement, now, statement.cascade());
-
-      case RENAME -> rename(statement, graph);
-      case SET_SCHEMA ->
-          throw StatementErrors.unsupported(
-              statement, "a property graph cannot move to another schema", null);
-    };
+    GraphSyntax now = new GraphSyntax(graph, scope.catalog());
+    List<VertexTable> vertices = new ArrayList<>(now.vertexTables());
+    List<EdgeTable> edges = new ArrayList<>(now.edgeTables());
+    switch (statement.action()) {
+      case ADD -> {
+        statement.vertices().forEach(node -> vertices.add((VertexTable) node));
+        statement.edges().forEach(node -> edges.add((EdgeTable) node));
+      }
+      case DROP_EDGE_TABLES -> {
+        Set<String> dropped = aliases(statement, graph.edgeTables(), "edge table");
+        edges.removeIf(edge -> dropped.contains(alias(edge.element())));
+      }
+      case DROP_VERTEX_TABLES -> {
+        Set<String> dropped = aliases(statement, graph.vertexTables(), "vertex table");
+        vertices.removeIf(vertex -> dropped.contains(alias(vertex)));
+        edges.removeIf(edge -> cascadesTo(edge, dropped, statement));
+      }
+      case RENAME, SET_SCHEMA -> {
+        return rename(statement, graph);
+      }
+    }
+    return replaced(statement, graph, new Elements(vertices, edges), statement.cascade());
   }
+
+  /** Plans a change to the labels of an element table. */
+  public Command plan(AlterElementTable statement) {
+    if (!(scope.names().find(statement.graph(), scope.catalog()::graph)
+        instanceof PropertyGraphDefinition graph)) {
+      return missing(statement.graph(), statement.ifExists());
+    }
+    GraphSyntax now = new GraphSyntax(graph, scope.catalog());
+    List<VertexTable> vertices = new ArrayList<>(now.vertexTables());
+    List<EdgeTable> edges = new ArrayList<>(now.edgeTables());
+    LabelEdit edit = new LabelEdit(statement);
+    if (statement.isEdge()) {
+      int position = position(statement.alias(), graph.edgeTables(), "edge table");
+      EdgeTable old = edges.get(position);
+      edges.set(
+          position,
+          new EdgeTable(
+              old.getParserPosition(),
+              edit.of(old.element()),
+              old.source(),
+              old.destination(),
+              old.options()));
+    } else {
+      int position = position(statement.alias(), graph.vertexTables(), "vertex table");
+      vertices.set(position, edit.of(vertices.get(position)));
+    }
+    return replaced(statement, graph, new Elements(vertices, edges), statement.cascade());
+  }
+
+  private static Command missing(SqlIdentifier name, boolean ifExists) {
+    String text = "property graph \"" + CatalogNames.text(name) + "\" does not exist";
+    if (ifExists) {
+      return DdlScope.skipped(TITLE, text);
+    }
+    throw StatementErrors.at(name, SqlState.UNDEFINED_OBJECT, text);
+  }
+
+  private record Elements(List<VertexTable> vertices, List<EdgeTable> edges) {}
 
   private Command replaced(
-      AlterPropertyGraph statement,
-      CreatePropertyGraph now,
-      SqlNodeList vertices,
-      SqlNodeList edges) {
-    Command.ChangeCatalog created =
-        (Command.ChangeCatalog)
-            new GraphPlanner(scope)
-                .plan(
-                    new CreatePropertyGraph(
-                        statement.getParserPosition(),
-                        now.name(),
-                        true,
-                        false,
-                        false,
-                        vertices,
-                        edges));
-    return DdlScope.changed(statement.title(), created.changes());
+      SqlNode statement, PropertyGraphDefinition old, Elements elements, boolean cascade) {
+    GraphPlanner planner = new GraphPlanner(scope);
+    PropertyGraphDefinition graph =
+        planner.define(old.name(), old, elements.vertices(), elements.edges());
+    if (statement instanceof AlterElementTable alter) {
+      new LabelEdit(alter).requireOneValueEach(old, graph);
+    }
+    return new Command.ChangeCatalog(
+        TITLE,
+        withDependents(statement, old, new CatalogChange.CreateGraph(graph, true), cascade),
+        old.unindexed() ? null : planner.notice());
   }
 
-  private static SqlNodeList added(SqlNodeList before, SqlNodeList more) {
-    List<SqlNode> all = new ArrayList<>(before.getList());
-    all.addAll(more.getList());
-    return Trees.list(all);
+  /**
+   * Definitions that use the graph are bound again. Those that no longer bind are dropped, with
+   * CASCADE.
+   */
+  private List<CatalogChange> withDependents(
+      SqlNode statement, PropertyGraphDefinition old, CatalogChange change, boolean cascade) {
+    Catalog after = scope.catalog().after(List.of(change));
+    Set<StoredText> broken = new HashSet<>();
+    List<io.phenixdb.storage.catalog.Binding> bindings = new ArrayList<>();
+    for (StoredText text : scope.definitions().dependents(Reference.to(old.id()))) {
+      if (scope.definitions().in(after).tryResolve(text) instanceof ResolvedText resolved) {
+        Stream.ofNullable(after.binding(text.ownerId(), text.sql()))
+            .forEach(binding -> bindings.add(resolved.binding(binding.dialect())));
+      } else if (scope.definitions().tryResolve(text) != null) {
+        broken.add(text);
+      }
+    }
+    DropSet drops = new DropSet(scope, cascade);
+    drops.addDependents(
+        Reference.to(old.id()), "a part of property graph " + old.name(), broken::contains);
+    List<CatalogChange> changes = new ArrayList<>(drops.changes(statement));
+    changes.add(change);
+    if (!bindings.isEmpty()) {
+      changes.add(new CatalogChange.Bind(bindings));
+    }
+    return changes;
   }
 
-  private Command dropVertexTables(
-      AlterPropertyGraph statement, CreatePropertyGraph now, boolean cascade) {
-    Set<String> dropped = names(statement, aliases(now.vertices()), "vertex table");
-    SqlNodeList vertices = without(now.vertices(), dropped);
-    if (vertices.isEmpty()) {
+  /** Whether an edge table is dropped with some vertex tables; 2BP01 without CASCADE. */
+  private static boolean cascadesTo(
+      EdgeTable edge, Set<String> dropped, AlterPropertyGraph statement) {
+    boolean refers =
+        dropped.contains(CatalogNames.last(edge.source().vertexTable()))
+            || dropped.contains(CatalogNames.last(edge.destination().vertexTable()));
+    if (refers && !statement.cascade()) {
       throw StatementErrors.at(
           statement.names().getFirst(),
-          SqlState.INVALID_OBJECT_DEFINITION,
-          "a property graph needs a vertex table",
-          "drop the graph instead");
+          SqlState.DEPENDENT_OBJECTS_STILL_EXIST,
+          "edge table \"" + alias(edge.element()) + "\" begins or ends there",
+          "drop it first, or add CASCADE");
     }
-    List<SqlNode> edges = new ArrayList<>();
-    for (EdgeTable edge : now.edgeTables()) {
-      boolean hangs =
-          dropped.contains(CatalogNames.last(edge.source().vertexTable()))
-              || dropped.contains(CatalogNames.last(edge.destination().vertexTable()));
-      if (hangs && !cascade) {
-        throw StatementErrors.at(
-            statement.names().getFirst(),
-            SqlState.DEPENDENT_OBJECTS_STILL_EXIST,
-            "edge table \"" + alias(edge.element()) + "\" begins or ends there",
-            "drop it first, or add CASCADE");
-      }
-      if (!hangs) {
-        edges.add(edge);
-      }
-    }
-    return replaced(statement, now, vertices, Trees.list(edges));
+    return refers;
   }
 
-  /** The aliases that the statement names, each one of those there are. */
-  private static Set<String> names(
-      AlterPropertyGraph statement, Set<String> existing, String what) {
-    Set<String> names = new HashSet<>();
-    for (SqlIdentifier name : statement.names()) {
-      if (!existing.contains(CatalogNames.last(name))) {
-        throw StatementErrors.at(
-            name,
-            SqlState.UNDEFINED_OBJECT,
-            "\"" + CatalogNames.text(name) + "\" is no " + what + " of the graph");
-      }
-      names.add(CatalogNames.last(name));
-    }
-    return names;
+  private static Set<String> aliases(
+      AlterPropertyGraph statement,
+      List<? extends PropertyGraphDefinition.ElementTable> tables,
+      String kind) {
+    return statement.names().stream()
+        .map(name -> tables.get(position(name, tables, kind)).alias())
+        .collect(Collectors.toSet());
   }
 
-  private static SqlNodeList without(SqlNodeList elements, Set<String> dropped) {
-    return Trees.list(elements.stream().filter(node -> !dropped.contains(alias(node))).toList());
+  private static int position(
+      SqlIdentifier alias,
+      List<? extends PropertyGraphDefinition.ElementTable> tables,
+      String kind) {
+    return IntStream.range(0, tables.size())
+        .filter(i -> tables.get(i).alias().equals(CatalogNames.last(alias)))
+        .findFirst()
+        .orElseThrow(() ->
+            StatementErrors.at(
+                alias,
+                SqlState.UNDEFINED_OBJECT,
+                "\"" + CatalogNames.text(alias) + "\" is no " + kind + " of the graph"));
   }
 
-  private static Set<String> aliases(SqlNodeList elements) {
-    Set<String> aliases = new HashSet<>();
-    elements.forEach(node -> aliases.add(alias(node)));
-    return aliases;
+  private static String alias(VertexTable element) {
+    return CatalogNames.last(Objects.requireNonNull(element.alias()));
   }
 
-  private static String alias(SqlNode node) {
-    VertexTable element = node instanceof EdgeTable edge ? edge.element() : (VertexTable) node;
-    SqlIdentifier written = element.alias();
-    return CatalogNames.last(written == null ? element.table() : written);
-  }
-
+  /** The graph keeps its id, so its privileges stay and the definitions that use it follow. */
   private Command rename(AlterPropertyGraph statement, PropertyGraphDefinition graph) {
     SqlIdentifier written = statement.names().getFirst();
-    QualifiedName name = new QualifiedName(graph.name().schema(), CatalogNames.last(written));
+    boolean moves = statement.action() == AlterPropertyGraph.Action.SET_SCHEMA;
+    QualifiedName name =
+        moves
+            ? scope.movedTo(written, graph.name())
+            : new QualifiedName(graph.name().schema(), CatalogNames.last(written));
     scope.requireFree(written, name);
     PropertyGraphDefinition renamed =
-        new PropertyGraphDefinition(
-            scope.newId(), name, graph.vertexTables(), graph.edgeTables(), "");
-    String sql = new GraphText(scope.catalog()::table).of(renamed);
-    return DdlScope.changed(
-        statement.title(),
-        List.of(
-            new CatalogChange.DropGraph(graph.id()),
-            new CatalogChange.CreateGraph(
-                new PropertyGraphDefinition(
-                    renamed.id(), name, graph.vertexTables(), graph.edgeTables(), sql),
-                false)));
+        graph.with(name, new GraphText(scope.catalog()).of(graph.with(name, "")));
+    // The file of an index belongs to its schema, so a graph that moves gets a new one.
+    return moves
+        ? scope.inStages(
+            TITLE, List.of(_ -> stored(renamed), now -> stored(renamed.withId(now.newId()))))
+        : stored(renamed);
+  }
+
+  private static Command stored(PropertyGraphDefinition graph) {
+    return DdlScope.changed(TITLE, List.of(new CatalogChange.CreateGraph(graph, true)));
   }
 }

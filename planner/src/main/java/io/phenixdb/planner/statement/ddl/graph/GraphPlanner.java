@@ -7,22 +7,29 @@ import io.phenixdb.parser.graph.VertexTable;
 import io.phenixdb.parser.tree.OptionEntry;
 import io.phenixdb.planner.logical.lookup.CatalogNames;
 import io.phenixdb.planner.plan.command.Command;
+import io.phenixdb.planner.rewrite.graph.ElementTables;
 import io.phenixdb.planner.statement.ddl.scope.DdlScope;
 import io.phenixdb.planner.statement.ddl.scope.KeyTypes;
 import io.phenixdb.planner.statement.ddl.scope.Options;
 import io.phenixdb.planner.syntax.error.StatementErrors;
 import io.phenixdb.storage.catalog.CatalogChange;
+import io.phenixdb.storage.catalog.ColumnDefinition;
 import io.phenixdb.storage.catalog.ForeignKeyDefinition;
 import io.phenixdb.storage.catalog.KeyDefinition;
+import io.phenixdb.storage.catalog.Lineage;
 import io.phenixdb.storage.catalog.PropertyGraphDefinition;
 import io.phenixdb.storage.catalog.QualifiedName;
+import io.phenixdb.storage.catalog.SchemaMember;
 import io.phenixdb.storage.catalog.TableDefinition;
+import io.phenixdb.storage.catalog.ViewDefinition;
 import io.phenixdb.storage.column.type.DataType;
 import io.phenixdb.storage.error.SqlState;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.apache.calcite.sql.SqlIdentifier;
 import org.apache.calcite.sql.SqlNode;
 import org.apache.calcite.sql.SqlNodeList;
@@ -36,6 +43,11 @@ public final class GraphPlanner {
   private final GraphLabels labels;
   private final Set<String> aliases = new HashSet<>();
   private final List<PropertyGraphDefinition.VertexTable> vertices = new ArrayList<>();
+  private final List<TableDefinition> vertexRows = new ArrayList<>();
+
+  /** The reasons why the engine cannot maintain an index for the graph. */
+  private final List<String> obstacles = new ArrayList<>();
+
   private @Nullable PropertyGraphDefinition replaced;
 
   /** Plans with the catalog and the names of a statement. */
@@ -44,39 +56,131 @@ public final class GraphPlanner {
     this.labels = new GraphLabels(scope);
   }
 
-  /** Plans CREATE PROPERTY GRAPH. */
+  /** Plans CREATE PROPERTY GRAPH. A graph over a temporary table is temporary. */
   public Command plan(CreatePropertyGraph statement) {
-    if (statement.temporary() || statement.vertices().isEmpty()) {
-      throw StatementErrors.unsupported(
-          statement, "a temporary or empty property graph is not supported", null);
-    }
-    QualifiedName name = scope.names().created(statement.name());
-    replaced = statement.orReplace() ? scope.catalog().graph(name) : null;
+    boolean temporary =
+        statement.temporary()
+            || Stream.concat(
+                    statement.vertexTables().stream(),
+                    statement.edgeTables().stream().map(EdgeTable::element))
+                .anyMatch(node -> isTemporary(relation(node).name()));
+    QualifiedName name =
+        temporary
+            ? scope.names().createdTemporary(statement.name())
+            : scope.names().created(statement.name());
+    PropertyGraphDefinition old = statement.orReplace() ? scope.catalog().graph(name) : null;
     if (statement.ifNotExists() && scope.isRelation(name)) {
       return DdlScope.skipped(statement.title(), "relation \"" + name.name() + "\" already exists");
     }
-    if (replaced == null) {
+    if (old == null) {
       scope.requireFree(statement.name(), name);
     }
-    statement.vertexTables().forEach(this::addVertexTable);
-    List<PropertyGraphDefinition.EdgeTable> edges =
-        statement.edgeTables().stream().map(this::edgeTable).toList();
-    PropertyGraphDefinition draft =
-        new PropertyGraphDefinition(scope.newId(), name, vertices, edges, "");
-    String sql = new GraphText(scope.catalog()::table).of(draft);
-    PropertyGraphDefinition graph =
-        new PropertyGraphDefinition(draft.id(), name, vertices, edges, sql);
-    return DdlScope.changed(
-        statement.title(), List.of(new CatalogChange.CreateGraph(graph, replaced != null)));
+    List<CatalogChange> changes = new ArrayList<>();
+    if (temporary && !scope.names().hasTemporarySchema()) {
+      changes.add(new CatalogChange.CreateSchema(name.schema()));
+    }
+    changes.add(
+        new CatalogChange.CreateGraph(
+            define(name, old, statement.vertexTables(), statement.edgeTables()), old != null));
+    return new Command.ChangeCatalog(statement.title(), changes, notice());
   }
 
-  private void addVertexTable(VertexTable node) {
-    TableDefinition table = scope.names().allStored(node.table(), "be part of a graph");
+  /** Checks the element tables of a new graph, which may replace an old one. */
+  PropertyGraphDefinition define(
+      QualifiedName name,
+      @Nullable PropertyGraphDefinition old,
+      List<VertexTable> vertexTables,
+      List<EdgeTable> edgeTables) {
+    replaced = old;
+    vertexTables.forEach(node -> addVertexTable(node, table(node, name)));
+    List<PropertyGraphDefinition.EdgeTable> edges =
+        edgeTables.stream().map(node -> edgeTable(node, table(node.element(), name))).toList();
+    if (!obstacles.isEmpty()
+        && edges.stream().anyMatch(PropertyGraphDefinition.EdgeTable::isLearned)) {
+      throw StatementErrors.unsupported(
+          edgeTables.getFirst(),
+          "learned probabilities need an indexed graph, but " + obstacles.getFirst(),
+          null);
+    }
+    PropertyGraphDefinition graph =
+        new PropertyGraphDefinition(
+            scope.newId(),
+            name,
+            vertices,
+            edges,
+            "",
+            vertices.isEmpty() || !obstacles.isEmpty(),
+            null);
+    return graph.with(name, new GraphText(scope.catalog()).of(graph));
+  }
+
+  /** Tells why the graph that was defined has no index; null if it has one. */
+  @Nullable String notice() {
+    return obstacles.isEmpty()
+        ? null
+        : "the graph has no index, because "
+            + obstacles.getFirst()
+            + "; each search for paths will read all its tables";
+  }
+
+  private boolean isTemporary(QualifiedName name) {
+    return name.schema().equals(scope.context().temporarySchema());
+  }
+
+  private SchemaMember relation(VertexTable node) {
+    return scope.names().findTable(node.table()) == null
+            && scope.names().find(node.table(), scope.catalog()::view)
+                instanceof ViewDefinition view
+            && scope.catalog().partitioned(view.id()) == null
+        ? view
+        : scope.names().allStored(node.table(), "be part of a graph");
+  }
+
+  private TableDefinition table(VertexTable node, QualifiedName graph) {
+    SchemaMember relation = relation(node);
+    if (isTemporary(relation.name()) && !isTemporary(graph)) {
+      throw StatementErrors.at(
+          node,
+          SqlState.INVALID_TABLE_DEFINITION,
+          "a permanent graph cannot have the temporary element table " + relation.name().name());
+    }
+    if (replaced != null && scope.definitions().withViews(replaced.id()).contains(relation.id())) {
+      throw StatementErrors.at(
+          node,
+          SqlState.INVALID_OBJECT_DEFINITION,
+          "property graph \"" + graph.name() + "\" would read itself");
+    }
+    TableDefinition table = ElementTables.columnsOf(relation, scope.queries());
+    if (relation instanceof ViewDefinition view
+        && view.columnNames().size() != table.columns().size()) {
+      throw StatementErrors.unsupported(
+          node,
+          "view " + view.name() + " is of an earlier release, and its columns are not fixed",
+          "define it again with CREATE OR REPLACE VIEW");
+    }
+    if (!isPlain(table)) {
+      obstacles.add(
+          table.name().name()
+              + (relation instanceof ViewDefinition
+                  ? " is a view"
+                  : " is in an inheritance hierarchy"));
+    }
+    return table;
+  }
+
+  /** Whether a table stores all the rows that it shows, so that each has a row id. */
+  private boolean isPlain(TableDefinition table) {
+    return scope.catalog().table(table.id()) != null
+        && Lineage.of(table).parentIds().isEmpty()
+        && scope.catalog().heirsOf(table.id()).isEmpty();
+  }
+
+  private void addVertexTable(VertexTable node, TableDefinition table) {
     String alias = alias(node);
-    List<Integer> key = vertexKey(node, table);
+    vertexRows.add(table);
     vertices.add(
         new PropertyGraphDefinition.VertexTable(
-            alias, table.id(), key, labels.of(node, table, alias)));
+            alias, table.id(), vertexKey(node, table), labels.of(node, table, alias)));
   }
 
   private String alias(VertexTable node) {
@@ -93,27 +197,20 @@ public final class GraphPlanner {
     return alias;
   }
 
-  /**
-   * The declared key, which must be enforced, in the order of the enforced key; or the primary key.
-   */
-  private static List<Integer> vertexKey(VertexTable node, TableDefinition table) {
+  /** The declared key, in the order of an enforced key with its columns; or the primary key. */
+  private List<Integer> vertexKey(VertexTable node, TableDefinition table) {
     SqlNodeList written = node.key();
     if (written == null) {
       return primaryKey(node, table);
     }
-    Set<Integer> columns = new HashSet<>(CatalogNames.columns(table, written));
-    return table.keys().stream()
-        .map(KeyDefinition::columns)
-        .filter(key -> columns.equals(new HashSet<>(key)))
-        .findFirst()
-        .orElseThrow(() ->
-            StatementErrors.at(
-                written.get(0),
-                SqlState.INVALID_OBJECT_DEFINITION,
-                "the key of vertex table \""
-                    + table.name().name()
-                    + "\" is no primary key or unique key of the table",
-                "declare PRIMARY KEY or UNIQUE on these columns"));
+    List<Integer> columns = CatalogNames.columns(table, written);
+    for (KeyDefinition key : table.keys()) {
+      if (Set.copyOf(key.columns()).equals(Set.copyOf(columns))) {
+        return key.columns();
+      }
+    }
+    obstacles.add("the key of " + table.name().name() + " is no primary key or unique key");
+    return columns;
   }
 
   private static List<Integer> primaryKey(SqlNode node, TableDefinition table) {
@@ -122,15 +219,14 @@ public final class GraphPlanner {
       throw StatementErrors.at(
           node,
           SqlState.INVALID_OBJECT_DEFINITION,
-          "table \"" + table.name().name() + "\" has no primary key",
+          "element table \"" + table.name().name() + "\" has no primary key",
           "name the key of the element table with KEY (columns)");
     }
     return key.columns();
   }
 
-  private PropertyGraphDefinition.EdgeTable edgeTable(EdgeTable node) {
+  private PropertyGraphDefinition.EdgeTable edgeTable(EdgeTable node, TableDefinition table) {
     VertexTable element = node.element();
-    TableDefinition table = scope.names().allStored(element.table(), "be part of a graph");
     String alias = alias(element);
     End source = end(node.source(), table, "SOURCE");
     End destination = end(node.destination(), table, "DESTINATION");
@@ -143,7 +239,9 @@ public final class GraphPlanner {
         destination.columns(),
         destination.vertexTable(),
         labels.of(element, table, alias),
-        isLearned(node) ? learnedTable(alias, table, source, destination) : 0);
+        isLearned(node) ? learnedTable(alias, table, source, destination) : 0,
+        source.targets(),
+        destination.targets());
   }
 
   /** Reads the options: PROBABILITY LEARNED is the only one. */
@@ -196,41 +294,43 @@ public final class GraphPlanner {
         && now.keyColumns().equals(then.keyColumns());
   }
 
-  /** The declared key, or the primary key, or none. */
-  private static List<Integer> edgeKey(VertexTable node, TableDefinition table) {
+  /** The declared key, or the primary key. A plain table may have none. */
+  private List<Integer> edgeKey(VertexTable node, TableDefinition table) {
     SqlNodeList written = node.key();
     if (written != null) {
       return CatalogNames.columns(table, written);
     }
-    KeyDefinition key = table.primaryKey();
-    return key == null ? List.of() : key.columns();
+    return table.primaryKey() == null && isPlain(table) ? List.of() : primaryKey(node, table);
   }
 
-  /** Where edges begin or end: columns of the edge table in the order of the vertex key. */
-  private record End(int vertexTable, List<Integer> columns) {}
+  /**
+   * Where edges begin or end.
+   *
+   * @param columns of the edge table, in the order of the vertex key or of the targets
+   * @param targets the columns of the vertex table that they refer to; null for its key
+   */
+  private record End(int vertexTable, List<Integer> columns, @Nullable List<Integer> targets) {}
 
   private End end(EndPoint node, TableDefinition edge, String words) {
     int position = vertexTable(node.vertexTable());
     PropertyGraphDefinition.VertexTable vertex = vertices.get(position);
-    TableDefinition table =
-        java.util.Objects.requireNonNull(scope.catalog().table(vertex.tableId()));
-    SqlNodeList written = node.key();
-    List<Integer> columns =
-        written == null
-            ? foreignKey(node, edge, vertex, words)
-            : inKeyOrder(node, CatalogNames.columns(edge, written), vertex, table);
-    for (int i = 0; i < columns.size(); i++) {
-      DataType own = edge.columns().get(columns.get(i)).type();
-      DataType other = table.columns().get(vertex.keyColumns().get(i)).type();
-      if (!KeyTypes.areComparable(own, other)) {
+    End end =
+        node.key() instanceof SqlNodeList written
+            ? declared(node, CatalogNames.columns(edge, written), position)
+            : new End(position, foreignKey(node, edge, vertex, words), null);
+    List<Integer> targets = Objects.requireNonNullElse(end.targets(), vertex.keyColumns());
+    for (int i = 0; i < targets.size(); i++) {
+      ColumnDefinition own = edge.columns().get(end.columns().get(i));
+      DataType other = vertexRows.get(position).columns().get(targets.get(i)).type();
+      if (!KeyTypes.areComparable(own.type(), other)) {
         throw StatementErrors.at(
             node,
             SqlState.DATATYPE_MISMATCH,
             "column \"%s\" is %s, the key column of \"%s\" that it refers to is %s"
-                .formatted(edge.columns().get(columns.get(i)).name(), own, vertex.alias(), other));
+                .formatted(own.name(), own.type(), vertex.alias(), other));
       }
     }
-    return new End(position, columns);
+    return end;
   }
 
   private int vertexTable(SqlIdentifier name) {
@@ -245,31 +345,26 @@ public final class GraphPlanner {
         "\"" + CatalogNames.text(name) + "\" is no vertex table of the graph");
   }
 
-  private static List<Integer> inKeyOrder(
-      EndPoint node,
-      List<Integer> columns,
-      PropertyGraphDefinition.VertexTable vertex,
-      TableDefinition table) {
-    SqlNodeList referenced = node.referencedColumns();
+  private End declared(EndPoint node, List<Integer> columns, int vertexTable) {
+    PropertyGraphDefinition.VertexTable vertex = vertices.get(vertexTable);
     List<Integer> targets =
-        referenced == null ? vertex.keyColumns() : CatalogNames.columns(table, referenced);
-    if (!new HashSet<>(targets).equals(new HashSet<>(vertex.keyColumns()))) {
-      throw StatementErrors.at(
-          node,
-          SqlState.INVALID_OBJECT_DEFINITION,
-          "an edge must refer to the key of vertex table \"" + vertex.alias() + "\"");
-    }
+        node.referencedColumns() instanceof SqlNodeList referenced
+            ? CatalogNames.columns(vertexRows.get(vertexTable), referenced)
+            : vertex.keyColumns();
     if (columns.size() != targets.size()) {
       throw StatementErrors.at(
           node,
           SqlState.INVALID_OBJECT_DEFINITION,
           "the edge has " + columns.size() + " columns for a key of " + targets.size());
     }
-    List<Integer> ordered = new ArrayList<>();
-    for (int target : vertex.keyColumns()) {
-      ordered.add(columns.get(targets.indexOf(target)));
+    if (Set.copyOf(targets).equals(Set.copyOf(vertex.keyColumns()))) {
+      return new End(
+          vertexTable,
+          vertex.keyColumns().stream().map(target -> columns.get(targets.indexOf(target))).toList(),
+          null);
     }
-    return ordered;
+    obstacles.add("edges refer to other columns of " + vertex.alias() + " than its key");
+    return new End(vertexTable, columns, targets);
   }
 
   /** The only foreign key of the edge table to the vertex table. */

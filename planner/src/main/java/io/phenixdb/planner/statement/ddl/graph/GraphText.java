@@ -2,92 +2,88 @@ package io.phenixdb.planner.statement.ddl.graph;
 
 import io.phenixdb.parser.tree.Identifiers;
 import io.phenixdb.planner.statement.ddl.scope.ObjectText;
+import io.phenixdb.storage.catalog.Catalog;
+import io.phenixdb.storage.catalog.EdgeEnd;
+import io.phenixdb.storage.catalog.GraphColumns;
 import io.phenixdb.storage.catalog.PropertyGraphDefinition;
 import io.phenixdb.storage.catalog.PropertyGraphDefinition.EdgeTable;
-import io.phenixdb.storage.catalog.PropertyGraphDefinition.Label;
+import io.phenixdb.storage.catalog.PropertyGraphDefinition.ElementTable;
 import io.phenixdb.storage.catalog.PropertyGraphDefinition.Property;
-import io.phenixdb.storage.catalog.PropertyGraphDefinition.VertexTable;
-import io.phenixdb.storage.catalog.TableDefinition;
 import java.util.List;
-import java.util.Objects;
-import java.util.function.LongFunction;
 import java.util.stream.Collectors;
-import org.jspecify.annotations.Nullable;
+import java.util.stream.IntStream;
 
 /** Writes property graphs as CREATE PROPERTY GRAPH, every default spelled out. */
 public final class GraphText {
-  private final LongFunction<@Nullable TableDefinition> tables;
+  private final Catalog catalog;
 
-  /**
-   * A writer.
-   *
-   * @param tables finds a table by id
-   */
-  public GraphText(LongFunction<@Nullable TableDefinition> tables) {
-    this.tables = tables;
+  /** A writer for the graphs of a catalog. */
+  public GraphText(Catalog catalog) {
+    this.catalog = catalog;
   }
 
   /** The statement that makes an equal graph. */
   public String of(PropertyGraphDefinition graph) {
-    String text =
-        "CREATE PROPERTY GRAPH "
-            + ObjectText.name(graph.name())
-            + "\n  VERTEX TABLES ("
-            + graph.vertexTables().stream()
-                .map(this::vertex)
-                .collect(Collectors.joining(",\n    ", "\n    ", ")"));
-    return graph.edgeTables().isEmpty()
-        ? text
-        : text
-            + "\n  EDGE TABLES ("
-            + graph.edgeTables().stream()
-                .map(edge -> edge(graph, edge))
-                .collect(Collectors.joining(",\n    ", "\n    ", ")"));
+    return "CREATE PROPERTY GRAPH "
+        + ObjectText.name(graph.name())
+        + list(
+            "VERTEX",
+            graph.vertexTables().stream().map(vertex -> element(vertex) + labels(vertex)).toList())
+        + list(
+            "EDGE",
+            IntStream.range(0, graph.edgeTables().size()).mapToObj(i -> edge(graph, i)).toList());
   }
 
-  private String vertex(VertexTable vertex) {
-    TableDefinition table = table(vertex.tableId());
-    return element(table, vertex.alias(), vertex.keyColumns()) + labels(table, vertex.labels());
+  private static String list(String kind, List<String> tables) {
+    return tables.isEmpty()
+        ? ""
+        : "\n  " + kind + " TABLES (\n    " + String.join(",\n    ", tables) + ")";
   }
 
-  private String edge(PropertyGraphDefinition graph, EdgeTable edge) {
-    TableDefinition table = table(edge.tableId());
-    return element(table, edge.alias(), edge.keyColumns())
-        + endPoint(graph, table, " SOURCE KEY ", edge.sourceColumns(), edge.sourceVertexTable())
-        + endPoint(
-            graph,
-            table,
-            " DESTINATION KEY ",
-            edge.destinationColumns(),
-            edge.destinationVertexTable())
-        + labels(table, edge.labels())
+  private String edge(PropertyGraphDefinition graph, int position) {
+    EdgeTable edge = graph.edgeTables().get(position);
+    return element(edge)
+        + ends(graph, position)
+        + labels(edge)
         + (edge.isLearned() ? " WITH (PROBABILITY = LEARNED)" : "");
   }
 
-  private String endPoint(
-      PropertyGraphDefinition graph,
-      TableDefinition table,
-      String words,
-      List<Integer> columns,
-      int position) {
-    VertexTable vertex = graph.vertexTables().get(position);
-    return words
-        + ObjectText.columns(table, columns)
+  /** The SOURCE and DESTINATION clauses of an edge table, after a blank. */
+  public String ends(PropertyGraphDefinition graph, int edgeTable) {
+    return " SOURCE"
+        + end(new EdgeEnd(graph, edgeTable, true))
+        + " DESTINATION"
+        + end(new EdgeEnd(graph, edgeTable, false));
+  }
+
+  private String end(EdgeEnd end) {
+    return key(end.definition(), end.columns())
         + " REFERENCES "
-        + Identifiers.text(vertex.alias())
+        + Identifiers.text(end.vertices().alias())
         + ' '
-        + ObjectText.columns(table(vertex.tableId()), vertex.keyColumns());
+        + columns(end.vertices(), end.targets());
   }
 
-  private static String element(TableDefinition table, String alias, List<Integer> key) {
-    return ObjectText.name(table.name())
+  private String element(ElementTable table) {
+    return ObjectText.name(GraphColumns.relation(catalog, table).name())
         + " AS "
-        + Identifiers.text(alias)
-        + (key.isEmpty() ? "" : " KEY " + ObjectText.columns(table, key));
+        + Identifiers.text(table.alias())
+        + key(table, table.keyColumns());
   }
 
-  private static String labels(TableDefinition table, List<Label> labels) {
-    return labels.stream()
+  /** A KEY clause after a blank; empty without columns. */
+  public String key(ElementTable table, List<Integer> ordinals) {
+    return ordinals.isEmpty() ? "" : " KEY " + columns(table, ordinals);
+  }
+
+  private String columns(ElementTable table, List<Integer> ordinals) {
+    return GraphColumns.names(catalog, table, ordinals).stream()
+        .map(Identifiers::text)
+        .collect(Collectors.joining(", ", "(", ")"));
+  }
+
+  private String labels(ElementTable table) {
+    return table.labels().stream()
         .map(label ->
             " LABEL "
                 + Identifiers.text(label.name())
@@ -99,16 +95,12 @@ public final class GraphText {
         .collect(Collectors.joining());
   }
 
-  private static String property(TableDefinition table, Property property) {
+  private String property(ElementTable table, Property property) {
     String name = Identifiers.text(property.name());
     if (property.expressionSql() != null) {
       return property.expressionSql() + " AS " + name;
     }
-    String column = Identifiers.text(table.columns().get(property.column()).name());
+    String column = Identifiers.text(GraphColumns.name(catalog, table, property.column()));
     return column.equals(name) ? name : column + " AS " + name;
-  }
-
-  private TableDefinition table(long id) {
-    return Objects.requireNonNull(tables.apply(id), () -> "table " + id);
   }
 }

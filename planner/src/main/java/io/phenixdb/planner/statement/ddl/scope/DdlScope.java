@@ -4,6 +4,7 @@ import io.phenixdb.planner.catalog.context.PlanningContext;
 import io.phenixdb.planner.logical.lookup.CatalogNames;
 import io.phenixdb.planner.plan.command.Command;
 import io.phenixdb.planner.rewrite.spi.QueryPlanning;
+import io.phenixdb.planner.security.access.AccessCheck;
 import io.phenixdb.planner.statement.definition.Definitions;
 import io.phenixdb.planner.syntax.Calls;
 import io.phenixdb.planner.syntax.DomainValue;
@@ -17,9 +18,11 @@ import io.phenixdb.storage.column.type.DataType;
 import io.phenixdb.storage.error.SqlState;
 import java.util.List;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import org.apache.calcite.sql.SqlCall;
 import org.apache.calcite.sql.SqlDataTypeSpec;
 import org.apache.calcite.sql.SqlDynamicParam;
+import org.apache.calcite.sql.SqlIdentifier;
 import org.apache.calcite.sql.SqlKind;
 import org.apache.calcite.sql.SqlNode;
 import org.jspecify.annotations.Nullable;
@@ -76,6 +79,20 @@ public record DdlScope(PlanningContext context, QueryPlanning queries, CatalogNa
       throw StatementErrors.at(
           place, SqlState.DUPLICATE_TABLE, "relation \"" + name.name() + "\" already exists");
     }
+  }
+
+  /** The name that SET SCHEMA gives a relation, if the user may move it there. */
+  public QualifiedName movedTo(SqlIdentifier schema, QualifiedName old) {
+    QualifiedName name =
+        new QualifiedName(context.schemaNamed(CatalogNames.last(schema)), old.name());
+    names.requireOwnSchema(schema, name.schema());
+    if (Stream.of(old, name)
+        .anyMatch(each -> each.schema().startsWith(Catalog.TEMPORARY_SCHEMA_PREFIX))) {
+      throw StatementErrors.unsupported(
+          schema, "objects cannot move into or out of a temporary schema", null);
+    }
+    new AccessCheck(context).requireCreate(name.schema());
+    return name;
   }
 
   /** The first name that is free: the wanted one, or that with the least number behind it. */

@@ -548,6 +548,6 @@ public record DdlText(Catalog catalog) {
 
   /** {@code CREATE PROPERTY GRAPH}. */
   public String of(PropertyGraphDefinition graph) {
-    return new GraphText(catalog::table).of(graph);
+    return new GraphText(catalog).of(graph);
   }
 }

@@ -1,0 +1,79 @@
+package io.phenixdb.planner.binder.graph;
+
+import io.phenixdb.parser.graph.GraphTable;
+import io.phenixdb.parser.tree.SyntaxNode;
+import io.phenixdb.planner.syntax.Calls;
+import java.util.Locale;
+import java.util.Objects;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.apache.calcite.sql.SqlCall;
+import org.apache.calcite.sql.SqlCharStringLiteral;
+import org.apache.calcite.sql.SqlIdentifier;
+import org.apache.calcite.sql.SqlKind;
+import org.apache.calcite.sql.SqlNode;
+import org.apache.calcite.sql.SqlNodeList;
+
+/**
+ * Tells from syntax which properties may be read, so that a copy of a graph leaves out the others.
+ */
+final class UsedProperties {
+  /** The functions of a variable that read no property. */
+  private static final Set<String> WITHOUT_PROPERTIES =
+      Set.of("PATH_LENGTH", "TOTAL_COST", "VERTEX_ID", "EDGE_ID", "VERTICES", "EDGES");
+
+  private UsedProperties() {}
+
+  /** The properties that a pattern names; all if it may use an element or a path as a whole. */
+  static Predicate<String> of(GraphTable pattern) {
+    boolean all =
+        pattern.columns().stream().anyMatch(UsedProperties::mayBeVariable)
+            || Calls.within(pattern, SqlCall.class).stream()
+                .anyMatch(call -> arguments(call).anyMatch(UsedProperties::mayBeVariable));
+    return all ? _ -> true : named(pattern);
+  }
+
+  /** The properties that the arguments of an algorithm name, also in a string. */
+  static Predicate<String> ofArguments(SqlCall call) {
+    Set<String> texts =
+        Calls.within(call, SqlCharStringLiteral.class).stream()
+            .map(text -> text.getValueAs(String.class))
+            .collect(Collectors.toSet());
+    return Calls.within(call, SqlCall.class).stream()
+            .anyMatch(each -> arguments(each).anyMatch(UsedProperties::mayBeVariable))
+        ? _ -> true
+        : named(call).or(texts::contains);
+  }
+
+  private static Predicate<String> named(SqlNode tree) {
+    Set<String> names =
+        Calls.within(tree, SqlIdentifier.class).stream()
+            .flatMap(name -> name.names.stream().skip(1))
+            .collect(Collectors.toSet());
+    return names::contains;
+  }
+
+  /**
+   * The operands that are values. Those of other syntax are names of graphs, variables and columns.
+   */
+  private static Stream<SqlNode> arguments(SqlCall call) {
+    if (call instanceof SyntaxNode
+        || WITHOUT_PROPERTIES.contains(call.getOperator().getName().toUpperCase(Locale.ROOT))) {
+      return Stream.empty();
+    }
+    boolean aliased = call.getKind() == SqlKind.AS || call.getKind() == SqlKind.ARGUMENT_ASSIGNMENT;
+    return call.getOperandList().stream()
+        .limit(aliased ? 1 : Long.MAX_VALUE)
+        .filter(Objects::nonNull);
+  }
+
+  private static boolean mayBeVariable(SqlNode node) {
+    return switch (node) {
+      case SqlIdentifier name -> name.isSimple() || (name.isStar() && name.names.size() > 1);
+      case SqlNodeList list -> list.stream().anyMatch(UsedProperties::mayBeVariable);
+      default -> false;
+    };
+  }
+}
