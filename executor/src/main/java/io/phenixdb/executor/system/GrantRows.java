@@ -2,6 +2,7 @@ package io.phenixdb.executor.system;
 
 import io.phenixdb.executor.system.SystemRows.Reading;
 import io.phenixdb.storage.catalog.FunctionDefinition;
+import io.phenixdb.storage.catalog.PropertyGraphDefinition;
 import io.phenixdb.storage.catalog.SequenceDefinition;
 import io.phenixdb.storage.catalog.TableDefinition;
 import io.phenixdb.storage.catalog.access.AccessControl;
@@ -13,7 +14,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/** Rows of information_schema about grants on columns, routines and sequences. Owners need none. */
+/** Rows of information_schema about grants on columns, routines, sequences and graphs. */
 final class GrantRows {
   private static final Set<Privilege> OF_COLUMNS =
       Set.of(Privilege.SELECT, Privilege.INSERT, Privilege.UPDATE, Privilege.REFERENCES);
@@ -70,6 +71,27 @@ final class GrantRows {
               "SEQUENCE");
         }
       }
+    }
+  }
+
+  /** The owner of a graph is listed too, as in PostgreSQL. */
+  static void graphs(Reading reading, RowSink sink) {
+    for (PropertyGraphDefinition graph : reading.catalog().graphs().values()) {
+      SecuredObject object = SecuredObject.of(SecuredObject.Kind.GRAPH, graph.id());
+      String owner = reading.catalog().access().owner(object);
+      List<PrivilegeGrant> grants =
+          new ArrayList<>(grants(SecuredObject.Kind.GRAPH, graph.id(), reading));
+      if (!owner.isEmpty()) {
+        grants.removeIf(grant -> grant.grantee().equals(owner));
+        grants.addFirst(new PrivilegeGrant(owner, Privilege.SELECT, object, true, owner));
+      }
+      grants.forEach(grant ->
+          add(
+              sink,
+              grant,
+              reading.database(),
+              reading.schema(graph.name().schema()),
+              graph.name().name()));
     }
   }
 

@@ -5,17 +5,20 @@ import io.phenixdb.executor.value.codec.DateTimes;
 import io.phenixdb.executor.value.codec.ValueText;
 import io.phenixdb.planner.plan.physical.ElementIdentifier;
 import io.phenixdb.planner.statement.ddl.graph.GraphText;
+import io.phenixdb.storage.catalog.EdgeEnd;
+import io.phenixdb.storage.catalog.GraphColumns;
 import io.phenixdb.storage.catalog.PropertyGraphDefinition;
 import io.phenixdb.storage.catalog.PropertyGraphDefinition.EdgeTable;
-import io.phenixdb.storage.catalog.PropertyGraphDefinition.Label;
-import io.phenixdb.storage.catalog.PropertyGraphDefinition.Property;
-import io.phenixdb.storage.catalog.PropertyGraphDefinition.VertexTable;
-import io.phenixdb.storage.catalog.TableDefinition;
+import io.phenixdb.storage.catalog.PropertyGraphDefinition.ElementTable;
+import io.phenixdb.storage.catalog.QualifiedName;
 import io.phenixdb.storage.column.batch.Batch;
 import io.phenixdb.storage.engine.read.GraphReader;
 import java.time.ZoneId;
+import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
+import java.util.function.BiConsumer;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
@@ -23,57 +26,120 @@ import org.jspecify.annotations.Nullable;
 final class GraphRows {
   private GraphRows() {}
 
+  /** Begins a row with the name of a graph and some more values. */
+  static RowSink.Row row(
+      Reading reading, RowSink sink, PropertyGraphDefinition graph, @Nullable Object... more) {
+    List<@Nullable Object> values =
+        new ArrayList<>(
+            List.of(
+                reading.database(), reading.schema(graph.name().schema()), graph.name().name()));
+    values.addAll(Arrays.asList(more));
+    return sink.row(values.toArray());
+  }
+
+  static void forEachTable(
+      Reading reading, BiConsumer<PropertyGraphDefinition, ElementTable> action) {
+    reading
+        .catalog()
+        .graphs()
+        .values()
+        .forEach(graph -> graph.elementTables().forEach(table -> action.accept(graph, table)));
+  }
+
   static void graphs(Reading reading, RowSink sink) {
     for (PropertyGraphDefinition graph : reading.catalog().graphs().values()) {
-      sink.add(
-          reading.database(),
-          reading.schema(graph.name().schema()),
-          graph.name().name(),
-          new GraphText(reading.catalog()).of(graph));
+      row(reading, sink, graph, new GraphText(reading.catalog()).of(graph)).add();
     }
   }
 
   static void elementTables(Reading reading, RowSink sink) {
+    forEachTable(
+        reading,
+        (graph, table) -> {
+          QualifiedName name = GraphColumns.relation(reading.catalog(), table).name();
+          RowSink.Row row =
+              row(
+                  reading,
+                  sink,
+                  graph,
+                  table.alias(),
+                  table instanceof EdgeTable ? "EDGE" : "VERTEX",
+                  reading.database(),
+                  reading.schema(name.schema()),
+                  name.name(),
+                  names(reading, table, table.keyColumns()));
+          if (table instanceof EdgeTable edge) {
+            row.set(
+                    "source_element_table",
+                    graph.vertexTables().get(edge.sourceVertexTable()).alias())
+                .set("source_columns", names(reading, edge, edge.sourceColumns()))
+                .set(
+                    "destination_element_table",
+                    graph.vertexTables().get(edge.destinationVertexTable()).alias())
+                .set("destination_columns", names(reading, edge, edge.destinationColumns()));
+          }
+          row.add();
+        });
+  }
+
+  private static String names(Reading reading, ElementTable table, List<Integer> ordinals) {
+    return String.join(",", GraphColumns.names(reading.catalog(), table, ordinals));
+  }
+
+  static void keyColumns(Reading reading, RowSink sink) {
+    forEachTable(
+        reading,
+        (graph, table) -> {
+          List<String> key = GraphColumns.names(reading.catalog(), table, table.keyColumns());
+          for (int i = 0; i < key.size(); i++) {
+            row(reading, sink, graph, table.alias(), key.get(i), i + 1).add();
+          }
+        });
+  }
+
+  static void edgeComponents(Reading reading, RowSink sink) {
     for (PropertyGraphDefinition graph : reading.catalog().graphs().values()) {
-      for (VertexTable vertex : graph.vertexTables()) {
-        TableDefinition table = reading.catalog().table(vertex.tableId());
-        if (table != null) {
-          sink.add(
-              reading.database(),
-              reading.schema(graph.name().schema()),
-              graph.name().name(),
-              vertex.alias(),
-              "VERTEX",
-              reading.database(),
-              reading.schema(table.name().schema()),
-              table.name().name(),
-              InformationSchemaRows.names(table, vertex.keyColumns()),
-              null,
-              null,
-              null,
-              null);
-        }
-      }
-      for (EdgeTable edge : graph.edgeTables()) {
-        TableDefinition table = reading.catalog().table(edge.tableId());
-        if (table != null) {
-          sink.add(
-              reading.database(),
-              reading.schema(graph.name().schema()),
-              graph.name().name(),
-              edge.alias(),
-              "EDGE",
-              reading.database(),
-              reading.schema(table.name().schema()),
-              table.name().name(),
-              InformationSchemaRows.names(table, edge.keyColumns()),
-              graph.vertexTables().get(edge.sourceVertexTable()).alias(),
-              InformationSchemaRows.names(table, edge.sourceColumns()),
-              graph.vertexTables().get(edge.destinationVertexTable()).alias(),
-              InformationSchemaRows.names(table, edge.destinationColumns()));
+      for (EdgeEnd end : graph.ends()) {
+        List<String> columns =
+            GraphColumns.names(reading.catalog(), end.definition(), end.columns());
+        List<String> targets = GraphColumns.names(reading.catalog(), end.vertices(), end.targets());
+        String side = end.isSource() ? "SOURCE" : "DESTINATION";
+        for (int i = 0; i < columns.size(); i++) {
+          row(
+                  reading,
+                  sink,
+                  graph,
+                  end.definition().alias(),
+                  end.vertices().alias(),
+                  side,
+                  columns.get(i),
+                  targets.get(i),
+                  i + 1)
+              .add();
         }
       }
     }
+  }
+
+  static void tableLabels(Reading reading, RowSink sink) {
+    forEachTable(
+        reading,
+        (graph, table) ->
+            table
+                .labels()
+                .forEach(label -> row(reading, sink, graph, table.alias(), label.name()).add()));
+  }
+
+  static void labels(Reading reading, RowSink sink) {
+    forEachTable(
+        reading,
+        (graph, table) ->
+            table
+                .labels()
+                .forEach(label ->
+                    row(reading, sink, graph, label.name(), table.alias())
+                        .set("property_graph_schema", graph.name().schema())
+                        .add()));
   }
 
   /** The edges of each vertex that has learned something. */
@@ -113,69 +179,5 @@ final class GraphRows {
             .mapToObj(i -> Objects.requireNonNull(ValueText.standard(key.column(i), 0, zone)))
             .toList();
     return key.width() == 1 ? columns.getFirst() : new ElementIdentifier("", columns).text();
-  }
-
-  /** Something to do with each label of each element table of each graph. */
-  private interface LabelVisitor {
-    void visit(
-        PropertyGraphDefinition graph, String alias, Label label, @Nullable TableDefinition table);
-  }
-
-  static void labels(Reading reading, RowSink sink) {
-    visitLabels(
-        reading,
-        (graph, alias, label, table) ->
-            sink.add(
-                reading.database(),
-                graph.name().schema(),
-                graph.name().name(),
-                label.name(),
-                alias));
-  }
-
-  static void properties(Reading reading, RowSink sink) {
-    visitLabels(
-        reading,
-        (graph, alias, label, table) -> {
-          for (Property property : label.properties()) {
-            boolean column = property.column() >= 0 && table != null;
-            sink.add(
-                reading.database(),
-                graph.name().schema(),
-                graph.name().name(),
-                property.name(),
-                label.name(),
-                alias,
-                column && table != null
-                    ? table.columns().get(property.column()).type().toString()
-                    : null,
-                column && table != null
-                    ? table.columns().get(property.column()).name()
-                    : property.expressionSql());
-          }
-        });
-  }
-
-  private static void visitLabels(Reading reading, LabelVisitor visitor) {
-    for (PropertyGraphDefinition graph : reading.catalog().graphs().values()) {
-      for (VertexTable vertex : graph.vertexTables()) {
-        visit(reading, graph, vertex.alias(), vertex.tableId(), vertex.labels(), visitor);
-      }
-      for (EdgeTable edge : graph.edgeTables()) {
-        visit(reading, graph, edge.alias(), edge.tableId(), edge.labels(), visitor);
-      }
-    }
-  }
-
-  private static void visit(
-      Reading reading,
-      PropertyGraphDefinition graph,
-      String alias,
-      long tableId,
-      List<Label> labels,
-      LabelVisitor visitor) {
-    for (Label label : labels) {
-      visitor.visit(graph, alias, label, reading.catalog().table(tableId));
-    }
   }
 }

@@ -63,6 +63,7 @@ public final class SystemTableProvider implements SystemTables {
     this.postgres =
         new PostgresCatalog(engine, sessions, statements, counters, samples, viewColumns::of);
     informationSchema(new InformationSchemaRows(viewColumns));
+    graphs(new GraphPropertyRows(columnsOfViews));
     objects(new ObjectRows(viewColumns), new IndexRows(engine));
     engine(new EngineRows(engine, sessions, meters, mirrors));
     own("embeddings", new EmbeddingRows(embeddings)::embeddings);
@@ -79,6 +80,20 @@ public final class SystemTableProvider implements SystemTables {
     health(new HealthRows(engine), new CostRows(monitor));
     own("dump", DumpRows::steps);
     own("settings", new SettingRows(settings)::settings);
+  }
+
+  private void graphs(GraphPropertyRows properties) {
+    standard("property_graphs", GraphRows::graphs);
+    standard("pg_element_tables", GraphRows::elementTables);
+    standard("pg_element_table_key_columns", GraphRows::keyColumns);
+    standard("pg_edge_table_components", GraphRows::edgeComponents);
+    standard("pg_element_table_labels", GraphRows::tableLabels);
+    standard("pg_labels", GraphRows::labels);
+    standard("pg_properties", GraphPropertyRows::properties);
+    standard("pg_element_table_properties", GraphPropertyRows::tableProperties);
+    standard("pg_label_properties", GraphPropertyRows::labelProperties);
+    standard("pg_property_data_types", properties::dataTypes);
+    standard("pg_property_graph_privileges", GrantRows::graphs);
   }
 
   private void informationSchema(InformationSchemaRows rows) {
@@ -125,10 +140,6 @@ public final class SystemTableProvider implements SystemTables {
     standard("applicable_roles", RoutineRows::applicableRoles);
     standard("domains", InformationSchemaRows::domains);
     standard("domain_constraints", ConstraintRows::domainConstraints);
-    standard("property_graphs", GraphRows::graphs);
-    standard("pg_element_tables", GraphRows::elementTables);
-    standard("pg_labels", GraphRows::labels);
-    standard("pg_properties", GraphRows::properties);
   }
 
   private void objects(ObjectRows objects, IndexRows indexes) {

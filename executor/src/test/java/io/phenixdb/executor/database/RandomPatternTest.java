@@ -70,23 +70,32 @@ class RandomPatternTest {
 
   @Test
   void patternsFindWhatTheEnumerationOfAllWalksFinds() {
-    check(0, GRAPHS);
+    check(0, GRAPHS, "v", "e");
+  }
+
+  @Test
+  void patternsOverViewsFindTheSame() {
+    check(GRAPHS, 3 * GRAPHS, "v_view AS v KEY (id)", "e_view AS e KEY (id)");
   }
 
   @Test
   void manyPatternsFindWhatTheEnumerationOfAllWalksFinds() {
-    check(Long.getLong("phenix.test.seed", 1_000), MANY_GRAPHS);
+    check(Long.getLong("phenix.test.seed", 1_000), MANY_GRAPHS, "v", "e");
   }
 
-  private static void check(long firstSeed, int graphs) {
+  private static void check(long firstSeed, int graphs, String vertexTable, String edgeTable) {
     try (Database database = EmbeddedDatabase.open(DatabaseOptions.inMemory());
         Session session = database.connect("me")) {
       run(session, "CREATE TABLE v (id INT PRIMARY KEY, x INT)");
       run(session, "CREATE TABLE e (id INT PRIMARY KEY, a INT, b INT, w INT)");
+      run(session, "CREATE VIEW v_view AS SELECT * FROM v");
       run(
           session,
-          "CREATE PROPERTY GRAPH g VERTEX TABLES (v) EDGE TABLES (e SOURCE KEY (a) REFERENCES v"
-              + " (id) DESTINATION KEY (b) REFERENCES v (id))");
+          "CREATE VIEW e_view AS SELECT * FROM e WHERE id % 2 = 0 UNION ALL SELECT * FROM e WHERE id % 2 = 1");
+      run(
+          session,
+          "CREATE PROPERTY GRAPH g VERTEX TABLES (%s) EDGE TABLES (%s SOURCE KEY (a) REFERENCES v (id) DESTINATION KEY (b) REFERENCES v (id))"
+              .formatted(vertexTable, edgeTable));
       for (long seed = firstSeed; seed < firstSeed + graphs; seed++) {
         checkGraph(session, seed);
       }

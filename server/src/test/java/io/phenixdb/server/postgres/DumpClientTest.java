@@ -284,6 +284,36 @@ class DumpClientTest {
     }
   }
 
+  @Test
+  void graphsOverViewsAreRestoredBetweenTheirViews() throws Exception {
+    source.run(
+        "CREATE TABLE hop (a INT PRIMARY KEY, b INT)",
+        "INSERT INTO hop VALUES (1, 2), (2, 3), (3, 4), (4, 5), (5, 1)",
+        "CREATE VIEW z_hop AS SELECT a, b FROM hop WHERE a < 5",
+        "CREATE PROPERTY GRAPH y_near VERTEX TABLES (hop) EDGE TABLES (z_hop KEY (a) SOURCE KEY (a) REFERENCES hop DESTINATION KEY (b) REFERENCES hop)",
+        "CREATE VIEW x_leap AS SELECT * FROM GRAPH_TABLE (y_near MATCH (s)->{2}(t) COLUMNS (s.a, t.a AS b))",
+        "CREATE PROPERTY GRAPH w_far VERTEX TABLES (x_leap KEY (a) PROPERTIES (b * 10 AS mark)) EDGE TABLES (x_leap AS leap KEY (a) SOURCE KEY (a) REFERENCES x_leap DESTINATION KEY (b) REFERENCES x_leap)",
+        "CREATE PROPERTY GRAPH v_empty");
+    String questions =
+        """
+        SELECT mark FROM GRAPH_TABLE (w_far MATCH ()->{1,3}(t) COLUMNS (t.mark));
+        SELECT COUNT(*) FROM GRAPH_TABLE (v_empty MATCH () COLUMNS (1 AS one));
+        """;
+    assertEquals("", psql(target, dump(source)));
+    assertEquals(
+        List.of("50", "0"), programs(target).run(questions, "psql", "-XAt").lines().toList());
+    String ownDump =
+        programs(source)
+            .run(
+                "SELECT statement || ';' FROM sys.dump WHERE rows_query IS NULL ORDER BY step",
+                "psql",
+                "-XAt");
+    try (RunningServer third = RunningServer.start()) {
+      assertEquals("", psql(third, "SET catalog_names = standard;" + ownDump));
+      assertEquals(List.of("0"), programs(third).run(questions, "psql", "-XAt").lines().toList());
+    }
+  }
+
   private static String resource(String name) throws IOException {
     try (InputStream in = DumpClientTest.class.getResourceAsStream("/dump/" + name)) {
       return new String(in.readAllBytes(), StandardCharsets.UTF_8);

@@ -7,12 +7,14 @@ import io.phenixdb.executor.value.codec.LogPositionCodec;
 import io.phenixdb.planner.catalog.builtin.CatalogFunction;
 import io.phenixdb.planner.catalog.system.ObjectIds;
 import io.phenixdb.planner.catalog.system.PostgresType;
+import io.phenixdb.planner.printer.dump.PostgresGraphText;
 import io.phenixdb.planner.printer.dump.RoutineText;
 import io.phenixdb.planner.printer.postgres.PostgresText;
 import io.phenixdb.planner.syntax.stored.DialectComment;
 import io.phenixdb.storage.catalog.Catalog;
 import io.phenixdb.storage.catalog.ColumnDefinition;
 import io.phenixdb.storage.catalog.FunctionDefinition;
+import io.phenixdb.storage.catalog.PropertyGraphDefinition;
 import io.phenixdb.storage.catalog.SequenceDefinition;
 import io.phenixdb.storage.catalog.StoredText;
 import io.phenixdb.storage.catalog.TableDefinition;
@@ -98,6 +100,7 @@ final class FunctionCalls implements CatalogCalls {
             ? dialects.of(view.oid(), text -> text.kind().isView()) + query
             : null;
       }
+      case PG_GET_PROPGRAPHDEF -> graph(names.relation(present(first)));
       case PG_STAT_STATEMENTS_RESET -> statements.reset(arguments);
       case PG_GET_RULEDEF -> rule((Long) present(first));
 
@@ -316,6 +319,18 @@ final class FunctionCalls implements CatalogCalls {
     return view == null || view.sql() == null
         ? new DumpRules(objects, schemas).text(oid, transaction)
         : DefinitionTexts.rule(view, objects, naming);
+  }
+
+  private @Nullable String graph(@Nullable Relation relation) {
+    if (relation == null) {
+      return null;
+    }
+    if (!(objects.catalog().graph(relation.oid() - ObjectIds.FIRST_OWN)
+        instanceof PropertyGraphDefinition graph)) {
+      throw new DatabaseException(
+          SqlState.WRONG_OBJECT_TYPE, "\"" + relation.name() + "\" is not a property graph");
+    }
+    return new PostgresGraphText(objects.catalog(), naming).of(graph);
   }
 
   private @Nullable String trigger(@Nullable Long oid) {

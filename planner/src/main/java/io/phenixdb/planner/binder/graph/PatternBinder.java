@@ -82,7 +82,7 @@ public final class PatternBinder {
     BoundQuery query = context.selects().bind(items, context.outer(), match, this::rows);
     Set<String> seen = new HashSet<>();
     for (String name : query.names()) {
-      if (!seen.add(name)) {
+      if (!seen.add(name) && !context.binder().relations().context().dialect().isPostgres()) {
         throw StatementErrors.at(
             seen.size() < items.size() ? written.columns().get(seen.size()) : written,
             SqlState.DUPLICATE_COLUMN,

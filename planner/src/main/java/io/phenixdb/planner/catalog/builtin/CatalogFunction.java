@@ -36,6 +36,7 @@ public enum CatalogFunction implements ScalarFunction {
   /** The id of a sequence that the user may draw from. */
   SEQUENCE_ID(about(takes(BIGINT), BIGINT).named("$SEQUENCE_ID").hidden()),
   PG_GET_VIEWDEF(about(takes(ANY, ANY).requiring(1), VARCHAR)),
+  PG_GET_PROPGRAPHDEF(about(takes(ANY), VARCHAR)),
   /** Arguments: an expression of the catalog, the table that it is about. */
   PG_GET_EXPR(about(takes(VARCHAR, ANY, BOOLEAN).requiring(2), VARCHAR)),
   /** The rule that makes a view what it is. */

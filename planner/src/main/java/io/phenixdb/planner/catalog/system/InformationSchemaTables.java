@@ -176,7 +176,30 @@ final class InformationSchemaTables {
         property_graph_name text, element_table_alias text, element_table_kind text,
         table_catalog text, table_schema text, table_name text, key_columns text,
         source_element_table text, source_columns text, destination_element_table text,
-        destination_columns text
+        destination_columns text, element_table_definition text
+      pg_element_table_key_columns open: property_graph_catalog text, property_graph_schema text,
+        property_graph_name text, element_table_alias text, column_name text, ordinal_position int4
+      pg_edge_table_components open: property_graph_catalog text, property_graph_schema text,
+        property_graph_name text, edge_table_alias text, vertex_table_alias text, edge_end text,
+        edge_table_column_name text, vertex_table_column_name text, ordinal_position int4
+      pg_element_table_labels open: property_graph_catalog text, property_graph_schema text,
+        property_graph_name text, element_table_alias text, label_name text
+      pg_element_table_properties open: property_graph_catalog text, property_graph_schema text,
+        property_graph_name text, element_table_alias text, property_name text,
+        property_expression text
+      pg_label_properties open: property_graph_catalog text, property_graph_schema text,
+        property_graph_name text, label_name text, property_name text
+      pg_property_data_types open: property_graph_catalog text, property_graph_schema text,
+        property_graph_name text, property_name text, data_type text,
+        character_maximum_length int4, character_octet_length int4, character_set_catalog text,
+        character_set_schema text, character_set_name text, collation_catalog text,
+        collation_schema text, collation_name text, numeric_precision int4,
+        numeric_precision_radix int4, numeric_scale int4, datetime_precision int4, interval_type text,
+        interval_precision int4, user_defined_type_catalog text, user_defined_type_schema text,
+        user_defined_type_name text, scope_catalog text, scope_schema text, scope_name text,
+        maximum_cardinality int4, dtd_identifier text
+      pg_property_graph_privileges open: grantor text, grantee text, property_graph_catalog text,
+        property_graph_schema text, property_graph_name text, privilege_type text, is_grantable text
       pg_labels open: property_graph_catalog text, property_graph_schema text,
         property_graph_name text, label_name text, element_table_alias text
       pg_properties open: property_graph_catalog text, property_graph_schema text,

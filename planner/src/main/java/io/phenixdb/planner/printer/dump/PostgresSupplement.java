@@ -6,13 +6,11 @@ import io.phenixdb.planner.syntax.stored.DialectComment;
 import io.phenixdb.storage.catalog.Catalog;
 import io.phenixdb.storage.catalog.ColumnDefinition;
 import io.phenixdb.storage.catalog.ContinuousAggregate;
-import io.phenixdb.storage.catalog.PropertyGraphDefinition;
 import io.phenixdb.storage.catalog.SequenceDefinition;
 import io.phenixdb.storage.catalog.StoredText;
 import io.phenixdb.storage.catalog.SystemVersioning;
 import io.phenixdb.storage.catalog.TableDefinition;
 import io.phenixdb.storage.catalog.VectorIndexDefinition;
-import io.phenixdb.storage.catalog.access.SecuredObject;
 import io.phenixdb.storage.column.type.TypeKind;
 import io.phenixdb.storage.engine.SequencePlace;
 import io.phenixdb.storage.index.vector.Distance;
@@ -67,17 +65,12 @@ public record PostgresSupplement(TableDefinition table, Catalog catalog) {
         .collect(Collectors.joining("\n"));
   }
 
-  /** The table whose supplement creates a graph. */
-  public static long tableOf(PropertyGraphDefinition graph) {
-    return graph.vertexTables().getFirst().tableId();
-  }
-
   private List<DumpStep> steps(DumpState state) {
     TableStatements statements = new TableStatements(table, catalog);
     DdlText text = new DdlText(catalog);
     List<String> all = new ArrayList<>(statements.period());
     if (table.continuous() != null) {
-      all.add(marked(statements.materialization(state), List.of(table.id())));
+      all.add(marked(statements.materialization(state), List.of(table.id()), catalog));
     }
     if (table.versioning() instanceof SystemVersioning versioning && !declaresTimes(versioning)) {
       all.add(statements.alter("ADD SYSTEM VERSIONING" + DdlText.ages(versioning)));
@@ -94,16 +87,16 @@ public record PostgresSupplement(TableDefinition table, Catalog catalog) {
             statements.tierPolicies().stream()
                 .anyMatch(policy -> policy.target().equals(tier.place())))
         .forEach(tier -> all.add(DdlText.of(tier)));
-    statements.tiering().forEach(statement -> all.add(marked(statement, List.of(table.id()))));
-    List<PropertyGraphDefinition> graphs =
-        catalog.graphs().values().stream().filter(graph -> tableOf(graph) == table.id()).toList();
-    graphs.forEach(graph -> all.add(marked(text.of(graph), graph.tableIds())));
+    statements
+        .tiering()
+        .forEach(statement -> all.add(marked(statement, List.of(table.id()), catalog)));
     return Stream.concat(
-            omissions(graphs).stream().map(DumpStep::warning), all.stream().map(DumpStep::of))
+            omissions().stream().map(DumpStep::warning), all.stream().map(DumpStep::of))
         .toList();
   }
 
-  private String marked(String statement, List<Long> tableIds) {
+  /** A statement with the dialect of the texts that it has of some tables. */
+  static String marked(String statement, List<Long> tableIds, Catalog catalog) {
     Set<StoredText.Kind> kinds =
         Set.of(
             StoredText.Kind.CONTINUOUS_AGGREGATE,
@@ -124,7 +117,7 @@ public record PostgresSupplement(TableDefinition table, Catalog catalog) {
     return !table.columns().get(table.ordinalOf(versioning.startColumnId())).isHidden();
   }
 
-  private List<String> omissions(List<PropertyGraphDefinition> graphs) {
+  private List<String> omissions() {
     List<String> omitted = new ArrayList<>();
     if (table.versioning() instanceof SystemVersioning versioning) {
       omitted.add(
@@ -144,19 +137,6 @@ public record PostgresSupplement(TableDefinition table, Catalog catalog) {
                 + "."
                 + column.name()
                 + " (it is written as smallint)");
-      }
-    }
-    for (PropertyGraphDefinition graph : graphs) {
-      SecuredObject object = SecuredObject.of(SecuredObject.Kind.GRAPH, graph.id());
-      if (!catalog.access().owner(object).isEmpty()
-          || !catalog.access().on(object).grants().isEmpty()) {
-        omitted.add("the owner and the privileges of graph " + graph.name());
-      }
-      if (!catalog.commentsOf(graph.id()).isEmpty()) {
-        omitted.add("the comment of graph " + graph.name());
-      }
-      if (graph.edgeTables().stream().anyMatch(PropertyGraphDefinition.EdgeTable::isLearned)) {
-        omitted.add("the learned edge probabilities of graph " + graph.name());
       }
     }
     return omitted.stream().map(what -> "pg_dump leaves out " + what).toList();
