@@ -71,6 +71,33 @@ class BackupSqlTest {
   }
 
   @Test
+  void aGraphOverAViewIsInABackupAndNeedsTheNewFormat() throws Exception {
+    Path backup = folder.resolve("backup");
+    Path manifest = folder.resolve("db/MANIFEST.json");
+    String paths = "SELECT * FROM GRAPH_TABLE (g MATCH ()->{2}(v) COLUMNS (v.id))";
+    try (Connection connection = open("db")) {
+      Answers.run(
+          connection,
+          "CREATE TABLE t (id INT PRIMARY KEY, code VARCHAR, next VARCHAR)",
+          "INSERT INTO t VALUES (1, 'a', 'b'), (2, 'b', 'c'), (3, 'c', 'a')",
+          "CREATE VIEW link AS SELECT id, next FROM t",
+          "CREATE PROPERTY GRAPH g VERTEX TABLES (t) EDGE TABLES (link KEY (id) SOURCE KEY (id) REFERENCES t DESTINATION KEY (next) REFERENCES t (code))",
+          "CHECKPOINT",
+          "CREATE OR REPLACE VIEW link AS SELECT next, id FROM t WHERE id < 3",
+          "BACKUP DATABASE TO '" + backup + "'",
+          restore(backup, folder.resolve("restored")));
+      assertTrue(Files.readString(manifest).contains("\"formatVersion\": 16"));
+    }
+    for (String directory : List.of("restored", "db")) {
+      try (Connection connection = open(directory)) {
+        assertEquals(List.of("3 | "), Answers.rows(connection, paths));
+        Answers.run(connection, "CHECK DATABASE", "DROP PROPERTY GRAPH g", "CHECKPOINT");
+      }
+    }
+    assertTrue(Files.readString(manifest).contains("\"formatVersion\": 1,"));
+  }
+
+  @Test
   void theHistoryOfATableIsInABackup() throws Exception {
     String backup = folder.resolve("backup").toString();
     String versions =

@@ -28,7 +28,7 @@ public record PropertyGraphDefinition(
   public PropertyGraphDefinition {
     vertexTables = List.copyOf(vertexTables);
     edgeTables = List.copyOf(edgeTables);
-    copies = copies == null ? null : List.copyOf(copies);
+    copies = unlessEmpty(copies);
   }
 
   /** A graph with an adjacency index. */
@@ -39,6 +39,11 @@ public record PropertyGraphDefinition(
       List<EdgeTable> edgeTables,
       String sql) {
     this(id, name, vertexTables, edgeTables, sql, false, null);
+  }
+
+  /** A list that is absent from a stored definition is read as an empty one. */
+  private static <T> @Nullable List<T> unlessEmpty(@Nullable List<T> list) {
+    return list == null || list.isEmpty() ? null : List.copyOf(list);
   }
 
   /** The same graph as another catalog object. */
@@ -122,8 +127,8 @@ public record PropertyGraphDefinition(
       keyColumns = List.copyOf(keyColumns);
       sourceColumns = List.copyOf(sourceColumns);
       destinationColumns = List.copyOf(destinationColumns);
-      sourceTargets = sourceTargets == null ? null : List.copyOf(sourceTargets);
-      destinationTargets = destinationTargets == null ? null : List.copyOf(destinationTargets);
+      sourceTargets = unlessEmpty(sourceTargets);
+      destinationTargets = unlessEmpty(destinationTargets);
       labels = List.copyOf(labels);
     }
 

@@ -7,7 +7,6 @@ import io.phenixdb.planner.binder.scope.Scope;
 import io.phenixdb.planner.rewrite.graph.ElementTables;
 import io.phenixdb.planner.rewrite.graph.Names;
 import io.phenixdb.planner.rewrite.spi.QueryPlanning;
-import io.phenixdb.storage.catalog.QualifiedName;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.apache.calcite.rel.type.RelDataType;

@@ -1,7 +1,6 @@
 package io.phenixdb.planner.binder.graph;
 
 import io.phenixdb.parser.graph.GraphTable;
-import io.phenixdb.parser.tree.SyntaxNode;
 import io.phenixdb.planner.syntax.Calls;
 import java.util.Locale;
 import java.util.Objects;
@@ -10,7 +9,6 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.calcite.sql.SqlCall;
-import org.apache.calcite.sql.SqlCharStringLiteral;
 import org.apache.calcite.sql.SqlIdentifier;
 import org.apache.calcite.sql.SqlKind;
 import org.apache.calcite.sql.SqlNode;
@@ -28,23 +26,13 @@ final class UsedProperties {
 
   /** The properties that a pattern names; all if it may use an element or a path as a whole. */
   static Predicate<String> of(GraphTable pattern) {
-    boolean all =
-        pattern.columns().stream().anyMatch(UsedProperties::mayBeVariable)
-            || Calls.within(pattern, SqlCall.class).stream()
-                .anyMatch(call -> arguments(call).anyMatch(UsedProperties::mayBeVariable));
-    return all ? _ -> true : named(pattern);
+    return readsAll(pattern) ? _ -> true : named(pattern);
   }
 
-  /** The properties that the arguments of an algorithm name, also in a string. */
-  static Predicate<String> ofArguments(SqlCall call) {
-    Set<String> texts =
-        Calls.within(call, SqlCharStringLiteral.class).stream()
-            .map(text -> text.getValueAs(String.class))
-            .collect(Collectors.toSet());
-    return Calls.within(call, SqlCall.class).stream()
-            .anyMatch(each -> arguments(each).anyMatch(UsedProperties::mayBeVariable))
-        ? _ -> true
-        : named(call).or(texts::contains);
+  private static boolean readsAll(SqlNode tree) {
+    return Calls.within(tree, SqlCall.class).stream()
+        .flatMap(UsedProperties::arguments)
+        .anyMatch(UsedProperties::mayBeVariable);
   }
 
   private static Predicate<String> named(SqlNode tree) {
@@ -55,11 +43,12 @@ final class UsedProperties {
     return names::contains;
   }
 
-  /**
-   * The operands that are values. Those of other syntax are names of graphs, variables and columns.
-   */
+  /** The operands that are values, without the names that a pattern declares. */
   private static Stream<SqlNode> arguments(SqlCall call) {
-    if (call instanceof SyntaxNode
+    if (call instanceof GraphTable pattern) {
+      return pattern.columns().stream();
+    }
+    if (call.getClass().getPackageName().equals(GraphTable.class.getPackageName())
         || WITHOUT_PROPERTIES.contains(call.getOperator().getName().toUpperCase(Locale.ROOT))) {
       return Stream.empty();
     }
