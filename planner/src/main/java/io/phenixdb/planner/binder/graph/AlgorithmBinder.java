@@ -90,10 +90,12 @@ public final class AlgorithmBinder {
     PropertyGraphDefinition graph = graph(call, written.remove(GRAPH), algorithm, planning);
     new AccessCheck(planning).requireGraph(graph);
     requireArgument(call, algorithm, written.keySet());
-    ElementTables tables = new ElementTables(graph, planning.catalog());
+    ElementTables tables =
+        new GraphSource(graph, null, call, binder.relations())
+            .forSearch(UsedProperties.ofArguments(call));
     SubgraphBinder elements =
         new SubgraphBinder(
-            pattern -> new PatternContext(binder, selects, outer, pattern, tables, null),
+            pattern -> new PatternContext(binder, selects, outer, pattern, tables),
             tables,
             written);
     Subgraph subgraph = elements.bind();
@@ -104,7 +106,7 @@ public final class AlgorithmBinder {
     }
     GraphAlgorithmFunction function =
         new GraphAlgorithmFunction(
-            graph,
+            tables.graph(),
             algorithm.name(),
             subgraph,
             List.copyOf(operands.keySet()),

@@ -52,7 +52,7 @@ record GraphSource(
         queries.stream()
             .map(query -> new Relations.Kept(relations.define(query.select(false)), 1))
             .toList();
-    return tables(graph.name(), queries, rows);
+    return tables(queries, rows);
   }
 
   /** The element tables for a search or an algorithm, with at least some properties. */
@@ -67,10 +67,7 @@ record GraphSource(
           SqlState.INVALID_OBJECT_DEFINITION,
           "property graph " + graph.name() + " has no element tables to search");
     }
-    List<Relations.Kept> rows = queries.stream().map(this::kept).toList();
-    // Plans compare searches by the name of their graph.
-    String name = graph.name().name() + "$" + rows.getFirst().number();
-    return tables(new QualifiedName(graph.name().schema(), name), queries, rows);
+    return tables(queries, queries.stream().map(this::kept).toList());
   }
 
   private Relations.Kept kept(ElementQuery query) {
@@ -125,8 +122,7 @@ record GraphSource(
             .anyMatch(this::keepsHistory);
   }
 
-  private ElementTables tables(
-      QualifiedName name, List<ElementQuery> queries, List<Relations.Kept> rows) {
+  private ElementTables tables(List<ElementQuery> queries, List<Relations.Kept> rows) {
     List<TableDefinition> tables = new ArrayList<>();
     List<VertexTable> vertices = new ArrayList<>();
     List<EdgeTable> edges = new ArrayList<>();
@@ -136,7 +132,7 @@ record GraphSource(
       tables.add(
           ElementTables.tableOf(
               id,
-              new QualifiedName(name.schema(), element.alias()),
+              new QualifiedName(graph.name().schema(), element.alias()),
               relations.planning().columns(CopyingShuttle.copy(queries.get(i).select(false)))));
       switch (element) {
         case VertexTable vertex -> vertices.add(vertex);
@@ -144,7 +140,7 @@ record GraphSource(
       }
     }
     return new ElementTables(
-        new PropertyGraphDefinition(graph.id(), name, vertices, edges, "", true, tables),
+        new PropertyGraphDefinition(graph.id(), graph.name(), vertices, edges, "", true, tables),
         tables,
         rows.stream().map(Relations.Kept::rows).toList());
   }

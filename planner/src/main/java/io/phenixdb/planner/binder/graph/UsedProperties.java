@@ -9,6 +9,7 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.calcite.sql.SqlCall;
+import org.apache.calcite.sql.SqlCharStringLiteral;
 import org.apache.calcite.sql.SqlIdentifier;
 import org.apache.calcite.sql.SqlKind;
 import org.apache.calcite.sql.SqlNode;
@@ -27,6 +28,15 @@ final class UsedProperties {
   /** The properties that a pattern names; all if it may use an element or a path as a whole. */
   static Predicate<String> of(GraphTable pattern) {
     return readsAll(pattern) ? _ -> true : named(pattern);
+  }
+
+  /** The same for the arguments of an algorithm, where a string can name a property too. */
+  static Predicate<String> ofArguments(SqlCall call) {
+    Set<String> texts =
+        Calls.within(call, SqlCharStringLiteral.class).stream()
+            .map(text -> text.getValueAs(String.class))
+            .collect(Collectors.toSet());
+    return readsAll(call) ? _ -> true : named(call).or(texts::contains);
   }
 
   private static boolean readsAll(SqlNode tree) {

@@ -38,7 +38,7 @@ public final class ElementTables {
     this(
         graph,
         graph.elementTables().stream()
-            .map(each -> stored(graph, each.tableId(), catalog))
+            .map(each -> Objects.requireNonNull(catalog.table(each.tableId())))
             .toList());
   }
 
@@ -54,15 +54,6 @@ public final class ElementTables {
     this.vertices = List.copyOf(tables.subList(0, graph.vertexTables().size()));
     this.edges = List.copyOf(tables.subList(vertices.size(), tables.size()));
     this.sources = List.copyOf(sources);
-  }
-
-  private static TableDefinition stored(PropertyGraphDefinition graph, long id, Catalog catalog) {
-    if (graph.unindexed()) {
-      throw new DatabaseException(
-          SqlState.FEATURE_NOT_SUPPORTED,
-          "this needs an index, which graph " + graph.name() + " lacks");
-    }
-    return Objects.requireNonNull(catalog.table(id));
   }
 
   /** A table itself, or a table with the id, the name and the columns of a view. */

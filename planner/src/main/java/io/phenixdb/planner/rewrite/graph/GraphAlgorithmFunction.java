@@ -39,7 +39,7 @@ public final class GraphAlgorithmFunction extends TableOperator {
       List<String> arguments,
       List<Column> columns,
       int resultCount) {
-    super(function + "(" + graph.name() + ", " + subgraph + ", " + arguments + ")");
+    super(function + "(" + nameOf(graph) + ", " + subgraph + ", " + arguments + ")");
     this.graph = graph;
     this.function = function;
     this.subgraph = subgraph;

@@ -45,7 +45,7 @@ public final class PathExpandFunction extends TableOperator {
   /** The paths of a specification over a graph. */
   public PathExpandFunction(
       PropertyGraphDefinition graph, PathSpecification path, Columns columns) {
-    super("PATH_EXPAND(" + graph.name() + ", " + path + ")");
+    super("PATH_EXPAND(" + nameOf(graph) + ", " + path + ")");
     this.graph = graph;
     this.path = path;
     this.columns = columns;

@@ -2,6 +2,7 @@ package io.phenixdb.planner.rewrite.graph;
 
 import io.phenixdb.planner.logical.type.PhenixTypeFactory;
 import io.phenixdb.planner.syntax.Trees;
+import io.phenixdb.storage.catalog.PropertyGraphDefinition;
 import java.util.List;
 import org.apache.calcite.rel.type.RelDataType;
 import org.apache.calcite.sql.SqlFunction;
@@ -36,5 +37,10 @@ public abstract class TableOperator extends SqlFunction {
   public final SqlNode table(SqlParserPos position, List<? extends SqlNode> arguments) {
     return SqlStdOperatorTable.COLLECTION_TABLE.createCall(
         position, createCall(position, arguments));
+  }
+
+  /** What stands for a graph in the name of an operator. Two copies of a graph may differ. */
+  static String nameOf(PropertyGraphDefinition graph) {
+    return graph.name() + (graph.copies() == null ? "" : " " + graph.tableIds());
   }
 }
