@@ -42,7 +42,13 @@ final class TablePrinter implements RowPrinter {
   }
 
   @Override
-  public void row(@Nullable String[] values) {
+  public void row(@Nullable String[] given) {
+    @Nullable String[] values = given.clone();
+    for (int i = 0; borders == Borders.LINES && i < values.length; i++) {
+      if (columns.get(i).kind() == Kind.JSON && values[i] instanceof String json) {
+        values[i] = GraphValues.shown(json);
+      }
+    }
     if (headPrinted) {
       print(values);
       return;

@@ -1,3 +1,5 @@
+import {elementsIn} from './elements.js';
+
 const MOST_EDGES = 600;
 /** The statement of the connection that reads neighbours; results have small numbers. */
 const READING = 901;
@@ -7,7 +9,7 @@ const graphOf = new RegExp(`\\bGRAPH_TABLE\\s*\\(\\s*(?:(${word})\\s*\\.\\s*)?($
 
 /**
  * The neighbours of a picture's vertices, read from the property graph that its statement names.
- * Vertices are known by their identifiers, as `VERTICES(p)` gives them, or by the properties that
+ * Vertices are known by their identifiers, as JSON values and `VERTICES(p)` give them, or by the properties that
  * the two columns of ends show.
  */
 export class Neighbours {
@@ -35,8 +37,8 @@ export class Neighbours {
   }
 
   /**
-   * The edges of a vertex, as pairs of names, `MOST_EDGES` at most, and the `total` of them. Edges
-   * between the same two vertices are one.
+   * The `edges` of a vertex, each as `{vertices, edges}` and `MOST_EDGES` at most, and the `total` of
+   * them. Edges between the same two vertices are one.
    */
   async edgesOf(vertex) {
     this.#tables ??= await this.#readTables();
@@ -44,14 +46,52 @@ export class Neighbours {
     if (sql === null) {
       throw new Error(`The vertices of ${this.#graph.name} are not known by what the picture shows of them.`);
     }
+    return this.#read(sql, row => {
+      const names = row.length === 1 ? elements(row[0]) : row;
+      return names.includes(null) ? [] : [chainOf(names)];
+    });
+  }
+
+  /** The same as JSON values, for a vertex of which the identifier is known, or also its `element`. */
+  async elementsAround({name, element}) {
+    this.#tables ??= await this.#readTables();
+    const sql = `SELECT * FROM GRAPH_TABLE (${this.#graphName} MATCH (a${this.#lookup(name, element)})-[e]-(b)
+      WHERE a ->> 'id' = ${text(name)} COLUMNS (a, b, e))`;
+    return this.#read(sql, row => {
+      const [a, b, e] = row.map(elementsIn);
+      return [{vertices: [...a.vertices, ...b.vertices], edges: e.edges}];
+    });
+  }
+
+  /** A label and conditions on the key, by which an index finds a vertex; empty if they are unknown. */
+  #lookup(name, element) {
+    const several = new Set(this.#tables.map(known => known.element_table_alias)).size > 1;
+    const valueOf = known => {
+      if (element) {
+        return known.element_table_alias === element.table ? element.properties[known.property_name] : null;
+      }
+      const key = several ? keyIn(name, known.element_table_alias) : name;
+      return known.key_columns === known.property_expression && /^[\w.-]+$/.test(key ?? '') ? key : null;
+    };
+    const keys = this.#tables.filter(known =>
+      known.key_columns.split(',').includes(known.property_expression) && typeof valueOf(known) === 'string');
+    const conditions = keys.map(known => `a.${quoted(known.property_name)} = ${text(valueOf(known))}`);
+    return keys.length === 0 ? '' : ` IS ${quoted(keys[0].label_name)} WHERE ${conditions.join(' AND ')}`;
+  }
+
+  async #read(sql, partsOf) {
     const answer = await this.#connection.run(`${sql} LIMIT ${MOST_EDGES + 1}`, MOST_EDGES + 1, READING);
     await this.#connection.close(READING);
-    const edges = answer.rows.map(row => (row.length === 1 ? elements(row[0]) : row))
-      .filter(([from, to]) => from !== null && to !== null);
+    const edges = answer.rows.flatMap(partsOf);
     return {
       edges: edges.slice(0, MOST_EDGES),
       total: edges.length <= MOST_EDGES ? edges.length : await this.#count(sql),
     };
+  }
+
+  get #graphName() {
+    const {schema, name} = this.#graph;
+    return schema ? `${schema}.${name}` : name;
   }
 
   async #count(sql) {
@@ -73,13 +113,11 @@ export class Neighbours {
 
   /** Both directions from each vertex table that may hold the vertex; null when there is none. */
   #statement(vertex) {
-    const {schema, name} = this.#graph;
-    const graph = schema ? `${schema}.${name}` : name;
     const columns = this.#ends
       ? `a.${quoted(this.#ends[0])} AS a, b.${quoted(this.#ends[1])} AS b`
       : 'VERTICES(p) AS edge';
     const match = (from, to) =>
-      `SELECT * FROM GRAPH_TABLE (${graph} MATCH p = (a${from})-[e]->(b${to}) COLUMNS (${columns}))`;
+      `SELECT * FROM GRAPH_TABLE (${this.#graphName} MATCH p = (a${from})-[e]->(b${to}) COLUMNS (${columns}))`;
     const qualified = !this.#ends && new Set(this.#tables.map(known => known.element_table_alias)).size > 1;
     const value = known => (qualified ? keyIn(vertex, known.element_table_alias) : vertex);
     const condition = (variable, known) => ` IS ${quoted(known.label_name)} WHERE ${variable}.${quoted(known.property_name)} = ${text(value(known))}`
@@ -111,6 +149,11 @@ function propertyOf(sql, column) {
     name = source;
   }
   return name;
+}
+
+/** Vertices with some identifiers, and an edge from each to the next. */
+export function chainOf(names) {
+  return {vertices: names.map(id => ({id})), edges: names.slice(1).map((destination, i) => ({source: names[i], destination}))};
 }
 
 /** The elements of an array's text, those that are texts without their quotes. */

@@ -1,8 +1,9 @@
 import {Drawing, legendOf} from './canvas.js';
 import {coloursOf, grey, groupingColumn} from './colours.js';
 import {button, countText, h, select} from './dom.js';
+import {captionOf, elementColumns, elementsIn, labelsOf, propertyLines} from './elements.js';
 import {Layout} from './layout.js';
-import {elements, Neighbours} from './neighbours.js';
+import {chainOf, elements, Neighbours} from './neighbours.js';
 import {restOf} from './rows.js';
 import {fitted} from './vectors.js';
 
@@ -11,17 +12,22 @@ const MOST_NODES = 600;
 const MOST_ADDED = 400;
 const ADDED_AT_ONCE = 25;
 const MOST_NAMED = 70;
+const MOST_CAPTIONED_EDGES = 25;
 
 const fromNames = /^(a|from|source|src|citing|start|parent)(_?id)?$/i;
 const toNames = /^(b|to|target|dst|destination|cited|end|child)(_?id)?$/i;
 
 /**
- * Columns that make edges: `{path}`, an array of vertices a row, or `{from, to}`; null when the
- * result looks like no graph.
+ * Columns that make a picture: `{values}`, with vertices, edges or paths as JSON, `{path}`, an array
+ * of vertices a row, or `{from, to}`; null when the result looks like no graph.
  */
 export function findEdges({columns, rows}) {
   if (rows.length === 0) {
     return null;
+  }
+  const values = elementColumns({columns, rows});
+  if (values.length > 0) {
+    return {values};
   }
   const path = columns.findIndex(
     (column, i) => column.kind === 'array' && elements(rows[0][i]).length > 1);
@@ -33,62 +39,78 @@ export function findEdges({columns, rows}) {
   return from >= 0 && to >= 0 ? {from, to} : null;
 }
 
+/** The `{vertices, edges}` of a row. Only JSON values tell more than the identifiers of vertices. */
+function partOf(row, {values, path, from, to}) {
+  if (values) {
+    const parts = values.map(i => elementsIn(row[i])).filter(Boolean);
+    return {vertices: parts.flatMap(part => part.vertices), edges: parts.flatMap(part => part.edges)};
+  }
+  return chainOf((path === undefined ? [row[from], row[to]] : elements(row[path])).filter(name => name !== null));
+}
+
 /**
  * Nodes by name and the edges between them: of the first rows that have not too many nodes, then of
  * vertices that were expanded, whose edges in the picture are counted.
  */
-function networkOf({rows}, {path, from, to, expanded}, colourColumn) {
+function networkOf({rows}, state) {
   const nodes = new Map();
   const edges = new Map();
-  let most = MOST_NODES;
-  const node = name => {
-    if (!nodes.has(name) && nodes.size < most) {
-      nodes.set(name, {name, index: nodes.size, degree: 0, value: null});
+  const namesIn = part => [...part.vertices.map(({id}) => id), ...part.edges.flatMap(edge => [edge.source, edge.destination])].map(String);
+  const newIn = part => new Set(namesIn(part).filter(name => !nodes.has(name)));
+  const add = part => {
+    newIn(part).forEach(name => nodes.set(name, {name, caption: name, index: nodes.size, degree: 0, value: null}));
+    for (const element of part.vertices.filter(vertex => vertex.labels)) {
+      Object.assign(nodes.get(String(element.id)), {element, caption: captionOf(element)});
     }
-    return nodes.get(name);
-  };
-  const connect = (start, end) => {
-    const key = `${start.index}>${end.index}`;
-    if (!edges.has(key)) {
-      edges.set(key, [start, end]);
-      start.degree++;
-      end.degree++;
+    for (const edge of part.edges) {
+      const [start, end] = [edge.source, edge.destination].map(id => nodes.get(String(id)));
+      const key = JSON.stringify([start.index, end.index, edge.table, edge.id]);
+      if (!edges.has(key)) {
+        edges.set(key, [start, end, edge.labels ? labelsOf(edge) : null]);
+        start.degree++;
+        end.degree++;
+      }
     }
   };
   let used = 0;
   for (const row of rows) {
-    const names = path === undefined ? [row[from], row[to]] : elements(row[path]);
-    const found = names.filter(name => name !== null).map(node);
-    if (found.includes(undefined)) {
+    const part = partOf(row, state);
+    if (nodes.size + newIn(part).size > MOST_NODES) {
       break;
     }
+    add(part);
     used++;
-    found.slice(1).forEach((next, i) => connect(found[i], next));
-    if (colourColumn >= 0 && found.length > 0) {
-      found.at(-1).value ??= row[colourColumn];
+    if (state.colour >= 0 && part.vertices.length > 0) {
+      nodes.get(String(part.vertices.at(-1).id)).value ??= row[state.colour];
     }
   }
-  most += MOST_ADDED;
-  for (const expansion of expanded.values()) {
+  for (const expansion of state.expanded.values()) {
     let added = 0;
     expansion.shown = 0;
-    for (const names of expansion.edges) {
-      const isNew = names.some(name => !nodes.has(name));
-      const ends = isNew && added === expansion.added ? [] : names.map(node);
-      if (ends.length === 2 && !ends.includes(undefined)) {
-        connect(...ends);
+    for (const part of expansion.edges) {
+      const fresh = newIn(part).size;
+      if (fresh === 0 || (added < expansion.added && nodes.size + fresh <= MOST_NODES + MOST_ADDED)) {
+        add(part);
         expansion.shown++;
-        added += isNew ? 1 : 0;
+        added += Math.min(fresh, 1);
       }
     }
   }
   return {nodes: [...nodes.values()], edges: [...edges.values()], rows: used};
 }
 
+/** The colours of nodes: by a column, or else by their labels if they have any. */
+function colouring({columns}, state, {nodes}) {
+  const valueOf = state.colour >= 0 ? node => node.value : node => (node.element ? labelsOf(node.element) : null);
+  const values = state.colour >= 0 || state.values ? nodes.map(valueOf) : [];
+  const {colour, legend} = coloursOf(values, columns[state.colour]?.kind === 'number');
+  return {colour: node => colour(valueOf(node)), legend};
+}
+
 /** Rows of a result as nodes and links. */
 export function drawNetwork(result) {
   const found = findEdges(result);
-  const state = {...found, colour: groupingColumn(result), expanded: new Map()};
+  const state = {...found, colour: found.values ? -1 : groupingColumn(result), expanded: new Map()};
   const panel = h('div', {class: 'drawing-panel'});
   const rebuild = () => panel.replaceChildren(...view(result, state, rebuild));
   rebuild();
@@ -97,23 +119,22 @@ export function drawNetwork(result) {
 
 function view(result, state, rebuild) {
   const {columns} = result;
-  let network = networkOf(result, state, state.colour);
-  const {colour, legend} = state.colour < 0
-    ? coloursOf([], false)
-    : coloursOf(network.nodes.map(node => node.value), columns[state.colour].kind === 'number');
+  let network = networkOf(result, state);
+  let colours = colouring(result, state, network);
+  const legend = h('div', {}, legendOf(colours.legend));
   let layout = new Layout(network.nodes, network.edges);
   let places = [];
   const size = h('span', {class: 'hint'});
   const neighbours = Neighbours.of(result,
-    state.path === undefined ? [columns[state.from].name, columns[state.to].name] : null);
+    state.from === undefined ? null : [columns[state.from].name, columns[state.to].name]);
   const expansion = h('span', {class: 'hint expansion', role: 'status'},
     neighbours ? 'A click on a vertex shows its neighbours; so do the keys N, P and Enter.' : null);
   const drawing = new Drawing({
     label: '',
     points: () => places,
     about: i => aboutNode(network.nodes[i], state.expanded),
-    onChoose: neighbours ? i => expand(network.nodes[i].name) : null,
-    paint: (pen, place) => paint(pen, places.map(place), network, colour, drawing.found, state.expanded),
+    onChoose: neighbours ? i => expand(network.nodes[i]) : null,
+    paint: (pen, place) => paint(pen, places.map(place), network, colours.colour, drawing.found, state.expanded),
   });
   const tellSize = () => {
     const {nodes, edges} = network;
@@ -132,28 +153,32 @@ function view(result, state, rebuild) {
       requestAnimationFrame(advance);
     }
   };
-  const expand = async name => {
+  const expand = async node => {
+    const {name, caption} = node;
     try {
       if (state.expanded.has(name)) {
         state.expanded.get(name).added += ADDED_AT_ONCE;
       } else {
-        expansion.textContent = `Reading the neighbours of ${name}...`;
-        state.expanded.set(name, {...await neighbours.edgesOf(name), added: ADDED_AT_ONCE});
+        expansion.textContent = `Reading the neighbours of ${caption}...`;
+        const found = await (state.values ? neighbours.elementsAround(node) : neighbours.edgesOf(name));
+        state.expanded.set(name, {...found, added: ADDED_AT_ONCE});
       }
     } catch (e) {
       expansion.textContent = e.message;
       return;
     }
     const wasResting = layout.isDone;
-    network = grown(network, networkOf(result, state, state.colour), name);
+    network = grown(network, networkOf(result, state), name);
+    colours = colouring(result, state, network);
+    legend.replaceChildren(legendOf(colours.legend));
     layout = new Layout(network.nodes, network.edges);
     tellSize();
-    drawing.mark(network.nodes.findIndex(node => node.name === name));
+    drawing.mark(network.nodes.findIndex(other => other.name === name));
     const {edges, shown, total} = state.expanded.get(name);
     const isFull = network.nodes.length >= MOST_NODES + MOST_ADDED;
     expansion.replaceChildren(
-      `${name}: ${countText(shown)} of ${countText(total)} edge${total === 1 ? '' : 's'}${isFull ? ', the picture is full' : ''} `,
-      shown < edges.length && !isFull ? button('More', () => expand(name), {title: `More neighbours of ${name}`}) : '');
+      `${caption}: ${countText(shown)} of ${countText(total)} edge${total === 1 ? '' : 's'}${isFull ? ', the picture is full' : ''} `,
+      shown < edges.length && !isFull ? button('More', () => expand(node), {title: `More neighbours of ${caption}`}) : '');
     if (wasResting) {
       advance();
     }
@@ -161,7 +186,7 @@ function view(result, state, rebuild) {
   tellSize();
   advance();
   const all = columns.flatMap((column, i) =>
-    (column.kind === 'vector' || column.kind === 'array' ? [] : [[i, column.name]]));
+    (column.kind === 'vector' || column.kind === 'array' || state.values?.includes(i) ? [] : [[i, column.name]]));
   const choose = key => value => {
     state[key] = Number(value);
     if (key !== 'colour') {
@@ -171,18 +196,19 @@ function view(result, state, rebuild) {
   };
   return [
     h('div', {class: 'drawing-bar'},
-      state.path === undefined ? select('From', all, state.from, choose('from')) : null,
-      state.path === undefined ? select('To', all, state.to, choose('to')) : null,
-      select('Colour', [[-1, 'none'], ...all], state.colour, choose('colour')),
+      state.from === undefined ? null : select('From', all, state.from, choose('from')),
+      state.from === undefined ? null : select('To', all, state.to, choose('to')),
+      select('Colour', [[-1, state.values ? 'label' : 'none'], ...all], state.colour, choose('colour')),
       size, ...restOf(result, network.rows, rebuild), expansion),
     drawing.element,
-    legendOf(legend),
+    legend,
   ];
 }
 
-function aboutNode({name, degree, value}, expanded) {
+function aboutNode({name, caption, element, degree, value}, expanded) {
   const total = expanded.has(name) ? ` of ${countText(expanded.get(name).total)}` : '';
-  return `${name}\n${degree}${total} edges${value === null ? '' : `\n${value}`}`;
+  const details = element ? [labelsOf(element), ...propertyLines(element)] : [];
+  return [caption, `${degree}${total} edges`, ...details, ...(value === null ? [] : [value])].join('\n');
 }
 
 /** A network whose nodes stay where they were; new ones begin around the one that brought them. */
@@ -201,20 +227,25 @@ function paint(pen, places, {nodes, edges}, colour, found, expanded) {
   const style = getComputedStyle(document.documentElement);
   const near = new Set(found < 0 ? [] : [found]);
   pen.lineWidth = 1;
-  for (const [a, b] of edges) {
+  pen.font = '11px system-ui, sans-serif';
+  pen.textAlign = 'center';
+  pen.fillStyle = style.getPropertyValue('--text');
+  for (const [a, b, caption] of edges) {
     const touched = a.index === found || b.index === found;
     if (touched) {
       near.add(a.index).add(b.index);
     }
     pen.strokeStyle = style.getPropertyValue(touched ? '--accent' : '--line-strong');
     arrow(pen, places[a.index], places[b.index], radiusOf(b));
+    if (caption && (touched || edges.length <= MOST_CAPTIONED_EDGES)) {
+      const [[x1, y1], [x2, y2]] = [places[a.index], places[b.index]];
+      pen.fillText(caption.slice(0, 24), x1 + 0.6 * (x2 - x1), y1 + 0.6 * (y2 - y1) + 12);
+    }
   }
-  pen.font = '11px system-ui, sans-serif';
-  pen.textAlign = 'center';
   nodes.forEach((node, i) => {
     const [x, y] = places[i];
     pen.globalAlpha = found < 0 || near.has(i) ? 1 : 0.3;
-    pen.fillStyle = colour(node.value) ?? grey;
+    pen.fillStyle = colour(node) ?? grey;
     pen.beginPath();
     pen.arc(x, y, radiusOf(node), 0, 2 * Math.PI);
     pen.fill();
@@ -224,7 +255,7 @@ function paint(pen, places, {nodes, edges}, colour, found, expanded) {
     }
     if (nodes.length <= MOST_NAMED || near.has(i)) {
       pen.fillStyle = style.getPropertyValue('--text');
-      pen.fillText(node.name.slice(0, 24), x, y - radiusOf(node) - 4);
+      pen.fillText(node.caption.slice(0, 24), x, y - radiusOf(node) - 4);
     }
   });
 }

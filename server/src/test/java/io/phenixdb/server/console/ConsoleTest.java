@@ -42,6 +42,32 @@ class ConsoleTest {
       "SELECT * FROM (VALUES (1, 'a,\"b\"', CAST(NULL AS VARCHAR)), (20, '漢字', 'x')) AS t(id, s,"
           + " n) ORDER BY id";
 
+  private static final String GRAPH =
+      """
+      CREATE TABLE person (id INT PRIMARY KEY, name VARCHAR, share DECIMAL(4, 2));
+      CREATE TABLE knows (a INT, b INT, since INT);
+      INSERT INTO person VALUES (1, 'Ann', NULL), (2, 'O''Hara', 1.50), (3, 'Cid', NULL);
+      INSERT INTO knows VALUES (1, 2, NULL), (3, 2, 2020);
+      CREATE PROPERTY GRAPH g VERTEX TABLES (person PROPERTIES (name, share))
+        EDGE TABLES (knows SOURCE KEY (a) REFERENCES person DESTINATION KEY (b) REFERENCES person PROPERTIES (since));
+      SELECT *, CAST('{"id": 1, "labels": []}' AS JSONB) AS other, CAST(a AS VARCHAR) AS text
+        FROM GRAPH_TABLE (g MATCH p = (a WHERE a.name = 'Ann')-[]->()<-[e WHERE e.since > 0]-() COLUMNS (p, a, e));
+      """;
+
+  @Test
+  void onlyATableShowsGraphValuesAsPatterns() {
+    String table = run("mem:", "-e", GRAPH).out();
+    assertTrue(
+        table.contains(
+            "| (:person {name: 'Ann'})-[:knows]->(:person {name: 'O''Hara', share: 1.50})<-[:knows {since: 2020}]-(:person {name: 'Cid'})"
+                + " | (:person {name: 'Ann'}) | [:knows {since: 2020}] | {\"id\": 1, \"labels\": []} | {\"id\": 1, \"table\""),
+        table);
+    for (String format : List.of("csv", "json", "markdown", "vertical")) {
+      String out = run(stream("!outputformat " + format + "\n" + GRAPH), "mem:").out();
+      assertTrue(out.contains("vertices") && !out.contains(":person"), out);
+    }
+  }
+
   @Test
   void aTableIsAlignedByTheWidthOfItsText() {
     Run run = run("mem:", "-e", ROWS);

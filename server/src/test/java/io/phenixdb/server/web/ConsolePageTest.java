@@ -234,6 +234,73 @@ class ConsolePageTest {
             .startsWith(name + ": "));
   }
 
+  @Test
+  void pathsAreDrawnWithCaptionsAndExpanded() throws Exception {
+    try (Connection connection = DriverManager.getConnection(server.jdbcUrl())) {
+      run(
+          connection,
+          "CREATE SCHEMA club",
+          "CREATE TABLE club.member (id BIGINT PRIMARY KEY, name VARCHAR)",
+          "CREATE TABLE club.team (town VARCHAR, n INT, title VARCHAR, PRIMARY KEY (town, n))",
+          "CREATE TABLE club.plays (member BIGINT, town VARCHAR, n INT)",
+          "INSERT INTO club.member VALUES (9007199254740993, 'Ann'), (9007199254740992, 'Bob'), (3, 'Cid')",
+          "INSERT INTO club.team VALUES ('St. John''s', 1, 'Gulls'), ('Hull', 1, 'Crabs')",
+          "INSERT INTO club.plays SELECT id, 'St. John''s', 1 FROM club.member",
+          "INSERT INTO club.plays VALUES (9007199254740993, 'Hull', 1)",
+          "CREATE PROPERTY GRAPH club.league VERTEX TABLES (club.member, club.team) EDGE TABLES (club.plays SOURCE KEY (member) REFERENCES member DESTINATION KEY (town, n) REFERENCES team)");
+      try {
+        drawAndExpandTheLeague();
+      } finally {
+        run(connection, "DROP SCHEMA club CASCADE");
+      }
+    }
+  }
+
+  private static void drawAndExpandTheLeague() throws Exception {
+    String query =
+        "SELECT * FROM GRAPH_TABLE (club.league MATCH p = (a WHERE a.name = 'Ann')-[e]->(b WHERE b.title = 'Gulls') COLUMNS (%s))";
+    String told = "document.querySelector('.expansion').textContent";
+    String note = "document.querySelector('.drawing-note').textContent";
+    runInEditor(query.formatted("p"));
+    browser.await("document.querySelector('.grid-row')");
+    browser.evaluate(
+        """
+        (() => {
+          window.captions = new Set();
+          const fillText = CanvasRenderingContext2D.prototype.fillText;
+          CanvasRenderingContext2D.prototype.fillText = function (text, ...place) {
+            captions.add(text);
+            fillText.call(this, text, ...place);
+          };
+          return 1;
+        })()\
+        """);
+    click("Graph");
+    browser.await("document.querySelector('canvas').dataset.settled === 'true'");
+    assertEquals(":plays,Ann,Gulls", browser.evaluate("[...captions].sort().join()").asText());
+    assertEquals(
+        ":member:team", browser.evaluate("document.querySelector('.legend').textContent").asText());
+    browser.evaluate("(document.querySelector('canvas').focus(), 1)");
+    browser.press("p", 'P', 0);
+    browser.await(note + ".includes('n: 1')");
+    clickBesideNote();
+    browser.await(told + ".startsWith('Gulls: 3 of 3 edges')");
+    browser.await("captions.has('Bob') && captions.has('Cid')");
+    browser.await("document.querySelector('canvas').dataset.settled === 'true'");
+    keep("paths");
+
+    // An edge alone tells only the identifiers of its ends.
+    runInEditor(query.formatted("e"));
+    browser.await("!document.querySelector('canvas') && document.querySelector('.grid-row')");
+    click("Graph");
+    browser.await("document.querySelector('canvas').dataset.drawn === '2'");
+    browser.evaluate("(document.querySelector('canvas').focus(), 1)");
+    browser.press("n", 'N', 0);
+    browser.press("Enter", ENTER, 0);
+    browser.await(told + ".startsWith('member(9007199254740993): 2 of 2 edges')");
+    browser.await("captions.has('Crabs')");
+  }
+
   private static int number(String sql) throws SQLException {
     return Integer.parseInt(text(sql));
   }
