@@ -156,6 +156,8 @@ export class Drawing {
     if (beside) {
       this.#note.style.left = `${Math.min(beside[0] + 14, this.element.clientWidth - 260)}px`;
       this.#note.style.top = `${beside[1] + 14}px`;
+      const overflow = beside[1] + 14 + this.#note.offsetHeight - this.element.clientHeight;
+      this.#note.style.transform = overflow > 0 ? `translateY(${-overflow}px)` : '';
     }
   }
 }

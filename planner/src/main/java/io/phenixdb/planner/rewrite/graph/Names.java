@@ -51,6 +51,7 @@ public record Names(SqlParserPos position) {
 
   /** How likely an edge of a graph's edge table is to lead on. */
   public SqlNode probability(PropertyGraphDefinition graph, int edgeTable, String alias) {
+if (graph.unindexed()) { throw StatementErrors.at(position, SqlState.FEATURE_NOT_SUPPORTED, "EDGE_PROBABILITY needs the present state of an indexed graph", null); }
     return new ProbabilityCall(graph, edgeTable)
         .createCall(position, name(alias, HiddenColumns.ROW_ID));
   }
