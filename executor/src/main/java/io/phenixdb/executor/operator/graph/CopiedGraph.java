@@ -111,7 +111,7 @@ final class CopiedGraph implements RowSource {
       VertexTable vertices, Batch keys, int row, ZoneId zone) {
     String key =
         IntStream.range(0, keys.width())
-            .mapToObj(i -> ValueText.standard(keys.column(i), row, zone))
+            .mapToObj(i -> Objects.requireNonNull(ValueText.standard(keys.column(i), row, zone)))
             .collect(Collectors.joining(", "));
     return new DatabaseException(
         SqlState.UNIQUE_VIOLATION,

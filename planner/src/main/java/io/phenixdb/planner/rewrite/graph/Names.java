@@ -3,9 +3,11 @@ package io.phenixdb.planner.rewrite.graph;
 import io.phenixdb.planner.logical.operator.ProbabilityCall;
 import io.phenixdb.planner.logical.table.HiddenColumns;
 import io.phenixdb.planner.syntax.Trees;
+import io.phenixdb.planner.syntax.error.StatementErrors;
 import io.phenixdb.storage.catalog.PropertyGraphDefinition;
 import io.phenixdb.storage.catalog.TableDefinition;
 import io.phenixdb.storage.column.type.DataType;
+import io.phenixdb.storage.error.SqlState;
 import java.util.List;
 import org.apache.calcite.sql.SqlIdentifier;
 import org.apache.calcite.sql.SqlNode;
@@ -51,7 +53,13 @@ public record Names(SqlParserPos position) {
 
   /** How likely an edge of a graph's edge table is to lead on. */
   public SqlNode probability(PropertyGraphDefinition graph, int edgeTable, String alias) {
-if (graph.unindexed()) { throw StatementErrors.at(position, SqlState.FEATURE_NOT_SUPPORTED, "EDGE_PROBABILITY needs the present state of an indexed graph", null); }
+    if (graph.unindexed()) {
+      throw StatementErrors.at(
+          position,
+          SqlState.FEATURE_NOT_SUPPORTED,
+          "EDGE_PROBABILITY needs the present state of an indexed graph",
+          null);
+    }
     return new ProbabilityCall(graph, edgeTable)
         .createCall(position, name(alias, HiddenColumns.ROW_ID));
   }

@@ -186,10 +186,17 @@ final class CatalogRelations implements Relations {
     }
     BoundQuery bound = bind(CopyingShuttle.copy(query));
     int number = ++computedOnceCount;
-Supplier<RelNode> rows = computeAs(PhysicalPlan.WorkingTable.kept(number), bound.rel());
-if (rows == null) { return null; }
-// Until a working table is planned, only its query tells the collations of its columns.
-return new Kept(define(() -> user.isDescribing() ? bind(CopyingShuttle.copy(query)) : new BoundQuery(rows.get(), bound.columns())), number);
+    Supplier<RelNode> rows = computeAs(PhysicalPlan.WorkingTable.kept(number), bound.rel());
+    if (rows == null) {
+      return null;
+    }
+    // Until a working table is planned, only its query tells the collations of its columns.
+    return new Kept(
+        define(() ->
+            user.isDescribing()
+                ? bind(CopyingShuttle.copy(query))
+                : new BoundQuery(rows.get(), bound.columns())),
+        number);
   }
 
   /** Binds a query, and adds what must be computed before it to a map by working table. */

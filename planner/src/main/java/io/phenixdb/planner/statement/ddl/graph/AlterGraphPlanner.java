@@ -10,6 +10,7 @@ import io.phenixdb.planner.statement.ddl.alter.DropSet;
 import io.phenixdb.planner.statement.ddl.scope.DdlScope;
 import io.phenixdb.planner.statement.definition.ResolvedText;
 import io.phenixdb.planner.syntax.error.StatementErrors;
+import io.phenixdb.storage.catalog.Binding;
 import io.phenixdb.storage.catalog.Catalog;
 import io.phenixdb.storage.catalog.CatalogChange;
 import io.phenixdb.storage.catalog.PropertyGraphDefinition;
@@ -125,7 +126,7 @@ public record AlterGraphPlanner(DdlScope scope) {
       SqlNode statement, PropertyGraphDefinition old, CatalogChange change, boolean cascade) {
     Catalog after = scope.catalog().after(List.of(change));
     Set<StoredText> broken = new HashSet<>();
-    List<io.phenixdb.storage.catalog.Binding> bindings = new ArrayList<>();
+    List<Binding> bindings = new ArrayList<>();
     for (StoredText text : scope.definitions().dependents(Reference.to(old.id()))) {
       if (scope.definitions().in(after).tryResolve(text) instanceof ResolvedText resolved) {
         Stream.ofNullable(after.binding(text.ownerId(), text.sql()))
