@@ -203,6 +203,22 @@ class GraphAlgorithmTest {
     assertState(SqlState.INVALID_ARGUMENT, () -> values("BFS(GRAPH => 'atlas', SOURCE => 1)"));
     assertValues("BFS(GRAPH => 'atlas', VERTEX => 'town', SOURCE => 1)", 0, 1, 2, 3, null);
     assertEquals(
+        5L,
+        Sessions.value(
+            session,
+            "SELECT COUNT(depth) FROM TABLE(BFS(GRAPH => 'atlas', SOURCE => CAST(? AS TEXT)))",
+            "town(1)"));
+    assertEquals(
+        1L,
+        Sessions.value(
+            session, "SELECT COUNT(depth) FROM TABLE(BFS(GRAPH => 'atlas', SOURCE => ?))", 4));
+    assertEquals(
+        1L,
+        Sessions.value(
+            session,
+            "SELECT COUNT(*) FROM TABLE(SPREAD_ACTIVATION(GRAPH => 'atlas', SEEDS => CAST(? AS TEXT[])))",
+            List.of("region(1)")));
+    assertEquals(
         4L,
         Sessions.value(
             session,

@@ -192,8 +192,10 @@ record AlgorithmOperands(ExpressionBinder binder, Scope outer, ElementTables tab
       }
     }
     RexNode value = binder.bind(node, outer);
-    DataType given =
-        node instanceof SqlDynamicParam ? DataType.NULL : Expressions.typeOf(value).component();
+    DataType given = Expressions.typeOf(value).component();
+    if (given == null && (node instanceof SqlDynamicParam || node.isA(SqlKind.QUERY))) {
+      given = DataType.NULL;
+    }
     if (given == null) {
       throw invalid(node, otherwise);
     }

@@ -1,26 +1,51 @@
 package io.phenixdb.storage.index.pgm.local;
 
-import io.phenixdb.storage.index.pgm.LongIds;
 import java.util.Arrays;
 
 /** Numbers vertices from 0 in the order in which they are met. Confined to one thread. */
 final class MetVertices {
-  private final LongIds numbers = new LongIds();
-  private int[] vertices = new int[64];
+  private int[] vertices = new int[256];
+
+  /** A hash table with linear probing, of one more than each number. It is at most half full. */
+  private int[] slots = new int[2 * vertices.length];
+
   private int count;
 
   /** The number of a vertex, which gets the next one if it is new. */
   int number(int vertex) {
-    int number = numbers.get(vertex);
-    if (number >= 0) {
-      return number;
+    int slot = slot(vertex);
+    if (slots[slot] != 0) {
+      return slots[slot] - 1;
     }
+    vertices[count++] = vertex;
+    slots[slot] = count;
     if (count == vertices.length) {
-      vertices = Arrays.copyOf(vertices, count * 2);
+      grow();
     }
-    vertices[count] = vertex;
-    numbers.put(vertex, count);
-    return count++;
+    return count - 1;
+  }
+
+  /** The slot that has a vertex, or the free one that would. */
+  private int slot(int vertex) {
+    int mask = slots.length - 1;
+    int slot = (vertex * 0x9E3779B9) >>> Integer.numberOfLeadingZeros(mask);
+    while (slots[slot] != 0 && vertices[slots[slot] - 1] != vertex) {
+      slot = (slot + 1) & mask;
+    }
+    return slot;
+  }
+
+  private void grow() {
+    slots = new int[Math.multiplyExact(slots.length, 2)];
+    vertices = Arrays.copyOf(vertices, slots.length / 2);
+    for (int number = 0; number < count; number++) {
+      slots[slot(vertices[number])] = number + 1;
+    }
+  }
+
+  /** The vertices by number. */
+  int[] toArray() {
+    return Arrays.copyOf(vertices, count);
   }
 
   int vertex(int number) {
@@ -42,6 +67,6 @@ final class MetVertices {
   }
 
   long memoryBytes() {
-    return numbers.memoryBytes() + 4L * vertices.length;
+    return 4L * (slots.length + vertices.length);
   }
 }

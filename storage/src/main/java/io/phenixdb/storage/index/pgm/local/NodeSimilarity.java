@@ -1,5 +1,7 @@
 package io.phenixdb.storage.index.pgm.local;
 
+import io.phenixdb.storage.error.DatabaseException;
+import io.phenixdb.storage.error.SqlState;
 import io.phenixdb.storage.index.pgm.EdgeSource;
 import io.phenixdb.storage.index.pgm.SearchGuard;
 import java.util.Arrays;
@@ -159,6 +161,11 @@ public final class NodeSimilarity {
           case OVERLAP -> Math.min(one, other);
           case COSINE -> Math.sqrt(one * other);
         };
+    if (!Double.isFinite(divisor)) {
+      throw new DatabaseException(
+          SqlState.NUMERIC_VALUE_OUT_OF_RANGE,
+          "the weights of a vertex are too large to compute a similarity");
+    }
     return Math.min(1, common / divisor);
   }
 

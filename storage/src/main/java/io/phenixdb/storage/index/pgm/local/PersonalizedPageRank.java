@@ -119,7 +119,7 @@ public final class PersonalizedPageRank {
   }
 
   private VertexScores result() {
-    int[] vertices = IntStream.range(0, met.count()).map(met::vertex).toArray();
+    int[] vertices = met.toArray();
     for (int i = 0; i < vertices.length; i++) {
       scores[i] += (1 - damping) * residuals[i];
     }

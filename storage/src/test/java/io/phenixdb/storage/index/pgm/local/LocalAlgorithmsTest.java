@@ -4,7 +4,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.phenixdb.storage.index.pgm.ActivationSpread;
 import io.phenixdb.storage.index.pgm.EdgeSource;
 import io.phenixdb.storage.index.pgm.SearchGuard;
 import io.phenixdb.storage.index.pgm.Seeds;

@@ -1,4 +1,4 @@
-package io.phenixdb.storage.index.pgm;
+package io.phenixdb.storage.index.pgm.local;
 
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -7,7 +7,13 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
+import io.phenixdb.storage.index.pgm.EdgeFilter;
 import io.phenixdb.storage.index.pgm.EdgeFilter.Direction;
+import io.phenixdb.storage.index.pgm.EdgeSource;
+import io.phenixdb.storage.index.pgm.GraphTopology;
+import io.phenixdb.storage.index.pgm.ListGraph;
+import io.phenixdb.storage.index.pgm.SearchGuard;
+import io.phenixdb.storage.index.pgm.Seeds;
 import java.util.SplittableRandom;
 import org.junit.jupiter.api.Test;
 

@@ -1,9 +1,14 @@
-package io.phenixdb.storage.index.pgm;
+package io.phenixdb.storage.index.pgm.local;
 
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
+import io.phenixdb.storage.index.pgm.EdgeSource;
+import io.phenixdb.storage.index.pgm.Expansion;
+import io.phenixdb.storage.index.pgm.RadixOrder;
+import io.phenixdb.storage.index.pgm.SearchGuard;
+import io.phenixdb.storage.index.pgm.Seeds;
 import java.util.Arrays;
-import java.util.stream.IntStream;
+import java.util.BitSet;
 
 /**
  * Spreading activation (Collins and Loftus, 1975). The seeds start with their strengths. A vertex
@@ -21,18 +26,16 @@ import java.util.stream.IntStream;
  */
 public final class ActivationSpread {
   private static final int VERTICES_AT_ONCE = 1024;
-  private static final int BYTES_A_VERTEX = 17;
+  private static final int BYTES_A_VERTEX = 12;
 
   private final EdgeSource followed;
   private final Options options;
   private final SearchGuard guard;
-  private final LongIds indexOfVertex = new LongIds();
+  private final MetVertices met = new MetVertices();
   private final Expansion edges = new Expansion();
-  private int[] vertices = new int[64];
-  private double[] activations = new double[64];
-  private int[] hops = new int[64];
-  private boolean[] fired = new boolean[64];
-  private int count;
+  private final BitSet fired = new BitSet();
+  private double[] activations = {};
+  private int[] hops = {};
 
   /**
    * How far activation spreads; 22023 for a value that is out of range.
@@ -70,13 +73,15 @@ public final class ActivationSpread {
   private Result run(Seeds seeds) {
     int[] frontier = seeds.vertices();
     for (int i = 0; i < frontier.length; i++) {
-      int index = index(frontier[i], 0);
-      activations[index] = seeds.strengths()[i];
+      int number = met.number(frontier[i]);
+      activations = met.fitted(activations);
+      activations[number] = seeds.strengths()[i];
     }
+    hops = met.fitted(hops);
     for (int hop = 1; hop <= options.maxHops() && frontier.length > 0; hop++) {
       guard.progress(hop - 1, options.maxHops());
       fire(frontier, hop);
-      frontier = nextFrontier();
+      frontier = hop < options.maxHops() ? nextFrontier() : new int[0];
     }
     return result();
   }
@@ -85,18 +90,15 @@ public final class ActivationSpread {
     // Activation that arrives in this hop is not passed on in it.
     double[] amounts = new double[frontier.length];
     for (int i = 0; i < frontier.length; i++) {
-      int index = indexOfVertex.get(frontier[i]);
-      fired[index] = true;
-      amounts[i] = activations[index] * options.decay();
+      int number = met.number(frontier[i]);
+      fired.set(number);
+      amounts[i] = activations[number] * options.decay();
     }
     for (int from = 0; from < frontier.length; from += VERTICES_AT_ONCE) {
       guard.check();
       int to = Math.min(frontier.length, from + VERTICES_AT_ONCE);
       pass(Arrays.copyOfRange(frontier, from, to), Arrays.copyOfRange(amounts, from, to), hop);
-      guard.hold(
-          (long) BYTES_A_VERTEX * vertices.length
-              + indexOfVertex.memoryBytes()
-              + edges.memoryBytes());
+      guard.hold((long) BYTES_A_VERTEX * hops.length + met.memoryBytes() + edges.memoryBytes());
     }
   }
 
@@ -111,51 +113,51 @@ public final class ActivationSpread {
     for (int i = 0; i < origins.length; i++) {
       amounts[i] /= totals[i] > 0 ? totals[i] : 1;
     }
+    int known = met.count();
     for (int edge = 0; edge < edges.count(); edge++) {
       double weight = weights == null ? 1 : weights[edge];
       if (weight > 0) {
-        int index = index(edges.neighbors()[edge], hop);
-        activations[index] += amounts[edges.origins()[edge]] * weight;
+        int number = met.number(edges.neighbors()[edge]);
+        if (number == activations.length) {
+          activations = met.fitted(activations);
+        }
+        activations[number] += amounts[edges.origins()[edge]] * weight;
       }
     }
+    hops = met.fitted(hops);
+    Arrays.fill(hops, known, met.count(), hop);
   }
 
   private int[] nextFrontier() {
-    int[] next = new int[count];
+    int[] next = new int[met.count()];
     int size = 0;
-    for (int i = 0; i < count; i++) {
-      if (!fired[i] && activations[i] >= options.threshold()) {
-        next[size++] = vertices[i];
+    for (int number = fired.nextClearBit(0);
+        number < next.length;
+        number = fired.nextClearBit(number + 1)) {
+      if (activations[number] >= options.threshold()) {
+        next[size++] = met.vertex(number);
       }
     }
     Arrays.sort(next, 0, size);
     return Arrays.copyOf(next, size);
   }
 
-  private int index(int vertex, int hop) {
-    int index = indexOfVertex.get(vertex);
-    if (index >= 0) {
-      return index;
-    }
-    if (count == vertices.length) {
-      vertices = Arrays.copyOf(vertices, count * 2);
-      activations = Arrays.copyOf(activations, count * 2);
-      hops = Arrays.copyOf(hops, count * 2);
-      fired = Arrays.copyOf(fired, count * 2);
-    }
-    vertices[count] = vertex;
-    hops[count] = hop;
-    indexOfVertex.put(vertex, count);
-    return count++;
-  }
-
   private Result result() {
-    int[] reported =
-        IntStream.range(0, count).filter(i -> activations[i] >= options.threshold()).toArray();
-    int[] order = RadixOrder.byDescendingScore(vertices, activations, reported);
-    return new Result(
-        Arrays.stream(order).map(i -> vertices[i]).toArray(),
-        Arrays.stream(order).mapToDouble(i -> activations[i]).toArray(),
-        Arrays.stream(order).map(i -> hops[i]).toArray());
+    int[] reported = new int[met.count()];
+    int count = 0;
+    for (int number = 0; number < reported.length; number++) {
+      if (activations[number] >= options.threshold()) {
+        reported[count++] = number;
+      }
+    }
+    int[] order =
+        RadixOrder.byDescendingScore(met.toArray(), activations, Arrays.copyOf(reported, count));
+    Result result = new Result(new int[count], new double[count], new int[count]);
+    for (int i = 0; i < count; i++) {
+      result.vertices()[i] = met.vertex(order[i]);
+      result.activations()[i] = activations[order[i]];
+      result.hops()[i] = hops[order[i]];
+    }
+    return result;
   }
 }
