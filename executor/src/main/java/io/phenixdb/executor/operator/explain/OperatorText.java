@@ -261,6 +261,11 @@ record OperatorText(String name, String subject, Map<String, String> details) {
                 + (expand.outgoing() ? " -[" + edge + "]->" : " <-[" + edge + "]-"))
         .with("vertex", ExpressionText.list(expand.vertexKey(), input))
         .with(
+            "other vertex",
+            expand.farKey() instanceof List<Integer> key
+                ? String.join(", ", key.stream().map(input::get).toList())
+                : null)
+        .with(
             "condition",
             condition(
                 expand.condition(), joined(input, columns(expand.table(), expand.tableColumns()))));

@@ -4,6 +4,7 @@ import io.phenixdb.executor.expression.Evaluator;
 import io.phenixdb.executor.expression.Selection;
 import io.phenixdb.executor.operator.Buffer;
 import io.phenixdb.executor.operator.ExecutionContext;
+import io.phenixdb.executor.value.Columns;
 import io.phenixdb.storage.catalog.Tier;
 import io.phenixdb.storage.column.batch.Batch;
 import io.phenixdb.storage.column.batch.BatchCursor;
@@ -37,6 +38,9 @@ final class ElementRows implements AutoCloseable {
   /** A fetch from another shard takes about as long as this many local rows. */
   private static final int REMOTE_FETCH_ROWS = 256;
 
+  /** The class of the SQLSTATEs of PL/pgSQL. */
+  private static final String RAISED_BY_FUNCTION = "P0";
+
   private static final int UNKNOWN = -1;
   private static final int REJECTED = 0;
 
@@ -52,12 +56,15 @@ final class ElementRows implements AutoCloseable {
   /** The step's columns, then the row id. */
   private final int[] columns;
 
-  private final LongIds states = new LongIds();
+  private LongIds states = new LongIds();
   private double[] costs = new double[16];
   private int costCount = NO_COST + 1;
   private long fetchedRows;
   private long scanAtRows = Batch.TARGET_ROWS;
   private @Nullable Scanned scanned;
+
+  /** One row with the values that the cost reads after the step's columns. */
+  private Batch given = Batch.of(1);
 
   /**
    * What the scan found.
@@ -85,6 +92,15 @@ final class ElementRows implements AutoCloseable {
   /** Whether the step has neither a condition nor a cost, so that no row is ever read. */
   boolean isTrivial() {
     return step.condition() == null && step.cost() == null;
+  }
+
+  /** Sets the outer values that the cost reads, as one row, and forgets all results. */
+  void give(Batch values) {
+    given = values;
+    states = new LongIds();
+    costCount = NO_COST + 1;
+    fetchedRows = 0;
+    scanned = null;
   }
 
   /** Evaluates those of some visible rows that are met for the first time, in batches. */
@@ -191,7 +207,7 @@ final class ElementRows implements AutoCloseable {
             note(accepted(batch));
           }
         } catch (DatabaseException e) {
-          if (!e.state().isCausedByValues()) {
+          if (!e.state().isCausedByValues() && !e.state().code().startsWith(RAISED_BY_FUNCTION)) {
             throw e;
           }
           addIds(batch, all.failed());
@@ -214,7 +230,7 @@ final class ElementRows implements AutoCloseable {
   private void note(Batch rows) {
     ColumnVector values =
         rows.size() > 0 && step.cost() instanceof Evaluator cost
-            ? cost.evaluate(rows, context)
+            ? cost.evaluate(withGiven(rows), context)
             : null;
     LongColumn ids = ids(rows);
     for (int i = 0; i < rows.size(); i++) {
@@ -224,6 +240,14 @@ final class ElementRows implements AutoCloseable {
             values == null || values.isNull(i) ? NO_COST : add(((DoubleColumn) values).get(i)));
       }
     }
+  }
+
+  private Batch withGiven(Batch rows) {
+    int own = step.columns().size();
+    ColumnVector[] all = new ColumnVector[own + given.width()];
+    Arrays.setAll(
+        all, i -> i < own ? rows.column(i) : Columns.broadcast(given.column(i - own), rows.size()));
+    return Batch.of(rows.size(), all);
   }
 
   private int add(double cost) {

@@ -11,6 +11,7 @@ import io.phenixdb.planner.plan.physical.PhysicalPlan;
 import io.phenixdb.storage.catalog.PropertyGraphDefinition.EdgeTable;
 import io.phenixdb.storage.column.batch.Batch;
 import io.phenixdb.storage.column.batch.BatchCursor;
+import io.phenixdb.storage.column.batch.ColumnVector;
 import io.phenixdb.storage.engine.read.GraphReader;
 import io.phenixdb.storage.engine.read.ScanStatistics;
 import io.phenixdb.storage.engine.read.TableReader;
@@ -23,6 +24,8 @@ import org.jspecify.annotations.Nullable;
 public final class ExpandOperator implements Operator {
   /** Vertices that are expanded together; bounds what a few of high degree take at once. */
   private static final int VERTICES_AT_ONCE = 256;
+
+  private static final int FIRST_COUNTED_EDGES = 64;
 
   private final PhysicalPlan.Expand plan;
   private final Operator input;
@@ -55,10 +58,17 @@ public final class ExpandOperator implements Operator {
     private final TableReader table;
     private final ScanStatistics statistics;
     private final EdgeFilter edges;
+    private final EdgeFilter reversed;
     private final int vertexTable;
+    private final int farVertexTable;
     private final Expansion expansion = new Expansion();
+    private final Expansion atOneEnd = new Expansion();
     private @Nullable Batch batch;
     private int[] ids = {};
+
+    /** The vertices at the other end, if the input gives them. */
+    private int @Nullable [] farIds;
+
     private int row;
     private int[] rows = {};
     private int next;
@@ -74,7 +84,10 @@ public final class ExpandOperator implements Operator {
           EdgeFilter.of(
               plan.outgoing() ? EdgeFilter.Direction.OUT : EdgeFilter.Direction.IN,
               plan.edgeTable());
+      this.reversed = edges.reversed();
       this.vertexTable = plan.outgoing() ? edge.sourceVertexTable() : edge.destinationVertexTable();
+      this.farVertexTable =
+          plan.outgoing() ? edge.destinationVertexTable() : edge.sourceVertexTable();
     }
 
     @Override
@@ -97,6 +110,14 @@ public final class ExpandOperator implements Operator {
           batch = current;
           row = 0;
           ids = GraphKeys.vertices(graph, vertexTable, vertexKey, current, context);
+          if (plan.farKey() instanceof List<Integer> key) {
+            farIds =
+                GraphKeys.vertices(
+                    graph,
+                    farVertexTable,
+                    key.stream().map(current::column).toArray(ColumnVector[]::new),
+                    current.size());
+          }
         }
         expand(current.size());
       }
@@ -115,10 +136,45 @@ public final class ExpandOperator implements Operator {
       }
       expansion.clear();
       next = 0;
-      graph.expand(vertices, count, edges, expansion);
+      long touched = 0;
+      if (farIds instanceof int[] far) {
+        for (int i = 0; i < count; i++) {
+          touched += addEdgesBetween(i, vertices[i], far[rows[i]]);
+        }
+      } else {
+        graph.expand(vertices, count, edges, expansion);
+        touched = expansion.count();
+      }
       OperatorProfile profile = context.profile(plan);
       if (profile != null) {
-        profile.addEdges(expansion.count());
+        profile.addEdges(touched);
+      }
+    }
+
+    /** Looks at the end that has fewer edges; returns how many it has. */
+    private int addEdgesBetween(int origin, int near, int far) {
+      if (far < 0) {
+        return 0;
+      }
+      boolean atNear = hasFewerEdges(near, far);
+      atOneEnd.clear();
+      graph.expand(new int[] {atNear ? near : far}, 1, atNear ? edges : reversed, atOneEnd);
+      for (int edge = 0; edge < atOneEnd.count(); edge++) {
+        if (atOneEnd.neighbors()[edge] == (atNear ? far : near)) {
+          expansion.add(origin, far, plan.edgeTable(), atOneEnd.edgeRows()[edge]);
+        }
+      }
+      return atOneEnd.count();
+    }
+
+    /** Counts edges only as far as it takes to tell. */
+    private boolean hasFewerEdges(int near, int far) {
+      for (long most = FIRST_COUNTED_EDGES; ; most *= 4) {
+        long atNear = graph.topology().expansionCost(near, edges, most);
+        long atFar = graph.topology().expansionCost(far, reversed, most);
+        if (Math.min(atNear, atFar) <= most) {
+          return atNear <= atFar;
+        }
       }
     }
 

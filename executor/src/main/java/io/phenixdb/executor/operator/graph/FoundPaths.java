@@ -11,6 +11,7 @@ final class FoundPaths {
   private final Buffer buffer;
   private int[] inputRows = new int[64];
   private int[] ends = new int[64];
+  private double[] costs = new double[64];
   private int[] vertices = new int[256];
   private int[] edgeTables = new int[256];
   private int[] edgeHops = new int[256];
@@ -35,6 +36,7 @@ final class FoundPaths {
   void add(int inputRow, GraphPath path, PathFinding finding) {
     if (count == ends.length) {
       ends = Arrays.copyOf(ends, count * 2);
+      costs = Arrays.copyOf(costs, count * 2);
       inputRows = Arrays.copyOf(inputRows, count * 2);
     }
     int length = path.length();
@@ -60,14 +62,19 @@ final class FoundPaths {
     System.arraycopy(path.edgeRows(), 0, edgeRows, edgeCount, length);
     edgeCount = needed;
     inputRows[count] = inputRow;
+    costs[count] = finding.totalCost(path);
     ends[count++] = edgeCount;
     if (count % COUNTED_EVERY == 0) {
-      buffer.resize(8L * ends.length + 4L * vertices.length + 16L * edgeRows.length);
+      buffer.resize(16L * ends.length + 4L * vertices.length + 16L * edgeRows.length);
     }
   }
 
   int inputRow(int path) {
     return inputRows[path];
+  }
+
+  double cost(int path) {
+    return costs[path];
   }
 
   int length(int path) {

@@ -19,25 +19,26 @@ final class GraphKeys {
       List<Evaluator> key,
       Batch input,
       ExecutionContext context) {
-    ColumnVector[] columns = new ColumnVector[key.size()];
-    boolean nullable = false;
-    for (int i = 0; i < columns.length; i++) {
-      columns[i] = key.get(i).evaluate(input, context);
-      nullable |= columns[i].mayHaveNulls();
-    }
-    int[] positions = new int[input.size()];
+    ColumnVector[] columns =
+        key.stream().map(column -> column.evaluate(input, context)).toArray(ColumnVector[]::new);
+    return vertices(graph, vertexTable, columns, input.size());
+  }
+
+  /** The same for the columns of some keys. */
+  static int[] vertices(GraphReader graph, int vertexTable, ColumnVector[] columns, int size) {
+    boolean nullable = Arrays.stream(columns).anyMatch(ColumnVector::mayHaveNulls);
+    int[] positions = new int[size];
     int count = 0;
-    for (int row = 0; row < input.size(); row++) {
+    for (int row = 0; row < size; row++) {
       if (!nullable || complete(columns, row)) {
         positions[count++] = row;
       }
     }
-    int[] ids = new int[input.size()];
+    int[] ids = new int[size];
     Arrays.fill(ids, -1);
-    Batch keys = Batch.of(input.size(), columns);
+    Batch keys = Batch.of(size, columns);
     int[] found = new int[count];
-    graph.vertexIds(
-        vertexTable, count == input.size() ? keys : keys.select(positions, count), found);
+    graph.vertexIds(vertexTable, count == size ? keys : keys.select(positions, count), found);
     for (int i = 0; i < count; i++) {
       ids[positions[i]] = found[i];
     }

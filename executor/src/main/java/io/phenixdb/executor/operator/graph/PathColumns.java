@@ -87,14 +87,9 @@ final class PathColumns {
     return new ArrayColumn(type, keys.edges(tables, rows, total, component), offsets, null, count);
   }
 
-  private ColumnVector costs(FoundPaths found) {
+  private static ColumnVector costs(FoundPaths found) {
     double[] costs = new double[found.count()];
-    for (int path = 0; path < costs.length; path++) {
-      int start = found.edgeStart(path);
-      for (int k = start; k < start + found.length(path); k++) {
-        costs[path] += finding.cost(found.edgeHop(k), found.edgeTable(k), found.edgeRow(k));
-      }
-    }
+    Arrays.setAll(costs, found::cost);
     return new DoubleColumn(DataType.DOUBLE, costs, null, costs.length);
   }
 

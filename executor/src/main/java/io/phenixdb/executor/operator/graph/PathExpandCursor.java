@@ -2,7 +2,6 @@ package io.phenixdb.executor.operator.graph;
 
 import io.phenixdb.executor.operator.Buffer;
 import io.phenixdb.executor.operator.ExecutionContext;
-import io.phenixdb.executor.operator.explain.OperatorProfile;
 import io.phenixdb.planner.plan.physical.PhysicalPlan;
 import io.phenixdb.planner.plan.physical.PlanColumn;
 import io.phenixdb.storage.column.batch.Batch;
@@ -97,12 +96,11 @@ final class PathExpandCursor implements BatchCursor {
     int[] rows = new int[count];
     int[] ends = new int[count];
     long[] lengths = new long[count];
-    int edges = 0;
+
     for (int i = 0; i < count; i++) {
       rows[i] = found.inputRow(i);
       ends[i] = found.lastVertex(i);
       lengths[i] = found.length(i);
-      edges += found.length(i);
     }
     ColumnVector[] columns = new ColumnVector[types.size()];
     Batch inputRows = current.select(rows, count);
@@ -119,10 +117,7 @@ final class PathExpandCursor implements BatchCursor {
     for (int i = 0; i < plan.path().outputs().size(); i++) {
       columns[results + 1 + i] = outputs.column(i, found, types.get(results + 1 + i));
     }
-    OperatorProfile profile = context.profile(plan);
-    if (profile != null) {
-      profile.addEdges(edges);
-    }
+
     return Batch.of(count, columns);
   }
 

@@ -4,13 +4,19 @@ import static java.util.Objects.requireNonNull;
 
 import io.phenixdb.executor.expression.Evaluator;
 import io.phenixdb.executor.operator.ExecutionContext;
+import io.phenixdb.executor.operator.explain.OperatorProfile;
+import io.phenixdb.planner.plan.physical.ColumnPositions;
+import io.phenixdb.planner.plan.physical.Expression;
 import io.phenixdb.planner.plan.physical.PathAutomaton;
+import io.phenixdb.planner.plan.physical.PathOutput;
 import io.phenixdb.planner.plan.physical.PathSpecification;
 import io.phenixdb.planner.plan.physical.PhysicalPlan;
 import io.phenixdb.storage.column.batch.Batch;
 import io.phenixdb.storage.column.batch.ColumnVector;
 import io.phenixdb.storage.engine.read.GraphReader;
 import io.phenixdb.storage.index.pgm.EdgeFilter;
+import io.phenixdb.storage.index.pgm.GraphTopology;
+import io.phenixdb.storage.index.pgm.path.GraphPath;
 import io.phenixdb.storage.index.pgm.path.PathFinder;
 import io.phenixdb.storage.index.pgm.path.PathIterator;
 import io.phenixdb.storage.index.pgm.path.PathSearch;
@@ -19,6 +25,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.IntPredicate;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /** Runs the path searches of one execution. */
@@ -31,9 +38,15 @@ final class PathFinding implements AutoCloseable {
   private final @Nullable List<Evaluator> destinationKey;
   private final ExecutionContext context;
   private final GraphReader graph;
+  private final GraphTopology topology;
   private final StatementGuard guard;
   private final PathProgram program;
   private final List<ElementRows> opened = new ArrayList<>();
+
+  /** Those whose cost depends on the row of the input. */
+  private final List<ElementRows> readingInput = new ArrayList<>();
+
+  private final boolean sumsCosts;
 
   /** The steps of each edge pattern, in the order of the text. */
   private final Map<Integer, EdgeSteps> stepsOfHop = new HashMap<>();
@@ -42,6 +55,7 @@ final class PathFinding implements AutoCloseable {
   private final @Nullable PatternSearch pattern;
   private final int startTable;
   private final int endTable;
+  private Batch given = Batch.of(0);
   private int[] starts = {};
   private int[] destinations = {};
 
@@ -57,6 +71,11 @@ final class PathFinding implements AutoCloseable {
     this.program = program;
     this.context = context;
     this.graph = ElementTable.graph(plan.graph(), context);
+    this.topology =
+        context.profile(plan) instanceof OperatorProfile profile
+            ? new ProfiledGraph(graph.topology(), profile)
+            : graph.topology();
+
     this.guard = new StatementGuard(context);
 
     PathSpecification path = plan.path();
@@ -64,13 +83,12 @@ final class PathFinding implements AutoCloseable {
     this.endTable = plan.reverse() ? path.startVertexTable() : path.endVertexTable();
     if (path.automaton() instanceof PathAutomaton automaton) {
       for (PathAutomaton.Transition transition : automaton.states(plan.reverse()).transitions()) {
-        stepsOfHop.computeIfAbsent(
-            transition.hop(),
-            _ -> edgeSteps(transition.steps().stream().map(program.steps()::get).toList()));
+        stepsOfHop.computeIfAbsent(transition.hop(), _ -> edgeSteps(transition.steps()));
       }
     } else {
-      stepsOfHop.put(0, edgeSteps(program.steps()));
+      stepsOfHop.put(0, edgeSteps(IntStream.range(0, program.steps().size()).boxed().toList()));
     }
+    this.sumsCosts = path.outputs().stream().anyMatch(PathOutput.TotalCost.class::isInstance);
     this.comparison = new ElementComparison(plan, graph, context);
     this.pattern =
         path.automaton() == null
@@ -78,9 +96,21 @@ final class PathFinding implements AutoCloseable {
             : new PatternSearch(path.automaton(), plan.reverse(), program, this, comparison);
   }
 
-  private EdgeSteps edgeSteps(List<PathProgram.Step> steps) {
+  private EdgeSteps edgeSteps(List<Integer> positions) {
+    Map<Integer, ElementRows> rowsByTable = new HashMap<>();
+    for (int position : positions) {
+      PathProgram.Step step = program.steps().get(position);
+      ElementRows rows = rows(step, plan.graph().edgeTables().get(step.table()).tableId());
+      rowsByTable.put(step.table(), rows);
+      if (plan.path().steps().get(position).cost() instanceof Expression cost
+          && ColumnPositions.of(cost).stream()
+              .anyMatch(column -> column >= step.columns().size())) {
+        readingInput.add(rows);
+      }
+    }
     return new EdgeSteps(
-        steps, step -> rows(step, plan.graph().edgeTables().get(step.table()).tableId()));
+        positions.stream().map(program.steps()::get).toList(),
+        step -> requireNonNull(rowsByTable.get(step.table())));
   }
 
   /** The condition that the steps of a vertex make up. */
@@ -102,6 +132,10 @@ final class PathFinding implements AutoCloseable {
     return graph;
   }
 
+  GraphTopology topology() {
+    return topology;
+  }
+
   void checkCancelled() {
     context.checkCancelled();
   }
@@ -121,11 +155,12 @@ final class PathFinding implements AutoCloseable {
     if (destinationKey != null) {
       destinations = GraphKeys.vertices(graph, endTable, destinationKey, input, context);
     }
-    ColumnVector[] given =
+    ColumnVector[] values =
         program.given().stream()
             .map(value -> value.evaluate(input, context))
             .toArray(ColumnVector[]::new);
-    comparison.give(Batch.of(input.size(), given));
+    given = Batch.of(input.size(), values);
+    comparison.give(given);
     if (pattern != null) {
       pattern.begin(starts);
     }
@@ -139,13 +174,14 @@ final class PathFinding implements AutoCloseable {
     }
     int target = destinationKey == null ? PathSearch.ANYWHERE : destinations[row];
     comparison.choose(row);
+    readingInput.forEach(rows -> rows.give(given.select(new int[] {row}, 1)));
     if (pattern != null) {
       return pattern.open(starts[row], destination(row), target);
     }
     EdgeFilter.Direction direction = plan.path().direction();
     EdgeFilter edges = steps(0).edges(plan.reverse() ? direction.reversed() : direction);
     return PathFinder.open(
-        steps(0).restrict(graph.topology()),
+        steps(0).restrict(topology),
         search(plan.path().minHops(), edges, destination(row), target),
         starts[row]);
   }
@@ -179,8 +215,17 @@ final class PathFinding implements AutoCloseable {
     return search == null ? vertex : search.base(vertex);
   }
 
+  /** The cost of a path of the current search; 0 unless the plan returns it. */
+  double totalCost(GraphPath path) {
+    double total = 0;
+    for (int i = 0; sumsCosts && i < path.length(); i++) {
+      total += cost(hop(path.vertices()[i + 1]), path.edgeTables()[i], path.edgeRows()[i]);
+    }
+    return total;
+  }
+
   /** What following an edge costs: 0 without a cost, NaN when the cost is NULL. */
-  double cost(int hop, int edgeTable, long edgeRow) {
+  private double cost(int hop, int edgeTable, long edgeRow) {
     return steps(hop).cost(edgeTable, edgeRow);
   }
 

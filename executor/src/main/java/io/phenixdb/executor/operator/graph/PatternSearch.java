@@ -70,7 +70,7 @@ final class PatternSearch {
 
     this.states = automaton.states(reverse);
     this.finding = finding;
-    GraphTopology graph = finding.graph().topology();
+    GraphTopology graph = finding.topology();
     this.hopOfState = new int[states.count()];
     for (List<PathProgram.Step> tables : program.checks()) {
       checks.add(finding.vertexSteps(tables));

@@ -87,6 +87,7 @@ class GraphOperatorsTest {
                 0,
                 outgoing,
                 List.of(column(0, LONG)),
+                null,
                 edges,
                 List.of(0, 3),
                 condition,

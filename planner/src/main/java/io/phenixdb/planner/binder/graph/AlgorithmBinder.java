@@ -95,7 +95,7 @@ public final class AlgorithmBinder {
             .forSearch(UsedProperties.ofArguments(call));
     SubgraphBinder elements =
         new SubgraphBinder(
-            pattern -> new PatternContext(binder, selects, outer, pattern, tables),
+            pattern -> new PatternContext(binder, selects, outer, pattern, tables, false),
             tables,
             written);
     Subgraph subgraph = elements.bind();

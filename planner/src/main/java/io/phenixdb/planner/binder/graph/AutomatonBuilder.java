@@ -183,7 +183,7 @@ final class AutomatonBuilder {
         element ->
             element == hop.edge()
                 ? VisitedEdges.EDGE
-                : element == hop.after() ? VisitedEdges.RIGHT : placeBefore(element, link.from());
+                : element == hop.after() ? VisitedEdges.RIGHT : placeAt(element, link);
     return new Transition(
         link.from().state(),
         link.to(),
@@ -212,6 +212,24 @@ final class AutomatonBuilder {
           new PathAutomaton.Test(comparison, elements.stream().map(placeOf::applyAsInt).toList()));
     }
     return tests;
+  }
+
+  /** A repetition begins by taking the edges of the one before it as the previous ones. */
+  private int placeAt(ElementVariable element, Link link) {
+    if (element.previousOf instanceof ElementVariable edge) {
+      List<PathShape.Hop> hops =
+          shape.parts().stream()
+              .filter(part -> part.hops().contains(link.hop()))
+              .findFirst()
+              .orElseThrow()
+              .hops();
+      if (link.hop().equals(hops.getFirst())) {
+        return hops.getLast().equals(entered.get(link.from().state()))
+            ? placeBefore(edge, link.from())
+            : VisitedEdges.NO_EDGE;
+      }
+    }
+    return placeBefore(element, link.from());
   }
 
   /** Where an element is found that was met before an edge: at the vertex left, or remembered. */

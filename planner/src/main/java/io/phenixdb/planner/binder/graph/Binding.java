@@ -68,7 +68,8 @@ record Binding(Map<ElementVariable, Integer> tables, Map<PatternLink, Boolean> o
       if (left == null || right == null) {
         return true;
       }
-      return link.path() != null
+      return link.path() instanceof PatternLink.PathSearching path
+              && (path.quantifier().minimum() != 1 || path.quantifier().maximum() != 1)
           ? TablePruning.connects(elements, link, left, right)
           : link.edge().tables.stream()
               .anyMatch(edge ->

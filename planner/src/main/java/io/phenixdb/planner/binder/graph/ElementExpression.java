@@ -80,6 +80,25 @@ record ElementExpression(
         expression, column -> inTable(context, values.get(column.index()), table, columns));
   }
 
+  /**
+   * The same for an expression that may read outer columns. It must be the last to add ordinals.
+   *
+   * @param outer the outer columns, which follow the ordinals; it adds to them too
+   */
+  Expression inTable(int table, List<Integer> columns, List<RexInputRef> outer) {
+    List<Expression> own =
+        values.stream().map(value -> inTable(context, value, table, columns)).toList();
+    given.stream().filter(column -> !outer.contains(column)).forEach(outer::add);
+    return ColumnPositions.replaced(
+        expression,
+        column ->
+            column.index() < own.size()
+                ? own.get(column.index())
+                : new Expression.Column(
+                    columns.size() + outer.indexOf(given.get(column.index() - own.size())),
+                    column.type()));
+  }
+
   /** The expression for each table that its element can be of. */
   List<Step> inTables(ElementVariable element) {
     return steps(element, this::inTable);

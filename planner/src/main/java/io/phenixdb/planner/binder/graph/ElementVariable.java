@@ -37,6 +37,9 @@ final class ElementVariable {
   /** The place in each step of a path that it stands for; null unless it is an iterator. */
   PathOutput.@Nullable Place iterates;
 
+  /** The edge whose match in the previous repetition it stands for, or null. */
+  @Nullable ElementVariable previousOf;
+
   ElementVariable(String name, ElementKind kind, boolean group, List<Integer> labelled) {
     this.name = name;
     this.kind = kind;

@@ -23,11 +23,14 @@ import org.apache.calcite.sql.SqlUtil;
  * The matches of a pattern: one join for each way to bind its variables to tables and directions.
  */
 record Matches(PatternContext context, GraphTable written) {
-  private static final int MAX_BINDINGS = 256;
+
+  static final int MAX_BINDINGS = 256;
 
   /** The matches, with a column for each of some values. */
   Relation with(List<PatternValue> values) {
-    List<Binding> bindings = Binding.all(context.pattern(), context.tables(), MAX_BINDINGS);
+    SearchedEdges searched = SearchedEdges.of(context);
+    List<Binding> bindings =
+        Binding.all(searched.context().pattern(), context.tables(), MAX_BINDINGS);
     if (bindings.size() > MAX_BINDINGS) {
       throw StatementErrors.at(
           written,
@@ -43,14 +46,16 @@ record Matches(PatternContext context, GraphTable written) {
           ? algebra.filter(algebra.oneRow(), binder.make().truth(false))
           : algebra.withoutRows(columns);
     }
-    Relation rows = algebra.relation(joins(bindings, values).rel());
+    Relation rows = algebra.relation(joins(bindings, searched, values).rel());
     return columns.isEmpty() ? rows : context.asColumns(rows, columns);
   }
 
-  private BoundQuery joins(List<Binding> bindings, List<PatternValue> values) {
-    StepBinder steps = new StepBinder(context);
+  private BoundQuery joins(
+      List<Binding> bindings, SearchedEdges searched, List<PatternValue> values) {
+    StepBinder steps = new StepBinder(searched.context());
     SqlNode query =
-        Trees.unionAll(bindings.stream().map(binding -> join(binding, steps, values)).toList());
+        Trees.unionAll(
+            bindings.stream().map(binding -> join(binding, searched, steps, values)).toList());
     List<Column> outer =
         steps.given().stream().map(column -> new Column(JoinBlock.outer(column), column)).toList();
     return context
@@ -58,14 +63,18 @@ record Matches(PatternContext context, GraphTable written) {
         .query(query, Scope.root().with(Namespace.of(new Source(JoinBlock.OUTER, outer))));
   }
 
-  private SqlNode join(Binding binding, StepBinder steps, List<PatternValue> values) {
+  private SqlNode join(
+      Binding binding, SearchedEdges searched, StepBinder steps, List<PatternValue> values) {
     List<SqlNode> items = new ArrayList<>();
     for (PatternValue value : values) {
       SqlNode item =
-          value.in(value.element() instanceof ElementVariable element ? binding.table(element) : 0);
+          searched.column(value) instanceof SqlNode column
+              ? column
+              : value.in(
+                  value.element() instanceof ElementVariable element ? binding.table(element) : 0);
       items.add(SqlUtil.isNullLiteral(item, false) ? Trees.nullOf(value.type()) : item);
     }
-    JoinBlock join = new JoinBlock(context, binding, steps, written.getParserPosition());
+    JoinBlock join = new JoinBlock(searched.context(), binding, steps, written.getParserPosition());
     return SelectBuilder.select(items.isEmpty() ? List.of(Trees.truth(true)) : items)
         .from(join.build())
         .where(join.conditions().isEmpty() ? null : Trees.and(join.conditions()))

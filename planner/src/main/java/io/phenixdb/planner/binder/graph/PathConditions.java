@@ -65,7 +65,7 @@ final class PathConditions {
 
   /** Adds the condition of a parenthesised part. */
   void add(SqlNode condition, PathShape.Part part) {
-    List<SqlNode> conjuncts = conjuncts(condition);
+    List<SqlNode> conjuncts = conjuncts(new PreviousEdges(reader, part).replaced(condition));
     Set<ElementVariable> own = part.elements();
     for (int i = 0; i < conjuncts.size(); i++) {
       Set<ElementVariable> elements = variables(conjuncts.get(i));
@@ -101,7 +101,12 @@ final class PathConditions {
   /** The shape with the comparisons that the conditions of its elements hold, too. */
   PathShape complete(PathShape shape) {
     Set<ElementVariable> elements = new LinkedHashSet<>(shape.between());
-    shape.parts().forEach(part -> elements.addAll(part.elements()));
+    for (PathShape.Part part : shape.parts()) {
+      elements.addAll(part.elements());
+      part.elements()
+          .forEach(
+              element -> element.conditions.replaceAll(new PreviousEdges(reader, part)::replaced));
+    }
     for (ElementVariable element : elements) {
       List<SqlNode> written = List.copyOf(element.conditions);
       element.conditions.clear();
@@ -181,13 +186,13 @@ final class PathConditions {
     all.add(shape.right());
     shape.parts().forEach(part -> all.addAll(part.elements()));
     List<Comparison> incomplete = new PathMemory(shape).incomplete();
-    if (new PathMemory(shape.reversed()).incomplete().isEmpty()) {
+    if (!shape.readsPrevious() && new PathMemory(shape.reversed()).incomplete().isEmpty()) {
       return; // searched from its end
     }
     for (Comparison comparison : incomplete) {
       SqlNode condition = java.util.Objects.requireNonNull(comparison.condition());
       for (ElementVariable element : comparison.elements()) {
-        if (!all.contains(element)) {
+        if (!all.contains(element) && element.previousOf == null) {
           throw StatementErrors.unsupported(
               condition,
               "a condition inside a path cannot read variable " + element.name + " outside",

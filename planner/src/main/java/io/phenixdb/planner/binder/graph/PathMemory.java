@@ -12,6 +12,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -42,6 +43,10 @@ final class PathMemory {
       }
       Part part = shape.parts().get(i);
       Set<ElementVariable> now = new HashSet<>(lasting);
+      compared()
+          .filter(
+              element -> element.previousOf != null && part.elements().contains(element.previousOf))
+          .forEach(now::add);
       for (Hop hop : part.hops()) {
         now.addAll(new Part(part.quantifier(), List.of(hop)).elements());
         known.put(hop.number(), Set.copyOf(now));
@@ -69,7 +74,11 @@ final class PathMemory {
 
   /** Whether any comparison reads an element. */
   boolean isCompared(ElementVariable element) {
-    return comparisons.stream().anyMatch(comparison -> comparison.elements().contains(element));
+    return compared().anyMatch(element::equals);
+  }
+
+  private Stream<ElementVariable> compared() {
+    return comparisons.stream().flatMap(comparison -> comparison.elements().stream());
   }
 
   /** The elements to remember behind a hop, but for the vertex that it leads to. */
@@ -81,11 +90,14 @@ final class PathMemory {
   }
 
   private boolean isNeeded(ElementVariable element, Hop hop) {
+    if (compared().anyMatch(other -> element.equals(other.previousOf))) {
+      return true; // by the next repetition
+    }
     for (Comparison comparison : comparisons) {
       if (comparison.elements().contains(element)) {
         Part repeated = repeated(comparison);
         boolean needed =
-            repeated == null || repeated.elements().contains(element)
+            repeated == null || repeated.elements().contains(element) || element.previousOf != null
                 ? !knownBehind(hop).containsAll(comparison.elements())
                 : hops.indexOf(hop) <= hops.indexOf(repeated.hops().getLast());
         if (needed) {

@@ -102,6 +102,13 @@ record PathShape(
         comparisons);
   }
 
+  /** Whether a condition reads the previous repetition, which only a forward search has met. */
+  boolean readsPrevious() {
+    return comparisons.stream()
+        .flatMap(comparison -> comparison.elements().stream())
+        .anyMatch(element -> element.previousOf != null);
+  }
+
   /** All hops in order. */
   List<Hop> hops() {
     return parts.stream().flatMap(part -> part.hops().stream()).toList();

@@ -67,13 +67,16 @@ public final class PatternBinder {
     Predicate<String> properties = UsedProperties.of(written);
     ElementTables tables = source.forJoins(properties);
     GraphPattern pattern = new PatternReader(tables, OuterNames.of(written, outer)).read(written);
+    boolean searchesEdges =
+        SearchedEdges.areBetter(pattern, tables, written.where(), source.isIndexed());
     if (!source.isIndexed()
         && !graph.vertexTables().isEmpty()
-        && pattern.links().stream().anyMatch(link -> link.path() != null)) {
+        && (searchesEdges || pattern.links().stream().anyMatch(link -> link.path() != null))) {
       tables = source.forSearch(properties);
       pattern = new PatternReader(tables, OuterNames.of(written, outer)).read(written);
     }
-    return new PatternBinder(written, new PatternContext(binder, selects, outer, pattern, tables))
+    return new PatternBinder(
+            written, new PatternContext(binder, selects, outer, pattern, tables, searchesEdges))
         .bind();
   }
 

@@ -16,13 +16,18 @@ import org.apache.calcite.sql.SqlIdentifier;
 import org.apache.calcite.sql.SqlNode;
 import org.apache.calcite.sql.type.SqlTypeUtil;
 
-/** What all parts of one GRAPH_TABLE are bound with. */
+/**
+ * What all parts of one GRAPH_TABLE are bound with.
+ *
+ * @param searchesEdges whether its single edges become {@link SearchedEdges}
+ */
 record PatternContext(
     ExpressionBinder binder,
     SelectLists selects,
     Scope outer,
     GraphPattern pattern,
-    ElementTables tables) {
+    ElementTables tables,
+    boolean searchesEdges) {
 
   QueryPlanning planning() {
     return binder.relations().planning();

@@ -135,7 +135,8 @@ final class PatternReader {
       return !prefix.isNone();
     }
     SqlNode where = edge.where();
-    return where != null && outer.areIn(where, name(edge.variable())::equals);
+    return where != null
+        && (outer.areIn(where, name(edge.variable())::equals) || PreviousEdges.areIn(where));
   }
 
   /** Whether a condition may read an outer query, or an element that has not been read yet. */
@@ -349,6 +350,16 @@ final class PatternReader {
       element.conditions.add(written.where());
     }
     return element;
+  }
+
+  /** The hidden variable for an edge of the previous repetition. */
+  ElementVariable previous(ElementVariable edge) {
+    ElementVariable previous =
+        elements.computeIfAbsent(
+            "PREV(" + edge.name + ")",
+            name -> new ElementVariable(name, edge.kind, true, edge.labelled));
+    previous.previousOf = edge;
+    return previous;
   }
 
   /** Leaves to an element the tables that other labels allow, too. */

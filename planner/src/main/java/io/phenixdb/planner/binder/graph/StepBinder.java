@@ -14,7 +14,6 @@ import io.phenixdb.planner.rewrite.graph.Names;
 import io.phenixdb.planner.rewrite.graph.PathExpandFunction;
 import io.phenixdb.planner.security.policy.RowConditions;
 import io.phenixdb.planner.syntax.Trees;
-import io.phenixdb.planner.syntax.error.StatementErrors;
 import io.phenixdb.storage.catalog.TableDefinition;
 import io.phenixdb.storage.catalog.access.RowPolicy.Command;
 import io.phenixdb.storage.column.type.DataType;
@@ -91,14 +90,15 @@ final class StepBinder {
     if (shape == null && anyVertexIsSecured()) {
       shape = shapeOf(link, search);
     }
+    List<RexInputRef> given = new ArrayList<>();
     if (shape == null) {
-      return new Planned(steps(link.edge(), search.cost(), link.place()), null, List.of());
+      return new Planned(steps(link.edge(), search.cost(), link.place(), given), null, given);
     }
     List<PathSpecification.Step> steps = new ArrayList<>();
     Map<Integer, List<Integer>> stepsOfHop = new HashMap<>();
     for (PathShape.Hop hop : shape.hops()) {
       List<Integer> positions = new ArrayList<>();
-      for (PathSpecification.Step step : steps(hop.edge(), hop.cost(), link.place())) {
+      for (PathSpecification.Step step : steps(hop.edge(), hop.cost(), link.place(), given)) {
         positions.add(steps.size());
         steps.add(step);
       }
@@ -108,7 +108,7 @@ final class StepBinder {
     Integer policyCheck = null;
     if (anyVertexIsSecured()) {
       policyCheck = checks.size();
-      checks.add(new PathAutomaton.VertexCheck(steps(anyVertex(), null, link.place())));
+      checks.add(new PathAutomaton.VertexCheck(steps(anyVertex(), null, link.place(), given)));
     }
     Map<ElementVariable, Integer> checkOf = new HashMap<>();
     ToIntFunction<ElementVariable> check =
@@ -120,18 +120,20 @@ final class StepBinder {
                       vertex.conditions.isEmpty()
                           && vertex.tables.size() == tables.count(ElementKind.VERTEX);
                   if (!any) {
-                    checks.add(new PathAutomaton.VertexCheck(steps(vertex, null, link.place())));
+                    checks.add(
+                        new PathAutomaton.VertexCheck(steps(vertex, null, link.place(), given)));
                   }
                   return any ? -1 : checks.size() - 1;
                 });
     Function<PathShape.Hop, List<Integer>> stepsOf =
         hop -> requireNonNull(stepsOfHop.get(hop.number()));
-    List<RexInputRef> given = new ArrayList<>();
     return new Planned(
         steps,
         new PathAutomaton(
             new AutomatonBuilder(shape, stepsOf, check, link.place()).build(),
-            new AutomatonBuilder(shape.reversed(), stepsOf, check, link.place()).build(),
+            shape.readsPrevious()
+                ? null
+                : new AutomatonBuilder(shape.reversed(), stepsOf, check, link.place()).build(),
             checks,
             shape.comparisons().stream().map(comparison -> comparison(comparison, given)).toList(),
             policyCheck),
@@ -205,38 +207,35 @@ final class StepBinder {
         List.of());
   }
 
-  /** The element tables that a variable can be, each with its conditions and cost. */
+  /**
+   * The element tables that a variable can be, each with its conditions and cost.
+   *
+   * @param given gets the outer columns that the cost reads
+   */
   private List<PathSpecification.Step> steps(
-      ElementVariable element, @Nullable SqlNode cost, SqlNode place) {
+      ElementVariable element, @Nullable SqlNode cost, SqlNode place, List<RexInputRef> given) {
     ElementExpression condition =
         element.conditions.isEmpty()
             ? null
-            : ofElement(
-                element, new Names(place.getParserPosition()).and(element.conditions), true);
+            : ElementExpression.bound(
+                context,
+                List.of(element),
+                new Names(place.getParserPosition()).and(element.conditions),
+                true);
     ElementExpression price =
-        cost == null ? null : ofElement(element, Trees.cast(cost, DataType.DOUBLE), false);
+        cost == null
+            ? null
+            : ElementExpression.bound(
+                context, List.of(element), Trees.cast(cost, DataType.DOUBLE), false);
     List<PathSpecification.Step> steps = new ArrayList<>();
     for (int table : element.tables) {
       List<Integer> columns = new ArrayList<>();
       Expression own = condition == null ? null : condition.inTable(table, columns);
       Expression accepted = withPolicies(own, tables.table(element.kind, table), columns);
-      Expression ownCost = price == null ? null : price.inTable(table, columns);
+      Expression ownCost = price == null ? null : price.inTable(table, columns, given);
       steps.add(new PathSpecification.Step(table, columns, accepted, ownCost));
     }
     return steps;
-  }
-
-  private ElementExpression ofElement(
-      ElementVariable element, SqlNode written, boolean isCondition) {
-    ElementExpression expression =
-        ElementExpression.bound(context, List.of(element), written, isCondition);
-    if (!expression.given().isEmpty()) {
-      throw StatementErrors.unsupported(
-          written,
-          "the COST of an edge cannot read the columns of an outer query",
-          "it sees the edge itself and parameters");
-    }
-    return expression;
   }
 
   /** A condition that is evaluated only for the rows that the policies of its table accept. */

@@ -13,12 +13,12 @@ import io.phenixdb.planner.plan.verification.Rule;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
-import java.util.stream.Stream;
 import org.apache.calcite.plan.RelOptUtil;
 import org.apache.calcite.rel.RelNode;
 import org.apache.calcite.rel.core.Join;
 import org.apache.calcite.rel.core.JoinRelType;
 import org.apache.calcite.rel.core.Project;
+import org.apache.calcite.rel.logical.LogicalJoin;
 import org.apache.calcite.rex.RexNode;
 import org.apache.calcite.rex.RexUtil;
 import org.jspecify.annotations.Nullable;
@@ -39,12 +39,9 @@ public record PatternOrder(PlanningContext context) {
   /** Without paths, the written start stays unless another costs less than this share of it. */
   private static final double CLEAR_GAIN = 0.8;
 
-  /** So many of the smallest inputs are tried as the start. */
-  private static final int STARTS = 4;
-
   /** The plan with its patterns in order. */
   public RelNode reorder(RelNode rel) {
-    if (JoinGraphReader.isGroup(rel) && withProjectionsOnTop(rel) instanceof RelNode lifted) {
+    if (withProjectionsOnTop(rel) instanceof RelNode lifted) {
       return reorder(lifted);
     }
     if (JoinGraphReader.isGroup(rel) && ordered(rel) instanceof RelNode ordered) {
@@ -52,6 +49,23 @@ public record PatternOrder(PlanningContext context) {
     }
     List<RelNode> inputs = rel.getInputs().stream().map(this::reorder).toList();
     return inputs.equals(rel.getInputs()) ? rel : rel.copy(rel.getTraitSet(), inputs);
+  }
+
+  /** The cost of the best order of a group of joins; infinite if it has none. */
+  double cost(RelNode group) {
+    JoinGraphReader reader = new JoinGraphReader();
+    var unused = reader.read(group);
+    return new Traversals(graph(reader.inputs(), reader), context, this::isEdgeTable)
+        .candidates()
+        .mapToDouble(JoinTree::cost)
+        .min()
+        .orElse(Double.POSITIVE_INFINITY);
+  }
+
+  private static JoinGraph graph(List<RelNode> inputs, JoinGraphReader reader) {
+    InputFilters filters = new InputFilters(inputs);
+    var unused = filters.takeFrom(reader.conjuncts());
+    return new JoinGraph(filters.inputs(), filters.others());
   }
 
   /** Null if a group of joins has no pattern, or if its order stays. */
@@ -63,18 +77,17 @@ public record PatternOrder(PlanningContext context) {
         && (reader.inputs().size() < 3 || reader.inputs().stream().noneMatch(this::isEdgeTable))) {
       return null;
     }
-    InputFilters filters = new InputFilters(reader.inputs().stream().map(this::reorder).toList());
-    var unused = filters.takeFrom(reader.conjuncts());
-    JoinGraph graph = new JoinGraph(filters.inputs(), filters.others());
+    JoinGraph graph = graph(reader.inputs().stream().map(this::reorder).toList(), reader);
     Traversals traversals = new Traversals(graph, context, this::isEdgeTable);
     List<Integer> starts = traversals.starts();
-    List<JoinTree> orders =
-        starts.stream()
-            .sorted(Comparator.comparingDouble(graph::rows))
-            .limit(STARTS)
-            .flatMap(start -> Stream.ofNullable(traversals.from(start)))
-            .toList();
     JoinTree written = starts.isEmpty() ? null : traversals.from(starts.getFirst());
+    List<JoinTree> orders = traversals.candidates().toList();
+    boolean isAsWritten = isLeftDeep(group) && reader.inputs().equals(reader.written());
+    boolean isNew =
+        written != null
+            && (hasPaths
+                || traversals.testsEdge(written)
+                || (!isAsWritten && isClearlyBest(written, orders)));
     JoinTree best =
         orders.stream()
             .filter(order ->
@@ -82,11 +95,30 @@ public record PatternOrder(PlanningContext context) {
                     || order.cost() < CLEAR_GAIN * written.cost()
                     || Rule.PATTERN_ORDER.isForced())
             .min(Comparator.comparingDouble(JoinTree::cost))
-            .orElse(hasPaths ? written : null);
+            .orElse(isNew ? written : null);
     return best == null
         ? null
         : JoinReordering.projected(
             new JoinTreeBuilder(graph, fields).build(best), fields, group.getRowType());
+  }
+
+  /** False if the joins as they stand do not follow one order from their first input. */
+  private static boolean isLeftDeep(RelNode rel) {
+    return rel.getInputs().isEmpty()
+        || (isLeftDeep(rel.getInput(0))
+            && !(rel instanceof Join join && Plans.has(join.getRight(), Join.class)));
+  }
+
+  private static boolean isClearlyBest(JoinTree order, List<JoinTree> candidates) {
+    return candidates.stream().filter(other -> order.cost() >= CLEAR_GAIN * other.cost()).count()
+        <= 1;
+  }
+
+  /** Whether a plan has paths, or a join with an edge table. */
+  boolean hasPattern(RelNode plan) {
+    return PathSource.of(plan) != null
+        || plan.getInputs().stream()
+            .anyMatch(input -> (plan instanceof Join && isEdgeTable(input)) || hasPattern(input));
   }
 
   private boolean isEdgeTable(RelNode input) {
@@ -97,21 +129,21 @@ public record PatternOrder(PlanningContext context) {
   }
 
   /**
-   * Moves a projection that computes the columns of a pattern with paths above a join, so that the
-   * tables on both sides become one group. Null if there is none.
+   * Moves a projection that computes the columns of a pattern above a join, so that the tables on
+   * both sides become one group. Null if there is none.
    */
-  private static @Nullable RelNode withProjectionsOnTop(RelNode rel) {
-    if (!(rel instanceof Join join)
-        || join.getJoinType() != JoinRelType.INNER
-        || !PathSource.isIn(join)) {
+  private @Nullable RelNode withProjectionsOnTop(RelNode rel) {
+    if (!(rel instanceof LogicalJoin join)
+        || (join.getJoinType() != JoinRelType.INNER && join.getJoinType() != JoinRelType.SEMI)
+        || !Dependence.readsOnlyItsRow(join.getCondition())) {
       return null;
     }
-    for (int side = 0; side < 2; side++) {
+    for (int side = 0; side < (join.isSemiJoin() ? 1 : 2); side++) {
       RelNode input = join.getInput(side);
       if (requireNonNullElse(withProjectionsOnTop(input), input) instanceof Project project
           && !project.isMapping()
           && Plans.has(project, Join.class)
-          && PathSource.isIn(project)
+          && hasPattern(project)
           && project.getProjects().stream().allMatch(Dependence::readsOnlyItsRow)
           && above(join, side, project) instanceof RelNode lifted) {
         return lifted;
@@ -140,10 +172,10 @@ public record PatternOrder(PlanningContext context) {
         : Plans.projectAs(
             Plans.join(
                 left,
-                JoinRelType.INNER,
+                join.getJoinType(),
                 right,
                 join.getCondition().accept(Rewrites.substituted(columns::get))),
-            columns,
+            columns.subList(0, join.getRowType().getFieldCount()),
             join);
   }
 }

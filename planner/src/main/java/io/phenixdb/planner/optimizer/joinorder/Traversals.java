@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.apache.calcite.rel.RelNode;
 import org.jspecify.annotations.Nullable;
 
@@ -23,13 +24,25 @@ final class Traversals {
   /** For so many destinations, a search between two vertices each beats one for all of them. */
   private static final double FEW_DESTINATIONS = 16;
 
+  /** The cost of the risk that a search which knows one end starts at a vertex with many edges. */
+  private static final double ONE_END_RISK = 50;
+
+  /** So many of the cheapest inputs are tried as the start. */
+  private static final int STARTS = 4;
+
   private final JoinGraph graph;
+  private final double[] readCosts;
   private final PathFanout fanout;
   private final Predicate<RelNode> isEdgeTable;
   private final Map<Integer, PathInput> paths = new HashMap<>();
 
   Traversals(JoinGraph graph, PlanningContext context, Predicate<RelNode> isEdgeTable) {
     this.graph = graph;
+    this.readCosts =
+        IntStream.range(0, graph.size())
+            .mapToObj(graph::input)
+            .mapToDouble(new ReadCost(context)::of)
+            .toArray();
     this.fanout = new PathFanout(context);
     this.isEdgeTable = isEdgeTable;
     for (int input = 0; input < graph.size(); input++) {
@@ -42,6 +55,14 @@ final class Traversals {
   /** The inputs at which an order can begin: all but edges and paths. */
   List<Integer> starts() {
     return IntStream.range(0, graph.size()).filter(input -> !expands(input)).boxed().toList();
+  }
+
+  /** The orders from the most promising starts. */
+  Stream<JoinTree> candidates() {
+    return starts().stream()
+        .sorted(Comparator.comparingDouble(start -> readCosts[start]))
+        .limit(STARTS)
+        .flatMap(start -> Stream.ofNullable(from(start)));
   }
 
   private boolean expands(int input) {
@@ -58,6 +79,14 @@ final class Traversals {
       tree = joined(tree, next);
     }
     return tree;
+  }
+
+  /** Whether an order joins both ends of an edge before it, which an ordinary order would not. */
+  boolean testsEdge(JoinTree order) {
+    return order instanceof JoinTree.Pair pair
+        && (testsEdge(pair.left())
+            || (readCosts[pair.right().inputs().nextSetBit(0)] <= 1
+                && connections(pair.left(), pair.right().inputs().nextSetBit(0)).isEmpty()));
   }
 
   private JoinTree input(int index) {
@@ -82,11 +111,28 @@ final class Traversals {
                     .thenComparing(input -> expands(input) || rows(tree, input) > 2 * tree.rows())
                     .thenComparingDouble(input -> rows(tree, input)))
             .orElse(null);
-    return best != null
-            && paths.get(best) instanceof PathInput path
-            && destination(tree, path) instanceof Integer end
-        ? end
-        : best;
+    if (best == null || !expands(best)) {
+      return best;
+    }
+    Integer end =
+        paths.get(best) instanceof PathInput path ? destination(tree, path) : farVertex(tree, best);
+    return end == null ? best : end;
+  }
+
+  /**
+   * The input with the vertex at the far end of an edge, if an index finds one row for it. With
+   * both ends known, the edge is looked for at the end that has fewer.
+   */
+  private @Nullable Integer farVertex(JoinTree tree, int edges) {
+    if (connections(tree, edges).isEmpty()) {
+      return null;
+    }
+    return graph.edges().stream()
+        .filter(edge -> edge.inputs().cardinality() == 2 && edge.inputs().get(edges))
+        .flatMap(edge -> edge.inputs().stream().boxed())
+        .filter(input -> !tree.inputs().get(input) && !expands(input) && readCosts[input] <= 1)
+        .findFirst()
+        .orElse(null);
   }
 
   /**
@@ -98,6 +144,7 @@ final class Traversals {
     return path.otherEnd(tree.inputs()) instanceof Integer end
             && !paths.containsKey(end)
             && graph.rows(end) <= most
+            && readCosts[end] <= Math.max(most, tree.rows() * fanout.of(path.function(), false))
         ? end
         : null;
   }
@@ -106,8 +153,23 @@ final class Traversals {
     BitSet inputs = (BitSet) tree.inputs().clone();
     inputs.set(index);
     double rows = rows(tree, index);
-    double before = tree instanceof JoinTree.Input ? tree.rows() : tree.cost();
-    return new JoinTree.Pair(tree, input(index), inputs, rows, before + rows);
+    double before =
+        tree instanceof JoinTree.Input ? readCosts[tree.inputs().nextSetBit(0)] : tree.cost();
+    return new JoinTree.Pair(tree, input(index), inputs, rows, before + work(tree, index) + rows);
+  }
+
+  /** The cost of joining an input, beyond the rows that result. */
+  private double work(JoinTree tree, int index) {
+    if (paths.get(index) instanceof PathInput path) {
+      // From both ends, each side goes about half of the way.
+      return path.hasBothEnds(tree.inputs())
+          ? tree.rows() * 2 * Math.sqrt(fanout.of(path.function(), false))
+          : ONE_END_RISK;
+    }
+    int connections = connections(tree, index).size();
+    return connections == 0
+        ? readCosts[index]
+        : connections == 1 && expands(index) ? ONE_END_RISK : 0;
   }
 
   /** The conditions that joining an input completes. */
@@ -128,9 +190,19 @@ final class Traversals {
     for (JoinGraph.Edge edge : connections(tree, index)) {
       // Nothing is known of the columns of paths, but each names one row of a vertex table.
       rows *=
-          edge.inputs().stream().anyMatch(paths::containsKey) ? 1 / tableRows(index) : edge.share();
+          edge.inputs().stream().anyMatch(paths::containsKey)
+              ? 1 / tableRows(index)
+              : share(tree, index, edge);
     }
     return Math.max(1, rows);
+  }
+
+  private double share(JoinTree tree, int index, JoinGraph.Edge edge) {
+    return tree instanceof JoinTree.Input start
+            && expands(index)
+            && new KnownDegree(graph).share(start.index(), index) instanceof Double known
+        ? Math.max(known, edge.share())
+        : edge.share();
   }
 
   private double tableRows(int index) {

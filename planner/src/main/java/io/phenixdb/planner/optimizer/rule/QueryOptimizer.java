@@ -3,6 +3,7 @@ package io.phenixdb.planner.optimizer.rule;
 import io.phenixdb.planner.catalog.context.PlanningContext;
 import io.phenixdb.planner.logical.convention.PlanLowering;
 import io.phenixdb.planner.logical.convention.Plans;
+import io.phenixdb.planner.optimizer.adapter.pgm.DistinctPathEnds;
 import io.phenixdb.planner.optimizer.adapter.pgm.GraphTrimmer;
 import io.phenixdb.planner.optimizer.adapter.pgm.PgmRules;
 import io.phenixdb.planner.optimizer.adapter.rpi.NearestNeighborJoinRule;
@@ -15,6 +16,7 @@ import io.phenixdb.planner.optimizer.adapter.text.TextMatchRule;
 import io.phenixdb.planner.optimizer.adapter.text.TextTopKRule;
 import io.phenixdb.planner.optimizer.fact.NestedQueries;
 import io.phenixdb.planner.optimizer.joinorder.JoinReordering;
+import io.phenixdb.planner.optimizer.joinorder.PatternKeys;
 import io.phenixdb.planner.optimizer.joinorder.PatternOrder;
 import io.phenixdb.planner.optimizer.pass.Passes;
 import io.phenixdb.planner.optimizer.pass.Rewrite;
@@ -136,10 +138,7 @@ public final class QueryOptimizer {
 
   /** The remaining steps, for a normalized plan. The leaves of the result are access paths. */
   public RelNode optimize(RelNode plan) {
-    RelNode rel = withSearches(plan);
-    if (!context.catalog().graphs().isEmpty()) {
-      rel = Passes.run(Rule.PATTERN_ORDER, rel, new PatternOrder(context)::reorder);
-    }
+    RelNode rel = context.catalog().graphs().isEmpty() ? withSearches(plan) : withPatterns(plan);
     rel = Rules.apply(rel, graphRules);
     rel = Rules.apply(rel, PgmRules.finishingRules());
     rel =
@@ -152,6 +151,12 @@ public final class QueryOptimizer {
     rel = Passes.visit(Rule.WANTED_GROUPS, rel, new WantedGroups());
     rel = Passes.run(Rule.FOREIGN_PUSHDOWN, rel, pushdown);
     return SegmentScans.gather(Passes.visit(Rule.EAGER_AGGREGATION, rel, new EagerAggregation()));
+  }
+
+  private RelNode withPatterns(RelNode plan) {
+    RelNode rel = Passes.run(Rule.DISTINCT_PATH_ENDS, plan, DistinctPathEnds::rewrite);
+    rel = withSearches(Passes.run(Rule.PATTERN_KEYS, rel, new PatternKeys(lowering)::rewrite));
+    return Passes.run(Rule.PATTERN_ORDER, rel, new PatternOrder(context)::reorder);
   }
 
   private RelNode withSearches(RelNode plan) {
@@ -196,6 +201,9 @@ public final class QueryOptimizer {
 
   private RelNode withoutSubqueries(RelNode plan, RelBuilder builder) {
     RelNode rel = Passes.run(Rule.EXPLICIT_ORDER, plan, ExplicitOrders::of);
+    if (!context.catalog().graphs().isEmpty()) {
+      rel = Passes.run(Rule.DISTINCT_PATH_ENDS, rel, DistinctPathEnds::rewriteSubqueries);
+    }
     rel = new NestedQueries(this::preparedWithSubqueries).rewritten(rel);
     rel = Rules.apply(rel, new Rewrite(Rule.SEMI_JOIN, new SemiJoinRule()));
     rel = Passes.visit(Rule.PASSED_VALUE, rel, new PassedValues());

@@ -1,5 +1,6 @@
 package io.phenixdb.planner.optimizer.selectivity;
 
+import io.phenixdb.planner.catalog.builtin.ArrayFunction;
 import io.phenixdb.planner.catalog.builtin.PatternFunction;
 import io.phenixdb.planner.catalog.statistics.ColumnStatistics;
 import io.phenixdb.planner.logical.operator.BuiltinOperator;
@@ -31,6 +32,9 @@ public final class ConditionShare {
   private static final double UNKNOWN_RANGE = 0.25;
   private static final double PREFIX_MATCH = 0.05;
   private static final double INNER_MATCH = 0.1;
+
+  /** The assumed length of the array in {@code key = ANY (array)}, as in PostgreSQL. */
+  private static final double ARRAY_ELEMENTS = 10;
 
   private final RexBuilder builder;
   private final IntFunction<@Nullable KnownColumn> columns;
@@ -83,11 +87,22 @@ public final class ConditionShare {
       case IS_NOT_NULL -> nullShare((RexCall) condition, false);
       case LIKE -> like((RexCall) condition);
       case LITERAL -> condition.isAlwaysTrue() ? 1 : 0;
-      default ->
-          BuiltinOperator.functionOf(condition) == PatternFunction.LIKE
-              ? like((RexCall) condition)
-              : RelMdUtil.guessSelectivity(condition);
+      default -> function(condition);
     };
+  }
+
+  private double function(RexNode condition) {
+    if (BuiltinOperator.functionOf(condition) == PatternFunction.LIKE) {
+      return like((RexCall) condition);
+    }
+    if (BuiltinOperator.functionOf(condition) == ArrayFunction.ARRAY_CONTAINS
+        && condition instanceof RexCall call
+        && !RexUtil.containsInputRef(call.getOperands().getFirst())
+        && column(call.getOperands().getLast()) instanceof KnownColumn column
+        && column.isUnique()) {
+      return Math.min(UNKNOWN_RANGE, ARRAY_ELEMENTS / column.rows());
+    }
+    return RelMdUtil.guessSelectivity(condition);
   }
 
   private double disjunction(List<RexNode> operands) {

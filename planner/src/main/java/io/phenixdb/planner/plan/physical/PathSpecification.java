@@ -60,13 +60,30 @@ public record PathSpecification(
             new PathOutput.Edges(DataType.array(DataType.BIGINT))));
   }
 
+  /** The search for any one path between each pair of ends. */
+  public PathSpecification withOnePath() {
+    return new PathSpecification(
+        steps,
+        direction,
+        startVertexTable,
+        endVertexTable,
+        minHops,
+        maxHops,
+        PathSearch.Selector.ANY,
+        1,
+        mode,
+        automaton,
+        outputs);
+  }
+
   /**
    * An element table that the path may use.
    *
    * @param table position among the graph's edge tables (vertex tables where vertices are meant)
    * @param columns ordinals of the table's columns that the expressions read
    * @param condition over {@code columns}, or null
-   * @param cost of following an edge, over {@code columns}, or null for none
+   * @param cost of following an edge, or null for none; over {@code columns}, followed by the given
+   *     values of the expansion
    */
   public record Step(
       int table, List<Integer> columns, @Nullable Expression condition, @Nullable Expression cost) {

@@ -338,6 +338,7 @@ public sealed interface PhysicalPlan
    * @param edgeTable position among the graph's edge tables
    * @param outgoing true: the input is the source; false: the destination
    * @param vertexKey expressions over the input: the key of the vertex
+   * @param farKey input columns that the condition equates with the key at the other end, or null
    * @param condition over input columns then edge columns, or null
    */
   @WireName("Expand")
@@ -347,6 +348,7 @@ public sealed interface PhysicalPlan
       int edgeTable,
       boolean outgoing,
       List<Expression> vertexKey,
+      @NotSent @Nullable List<Integer> farKey,
       TableDefinition table,
       List<Integer> tableColumns,
       @Nullable Expression condition,

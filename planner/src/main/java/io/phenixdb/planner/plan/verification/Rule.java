@@ -64,11 +64,14 @@ public enum Rule {
   QUERY_ROW,
 
   // Searches, graphs and files
+  DISTINCT_PATH_ENDS,
+  PATTERN_KEYS,
   VECTOR_TOP_K,
   VECTOR_RANGE,
   TEXT_TOP_K,
   TEXT_MATCH,
   SEARCHED_COLUMNS,
+
   PATTERN_COUNT,
   PATTERN_MATCH,
   PATH_EXPAND(Need.REQUIRED),

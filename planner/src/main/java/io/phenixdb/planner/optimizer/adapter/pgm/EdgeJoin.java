@@ -104,6 +104,13 @@ record EdgeJoin(
     return path.columns().get(index);
   }
 
+  /** Whether another way to read the join starts at the other end of the same edges. */
+  boolean isOpposite(EdgeJoin other) {
+    return other.graph.id() == graph.id()
+        && other.edgeTable == edgeTable
+        && other.outgoing != outgoing;
+  }
+
   EdgeTable edge() {
     return graph.edgeTables().get(edgeTable);
   }

@@ -1,18 +1,25 @@
 package io.phenixdb.planner.optimizer.adapter.pgm;
 
+import static java.util.Objects.requireNonNull;
+
 import io.phenixdb.planner.logical.convention.PhenixRel;
 import io.phenixdb.planner.logical.convention.PlanLowering;
 import io.phenixdb.planner.logical.rel.RowExpansion;
+import io.phenixdb.planner.logical.type.TypeMapping;
 import io.phenixdb.planner.plan.physical.PhysicalPlan;
 import io.phenixdb.storage.catalog.PropertyGraphDefinition;
 import io.phenixdb.storage.catalog.PropertyGraphDefinition.EdgeTable;
+import io.phenixdb.storage.catalog.PropertyGraphDefinition.VertexTable;
 import io.phenixdb.storage.catalog.TableDefinition;
+import io.phenixdb.storage.column.type.DataType;
+import java.util.ArrayList;
 import java.util.List;
 import org.apache.calcite.plan.Convention;
 import org.apache.calcite.plan.RelOptCluster;
 import org.apache.calcite.plan.RelOptCost;
 import org.apache.calcite.plan.RelOptPlanner;
 import org.apache.calcite.plan.RelOptTable;
+import org.apache.calcite.plan.RelOptUtil;
 import org.apache.calcite.plan.RelTraitSet;
 import org.apache.calcite.rel.RelNode;
 import org.apache.calcite.rel.RelWriter;
@@ -20,7 +27,10 @@ import org.apache.calcite.rel.SingleRel;
 import org.apache.calcite.rel.metadata.RelMetadataQuery;
 import org.apache.calcite.rel.type.RelDataType;
 import org.apache.calcite.rel.type.RelDataTypeFactory;
+import org.apache.calcite.rex.RexCall;
+import org.apache.calcite.rex.RexInputRef;
 import org.apache.calcite.rex.RexNode;
+import org.apache.calcite.sql.SqlKind;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -120,6 +130,7 @@ public final class ExpandRel extends SingleRel implements PhenixRel, RowExpansio
         edges.edgeTable(),
         edges.outgoing(),
         edges.vertexKey().stream().map(lowering::expression).toList(),
+        farKey(lowering),
         edges.table(),
         edges.columns(),
         condition == null ? null : lowering.expression(condition),
@@ -127,5 +138,49 @@ public final class ExpandRel extends SingleRel implements PhenixRel, RowExpansio
         lowering.notes(
             this,
             "few vertices: reading their edges costs less than reading the whole edge table"));
+  }
+
+  /** The input columns that the condition equates with the far end of the edges, or null. */
+  private @Nullable List<Integer> farKey(PlanLowering lowering) {
+    EdgeTable definition = edges.definition();
+    VertexTable vertices =
+        edges
+            .graph()
+            .vertexTables()
+            .get(
+                edges.outgoing()
+                    ? definition.destinationVertexTable()
+                    : definition.sourceVertexTable());
+    TableDefinition table = requireNonNull(lowering.context().catalog().table(vertices.tableId()));
+    List<Integer> key = new ArrayList<>();
+    for (int column :
+        edges.outgoing() ? definition.destinationColumns() : definition.sourceColumns()) {
+      DataType type = table.columns().get(vertices.keyColumns().get(key.size())).type();
+      if (!(equalInput(column) instanceof RexInputRef given)
+          || !KeyKinds.same(given.getType(), type)
+          || TypeMapping.dataType(given.getType()).hasNondeterministicCollation()) {
+        return null;
+      }
+      key.add(given.getIndex());
+    }
+    return key;
+  }
+
+  private @Nullable RexInputRef equalInput(int edgeColumn) {
+    int width = getInput().getRowType().getFieldCount();
+    for (RexNode conjunct : RelOptUtil.conjunctions(edges.condition())) {
+      for (int side = 0; side < 2; side++) {
+        if (conjunct instanceof RexCall call
+            && call.isA(SqlKind.EQUALS)
+            && call.getOperands().get(side) instanceof RexInputRef given
+            && given.getIndex() < width
+            && call.getOperands().get(1 - side) instanceof RexInputRef own
+            && own.getIndex() >= width
+            && edges.columns().get(own.getIndex() - width) == edgeColumn) {
+          return given;
+        }
+      }
+    }
+    return null;
   }
 }

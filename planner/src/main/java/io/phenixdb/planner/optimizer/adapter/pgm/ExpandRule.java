@@ -35,7 +35,7 @@ import org.jspecify.annotations.Nullable;
  * against the vertices. The adjacency lists only edges whose two vertices exist, so it does not
  * fire where edges may dangle: each end needs a foreign key to the vertex table (NOT NULL at the
  * far end), or the input's key column must be the vertex table's own and the far end be joined with
- * the vertex table right above.
+ * the vertex table, below or right above.
  */
 public final class ExpandRule extends RelOptRule {
   /** Reading one edge through the adjacency costs about as much as scanning this many. */
@@ -72,10 +72,14 @@ public final class ExpandRule extends RelOptRule {
    */
   private @Nullable RelNode expand(Join join, RelMetadataQuery query, @Nullable FarEnd above) {
     for (boolean right : new boolean[] {true, false}) {
-      for (EdgeJoin edges : EdgeJoin.of(JoinSides.of(join, right), context.catalog())) {
+      List<EdgeJoin> ways = EdgeJoin.of(JoinSides.of(join, right), context.catalog());
+      for (EdgeJoin edges : ways) {
         boolean complete =
             edges.hasOwnVertices(query)
-                && (edges.hasOtherVertices() || (above != null && above.joins(edges)));
+                && (edges.hasOtherVertices()
+                    || ways.stream()
+                        .anyMatch(far -> edges.isOpposite(far) && far.hasOwnVertices(query))
+                    || (above != null && above.joins(edges)));
         if (complete && (Rule.EXPAND.isForced() || isCheap(edges, query))) {
           return rebuild(edges);
         }

@@ -36,7 +36,8 @@ final class ExploredGraph implements GraphTopology {
     }
     while (search.selector() != PathSearch.Selector.ALL_SHORTEST
         && !explored.sides.isExhausted()
-        && !explored.holdsSelectedWalks(search, source)) {
+        && (search.selector() == PathSearch.Selector.ALL
+            || !explored.holdsSelectedWalks(search, source))) {
       explored.sides.doubleWork();
     }
     return PathFinder.walksFromSource(explored, search, source);

@@ -25,6 +25,9 @@ import java.util.stream.Stream;
  * <p>All but the first find walks. {@link RestrictedPaths} applies the other modes to them.
  */
 public final class PathFinder {
+  /** With more hops, the enumeration of all paths would hold much of the graph before its first. */
+  private static final int MOST_EXPLORED_HOPS = 8;
+
   private PathFinder() {}
 
   /**
@@ -39,7 +42,10 @@ public final class PathFinder {
       return PathIterator.NONE;
     }
     if (search.selector() == Selector.ALL) {
-      return new DepthFirstPaths(graph, search, source);
+      return search.maxHops() <= MOST_EXPLORED_HOPS
+              && Reversal.of(graph, search, source) instanceof Reversal reversal
+          ? ExploredGraph.walks(graph, reversal, search, source)
+          : new DepthFirstPaths(graph, search, source);
     }
     return search.mode() == Mode.WALK
         ? walks(graph, search, source)

@@ -16,6 +16,9 @@ public final class VisitedEdges {
   /** The vertex that the edge leads to. */
   public static final int RIGHT = -3;
 
+  /** An edge of no table, whose values are all NULL. */
+  public static final int NO_EDGE = -4;
+
   private final PathMemories memories;
   private int[] origins = new int[64];
   private int[] transitions = new int[64];
@@ -97,6 +100,7 @@ public final class VisitedEdges {
     return switch (place) {
       case LEFT, RIGHT -> PathMemories.VERTEX;
       case EDGE -> edgeTables[edge];
+      case NO_EDGE -> Integer.MAX_VALUE;
       default -> memories.table(memoryOf[edge], place);
     };
   }
@@ -107,6 +111,7 @@ public final class VisitedEdges {
       case LEFT -> lefts[edge];
       case RIGHT -> rights[edge];
       case EDGE -> edgeRows[edge];
+      case NO_EDGE -> 0;
       default -> memories.row(memoryOf[edge], place);
     };
   }
