@@ -57,6 +57,13 @@ public record AlterGraphPlanner(DdlScope scope) {
       case DROP_VERTEX_TABLES -> {
         Set<String> dropped = aliases(statement, graph.vertexTables(), "vertex table");
         vertices.removeIf(vertex -> dropped.contains(alias(vertex)));
+        if (vertices.isEmpty()) {
+          throw StatementErrors.at(
+              statement.names().getFirst(),
+              SqlState.INVALID_OBJECT_DEFINITION,
+              "the last vertex table of a graph cannot be dropped",
+              "drop the graph instead");
+        }
         edges.removeIf(edge -> cascadesTo(edge, dropped, statement));
       }
       case RENAME, SET_SCHEMA -> {
