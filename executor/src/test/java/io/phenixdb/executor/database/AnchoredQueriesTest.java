@@ -50,7 +50,8 @@ class AnchoredQueriesTest {
         }
       }
     }
-    assertTrue(costly.size() <= QUERIES / 100, String.join("\n", costly));
+    System.out.println(costly.size() + " of " + QUERIES + " queries read too much: " + costly);
+assertTrue(costly.size() <= QUERIES / 100, String.join("\n", costly));
   }
 
   private static long reads(Session session, String sql) {

@@ -62,7 +62,7 @@ final class EdgeSteps implements EdgeCondition {
       met = new long[2 * (edges.count() - from)];
     }
     for (int table = 0; table < evaluated.length; table++) {
-      if (evaluated[table] instanceof ElementRows rows) {
+      if (evaluated[table] instanceof ElementRows rows && !rows.isComplete()) {
         int count = 0;
         for (int edge = from; edge < edges.count(); edge++) {
           if (edges.edgeTables()[edge] == table) {

@@ -62,6 +62,7 @@ final class ElementRows implements AutoCloseable {
   private long fetchedRows;
   private long scanAtRows = Batch.TARGET_ROWS;
   private @Nullable Scanned scanned;
+  private long scannedBytes;
 
   /** One row with the values that the cost reads after the step's columns. */
   private Batch given = Batch.of(1);
@@ -70,9 +71,10 @@ final class ElementRows implements AutoCloseable {
    * What the scan found.
    *
    * @param accepted stands in for {@link #states} if the step has no cost
-   * @param failed the rows of batches that raised an error, which are fetched when they are met
+   * @param failed the rows of batches that raised an error, which are fetched when they are met;
+   *     null if there are none
    */
-  private record Scanned(RowIdSet accepted, RowIdSet failed) {}
+  private record Scanned(RowIdSet accepted, @Nullable RowIdSet failed) {}
 
   /** The rows of a table, none of which is evaluated yet. */
   ElementRows(
@@ -94,6 +96,11 @@ final class ElementRows implements AutoCloseable {
     return step.condition() == null && step.cost() == null;
   }
 
+  /** Whether every row is evaluated, so that {@link #meet} has nothing to do. */
+  boolean isComplete() {
+    return isTrivial() || (scanned instanceof Scanned all && all.failed() == null);
+  }
+
   /** Sets the outer values that the cost reads, as one row, and forgets all results. */
   void give(Batch values) {
     given = values;
@@ -101,6 +108,7 @@ final class ElementRows implements AutoCloseable {
     costCount = NO_COST + 1;
     fetchedRows = 0;
     scanned = null;
+    scannedBytes = 0;
   }
 
   /** Evaluates those of some visible rows that are met for the first time, in batches. */
@@ -154,7 +162,7 @@ final class ElementRows implements AutoCloseable {
       return NO_COST;
     }
     Scanned all = scanned;
-    if (all == null || all.failed().accepts(row)) {
+    if (all == null || (all.failed() instanceof RowIdSet failed && failed.accepts(row))) {
       return states.get(row);
     }
     if (step.cost() != null) {
@@ -195,14 +203,15 @@ final class ElementRows implements AutoCloseable {
   }
 
   private void scan() {
-    Scanned all = new Scanned(new RowIdSet(), new RowIdSet());
+    RowIdSet passed = new RowIdSet();
+    RowIdSet failed = new RowIdSet();
     ScanRequest request = new ScanRequest(columns, List.of(), EnumSet.allOf(Tier.class));
     try (BatchCursor cursor = table.scan(request, statistics)) {
       for (Batch batch = cursor.next(); batch != null; batch = cursor.next()) {
         context.checkCancelled();
         try {
           if (step.cost() == null) {
-            addIds(accepted(batch), all.accepted());
+            addIds(accepted(batch), passed);
           } else {
             note(accepted(batch));
           }
@@ -210,12 +219,13 @@ final class ElementRows implements AutoCloseable {
           if (!e.state().isCausedByValues() && !e.state().code().startsWith(RAISED_BY_FUNCTION)) {
             throw e;
           }
-          addIds(batch, all.failed());
+          addIds(batch, failed);
         }
         account();
       }
     }
-    scanned = all;
+    scanned = new Scanned(passed, failed.size() == 0 ? null : failed);
+    scannedBytes = passed.memoryBytes() + failed.memoryBytes();
   }
 
   private Batch accepted(Batch rows) {
@@ -270,11 +280,8 @@ final class ElementRows implements AutoCloseable {
   }
 
   private void account() {
-    long setBytes =
-        scanned instanceof Scanned all
-            ? all.accepted().memoryBytes() + all.failed().memoryBytes()
-            : 0;
-    buffer.resize(states.memoryBytes() + 8L * costs.length + setBytes);
+
+    buffer.resize(states.memoryBytes() + 8L * costs.length + scannedBytes);
   }
 
   @Override

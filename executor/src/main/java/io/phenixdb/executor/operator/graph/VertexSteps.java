@@ -40,7 +40,7 @@ final class VertexSteps implements VertexCondition {
       metRows = new long[met.length];
     }
     for (int table = 0; table < rowsByTable.length; table++) {
-      if (rowsByTable[table] instanceof ElementRows rows && !rows.isTrivial()) {
+      if (rowsByTable[table] instanceof ElementRows rows && !rows.isComplete()) {
         int count = 0;
         for (int i = from; i < to; i++) {
           if (graph.vertexTable(vertices[i]) == table) {

@@ -144,7 +144,9 @@ final class Traversals {
     return path.otherEnd(tree.inputs()) instanceof Integer end
             && !paths.containsKey(end)
             && graph.rows(end) <= most
-            && readCosts[end] <= Math.max(most, tree.rows() * fanout.of(path.function(), false))
+            && (path.function().path().maxHops() == PathSearch.UNBOUNDED
+                || readCosts[end]
+                    <= Math.max(most, tree.rows() * fanout.of(path.function(), false)))
         ? end
         : null;
   }

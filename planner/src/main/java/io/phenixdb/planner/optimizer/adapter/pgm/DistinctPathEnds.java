@@ -184,7 +184,8 @@ public final class DistinctPathEnds {
     int ends = function.columns().source().size() + function.columns().destination().size();
     boolean isReducible =
         switch (path.selector()) {
-          case ALL, ALL_SHORTEST, ANY_K, SHORTEST_K -> true;
+          case ALL -> path.maxHops() > 2; // up to there, both searches read the same edges
+          case ALL_SHORTEST, ANY_K, SHORTEST_K -> true;
           case ANY, ANY_SHORTEST -> false;
           case CHEAPEST_K -> false; // it does not follow edges with a NULL cost
         };

@@ -28,6 +28,9 @@ public final class PathFinder {
   /** With more hops, the enumeration of all paths would hold much of the graph before its first. */
   private static final int MOST_EXPLORED_HOPS = 8;
 
+  /** So many edges are read sooner than a search from both ends is set up. */
+  private static final int FEW_EDGES = 64;
+
   private PathFinder() {}
 
   /**
@@ -42,7 +45,7 @@ public final class PathFinder {
       return PathIterator.NONE;
     }
     if (search.selector() == Selector.ALL) {
-      return search.maxHops() <= MOST_EXPLORED_HOPS
+      return gainsFromBothEnds(graph, search, source)
               && Reversal.of(graph, search, source) instanceof Reversal reversal
           ? ExploredGraph.walks(graph, reversal, search, source)
           : new DepthFirstPaths(graph, search, source);
@@ -50,6 +53,14 @@ public final class PathFinder {
     return search.mode() == Mode.WALK
         ? walks(graph, search, source)
         : new RestrictedPaths(graph, search, source);
+  }
+
+  /** Whether the enumeration of all paths to a target should first explore from both ends. */
+  private static boolean gainsFromBothEnds(GraphTopology graph, PathSearch search, int source) {
+    return search.target() != PathSearch.ANYWHERE
+        && search.maxHops() <= MOST_EXPLORED_HOPS
+        && (search.maxHops() > 1
+            || graph.expansionCost(source, search.edges(), FEW_EDGES) > FEW_EDGES);
   }
 
   /** The best walks, searched from both ends where that is possible. */
