@@ -51,7 +51,7 @@ class AnchoredQueriesTest {
       }
     }
     System.out.println(costly.size() + " of " + QUERIES + " queries read too much: " + costly);
-assertTrue(costly.size() <= QUERIES / 100, String.join("\n", costly));
+    assertTrue(costly.size() <= QUERIES / 100, String.join("\n", costly));
   }
 
   private static long reads(Session session, String sql) {

@@ -71,4 +71,22 @@ class PatternLimitsTest {
         "SELECT b FROM GRAPH_TABLE (g MATCH (a)-[e]->{9,9}(b) COLUMNS (b.id AS b)) LIMIT 3";
     assertEquals(3, rows(session, few).size());
   }
+
+  @Test
+  void walksAreNotEnumeratedWhereDuplicatesDoNotMatter() {
+    String ends = "GRAPH_TABLE (g MATCH (a WHERE a.id = 0)-[e]->{1,9}(b) COLUMNS (b.id))";
+    for (String query :
+        List.of(
+            "SELECT COUNT(DISTINCT id) FROM " + ends,
+            "SELECT CAST(MAX(id) + 1 AS BIGINT) FROM " + ends,
+            "SELECT COUNT(*) FROM (SELECT id FROM " + ends + " UNION SELECT 0) AS u",
+            "SELECT COUNT(*) FROM v WHERE id IN (SELECT id FROM " + ends + ")",
+            "SELECT COUNT(*) FROM v WHERE id + 25 NOT IN (SELECT id FROM " + ends + ")",
+            "SELECT COUNT(*) FROM v WHERE NOT EXISTS (SELECT 1 FROM " + ends + " WHERE id > 24)",
+            "SELECT COUNT(*) FROM v WHERE EXISTS (SELECT 1 FROM "
+                + ends
+                + " AS t WHERE t.id = v.id)")) {
+      assertEquals(List.of(List.of(25L)), rows(session, query), query);
+    }
+  }
 }
