@@ -1,5 +1,6 @@
 package io.phenixdb.planner.optimizer.rule;
 
+import io.phenixdb.planner.logical.convention.Plans;
 import io.phenixdb.planner.logical.convention.Rewrites;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -34,7 +35,8 @@ import org.jspecify.annotations.Nullable;
  * CASE WHEN c THEN (SELECT e ...) END  =>  CASE WHEN c THEN (SELECT CASE WHEN c THEN e END ...) END
  * </pre>
  *
- * <p>This covers the subqueries that {@link LazySubqueries} leaves to become joins.
+ * <p>This covers the subqueries that {@link LazySubqueries} leaves to become joins. In a filter,
+ * the conditions on an outer row come before them.
  */
 final class GuardedSubqueries extends RelHomogeneousShuttle {
 
@@ -44,7 +46,32 @@ final class GuardedSubqueries extends RelHomogeneousShuttle {
     boolean outer =
         (rel instanceof Project project && !project.getVariablesSet().isEmpty())
             || (rel instanceof Filter filter && !filter.getVariablesSet().isEmpty());
-    return outer ? rel.accept(new Guards(rel)) : rel;
+    RelNode guarded = outer ? rel.accept(new Guards(rel)) : rel;
+    return guarded instanceof Filter filter ? afterSelection(filter) : guarded;
+  }
+
+  /** A filter whose subqueries that may fail see only the rows that the outer row selects. */
+  private static RelNode afterSelection(Filter filter) {
+    List<RexNode> terms = RelOptUtil.conjunctions(filter.getCondition());
+    List<RexNode> selection =
+        terms.stream()
+            .filter(term -> RexUtil.SubQueryFinder.find(term) == null)
+            .filter(term -> RexUtil.containsCorrelation(term) && RexUtil.isDeterministic(term))
+            .toList();
+    if (selection.isEmpty() || !hasFallibleSubquery(filter.getCondition())) {
+      return filter;
+    }
+    terms.removeAll(selection);
+    return filter.copy(
+        filter.getTraitSet(),
+        Plans.filter(filter.getInput(), selection),
+        RexUtil.composeConjunction(filter.getCluster().getRexBuilder(), terms));
+  }
+
+  private static boolean hasFallibleSubquery(RexNode node) {
+    return (node instanceof RexSubQuery subquery && LazySubqueries.mayFail(subquery))
+        || (node instanceof RexCall call
+            && call.getOperands().stream().anyMatch(GuardedSubqueries::hasFallibleSubquery));
   }
 
   /** Walks through expressions over one input, with the conditions under which a place counts. */

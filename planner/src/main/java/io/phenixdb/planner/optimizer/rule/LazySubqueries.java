@@ -187,7 +187,7 @@ public final class LazySubqueries extends RexShuttle {
   }
 
   /** Overflow does not count: most subqueries have some arithmetic, and should remain joins. */
-  private static boolean mayFail(RexSubQuery subquery) {
+  static boolean mayFail(RexSubQuery subquery) {
     return subquery.getOperands().stream().anyMatch(value -> Failure.of(value) == Failure.POSSIBLE)
         || NestedQueries.anyCall(subquery.rel, call -> Failure.ofCall(call) == Failure.POSSIBLE)
         || Plans.has(subquery.rel, TableFunctionScan.class);

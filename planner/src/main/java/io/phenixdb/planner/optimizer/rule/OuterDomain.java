@@ -10,6 +10,7 @@ import io.phenixdb.planner.logical.type.PhenixTypeFactory;
 import io.phenixdb.planner.optimizer.fact.Dependence;
 import io.phenixdb.planner.optimizer.fact.EqualValues;
 import io.phenixdb.planner.optimizer.fact.Failure;
+import io.phenixdb.planner.optimizer.fact.NestedQueries;
 import io.phenixdb.storage.column.type.DataType;
 import java.util.ArrayList;
 import java.util.List;
@@ -107,6 +108,11 @@ final class OuterDomain {
           RelOptUtil.conjunctions(filter.getCondition()).stream()
               .anyMatch(term -> (selected || SelectedRows.isGuarded(term)) && mayFail(term));
       case Join join -> selected && mayFail(join.getCondition());
+      // Overflow does not count: most subqueries have some arithmetic.
+      case Correlate join ->
+          Dependence.readsOuterRow(join.getLeft())
+              && NestedQueries.anyCall(
+                  join.getRight(), call -> Failure.ofCall(call) == Failure.POSSIBLE);
       case Aggregate aggregate ->
           aggregate.getAggCallList().stream()
               .anyMatch(call -> call.getAggregation().getKind() == SqlKind.SINGLE_VALUE);
