@@ -9,7 +9,7 @@ import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
 import java.util.ArrayList;
 import java.util.Collections;
-import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -33,7 +33,13 @@ record Windows(Evaluation evaluation, Expressions expressions, Project project, 
    * @param tie its place in the order of the input
    * @param windows receives the results of the functions
    */
-  record Member(Environment input, int tie, Map<RexOver, Row> windows) {}
+  record Member(Environment input, int tie, Map<RexOver, Row> windows) {
+
+    /** Equal rows differ once an earlier function has given them different results. */
+    Row identity() {
+      return windows.values().stream().reduce(input.row(), Row::plus);
+    }
+  }
 
   Rows over(Rows input) {
     Set<RexOver> calls = new LinkedHashSet<>();
@@ -48,7 +54,7 @@ record Windows(Evaluation evaluation, Expressions expressions, Project project, 
         keepsOrder ? input.settled(evaluation.choices()) : List.of(input.all(evaluation.choices()));
     for (int tie = 0; tie < ties.size(); tie++) {
       for (Row row : ties.get(tie)) {
-        members.add(new Member(outer.at(row, project), tie, new HashMap<>()));
+        members.add(new Member(outer.at(row, project), tie, new LinkedHashMap<>()));
       }
     }
     for (RexOver call : calls) {
@@ -131,7 +137,7 @@ record Windows(Evaluation evaluation, Expressions expressions, Project project, 
     Map<Integer, List<Member>> ties = new TreeMap<>();
     peers.forEach(each -> ties.computeIfAbsent(each.tie(), _ -> new ArrayList<>()).add(each));
     return ties.values().stream()
-        .flatMap(tie -> evaluation.choices().permutation(tie, each -> each.input().row()).stream())
+        .flatMap(tie -> evaluation.choices().permutation(tie, Member::identity).stream())
         .toList();
   }
 
