@@ -8,10 +8,13 @@ import io.phenixdb.benchmarks.analytics.PlanningBenchmark;
 import io.phenixdb.benchmarks.analytics.QuerySetBenchmark;
 import io.phenixdb.benchmarks.analytics.TpchBenchmark;
 import io.phenixdb.benchmarks.graph.ActivationBenchmark;
+import io.phenixdb.benchmarks.graph.AnchoredQueriesBenchmark;
+import io.phenixdb.benchmarks.graph.GraphRagBenchmark;
 import io.phenixdb.benchmarks.graph.KroneckerBenchmark;
 import io.phenixdb.benchmarks.graph.LsqbBenchmark;
 import io.phenixdb.benchmarks.graph.TwoHopBenchmark;
 import io.phenixdb.benchmarks.graph.WalkCountBenchmark;
+import io.phenixdb.benchmarks.graph.reads.ReadsBenchmark;
 import io.phenixdb.benchmarks.memory.RowMemoryBenchmark;
 import io.phenixdb.benchmarks.memory.VectorMemoryBenchmark;
 import io.phenixdb.benchmarks.oltp.AutoTuneBenchmark;
@@ -104,11 +107,15 @@ public final class BenchmarkSuites {
         new BenchmarkSuite(
             "graph",
             "a Kronecker graph: algorithms, two-hop counts, shortest paths; counts of walks and"
-                + " LSQB's queries beside Kuzu; spreading activation",
+                + " LSQB's queries beside Kuzu; the reads of SNB Interactive and FinBench; anchored queries; GraphRAG; spreading activation",
             List.of(
                 new KroneckerBenchmark(),
                 new WalkCountBenchmark(),
                 new LsqbBenchmark(),
+                ReadsBenchmark.snb(),
+                ReadsBenchmark.finBench(),
+                new AnchoredQueriesBenchmark(),
+                new GraphRagBenchmark(),
                 new ActivationBenchmark())),
         new BenchmarkSuite(
             "jdbc",

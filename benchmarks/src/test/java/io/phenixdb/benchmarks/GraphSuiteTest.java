@@ -23,7 +23,8 @@ class GraphSuiteTest {
         engines.containsAll(Set.of("PhenixDB", "H2", "SQLite", "Kuzu", "JGraphT", "Java maps")),
         engines::toString);
     assertTrue(
-        names.containsAll(Set.of("BFS", "triangles", "all walks of 2 edges", "LSQB 9")),
+        names.containsAll(
+            Set.of("BFS", "triangles", "all walks of 2 edges", "LSQB 9", "IC14", "TCR12")),
         names::toString);
   }
 }

@@ -14,7 +14,7 @@ public final class GraphTables {
 
   /** Values of a row. */
   @FunctionalInterface
-  private interface Binder {
+  interface Binder {
     void bind(PreparedStatement statement, int row) throws SQLException;
   }
 
@@ -56,7 +56,8 @@ public final class GraphTables {
     }
   }
 
-  private static void insert(Connection connection, String sql, int count, Binder binder)
+  /** Inserts rows in batches, in one transaction. */
+  static void insert(Connection connection, String sql, int count, Binder binder)
       throws SQLException {
     connection.setAutoCommit(false);
     try (PreparedStatement statement = connection.prepareStatement(sql)) {

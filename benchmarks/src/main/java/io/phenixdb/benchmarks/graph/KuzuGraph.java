@@ -2,20 +2,29 @@ package io.phenixdb.benchmarks.graph;
 
 import com.kuzudb.Connection;
 import com.kuzudb.Database;
+import com.kuzudb.FlatTuple;
+import com.kuzudb.PreparedStatement;
 import com.kuzudb.QueryResult;
+import com.kuzudb.Value;
 import io.phenixdb.benchmarks.dataset.EdgeList;
 import java.io.BufferedWriter;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.StringJoiner;
+import java.util.function.Function;
 
 /**
  * A Kuzu database in a folder, used by one thread. Its native library keeps what it has read in a
  * buffer of {@value #BUFFER_BYTES} bytes.
  */
-final class KuzuGraph implements AutoCloseable {
+public final class KuzuGraph implements AutoCloseable {
   /** How it is called in tables. */
-  static final String NAME = "Kuzu";
+  public static final String NAME = "Kuzu";
 
   private static final long BUFFER_BYTES = 2L << 30;
   private static final long MAX_BYTES = 1L << 36;
@@ -24,9 +33,10 @@ final class KuzuGraph implements AutoCloseable {
   private final Path folder;
   private final Database database;
   private final Connection connection;
+  private final List<PreparedStatement> statements = new ArrayList<>();
 
   /** An empty database in an existing folder. */
-  KuzuGraph(Path folder) {
+  public KuzuGraph(Path folder) {
     this.folder = folder;
     this.database =
         new Database(
@@ -62,7 +72,7 @@ final class KuzuGraph implements AutoCloseable {
   }
 
   /** Runs a statement without a result. */
-  void execute(String cypher) {
+  public void execute(String cypher) {
     try (QueryResult result = connection.query(cypher)) {
       requireSuccess(cypher, result);
     }
@@ -77,6 +87,50 @@ final class KuzuGraph implements AutoCloseable {
     }
   }
 
+  /** Lets a query use all cores instead of one. */
+  public void useAllCores() {
+    connection.setMaxNumThreadForExec(Runtime.getRuntime().availableProcessors());
+  }
+
+  /** A query that takes its parameters and gives its rows, each as the texts of its values. */
+  public Function<Map<String, Object>, List<String>> prepare(String cypher) {
+    PreparedStatement statement = connection.prepare(cypher);
+    statements.add(statement);
+    if (!statement.isSuccess()) {
+      throw new IllegalStateException(cypher + ": " + statement.getErrorMessage());
+    }
+    return parameters -> {
+      Map<String, Value> values = new HashMap<>();
+      parameters.forEach((name, value) -> values.put(name, new Value(value)));
+      try (QueryResult result = connection.execute(statement, values)) {
+        requireSuccess(cypher, result);
+        return rows(result);
+      }
+    };
+  }
+
+  /** The rows of a query, each as the texts of its values. */
+  public List<String> rows(String cypher) {
+    try (QueryResult result = connection.query(cypher)) {
+      requireSuccess(cypher, result);
+      return rows(result);
+    }
+  }
+
+  private static List<String> rows(QueryResult result) {
+    List<String> rows = new ArrayList<>();
+    while (result.hasNext()) {
+      FlatTuple tuple = result.getNext();
+      StringJoiner row = new StringJoiner("|");
+      for (long column = 0; column < result.getNumColumns(); column++) {
+        Object value = tuple.getValue(column).getValue();
+        row.add(String.valueOf(value));
+      }
+      rows.add(row.toString());
+    }
+    return rows;
+  }
+
   private static void requireSuccess(String cypher, QueryResult result) {
     if (!result.isSuccess()) {
       throw new IllegalStateException(cypher + ": " + result.getErrorMessage());
@@ -85,6 +139,7 @@ final class KuzuGraph implements AutoCloseable {
 
   @Override
   public void close() {
+    statements.forEach(PreparedStatement::close);
     connection.close();
     database.close();
   }

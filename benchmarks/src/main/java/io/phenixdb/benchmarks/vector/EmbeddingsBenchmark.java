@@ -91,7 +91,7 @@ public final class EmbeddingsBenchmark implements Benchmark {
     return Measurement.single(name, SqlEngines.PHENIX, (System.nanoTime() - startNanos) / 1e9, "s");
   }
 
-  static void awaitReady(Connection connection) throws SQLException, InterruptedException {
+  public static void awaitReady(Connection connection) throws SQLException, InterruptedException {
     try (PreparedStatement busy =
         connection.prepareStatement("SELECT 1 FROM sys.vector_indexes WHERE state <> 'ready'")) {
       while (busy.executeQuery().next()) {
