@@ -180,7 +180,7 @@ final class JoinGraphReader {
             && restrictedInput(join) >= 0);
   }
 
-  private static boolean isInner(RelNode rel) {
+  static boolean isInner(RelNode rel) {
     return rel instanceof Join join
         && join.getJoinType() == JoinRelType.INNER
         && Dependence.readsOnlyItsRow(join.getCondition());

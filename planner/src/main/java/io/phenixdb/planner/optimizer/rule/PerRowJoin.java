@@ -113,7 +113,7 @@ public final class PerRowJoin extends SingleRel implements LateralRel {
       return null;
     }
     PerRowJoin candidate = new PerRowJoin(join.getLeft(), join, arguments);
-    if (Decorrelation.needsStoredLeft(join) || Rule.PER_ROW_JOIN.isForced()) {
+    if (Decorrelation.needsStoredLeft(join) || readsOnlyItsPath(join) || Rule.PER_ROW_JOIN.isForced()) {
       return candidate;
     }
     if (tables(join.getRight())
@@ -136,6 +136,14 @@ public final class PerRowJoin extends SingleRel implements LateralRel {
     boolean gains =
         stopsEarly(right) || (few && new PlanCost(context.statistics()).of(right) <= LOW_COST);
     return gains && isAllowed(right, context) ? candidate : null;
+  }
+
+  /** A right side without tables is cheaper to repeat than the search for paths on the left. */
+  private static boolean readsOnlyItsPath(Correlate join) {
+    return PathSource.isIn(join.getLeft())
+        && Plans.has(join.getRight(), Aggregate.class)
+        && !Plans.has(join.getRight(), TableScan.class)
+        && !Plans.has(join.getRight(), TableFunctionScan.class);
   }
 
   /** With NULL for nested subqueries: planning them at each level would take exponential time. */

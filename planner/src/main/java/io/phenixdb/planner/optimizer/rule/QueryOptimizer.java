@@ -18,6 +18,7 @@ import io.phenixdb.planner.optimizer.fact.NestedQueries;
 import io.phenixdb.planner.optimizer.joinorder.JoinReordering;
 import io.phenixdb.planner.optimizer.joinorder.PatternKeys;
 import io.phenixdb.planner.optimizer.joinorder.PatternOrder;
+import io.phenixdb.planner.optimizer.joinorder.SelfJoins;
 import io.phenixdb.planner.optimizer.pass.Passes;
 import io.phenixdb.planner.optimizer.pass.Rewrite;
 import io.phenixdb.planner.optimizer.pass.Rules;
@@ -138,8 +139,8 @@ public final class QueryOptimizer {
 
   /** The remaining steps, for a normalized plan. The leaves of the result are access paths. */
   public RelNode optimize(RelNode plan) {
-    RelNode rel = context.catalog().graphs().isEmpty() ? withSearches(plan) : withPatterns(plan);
-    rel = Rules.apply(rel, graphRules);
+RelNode rel = context.catalog().graphs().isEmpty() ? withoutSelfJoins(withSearches(plan)) : withPatterns(plan);
+rel = Rules.apply(rel, graphRules);
     rel = Rules.apply(rel, PgmRules.finishingRules());
     rel =
         Passes.run(
@@ -156,7 +157,12 @@ public final class QueryOptimizer {
   private RelNode withPatterns(RelNode plan) {
     RelNode rel = Passes.run(Rule.DISTINCT_PATH_ENDS, plan, DistinctPathEnds::rewrite);
     rel = withSearches(Passes.run(Rule.PATTERN_KEYS, rel, new PatternKeys(lowering)::rewrite));
+    rel = withoutSelfJoins(Rules.apply(rel, PgmRules.wholePatternRules(context)));
     return Passes.run(Rule.PATTERN_ORDER, rel, new PatternOrder(context)::reorder);
+  }
+
+  private static RelNode withoutSelfJoins(RelNode plan) {
+    return Passes.run(Rule.SELF_JOIN, plan, SelfJoins::removed);
   }
 
   private RelNode withSearches(RelNode plan) {

@@ -83,6 +83,7 @@ public enum Rule {
 
   // Joins and aggregates
   DISTINCT_OPERAND,
+  SELF_JOIN,
   JOIN_ORDER,
   WANTED_GROUPS,
   PATTERN_ORDER,
