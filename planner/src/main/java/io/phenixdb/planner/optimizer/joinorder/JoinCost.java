@@ -110,6 +110,12 @@ record JoinCost(JoinGraph graph) {
     return left.rows() * LOOK_A_ROW_UP - Math.min(left.rows(), path.optTable().getRowCount());
   }
 
+  /** Whether the conditions with some inputs find at most one row of a table. */
+  boolean findsByKey(BitSet left, int table) {
+    return AccessPath.of(graph.input(table)) instanceof AccessPath path
+        && coversKey(left, (JoinTree.Input) input(table), path);
+  }
+
   private boolean coversKey(BitSet left, JoinTree.Input right, AccessPath path) {
     Set<Integer> columns = new HashSet<>();
     for (JoinGraph.Condition condition : graph.conditions()) {

@@ -6,7 +6,6 @@ import io.phenixdb.planner.catalog.context.PlanningContext;
 import io.phenixdb.planner.logical.convention.Plans;
 import io.phenixdb.planner.logical.convention.Rewrites;
 import io.phenixdb.planner.optimizer.adapter.pgm.PathSource;
-import io.phenixdb.planner.optimizer.adapter.segment.AccessPath;
 import io.phenixdb.planner.optimizer.fact.Dependence;
 import io.phenixdb.planner.optimizer.fact.Failure;
 import io.phenixdb.planner.plan.verification.Rule;
@@ -55,7 +54,7 @@ public record PatternOrder(PlanningContext context) {
   double cost(RelNode group) {
     JoinGraphReader reader = new JoinGraphReader();
     var unused = reader.read(group);
-    return new Traversals(graph(reader.inputs(), reader), context, this::isEdgeTable)
+    return new Traversals(graph(reader.inputs(), reader), context)
         .candidates()
         .mapToDouble(JoinTree::cost)
         .min()
@@ -78,7 +77,7 @@ public record PatternOrder(PlanningContext context) {
       return null;
     }
     JoinGraph graph = graph(reader.inputs().stream().map(this::reorder).toList(), reader);
-    Traversals traversals = new Traversals(graph, context, this::isEdgeTable);
+    Traversals traversals = new Traversals(graph, context);
     List<Integer> starts = traversals.starts();
     JoinTree written = starts.isEmpty() ? null : traversals.from(starts.getFirst());
     List<JoinTree> orders = traversals.candidates().toList();
@@ -122,10 +121,7 @@ public record PatternOrder(PlanningContext context) {
   }
 
   private boolean isEdgeTable(RelNode input) {
-    return AccessPath.of(input) instanceof AccessPath path
-        && context.catalog().indexedGraphs().stream()
-            .flatMap(graph -> graph.edgeTables().stream())
-            .anyMatch(edges -> edges.tableId() == path.table().id());
+    return new ElementScans(context.catalog()).hasEdges(input);
   }
 
   /**

@@ -121,7 +121,9 @@ public final class SelfJoins {
     return one.input() < other.input() ? List.of(one, other) : List.of(other, one);
   }
 
-  /** Null also for a scan of row ids: a statement that writes may get newer versions of its rows. */
+  /**
+   * Null also for a scan of row ids: a statement that writes may get newer versions of its rows.
+   */
   private @Nullable AccessPath path(int input) {
     return AccessPath.of(requireNonNull(inputs.get(input))) instanceof AccessPath path
             && path.columns().stream().allMatch(column -> column >= 0)
@@ -134,14 +136,17 @@ public final class SelfJoins {
   private boolean merge(int kept, int dropped) {
     List<RexNode> equalities =
         conjuncts.stream()
-            .filter(each -> equated(each).stream().map(Place::input).toList().equals(List.of(kept, dropped)))
+            .filter(each ->
+                equated(each).stream().map(Place::input).toList().equals(List.of(kept, dropped)))
             .toList();
     List<Integer> key = equalities.stream().map(each -> equated(each).getFirst().column()).toList();
     RelNode rows = requireNonNull(inputs.get(kept));
-        AccessPath both = requireNonNull(path(kept));
+    AccessPath both = requireNonNull(path(kept));
     // The key must be unique in the whole table, not only among the rows of one filter.
     RelNode table = new SegmentScan(rows.getCluster(), both.without(both.conjuncts(), builder));
-    if (!OperatorFacts.of(table).isUnique(key)) { return false; }
+    if (!OperatorFacts.of(table).isUnique(key)) {
+      return false;
+    }
     AccessPath other = requireNonNull(path(dropped));
     List<RexNode> conditions = new ArrayList<>(both.conjuncts());
     conditions.addAll(other.conjuncts());
@@ -158,7 +163,8 @@ public final class SelfJoins {
         place.input() == kept || place.input() == dropped
             ? new Place(
                 kept,
-                columns.indexOf((place.input() == kept ? both : other).columns().get(place.column())))
+                columns.indexOf(
+                    (place.input() == kept ? both : other).columns().get(place.column())))
             : place);
     RexNode filter = RexUtil.composeConjunction(builder, conditions, true);
     inputs.set(
@@ -182,7 +188,8 @@ public final class SelfJoins {
         width += input.getRowType().getFieldCount();
       }
     }
-    IntUnaryOperator moved = field -> offsets[places.get(field).input()] + places.get(field).column();
+    IntUnaryOperator moved =
+        field -> offsets[places.get(field).input()] + places.get(field).column();
     InputFilters filters = new InputFilters(remaining);
     var unused = filters.takeFrom(Rewrites.moved(moved).apply(conjuncts));
     List<Integer> wanted = fields.stream().map(moved::applyAsInt).toList();
@@ -190,7 +197,9 @@ public final class SelfJoins {
     JoinCost cost = new JoinCost(graph);
     JoinTree order = cost.input(0);
     for (int input = 1; input < graph.size(); input++) {
-      order = new JoinTree.Pair(order, cost.input(input), ImmutableBitSet.range(input + 1).toBitSet(), 0, 0);
+      order =
+          new JoinTree.Pair(
+              order, cost.input(input), ImmutableBitSet.range(input + 1).toBitSet(), 0, 0);
     }
     RelNode joins =
         JoinReordering.projected(

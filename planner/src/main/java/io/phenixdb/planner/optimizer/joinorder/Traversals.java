@@ -10,7 +10,6 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.apache.calcite.rel.RelNode;
@@ -33,10 +32,10 @@ final class Traversals {
   private final JoinGraph graph;
   private final double[] readCosts;
   private final PathFanout fanout;
-  private final Predicate<RelNode> isEdgeTable;
+  private final ElementScans scans;
   private final Map<Integer, PathInput> paths = new HashMap<>();
 
-  Traversals(JoinGraph graph, PlanningContext context, Predicate<RelNode> isEdgeTable) {
+  Traversals(JoinGraph graph, PlanningContext context) {
     this.graph = graph;
     this.readCosts =
         IntStream.range(0, graph.size())
@@ -44,7 +43,7 @@ final class Traversals {
             .mapToDouble(new ReadCost(context)::of)
             .toArray();
     this.fanout = new PathFanout(context);
-    this.isEdgeTable = isEdgeTable;
+    this.scans = new ElementScans(context.catalog());
     for (int input = 0; input < graph.size(); input++) {
       if (PathSource.of(graph.input(input)) instanceof PathSource source) {
         paths.put(input, PathInput.of(source, input, graph));
@@ -52,9 +51,9 @@ final class Traversals {
     }
   }
 
-  /** The inputs at which an order can begin: all but edges and paths. */
+  /** The inputs at which an order can begin: all but paths and tables that have only edges. */
   List<Integer> starts() {
-    return IntStream.range(0, graph.size()).filter(input -> !expands(input)).boxed().toList();
+    return IntStream.range(0, graph.size()).filter(this::canStart).boxed().toList();
   }
 
   /** The orders from the most promising starts. */
@@ -65,8 +64,17 @@ final class Traversals {
         .flatMap(start -> Stream.ofNullable(from(start)));
   }
 
-  private boolean expands(int input) {
-    return paths.containsKey(input) || isEdgeTable.test(graph.input(input));
+  private boolean canStart(int input) {
+    RelNode rows = graph.input(input);
+    return !paths.containsKey(input) && (!scans.hasEdges(rows) || scans.hasVertices(rows));
+  }
+
+  /** Whether joining an input follows edges. A row that is found by its key is a vertex. */
+  private boolean expands(JoinTree tree, int input) {
+    return !canStart(input)
+        || (scans.hasEdges(graph.input(input))
+            && !connections(tree, input).isEmpty()
+            && !new JoinCost(graph).findsByKey(tree.inputs(), input));
   }
 
   /** The order that begins at an input; null if it leaves a path without an end to start from. */
@@ -108,10 +116,11 @@ final class Traversals {
         open.stream()
             .min(
                 Comparator.<Integer, Boolean>comparing(input -> connections(tree, input).isEmpty())
-                    .thenComparing(input -> expands(input) || rows(tree, input) > 2 * tree.rows())
+                    .thenComparing(
+                        input -> expands(tree, input) || rows(tree, input) > 2 * tree.rows())
                     .thenComparingDouble(input -> rows(tree, input)))
             .orElse(null);
-    if (best == null || !expands(best)) {
+    if (best == null || !expands(tree, best)) {
       return best;
     }
     Integer end =
@@ -130,7 +139,7 @@ final class Traversals {
     return graph.edges().stream()
         .filter(edge -> edge.inputs().cardinality() == 2 && edge.inputs().get(edges))
         .flatMap(edge -> edge.inputs().stream().boxed())
-        .filter(input -> !tree.inputs().get(input) && !expands(input) && readCosts[input] <= 1)
+        .filter(input -> !tree.inputs().get(input) && canStart(input) && readCosts[input] <= 1)
         .findFirst()
         .orElse(null);
   }
@@ -171,7 +180,7 @@ final class Traversals {
     int connections = connections(tree, index).size();
     return connections == 0
         ? readCosts[index]
-        : connections == 1 && expands(index) ? ONE_END_RISK : 0;
+        : connections == 1 && expands(tree, index) ? ONE_END_RISK : 0;
   }
 
   /** The conditions that joining an input completes. */
@@ -201,7 +210,7 @@ final class Traversals {
 
   private double share(JoinTree tree, int index, JoinGraph.Edge edge) {
     return tree instanceof JoinTree.Input start
-            && expands(index)
+            && expands(tree, index)
             && new KnownDegree(graph).share(start.index(), index) instanceof Double known
         ? Math.max(known, edge.share())
         : edge.share();

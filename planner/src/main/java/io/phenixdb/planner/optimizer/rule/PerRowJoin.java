@@ -31,6 +31,8 @@ import org.apache.calcite.rel.core.CorrelationId;
 import org.apache.calcite.rel.core.JoinRelType;
 import org.apache.calcite.rel.core.Project;
 import org.apache.calcite.rel.core.Sort;
+import org.apache.calcite.rel.core.TableFunctionScan;
+import org.apache.calcite.rel.core.TableScan;
 import org.apache.calcite.rel.logical.LogicalCorrelate;
 import org.apache.calcite.rel.logical.LogicalJoin;
 import org.apache.calcite.rel.logical.LogicalValues;
@@ -113,7 +115,9 @@ public final class PerRowJoin extends SingleRel implements LateralRel {
       return null;
     }
     PerRowJoin candidate = new PerRowJoin(join.getLeft(), join, arguments);
-    if (Decorrelation.needsStoredLeft(join) || readsOnlyItsPath(join) || Rule.PER_ROW_JOIN.isForced()) {
+    if (Decorrelation.needsStoredLeft(join)
+        || readsOnlyItsPath(join)
+        || Rule.PER_ROW_JOIN.isForced()) {
       return candidate;
     }
     if (tables(join.getRight())

@@ -139,8 +139,11 @@ public final class QueryOptimizer {
 
   /** The remaining steps, for a normalized plan. The leaves of the result are access paths. */
   public RelNode optimize(RelNode plan) {
-RelNode rel = context.catalog().graphs().isEmpty() ? withoutSelfJoins(withSearches(plan)) : withPatterns(plan);
-rel = Rules.apply(rel, graphRules);
+    RelNode rel =
+        context.catalog().graphs().isEmpty()
+            ? withoutSelfJoins(withSearches(plan))
+            : withPatterns(plan);
+    rel = Rules.apply(rel, graphRules);
     rel = Rules.apply(rel, PgmRules.finishingRules());
     rel =
         Passes.run(

@@ -15,20 +15,20 @@ public final class PgmRules {
 
   /** The rules that replace all joins of a pattern. They need a scan for each of its elements. */
   public static List<Rewrite> wholePatternRules(PlanningContext context) {
-    return List.of(new Rewrite(Rule.PATTERN_COUNT, new PatternCountRule(context)),
-            new Rewrite(Rule.PATTERN_MATCH, new PatternMatchRule(context)));
+    return List.of(
+        new Rewrite(Rule.PATTERN_COUNT, new PatternCountRule(context)),
+        new Rewrite(Rule.PATTERN_MATCH, new PatternMatchRule(context)));
   }
 
   /**
-   * The other rules for one statement. They belong behind the pushing down of filters, so that conditions
-   * stand at the scans, and before tables get their access paths.
+   * The other rules for one statement. They belong behind the pushing down of filters, so that
+   * conditions stand at the scans, and before tables get their access paths.
    */
   public static List<Rewrite> rules(PlanningContext context) {
     if (context.catalog().graphs().isEmpty()) {
       return List.of();
     }
     return List.of(
-        
         new Rewrite(Rule.PATH_EXPAND, new PathExpandRule(context)),
         new Rewrite(Rule.EXPAND, new ExpandRule(context)),
         new Rewrite(
