@@ -92,6 +92,11 @@ public final class KuzuGraph implements AutoCloseable {
     connection.setMaxNumThreadForExec(Runtime.getRuntime().availableProcessors());
   }
 
+  /** Makes a query fail after some time. */
+  public void limitQueries(long millis) {
+    connection.setQueryTimeout(millis);
+  }
+
   /** A query that takes its parameters and gives its rows, each as the texts of its values. */
   public Function<Map<String, Object>, List<String>> prepare(String cypher) {
     PreparedStatement statement = connection.prepare(cypher);

@@ -6,6 +6,7 @@ import io.phenixdb.benchmarks.graph.reads.Workload.Query;
 import io.phenixdb.benchmarks.graph.reads.Workload.Table;
 import io.phenixdb.jdbc.spi.Prepared;
 import java.nio.file.Path;
+import java.sql.SQLTimeoutException;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -15,6 +16,8 @@ import java.util.function.Function;
 
 /** Kuzu, with a node table for each vertex table and a relationship table for each label. */
 record KuzuSystem(KuzuGraph graph) implements GraphSystem {
+  /** Some recursive patterns start at every vertex, and would take minutes. */
+  private static final long LIMIT_MILLIS = 5_000;
 
   @Override
   public String name() {
@@ -33,6 +36,7 @@ record KuzuSystem(KuzuGraph graph) implements GraphSystem {
               .formatted(table.name(), CsvTables.file(folder, table)));
     }
     workload.edges().forEach(edge -> load(edge, CsvTables.file(folder, edge.table())));
+    graph.limitQueries(LIMIT_MILLIS);
   }
 
   private void load(Edge edge, Path file) {
@@ -59,6 +63,20 @@ record KuzuSystem(KuzuGraph graph) implements GraphSystem {
 
   @Override
   public Prepared prepare(Query query) {
+    Function<Map<String, Object>, List<String>> prepared = function(query);
+    return parameters -> {
+      try {
+        return prepared.apply(parameters);
+      } catch (IllegalStateException e) {
+        if (String.valueOf(e.getMessage()).endsWith("Interrupted.")) {
+          throw new SQLTimeoutException("over " + LIMIT_MILLIS + " ms", e);
+        }
+        throw e;
+      }
+    };
+  }
+
+  private Function<Map<String, Object>, List<String>> function(Query query) {
     // Kuzu refuses parameters in the condition of a recursive relationship.
     if (query.cypher().contains("(r, n |")) {
       return parameters ->

@@ -16,6 +16,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.sql.DriverManager;
 import java.sql.SQLException;
+import java.sql.SQLTimeoutException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -30,8 +31,11 @@ import org.jspecify.annotations.Nullable;
  */
 public final class ReadsBenchmark implements Benchmark {
   private static final int PARAMETER_SETS = 20;
-  private static final long WARMUP_NANOS = 1_000_000_000;
+  private static final long WARMUP_NANOS = 3_000_000_000L;
   private static final double ROUND_NANOS = 1e8;
+
+  /** A query that takes longer is timed only once. */
+  private static final double SLOW_MILLIS = 500;
 
   private final String name;
 
@@ -147,14 +151,21 @@ public final class ReadsBenchmark implements Benchmark {
       GraphSystem.Prepared prepared = system.prepare(query);
       List<List<String>> answers = new ArrayList<>();
       long start = System.nanoTime();
-      for (Map<String, Object> values : parameters) {
-        answers.add(prepared.rows(values).stream().sorted().toList());
+      try {
+        for (Map<String, Object> values : parameters) {
+          answers.add(prepared.rows(values).stream().sorted().toList());
+        }
+      } catch (SQLTimeoutException e) {
+        bench.say(query.name() + " on " + system.name() + " is left out: " + e.getMessage());
+        continue;
       }
       double millis = (System.nanoTime() - start) / 1e6 / parameters.size();
       expected = expected.isEmpty() ? answers : expected;
       check(query.name() + " on " + system.name(), expected, answers, parameters);
       Summary time =
-          bench.scale().isQuick() ? Summary.of(millis) : time(prepared, parameters, bench);
+          bench.scale().isQuick() || millis > SLOW_MILLIS
+              ? Summary.of(millis)
+              : time(prepared, parameters, bench);
       times.add(Measurement.of(query.name(), system.name(), time, "ms"));
     }
     return times;
@@ -177,7 +188,7 @@ public final class ReadsBenchmark implements Benchmark {
     }
   }
 
-  /** Milliseconds for one execution, after a second of warm-up. */
+  /** Milliseconds for one execution, after three seconds of warm-up. */
   private static Summary time(
       GraphSystem.Prepared prepared, List<Map<String, Object>> parameters, Workbench bench)
       throws Exception {

@@ -53,6 +53,7 @@ final class PathFinding implements AutoCloseable {
 
   private final ElementComparison comparison;
   private final @Nullable PatternSearch pattern;
+  private final SharedStart sharedStart;
   private final int startTable;
   private final int endTable;
   private Batch given = Batch.of(0);
@@ -77,6 +78,7 @@ final class PathFinding implements AutoCloseable {
             : graph.topology();
 
     this.guard = new StatementGuard(context);
+    this.sharedStart = new SharedStart(context);
 
     PathSpecification path = plan.path();
     this.startTable = plan.reverse() ? path.endVertexTable() : path.startVertexTable();
@@ -178,12 +180,30 @@ final class PathFinding implements AutoCloseable {
     if (pattern != null) {
       return pattern.open(starts[row], destination(row), target);
     }
+    int start = starts[row];
+    return target != PathSearch.ANYWHERE
+            && selectsOneWalk()
+            && sharedStart.paths(start, target, () -> open(start, null, PathSearch.ANYWHERE))
+                instanceof PathIterator known
+        ? known
+        : open(start, destination(row), target);
+  }
+
+  private boolean selectsOneWalk() {
+    PathSpecification path = plan.path();
+    return (path.selector() == PathSearch.Selector.ANY
+            || path.selector() == PathSearch.Selector.ANY_SHORTEST)
+        && path.mode() == PathSearch.Mode.WALK
+        && readingInput.isEmpty();
+  }
+
+  private PathIterator open(int start, @Nullable IntPredicate destination, int target) {
     EdgeFilter.Direction direction = plan.path().direction();
     EdgeFilter edges = steps(0).edges(plan.reverse() ? direction.reversed() : direction);
     return PathFinder.open(
         steps(0).restrict(topology),
-        search(plan.path().minHops(), edges, destination(row), target),
-        starts[row]);
+        search(plan.path().minHops(), edges, destination, target),
+        start);
   }
 
   PathSearch search(
@@ -243,6 +263,7 @@ final class PathFinding implements AutoCloseable {
   @Override
   public void close() {
     guard.close();
+    sharedStart.close();
     opened.forEach(ElementRows::close);
   }
 }

@@ -1,5 +1,6 @@
 package io.phenixdb.planner.optimizer.join;
 
+import io.phenixdb.planner.catalog.statistics.ColumnStatistics;
 import io.phenixdb.planner.logical.convention.PhysicalPlans;
 import io.phenixdb.planner.logical.convention.PlanLowering;
 import io.phenixdb.planner.logical.convention.Plans;
@@ -94,7 +95,10 @@ final class LookupJoin {
     LookupIndex best = null;
     double bestCost = table;
     for (LookupIndex index : indexes()) {
-      double cost = input * (1 + table / distinct(index.columns())) * ROWS_AN_INDEX_LOOKUP;
+      double cost =
+          input
+              * (1 + table * withValues(index.columns()) / distinct(index.columns()))
+              * ROWS_AN_INDEX_LOOKUP;
       if ((best == null ? cost <= bestCost : cost < bestCost) && values(index.columns()) != null) {
         best = index;
         bestCost = cost;
@@ -120,6 +124,13 @@ final class LookupJoin {
       }
     }
     return indexes;
+  }
+
+  /** The share of the rows that an index has. */
+  private double withValues(List<Integer> columns) {
+    ColumnStatistics first =
+        new KnownColumn(path.optTable(), path.table(), columns.getFirst()).statistics();
+    return first == null ? 1 : 1 - first.nullShare();
   }
 
   private double distinct(List<Integer> columns) {

@@ -31,6 +31,16 @@ public final class GraphPath {
     vertices[++length] = vertex;
   }
 
+  /** A path with the same elements, which no search changes. */
+  public GraphPath copy() {
+    GraphPath copy = new GraphPath();
+    copy.start(vertices[0]);
+    for (int i = 0; i < length; i++) {
+      copy.append(edgeTables[i], edgeRows[i], vertices[i + 1]);
+    }
+    return copy;
+  }
+
   /** Removes the last edge. */
   public void removeLast() {
     length--;
