@@ -4,6 +4,7 @@ import io.phenixdb.parser.graph.AlterElementTable;
 import io.phenixdb.parser.graph.AlterPropertyGraph;
 import io.phenixdb.parser.graph.EdgeTable;
 import io.phenixdb.parser.graph.VertexTable;
+import io.phenixdb.planner.catalog.context.Warnings;
 import io.phenixdb.planner.logical.lookup.CatalogNames;
 import io.phenixdb.planner.plan.command.Command;
 import io.phenixdb.planner.statement.ddl.alter.DropSet;
@@ -19,7 +20,7 @@ import io.phenixdb.storage.catalog.Reference;
 import io.phenixdb.storage.catalog.StoredText;
 import io.phenixdb.storage.error.SqlState;
 import java.util.ArrayList;
-import java.util.HashSet;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
@@ -70,7 +71,7 @@ public record AlterGraphPlanner(DdlScope scope) {
         return rename(statement, graph);
       }
     }
-    return replaced(statement, graph, new Elements(vertices, edges), statement.cascade());
+    return replaced(statement, graph, new Elements(vertices, edges));
   }
 
   /** Plans a change to the labels of an element table. */
@@ -98,7 +99,7 @@ public record AlterGraphPlanner(DdlScope scope) {
       int position = position(statement.alias(), graph.vertexTables(), "vertex table");
       vertices.set(position, edit.of(vertices.get(position)));
     }
-    return replaced(statement, graph, new Elements(vertices, edges), statement.cascade());
+    return replaced(statement, graph, new Elements(vertices, edges));
   }
 
   private static Command missing(SqlIdentifier name, boolean ifExists) {
@@ -111,8 +112,7 @@ public record AlterGraphPlanner(DdlScope scope) {
 
   private record Elements(List<VertexTable> vertices, List<EdgeTable> edges) {}
 
-  private Command replaced(
-      SqlNode statement, PropertyGraphDefinition old, Elements elements, boolean cascade) {
+  private Command replaced(SqlNode statement, PropertyGraphDefinition old, Elements elements) {
     GraphPlanner planner = new GraphPlanner(scope);
     PropertyGraphDefinition graph =
         planner.define(old.name(), old, elements.vertices(), elements.edges());
@@ -121,18 +121,19 @@ public record AlterGraphPlanner(DdlScope scope) {
     }
     return new Command.ChangeCatalog(
         TITLE,
-        withDependents(statement, old, new CatalogChange.CreateGraph(graph, true), cascade),
+        withDependents(statement, old, new CatalogChange.CreateGraph(graph, true)),
         old.unindexed() ? null : planner.notice());
   }
 
   /**
-   * Definitions that use the graph are bound again. Those that no longer bind are dropped, with
-   * CASCADE.
+   * Definitions that use the graph are bound again. Those that lose a label or a property are
+   * dropped, with CASCADE. Those that lose an element table stay, because programs drop a table and
+   * add it again.
    */
   private List<CatalogChange> withDependents(
-      SqlNode statement, PropertyGraphDefinition old, CatalogChange change, boolean cascade) {
+      SqlNode statement, PropertyGraphDefinition old, CatalogChange change) {
     Catalog after = scope.catalog().after(List.of(change));
-    Set<StoredText> broken = new HashSet<>();
+    Set<StoredText> broken = new LinkedHashSet<>();
     List<Binding> bindings = new ArrayList<>();
     for (StoredText text : scope.definitions().dependents(Reference.to(old.id()))) {
       if (scope.definitions().in(after).tryResolve(text) instanceof ResolvedText resolved) {
@@ -142,10 +143,17 @@ public record AlterGraphPlanner(DdlScope scope) {
         broken.add(text);
       }
     }
-    DropSet drops = new DropSet(scope, cascade);
-    drops.addDependents(
-        Reference.to(old.id()), "a part of property graph " + old.name(), broken::contains);
-    List<CatalogChange> changes = new ArrayList<>(drops.changes(statement));
+    List<CatalogChange> changes = new ArrayList<>();
+    if (statement instanceof AlterElementTable alter) {
+      DropSet drops = new DropSet(scope, alter.cascade());
+      drops.addDependents(
+          Reference.to(old.id()), "a part of property graph " + old.name(), broken::contains);
+      changes.addAll(drops.changes(statement));
+    } else {
+      for (StoredText text : broken) {
+        Warnings.raise(text.title(scope.catalog()) + " fails until the graph has what it uses");
+      }
+    }
     changes.add(change);
     if (!bindings.isEmpty()) {
       changes.add(new CatalogChange.Bind(bindings));
