@@ -7,6 +7,7 @@ import io.phenixdb.planner.optimizer.fact.Dependence;
 import io.phenixdb.planner.plan.physical.AggregateFunction;
 import io.phenixdb.planner.plan.physical.PathSpecification;
 import io.phenixdb.planner.rewrite.graph.PathExpandFunction;
+import io.phenixdb.storage.index.pgm.path.PathSearch;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
@@ -189,7 +190,13 @@ public final class DistinctPathEnds {
           case ANY, ANY_SHORTEST -> false;
           case CHEAPEST_K -> false; // it does not follow edges with a NULL cost
         };
+    // Long paths under a mode can take an enumeration for each destination instead of one for all.
+    boolean isHard =
+        path.selector() == PathSearch.Selector.ALL
+            && path.mode() != PathSearch.Mode.WALK
+            && path.minHops() > 2;
     if (!isReducible
+        || isHard
         || read.intersects(ImmutableBitSet.range(ends, ends + 1 + path.outputs().size()))) {
       return scan;
     }
