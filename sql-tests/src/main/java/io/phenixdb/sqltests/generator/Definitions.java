@@ -135,7 +135,7 @@ final class Definitions {
   }
 
   private void addGraph() {
-    String key = Patterns.key(schema.tables.get(1));
+    String key = Network.key(schema.tables.get(1));
     Set<Type> refused =
         EnumSet.of(
             Type.CITEXT, Type.INTERVAL, Type.INTS, Type.TEXTS, Type.JSONB, Type.RANGE, Type.INET);
@@ -143,10 +143,15 @@ final class Definitions {
         .anyMatch(field -> field.name().equals(key) && refused.contains(field.type()))) {
       return;
     }
+    boolean indexed = draw.chance(80);
+    if (!indexed) {
+      addOwn("CREATE VIEW links WITH (security_invoker = true) AS SELECT * FROM t1");
+    }
     addOwn(
-        "CREATE PROPERTY GRAPH net VERTEX TABLES (t0 KEY ({})) EDGE TABLES (t1 KEY (id)"
+        "CREATE PROPERTY GRAPH net VERTEX TABLES (t0 KEY ({})) EDGE TABLES ({} KEY (id)"
             + " SOURCE KEY (r0) REFERENCES t0 ({}) DESTINATION KEY (r1) REFERENCES t0 ({}))",
         key,
+        indexed ? "t1" : "links",
         key,
         key);
     schema.hasGraph = true;
