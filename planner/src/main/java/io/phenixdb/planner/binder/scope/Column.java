@@ -1,5 +1,6 @@
 package io.phenixdb.planner.binder.scope;
 
+import io.phenixdb.planner.logical.convention.Retyping;
 import io.phenixdb.planner.logical.table.HiddenColumns;
 import org.apache.calcite.rel.type.RelDataTypeFactory;
 import org.apache.calcite.rex.RexInputRef;

@@ -1,6 +1,7 @@
 package io.phenixdb.planner.binder.scope;
 
 import com.google.common.collect.ImmutableSet;
+import io.phenixdb.planner.logical.convention.Retyping;
 import java.util.List;
 import java.util.function.Supplier;
 import java.util.stream.Stream;

@@ -1,6 +1,7 @@
 package io.phenixdb.planner.optimizer.rule;
 
 import io.phenixdb.planner.logical.convention.Plans;
+import io.phenixdb.planner.logical.convention.Retyping;
 import io.phenixdb.planner.optimizer.fact.FilterPushdown;
 import io.phenixdb.planner.optimizer.pass.RuleCall;
 import java.util.ArrayList;
@@ -13,16 +14,14 @@ import org.apache.calcite.rel.core.Aggregate;
 import org.apache.calcite.rel.core.Filter;
 import org.apache.calcite.rel.core.SetOp;
 import org.apache.calcite.rel.rules.CoreRules;
+import org.apache.calcite.rex.RexInputRef;
 import org.apache.calcite.rex.RexNode;
 
 /**
- * Moves conditions below aggregates and set operations with Calcite's rules. {@link FilterPushdown}
- * decides which may move.
+ * Moves conditions below aggregates and set operations. {@link FilterPushdown} decides which may
+ * move.
  */
 final class FilterBelowGroups extends RelOptRule {
-  private static final List<RelOptRule> TRANSPOSE =
-      List.of(CoreRules.FILTER_AGGREGATE_TRANSPOSE, CoreRules.FILTER_SET_OP_TRANSPOSE);
-
   FilterBelowGroups() {
     super(operand(Filter.class, operand(RelNode.class, any())), "FilterBelowGroups");
   }
@@ -43,9 +42,30 @@ final class FilterBelowGroups extends RelOptRule {
     for (RexNode term : RelOptUtil.conjunctions(filter.getCondition())) {
       (FilterPushdown.passes(term, input) ? below : above).add(term);
     }
-    RelNode passing = above.isEmpty() ? filter : Plans.filter(input, below);
-    if (!below.isEmpty() && RuleCall.firstResult(TRANSPOSE, passing) instanceof RelNode moved) {
+    if (below.isEmpty()) {
+      return;
+    }
+    RelNode moved =
+        input instanceof SetOp
+            ? Plans.replaced(
+                input, input.getInputs().stream().map(each -> filtered(each, below, call)).toList())
+            : RuleCall.firstResult(
+                List.of(CoreRules.FILTER_AGGREGATE_TRANSPOSE),
+                above.isEmpty() ? filter : Plans.filter(input, below));
+    if (moved != null) {
       call.transformTo(Plans.filter(moved, above));
     }
+  }
+
+  /** The columns of a branch can differ from those of the result in whether they can be NULL. */
+  private static RelNode filtered(RelNode branch, List<RexNode> terms, RelOptRuleCall call) {
+    Retyping overBranch =
+        new Retyping(branch.getCluster().getTypeFactory()) {
+          @Override
+          public RexNode visitInputRef(RexInputRef column) {
+            return RexInputRef.of(column.getIndex(), branch.getRowType());
+          }
+        };
+    return call.builder().push(branch).filter(overBranch.apply(terms)).build();
   }
 }

@@ -1,4 +1,4 @@
-package io.phenixdb.planner.binder.scope;
+package io.phenixdb.planner.logical.convention;
 
 import io.phenixdb.parser.error.CancelPoint;
 import java.util.List;
