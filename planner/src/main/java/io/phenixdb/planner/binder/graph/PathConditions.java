@@ -170,7 +170,7 @@ final class PathConditions {
   /** The elements read so far that a condition names. */
   Set<ElementVariable> variables(SqlNode condition) {
     Set<ElementVariable> variables = new LinkedHashSet<>();
-    for (SqlIdentifier id : Calls.names(condition)) {
+    for (SqlIdentifier id : PatternGroups.freeNames(condition)) {
       ElementVariable element = reader.known(id.names.getFirst());
       if (element != null) {
         variables.add(element);

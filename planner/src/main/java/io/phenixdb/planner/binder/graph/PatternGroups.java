@@ -1,6 +1,7 @@
 package io.phenixdb.planner.binder.graph;
 
 import io.phenixdb.parser.graph.EdgePattern;
+import io.phenixdb.parser.graph.GraphTable;
 import io.phenixdb.parser.graph.NodePattern;
 import io.phenixdb.parser.graph.PathGroup;
 import io.phenixdb.parser.graph.PathPrefix;
@@ -11,8 +12,11 @@ import io.phenixdb.storage.error.SqlState;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import org.apache.calcite.sql.SqlCall;
 import org.apache.calcite.sql.SqlIdentifier;
 import org.apache.calcite.sql.SqlNode;
 import org.apache.calcite.sql.fun.SqlStdOperatorTable;
@@ -89,7 +93,23 @@ final class PatternGroups {
 
   /** What an expression, or the conditions of a part, may name. */
   static Set<String> names(SqlNode part) {
-    return Calls.names(part).stream().map(id -> id.names.getFirst()).collect(Collectors.toSet());
+    return freeNames(part).stream().map(id -> id.names.getFirst()).collect(Collectors.toSet());
+  }
+
+  /** The identifiers in a tree, except those of variables that a nested GRAPH_TABLE declares. */
+  static List<SqlIdentifier> freeNames(SqlNode tree) {
+    Predicate<SqlCall> notNested = call -> !(call instanceof GraphTable);
+    List<SqlIdentifier> names = new ArrayList<>(Calls.find(tree, SqlIdentifier.class, notNested));
+    for (GraphTable nested : Calls.find(tree, GraphTable.class, notNested)) {
+      Set<String> declared = new HashSet<>();
+      nested.pathPatterns().forEach(path -> declared.addAll(variables(path.elements())));
+      nested.getOperandList().stream()
+          .filter(Objects::nonNull)
+          .flatMap(operand -> freeNames(operand).stream())
+          .filter(name -> !declared.contains(name.names.getFirst()))
+          .forEach(names::add);
+    }
+    return names;
   }
 
   /** A group of one edge between plain vertices is that edge, quantified. */

@@ -5,6 +5,9 @@ import static java.util.Objects.requireNonNull;
 import io.phenixdb.planner.rewrite.graph.ElementKind;
 import io.phenixdb.planner.syntax.Calls;
 import io.phenixdb.planner.syntax.error.StatementErrors;
+import java.util.Collections;
+import java.util.IdentityHashMap;
+import java.util.Set;
 import org.apache.calcite.sql.SqlCall;
 import org.apache.calcite.sql.SqlIdentifier;
 import org.apache.calcite.sql.SqlNode;
@@ -20,6 +23,7 @@ final class PreviousEdges extends SqlShuttle {
 
   private final PatternReader reader;
   private final PathShape.Part part;
+  private final Set<SqlIdentifier> free = Collections.newSetFromMap(new IdentityHashMap<>());
 
   PreviousEdges(PatternReader reader, PathShape.Part part) {
     this.reader = reader;
@@ -31,7 +35,7 @@ final class PreviousEdges extends SqlShuttle {
     return Calls.anyIn(condition, PreviousEdges::isPrevious);
   }
 
-  private static boolean isPrevious(SqlCall call) {
+  static boolean isPrevious(SqlCall call) {
     return call.getOperator().getName().equalsIgnoreCase(FUNCTION)
         && call.operandCount() == 1
         && call.operand(0) instanceof SqlIdentifier name
@@ -39,7 +43,11 @@ final class PreviousEdges extends SqlShuttle {
   }
 
   SqlNode replaced(SqlNode condition) {
-    return areIn(condition) ? requireNonNull(condition.accept(this)) : condition;
+    if (!areIn(condition)) {
+      return condition;
+    }
+    free.addAll(PatternGroups.freeNames(condition));
+    return requireNonNull(condition.accept(this));
   }
 
   @Override
@@ -48,7 +56,8 @@ final class PreviousEdges extends SqlShuttle {
       return super.visit(call);
     }
     SqlIdentifier property = call.operand(0);
-    if (!(reader.known(property.names.getFirst()) instanceof ElementVariable edge)) {
+    if (!free.contains(property)
+        || !(reader.known(property.names.getFirst()) instanceof ElementVariable edge)) {
       return call;
     }
     if (!edge.group || edge.kind != ElementKind.EDGE || !part.elements().contains(edge)) {

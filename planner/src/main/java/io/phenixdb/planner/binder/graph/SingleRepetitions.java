@@ -18,15 +18,15 @@ import org.apache.calcite.sql.util.SqlShuttle;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Removes the quantifier {@code {1}} unless an aggregate reads a variable under it. Without it the
- * variables are single elements, which expressions can read and joins can find.
+ * Removes the quantifier {@code {1}} unless an aggregate or PREV reads a variable under it. Without
+ * it the variables are single elements, which expressions can read and joins can find.
  */
 final class SingleRepetitions extends SqlShuttle {
   private final Set<String> aggregated = new HashSet<>();
 
   private SingleRepetitions(GraphTable written) {
     for (SqlCall call : Calls.find(written, SqlCall.class, _ -> true)) {
-      if (GroupAggregates.isAggregate(call)) {
+      if (GroupAggregates.isAggregate(call) || PreviousEdges.isPrevious(call)) {
         Calls.names(call).forEach(name -> aggregated.add(name.names.getFirst()));
       }
     }
