@@ -99,7 +99,8 @@ public final class NearestNeighborJoinRule extends RelOptRule {
     Scan scan = scan(inner.getInput(), unbound);
     if (key.getDirection().isDescending()
         || key.nullDirection == RelFieldCollation.NullDirection.FIRST
-        || scan == null) {
+        || scan == null
+        || readsOuterRow(sort.fetch, scan)) {
       return;
     }
     List<RexNode> innerColumns = new ArrayList<>();
@@ -136,6 +137,12 @@ public final class NearestNeighborJoinRule extends RelOptRule {
                 scan.condition(),
                 choice.remark()));
     call.transformTo(project(correlate, search, leftWidth, columns));
+  }
+
+  /** A search cannot hold references to an enclosing query. They become parameters later. */
+  private static boolean readsOuterRow(RexNode limit, Scan scan) {
+    return RexUtil.containsCorrelation(limit)
+        || (scan.condition() != null && RexUtil.containsCorrelation(scan.condition()));
   }
 
   /** With one query vector for all rows, a decorrelated plan ranks each row of the table once. */
