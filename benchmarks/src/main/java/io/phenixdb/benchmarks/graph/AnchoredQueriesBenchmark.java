@@ -59,45 +59,41 @@ public final class AnchoredQueriesBenchmark implements Benchmark {
   @Override
   public List<Measurement> run(Workbench bench) throws Exception {
     int vertices = bench.scale().isQuick() ? 100 : 200_000;
-    List<Measurement> small = measure(bench, vertices);
-    List<Measurement> large = measure(bench, 10 * vertices);
     List<Measurement> figures = new ArrayList<>();
-    for (Shape shape : Shape.values()) {
-      Measurement before = small.get(shape.ordinal());
-      Measurement after = large.get(shape.ordinal());
-      double growth = after.value().median() / before.value().median();
-      figures.addAll(List.of(before, after));
-      figures.add(
-          Measurement.single(title(shape) + ", growth", SqlEngines.PHENIX, growth, "x")
-              .withGoal(Goal.atMost(2)));
+    try (Connection small = SqlEngines.phenixOnDisk(bench.newDirectory("small")).connect();
+        Connection large = SqlEngines.phenixOnDisk(bench.newDirectory("large")).connect()) {
+      bench.say("loading");
+      load(small, vertices);
+      load(large, 10 * vertices);
+      for (Shape shape : Shape.values()) {
+        bench.say(title(shape));
+        // The small graph goes last, so that no time for compilation flatters the ratio.
+        var unused = measure(bench, small, vertices, shape);
+        Measurement after = measure(bench, large, 10 * vertices, shape);
+        Measurement before = measure(bench, small, vertices, shape);
+        double growth = after.value().median() / before.value().median();
+        figures.addAll(List.of(before, after));
+        figures.add(
+            Measurement.single(title(shape) + ", growth", SqlEngines.PHENIX, growth, "x")
+                .withGoal(Goal.atMost(2)));
+      }
     }
     return figures;
   }
 
-  private static List<Measurement> measure(Workbench bench, int vertices) throws Exception {
-    List<Measurement> times = new ArrayList<>();
+  private static Measurement measure(
+      Workbench bench, Connection connection, int vertices, Shape shape) throws Exception {
     boolean quick = bench.scale().isQuick();
     int anchors = quick ? 5 : ANCHORS;
-    try (Connection connection =
-        SqlEngines.phenixOnDisk(bench.newDirectory("anchored")).connect()) {
-      bench.say("loading " + DEGREE * vertices + " edges");
-      load(connection, vertices);
-      for (Shape shape : Shape.values()) {
-        bench.say(title(shape));
-        try (PreparedStatement query = connection.prepareStatement(shape.sql)) {
-          Rounds rounds =
-              Rounds.measure(
-                  round(query, vertices, anchors), quick ? 0 : 5, bench.scale().rounds());
-          times.add(
-              Measurement.of(
-                  title(shape) + ", " + DEGREE * vertices + " edges",
-                  SqlEngines.PHENIX,
-                  rounds.seconds().times(1e6 / anchors),
-                  "us"));
-        }
-      }
+    try (PreparedStatement query = connection.prepareStatement(shape.sql)) {
+      Rounds rounds =
+          Rounds.measure(round(query, vertices, anchors), quick ? 0 : 15, bench.scale().rounds());
+      return Measurement.of(
+          title(shape) + ", " + DEGREE * vertices + " edges",
+          SqlEngines.PHENIX,
+          rounds.seconds().times(1e6 / anchors),
+          "us");
     }
-    return times;
   }
 
   /** Each round has new anchors, so that the CPU's caches do not hold their neighbourhoods. */
