@@ -1,7 +1,6 @@
 package io.phenixdb.executor.operator.graph;
 
 import io.phenixdb.executor.expression.ColumnEvaluator;
-import io.phenixdb.executor.expression.Evaluator;
 import io.phenixdb.executor.function.cast.CastEvaluator;
 import io.phenixdb.executor.operator.ExecutionContext;
 import io.phenixdb.executor.value.BoxedValues;
@@ -14,6 +13,7 @@ import io.phenixdb.storage.catalog.TableDefinition;
 import io.phenixdb.storage.column.batch.Batch;
 import io.phenixdb.storage.column.batch.ColumnBuilder;
 import io.phenixdb.storage.column.batch.ColumnVector;
+import io.phenixdb.storage.column.batch.DoubleColumn;
 import io.phenixdb.storage.column.type.DataType;
 import io.phenixdb.storage.column.type.RowType;
 import java.util.ArrayList;
@@ -128,15 +128,15 @@ final class NamedVertices {
   private List<Found> lookUp(int table, List<ColumnVector> given) {
     List<DataType> types = keyTypes(table);
     List<ColumnVector> columns = new ArrayList<>();
-    List<Evaluator> key = new ArrayList<>();
     for (int i = 0; i < types.size(); i++) {
-      Evaluator cast =
-          new CastEvaluator(new ColumnEvaluator(0, given.get(i).type()), types.get(i), true);
-      columns.add(cast.evaluate(Batch.of(values.size(), given.get(i)), context));
-      key.add(new ColumnEvaluator(i, types.get(i)));
+      columns.add(cast(given.get(i), types.get(i)));
     }
     int[] ids =
-        GraphKeys.vertices(graph.reader(), table, key, Batch.of(values.size(), columns), context);
+        GraphKeys.vertices(
+            graph.reader(), table, columns.toArray(ColumnVector[]::new), values.size());
+    for (int i = 0; i < types.size(); i++) {
+      dropRounded(given.get(i), columns.get(i), ids);
+    }
     int[] present = graph.retained(Arrays.stream(ids).filter(id -> id >= 0).sorted().toArray());
     List<Found> found = new ArrayList<>();
     for (int i = 0; i < ids.length; i++) {
@@ -148,6 +148,28 @@ final class NamedVertices {
       }
     }
     return found;
+  }
+
+  /** With NULL for the values that do not convert. */
+  private ColumnVector cast(ColumnVector column, DataType type) {
+    return new CastEvaluator(new ColumnEvaluator(0, column.type()), type, true)
+        .evaluate(Batch.of(values.size(), column), context);
+  }
+
+  /** A number that was rounded to an integer or decimal key names no vertex. */
+  private void dropRounded(ColumnVector given, ColumnVector key, int[] ids) {
+    if (key.type().isNumeric()
+        && !(key instanceof DoubleColumn)
+        && !given.type().equals(key.type())
+        && (given.type().isNumeric() || given.type().isCharacter())
+        && cast(given, DataType.DOUBLE) instanceof DoubleColumn before
+        && cast(key, DataType.DOUBLE) instanceof DoubleColumn after) {
+      for (int i = 0; i < ids.length; i++) {
+        if (ids[i] >= 0 && Math.abs(before.get(i) - after.get(i)) > 0) {
+          ids[i] = -1;
+        }
+      }
+    }
   }
 
   /** A text that is too long for a key is only absent. */

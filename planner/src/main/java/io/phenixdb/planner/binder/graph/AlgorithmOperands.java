@@ -10,6 +10,7 @@ import io.phenixdb.planner.rewrite.graph.ElementKind;
 import io.phenixdb.planner.rewrite.graph.ElementTables;
 import io.phenixdb.planner.syntax.error.StatementErrors;
 import io.phenixdb.storage.column.type.DataType;
+import io.phenixdb.storage.column.type.TypeKind;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
 import java.math.BigDecimal;
@@ -155,10 +156,24 @@ record AlgorithmOperands(ExpressionBinder binder, Scope outer, ElementTables tab
     if (tables.count(ElementKind.VERTEX) > 1 && given.isCharacter()) {
       return DataType.VARCHAR;
     }
-    return tables.all(ElementKind.VERTEX).stream()
-        .map(this::plainKeyType)
-        .reduce((one, other) -> one.equals(other) ? one : DataType.VARCHAR)
-        .orElse(DataType.VARCHAR);
+    DataType key =
+        tables.all(ElementKind.VERTEX).stream()
+            .map(this::plainKeyType)
+            .reduce((one, other) -> one.equals(other) ? one : DataType.VARCHAR)
+            .orElse(DataType.VARCHAR);
+    return wouldRound(given, key) ? DataType.NUMERIC : key;
+  }
+
+  private static boolean wouldRound(DataType given, DataType key) {
+    return key.isNumeric()
+        && !isFloating(key)
+        && (given.equals(DataType.NUMERIC)
+            || isFloating(given)
+            || (given.isNumeric() && given.scale() > key.scale()));
+  }
+
+  private static boolean isFloating(DataType type) {
+    return type.kind() == TypeKind.REAL || type.kind() == TypeKind.DOUBLE;
   }
 
   /** A text has no length here, because a cast would cut it to the key of another vertex. */
@@ -183,7 +198,10 @@ record AlgorithmOperands(ExpressionBinder binder, Scope outer, ElementTables tab
       Set<DataType> types = elements.stream().map(Expressions::typeOf).collect(Collectors.toSet());
       if (types.stream().allMatch(type -> type.row() == null)) {
         DataType type =
-            types.size() == 1 ? types.iterator().next() : elementType.apply(DataType.VARCHAR);
+            types.size() == 1
+                ? types.iterator().next()
+                : elementType.apply(
+                    types.contains(DataType.NUMERIC) ? DataType.NUMERIC : DataType.VARCHAR);
         return binder
             .make()
             .array(
