@@ -76,6 +76,7 @@ Statement CreateVectorIndexStatement(Span s) :
     DistanceMetric metric = null;
     SqlNode accuracy = null;
     SqlNodeList options = null;
+    SqlNode where = null;
 }
 {
     <VECTOR> <INDEX> ifNotExists = IfNotExists()
@@ -87,9 +88,10 @@ Statement CreateVectorIndexStatement(Span s) :
     [ <DISTANCE> metric = Metric() ]
     [ LOOKAHEAD(2) <WITH> <TARGET> <ACCURACY> accuracy = UnsignedNumericLiteral() ]
     [ <WITH> options = OptionList() ]
+    [ where = Where() ]
     {
         return new CreateVectorIndex(s.end(this), new CreateVectorIndex.Clauses(name, table, column, ifNotExists,
-            include, method, metric, IndexSpellings.checkAccuracy(accuracy), options));
+            include, method, metric, IndexSpellings.checkAccuracy(accuracy), options, where));
     }
 }
 

@@ -1,6 +1,6 @@
 <#-- Search by words: CREATE FULLTEXT INDEX, and MATCH with AGAINST. -->
 
-/** CREATE FULLTEXT INDEX [IF NOT EXISTS] [name] ON table (column, ...) [WITH (language = '...')]. */
+/** CREATE FULLTEXT INDEX [IF NOT EXISTS] [name] ON table (column, ...) [WITH (...)] [WHERE condition]. */
 Statement CreateTextIndexStatement(Span s) :
 {
     final boolean ifNotExists;
@@ -8,6 +8,7 @@ Statement CreateTextIndexStatement(Span s) :
     final SqlIdentifier table;
     final SqlNodeList columns;
     SqlNodeList options = null;
+    SqlNode where = null;
 }
 {
     <FULLTEXT> <INDEX> ifNotExists = IfNotExists()
@@ -15,7 +16,8 @@ Statement CreateTextIndexStatement(Span s) :
     <ON> table = CompoundIdentifier()
     columns = ParenthesizedSimpleIdentifierList()
     [ <WITH> options = OptionList() ]
-    { return new CreateTextIndex(s.end(this), name, table, ifNotExists, columns, options); }
+    [ where = Where() ]
+    { return new CreateTextIndex(s.end(this), name, table, ifNotExists, columns, options, where); }
 }
 
 /**

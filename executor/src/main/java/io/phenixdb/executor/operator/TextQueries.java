@@ -7,7 +7,9 @@ import io.phenixdb.storage.engine.Transaction;
 import io.phenixdb.storage.engine.read.TextReader;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
+import io.phenixdb.storage.index.text.CorpusStatistics;
 import io.phenixdb.storage.index.text.QueryText;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 
@@ -27,14 +29,47 @@ public final class TextQueries {
   public TextReader.Prepared prepared(long indexId, QueryText text, Transaction transaction) {
     Query query = new Query(indexId, text);
     TextReader.Prepared known = queries.get(query);
-    if (known == null && queries.size() < MOST) {
-      known = queries.computeIfAbsent(query, wanted -> prepare(wanted, transaction));
+    if (known != null) {
+      return known;
     }
-    return known == null ? prepare(query, transaction) : known;
+    List<TextIndexDefinition> corpus = corpus(indexId, transaction.catalog());
+    if (queries.size() >= MOST) {
+      return prepare(text, corpus, transaction);
+    }
+    TextReader.Prepared prepared =
+        queries.computeIfAbsent(
+            new Query(corpus.getFirst().id(), text), _ -> prepare(text, corpus, transaction));
+    queries.putIfAbsent(query, prepared);
+    return prepared;
   }
 
-  private static TextReader.Prepared prepare(Query query, Transaction transaction) {
-    return transaction.read(index(query.indexId(), transaction.catalog())).prepare(query.text());
+  private static TextReader.Prepared prepare(
+      QueryText text, List<TextIndexDefinition> corpus, Transaction transaction) {
+    List<TextReader> readers = corpus.stream().map(transaction::read).toList();
+    return readers.size() == 1
+        ? readers.getFirst().prepare(text)
+        : readers
+            .getFirst()
+            .prepare(
+                text, CorpusStatistics.sum(readers.stream().map(TextReader::statistics).toList()));
+  }
+
+  /**
+   * The indexes whose statistics weigh the terms. A score must not depend on the partial index that
+   * finds the row, so those use the index of all rows, or else all of them together.
+   */
+  private static List<TextIndexDefinition> corpus(long indexId, Catalog catalog) {
+    TextIndexDefinition index = index(indexId, catalog);
+    if (index.predicate() == null) {
+      return List.of(index);
+    }
+    List<TextIndexDefinition> alike =
+        catalog.textIndexesOf(index.tableId()).stream().filter(index::hasSameTerms).toList();
+    return alike.stream()
+        .filter(each -> each.predicate() == null)
+        .findFirst()
+        .map(List::of)
+        .orElse(alike);
   }
 
   private static TextIndexDefinition index(long id, Catalog catalog) {

@@ -19,7 +19,10 @@ import java.util.List;
 public record ExistingIndex(
     long id, QualifiedName name, long tableId, IndexCandidate.Kind kind, List<Object> key) {
 
-  /** The indexes of a table that can be dropped without changing what may be written. */
+  /**
+   * The indexes of a table that can be dropped without changing what may be written. Partial vector
+   * and full-text indexes are left out, because a plan does not tell which of them it uses.
+   */
   public static List<ExistingIndex> of(TableDefinition table, Catalog catalog) {
     List<ExistingIndex> all = new ArrayList<>();
     for (IndexDefinition index : catalog.indexesOf(table.id())) {
@@ -28,11 +31,17 @@ public record ExistingIndex(
       }
     }
     for (TextIndexDefinition index : catalog.textIndexesOf(table.id())) {
+      if (index.predicate() != null) {
+        continue;
+      }
       List<Object> key = List.of(index.columns(), index.language());
       all.add(
           new ExistingIndex(index.id(), index.name(), table.id(), IndexCandidate.Kind.TEXT, key));
     }
     for (VectorIndexDefinition index : catalog.vectorIndexesOf(table.id())) {
+      if (index.predicate() != null) {
+        continue;
+      }
       List<Object> key = List.of(index.column(), index.distance());
       all.add(
           new ExistingIndex(index.id(), index.name(), table.id(), IndexCandidate.Kind.VECTOR, key));

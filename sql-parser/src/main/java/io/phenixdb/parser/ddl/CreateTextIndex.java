@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * {@code CREATE FULLTEXT INDEX [IF NOT EXISTS] [name] ON table (column, ...) [WITH (language =
- * 'english')]}.
+ * 'english')] [WHERE condition]}.
  */
 public final class CreateTextIndex extends Statement {
   private final @Nullable SqlIdentifier name;
@@ -28,6 +28,7 @@ public final class CreateTextIndex extends Statement {
   private final boolean ifNotExists;
   private final SqlNodeList columns;
   private final @Nullable SqlNodeList options;
+  private final @Nullable SqlNode where;
 
   /**
    * Creates a statement.
@@ -35,6 +36,7 @@ public final class CreateTextIndex extends Statement {
    * @param name the simple name, or null where the database makes one
    * @param columns simple names of the columns whose texts are searched as one
    * @param options {@link io.phenixdb.parser.tree.OptionEntry}s, or null
+   * @param where the predicate of a partial index, or null
    */
   public CreateTextIndex(
       SqlParserPos position,
@@ -42,13 +44,15 @@ public final class CreateTextIndex extends Statement {
       SqlIdentifier table,
       boolean ifNotExists,
       SqlNodeList columns,
-      @Nullable SqlNodeList options) {
+      @Nullable SqlNodeList options,
+      @Nullable SqlNode where) {
     super(position);
     this.name = name;
     this.table = table;
     this.ifNotExists = ifNotExists;
     this.columns = columns;
     this.options = options;
+    this.where = where;
   }
 
   /** Returns the name, or null where the database makes one. */
@@ -76,6 +80,11 @@ public final class CreateTextIndex extends Statement {
     return options;
   }
 
+  /** Returns the predicate of a partial index, or null. */
+  public @Nullable SqlNode where() {
+    return where;
+  }
+
   @Override
   public String title() {
     return "CREATE FULLTEXT INDEX";
@@ -88,7 +97,7 @@ public final class CreateTextIndex extends Statement {
 
   @Override
   protected List<@Nullable SqlNode> children() {
-    return Arrays.asList(name, table, columns, options);
+    return Arrays.asList(name, table, columns, options, where);
   }
 
   @Override
@@ -99,7 +108,8 @@ public final class CreateTextIndex extends Statement {
         children.name(1),
         ifNotExists,
         children.list(2),
-        children.findList(3));
+        children.findList(3),
+        children.findNode(4));
   }
 
   @Override
@@ -115,5 +125,6 @@ public final class CreateTextIndex extends Statement {
     clause(writer, "ON", table);
     Texts.parenthesized(writer, columns);
     listClause(writer, "WITH", options);
+    clause(writer, "WHERE", where);
   }
 }

@@ -21,8 +21,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * {@code CREATE VECTOR INDEX [IF NOT EXISTS] [name] ON table (column) [INCLUDE (...)] [USING
- * RPI|HNSW|IVF_PQ] DISTANCE metric [WITH TARGET ACCURACY n] [WITH (...)]}; pgvector's {@code CREATE
- * INDEX ... USING hnsw (column vector_cosine_ops)} gives the same node.
+ * RPI|HNSW|IVF_PQ] DISTANCE metric [WITH TARGET ACCURACY n] [WITH (...)] [WHERE condition]};
+ * pgvector's {@code CREATE INDEX ... USING hnsw (column vector_cosine_ops)} gives the same node.
  */
 public final class CreateVectorIndex extends Statement {
 
@@ -45,6 +45,7 @@ public final class CreateVectorIndex extends Statement {
    * @param metric the distance, or null where the text leaves it open (Euclidean)
    * @param targetAccuracyPercent the recall to aim at, 1 to 100, or null
    * @param options {@link io.phenixdb.parser.tree.OptionEntry}s, or null
+   * @param where the predicate of a partial index, or null
    */
   public record Clauses(
       @Nullable SqlIdentifier name,
@@ -55,7 +56,8 @@ public final class CreateVectorIndex extends Statement {
       Method method,
       @Nullable DistanceMetric metric,
       @Nullable SqlNode targetAccuracyPercent,
-      @Nullable SqlNodeList options) {}
+      @Nullable SqlNodeList options,
+      @Nullable SqlNode where) {}
 
   private final Clauses clauses;
 
@@ -88,7 +90,8 @@ public final class CreateVectorIndex extends Statement {
         clauses.column(),
         clauses.include(),
         clauses.targetAccuracyPercent(),
-        clauses.options());
+        clauses.options(),
+        clauses.where());
   }
 
   @Override
@@ -104,7 +107,8 @@ public final class CreateVectorIndex extends Statement {
             clauses.method(),
             clauses.metric(),
             children.findNode(4),
-            children.findList(5)));
+            children.findList(5),
+            children.findNode(6)));
   }
 
   @Override
@@ -128,5 +132,6 @@ public final class CreateVectorIndex extends Statement {
     }
     clause(writer, "WITH TARGET ACCURACY", clauses.targetAccuracyPercent());
     listClause(writer, "WITH", clauses.options());
+    clause(writer, "WHERE", clauses.where());
   }
 }

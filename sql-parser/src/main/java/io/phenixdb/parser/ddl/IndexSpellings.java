@@ -15,7 +15,6 @@ import org.apache.calcite.sql.SqlLiteral;
 import org.apache.calcite.sql.SqlNode;
 import org.apache.calcite.sql.SqlNodeList;
 import org.apache.calcite.sql.SqlNumericLiteral;
-import org.apache.calcite.sql.fun.SqlCase;
 import org.apache.calcite.sql.parser.SqlParserPos;
 import org.jspecify.annotations.Nullable;
 
@@ -118,19 +117,6 @@ public final class IndexSpellings {
     return vectorIndex(index, vectorMethod.orElse(CreateVectorIndex.Method.RPI), metric);
   }
 
-  /** A partial index is one over an expression that is NULL for the other rows. */
-  private static SqlNode indexed(SqlNode vector, @Nullable SqlNode condition) {
-    SqlParserPos position = vector.getParserPosition();
-    return condition == null
-        ? vector
-        : new SqlCase(
-            position,
-            null,
-            SqlNodeList.of(condition),
-            SqlNodeList.of(vector),
-            SqlLiteral.createNull(position));
-  }
-
   private static CreateVectorIndex vectorIndex(
       CreateIndex index, CreateVectorIndex.Method method, Optional<DistanceMetric> metric) {
     CreateIndex.Clauses clauses = index.clauses();
@@ -157,12 +143,13 @@ public final class IndexSpellings {
         new CreateVectorIndex.Clauses(
             clauses.name(),
             clauses.table(),
-            indexed(column.expression(), clauses.where()),
+            column.expression(),
             clauses.ifNotExists(),
             clauses.include(),
             method,
             metric.orElse(null),
             null,
-            clauses.options()));
+            clauses.options(),
+            clauses.where()));
   }
 }

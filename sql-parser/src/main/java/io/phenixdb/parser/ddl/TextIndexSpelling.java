@@ -31,7 +31,6 @@ final class TextIndexSpelling {
     if (method == null
         || !METHODS.contains(method.getSimple().toLowerCase(Locale.ROOT))
         || index.columns().size() != 1
-        || clauses.where() != null
         || !(index.columns().getFirst().expression() instanceof SqlCall call)
         || !call.getOperator().getName().equalsIgnoreCase("to_tsvector")) {
       return null;
@@ -55,7 +54,8 @@ final class TextIndexSpelling {
             : new SqlNodeList(
                 List.of(
                     new OptionEntry(position, new SqlIdentifier("language", position), language)),
-                position));
+                position),
+        clauses.where());
   }
 
   /** Adds the columns of {@code a || ' ' || b}; false for another expression. */

@@ -83,6 +83,7 @@ final class Definitions {
     if (table.has(Table.Trait.DOCUMENTS)) {
       addOwn("CREATE FULLTEXT INDEX ON {} (body)", name);
     }
+    addPartialSearchIndexes(table);
     if (table.has(Table.Trait.HISTORY)) {
       addOwn("ALTER TABLE {} ADD SYSTEM VERSIONING", name);
       add("UPDATE {} SET a = a + 1 WHERE id % 3 = 0", name);
@@ -96,6 +97,23 @@ final class Definitions {
           "CREATE TRIGGER change BEFORE INSERT OR UPDATE ON {} FOR EACH ROW EXECUTE FUNCTION {}_change()",
           name,
           name);
+    }
+  }
+
+  private void addPartialSearchIndexes(Table table) {
+    List<String> kinds = new ArrayList<>();
+    if (table.has(Table.Trait.VECTORS)) {
+      kinds.add("CREATE VECTOR INDEX ON {} (e) DISTANCE EUCLIDEAN WITH TARGET ACCURACY 100{}");
+    }
+    if (table.has(Table.Trait.DOCUMENTS)) {
+      kinds.add("CREATE FULLTEXT INDEX ON {} (body){}");
+    }
+    for (String kind : kinds) {
+      draw.times(0, 3, () -> predicate(table)).forEach(where -> addOwn(kind, table.name(), where));
+      if (table.has(Table.Trait.PARTITIONS)) {
+        draw.some(List.of("_low", "_high"), 1, 2)
+            .forEach(partition -> addOwn(kind, table.name() + partition, Sql.NOTHING));
+      }
     }
   }
 
@@ -128,7 +146,8 @@ final class Definitions {
   }
 
   private Sql predicate(Table table) {
-    String template = "({} " + draw.of("IS NOT NULL", "> 1", "= 1", "<= 2") + ")";
+    String template =
+        "({} " + draw.of("IS NOT NULL", "> 1", "= 1", "<= 2", "IN (0, 3)", "% 2 = 1") + ")";
     schema.indexed.add(
         new Schema.Indexed(table.name(), "a", template, Type.BOOLEAN, Column.Role.PREDICATE));
     return Sql.of(" WHERE {}", Sql.of(template, "a"));

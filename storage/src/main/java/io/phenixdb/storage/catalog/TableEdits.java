@@ -97,11 +97,11 @@ record TableEdits(CatalogEditor editor) {
       ordinals.addAll(index.allColumns());
     }
     for (VectorIndexDefinition index : editor.vectorIndexes.ofTable(tableId)) {
-      ordinals.add(index.column());
+      ordinals.addAll(index.readColumns());
       ordinals.addAll(index.includedColumns());
     }
     for (TextIndexDefinition index : editor.textIndexes.ofTable(tableId)) {
-      ordinals.addAll(index.columns());
+      ordinals.addAll(index.readColumns());
     }
     return ordinals;
   }

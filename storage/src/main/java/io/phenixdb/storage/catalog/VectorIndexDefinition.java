@@ -1,8 +1,11 @@
 package io.phenixdb.storage.catalog;
 
 import io.phenixdb.storage.index.vector.Distance;
+import io.phenixdb.storage.runtime.protocol.NotSent;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A vector index.
@@ -11,6 +14,7 @@ import java.util.Map;
  * @param includedColumns ordinals of the scalar columns kept beside the vectors for filters
  * @param targetAccuracyPercent recall@k that a search without a wish of its own aims for, 1 to 100
  * @param options method-specific settings, as written, lower-case keys
+ * @param predicate the rows of a partial index; null for all
  */
 public record VectorIndexDefinition(
     long id,
@@ -21,10 +25,41 @@ public record VectorIndexDefinition(
     Method method,
     Distance distance,
     int targetAccuracyPercent,
-    Map<String, String> options) {
+    Map<String, String> options,
+    @NotSent @Nullable IndexPredicate predicate)
+    implements SearchIndexDefinition {
   public VectorIndexDefinition {
     includedColumns = List.copyOf(includedColumns);
     options = Map.copyOf(options);
+  }
+
+  /** An index of all rows. */
+  public VectorIndexDefinition(
+      long id,
+      QualifiedName name,
+      long tableId,
+      int column,
+      List<Integer> includedColumns,
+      Method method,
+      Distance distance,
+      int targetAccuracyPercent,
+      Map<String, String> options) {
+    this(
+        id,
+        name,
+        tableId,
+        column,
+        includedColumns,
+        method,
+        distance,
+        targetAccuracyPercent,
+        options,
+        null);
+  }
+
+  @Override
+  public List<Integer> readColumns() {
+    return Stream.concat(Stream.of(column), IndexPredicate.columns(predicate).stream()).toList();
   }
 
   /** The kinds of vector index. */
@@ -45,6 +80,7 @@ public record VectorIndexDefinition(
         method,
         distance,
         targetAccuracyPercent,
-        options);
+        options,
+        predicate);
   }
 }

@@ -14,6 +14,7 @@ import io.phenixdb.storage.engine.read.ScanStatistics;
 import io.phenixdb.storage.engine.report.CheckReport;
 import io.phenixdb.storage.engine.spi.DerivedIndex;
 import io.phenixdb.storage.engine.spi.RowComparison;
+import io.phenixdb.storage.engine.spi.RowPredicate;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.index.key.KeyDigest;
 import io.phenixdb.storage.index.key.KeyEncoder;
@@ -29,6 +30,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
+import java.util.stream.IntStream;
 
 /**
  * Verifies a database under one snapshot: every block of every segment, every visible row by every
@@ -59,9 +61,7 @@ final class DatabaseCheck {
     for (VectorIndexDefinition index : catalog.vectorIndexes().values()) {
       TableDefinition table = Objects.requireNonNull(catalog.table(index.tableId()));
       checkSize(
-          index.id(),
-          "vector index " + index.name(),
-          countNonNull(table, List.of(index.column()), pin.snapshot()));
+          index.id(), "vector index " + index.name(), countVectors(table, index, pin.snapshot()));
     }
     for (TextIndexDefinition index : catalog.textIndexes().values()) {
       compare(index.id(), "full-text index " + index.name(), catalog, pin.snapshot());
@@ -164,22 +164,22 @@ final class DatabaseCheck {
     entries += batch.size();
   }
 
-  private long countNonNull(TableDefinition table, List<Integer> columns, long snapshot) {
+  private long countVectors(TableDefinition table, VectorIndexDefinition index, long snapshot) {
     TableStore store = state.table(table.id());
     if (store == null) {
       return 0;
     }
     long count = 0;
-    int[] wanted = columns.stream().mapToInt(Integer::intValue).toArray();
+    RowPredicate predicate = RowPredicate.of(index.predicate());
+    int[] wanted = index.readColumns().stream().mapToInt(Integer::intValue).toArray();
+    int[] keys = IntStream.range(1, wanted.length).toArray();
     try (BatchCursor cursor = scan(store, table, wanted, snapshot)) {
       for (Batch batch = cursor.next(); batch != null; batch = cursor.next()) {
-        for (int row = 0; row < batch.size(); row++) {
-          boolean hasNull = false;
-          for (int i = 0; i < wanted.length; i++) {
-            hasNull |= batch.column(i).isNull(row);
-          }
-          count += hasNull ? 0 : 1;
-        }
+        int[] positions = IntStream.range(0, batch.size()).toArray();
+        int selected =
+            predicate == null ? batch.size() : predicate.select(batch.project(keys), positions);
+        ColumnVector vectors = batch.column(0);
+        count += Arrays.stream(positions, 0, selected).filter(row -> !vectors.isNull(row)).count();
       }
     } catch (DatabaseException e) {
       problems.add(e.getMessage());
@@ -207,7 +207,8 @@ final class DatabaseCheck {
       try (BatchCursor cursor = scan(store, table, columns, snapshot)) {
         for (Batch batch = cursor.next(); batch != null; batch = cursor.next()) {
           long[] rowIds = ((LongColumn) batch.column(width)).values();
-          comparison.add(tableId, rowIds, batch);
+          RowPredicate.pass(
+              index.predicate(), rowIds, batch, (ids, some) -> comparison.add(tableId, ids, some));
         }
       } catch (DatabaseException e) {
         problems.add(e.getMessage());

@@ -3,6 +3,8 @@ package io.phenixdb.storage.transaction;
 import io.phenixdb.storage.catalog.CatalogChange;
 import io.phenixdb.storage.catalog.CatalogVersion;
 import io.phenixdb.storage.catalog.ColumnDefinition;
+import io.phenixdb.storage.catalog.IndexPredicate;
+import io.phenixdb.storage.catalog.SearchIndexDefinition;
 import io.phenixdb.storage.catalog.TableDefinition;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
@@ -16,10 +18,12 @@ record CatalogChecks(TransactionSystem system) {
     switch (change) {
       case CatalogChange.AlterTable alter -> checkKeyColumns(alter.table());
       case CatalogChange.CreateVectorIndex create -> {
+        checkPredicate(create.index());
         TableDefinition table = Objects.requireNonNull(after.table(create.index().tableId()));
         system.factory().create(create.index(), table).close();
       }
       case CatalogChange.CreateTextIndex create -> {
+        checkPredicate(create.index());
         TableDefinition table = Objects.requireNonNull(after.table(create.index().tableId()));
         system.factory().create(create.index(), table).close();
       }
@@ -74,6 +78,16 @@ record CatalogChecks(TransactionSystem system) {
       case CatalogChange.SetShardMap _,
           CatalogChange.SetShardSetting _,
           CatalogChange.SetDistribution _ -> {}
+    }
+  }
+
+  /** An older node would take a partial index for one of all rows. */
+  private void checkPredicate(SearchIndexDefinition index) {
+    if (index.predicate() != null
+        && !system.sequencer().log().isReadWith(IndexPredicate.REVISION)) {
+      throw new DatabaseException(
+          SqlState.FEATURE_NOT_SUPPORTED,
+          "the partial index " + index.name() + " cannot be created until all nodes are upgraded");
     }
   }
 

@@ -55,7 +55,7 @@ public final class VectorColumns {
   private static @Nullable VectorIndexDefinition indexOf(
       TableDefinition table, int column, Catalog catalog) {
     return catalog.vectorIndexesOf(table.id()).stream()
-        .filter(index -> index.column() == column)
+        .filter(index -> index.column() == column && index.predicate() == null)
         .findFirst()
         .orElse(null);
   }

@@ -6,15 +6,18 @@ import io.phenixdb.planner.plan.physical.Expression;
 import io.phenixdb.planner.plan.physical.IndexAccess;
 import io.phenixdb.planner.plan.physical.IndexOrder;
 import io.phenixdb.planner.plan.physical.JoinSearch;
+import io.phenixdb.planner.plan.physical.KeyConjuncts;
 import io.phenixdb.planner.plan.physical.ModifyPlan;
 import io.phenixdb.planner.plan.physical.PathSpecification;
 import io.phenixdb.planner.plan.physical.PhysicalPlan;
 import io.phenixdb.planner.plan.physical.PlanColumn;
 import io.phenixdb.planner.plan.physical.ShardGather;
 import io.phenixdb.planner.plan.physical.Subgraph;
+import io.phenixdb.storage.catalog.IndexPredicate;
 import io.phenixdb.storage.catalog.LookupIndex;
 import io.phenixdb.storage.catalog.PartialIndexKeys;
 import io.phenixdb.storage.catalog.PropertyGraphDefinition;
+import io.phenixdb.storage.catalog.SearchIndexDefinition;
 import io.phenixdb.storage.catalog.TableDefinition;
 import io.phenixdb.storage.catalog.Tier;
 import io.phenixdb.storage.engine.read.ScanRequest;
@@ -206,8 +209,8 @@ record OperatorText(String name, String subject, Map<String, String> details) {
       subject
           .append(" using ")
           .append(search.index().method())
-          .append(" index ")
-          .append(search.index().name().name());
+          .append(' ')
+          .append(index(search.index(), search));
     } else {
       subject.append(" by exact scan");
     }
@@ -241,8 +244,16 @@ record OperatorText(String name, String subject, Map<String, String> details) {
         .with("tiers", tiers(search.tiers()));
   }
 
+  private static String index(SearchIndexDefinition index, PhysicalPlan.FilteredSearch search) {
+    KeyConjuncts constants = KeyConjuncts.ofConstants(search.table());
+    return index.predicate() instanceof IndexPredicate predicate
+            && !predicate.isImpliedBy(constants.terms(search.filterAccess().keyConjuncts()))
+        ? "index chosen at run time"
+        : "index " + index.name().name();
+  }
+
   private static OperatorText textSearch(PhysicalPlan.TextSearch search) {
-    return of("TextSearch", table(search.table()) + " using index " + search.index().name().name())
+    return of("TextSearch", table(search.table()) + " using " + index(search.index(), search))
         .with("query", ExpressionText.of(search.query().text(), List.of()))
         .with("typos", search.query().typos() ? "yes" : null)
         .with("synonyms", condition(search.query().synonyms(), List.of()))

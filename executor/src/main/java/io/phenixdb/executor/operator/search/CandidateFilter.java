@@ -86,6 +86,11 @@ public final class CandidateFilter {
     this.asked = identity == null || !allTiers ? null : identity.asked(context);
   }
 
+  /** Finds the partial index that has the rows that pass. */
+  public IndexSelection indexes() {
+    return filter.indexes();
+  }
+
   RowGoal.@Nullable Joins joins() {
     return RowGoal.of(plan, context) instanceof RowGoal goal ? goal.joins() : null;
   }

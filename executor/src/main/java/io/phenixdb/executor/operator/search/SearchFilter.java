@@ -19,6 +19,7 @@ import org.jspecify.annotations.Nullable;
  * @param members its conditions on members of a JSON column, or null
  * @param share of the rows that passed last
  * @param recent which rows passed what was asked, by all searches of the database
+ * @param indexes finds the partial index that has the rows that pass
  */
 public record SearchFilter(
     @Nullable Evaluator condition,
@@ -27,7 +28,8 @@ public record SearchFilter(
     @Nullable FilterIdentity identity,
     @Nullable MemberFilter members,
     FilterSelectivity share,
-    RecentFilters recent) {
+    RecentFilters recent,
+    IndexSelection indexes) {
 
   /** The filter of a search that has not run yet. */
   public static SearchFilter of(
@@ -44,6 +46,7 @@ public record SearchFilter(
         FilterIdentity.of(plan, compiler),
         MemberFilter.of(plan, compiler),
         new FilterSelectivity(),
-        recent);
+        recent,
+        new IndexSelection(plan, compiler));
   }
 }

@@ -10,8 +10,10 @@ import io.phenixdb.executor.operator.search.CandidateFilter;
 import io.phenixdb.executor.operator.search.FilteredRanking;
 import io.phenixdb.executor.operator.search.RowCondition;
 import io.phenixdb.executor.operator.search.SearchFilter;
+import io.phenixdb.executor.operator.search.UnindexedRows;
 import io.phenixdb.planner.plan.physical.Expression;
 import io.phenixdb.planner.plan.physical.PhysicalPlan;
+import io.phenixdb.storage.catalog.TextIndexDefinition;
 import io.phenixdb.storage.column.batch.BatchCursor;
 import io.phenixdb.storage.column.type.ExtendedValues;
 import io.phenixdb.storage.engine.read.RowIdSet;
@@ -61,10 +63,15 @@ public final class TextSearchOperator implements Operator {
             plan.query().typos(),
             text(synonyms, context));
     TextReader.Prepared prepared = context.textQuery(plan.index().id(), words);
-    TextReader index = context.transaction().read(plan.index());
+
     TableReader table = context.transaction().read(plan.table());
     RowCondition condition = new RowCondition(plan, List.of(), filter.condition(), context);
     CandidateFilter candidates = new CandidateFilter(plan, filter, condition, context);
+    TextReader index =
+        filter.indexes().texts(plan.index(), context) instanceof TextIndexDefinition covering
+            ? context.transaction().read(covering)
+            : new ScannedTexts(
+                new UnindexedRows(plan, context), plan.index(), () -> candidates.rowIds(null, 0));
     if (limit == null) {
       return new MatchCursor(
           plan,

@@ -4,6 +4,7 @@ import io.phenixdb.executor.operator.ExecutionContext;
 import io.phenixdb.executor.operator.explain.OperatorProfile;
 import io.phenixdb.executor.operator.search.CandidateFilter;
 import io.phenixdb.executor.operator.search.FilteredRanking;
+import io.phenixdb.executor.operator.search.UnindexedRows;
 import io.phenixdb.planner.plan.physical.PhysicalPlan;
 import io.phenixdb.storage.catalog.VectorIndexDefinition;
 import io.phenixdb.storage.column.batch.Batch;
@@ -37,7 +38,10 @@ final class IndexMatcher implements VectorMatcher {
     this.bounds = bounds;
     this.candidates = candidates;
     this.context = context;
-    this.index = context.transaction().read(definition);
+    this.index =
+        candidates.indexes().vectors(definition, context) instanceof VectorIndexDefinition covering
+            ? context.transaction().read(covering)
+            : new ScannedVectors(new UnindexedRows(plan, context), definition);
     this.table = context.transaction().read(plan.table());
   }
 

@@ -112,14 +112,7 @@ final class ScanMatcher implements VectorMatcher {
     LongColumn ids = (LongColumn) batch.column(columns.length - 2);
     VectorColumn vectors = (VectorColumn) batch.column(columns.length - 1);
     int dimension = vectors.dimension();
-    if (search.ranking.query().length != dimension) {
-      throw new DatabaseException(
-          SqlState.DATA_EXCEPTION,
-          "the query vector has "
-              + search.ranking.query().length
-              + " dimensions, the column needs "
-              + dimension);
-    }
+    checkDimension(search.ranking.query(), vectors);
     for (int i = 0; i < count; i++) {
       int position = positions[i];
       if (vectors.isNull(position)) {
@@ -132,6 +125,17 @@ final class ScanMatcher implements VectorMatcher {
       if (bounds.accepts(search.ranking.distance(rank))) {
         search.nearest.offer(rank, ids.get(position));
       }
+    }
+  }
+
+  static void checkDimension(float[] query, VectorColumn vectors) {
+    if (query.length != vectors.dimension()) {
+      throw new DatabaseException(
+          SqlState.DATA_EXCEPTION,
+          "the query vector has "
+              + query.length
+              + " dimensions, the column needs "
+              + vectors.dimension());
     }
   }
 }

@@ -2,14 +2,17 @@ package io.phenixdb.executor.system.postgres;
 
 import io.phenixdb.executor.system.directory.NamedObject;
 import io.phenixdb.executor.system.directory.ObjectDirectory;
+import io.phenixdb.parser.tree.Identifiers;
 import io.phenixdb.planner.catalog.system.ObjectIds;
 import io.phenixdb.storage.catalog.Catalog;
 import io.phenixdb.storage.catalog.ColumnDefinition;
 import io.phenixdb.storage.catalog.IndexClauses;
 import io.phenixdb.storage.catalog.IndexConstraint;
 import io.phenixdb.storage.catalog.IndexDefinition;
+import io.phenixdb.storage.catalog.IndexPredicate;
 import io.phenixdb.storage.catalog.KeyDefinition;
 import io.phenixdb.storage.catalog.QualifiedName;
+import io.phenixdb.storage.catalog.SearchIndexDefinition;
 import io.phenixdb.storage.catalog.TableDefinition;
 import io.phenixdb.storage.catalog.TextIndexDefinition;
 import io.phenixdb.storage.catalog.VectorIndexDefinition;
@@ -17,6 +20,7 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Lists the indexes of a table: secondary ones, those behind keys, vector and full-text indexes.
@@ -98,7 +102,7 @@ final class IndexReader {
         columns(table, index.includedColumns()),
         false,
         false,
-        null,
+        condition(table, index),
         index,
         null,
         false,
@@ -116,13 +120,19 @@ final class IndexReader {
         List.of(),
         false,
         false,
-        null,
+        condition(table, index),
         null,
         index,
         true,
         false,
         IndexClauses.DEFAULT,
         null);
+  }
+
+  private static @Nullable String condition(TableDefinition table, SearchIndexDefinition index) {
+    return index.predicate() instanceof IndexPredicate predicate
+        ? predicate.sql(table, Identifiers::text)
+        : null;
   }
 
   private static List<ColumnDefinition> columns(TableDefinition table, List<Integer> ordinals) {

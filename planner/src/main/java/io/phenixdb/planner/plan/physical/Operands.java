@@ -73,6 +73,13 @@ public final class Operands {
     return replaced;
   }
 
+  /** The expression with another one in the place of a part, at any depth. */
+  public static Expression substituted(Expression expression, Expression part, Expression other) {
+    return expression.equals(part)
+        ? other
+        : replaced(expression, operand -> substituted(operand, part, other));
+  }
+
   /** Whether an expression is a subquery or has one at any depth. */
   public static boolean hasSubquery(Expression expression) {
     return expression instanceof Expression.ScalarSubquery

@@ -98,13 +98,17 @@ public sealed interface PhysicalPlan
    * @param ranges bounds that the filter implies, for skipping blocks
    * @param lookup returns the ids of the rows that pass, found by a key or an index; null when none
    *     fits
+   * @param keyConjuncts what the filter implies for the predicates of partial indexes; see {@link
+   *     KeyConjuncts}
    */
-  record FilterAccess(List<Range> ranges, @Nullable PhysicalPlan lookup) {
+  record FilterAccess(
+      List<Range> ranges, @Nullable PhysicalPlan lookup, @NotSent List<Expression> keyConjuncts) {
     /** For a filter that implies nothing. */
-    public static final FilterAccess NONE = new FilterAccess(List.of(), null);
+    public static final FilterAccess NONE = new FilterAccess(List.of(), null, List.of());
 
     public FilterAccess {
       ranges = List.copyOf(ranges);
+      keyConjuncts = keyConjuncts == null ? List.of() : List.copyOf(keyConjuncts);
     }
   }
 

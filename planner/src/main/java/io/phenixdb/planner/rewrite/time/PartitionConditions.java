@@ -8,9 +8,12 @@ import io.phenixdb.planner.syntax.stored.StoredExpression;
 import io.phenixdb.planner.syntax.stored.StoredSql;
 import io.phenixdb.storage.catalog.Binding;
 import io.phenixdb.storage.catalog.Catalog;
+import io.phenixdb.storage.catalog.ColumnDefinition;
 import io.phenixdb.storage.catalog.IndexDefinition;
+import io.phenixdb.storage.catalog.IndexPredicate;
 import io.phenixdb.storage.catalog.Partitioning;
 import io.phenixdb.storage.catalog.Partitioning.Partition;
+import io.phenixdb.storage.catalog.SearchIndexDefinition;
 import io.phenixdb.storage.catalog.TableDefinition;
 import io.phenixdb.storage.catalog.ViewDefinition;
 import java.util.ArrayList;
@@ -21,6 +24,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.calcite.sql.SqlNode;
+import org.apache.calcite.sql.fun.SqlCase;
 import org.jspecify.annotations.Nullable;
 
 /** Conditions in SQL on the rows of a table with partitions, and on their bounds. Immutable. */
@@ -139,10 +143,27 @@ public final class PartitionConditions {
     return condition != null && condition.equals(CanonicalText.of(syntax(viewId)));
   }
 
-  /** Whether a text is the condition of a partition, and some key is hashed or an expression. */
+  /** The canonical text of the condition of a partial vector or full-text index, or null. */
+  public @Nullable String conditionOf(SearchIndexDefinition index) {
+    if (index.predicate() instanceof IndexPredicate predicate) {
+      return CanonicalText.of(StoredSql.expression(predicate.sql(table, Identifiers::text)));
+    }
+    ColumnDefinition key = table.columns().get(index.readColumns().getFirst());
+    return key.isHidden()
+            && StoredSql.expression(key.title()) instanceof SqlCase guard
+            && guard.getWhenOperands().size() == 1
+        ? CanonicalText.of(guard.getWhenOperands().getFirst())
+        : null;
+  }
+
+  /**
+   * Whether a text is a part of a partition's condition, and some key is hashed or an expression.
+   */
   public boolean isOverExpressions(String sql) {
     return partitioning.levels().anyMatch(level -> level.byHash() || !level.expressions().isEmpty())
-        && partitioning.all().anyMatch(each -> sql.equals(CanonicalText.of(syntax(each.viewId()))));
+        && partitioning
+            .all()
+            .anyMatch(each -> CanonicalText.of(syntax(each.viewId())).contains(sql));
   }
 
   /** The condition of a partition, to be stored in its view or index. */

@@ -67,6 +67,11 @@ public interface DerivedIndex extends AutoCloseable {
     return (rowIds, rows) -> rowsCommitted(tableId, rowIds, rows);
   }
 
+  /** The rows that a partial index is given; null for all. */
+  default @Nullable RowPredicate predicate() {
+    return null;
+  }
+
   /** Whether it reads a column of a table; those that it does not may come as NULLs. */
   default boolean reads(long tableId, int column) {
     return true;

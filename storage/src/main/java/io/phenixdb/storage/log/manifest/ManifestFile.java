@@ -9,6 +9,7 @@ import io.phenixdb.storage.catalog.FunctionDefinition;
 import io.phenixdb.storage.catalog.IdentityKind;
 import io.phenixdb.storage.catalog.KeyDefinition;
 import io.phenixdb.storage.catalog.PropertyGraphDefinition;
+import io.phenixdb.storage.catalog.SearchIndexDefinition;
 import io.phenixdb.storage.catalog.TableDefinition;
 import io.phenixdb.storage.catalog.TriggerDefinition;
 import io.phenixdb.storage.catalog.TypeDefinition;
@@ -46,7 +47,10 @@ public final class ManifestFile {
   public static final long SEALED_VERSION = 4;
 
   private static final String FORMAT = "phenixdb";
-  private static final long FORMAT_VERSION = 16;
+  private static final long FORMAT_VERSION = 17;
+
+  /** The version of a catalog without predicates of search indexes, which came with version 17. */
+  private static final long SIXTEENTH_VERSION = 16;
 
   /** The version of a catalog without unindexed graphs, which came with version 16. */
   private static final long FIFTEENTH_VERSION = 15;
@@ -132,8 +136,13 @@ public final class ManifestFile {
    * know, so a release without triggers would open a database with some and not run them.
    */
   private static long versionOf(CatalogContents catalog) {
-    if (catalog.graphs().stream().anyMatch(PropertyGraphDefinition::unindexed)) {
+    if (Stream.<SearchIndexDefinition>concat(
+            catalog.vectorIndexes().stream(), catalog.textIndexes().stream())
+        .anyMatch(index -> index.predicate() != null)) {
       return FORMAT_VERSION;
+    }
+    if (catalog.graphs().stream().anyMatch(PropertyGraphDefinition::unindexed)) {
+      return SIXTEENTH_VERSION;
     }
     if (!catalog.restricted().isEmpty()
         || hasNewKindOfObject(catalog)

@@ -7,6 +7,7 @@ import io.phenixdb.storage.engine.read.RowIdSet;
 import io.phenixdb.storage.engine.spi.DerivedIndex;
 import io.phenixdb.storage.engine.spi.RowComparison;
 import io.phenixdb.storage.engine.spi.RowFeed;
+import io.phenixdb.storage.engine.spi.RowPredicate;
 import io.phenixdb.storage.index.key.DerivedIndexInfo;
 import io.phenixdb.storage.index.pgm.GraphMemory;
 import io.phenixdb.storage.index.text.TextLanguage;
@@ -28,6 +29,7 @@ final class TextIndexMaintainer implements DerivedIndex {
   private static final int MAX_KIND_BYTES = 1 << 16;
 
   private final long tableId;
+  private final @Nullable RowPredicate predicate;
   private final List<Integer> columns;
   private final GraphMemory memory;
   private final TextIndex index;
@@ -45,6 +47,7 @@ final class TextIndexMaintainer implements DerivedIndex {
   TextIndexMaintainer(TextIndexDefinition definition, GraphMemory memory) {
     this.tableId = definition.tableId();
     this.columns = definition.columns();
+    this.predicate = RowPredicate.of(definition.predicate());
     this.memory = memory;
     TextLanguage language = TextLanguage.of(definition.language());
     this.index = new TextIndex(language.analyzer(), memory);
@@ -61,6 +64,11 @@ final class TextIndexMaintainer implements DerivedIndex {
   @Override
   public Set<Long> tableIds() {
     return Set.of(tableId);
+  }
+
+  @Override
+  public @Nullable RowPredicate predicate() {
+    return predicate;
   }
 
   @Override

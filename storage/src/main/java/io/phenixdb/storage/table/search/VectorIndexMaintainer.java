@@ -7,6 +7,7 @@ import io.phenixdb.storage.column.batch.VectorColumn;
 import io.phenixdb.storage.engine.read.RowIdSet;
 import io.phenixdb.storage.engine.spi.DerivedIndex;
 import io.phenixdb.storage.engine.spi.RowFeed;
+import io.phenixdb.storage.engine.spi.RowPredicate;
 import io.phenixdb.storage.engine.spi.StoredRows;
 import io.phenixdb.storage.index.key.DerivedIndexInfo;
 import io.phenixdb.storage.index.vector.StructureReader;
@@ -37,6 +38,7 @@ final class VectorIndexMaintainer implements DerivedIndex {
   private static final String VERSION_2 = "vectors 2 ";
 
   private final long tableId;
+  private final @Nullable RowPredicate predicate;
   private final int column;
   private final TableDefinition table;
   private final int targetAccuracyPercent;
@@ -69,6 +71,7 @@ final class VectorIndexMaintainer implements DerivedIndex {
             + new TreeMap<>(definition.options());
     this.tableId = definition.tableId();
     this.column = definition.column();
+    this.predicate = RowPredicate.of(definition.predicate());
     this.targetAccuracyPercent = definition.targetAccuracyPercent();
     this.index = index;
   }
@@ -85,6 +88,11 @@ final class VectorIndexMaintainer implements DerivedIndex {
   @Override
   public Set<Long> tableIds() {
     return Set.of(tableId);
+  }
+
+  @Override
+  public @Nullable RowPredicate predicate() {
+    return predicate;
   }
 
   @Override

@@ -5,21 +5,16 @@ import io.phenixdb.storage.catalog.ColumnDefinition;
 import io.phenixdb.storage.catalog.PropertyGraphDefinition;
 import io.phenixdb.storage.catalog.TableDefinition;
 import io.phenixdb.storage.catalog.TextIndexDefinition;
-import io.phenixdb.storage.catalog.Tier;
 import io.phenixdb.storage.catalog.VectorIndexDefinition;
 import io.phenixdb.storage.catalog.VersionDifference;
 import io.phenixdb.storage.column.batch.Batch;
-import io.phenixdb.storage.column.batch.BatchCursor;
 import io.phenixdb.storage.column.batch.ColumnVector;
-import io.phenixdb.storage.column.batch.LongColumn;
 import io.phenixdb.storage.column.batch.NullColumns;
-import io.phenixdb.storage.column.type.DataType;
 import io.phenixdb.storage.engine.read.RowIdSet;
-import io.phenixdb.storage.engine.read.ScanRequest;
-import io.phenixdb.storage.engine.read.ScanStatistics;
 import io.phenixdb.storage.engine.spi.DerivedIndex;
 import io.phenixdb.storage.engine.spi.DerivedIndexFactory;
 import io.phenixdb.storage.engine.spi.RowFeed;
+import io.phenixdb.storage.engine.spi.RowPredicate;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
 import io.phenixdb.storage.index.vector.StructureReader;
@@ -28,14 +23,9 @@ import io.phenixdb.storage.log.effects.InsertedRows;
 import io.phenixdb.storage.log.effects.TableEffects;
 import io.phenixdb.storage.runtime.schedule.PacedTasks;
 import io.phenixdb.storage.runtime.schedule.Pacer;
-import io.phenixdb.storage.table.ColumnSelection;
 import io.phenixdb.storage.table.ColumnVectors;
-import io.phenixdb.storage.table.TableScan;
 import io.phenixdb.storage.table.TableStore;
-import io.phenixdb.storage.table.VisibleRows;
 import java.util.ArrayList;
-import java.util.Arrays;
-import java.util.EnumSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -48,7 +38,6 @@ import java.util.function.LongConsumer;
 import java.util.function.LongFunction;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -288,7 +277,11 @@ public final class IndexFollowers {
     @Override
     public RowIdSet standing(long tableId, long rowIdLimit) {
       TableStore store = stores.apply(tableId);
-      return store == null ? new RowIdSet() : VisibleRows.of(store, rowIdLimit, timestamp);
+      TableDefinition table =
+          plan.tables().stream().filter(each -> each.id() == tableId).findFirst().orElseThrow();
+      return store == null
+          ? new RowIdSet()
+          : new IndexFeed(index, store, table, timestamp).standing(rowIdLimit);
     }
   }
 
@@ -302,35 +295,8 @@ public final class IndexFollowers {
       long firstRowId,
       long timestamp,
       LongConsumer read) {
-    TableStore store = stores.apply(table.id());
-    if (store == null) {
-      return;
-    }
-    List<DataType> types = table.columns().stream().map(ColumnDefinition::type).toList();
-    int[] wanted =
-        IntStream.range(0, types.size())
-            .filter(column -> index.reads(table.id(), column))
-            .toArray();
-    int[] columns = Arrays.copyOf(wanted, wanted.length + 1);
-    columns[wanted.length] = ScanRequest.ROW_ID;
-    try (BatchCursor cursor =
-        new TableScan(
-                store,
-                table,
-                ColumnSelection.of(table, columns),
-                timestamp,
-                null,
-                new ScanRequest(columns, List.of(), EnumSet.allOf(Tier.class)),
-                new ScanStatistics())
-            .from(firstRowId)) {
-      for (Batch batch = cursor.next(); batch != null; batch = cursor.next()) {
-        LongColumn rowIds = (LongColumn) batch.column(wanted.length);
-        index.rowsCommitted(
-            table.id(),
-            Arrays.copyOf(rowIds.values(), batch.size()),
-            NullColumns.around(types, wanted, batch));
-        read.accept(batch.size());
-      }
+    if (stores.apply(table.id()) instanceof TableStore store) {
+      new IndexFeed(index, store, table, timestamp).from(firstRowId, read);
     }
   }
 
@@ -349,7 +315,10 @@ public final class IndexFollowers {
     }
     for (InsertedRows rows : effects.inserted()) {
       Batch whole = wholeRows(table, rows);
-      receivers.forEach(receiver -> receiver.accept(rows.rowIds(), whole));
+      long[] rowIds = rows.rowIds();
+      for (int i = 0; i < followers.size(); i++) {
+        RowPredicate.pass(followers.get(i).predicate(), rowIds, whole, receivers.get(i));
+      }
     }
   }
 

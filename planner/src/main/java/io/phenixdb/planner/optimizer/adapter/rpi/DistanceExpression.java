@@ -76,7 +76,11 @@ record DistanceExpression(Distance distance, RexNode left, RexNode right, boolea
 
   /** Whether an index over {@code indexed} gives the order of this distance. */
   boolean orderedBy(Distance indexed) {
-    return family(indexed) == family(distance);
+    return haveOneOrder(indexed, distance);
+  }
+
+  static boolean haveOneOrder(Distance one, Distance other) {
+    return family(one) == family(other);
   }
 
   private static Distance family(Distance distance) {

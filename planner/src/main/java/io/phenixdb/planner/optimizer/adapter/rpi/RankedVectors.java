@@ -8,6 +8,7 @@ import io.phenixdb.planner.optimizer.adapter.search.Rank;
 import io.phenixdb.planner.optimizer.adapter.search.RankedRows;
 import io.phenixdb.planner.optimizer.adapter.search.Threshold;
 import io.phenixdb.planner.optimizer.adapter.segment.AccessPath;
+import io.phenixdb.planner.optimizer.adapter.segment.PartialSearchIndexes;
 import io.phenixdb.planner.plan.physical.NullOrder;
 import io.phenixdb.storage.catalog.VectorIndexDefinition;
 import io.phenixdb.storage.index.vector.Distance;
@@ -55,6 +56,7 @@ public record RankedVectors(
     boolean queryFirst = !RexUtil.containsInputRef(distance.left());
     RexNode vector = queryFirst ? distance.right() : distance.left();
     RexNode query = queryFirst ? distance.left() : distance.right();
+    List<VectorIndexDefinition> candidates = new ArrayList<>();
     for (VectorIndexDefinition index :
         lowering.context().catalog().vectorIndexesOf(path.table().id())) {
       boolean holdsVector =
@@ -66,7 +68,13 @@ public record RankedVectors(
           && !RexUtil.containsInputRef(query)
           && distance.orderedBy(index.distance())
           && follows(rank, index, lowering.accuracyPercent())) {
-        return new RankedVectors(
+        candidates.add(index);
+      }
+    }
+    VectorIndexDefinition index = new PartialSearchIndexes(path, lowering).choose(candidates);
+    return index == null
+        ? null
+        : new RankedVectors(
             table.getCluster(),
             path,
             rank.call(),
@@ -74,9 +82,6 @@ public record RankedVectors(
             query,
             index,
             lowering.accuracyPercent());
-      }
-    }
-    return null;
   }
 
   /**

@@ -57,7 +57,7 @@ record SearchChoice(
     String name = path.table().columns().get(ordinal).title();
     String remark = "exact: there is no vector index on " + path.table().name() + " (" + name + ")";
     for (VectorIndexDefinition index : catalog.vectorIndexesOf(path.table().id())) {
-      if (index.column() == ordinal) {
+      if (index.column() == ordinal && (index.predicate() == null || path.filter() != null)) {
         if (distance.orderedBy(index.distance())) {
           return new SearchChoice(
               ordinal,

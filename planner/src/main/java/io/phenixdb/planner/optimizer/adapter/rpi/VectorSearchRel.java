@@ -6,10 +6,12 @@ import io.phenixdb.planner.logical.convention.Rewrites;
 import io.phenixdb.planner.logical.type.TypeMapping;
 import io.phenixdb.planner.optimizer.adapter.segment.AccessPath;
 import io.phenixdb.planner.optimizer.adapter.segment.FilterColumns;
+import io.phenixdb.planner.optimizer.adapter.segment.PartialSearchIndexes;
 import io.phenixdb.planner.optimizer.adapter.segment.SegmentScan;
 import io.phenixdb.planner.plan.physical.Expression;
 import io.phenixdb.planner.plan.physical.NullOrder;
 import io.phenixdb.planner.plan.physical.PhysicalPlan;
+import io.phenixdb.storage.catalog.Catalog;
 import io.phenixdb.storage.catalog.VectorIndexDefinition;
 import io.phenixdb.storage.column.type.TypeKind;
 import io.phenixdb.storage.index.vector.Distance;
@@ -184,14 +186,18 @@ public final class VectorSearchRel extends SingleRel implements PhenixRel {
             ? null
             : lowering.expression(
                 RexUtil.composeConjunction(getCluster().getRexBuilder(), conditions));
+    PartialSearchIndexes partial = new PartialSearchIndexes(path, lowering);
+    VectorIndexDefinition index = index(partial, lowering.context().catalog());
     PhysicalPlan.FilterAccess access =
-        search.index() == null || path.filter() == null || search.joinCondition() != null
+        index == null || path.filter() == null
             ? PhysicalPlan.FilterAccess.NONE
-            : SegmentScan.filterAccess(path, getCluster(), lowering);
+            : search.joinCondition() != null
+                ? new PhysicalPlan.FilterAccess(List.of(), null, partial.keyConjuncts())
+                : SegmentScan.filterAccess(path, getCluster(), lowering);
     return new PhysicalPlan.VectorSearch(
         lowering.lower(getInput()),
         path.table(),
-        search.index(),
+        index,
         search.vectorColumn(),
         search.distance(),
         queryVector(lowering),
@@ -208,15 +214,43 @@ public final class VectorSearchRel extends SingleRel implements PhenixRel {
         path.columns(),
         ranked,
         lowering.columns(getRowType()),
-        lowering.notes(this, remarks(access)));
+        lowering.notes(this, remarks(index, access)));
   }
 
-  private String[] remarks(PhysicalPlan.FilterAccess access) {
+  /** The rules have found some index of the column. The filter decides among partial ones. */
+  private @Nullable VectorIndexDefinition index(PartialSearchIndexes partial, Catalog catalog) {
+    VectorIndexDefinition found = search.index();
+    if (found == null || ranked != null) {
+      return found;
+    }
+    return partial.choose(
+        catalog.vectorIndexesOf(path.table().id()).stream()
+            .filter(each ->
+                each.column() == found.column()
+                    && DistanceExpression.haveOneOrder(each.distance(), found.distance()))
+            .toList());
+  }
+
+  private String remark(@Nullable VectorIndexDefinition index) {
+    if (index == null) {
+      return search.index() == null
+          ? search.remark()
+          : "exact: the filter implies the predicate of no partial index";
+    }
+    return "%s orders %s by %s"
+        .formatted(
+            index.predicate() == null ? "index " + index.name().name() : "a partial index",
+            path.table().columns().get(index.column()).title(),
+            search.distance());
+  }
+
+  private String[] remarks(
+      @Nullable VectorIndexDefinition index, PhysicalPlan.FilterAccess access) {
     PhysicalPlan lookup = access.lookup();
     return lookup == null
-        ? new String[] {search.remark()}
+        ? new String[] {remark(index)}
         : new String[] {
-          search.remark(),
+          remark(index),
           "rows that pass are found "
               + lookup.notes().remarks().stream().findFirst().orElse("by an index scan")
         };

@@ -218,7 +218,9 @@ final class AccessPathLowering {
     List<List<IndexAccess>> alternatives =
         lookup == null ? indexChoice().alternatives() : List.of();
     return new PhysicalPlan.FilterAccess(
-        ranges(), alternatives.isEmpty() ? lookup : read(alternatives));
+        ranges(),
+        alternatives.isEmpty() ? lookup : read(alternatives),
+        new PartialSearchIndexes(path, lowering).keyConjuncts());
   }
 
   /** By column, the constants that the filter demands and the conjuncts that demand them. */

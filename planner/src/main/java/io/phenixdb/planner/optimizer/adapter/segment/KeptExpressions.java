@@ -178,6 +178,12 @@ final class KeptExpressions {
     return implied;
   }
 
+  /** Whether some conjuncts imply the condition in a column. */
+  boolean implies(int conditionColumn, Set<Expression> conjuncts) {
+    return Operands.terms(LogicOperator.AND, condition(conditionColumn)).stream()
+        .allMatch(each -> isImplied(each, conjuncts));
+  }
+
   /** A comparison that is true says too that its sides are not NULL. */
   private static boolean isImplied(Expression condition, Set<Expression> known) {
     return known.contains(condition)

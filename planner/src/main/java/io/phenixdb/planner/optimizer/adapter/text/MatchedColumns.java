@@ -138,10 +138,15 @@ public final class MatchedColumns extends RelHomogeneousShuttle {
   }
 
   private TextIndexDefinition index(TableDefinition table, List<Integer> ordinals) {
-    for (TextIndexDefinition index : catalog.textIndexesOf(table.id())) {
-      if (new HashSet<>(index.columns()).equals(new HashSet<>(ordinals))) {
-        return index;
-      }
+    List<TextIndexDefinition> fitting =
+        catalog.textIndexesOf(table.id()).stream()
+            .filter(index -> new HashSet<>(index.columns()).equals(new HashSet<>(ordinals)))
+            .toList();
+    if (!fitting.isEmpty()) {
+      return fitting.stream()
+          .filter(index -> index.predicate() == null)
+          .findFirst()
+          .orElse(fitting.getFirst());
     }
     String names =
         ordinals.stream()

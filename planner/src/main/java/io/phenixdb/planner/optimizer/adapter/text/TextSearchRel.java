@@ -4,10 +4,13 @@ import io.phenixdb.planner.logical.convention.PhenixRel;
 import io.phenixdb.planner.logical.convention.PlanLowering;
 import io.phenixdb.planner.optimizer.adapter.segment.AccessPath;
 import io.phenixdb.planner.optimizer.adapter.segment.FilterColumns;
+import io.phenixdb.planner.optimizer.adapter.segment.PartialSearchIndexes;
 import io.phenixdb.planner.optimizer.adapter.segment.SegmentScan;
 import io.phenixdb.planner.plan.physical.PhysicalPlan;
 import io.phenixdb.planner.plan.physical.TextQueryPlan;
+import io.phenixdb.storage.catalog.TextIndexDefinition;
 import java.math.BigDecimal;
+import java.util.List;
 import java.util.Objects;
 import org.apache.calcite.plan.Convention;
 import org.apache.calcite.plan.RelOptCluster;
@@ -111,9 +114,14 @@ public final class TextSearchRel extends AbstractRelNode implements PhenixRel {
   public PhysicalPlan lower(PlanLowering lowering) {
     FilterColumns filterColumns = new FilterColumns(0);
     RexNode filter = filterColumns.filter(path);
+    List<TextIndexDefinition> alike =
+        lowering.context().catalog().textIndexesOf(path.table().id()).stream()
+            .filter(match.index()::hasSameTerms)
+            .toList();
+    TextIndexDefinition covering = new PartialSearchIndexes(path, lowering).choose(alike);
     return new PhysicalPlan.TextSearch(
         path.table(),
-        match.index(),
+        covering == null || covering.predicate() == null ? match.index() : covering,
         new TextQueryPlan(
             match.mode(),
             lowering.expression(match.query()),
@@ -130,6 +138,8 @@ public final class TextSearchRel extends AbstractRelNode implements PhenixRel {
             : SegmentScan.filterAccess(path, getCluster(), lowering),
         path.columns(),
         lowering.columns(getRowType()),
-        lowering.notes(this));
+        covering == null
+            ? lowering.notes(this, "scan: the filter implies the predicate of no partial index")
+            : lowering.notes(this));
   }
 }

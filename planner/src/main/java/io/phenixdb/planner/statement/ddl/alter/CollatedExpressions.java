@@ -2,6 +2,7 @@ package io.phenixdb.planner.statement.ddl.alter;
 
 import io.phenixdb.planner.statement.ddl.scope.DdlScope;
 import io.phenixdb.storage.catalog.KeyDefinition;
+import io.phenixdb.storage.catalog.SearchIndexDefinition;
 import io.phenixdb.storage.catalog.TableDefinition;
 import java.util.HashSet;
 import java.util.List;
@@ -17,7 +18,8 @@ record CollatedExpressions(DdlScope scope, Alteration alteration) {
     TableDefinition table = alteration.table;
     Set<Integer> indexed = new HashSet<>();
     scope.catalog().indexesOf(table.id()).forEach(index -> indexed.addAll(index.allColumns()));
-    scope.catalog().vectorIndexesOf(table.id()).forEach(index -> indexed.remove(index.column()));
+    SearchIndexDefinition.allOf(table.id(), scope.catalog())
+        .forEach(index -> index.readColumns().forEach(indexed::remove));
     Set<Integer> sortKeys = sortKeys(table);
     List<Integer> stale =
         alteration.allColumns().stream()

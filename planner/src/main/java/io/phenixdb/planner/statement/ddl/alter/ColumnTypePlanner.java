@@ -21,6 +21,7 @@ import io.phenixdb.storage.catalog.IdentityKind;
 import io.phenixdb.storage.catalog.PropertyGraphDefinition;
 import io.phenixdb.storage.catalog.QualifiedName;
 import io.phenixdb.storage.catalog.Reference;
+import io.phenixdb.storage.catalog.SearchIndexDefinition;
 import io.phenixdb.storage.catalog.SequenceDefinition;
 import io.phenixdb.storage.catalog.StoredText;
 import io.phenixdb.storage.catalog.TableDefinition;
@@ -229,8 +230,8 @@ record ColumnTypePlanner(DdlScope scope) {
           refuseGenerating(draft, set, column);
         }
         int ordinal = draft.columns.indexOf(kept);
-        if (scope.catalog().vectorIndexesOf(draft.id).stream()
-            .anyMatch(index -> index.column() == ordinal)) {
+        if (SearchIndexDefinition.allOf(draft.id, scope.catalog())
+            .anyMatch(index -> index.readColumns().contains(ordinal))) {
           alteration.regenerated = true; // That index learns of new row versions only.
         } else {
           alteration.converted.replaceDerived(draft, ordinal);
@@ -259,13 +260,13 @@ record ColumnTypePlanner(DdlScope scope) {
       }
     }
     for (VectorIndexDefinition index : scope.catalog().vectorIndexesOf(tableId)) {
-      if ((index.column() == ordinal || index.includedColumns().contains(ordinal))
+      if ((index.readColumns().contains(ordinal) || index.includedColumns().contains(ordinal))
           && !dropIfAutomatic(alteration, index.id(), index.name())) {
         users.add("index " + index.name());
       }
     }
     for (TextIndexDefinition index : scope.catalog().textIndexesOf(tableId)) {
-      if (index.columns().contains(ordinal)
+      if (index.readColumns().contains(ordinal)
           && !dropIfAutomatic(alteration, index.id(), index.name())) {
         users.add("index " + index.name());
       }

@@ -200,9 +200,9 @@ public record DropColumnPlanner(DdlScope scope) {
       }
     }
     for (VectorIndexDefinition index : scope.catalog().vectorIndexesOf(alteration.table.id())) {
-      List<Integer> column = List.of(index.column());
-      boolean gone = shift.hits(column) || kept.contains(index.column());
-      boolean touched = gone || shift.touches(column) || shift.touches(index.includedColumns());
+      List<Integer> read = index.readColumns();
+      boolean gone = shift.hits(read) || read.stream().anyMatch(kept::contains);
+      boolean touched = gone || shift.touches(read) || shift.touches(index.includedColumns());
       if (touched) {
         alteration.before.add(new CatalogChange.DropIndex(index.id()));
       }
@@ -211,16 +211,18 @@ public record DropColumnPlanner(DdlScope scope) {
             new CatalogChange.CreateVectorIndex(shift.moved(index, scope.newId())));
       }
     }
-    moveTextIndexes(alteration, shift);
+    moveTextIndexes(alteration, shift, kept);
   }
 
   /** An index over several columns goes with any of them, as an ordinary one does. */
-  private void moveTextIndexes(Alteration alteration, OrdinalShift shift) {
+  private void moveTextIndexes(Alteration alteration, OrdinalShift shift, Set<Integer> kept) {
     for (TextIndexDefinition index : scope.catalog().textIndexesOf(alteration.table.id())) {
-      if (shift.touches(index.columns())) {
+      List<Integer> read = index.readColumns();
+      boolean gone = shift.hits(read) || read.stream().anyMatch(kept::contains);
+      if (gone || shift.touches(read)) {
         alteration.before.add(new CatalogChange.DropIndex(index.id()));
       }
-      if (shift.touches(index.columns()) && !shift.hits(index.columns())) {
+      if (!gone && shift.touches(read)) {
         alteration.after.add(
             new CatalogChange.CreateTextIndex(
                 new TextIndexDefinition(
@@ -228,7 +230,8 @@ public record DropColumnPlanner(DdlScope scope) {
                     index.name(),
                     index.tableId(),
                     shift.moved(index.columns()),
-                    index.language())));
+                    index.language(),
+                    shift.moved(index.predicate()))));
       }
     }
   }

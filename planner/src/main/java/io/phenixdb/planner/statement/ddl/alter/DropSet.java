@@ -2,6 +2,7 @@ package io.phenixdb.planner.statement.ddl.alter;
 
 import static java.util.Objects.requireNonNull;
 
+import io.phenixdb.parser.CanonicalText;
 import io.phenixdb.parser.ddl.alter.AlterAttributes;
 import io.phenixdb.parser.ddl.alter.DropColumn;
 import io.phenixdb.parser.tree.Statement;
@@ -30,13 +31,12 @@ import io.phenixdb.storage.catalog.PropertyGraphDefinition;
 import io.phenixdb.storage.catalog.QualifiedName;
 import io.phenixdb.storage.catalog.Reference;
 import io.phenixdb.storage.catalog.SchemaMember;
+import io.phenixdb.storage.catalog.SearchIndexDefinition;
 import io.phenixdb.storage.catalog.SequenceDefinition;
 import io.phenixdb.storage.catalog.StoredText;
 import io.phenixdb.storage.catalog.TableDefinition;
-import io.phenixdb.storage.catalog.TextIndexDefinition;
 import io.phenixdb.storage.catalog.TriggerDefinition;
 import io.phenixdb.storage.catalog.TypeDefinition;
-import io.phenixdb.storage.catalog.VectorIndexDefinition;
 import io.phenixdb.storage.catalog.ViewDefinition;
 import io.phenixdb.storage.column.type.DataType;
 import io.phenixdb.storage.error.SqlState;
@@ -51,6 +51,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.calcite.sql.SqlNode;
 import org.apache.calcite.sql.SqlNodeList;
@@ -153,16 +154,22 @@ public final class DropSet {
         add(index);
       }
     }
+    List<SearchIndexDefinition> searchable =
+        SearchIndexDefinition.allOf(partition.table().id(), scope.catalog()).toList();
+    if (!searchable.isEmpty()) {
+      Set<String> bounds =
+          Partitioning.viewIds(List.of(partition.path().getLast())).stream()
+              .map(viewId -> CanonicalText.of(conditions.syntax(viewId)))
+              .collect(Collectors.toSet());
+      searchable.stream()
+          .filter(index -> bounds.contains(conditions.conditionOf(index)))
+          .forEach(this::add);
+    }
   }
 
-  /** Takes a vector index away. */
-  public void add(VectorIndexDefinition index) {
-    indexed.computeIfAbsent(index.tableId(), _ -> new HashSet<>()).add(index.column());
-    indexIds.add(index.id());
-  }
-
-  /** Takes a full-text index away. */
-  public void add(TextIndexDefinition index) {
+  /** Takes a vector or full-text index away. */
+  public void add(SearchIndexDefinition index) {
+    indexed.computeIfAbsent(index.tableId(), _ -> new HashSet<>()).addAll(index.readColumns());
     indexIds.add(index.id());
   }
 
@@ -319,8 +326,8 @@ public final class DropSet {
     catalog.indexesOf(table.id()).stream()
         .filter(index -> index.columns().contains(ordinal))
         .forEach(this::add);
-    catalog.vectorIndexesOf(table.id()).stream()
-        .filter(index -> index.column() == ordinal)
+    SearchIndexDefinition.allOf(table.id(), catalog)
+        .filter(index -> index.readColumns().contains(ordinal))
         .forEach(this::add);
     indexed.computeIfAbsent(table.id(), _ -> new HashSet<>()).add(ordinal);
   }
@@ -482,8 +489,9 @@ public final class DropSet {
                 .anyMatch(
                     other -> !indexIds.contains(other.id()) && other.columns().contains(ordinal));
         needed |=
-            scope.catalog().vectorIndexesOf(table.id()).stream()
-                .anyMatch(other -> !indexIds.contains(other.id()) && other.column() == ordinal);
+            SearchIndexDefinition.allOf(table.id(), scope.catalog())
+                .anyMatch(other ->
+                    !indexIds.contains(other.id()) && other.readColumns().contains(ordinal));
         needed |= draft(table).uniqueKeys.stream().anyMatch(key -> key.columns().contains(ordinal));
         if (!needed && draft(table).columns.get(ordinal).isHidden()) {
           IndexedColumns.free(scope, draft(table), ordinal);

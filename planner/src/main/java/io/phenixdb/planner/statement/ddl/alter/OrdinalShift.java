@@ -2,11 +2,13 @@ package io.phenixdb.planner.statement.ddl.alter;
 
 import io.phenixdb.storage.catalog.ForeignKeyDefinition;
 import io.phenixdb.storage.catalog.GraphColumns;
+import io.phenixdb.storage.catalog.IndexPredicate;
 import io.phenixdb.storage.catalog.KeyDefinition;
 import io.phenixdb.storage.catalog.PropertyGraphDefinition;
 import io.phenixdb.storage.catalog.VectorIndexDefinition;
 import java.util.ArrayList;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Renumbers the ordinals after a dropped column.
@@ -55,7 +57,12 @@ record OrdinalShift(int dropped) {
         index.method(),
         index.distance(),
         index.targetAccuracyPercent(),
-        index.options());
+        index.options(),
+        moved(index.predicate()));
+  }
+
+  @Nullable IndexPredicate moved(@Nullable IndexPredicate predicate) {
+    return predicate == null ? null : predicate.moved(this::moved);
   }
 
   /** Whether a graph uses the dropped column as key, end point or property. */

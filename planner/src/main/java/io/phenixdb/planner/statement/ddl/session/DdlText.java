@@ -21,10 +21,12 @@ import io.phenixdb.storage.catalog.IdentityKind;
 import io.phenixdb.storage.catalog.IndexClauses;
 import io.phenixdb.storage.catalog.IndexConstraint;
 import io.phenixdb.storage.catalog.IndexDefinition;
+import io.phenixdb.storage.catalog.IndexPredicate;
 import io.phenixdb.storage.catalog.Inheritance;
 import io.phenixdb.storage.catalog.KeyDefinition;
 import io.phenixdb.storage.catalog.PropertyGraphDefinition;
 import io.phenixdb.storage.catalog.QualifiedName;
+import io.phenixdb.storage.catalog.SearchIndexDefinition;
 import io.phenixdb.storage.catalog.SequenceDefinition;
 import io.phenixdb.storage.catalog.SystemVersioning;
 import io.phenixdb.storage.catalog.TableDefinition;
@@ -525,7 +527,13 @@ public record DdlText(Catalog catalog) {
             + index.distance()
             + " WITH TARGET ACCURACY "
             + index.targetAccuracyPercent();
-    return text + parameters(index.options());
+    return text + parameters(index.options()) + where(index, table);
+  }
+
+  private static String where(SearchIndexDefinition index, TableDefinition table) {
+    return index.predicate() instanceof IndexPredicate predicate
+        ? " WHERE " + predicate.sql(table, Identifiers::text)
+        : "";
   }
 
   /** {@code CREATE FULLTEXT INDEX}. */
@@ -539,7 +547,8 @@ public record DdlText(Catalog catalog) {
         + ObjectText.columns(table, index.columns())
         + " WITH (language = "
         + ObjectText.literal(index.language())
-        + ")";
+        + ")"
+        + where(index, table);
   }
 
   private static String value(String text) {

@@ -66,7 +66,7 @@ public record IndexPlanner(DdlScope scope) {
     }
     TableDraft draft = new TableDraft(table);
     IndexedColumns columns = columns(statement, draft, inverted, unbuilt);
-    QualifiedName name = name(clauses.name(), table, columns.words());
+    QualifiedName name = name(clauses.name(), table.name(), columns.words());
     if (scope.isIndex(name)) {
       if (clauses.ifNotExists()) {
         return DdlScope.skipped(statement.title(), "index \"" + name.name() + "\" already exists");
@@ -137,13 +137,7 @@ public record IndexPlanner(DdlScope scope) {
   /** The index of a partition is a partial one of its table. */
   private CreateIndex partial(CreateIndex statement, PartitionedRelation partition) {
     CreateIndex.Clauses clauses = statement.clauses();
-    if (clauses.where() != null
-        || partition.path().stream().anyMatch(Partitioning.Partition::isDefault)) {
-      throw StatementErrors.unsupported(
-          statement,
-          "a default partition has no indexes, and no partition has partial ones",
-          "create the index on " + partition.table().name());
-    }
+    requireIndexable(statement, partition, clauses.where());
     List<String> words =
         statement.columns().stream()
             .map(column ->
@@ -170,6 +164,16 @@ public record IndexPlanner(DdlScope scope) {
             clauses.nullsNotDistinct()));
   }
 
+  static void requireIndexable(
+      SqlNode place, PartitionedRelation partition, @Nullable SqlNode where) {
+    if (where != null || partition.path().stream().anyMatch(Partitioning.Partition::isDefault)) {
+      throw StatementErrors.unsupported(
+          place,
+          "a default partition has no indexes, and no partition has partial ones",
+          "create the index on " + partition.table().name());
+    }
+  }
+
   /** Whether an index is over the trigrams of one text, or is gin over one JSON value or array. */
   private boolean isInverted(CreateIndex statement, String method, TableDefinition table) {
     IndexColumn column = statement.columns().getFirst();
@@ -189,13 +193,12 @@ public record IndexPlanner(DdlScope scope) {
         && columns.hasTerms(column.expression());
   }
 
-  /** The only column of an index over all rows, if it may be of the type tsvector; else null. */
+  /** The only column of an index, if it may be of the type tsvector; else null. */
   private static @Nullable SqlIdentifier wordLists(CreateIndex statement, TableDefinition table) {
     IndexColumn column = statement.columns().getFirst();
     SqlIdentifier operatorClass = column.operatorClass();
     if (statement.columns().size() > 1
         || statement.clauses().unique()
-        || statement.clauses().where() != null
         || (operatorClass != null && !CatalogNames.last(operatorClass).equals("tsvector_ops"))
         || !(column.expression() instanceof SqlIdentifier name)) {
       return null;
@@ -218,12 +221,12 @@ public record IndexPlanner(DdlScope scope) {
 
   /** The name of an index: the text's, or {@code table_column_idx} made unique. */
   QualifiedName name(
-      @Nullable SqlIdentifier written, TableDefinition table, List<String> columnNames) {
-    String schema = table.name().schema();
+      @Nullable SqlIdentifier written, QualifiedName table, List<String> columnNames) {
+    String schema = table.schema();
     if (written != null) {
       return new QualifiedName(schema, CatalogNames.last(written));
     }
-    String wanted = Naming.joined(table.name().name(), columnNames, "idx");
+    String wanted = Naming.joined(table.name(), columnNames, "idx");
     return new QualifiedName(
         schema, Naming.free(wanted, free -> scope.isIndex(new QualifiedName(schema, free))));
   }

@@ -153,6 +153,11 @@ public final class IndexedColumns {
         : "expr";
   }
 
+  /** Whether the last key is a column that the table had. */
+  boolean isOverColumn() {
+    return !draft.columns.get(ordinals.getLast()).isHidden();
+  }
+
   /** Adds the condition if the index is partial; it comes last. */
   void addCondition() {
     if (condition == null) {

@@ -35,7 +35,13 @@ public record TextIndexPlanner(DdlScope scope) {
     SqlNodeList columns = SqlNodeList.of(column);
     return plan(
         new CreateTextIndex(
-            position, clauses.name(), clauses.table(), clauses.ifNotExists(), columns, null),
+            position,
+            clauses.name(),
+            clauses.table(),
+            clauses.ifNotExists(),
+            columns,
+            null,
+            clauses.where()),
         TextLanguage.TSVECTOR);
   }
 
@@ -45,11 +51,12 @@ public record TextIndexPlanner(DdlScope scope) {
   }
 
   private Command plan(CreateTextIndex statement, TextLanguage language) {
-    TableDefinition table = scope.names().table(statement.table());
+    IndexedRows rows = IndexedRows.of(scope, statement.table(), statement.where());
+    TableDefinition table = rows.table();
     List<Integer> columns = columns(table, statement.columns());
     List<String> names =
         columns.stream().map(column -> table.columns().get(column).name()).toList();
-    QualifiedName name = new IndexPlanner(scope).name(statement.name(), table, names);
+    QualifiedName name = rows.name(statement.name(), names);
     if (scope.isIndex(name)) {
       if (statement.ifNotExists()) {
         return DdlScope.skipped(statement.title(), "index \"" + name.name() + "\" already exists");
@@ -57,9 +64,11 @@ public record TextIndexPlanner(DdlScope scope) {
       throw StatementErrors.at(
           statement, SqlState.DUPLICATE_TABLE, "index \"" + name.name() + "\" already exists");
     }
+    TableDraft draft = new TableDraft(table);
     TextIndexDefinition index =
-        new TextIndexDefinition(scope.newId(), name, table.id(), columns, language.title());
-    return DdlScope.changed(statement.title(), List.of(new CatalogChange.CreateTextIndex(index)));
+        new TextIndexDefinition(
+            scope.newId(), name, table.id(), columns, language.title(), rows.predicate(draft));
+    return rows.command(statement, draft, new CatalogChange.CreateTextIndex(index));
   }
 
   private static List<Integer> columns(TableDefinition table, SqlNodeList names) {

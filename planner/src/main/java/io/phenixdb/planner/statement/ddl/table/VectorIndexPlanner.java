@@ -33,9 +33,10 @@ public record VectorIndexPlanner(DdlScope scope) {
   /** Plans CREATE VECTOR INDEX. */
   public Command plan(CreateVectorIndex statement) {
     CreateVectorIndex.Clauses clauses = statement.clauses();
-    TableDefinition table = scope.names().table(clauses.table());
+    IndexedRows rows = IndexedRows.of(scope, clauses.table(), clauses.where());
+    TableDefinition table = rows.table();
     TableDraft draft = new TableDraft(table);
-    IndexedColumns columns = new IndexedColumns(scope, draft);
+    IndexedColumns columns = new IndexedColumns(scope, draft, rows.condition());
     columns.add(
         new IndexColumn(
             clauses.column().getParserPosition(), clauses.column(), null, false, false));
@@ -49,7 +50,7 @@ public record VectorIndexPlanner(DdlScope scope) {
               .formatted(draft.columns.get(column).title(), type));
     }
 
-    QualifiedName name = new IndexPlanner(scope).name(clauses.name(), table, columns.words());
+    QualifiedName name = rows.name(clauses.name(), columns.words());
     if (scope.isIndex(name)) {
       if (clauses.ifNotExists()) {
         return DdlScope.skipped(statement.title(), "index \"" + name.name() + "\" already exists");
@@ -74,10 +75,10 @@ public record VectorIndexPlanner(DdlScope scope) {
             method,
             distance(clauses.metric()),
             accuracy(clauses.targetAccuracyPercent()),
-            options);
-    return new IndexPlanner(scope)
-        .command(
-            statement, clauses.table(), draft, new CatalogChange.CreateVectorIndex(index), null);
+            options,
+            // The hidden column of an expression is NULL for the other rows.
+            columns.isOverColumn() ? rows.predicate(draft) : null);
+    return rows.command(statement, draft, new CatalogChange.CreateVectorIndex(index));
   }
 
   private static Distance distance(@Nullable DistanceMetric metric) {
