@@ -260,7 +260,7 @@ public final class PlanCompiler implements PlanRunner {
               radius(search.radius()),
               this::filter);
       case PhysicalPlan.TextSearch search ->
-          new TextSearchOperator(search, expressions::compile, filter(search));
+          new TextSearchOperator(search, expressions::compile, this::operator, filter(search));
       case PhysicalPlan.Expand expand ->
           new ExpandOperator(
               expand,

@@ -120,8 +120,14 @@ public record Footprint(
               Stream.ofNullable(search.index()).map(index -> described(index.name().name())),
               indexes(search.filterAccess()));
       case PhysicalPlan.TextSearch search ->
-          Stream.concat(
-              Stream.of(described(search.index().name().name())), indexes(search.filterAccess()));
+          Stream.of(
+                  search.matches().stream().map(match -> described(match.index().name().name())),
+                  Stream.ofNullable(search.combination())
+                      .flatMap(combination -> combination.plans().stream())
+                      .flatMap(rowIds -> operators(rowIds).stream())
+                      .flatMap(Footprint::indexes),
+                  indexes(search.filterAccess()))
+              .flatMap(names -> names);
       default -> Stream.empty();
     };
   }

@@ -7,6 +7,7 @@ import io.phenixdb.planner.plan.physical.IndexAccess;
 import io.phenixdb.planner.plan.physical.IndexOrder;
 import io.phenixdb.planner.plan.physical.JoinSearch;
 import io.phenixdb.planner.plan.physical.KeyConjuncts;
+import io.phenixdb.planner.plan.physical.MatchCombination;
 import io.phenixdb.planner.plan.physical.ModifyPlan;
 import io.phenixdb.planner.plan.physical.PathSpecification;
 import io.phenixdb.planner.plan.physical.PhysicalPlan;
@@ -253,10 +254,16 @@ record OperatorText(String name, String subject, Map<String, String> details) {
   }
 
   private static OperatorText textSearch(PhysicalPlan.TextSearch search) {
-    return of("TextSearch", table(search.table()) + " using " + index(search.index(), search))
-        .with("query", ExpressionText.of(search.query().text(), List.of()))
-        .with("typos", search.query().typos() ? "yes" : null)
-        .with("synonyms", condition(search.query().synonyms(), List.of()))
+    OperatorText queries =
+        search.combination() instanceof MatchCombination several
+            ? of("TextSearch", table(search.table()))
+                .with("rows", new CombinationText(several).rows())
+                .with("score", new CombinationText(several).score())
+            : of("TextSearch", table(search.table()) + " using " + index(search.index(), search))
+                .with("query", ExpressionText.of(search.query().text(), List.of()))
+                .with("typos", search.query().typos() ? "yes" : null)
+                .with("synonyms", condition(search.query().synonyms(), List.of()));
+    return queries
         .with("best", condition(search.limit(), List.of()))
         .with("offset", condition(search.offset(), List.of()))
         .with("filter", condition(search.filter(), columns(search.table(), search.filterColumns())))

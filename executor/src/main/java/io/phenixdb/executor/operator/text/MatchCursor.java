@@ -17,6 +17,7 @@ import org.jspecify.annotations.Nullable;
 final class MatchCursor implements BatchCursor {
   private final PhysicalPlan.TextSearch plan;
   private final TextMatches matches;
+  private final boolean nullScores;
   private final @Nullable RowCondition condition;
   private final ExecutionContext context;
   private final TableReader table;
@@ -32,10 +33,12 @@ final class MatchCursor implements BatchCursor {
   MatchCursor(
       PhysicalPlan.TextSearch plan,
       TextMatches matches,
+      boolean nullScores,
       @Nullable RowCondition condition,
       ExecutionContext context) {
     this.plan = plan;
     this.matches = matches;
+    this.nullScores = nullScores;
     this.condition = condition;
     this.context = context;
     this.table = context.transaction().read(plan.table());
@@ -80,7 +83,13 @@ final class MatchCursor implements BatchCursor {
     for (int i = 0; i < columns.length; i++) {
       all[i] = rows.column(i);
     }
-    all[columns.length] = new DoubleColumn(DataType.DOUBLE, scores, null, count);
+    long[] nulls = null;
+    if (nullScores) {
+      nulls = new long[Math.ceilDiv(count, Long.SIZE)];
+      Arrays.fill(nulls, -1L);
+      nulls[nulls.length - 1] >>>= -count;
+    }
+    all[columns.length] = new DoubleColumn(DataType.DOUBLE, scores, nulls, count);
     return Batch.of(count, all);
   }
 

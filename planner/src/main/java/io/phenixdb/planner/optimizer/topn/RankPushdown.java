@@ -82,7 +82,9 @@ record RankPushdown(RexCall rank) {
   }
 
   private boolean isRank(RexCall call) {
-    return call.getOperator().equals(rank.getOperator()) && constants(call).equals(constants(rank));
+    return Rank.isCall(call)
+        && call.getOperator().equals(rank.getOperator())
+        && constants(call).equals(constants(rank));
   }
 
   private static RelNode computed(RelNode table, RexNode value) {

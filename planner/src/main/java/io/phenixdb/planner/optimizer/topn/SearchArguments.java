@@ -7,6 +7,7 @@ import io.phenixdb.planner.logical.convention.Rewrites;
 import io.phenixdb.planner.logical.operator.BuiltinOperator;
 import io.phenixdb.planner.logical.type.TypeMapping;
 import io.phenixdb.planner.optimizer.adapter.search.Rank;
+import io.phenixdb.planner.optimizer.adapter.search.ScoreSums;
 import io.phenixdb.planner.optimizer.rule.QueryOptimizer;
 import io.phenixdb.storage.column.type.DataType;
 import java.util.ArrayList;
@@ -107,6 +108,9 @@ final class SearchArguments extends RexShuttle {
 
   @Override
   public RexNode visitCall(RexCall given) {
+    if (ScoreSums.isSum(given)) {
+      return given; // Its search compares the queries and reads the weights when it runs.
+    }
     if (Rank.isCall(given)) {
       return withFirstArgument(given);
     }

@@ -289,12 +289,15 @@ public sealed interface PhysicalPlan
    * @param offset rows wanted beyond the limit, because this many are skipped above, or null
    * @param matchesOnly whether rows that do not match are left out where the limit is not met
    * @param filter condition over {@code filterColumns}, evaluated inside the search, or null
+   * @param combination null for one query; else it decides the rows and their scores, and {@code
+   *     index} and {@code query} are its first match
    */
   @WireName("TextSearch")
   record TextSearch(
       TableDefinition table,
       TextIndexDefinition index,
       TextQueryPlan query,
+      @NotSent @Nullable MatchCombination combination,
       @Nullable Expression limit,
       @Nullable Expression offset,
       boolean matchesOnly,
@@ -306,6 +309,13 @@ public sealed interface PhysicalPlan
       List<PlanColumn> columns,
       PlanNotes notes)
       implements Leaf, FilteredSearch {
+    /** All queries that it searches for. */
+    public List<MatchCombination.Match> matches() {
+      return combination == null
+          ? List.of(new MatchCombination.Match(index, query))
+          : combination.matches();
+    }
+
     @Override
     public int inputWidth() {
       return 0;

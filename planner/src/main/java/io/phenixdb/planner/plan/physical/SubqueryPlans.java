@@ -35,12 +35,11 @@ public final class SubqueryPlans {
           Stream.of(
               search.query(), search.limit(), search.offset(), search.radius(), search.filter());
       case PhysicalPlan.TextSearch search ->
-          Stream.of(
-              search.query().text(),
-              search.query().synonyms(),
-              search.limit(),
-              search.offset(),
-              search.filter());
+          Stream.concat(
+              search.combination() instanceof MatchCombination several
+                  ? several.expressions()
+                  : Stream.of(search.query().text(), search.query().synonyms()),
+              Stream.of(search.limit(), search.offset(), search.filter()));
       case PhysicalPlan.Expand expand ->
           Stream.concat(expand.vertexKey().stream(), Stream.of(expand.condition()));
       case PhysicalPlan.PathExpand expand ->

@@ -5,8 +5,13 @@ import io.phenixdb.storage.index.text.QueryText;
 import io.phenixdb.storage.index.text.QueryWeights;
 import io.phenixdb.storage.index.text.TextQuery;
 import io.phenixdb.storage.index.text.TextScorer;
+import io.phenixdb.storage.index.text.postings.ScoredList;
+import io.phenixdb.storage.index.text.postings.ScoredRows;
 import io.phenixdb.storage.index.text.postings.TextMatches;
 import io.phenixdb.storage.index.vector.BatchFilter;
+import io.phenixdb.storage.index.vector.RowFilter;
+import java.util.List;
+import java.util.function.IntFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -14,6 +19,8 @@ import org.jspecify.annotations.Nullable;
  * transaction's own, which are scored one by one. Own rows have negative ids.
  */
 public interface TextReader {
+  /** Candidates about which a filter is asked before it is evaluated on all rows. */
+  int MAX_CANDIDATES = 4_096;
 
   /**
    * A query with the current weights of its terms, so that all its users get the same scores.
@@ -52,6 +59,38 @@ public interface TextReader {
    *     best matches
    */
   @Nullable TextMatches bestAsking(Prepared query, int limit, BatchFilter filter);
+
+  /**
+   * Lists whose scores add up to those of a query.
+   *
+   * @param visible tells which of their rows the transaction sees; null if it sees all
+   */
+  record Lists(List<ScoredList> lists, @Nullable RowFilter visible) {}
+
+  /** The matches of a query as lists, for a ranking over several indexes. */
+  default Lists lists(Prepared query) {
+    return new Lists(List.of(new ScoredRows(all(query))), null);
+  }
+
+  /**
+   * The best rows of a ranking that pass a filter, which is asked about ever more candidates.
+   *
+   * @param best gives so many best rows
+   * @return null if too few of the first candidates pass
+   */
+  static @Nullable TextMatches bestPassing(
+      int limit, BatchFilter filter, IntFunction<TextMatches> best) {
+    double wanted = limit / Math.max(1e-9, filter.share());
+    for (long most = (long) Math.max(64, 1.5 * wanted); most <= MAX_CANDIDATES; most *= 4) {
+      TextMatches candidates = best.apply((int) most);
+      int[] positions = new int[candidates.count()];
+      int accepted = filter.accepted(candidates.rowIds(), candidates.count(), positions);
+      if (accepted >= limit || candidates.count() < most) {
+        return candidates.select(positions, Math.min(accepted, limit));
+      }
+    }
+    return null;
+  }
 
   /** All visible rows that match. */
   TextMatches all(Prepared query);

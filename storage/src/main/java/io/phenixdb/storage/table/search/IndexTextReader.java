@@ -13,11 +13,15 @@ import io.phenixdb.storage.index.text.QueryWeights;
 import io.phenixdb.storage.index.text.TextQuery;
 import io.phenixdb.storage.index.text.TextScorer;
 import io.phenixdb.storage.index.text.postings.HighestScores;
+import io.phenixdb.storage.index.text.postings.ScoredList;
+import io.phenixdb.storage.index.text.postings.ScoredRows;
 import io.phenixdb.storage.index.text.postings.TextIndex;
 import io.phenixdb.storage.index.text.postings.TextMatches;
 import io.phenixdb.storage.index.vector.BatchFilter;
 import io.phenixdb.storage.index.vector.RowFilter;
+import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -25,9 +29,6 @@ import org.jspecify.annotations.Nullable;
  * transaction's own rows, which are scored one by one. Confined to the transaction's thread.
  */
 final class IndexTextReader implements TextReader {
-  /** Candidates about which a filter is asked before all rows are put to it. */
-  private static final int MOST_ASKED = 4_096;
-
   private final TextIndexDefinition definition;
   private final TextIndex index;
   private final RowSource source;
@@ -62,21 +63,19 @@ final class IndexTextReader implements TextReader {
   @Override
   public @Nullable TextMatches bestAsking(Prepared query, int limit, BatchFilter filter) {
     TableReader table = source.reader(definition.tableId());
-    double wanted = limit / Math.max(1e-9, filter.share());
-    for (long most = (long) Math.max(64, 1.5 * wanted); most <= MOST_ASKED; most *= 4) {
-      TextMatches candidates =
-          index.best(query.query(), query.weights(), (int) most, table::visible);
-      int[] positions = new int[candidates.count()];
-      int accepted = filter.accepted(candidates.rowIds(), candidates.count(), positions);
-      if (accepted >= limit || candidates.count() < most) {
-        return withOwn(
-            candidates.select(positions, Math.min(accepted, limit)),
-            query,
+    TextMatches committed =
+        TextReader.bestPassing(
             limit,
-            ownAccepted(filter));
-      }
-    }
-    return null;
+            filter,
+            most -> index.best(query.query(), query.weights(), most, table::visible));
+    return committed == null ? null : withOwn(committed, query, limit, ownAccepted(filter));
+  }
+
+  @Override
+  public Lists lists(Prepared query) {
+    List<ScoredList> lists = new ArrayList<>(index.lists(query.query(), query.weights()));
+    lists.add(new ScoredRows(withAllOwn(new TextMatches(new long[0], new double[0], 0), query)));
+    return new Lists(lists, source.reader(definition.tableId())::visible);
   }
 
   /** The transaction's own rows that a filter accepts. */
@@ -125,7 +124,10 @@ final class IndexTextReader implements TextReader {
   @Override
   public TextMatches all(Prepared query) {
     TableReader table = source.reader(definition.tableId());
-    TextMatches committed = index.all(query.query(), query.weights(), table::visible);
+    return withAllOwn(index.all(query.query(), query.weights(), table::visible), query);
+  }
+
+  private TextMatches withAllOwn(TextMatches committed, Prepared query) {
     UncommittedRows own = source.ownRows(definition.tableId());
     int more = own.rows().size();
     if (more == 0) {

@@ -23,11 +23,14 @@ public record Rank(RexCall call, boolean ascending, Monotone.OfNull ofNull) {
         : null;
   }
 
-  /** Whether an expression is a distance, an inner product or a text score. */
+  /**
+   * Whether an expression is a distance, an inner product, a text score or a sum of those scores.
+   */
   public static boolean isCall(RexNode node) {
     return isDistance(node)
         || BuiltinOperator.functionOf(node) == VectorFunction.INNER_PRODUCT
-        || BuiltinOperator.functionOf(node) == SearchFunction.MATCH_SCORE;
+        || BuiltinOperator.functionOf(node) == SearchFunction.MATCH_SCORE
+        || ScoreSums.isSum(node);
   }
 
   /** Whether an expression is the distance of two vectors. */

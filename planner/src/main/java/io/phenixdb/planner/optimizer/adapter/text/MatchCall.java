@@ -129,33 +129,25 @@ record MatchCall(
         : null;
   }
 
-  private static @Nullable BigDecimal number(RexNode node) {
+  /** The value of a finite literal; null for anything else. */
+  static @Nullable BigDecimal number(RexNode node) {
     RexNode value = node.getKind() == SqlKind.CAST ? ((RexCall) node).getOperands().get(0) : node;
-    return value instanceof RexLiteral literal ? literal.getValueAs(BigDecimal.class) : null;
+    return value instanceof RexLiteral literal
+            && literal.getValue() instanceof Number number
+            && Double.isFinite(number.doubleValue())
+        ? literal.getValueAs(BigDecimal.class)
+        : null;
   }
 
   /**
-   * The call that a condition demands a score of.
+   * The search for a condition with {@code @@}.
    *
-   * @param least what the score must exceed, at least 0: with 0 the condition is that the row
-   *     matches
    * @param recheck whether the index may find rows that do not match
    */
-  record Demanded(MatchCall call, BigDecimal least, boolean recheck) {
-    static @Nullable Demanded of(RexNode condition, AccessPath path, Catalog catalog) {
+  record Lexemes(MatchCall call, boolean recheck) {
+    static @Nullable Lexemes of(RexNode condition, AccessPath path, Catalog catalog) {
       MatchCall words = ofWords(condition, path, catalog);
-      if (words != null) {
-        return new Demanded(words, BigDecimal.ZERO, !isExact(words.query()));
-      }
-      if (condition.getKind() != SqlKind.GREATER_THAN) {
-        return null;
-      }
-      RexCall comparison = (RexCall) condition;
-      MatchCall call = MatchCall.of(comparison.getOperands().get(0), path, catalog);
-      BigDecimal least = call == null ? null : number(comparison.getOperands().get(1));
-      return call == null || least == null || least.signum() < 0
-          ? null
-          : new Demanded(call, least, false);
+      return words == null ? null : new Lexemes(words, !isExact(words.query()));
     }
   }
 }

@@ -30,14 +30,10 @@ public final class RankedTexts implements RankedRows {
     this.catalog = catalog;
   }
 
-  /**
-   * Null if the rank is no score of an index, or if the filter demands a match of another query.
-   */
+  /** Null if the rank is no score that indexes compute. */
   public static @Nullable RankedRows of(RelNode table, Rank rank, Catalog catalog) {
-    MatchedRows rows = MatchedRows.of(table, rank.call(), catalog);
-    return rows == null || (rows.least() == null && MatchedRows.demanded(table, catalog) != null)
-        ? null
-        : new RankedTexts(table, rank.call(), rows, catalog);
+    MatchedRows rows = MatchedRows.ranked(table, rank.call(), catalog);
+    return rows == null ? null : new RankedTexts(table, rank.call(), rows, catalog);
   }
 
   @Override
@@ -50,9 +46,7 @@ public final class RankedTexts implements RankedRows {
     List<RexNode> values =
         Stream.concat(places.stream().map(Plans.columns(table)::get), Stream.of(score)).toList();
     return rows.under(
-        Plans.project(table, values, null),
-        new TextSearchRel.Best(limit, null, rows.least() != null),
-        catalog);
+        Plans.project(table, values, null), new TextSearchRel.Best(limit, null), catalog);
   }
 
   @Override

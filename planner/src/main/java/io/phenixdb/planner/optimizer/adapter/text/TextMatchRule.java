@@ -3,6 +3,7 @@ package io.phenixdb.planner.optimizer.adapter.text;
 import io.phenixdb.planner.catalog.context.PlanningContext;
 import io.phenixdb.planner.optimizer.adapter.segment.AccessPath;
 import io.phenixdb.planner.optimizer.adapter.segment.SegmentScan;
+import java.util.List;
 import org.apache.calcite.plan.RelOptRule;
 import org.apache.calcite.plan.RelOptRuleCall;
 import org.apache.calcite.rel.RelNode;
@@ -18,7 +19,8 @@ import org.apache.calcite.rel.core.Project;
  *     Scan(t)
  * </pre>
  *
- * <p>It does not fire where the other conditions leave one row, such as one of a unique key.
+ * <p>Matches may be combined by AND and OR, with each other and with ordinary conditions. It does
+ * not fire where the other conditions leave one row, such as one of a unique key.
  */
 public final class TextMatchRule extends RelOptRule {
   /** Rows of a table for which it does not matter how they are read. */
@@ -41,7 +43,11 @@ public final class TextMatchRule extends RelOptRule {
   public void onMatch(RelOptRuleCall call) {
     RelNode rel = call.rel(0);
     boolean computes = rel instanceof Project && AccessPath.of(rel) == null;
-    MatchedRows rows = MatchedRows.demanded(computes ? rel.getInput(0) : rel, context.catalog());
+    MatchedRows rows =
+        computes
+            ? MatchedRows.demanded(
+                rel.getInput(0), ((Project) rel).getProjects(), context.catalog())
+            : MatchedRows.demanded(rel, List.of(), context.catalog());
     if (rows == null || leavesOne(rows.path(), rel)) {
       return;
     }

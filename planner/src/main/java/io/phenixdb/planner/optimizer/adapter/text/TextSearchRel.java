@@ -4,11 +4,9 @@ import io.phenixdb.planner.logical.convention.PhenixRel;
 import io.phenixdb.planner.logical.convention.PlanLowering;
 import io.phenixdb.planner.optimizer.adapter.segment.AccessPath;
 import io.phenixdb.planner.optimizer.adapter.segment.FilterColumns;
-import io.phenixdb.planner.optimizer.adapter.segment.PartialSearchIndexes;
 import io.phenixdb.planner.optimizer.adapter.segment.SegmentScan;
+import io.phenixdb.planner.plan.physical.MatchCombination;
 import io.phenixdb.planner.plan.physical.PhysicalPlan;
-import io.phenixdb.planner.plan.physical.TextQueryPlan;
-import io.phenixdb.storage.catalog.TextIndexDefinition;
 import java.math.BigDecimal;
 import java.util.List;
 import java.util.Objects;
@@ -37,26 +35,25 @@ public final class TextSearchRel extends AbstractRelNode implements PhenixRel {
   private static final double MATCHING_SHARE = 0.02;
 
   private final AccessPath path;
-  private final MatchCall match;
+  private final MatchedRows rows;
   private final @Nullable Best best;
 
   /**
    * How many of the rows are wanted, best first.
    *
    * @param offset rows wanted beyond the limit, or null
-   * @param matchesOnly whether rows that do not match are left out where the limit is not met
    */
-  record Best(RexNode limit, @Nullable RexNode offset, boolean matchesOnly) {}
+  record Best(RexNode limit, @Nullable RexNode offset) {}
 
   /**
    * A search.
    *
    * @param best null for all rows that match
    */
-  TextSearchRel(RelOptCluster cluster, AccessPath path, MatchCall match, @Nullable Best best) {
+  TextSearchRel(RelOptCluster cluster, MatchedRows rows, @Nullable Best best) {
     super(cluster, cluster.traitSetOf(Convention.NONE));
-    this.path = path;
-    this.match = match;
+    this.path = rows.path();
+    this.rows = rows;
     this.best = best;
   }
 
@@ -67,8 +64,7 @@ public final class TextSearchRel extends AbstractRelNode implements PhenixRel {
   public static @Nullable TextSearchRel withoutColumns(RelNode rel) {
     return switch (rel) {
       case TextSearchRel search ->
-          new TextSearchRel(
-              search.getCluster(), search.path.withoutColumns(), search.match, search.best);
+          new TextSearchRel(search.getCluster(), search.rows.withColumns(List.of()), search.best);
       case Project project when !project.containsOver() -> withoutColumns(project.getInput());
       default -> null;
     };
@@ -80,7 +76,11 @@ public final class TextSearchRel extends AbstractRelNode implements PhenixRel {
     return types
         .builder()
         .addAll(SegmentScan.rowType(types, path).getFieldList())
-        .add("$score", types.createSqlType(SqlTypeName.DOUBLE))
+        .add(
+            "$score",
+            rows.score() instanceof RexNode score
+                ? score.getType()
+                : types.createSqlType(SqlTypeName.DOUBLE))
         .uniquify()
         .build();
   }
@@ -106,7 +106,8 @@ public final class TextSearchRel extends AbstractRelNode implements PhenixRel {
         .item("columns", path.columns())
         .itemIf("filter", path.filter(), path.filter() != null)
         .item("tiers", path.tiers())
-        .item("match", match)
+        .item("matches", rows.conditions())
+        .itemIf("score", rows.score(), rows.score() != null)
         .itemIf("best", best, best != null);
   }
 
@@ -114,22 +115,19 @@ public final class TextSearchRel extends AbstractRelNode implements PhenixRel {
   public PhysicalPlan lower(PlanLowering lowering) {
     FilterColumns filterColumns = new FilterColumns(0);
     RexNode filter = filterColumns.filter(path);
-    List<TextIndexDefinition> alike =
-        lowering.context().catalog().textIndexesOf(path.table().id()).stream()
-            .filter(match.index()::hasSameTerms)
-            .toList();
-    TextIndexDefinition covering = new PartialSearchIndexes(path, lowering).choose(alike);
+    CombinationLowering lowerer =
+        new CombinationLowering(
+            new Matches(path, lowering.context().catalog()), getCluster(), lowering);
+    MatchCombination combination = lowerer.lower(rows.conditions(), rows.score());
+    MatchCombination.Match first = combination.matches().getFirst();
     return new PhysicalPlan.TextSearch(
         path.table(),
-        covering == null || covering.predicate() == null ? match.index() : covering,
-        new TextQueryPlan(
-            match.mode(),
-            lowering.expression(match.query()),
-            match.typos(),
-            match.synonyms() == null ? null : lowering.expression(match.synonyms())),
+        first.index(),
+        first.query(),
+        combination.isSingle() ? null : combination,
         best == null ? null : lowering.expression(best.limit()),
         best == null || best.offset() == null ? null : lowering.expression(best.offset()),
-        best == null || best.matchesOnly(),
+        !rows.conditions().isEmpty(),
         path.tiers(),
         filterColumns.columns(),
         filter == null ? null : lowering.expression(filter),
@@ -138,7 +136,7 @@ public final class TextSearchRel extends AbstractRelNode implements PhenixRel {
             : SegmentScan.filterAccess(path, getCluster(), lowering),
         path.columns(),
         lowering.columns(getRowType()),
-        covering == null
+        lowerer.hasUncoveredMatch()
             ? lowering.notes(this, "scan: the filter implies the predicate of no partial index")
             : lowering.notes(this));
   }

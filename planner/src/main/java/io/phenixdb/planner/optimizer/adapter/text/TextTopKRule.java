@@ -21,8 +21,8 @@ import org.apache.calcite.rex.RexNode;
  *       Scan(t)
  * </pre>
  *
- * <p>It does not fire for an ascending order, several sort keys, window functions, or without a
- * limit.
+ * <p>The score may be a weighted sum over several indexes. It does not fire for an ascending order,
+ * several sort keys, window functions, or without a limit.
  */
 public final class TextTopKRule extends RelOptRule {
   private final PlanningContext context;
@@ -46,10 +46,9 @@ public final class TextTopKRule extends RelOptRule {
       return;
     }
     RexNode score = project.getProjects().get(keys.getFirst().getFieldIndex());
-    MatchedRows rows = MatchedRows.of(call.rel(2), score, context.catalog());
+    MatchedRows rows = MatchedRows.ranked(call.rel(2), score, context.catalog());
     if (rows != null) {
-      TextSearchRel.Best best =
-          new TextSearchRel.Best(sort.fetch, sort.offset, rows.least() != null);
+      TextSearchRel.Best best = new TextSearchRel.Best(sort.fetch, sort.offset);
       RelNode found = rows.under(project, best, context.catalog());
       call.transformTo(sort.copy(sort.getTraitSet(), List.of(found)));
     }

@@ -91,6 +91,15 @@ final class BlockCursor {
     return documents[next];
   }
 
+  /** The first document from one on that may have the word. It reads no block. */
+  int possibleFrom(int document) {
+    passBlocksBefore(document);
+    if (ahead == blocks.count()) {
+      return END;
+    }
+    return ahead == block ? advance(document) : document;
+  }
+
   /** Whether a document is known to lack the word, without a block being read. */
   boolean lacks(int document) {
     return blocks.lacks(document);
@@ -104,10 +113,10 @@ final class BlockCursor {
   /**
    * Adds the scores of the documents from one to before another.
    *
-   * @param scores by the distance of a document from the first one
+   * @param scores by the distance of a document from {@code origin}
    * @param matches gets a bit for each document, in the same order
    */
-  void addScores(int from, int to, double[] scores, long[] matches) {
+  void addScores(int from, int to, int origin, double[] scores, long[] matches) {
     for (int first = advance(from); first < to; first = advance(documents[size - 1] + 1)) {
       for (int next = at; next < size; next++) {
         int document = documents[next];
@@ -115,7 +124,7 @@ final class BlockCursor {
           at = next;
           return;
         }
-        int place = document - from;
+        int place = document - origin;
         matches[place >>> 6] |= 1L << place;
         scores[place] += score.of(frequencies[next], lengths[document] & 0xFF);
       }

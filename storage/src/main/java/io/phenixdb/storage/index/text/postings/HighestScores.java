@@ -25,14 +25,14 @@ public final class HighestScores {
   }
 
   /** The score that a row must reach to be kept; negative infinity until the limit is reached. */
-  double least() {
+  public double least() {
     return worstFirst.size() == limit && worstFirst.peek() instanceof Match worst
         ? worst.score()
         : Double.NEGATIVE_INFINITY;
   }
 
   /** Whether a row would be kept. */
-  boolean wants(double score, long rowId) {
+  public boolean wants(double score, long rowId) {
     return worstFirst.size() < limit
         || (worstFirst.peek() instanceof Match worst && worst.compare(score, rowId) < 0);
   }

@@ -33,6 +33,7 @@ final class IndexSegment implements PartView {
   private final MemorySegment positions;
   private final RowRuns rows;
   private final RowRuns.Lookup lookup;
+  private final List<RowRuns.Ascending> ascending;
   private final byte[] lengths;
   private final long texts;
   private final long length;
@@ -74,6 +75,7 @@ final class IndexSegment implements PartView {
     this.positions = positions;
     this.rows = rows;
     this.lookup = new RowRuns.Lookup(rows);
+    this.ascending = rows.ascending();
     this.lengths = lengths;
     this.texts = texts;
     this.length = length;
@@ -256,6 +258,13 @@ final class IndexSegment implements PartView {
             ? read.apply(term.documentsAt())
             : keptBlocks.computeIfAbsent(term.documentsAt(), read);
     return new BlockCursor(documents.asSlice(term.documentsAt()), blocks, lengths, score);
+  }
+
+  /** Adds the documents with a word, for a search by row ids. */
+  void addLists(String word, WordScore score, List<ScoredList> lists) {
+    if (at(word) instanceof Term term) {
+      ascending.forEach(range -> lists.add(new TermList(term, score, range)));
+    }
   }
 
   /** Bytes of the heap. */

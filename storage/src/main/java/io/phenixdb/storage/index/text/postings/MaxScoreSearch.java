@@ -44,10 +44,7 @@ final class MaxScoreSearch {
 
   private MaxScoreSearch(List<String> words, QueryWeights weights) {
     this.words = words;
-    this.wordScores =
-        words.stream()
-            .map(word -> new WordScore(weights.bm25(), weights.of(word), Integer.MAX_VALUE))
-            .toList();
+    this.wordScores = WordScore.of(words, weights);
     this.sparse = new SparseSearch(wordScores);
     this.cursors = new BlockCursor[words.size()];
     this.bounds = new double[words.size()];
@@ -55,6 +52,11 @@ final class MaxScoreSearch {
 
   /** A search, or null where the query is not one for any of a few words. */
   static @Nullable MaxScoreSearch of(TextQuery query, QueryWeights weights) {
+    return words(query) instanceof List<String> any ? new MaxScoreSearch(any, weights) : null;
+  }
+
+  /** The words of a query for any of a few words; null for another query. */
+  static @Nullable List<String> words(TextQuery query) {
     List<TextQuery> parts =
         query instanceof TextQuery.Clauses any && any.must().isEmpty() && any.mustNot().isEmpty()
             ? any.should()
@@ -66,7 +68,7 @@ final class MaxScoreSearch {
       }
       words.add(word.word());
     }
-    return new MaxScoreSearch(words, weights);
+    return words;
   }
 
   /** Adds all documents of a part whose scores suffice. */
@@ -103,7 +105,7 @@ final class MaxScoreSearch {
       }
       if (weak < count) {
         for (int i = weak; i < count; i++) {
-          cursors[i].addScores(from, to, scores, matches);
+          cursors[i].addScores(from, to, from, scores, matches);
         }
         complete(from, weak, weakBound, hits);
       }

@@ -1,7 +1,9 @@
 package io.phenixdb.storage.index.text.postings;
 
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
+import java.util.List;
 import java.util.stream.IntStream;
 
 /**
@@ -40,11 +42,46 @@ record RowRuns(long[] rowIds, int[] documents, int count, int size) {
 
   /** The row id of a document. O(log runs). */
   long rowId(int document) {
-    int run = Arrays.binarySearch(documents, 0, count, document);
-    if (run < 0) {
-      run = -run - 2;
-    }
+    int run = run(document);
     return rowIds[run] + document - documents[run];
+  }
+
+  /** The first document behind the run of a document. O(log runs). */
+  int endOfRun(int document) {
+    return end(run(document));
+  }
+
+  private int run(int document) {
+    int run = Arrays.binarySearch(documents, 0, count, document);
+    return run < 0 ? -run - 2 : run;
+  }
+
+  /** Consecutive runs whose row ids ascend. */
+  record Ascending(RowRuns runs, int firstRun, int endRun) {
+    int endDocument() {
+      return runs.end(endRun - 1);
+    }
+
+    /** The first document with at least a row id, or {@link #endDocument}. O(log runs). */
+    int ceiling(long rowId) {
+      int found = Arrays.binarySearch(runs.rowIds, firstRun, endRun, rowId);
+      int run = found < 0 ? -found - 2 : found;
+      return run < firstRun
+          ? runs.documents[firstRun]
+          : (int) Math.min(runs.end(run), runs.documents[run] + rowId - runs.rowIds[run]);
+    }
+  }
+
+  /** All runs, divided where the row ids descend, as they may after a merge. */
+  List<Ascending> ascending() {
+    List<Ascending> ranges = new ArrayList<>();
+    for (int first = 0, run = 1; run <= count; run++) {
+      if (run == count || rowIds[run] < rowIds[run - 1]) {
+        ranges.add(new Ascending(this, first, run));
+        first = run;
+      }
+    }
+    return ranges;
   }
 
   private int end(int run) {

@@ -10,6 +10,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.BitSet;
 import java.util.List;
+import java.util.function.BiConsumer;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
@@ -124,13 +125,13 @@ public final class TextIndex {
   /**
    * Searches the rows that are there now.
    *
-   * @param skipping searches the frozen parts, unless it is null
+   * @param skipping searches a frozen part; null to read its lists completely
    * @param hits makes what takes the documents of a part with some rows
    */
   private void search(
       TextQuery query,
       QueryWeights weights,
-      @Nullable MaxScoreSearch skipping,
+      @Nullable BiConsumer<IndexSegment, PartSearch.Hits> skipping,
       Function<RowRuns, PartSearch.Hits> hits) {
     List<Part> frozen;
     PartSearch latest;
@@ -145,9 +146,31 @@ public final class TextIndex {
       if (skipping == null) {
         new PartSearch(part.rows, query, weights).run(hits.apply(part.rows.rows()));
       } else {
-        skipping.run(part.rows, hits.apply(part.rows.rows()));
+        skipping.accept(part.rows, hits.apply(part.rows.rows()));
       }
     }
+  }
+
+  /**
+   * Lists whose scores add up to those of a query. The posting lists of plain words are not read
+   * yet. The lists may have rows that are gone.
+   */
+  public List<ScoredList> lists(TextQuery query, QueryWeights weights) {
+    List<ScoredList> lists = new ArrayList<>();
+    BiConsumer<IndexSegment, PartSearch.Hits> deferring = null;
+    if (MaxScoreSearch.words(query) instanceof List<String> words) {
+      List<WordScore> scores = WordScore.of(words, weights);
+      deferring =
+          (part, _) -> {
+            for (int i = 0; i < words.size(); i++) {
+              part.addLists(words.get(i), scores.get(i), lists);
+            }
+          };
+    }
+    Collected found = new Collected();
+    search(query, weights, deferring, rows -> new All(rows, RowFilter.ALL, found));
+    lists.add(new ScoredRows(new TextMatches(found.rowIds, found.scores, found.count)));
+    return lists;
   }
 
   /**
@@ -158,7 +181,12 @@ public final class TextIndex {
    */
   public TextMatches best(TextQuery query, QueryWeights weights, int limit, RowFilter filter) {
     HighestScores best = new HighestScores(limit);
-    search(query, weights, MaxScoreSearch.of(query, weights), rows -> new Best(rows, filter, best));
+    MaxScoreSearch skipping = MaxScoreSearch.of(query, weights);
+    search(
+        query,
+        weights,
+        skipping == null ? null : skipping::run,
+        rows -> new Best(rows, filter, best));
     return best.drain();
   }
 

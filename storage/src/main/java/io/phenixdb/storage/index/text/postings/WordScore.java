@@ -1,6 +1,8 @@
 package io.phenixdb.storage.index.text.postings;
 
 import io.phenixdb.storage.index.text.Bm25;
+import io.phenixdb.storage.index.text.QueryWeights;
+import java.util.List;
 
 /**
  * Scores documents for one term of a query. The scores of the usual frequencies are kept, as a
@@ -25,6 +27,13 @@ final class WordScore {
     this.kept = new double[documents < places ? 0 : places];
     this.bm25 = bm25;
     this.weight = weight;
+  }
+
+  /** The scores of some words of a query, for any number of documents. */
+  static List<WordScore> of(List<String> words, QueryWeights weights) {
+    return words.stream()
+        .map(word -> new WordScore(weights.bm25(), weights.of(word), Integer.MAX_VALUE))
+        .toList();
   }
 
   double of(int frequency, int lengthCode) {

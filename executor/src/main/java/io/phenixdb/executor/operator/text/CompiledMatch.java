@@ -1,0 +1,50 @@
+package io.phenixdb.executor.operator.text;
+
+import io.phenixdb.executor.expression.Evaluator;
+import io.phenixdb.executor.operator.ExecutionContext;
+import io.phenixdb.planner.plan.physical.Expression;
+import io.phenixdb.planner.plan.physical.MatchCombination;
+import io.phenixdb.storage.catalog.TextIndexDefinition;
+import io.phenixdb.storage.column.type.ExtendedValues;
+import io.phenixdb.storage.engine.read.TextReader;
+import io.phenixdb.storage.index.text.QueryText;
+import java.nio.charset.StandardCharsets;
+import java.util.Optional;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/** A query of a full-text index, whose text is known once the statement runs. Thread-safe. */
+record CompiledMatch(MatchCombination.Match plan, Evaluator text, @Nullable Evaluator synonyms) {
+  /** A query with the values of one run. */
+  record Bound(TextIndexDefinition index, QueryText query) {
+    TextReader.Prepared prepared(ExecutionContext context) {
+      return context.textQuery(index.id(), query);
+    }
+  }
+
+  static CompiledMatch of(MatchCombination.Match plan, Function<Expression, Evaluator> constants) {
+    return new CompiledMatch(
+        plan,
+        constants.apply(plan.query().text()),
+        Optional.ofNullable(plan.query().synonyms()).map(constants).orElse(null));
+  }
+
+  Bound bind(ExecutionContext context) {
+    return new Bound(
+        plan.index(),
+        new QueryText(
+            plan.query().mode(),
+            value(text, context),
+            plan.query().typos(),
+            value(synonyms, context)));
+  }
+
+  private static String value(@Nullable Evaluator constant, ExecutionContext context) {
+    if (constant == null || !(constant.value(context) instanceof byte[] bytes)) {
+      return "";
+    }
+    return new String(
+        constant.type().extension() == null ? bytes : ExtendedValues.key(bytes),
+        StandardCharsets.UTF_8);
+  }
+}
