@@ -166,13 +166,8 @@ final class Definitions {
     if (!indexed) {
       addOwn("CREATE VIEW links WITH (security_invoker = true) AS SELECT * FROM t1");
     }
-    addOwn(
-        "CREATE PROPERTY GRAPH net VERTEX TABLES (t0 KEY ({})) EDGE TABLES ({} KEY (id)"
-            + " SOURCE KEY (r0) REFERENCES t0 ({}) DESTINATION KEY (r1) REFERENCES t0 ({}))",
-        key,
-        indexed ? "t1" : "links",
-        key,
-        key);
+    schema.hasDoubledGraph = draw.chance(30);
+    addOwn("{}", new Network(grammar, draw).definition(indexed ? "t1" : "links"));
     schema.hasGraph = true;
   }
 

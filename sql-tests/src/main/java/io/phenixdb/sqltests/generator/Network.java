@@ -1,9 +1,19 @@
 package io.phenixdb.sqltests.generator;
 
 import java.util.List;
+import java.util.function.IntFunction;
+import java.util.stream.Collectors;
 
-/** The graph over the first two tables, in terms of those tables. */
+/**
+ * The graph over the first two tables, in terms of those tables.
+ *
+ * <p>A <em>doubled</em> graph has each of them as two element tables, the sides 0 and 1, so every
+ * key occurs twice. An edge leads from its own side to the other. The property {@code id} is higher
+ * on side 1, and thereby stays unique.
+ */
 record Network(Grammar grammar, Draw draw) {
+  private static final int SIDE_OFFSET = 1000;
+
   /** An edge between two variables, as a pattern, as a DIRECTION and as a join condition. */
   record Hop(String arrow, String direction, String condition) {}
 
@@ -29,13 +39,97 @@ record Network(Grammar grammar, Draw draw) {
     return key(edges());
   }
 
+  boolean isDoubled() {
+    return grammar.schema().hasDoubledGraph;
+  }
+
+  /** The CREATE statement, with the edges of a table or view. */
+  String definition(String edgeRows) {
+    String key = key();
+    if (!isDoubled()) {
+      return "CREATE PROPERTY GRAPH net VERTEX TABLES (t0 KEY (%s)) EDGE TABLES (%s %s)"
+          .formatted(key, edgeRows, ends("t0", "t0"));
+    }
+    IntFunction<String> vertices =
+        side ->
+            "t0 AS side%d KEY (%s) LABEL node %s"
+                .formatted(side, key, properties(vertices(), side));
+    IntFunction<String> edges =
+        side ->
+            "%s AS from%d %s LABEL link %s"
+                .formatted(
+                    edgeRows,
+                    side,
+                    ends("side" + side, "side" + (1 - side)),
+                    properties(edges(), side));
+    return "CREATE PROPERTY GRAPH net VERTEX TABLES (%s, %s) EDGE TABLES (%s, %s)"
+        .formatted(vertices.apply(0), vertices.apply(1), edges.apply(0), edges.apply(1));
+  }
+
+  private String ends(String source, String destination) {
+    return "KEY (id) SOURCE KEY (r0) REFERENCES %s (%s) DESTINATION KEY (r1) REFERENCES %s (%s)"
+        .formatted(source, key(), destination, key());
+  }
+
+  private static String properties(Table table, int side) {
+    return "PROPERTIES (" + columns(table, side) + ")";
+  }
+
+  private static String columns(Table table, int side) {
+    return table.fields().stream()
+            .skip(1)
+            .map(field -> ", " + field.name())
+            .collect(Collectors.joining("", "id + " + side * SIDE_OFFSET + " AS id", ""))
+        + (table.has(Table.Trait.POLICY) ? ", secret" : "");
+  }
+
+  /** A table or subquery with the properties of all vertices. */
+  String vertexRows() {
+    return isDoubled() ? bothSides(vertices(), ", " + key() + " AS " + keyColumn()) : "t0";
+  }
+
+  /** A table or subquery with the properties of all edges. */
+  String edgeRows() {
+    return isDoubled() ? bothSides(edges(), "") : "t1";
+  }
+
+  private static String bothSides(Table table, String more) {
+    IntFunction<String> rows =
+        side ->
+            "SELECT %s, %d AS side%s FROM %s"
+                .formatted(columns(table, side), side, more, table.name());
+    return "(" + rows.apply(0) + " UNION ALL " + rows.apply(1) + ")";
+  }
+
+  /** The column of {@link #vertexRows} that has the key. */
+  String keyColumn() {
+    return isDoubled() ? "vertex_key" : key();
+  }
+
+  /** The side of an element, if it has one, as the end of a select list. */
+  String side(String element) {
+    return isDoubled() ? ", " + element + ".side" : "";
+  }
+
+  /** Whether a row of an algorithm belongs to a vertex. */
+  String describes(String result, String vertex) {
+    return "%s.%s = %s.%s".formatted(vertex, keyColumn(), result, key())
+        + (isDoubled() ? " AND %s.vertex_table = 'side' || %s.side".formatted(result, vertex) : "");
+  }
+
   /** Whether an end of an edge refers to a vertex. It is compared in the type of the key. */
   String refers(String edge, String end, String vertex) {
     String key = key();
     boolean padded =
         vertices().fields().stream()
             .anyMatch(field -> field.name().equals(key) && field.type() == Type.CHAR);
-    return (padded ? "rtrim(%s.%s) = %s.%s" : "%s.%s = %s.%s").formatted(edge, end, vertex, key);
+    String sameKey =
+        (padded ? "rtrim(%s.%s) = %s.%s" : "%s.%s = %s.%s")
+            .formatted(edge, end, vertex, keyColumn());
+    return isDoubled()
+        ? "(%s AND %s.side %s %s.side)"
+            .formatted(sameKey, edge, end.equals("r0") ? "=" : "<>", vertex)
+        : sameKey;
   }
 
   String touches(String edge, String vertex) {

@@ -31,7 +31,7 @@ record Patterns(Grammar grammar, Draw draw, Network net) {
     boolean counted = draw.chance(25);
     Sql first = net.condition(counted ? 25 : 50, columns, scope);
     List<Sql> pattern = new ArrayList<>(List.of(Sql.of("({}{})", start, where(first))));
-    List<Sql> joins = new ArrayList<>(List.of(Sql.of("t0 AS {}", start)));
+    List<Sql> joins = new ArrayList<>(List.of(Sql.of("{} AS {}", net.vertexRows(), start)));
     int length = draw.number(1, 3);
     boolean cycle = draw.chance(35);
     boolean showsEdges = !cycle && draw.chance(60);
@@ -47,12 +47,13 @@ record Patterns(Grammar grammar, Draw draw, Network net) {
       pattern.add(Sql.of("{}({})", arrow, to));
       joins.add(
           Sql.of(
-              " JOIN t1 AS {} ON ({}) AND {}",
+              " JOIN {} AS {} ON ({}) AND {}",
+              net.edgeRows(),
               edge,
               closes ? hop.condition() : net.touches(edge, from),
               onEdge));
       if (!closes) {
-        joins.add(Sql.of(" JOIN t0 AS {} ON {}", to, hop.condition()));
+        joins.add(Sql.of(" JOIN {} AS {} ON {}", net.vertexRows(), to, hop.condition()));
         columns.addAll(net.vertices().columns(to));
       }
       columns.addAll(showsEdges ? net.edges().columns(edge) : List.of());
@@ -125,13 +126,17 @@ record Patterns(Grammar grammar, Draw draw, Network net) {
             where(end));
     Sql walks =
         Sql.of(
-            "WITH RECURSIVE walk (s, d, n, cost, es, vs) AS (SELECT va.id, va.id, 0, 0, ARRAY[-99], ARRAY[va.id] FROM t0 AS va WHERE {}"
+            "WITH RECURSIVE walk (s, d, n, cost, es, vs) AS (SELECT va.id, va.id, 0, 0, ARRAY[-99], ARRAY[va.id] FROM {} AS va WHERE {}"
                 + " UNION ALL SELECT w.s, h.d, w.n + 1, w.cost + h.cost, w.es || h.e, w.vs || h.d FROM walk AS w JOIN"
-                + " (SELECT vx.id AS s, ve.id AS e, vy.id AS d, {} AS cost FROM t0 AS vx JOIN t1 AS ve ON {} JOIN t0 AS vy ON {} WHERE {} AND {}) AS h"
+                + " (SELECT vx.id AS s, ve.id AS e, vy.id AS d, {} AS cost FROM {} AS vx JOIN {} AS ve ON {} JOIN {} AS vy ON {} WHERE {} AND {}) AS h"
                 + " ON h.s = w.d WHERE w.n < {}{}{})",
+            net.vertexRows(),
             start,
             cost,
+            net.vertexRows(),
+            net.edgeRows(),
             net.touches("ve", "vx"),
+            net.vertexRows(),
             hop.condition(),
             onEdge,
             onStep,
@@ -143,8 +148,9 @@ record Patterns(Grammar grammar, Draw draw, Network net) {
     Sql found =
         Sql.of(
             "({} SELECT * FROM (SELECT w.*, min(w.cost) OVER (PARTITION BY w.s, w.d) AS best"
-                + " FROM walk AS w JOIN t0 AS vb ON vb.id = w.d WHERE w.n >= {} AND {}) AS paths{}) AS found",
+                + " FROM walk AS w JOIN {} AS vb ON vb.id = w.d WHERE w.n >= {} AND {}) AS paths{}) AS found",
             walks,
+            net.vertexRows(),
             least,
             end,
             selector.isEmpty() ? "" : " WHERE cost = best");

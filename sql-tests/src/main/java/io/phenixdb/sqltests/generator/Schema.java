@@ -16,6 +16,9 @@ final class Schema {
   final List<Indexed> indexed = new ArrayList<>();
   boolean hasGraph;
 
+  /** Whether the graph has two vertex tables and two edge tables. See {@link Network}. */
+  boolean hasDoubledGraph;
+
   /** Null unless the schema has them. */
   @Nullable Copies copies;
 
