@@ -7,8 +7,16 @@ import org.apache.calcite.plan.RelOptUtil;
 import org.apache.calcite.rel.RelNode;
 import org.apache.calcite.rel.core.Correlate;
 import org.apache.calcite.rel.core.Filter;
+import org.apache.calcite.rel.core.Join;
+import org.apache.calcite.rel.core.JoinRelType;
 import org.apache.calcite.rel.core.Project;
 import org.apache.calcite.rel.core.Uncollect;
+import org.apache.calcite.rex.RexCall;
+import org.apache.calcite.rex.RexFieldAccess;
+import org.apache.calcite.rex.RexInputRef;
+import org.apache.calcite.rex.RexNode;
+import org.apache.calcite.rex.RexUtil;
+import org.apache.calcite.sql.SqlKind;
 import org.apache.calcite.util.ImmutableBitSet;
 
 /**
@@ -32,6 +40,38 @@ final class Decorrelation {
   static boolean needsStoredLeft(Correlate join) {
     ImmutableBitSet read = RelOptUtil.correlationColumns(join.getCorrelationId(), join.getRight());
     return !isFunction(join.getRight()) && !Dependence.hasRepeatableValues(join.getLeft(), read);
+  }
+
+  /**
+   * Whether a lateral join becomes inner joins by equal keys, which are then ordered together with
+   * those around it.
+   */
+  static boolean givesInnerJoins(Correlate join) {
+    return join.getJoinType() == JoinRelType.INNER
+        && isValid(join)
+        && !anyDependent(join.getRight(), rel -> !readsOnlyKeys(rel));
+  }
+
+  private static boolean readsOnlyKeys(RelNode rel) {
+    return switch (rel) {
+      case Project project ->
+          !project.containsOver()
+              && project.getProjects().stream().noneMatch(RexUtil::containsCorrelation);
+      case Filter filter -> readsOnlyKeys(filter.getCondition());
+      case Join join ->
+          join.getJoinType() == JoinRelType.INNER && readsOnlyKeys(join.getCondition());
+      default -> false;
+    };
+  }
+
+  private static boolean readsOnlyKeys(RexNode condition) {
+    return RelOptUtil.conjunctions(condition).stream()
+        .filter(RexUtil::containsCorrelation)
+        .allMatch(term ->
+            term.isA(SqlKind.EQUALS)
+                && ((RexCall) term).getOperands().stream().anyMatch(RexInputRef.class::isInstance)
+                && ((RexCall) term)
+                    .getOperands().stream().anyMatch(RexFieldAccess.class::isInstance));
   }
 
   /** Whether an operator that depends on an outer row passes a test. */

@@ -126,7 +126,8 @@ public final class PerRowJoin extends SingleRel implements LateralRel {
     }
     PlanningContext context = lowering.context();
     boolean few =
-        (Plans.has(join.getRight(), Aggregate.class) || PathSource.isIn(join.getRight()))
+        (Plans.has(join.getRight(), Aggregate.class)
+                || (PathSource.isIn(join.getRight()) && !Decorrelation.givesInnerJoins(join)))
             && tables(join.getRight())
                 .allMatch(path -> context.catalog().sharding().of(path.table().id()) == null)
             && (onPage || Plans.rows(SegmentScans.gather(join.getLeft())) <= FEW_ROWS);
