@@ -12,12 +12,15 @@ import io.phenixdb.storage.catalog.PropertyGraphDefinition.EdgeTable;
 import io.phenixdb.storage.column.batch.Batch;
 import io.phenixdb.storage.column.batch.BatchCursor;
 import io.phenixdb.storage.column.batch.ColumnVector;
+import io.phenixdb.storage.column.batch.LongColumn;
+import io.phenixdb.storage.column.type.TypeKind;
 import io.phenixdb.storage.engine.read.GraphReader;
 import io.phenixdb.storage.engine.read.ScanStatistics;
 import io.phenixdb.storage.engine.read.TableReader;
 import io.phenixdb.storage.index.pgm.EdgeFilter;
 import io.phenixdb.storage.index.pgm.Expansion;
 import java.util.List;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** The edges of one edge table at the vertices of the input, read through the adjacency. */
@@ -27,11 +30,17 @@ public final class ExpandOperator implements Operator {
 
   private static final int FIRST_COUNTED_EDGES = 64;
 
+  private static final Set<TypeKind> INTEGERS =
+      Set.of(TypeKind.SMALLINT, TypeKind.INTEGER, TypeKind.BIGINT);
+
   private final PhysicalPlan.Expand plan;
   private final Operator input;
   private final List<Evaluator> vertexKey;
   private final @Nullable Evaluator condition;
   private final int[] columns;
+
+  /** Whether it reads only the ends of edges, which the adjacency then gives without their rows. */
+  private final boolean readsOnlyEnds;
 
   /** An expansion; the condition reads input columns then edge columns. */
   public ExpandOperator(
@@ -44,6 +53,18 @@ public final class ExpandOperator implements Operator {
     this.vertexKey = List.copyOf(vertexKey);
     this.condition = condition;
     this.columns = plan.tableColumns().stream().mapToInt(Integer::intValue).toArray();
+    this.readsOnlyEnds = plan.tableColumns().stream().allMatch(this::isIntegerEnd);
+  }
+
+  private EdgeTable edgeTable() {
+    return plan.graph().edgeTables().get(plan.edgeTable());
+  }
+
+  /** Equal values of other types may differ, as 1.0 and 1.00 do. */
+  private boolean isIntegerEnd(int column) {
+    return (edgeTable().sourceColumns().equals(List.of(column))
+            || edgeTable().destinationColumns().equals(List.of(column)))
+        && INTEGERS.contains(plan.table().columns().get(column).type().kind());
   }
 
   @Override
@@ -79,7 +100,7 @@ public final class ExpandOperator implements Operator {
       this.graph = context.transaction().read(plan.graph());
       this.table = context.transaction().read(plan.table());
       this.statistics = context.statistics(plan);
-      EdgeTable edge = plan.graph().edgeTables().get(plan.edgeTable());
+      EdgeTable edge = edgeTable();
       this.edges =
           EdgeFilter.of(
               plan.outgoing() ? EdgeFilter.Direction.OUT : EdgeFilter.Direction.IN,
@@ -182,7 +203,7 @@ public final class ExpandOperator implements Operator {
       int count = Math.min(Batch.TARGET_ROWS, expansion.count() - next);
       long[] rowIds = new long[count];
       System.arraycopy(expansion.edgeRows(), next, rowIds, 0, count);
-      count = table.batchRows(rowIds, count, columns, statistics);
+      count = readsOnlyEnds ? count : table.batchRows(rowIds, count, columns, statistics);
       int first = rows[expansion.origins()[next]];
       int last = first;
       int[] lefts = new int[count];
@@ -191,11 +212,34 @@ public final class ExpandOperator implements Operator {
         last = rows[expansion.origins()[next + i]];
         lefts[i] = last - first;
       }
-      next += count;
       Batch left = LimitOperator.range(current, first, last - first + 1);
-      Batch right =
-          columns.length == 0 ? Batch.of(count) : table.fetch(rowIds, count, columns, statistics);
+      Batch right = readsOnlyEnds ? ends(count) : table.fetch(rowIds, count, columns, statistics);
+      next += count;
       return JoinedRows.join(JoinKind.INNER, left, lefts, right, condition, context);
+    }
+
+    /** The columns of the next edges, from the keys of their vertices. */
+    private Batch ends(int count) {
+      List<Integer> nearKey =
+          plan.outgoing() ? edgeTable().sourceColumns() : edgeTable().destinationColumns();
+      ColumnVector[] values = new ColumnVector[columns.length];
+      for (int i = 0; i < values.length; i++) {
+        boolean near = nearKey.equals(List.of(columns[i]));
+        int[] vertices = new int[count];
+        for (int edge = 0; edge < count; edge++) {
+          vertices[edge] =
+              near
+                  ? ids[rows[expansion.origins()[next + edge]]]
+                  : expansion.neighbors()[next + edge];
+        }
+        LongColumn keys =
+            (LongColumn)
+                graph.vertexKeys(near ? vertexTable : farVertexTable, vertices, count).column(0);
+        values[i] =
+            new LongColumn(
+                plan.table().columns().get(columns[i]).type(), keys.values(), null, count);
+      }
+      return Batch.of(count, values);
     }
 
     @Override
