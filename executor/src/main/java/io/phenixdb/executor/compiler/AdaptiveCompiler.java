@@ -6,6 +6,7 @@ import io.phenixdb.executor.operator.adaptive.IncrementalTopNOperator;
 import io.phenixdb.executor.operator.adaptive.ParameterizedJoinOperator;
 import io.phenixdb.executor.operator.adaptive.SearchJoins;
 import io.phenixdb.executor.operator.search.FilterSelectivity;
+import io.phenixdb.executor.operator.search.Fingerprint;
 import io.phenixdb.executor.operator.search.RowFinder;
 import io.phenixdb.executor.operator.sort.RowComparator;
 import io.phenixdb.planner.plan.physical.AdaptivePlan;
@@ -64,6 +65,7 @@ record AdaptiveCompiler(PlanCompiler plans, ExpressionCompiler expressions) {
             joins.candidates(), joins.candidatesCost(), plans::operator, expressions::compile),
         joins.probe() instanceof PhysicalPlan probe ? plans.operator(probe) : null,
         new FilterSelectivity(),
+        Fingerprint.of(joins.candidates()),
         plans.group(joins));
   }
 }

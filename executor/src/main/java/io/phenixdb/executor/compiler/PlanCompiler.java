@@ -254,10 +254,8 @@ public final class PlanCompiler implements PlanRunner {
               search,
               operator(search.input()),
               types(search.input()),
-              expressions.compile(search.query()),
-              expressions.compileOptional(search.limit()),
-              expressions.compileOptional(search.offset()),
               radius(search.radius()),
+              expressions::compile,
               this::filter);
       case PhysicalPlan.TextSearch search ->
           new TextSearchOperator(search, expressions::compile, this::operator, filter(search));

@@ -4,6 +4,7 @@ import io.phenixdb.executor.operator.SequenceValues;
 import io.phenixdb.executor.operator.SessionView;
 import io.phenixdb.executor.session.ValueConversion;
 import io.phenixdb.executor.session.transaction.TransactionEffects;
+import io.phenixdb.executor.setting.SearchEffort;
 import io.phenixdb.executor.setting.SettingDefinition;
 import io.phenixdb.planner.cache.parameter.ParameterCasts;
 import io.phenixdb.storage.catalog.Catalog;
@@ -140,6 +141,7 @@ final class SessionEnvironment {
         settings.zone(),
         settings.dateOrder(),
         options::get,
+        SearchEffort.rows(name -> settings.own(SettingDefinition.of(name))),
         sequences,
         control);
   }

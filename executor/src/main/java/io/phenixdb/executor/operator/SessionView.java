@@ -17,6 +17,7 @@ import java.util.function.UnaryOperator;
  * @param settings the values of settings by their names; 42704 for others
  * @param sequences what the session took from sequences
  * @param sessions what it may do to sessions
+ * @param searchEffort the nearest rows that every vector search covers at least
  */
 public record SessionView(
     String user,
@@ -27,6 +28,7 @@ public record SessionView(
     ZoneId zone,
     DateOrder dateOrder,
     UnaryOperator<String> settings,
+    int searchEffort,
     SequenceValues sequences,
     SessionControl sessions) {
   /** The same with another CURRENT_USER. */
@@ -40,6 +42,7 @@ public record SessionView(
         zone,
         dateOrder,
         settings,
+        searchEffort,
         sequences,
         sessions);
   }

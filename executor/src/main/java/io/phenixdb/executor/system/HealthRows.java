@@ -82,7 +82,9 @@ record HealthRows(StorageEngine engine) {
           health.nearDuplicates(),
           health.warning(),
           health.sinceTraining() ? "index" : "older rows",
-          health.mixture() != null);
+          health.mixture() != null,
+          health.searches().searches() == 0 ? null : health.searches().mean(),
+          health.searches().searches());
     }
   }
 

@@ -137,7 +137,7 @@ class VectorHealthTest {
     run(session, "CREATE TABLE t (e VECTOR(16))");
     load(
         8_000,
-        row -> Arrays.copyOf(around(i -> i != row % 16 ? 0 : row % 32 < 16 ? 100 : -100, 0.1), 16));
+        row -> Arrays.copyOf(around(i -> i != row % 16 ? 0 : row % 32 < 16 ? 100 : -100, 1), 16));
     run(session, "CREATE VECTOR INDEX by_e ON t (e) DISTANCE EUCLIDEAN");
     await(() -> status().state() == VectorIndexStatus.State.READY);
     step.run();

@@ -5,6 +5,7 @@ import io.phenixdb.storage.engine.report.ColumnCompression;
 import io.phenixdb.storage.engine.report.EngineMetrics;
 import io.phenixdb.storage.engine.report.RemoteUsage;
 import io.phenixdb.storage.index.key.DerivedIndexInfo;
+import io.phenixdb.storage.index.vector.MeasuredRecall;
 import io.phenixdb.storage.index.vector.VectorIndexStatus;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -108,9 +109,20 @@ final class ShardReports {
         vectors == null
             ? null
             : new VectorIndexStatus(
-                vectors.state(), inStructure, vectors.measuredRecall(), vectors.effort()),
+                vectors.state(),
+                inStructure,
+                vectors.measuredRecall(),
+                vectors.effort(),
+                searches(shards)),
         shown.gpu(),
         sum(shards, DerivedIndexInfo::upkeepNanos));
+  }
+
+  private static MeasuredRecall searches(List<DerivedIndexInfo> shards) {
+    return shards.stream()
+        .flatMap(each -> Stream.ofNullable(each.vectors()))
+        .flatMap(each -> Stream.ofNullable(each.searches()))
+        .reduce(MeasuredRecall.NONE, MeasuredRecall::and);
   }
 
   private static <T> long sum(List<T> shards, ToLongFunction<T> figure) {

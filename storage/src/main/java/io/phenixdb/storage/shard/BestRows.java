@@ -7,7 +7,10 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 
-/** Merges the rows that the shards have found for one search. Ties are ordered by row id. */
+/**
+ * Merges the rows that the shards have found for one search. The order of ties does not depend on
+ * the limit.
+ */
 final class BestRows {
   private final List<Match> matches = new ArrayList<>();
   private long scanned;
@@ -35,7 +38,7 @@ final class BestRows {
     }
   }
 
-  /** The rows with the smallest distances. */
+  /** The rows with the smallest distances. Ties stay in the order of their shard. */
   VectorMatches nearest(int limit) {
     List<Match> best = first(Comparator.comparingDouble(Match::value), limit);
     return new VectorMatches(rowIds(best), values(best), best.size(), scanned, ranked);
@@ -43,12 +46,15 @@ final class BestRows {
 
   /** The rows with the highest scores. */
   TextMatches highest(int limit) {
-    List<Match> best = first(Comparator.comparingDouble(Match::value).reversed(), limit);
+    List<Match> best =
+        first(
+            Comparator.comparingDouble(Match::value).reversed().thenComparingLong(Match::rowId),
+            limit);
     return new TextMatches(rowIds(best), values(best), best.size());
   }
 
   private List<Match> first(Comparator<Match> order, int limit) {
-    return matches.stream().sorted(order.thenComparingLong(Match::rowId)).limit(limit).toList();
+    return matches.stream().sorted(order).limit(limit).toList();
   }
 
   private static long[] rowIds(List<Match> rows) {

@@ -3,6 +3,7 @@ package io.phenixdb.executor.monitor.health;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.phenixdb.storage.engine.report.ColumnProfile;
+import io.phenixdb.storage.index.vector.MeasuredRecall;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -82,6 +83,20 @@ final class HealthMeters {
                 .filter(Objects::nonNull)
                 .min(Double::compare)
                 .orElse(Double.NaN));
+    gauge(
+        "vector.search.recall",
+        "Lowest recall of a vector index for the searches that it has checked",
+        all ->
+            all.vectors().stream()
+                .map(VectorHealth::searches)
+                .filter(each -> each.searches() > 0)
+                .mapToDouble(MeasuredRecall::mean)
+                .min()
+                .orElse(Double.NaN));
+    gauge(
+        "vector.checked.searches",
+        "Searches on which that recall is based, in all vector indexes",
+        all -> all.vectors().stream().mapToInt(health -> health.searches().searches()).sum());
     gauge(
         "vector.near.duplicates",
         "Largest share of near-duplicates in a vector column",

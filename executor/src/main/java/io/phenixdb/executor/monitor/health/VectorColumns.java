@@ -6,8 +6,10 @@ import io.phenixdb.storage.catalog.VectorIndexDefinition;
 import io.phenixdb.storage.column.type.TypeKind;
 import io.phenixdb.storage.engine.StorageEngine;
 import io.phenixdb.storage.engine.Transaction;
+import io.phenixdb.storage.index.vector.MeasuredRecall;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Finds and examines the vector columns of a database. Its reads are not counted. Thread-safe. */
@@ -33,7 +35,9 @@ public final class VectorColumns {
       for (Found found : find(transaction.catalog())) {
         check.run();
         if (sample(transaction, found) instanceof VectorColumnSample sample) {
-          all.add(VectorHealth.of(transaction, found, sample, check));
+          all.add(
+              VectorHealth.of(
+                  transaction, found, searches(transaction.catalog(), found), sample, check));
         }
       }
     }
@@ -63,6 +67,15 @@ public final class VectorColumns {
   @Nullable VectorColumnSample sample(Transaction transaction, Found found) {
     long added = found.index() == null ? 0 : addedSinceTraining(found.index());
     return VectorColumnSample.of(transaction.read(found.table()), found.column(), added);
+  }
+
+  /** The recall of the searches that users have sent to the indexes of a column. */
+  MeasuredRecall searches(Catalog catalog, Found found) {
+    return catalog.vectorIndexesOf(found.table().id()).stream()
+        .filter(index -> index.column() == found.column())
+        .flatMap(index -> Stream.ofNullable(engine.derivedIndex(index.id()).vectors()))
+        .flatMap(status -> Stream.ofNullable(status.searches()))
+        .reduce(MeasuredRecall.NONE, MeasuredRecall::and);
   }
 
   long addedSinceTraining(VectorIndexDefinition index) {

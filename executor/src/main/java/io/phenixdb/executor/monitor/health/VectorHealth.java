@@ -5,6 +5,7 @@ import io.phenixdb.storage.catalog.TableDefinition;
 import io.phenixdb.storage.catalog.VectorIndexDefinition;
 import io.phenixdb.storage.engine.Transaction;
 import io.phenixdb.storage.engine.read.VectorReader;
+import io.phenixdb.storage.index.vector.MeasuredRecall;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
@@ -18,6 +19,7 @@ import org.jspecify.annotations.Nullable;
  *     than the newest fifth
  * @param drift how well the new rows can be told from the rest, 0 to 1
  * @param recall of the index for queries like the new rows; null without an index
+ * @param searches the recall of the searches that users have sent to the index
  * @param nearDuplicates the share of rows with a near-duplicate
  * @param mixture why the column seems to mix two models, or null
  */
@@ -28,6 +30,7 @@ public record VectorHealth(
     boolean sinceTraining,
     double drift,
     @Nullable Double recall,
+    MeasuredRecall searches,
     double nearDuplicates,
     @Nullable String mixture) {
 
@@ -51,6 +54,7 @@ public record VectorHealth(
   static VectorHealth of(
       Transaction transaction,
       VectorColumns.Found found,
+      MeasuredRecall searches,
       VectorColumnSample sample,
       Runnable check) {
     double drift = VectorSamples.drift(sample.older(), sample.newer());
@@ -64,6 +68,7 @@ public record VectorHealth(
         sample.sinceTraining(),
         drift,
         index == null ? null : recall(transaction, index, sample.newer(), check),
+        searches,
         index == null
             ? duplicates.share(sample.all())
             : duplicates.share(sample.all(), transaction.read(index)),
@@ -115,6 +120,12 @@ public record VectorHealth(
   /** Whether the index misses its target for the new vectors. */
   public boolean hasLowRecall() {
     return index != null && recall != null && isLow(recall, index);
+  }
+
+  /** The same with a newer measurement of real searches. */
+  VectorHealth with(MeasuredRecall latest) {
+    return new VectorHealth(
+        table, column, index, sinceTraining, drift, recall, latest, nearDuplicates, mixture);
   }
 
   /** What is wrong, or null. */

@@ -5,6 +5,7 @@ import io.phenixdb.storage.catalog.VectorIndexDefinition;
 import io.phenixdb.storage.engine.StorageEngine;
 import io.phenixdb.storage.engine.Transaction;
 import io.phenixdb.storage.engine.read.TableReader;
+import io.phenixdb.storage.index.vector.MeasuredRecall;
 import io.phenixdb.storage.index.vector.VectorIndexStatus;
 import java.time.Clock;
 import java.time.Duration;
@@ -89,18 +90,28 @@ final class VectorWatch {
       return 0;
     }
     boolean retrained = index != null && judge(transaction, index, check);
+    VectorIndexStatus calibrated = status == null ? null : status.withSearches(MeasuredRecall.NONE);
     long version = transaction.read(found.table()).version();
     if (!retrained
         && version != TableReader.NO_VERSION
         && examined.get(found) instanceof Examined known
         && known.version() == version
-        && Objects.equals(known.status(), status)) {
+        && Objects.equals(known.status(), calibrated)) {
+      if (known.health() instanceof VectorHealth health) {
+        examined.put(
+            found,
+            new Examined(
+                version, calibrated, health.with(columns.searches(transaction.catalog(), found))));
+      }
       return 0;
     }
     VectorColumnSample sample = columns.sample(transaction, found);
     VectorHealth health =
-        sample == null ? null : VectorHealth.of(transaction, found, sample, check);
-    examined.put(found, new Examined(version, status, health));
+        sample == null
+            ? null
+            : VectorHealth.of(
+                transaction, found, columns.searches(transaction.catalog(), found), sample, check);
+    examined.put(found, new Examined(version, calibrated, health));
     if (index != null && sample != null && health != null && health.hasLowRecall()) {
       retrain(index, sample.newer(), Objects.requireNonNull(health.recall()));
     }

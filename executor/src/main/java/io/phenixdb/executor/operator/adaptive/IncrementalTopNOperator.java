@@ -62,7 +62,8 @@ public record IncrementalTopNOperator(
     if (count == 0) {
       return Cursors.empty();
     }
-    List<SourceRun> runs = sources.stream().map(source -> new SourceRun(source, context)).toList();
+    List<SourceRun> runs =
+        sources.stream().map(source -> new SourceRun(source, skipped > 0, context)).toList();
     try {
       if (count <= plan.prefix().maxRows() - skipped
           && !context.perturbation().oneIn(5, "top-N")
@@ -109,7 +110,8 @@ public record IncrementalTopNOperator(
       }
       MaterializedRows rows = round(runs, bound, wanted, context);
       long found = rows.size();
-      if (found == wanted || bound == null) {
+      // A result that is shorter than its limit has all rows.
+      if (found == wanted || (bound == null && !readSkipped(runs))) {
         return rows;
       }
       rows.close();
@@ -121,6 +123,14 @@ public record IncrementalTopNOperator(
     boolean any = false;
     for (SourceRun run : runs) {
       any |= run.confine(goal, wanted);
+    }
+    return any;
+  }
+
+  private static boolean readSkipped(List<SourceRun> runs) {
+    boolean any = false;
+    for (SourceRun run : runs) {
+      any |= run.readSkipped();
     }
     return any;
   }

@@ -5,6 +5,7 @@ import io.phenixdb.executor.operator.MaterializedRows;
 import io.phenixdb.executor.operator.Operator;
 import io.phenixdb.executor.operator.RowGoal;
 import io.phenixdb.executor.operator.search.FilterSelectivity;
+import io.phenixdb.executor.operator.search.Fingerprint;
 import io.phenixdb.executor.operator.search.RowFinder;
 import io.phenixdb.planner.plan.physical.AdaptivePlan;
 import io.phenixdb.storage.column.batch.Batch;
@@ -28,6 +29,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param probe the compiled {@link AdaptivePlan.Joins#probe}
  * @param share of the rows that passed last
+ * @param fingerprint of the plan of the candidates
  * @param group the searches of the statement that have the same candidates, or null
  */
 public record SearchJoins(
@@ -35,6 +37,7 @@ public record SearchJoins(
     RowFinder finder,
     @Nullable Operator probe,
     FilterSelectivity share,
+    Fingerprint fingerprint,
     @Nullable Group group) {
 
   /** Searches that share their candidates within an execution, as those of a hybrid rank do. */
@@ -138,7 +141,12 @@ public record SearchJoins(
 
     @Override
     public long budget(long tableRows) {
-      return probe == null || candidates.get() != null ? 0 : finder.budget(tableRows);
+      return probe == null ? 0 : finder.budget(tableRows);
+    }
+
+    @Override
+    public boolean hasCandidates() {
+      return candidates.get() != null;
     }
 
     @Override

@@ -20,16 +20,24 @@ final class SourceRun implements AutoCloseable {
   private final IncrementalTopNOperator.Source source;
   private final ExecutionContext context;
   private final boolean sharesCandidates;
-  private RowGoal series = new RowGoal(null);
+  private final RowGoal series;
+  private boolean confined;
   private MaterializedRows rows;
   private @Nullable Batch last;
   private boolean exhausted;
   private boolean startsWithNull;
 
-  SourceRun(IncrementalTopNOperator.Source source, ExecutionContext context) {
+  SourceRun(IncrementalTopNOperator.Source source, boolean hasOffset, ExecutionContext context) {
     this.source = source;
     this.context = context;
     this.sharesCandidates = source.joins() instanceof SearchJoins joins && joins.begin();
+    this.series =
+        source.joins() instanceof SearchJoins joins
+            ? new RowGoal(
+                () -> sharesCandidates ? joins.openShared(context) : joins.open(context),
+                joins.fingerprint().in(context),
+                hasOffset)
+            : new RowGoal(null, 0, hasOffset);
     this.rows = new MaterializedRows(source, source.types(), context);
   }
 
@@ -44,22 +52,28 @@ final class SourceRun implements AutoCloseable {
    * @param wanted the goal with those joins
    */
   boolean confine(double goal, double wanted) {
-    if (!(source.joins() instanceof SearchJoins joins) || series.joins() != null || exhausted) {
+    if (!(source.joins() instanceof SearchJoins joins) || confined || exhausted) {
       return false;
     }
     double breakEven =
         joins.canProbe(goal, context)
             ? wanted * WORTH_PROBES
             : Math.max(wanted * WORTH_CANDIDATES, joins.plan().candidatesFrom());
-    if (sharesCandidates) {
-      series = new RowGoal(joins.openShared(context));
-    } else if (goal > breakEven) {
-      series = new RowGoal(joins.open(context));
-    }
-    return series.joins() != null;
+    // The search may have begun to apply them, as it did for an earlier page.
+    confined =
+        (sharesCandidates || goal > breakEven || series.joins() != null)
+            && series.confine() != null;
+    return confined;
   }
 
-  /** Replaces its rows by the first {@code goal} ones. A wider search may find nearer rows too. */
+  /** Lets a search return the rows that its order has skipped, and says whether there are any. */
+  boolean readSkipped() {
+    boolean any = series.askForSkipped();
+    exhausted &= !any;
+    return any;
+  }
+
+  /** Replaces its rows by the first {@code goal} ones. */
   void read(long goal) {
     if (exhausted) {
       return;

@@ -60,6 +60,7 @@ public final class CandidateFilter {
   private final @Nullable Asked asked;
 
   private boolean comesOften;
+  private boolean counted;
 
   /** The rows that pass, once they were wanted; not where they depend on the input row. */
   private @Nullable RowIdSet shared;
@@ -107,7 +108,8 @@ public final class CandidateFilter {
     return filter.lookup() != null;
   }
 
-  long tableRows() {
+  /** About the rows of the table. */
+  public long tableRows() {
     return table().estimatedRows();
   }
 
@@ -130,9 +132,10 @@ public final class CandidateFilter {
     if (superset != null && Objects.requireNonNull(filter.members()).rest() == null) {
       shared = superset;
     }
-    if (superset != null || asked == null) {
+    if (superset != null || asked == null || counted) {
       return superset == null;
     }
+    counted = true;
     comesOften = filter.recent().comesOften(asked, table().estimatedRows());
     return !comesOften;
   }
@@ -149,6 +152,37 @@ public final class CandidateFilter {
       superset = found(finder);
     }
     return superset;
+  }
+
+  /** A {@link #superset}, but one from an index or a dictionary even if the rows are cached. */
+  @Nullable RowIdSet looseSuperset() {
+    if (superset == null && filter.condition() != null && !condition.perInputRow()) {
+      superset = byMembers(false);
+      if (superset == null
+          && allTiers
+          && filter.lookup() instanceof RowFinder finder
+          && !finder.isExact()) {
+        superset = found(finder);
+      }
+    }
+    return superset == null ? superset() : superset;
+  }
+
+  /** The rows that pass if they are cached, or if that pays now. Else null. */
+  @Nullable RowIdSet cached() {
+    return asked != null && !areAsked() && (comesOften || known(asked) != null)
+        ? rowIds(null, 0)
+        : null;
+  }
+
+  /** A hash of the filter and its values. */
+  public long fingerprint() {
+    return filter.fingerprint().in(context);
+  }
+
+  /** Those of all searches of the database. */
+  public SearchRoutes routes() {
+    return filter.recent().routes();
   }
 
   /** Whether all visible rows of a {@link #superset} pass. */

@@ -32,6 +32,23 @@ public final class FilteredRanking<M extends RankedMatches<M>> {
   private final int inputRow;
   private @Nullable Test test;
   private boolean gaveUpTesting;
+  private Route route = Route.OF_SET;
+
+  private enum Strategy {
+    TEST,
+    SUPERSET,
+    JOINED_SUPERSET,
+    SET
+  }
+
+  /**
+   * How a search ran. An approximate index finds the same rows only on the same route.
+   *
+   * @param share of the rows that were expected to pass, if that mattered
+   */
+  public record Route(Strategy strategy, double share) {
+    private static final Route OF_SET = new Route(Strategy.SET, 1);
+  }
 
   /** An index with its query. The best rows come first. */
   public interface Index<M> {
@@ -45,9 +62,19 @@ public final class FilteredRanking<M extends RankedMatches<M>> {
   /** A ranking for one row of the search's input, if that has any. */
   public FilteredRanking(
       Index<M> index, CandidateFilter filter, @Nullable Batch input, int inputRow) {
+    this(index, filter, filter.joins(), input, inputRow);
+  }
+
+  /** The same with given joins, or with none. */
+  public FilteredRanking(
+      Index<M> index,
+      CandidateFilter filter,
+      RowGoal.@Nullable Joins joins,
+      @Nullable Batch input,
+      int inputRow) {
     this.index = index;
     this.filter = filter;
-    this.joins = filter.joins();
+    this.joins = joins;
     this.input = input;
     this.inputRow = inputRow;
   }
@@ -57,27 +84,62 @@ public final class FilteredRanking<M extends RankedMatches<M>> {
     if (joins == null && filter.passesAll()) {
       return index.best(count, null);
     }
-    boolean probes = joins == null || count / joins.share() <= joins.budget(filter.tableRows());
+    double joined = joins == null ? 1 : joins.share();
+    boolean probes =
+        joins == null
+            || (!joins.hasCandidates() && count / joined <= joins.budget(filter.tableRows()));
     if (probes && !gaveUpTesting && (filter.passesAll() || filter.areAsked())) {
-      M found = index.bestPassing(count, test());
-      filter.passingShare().observe(test().own.passed(), test().own.asked());
-      if (found != null) {
+      double share =
+          route.strategy() == Strategy.TEST
+              ? route.share()
+              : joined * (filter.passesAll() ? 1 : test().own.share());
+      if (best(count, new Route(Strategy.TEST, share)) instanceof M found) {
         return found;
       }
       gaveUpTesting = true;
     }
-    if (probes
-        && filter.superset() instanceof RowIdSet rows
-        && rechecked(count, rows, joins == null ? 1 : joins.share()) instanceof M found) {
-      return found;
+    if (probes && filter.superset() instanceof RowIdSet rows) {
+      route =
+          joins == null && filter.isExactly(rows)
+              ? Route.OF_SET
+              : new Route(Strategy.SUPERSET, joined);
+      if (rechecked(count, rows, joined) instanceof M found) {
+        return found;
+      }
     }
-    if (joins != null
-        && !filter.passesAll()
+    if (!filter.passesAll()
         && filter.hasAllTiers()
-        && rechecked(count, joins.candidates(), 1) instanceof M found) {
+        && best(count, new Route(Strategy.JOINED_SUPERSET, 1)) instanceof M found) {
       return found;
     }
+    route = Route.OF_SET;
     return index.best(count, rows());
+  }
+
+  /** The best rows by a given route; null if it is closed, or exceeds its budget. */
+  public @Nullable M best(int count, Route given) {
+    route = given;
+    return switch (given.strategy()) {
+      case TEST -> filter.hasAllTiers() ? tested(count) : null;
+      case SUPERSET ->
+          filter.looseSuperset() instanceof RowIdSet rows
+              ? rechecked(count, rows, given.share())
+              : null;
+      case JOINED_SUPERSET ->
+          joins == null || !filter.hasAllTiers() ? null : rechecked(count, joins.candidates(), 1);
+      case SET -> index.best(count, rows());
+    };
+  }
+
+  private @Nullable M tested(int count) {
+    M found = index.bestPassing(count, test());
+    filter.passingShare().observe(test().own.passed(), test().own.asked());
+    return found;
+  }
+
+  /** That of the last search. */
+  public Route route() {
+    return route;
   }
 
   /** Rows that pass the filter, among them all that pass the joins; null for the whole table. */
@@ -114,6 +176,9 @@ public final class FilteredRanking<M extends RankedMatches<M>> {
   private final class Test implements BatchFilter {
     private final CandidateRows own;
 
+    /** The rows that pass, if they are cached. */
+    private final @Nullable RowIdSet known = filter.cached();
+
     Test(CandidateRows own) {
       this.own = own;
     }
@@ -124,12 +189,12 @@ public final class FilteredRanking<M extends RankedMatches<M>> {
         return 0;
       }
       if (joins == null) {
-        return own.accepted(rowIds, count, positions);
+        return ownAccepted(rowIds, count, positions);
       }
       if (filter.passesAll()) {
         return joins.accepted(rowIds, count, positions);
       }
-      long[] passed = new long[own.accepted(rowIds, count, positions)];
+      long[] passed = new long[ownAccepted(rowIds, count, positions)];
       Arrays.setAll(passed, i -> rowIds[positions[i]]);
       int[] joined = new int[passed.length];
       int both = passed.length == 0 ? 0 : joins.accepted(passed, passed.length, joined);
@@ -139,9 +204,22 @@ public final class FilteredRanking<M extends RankedMatches<M>> {
       return both;
     }
 
+    private int ownAccepted(long[] rowIds, int count, int[] positions) {
+      if (known == null) {
+        return own.accepted(rowIds, count, positions);
+      }
+      int passing = 0;
+      for (int i = 0; i < count; i++) {
+        if (known.accepts(rowIds[i])) {
+          positions[passing++] = i;
+        }
+      }
+      return passing;
+    }
+
     @Override
     public double share() {
-      return (filter.passesAll() ? 1 : own.share()) * (joins == null ? 1 : joins.share());
+      return route.share();
     }
 
     @Override

@@ -35,6 +35,8 @@ public final class RecentFilters {
           .executor(Runnable::run)
           .build();
 
+  private final SearchRoutes routes = new SearchRoutes();
+
   /**
    * The rows that pass a filter, of those that were committed before a row id.
    *
@@ -54,6 +56,10 @@ public final class RecentFilters {
               Integer.MAX_VALUE,
               ENTRY_BYTES + rows + (dictionary == null ? 0 : dictionary.memoryBytes()));
     }
+  }
+
+  SearchRoutes routes() {
+    return routes;
   }
 
   /** The dictionary of some members, or null. */

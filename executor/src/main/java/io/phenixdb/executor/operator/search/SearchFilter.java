@@ -16,6 +16,7 @@ import org.jspecify.annotations.Nullable;
  * @param ranges bounds that it implies, for skipping blocks
  * @param lookup finds the rows that pass, or null when no key or index fits
  * @param identity under which others ask the same, or null when each run may ask something else
+ * @param fingerprint tells the filter from most others, also if it has no identity
  * @param members its conditions on members of a JSON column, or null
  * @param share of the rows that passed last
  * @param recent which rows passed what was asked, by all searches of the database
@@ -26,6 +27,7 @@ public record SearchFilter(
     List<SegmentScanOperator.Range> ranges,
     @Nullable RowFinder lookup,
     @Nullable FilterIdentity identity,
+    Fingerprint fingerprint,
     @Nullable MemberFilter members,
     FilterSelectivity share,
     RecentFilters recent,
@@ -44,6 +46,7 @@ public record SearchFilter(
         ranges,
         lookup,
         FilterIdentity.of(plan, compiler),
+        Fingerprint.of(condition),
         MemberFilter.of(plan, compiler),
         new FilterSelectivity(),
         recent,

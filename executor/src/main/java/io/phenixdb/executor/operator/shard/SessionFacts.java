@@ -3,6 +3,7 @@ package io.phenixdb.executor.operator.shard;
 import io.phenixdb.executor.function.contrib.ContribFunction;
 import io.phenixdb.executor.operator.SequenceValues;
 import io.phenixdb.executor.operator.SessionView;
+import io.phenixdb.executor.setting.SearchEffort;
 import io.phenixdb.executor.setting.SettingDefinition;
 import io.phenixdb.parser.datetime.DateOrder;
 import io.phenixdb.planner.plan.physical.Effects;
@@ -63,6 +64,9 @@ record SessionFacts(
         }
       }
     }
+    if (session.searchEffort() > 0) {
+      settings.put(SearchEffort.EF_SEARCH, Integer.toString(session.searchEffort()));
+    }
     return new SessionFacts(
         session.user(),
         session.sessionUser(),
@@ -83,6 +87,7 @@ record SessionFacts(
         zone,
         dateOrder,
         this::setting,
+        SearchEffort.rows(settings::get),
         new SequenceValues(),
         new AbsentSession(transactionStart));
   }

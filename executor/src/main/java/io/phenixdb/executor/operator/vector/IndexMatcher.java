@@ -1,22 +1,26 @@
 package io.phenixdb.executor.operator.vector;
 
+import static java.util.Objects.requireNonNull;
+
 import io.phenixdb.executor.operator.ExecutionContext;
+import io.phenixdb.executor.operator.RowGoal;
 import io.phenixdb.executor.operator.explain.OperatorProfile;
 import io.phenixdb.executor.operator.search.CandidateFilter;
 import io.phenixdb.executor.operator.search.FilteredRanking;
+import io.phenixdb.executor.operator.search.Fingerprint;
 import io.phenixdb.executor.operator.search.UnindexedRows;
 import io.phenixdb.planner.plan.physical.PhysicalPlan;
 import io.phenixdb.storage.catalog.VectorIndexDefinition;
 import io.phenixdb.storage.column.batch.Batch;
 import io.phenixdb.storage.column.batch.VectorColumn;
-import io.phenixdb.storage.engine.read.RowIdSet;
 import io.phenixdb.storage.engine.read.ScanStatistics;
 import io.phenixdb.storage.engine.read.TableReader;
 import io.phenixdb.storage.engine.read.VectorReader;
-import io.phenixdb.storage.index.vector.BatchFilter;
 import io.phenixdb.storage.index.vector.Distances;
+import io.phenixdb.storage.index.vector.VectorIndex;
 import io.phenixdb.storage.index.vector.VectorMatches;
 import java.util.Arrays;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** Searches with a vector index; rows at a radius are verified with their exact distance. */
@@ -24,24 +28,35 @@ final class IndexMatcher implements VectorMatcher {
   private final PhysicalPlan.VectorSearch plan;
   private final SearchBounds bounds;
   private final CandidateFilter candidates;
+  private final @Nullable Keyset keyset;
   private final ExecutionContext context;
   private final VectorReader index;
+
+  /** Null if the filter does not imply the predicate of any index. */
+  private final @Nullable VectorIndexDefinition covering;
+
   private final TableReader table;
+
+  /** A keyset condition in one run, with the filter of the other conditions and its own. */
+  record Keyset(KeysetCondition condition, CandidateFilter rest, CandidateFilter own) {}
 
   IndexMatcher(
       PhysicalPlan.VectorSearch plan,
-      VectorIndexDefinition definition,
       SearchBounds bounds,
       CandidateFilter candidates,
+      @Nullable Keyset keyset,
       ExecutionContext context) {
+    this.keyset = keyset;
     this.plan = plan;
     this.bounds = bounds;
     this.candidates = candidates;
     this.context = context;
+    VectorIndexDefinition planned = requireNonNull(plan.index());
+    this.covering = candidates.indexes().vectors(planned, context);
     this.index =
-        candidates.indexes().vectors(definition, context) instanceof VectorIndexDefinition covering
-            ? context.transaction().read(covering)
-            : new ScannedVectors(new UnindexedRows(plan, context), definition);
+        covering == null
+            ? new ScannedVectors(new UnindexedRows(plan, context), planned)
+            : context.transaction().read(covering);
     this.table = context.transaction().read(plan.table());
   }
 
@@ -68,23 +83,39 @@ final class IndexMatcher implements VectorMatcher {
   }
 
   /** The rows that pass the filter for an input row, nearest first. */
-  FilteredRanking<VectorMatches> ranking(Batch input, int row, float[] query) {
-    FilteredRanking.Index<VectorMatches> nearest =
-        new FilteredRanking.Index<>() {
-          @Override
-          public VectorMatches best(int count, @Nullable RowIdSet rows) {
-            return counted(index.nearest(query, count, plan.accuracyPercent(), rows));
-          }
+  StagedRanking ranking(Batch input, int row, float[] query) {
 
-          @Override
-          public @Nullable VectorMatches bestPassing(int count, BatchFilter test) {
-            return index.nearestAsking(query, count, plan.accuracyPercent(), test)
-                    instanceof VectorMatches found
-                ? counted(found)
-                : null;
-          }
-        };
-    return new FilteredRanking<>(nearest, candidates, input, row);
+    RowGoal goal = RowGoal.of(plan, context);
+    boolean hasOffset = goal == null ? bounds.hasOffset() : goal.hasOffset();
+    long tableRows = candidates.tableRows();
+    int accuracy =
+        covering == null
+                || tableRows <= VectorIndex.EXACT_UP_TO
+                || (goal == null && !hasOffset && bounds.count() >= tableRows)
+            ? TunedIndex.EXACT
+            : plan.accuracyPercent() == 0
+                ? covering.targetAccuracyPercent()
+                : plan.accuracyPercent();
+    TunedIndex tuned = new TunedIndex(index, query, accuracy, context.profile(plan));
+    Keyset page = keyset != null && keyset.condition().measuresFrom(query, context) ? keyset : null;
+    CandidateFilter filter = page == null ? candidates : page.rest();
+    int effort = context.session().searchEffort();
+    long key =
+        Fingerprint.hash(query)
+            + Fingerprint.hash(List.of(requireNonNull(plan.index()).id(), accuracy, effort))
+            + filter.fingerprint()
+            + (goal == null ? 0 : goal.fingerprint());
+    return new StagedRanking(
+        tuned,
+        new StagedRanking.Search(
+            joins -> new FilteredRanking<>(tuned, filter, joins, input, row),
+            joins -> new FilteredRanking<>(tuned, candidates, joins, input, row),
+            page == null ? null : page.own().asked(input, row),
+            goal,
+            hasOffset,
+            filter.routes(),
+            key),
+        effort);
   }
 
   private VectorMatches counted(VectorMatches matches) {

@@ -2,7 +2,6 @@ package io.phenixdb.executor.operator.vector;
 
 import io.phenixdb.executor.expression.Evaluator;
 import io.phenixdb.executor.operator.RowGoal;
-import io.phenixdb.executor.operator.search.FilteredRanking;
 import io.phenixdb.planner.plan.physical.NullOrder;
 import io.phenixdb.planner.plan.physical.PhysicalPlan;
 import io.phenixdb.storage.column.batch.Batch;
@@ -40,7 +39,7 @@ final class RankedCursor implements BatchCursor {
     long[] before = nulls.find(Evaluator.ONE_ROW, 0, query.isNull(0), nullsFirst ? count : 0);
     this.nearest =
         query.isNull(0) || before.length == count
-            ? new VectorMatches(new long[0], new double[0], 0, 0, 0)
+            ? VectorMatches.NONE
             : ranking(index, query, RowGoal.of(plan, nulls.context()), plan)
                 .best(count - before.length);
     long[] after =
@@ -56,10 +55,9 @@ final class RankedCursor implements BatchCursor {
   }
 
   /** The rounds of a top-N share one ranking, so each resumes the search. */
-  private static FilteredRanking<VectorMatches> ranking(
+  private static StagedRanking ranking(
       IndexMatcher index, VectorColumn query, @Nullable RowGoal goal, PhysicalPlan plan) {
-    Supplier<FilteredRanking<VectorMatches>> begun =
-        () -> index.ranking(Evaluator.ONE_ROW, 0, query.get(0));
+    Supplier<StagedRanking> begun = () -> index.ranking(Evaluator.ONE_ROW, 0, query.get(0));
     return goal == null ? begun.get() : goal.kept(plan, begun);
   }
 

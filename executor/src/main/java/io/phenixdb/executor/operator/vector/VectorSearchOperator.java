@@ -6,6 +6,7 @@ import io.phenixdb.executor.operator.Operator;
 import io.phenixdb.executor.operator.search.CandidateFilter;
 import io.phenixdb.executor.operator.search.RowCondition;
 import io.phenixdb.executor.operator.search.SearchFilter;
+import io.phenixdb.planner.plan.physical.Expression;
 import io.phenixdb.planner.plan.physical.PhysicalPlan;
 import io.phenixdb.planner.plan.physical.WorkingTableReads;
 import io.phenixdb.storage.column.batch.BatchCursor;
@@ -14,6 +15,7 @@ import io.phenixdb.storage.column.type.DataType;
 import io.phenixdb.storage.engine.read.RowIdSet;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
@@ -36,31 +38,27 @@ public final class VectorSearchOperator implements Operator {
   private final @Nullable Evaluator offset;
   private final @Nullable Evaluator radius;
   private final SearchFilter filter;
+  private final @Nullable KeysetCondition keyset;
   private final PhysicalPlan.VectorSearch nullVectors;
   private final SearchFilter nullFilter;
   private final List<String> workingTables;
   private final int[] columns;
 
-  /**
-   * A search.
-   *
-   * @param query over the input
-   */
+  /** A search. */
   public VectorSearchOperator(
       PhysicalPlan.VectorSearch plan,
       Operator input,
       List<DataType> inputTypes,
-      Evaluator query,
-      @Nullable Evaluator limit,
-      @Nullable Evaluator offset,
       @Nullable Evaluator radius,
+      Function<Expression, Evaluator> compiler,
       Function<PhysicalPlan.FilteredSearch, SearchFilter> filters) {
     this.plan = plan;
     this.input = input;
     this.inputTypes = List.copyOf(inputTypes);
-    this.query = query;
-    this.limit = limit;
-    this.offset = offset;
+    this.query = compiler.apply(plan.query());
+    this.limit = Optional.ofNullable(plan.limit()).map(compiler).orElse(null);
+    this.offset = Optional.ofNullable(plan.offset()).map(compiler).orElse(null);
+    this.keyset = KeysetCondition.of(plan, compiler, filters);
     this.radius = radius;
     this.filter = filters.apply(plan);
     this.nullVectors = plan.ofNullVectors();
@@ -83,7 +81,7 @@ public final class VectorSearchOperator implements Operator {
     VectorMatcher matcher =
         plan.index() == null
             ? new ScanMatcher(plan, bounds, condition, context)
-            : new IndexMatcher(plan, plan.index(), bounds, candidates, context);
+            : new IndexMatcher(plan, bounds, candidates, keyset(context), context);
     if (plan.ranked() != null) {
       return new RankedCursor(
           (IndexMatcher) matcher,
@@ -98,11 +96,26 @@ public final class VectorSearchOperator implements Operator {
     return new VectorSearchCursor(plan, columns, input.open(context), query, matcher, context);
   }
 
+  private IndexMatcher.@Nullable Keyset keyset(ExecutionContext context) {
+    return keyset == null
+        ? null
+        : new IndexMatcher.Keyset(
+            keyset,
+            candidates(keyset.rest(), keyset.restFilter(), context),
+            candidates(keyset.own(), keyset.ownFilter(), context));
+  }
+
   /** They are cached like the rows of any other filter. */
   private RowIdSet withoutVector(ExecutionContext context) {
-    RowCondition isNull =
-        new RowCondition(nullVectors, inputTypes, nullFilter.condition(), context);
-    return Objects.requireNonNull(
-        new CandidateFilter(nullVectors, nullFilter, isNull, context).rowIds(null, 0));
+    return Objects.requireNonNull(candidates(nullVectors, nullFilter, context).rowIds(null, 0));
+  }
+
+  private CandidateFilter candidates(
+      PhysicalPlan.VectorSearch search, SearchFilter compiled, ExecutionContext context) {
+    return new CandidateFilter(
+        search,
+        compiled,
+        new RowCondition(search, inputTypes, compiled.condition(), context),
+        context);
   }
 }

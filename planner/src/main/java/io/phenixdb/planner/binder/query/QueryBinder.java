@@ -7,6 +7,7 @@ import io.phenixdb.planner.binder.scope.BoundQuery;
 import io.phenixdb.planner.binder.scope.Relation;
 import io.phenixdb.planner.binder.scope.Relations;
 import io.phenixdb.planner.binder.scope.Scope;
+import io.phenixdb.planner.binder.search.HybridRanks;
 import io.phenixdb.planner.binder.time.GapFilling;
 import io.phenixdb.planner.binder.value.Coercion;
 import io.phenixdb.planner.binder.value.Expressions;
@@ -115,7 +116,10 @@ public final class QueryBinder {
       case SqlSelect select ->
           ordering.limited(
               new SelectBinder(this, select, scope)
-                  .bind(Objects.requireNonNullElse(select.getOrderList(), SqlNodeList.EMPTY), open),
+                  .bind(
+                      Objects.requireNonNullElse(select.getOrderList(), SqlNodeList.EMPTY),
+                      new HybridRanks.Page(select.getOffset(), select.getFetch()),
+                      open),
               select.getOffset(),
               select.getFetch(),
               scope);
@@ -149,7 +153,8 @@ public final class QueryBinder {
     }
     Ordering.Unordered rows =
         isBare(ordered.query)
-            ? new SelectBinder(this, (SqlSelect) ordered.query, scope).bind(ordered.orderList, open)
+            ? new SelectBinder(this, (SqlSelect) ordered.query, scope)
+                .bind(ordered.orderList, new HybridRanks.Page(ordered.offset, ordered.fetch), open)
             : ordering.byOutputs(bind(ordered.query, scope), ordered.orderList, scope);
     return ordering.limited(rows, ordered.offset, ordered.fetch, scope);
   }

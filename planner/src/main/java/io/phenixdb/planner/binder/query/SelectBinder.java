@@ -81,8 +81,8 @@ final class SelectBinder {
    *
    * @param open whether string literals and parameters among the items may stay untyped
    */
-  Ordering.Unordered bind(SqlNodeList orderList, boolean open) {
-    HybridRanks.resolve(select, orderList, new TableNames(binder, outer));
+  Ordering.Unordered bind(SqlNodeList orderList, HybridRanks.Page page, boolean open) {
+    HybridRanks.resolve(select, orderList, page, new TableNames(binder, outer));
     FromBinder.Bound from = new FromBinder(queries, outer).bind(select.getFrom());
     return bind(from.names(), Scope.Fallback.NONE, from::rows, orderList, open);
   }

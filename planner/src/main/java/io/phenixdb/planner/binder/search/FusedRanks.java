@@ -3,6 +3,7 @@ package io.phenixdb.planner.binder.search;
 import static io.phenixdb.planner.syntax.SelectBuilder.select;
 import static io.phenixdb.planner.syntax.Trees.aliased;
 import static io.phenixdb.planner.syntax.Trees.apply;
+import static io.phenixdb.planner.syntax.Trees.atMost;
 import static io.phenixdb.planner.syntax.Trees.call;
 import static io.phenixdb.planner.syntax.Trees.cast;
 import static io.phenixdb.planner.syntax.Trees.divided;
@@ -12,7 +13,6 @@ import static io.phenixdb.planner.syntax.Trees.name;
 import static io.phenixdb.planner.syntax.Trees.names;
 import static io.phenixdb.planner.syntax.Trees.number;
 import static io.phenixdb.planner.syntax.Trees.numbered;
-import static io.phenixdb.planner.syntax.Trees.ordered;
 import static io.phenixdb.planner.syntax.Trees.over;
 import static io.phenixdb.planner.syntax.Trees.plus;
 import static io.phenixdb.planner.syntax.Trees.unionAll;
@@ -23,7 +23,9 @@ import io.phenixdb.parser.expression.MatchFunction;
 import io.phenixdb.parser.vector.DistanceOperator;
 import io.phenixdb.planner.binder.macro.NamedArguments;
 import io.phenixdb.planner.logical.table.HiddenColumns;
+import io.phenixdb.planner.syntax.Calls;
 import io.phenixdb.planner.syntax.SelectBuilder;
+import io.phenixdb.planner.syntax.Trees;
 import io.phenixdb.storage.column.type.DataType;
 import java.math.BigDecimal;
 import java.util.ArrayList;
@@ -31,12 +33,14 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.apache.calcite.sql.SqlCall;
 import org.apache.calcite.sql.SqlDynamicParam;
 import org.apache.calcite.sql.SqlJoin;
 import org.apache.calcite.sql.SqlKind;
 import org.apache.calcite.sql.SqlNode;
 import org.apache.calcite.sql.SqlNumericLiteral;
+import org.apache.calcite.sql.SqlOrderBy;
 import org.apache.calcite.sql.fun.SqlStdOperatorTable;
 import org.jspecify.annotations.Nullable;
 
@@ -50,6 +54,10 @@ import org.jspecify.annotations.Nullable;
  *   FROM (SELECT key, ranking AS value FROM table WHERE condition ORDER BY value LIMIT candidates)
  *   UNION ALL ...) GROUP BY key
  * }</pre>
+ *
+ * <p>The candidates do not follow the LIMIT, because more of them for a later page would change the
+ * scores of an earlier one. A page beyond the default candidates gets a <em>tail</em> instead: the
+ * further rows of each ranking, by their best place, with scores below those of all candidates.
  */
 final class FusedRanks {
   /** Lets the first places count; the 60 of the paper found less evidence than words alone. */
@@ -64,12 +72,16 @@ final class FusedRanks {
   private final SqlNode candidates;
   private final List<SqlNode> weights;
 
+  /** The rows that each ranking gives if there may be a tail, or else null. */
+  private final @Nullable SqlNode depth;
+
   /**
    * Reads a call.
    *
+   * @param page that takes its best rows, or null
    * @throws io.phenixdb.storage.error.DatabaseException 42883 or 22023 for wrong arguments
    */
-  FusedRanks(SqlCall call) {
+  FusedRanks(SqlCall call, HybridRanks.@Nullable Page page) {
     arguments =
         new NamedArguments(
             call,
@@ -100,6 +112,39 @@ final class FusedRanks {
     if (given != null && weights.size() != rankings) {
       throw arguments.invalid(given, "takes an ARRAY of " + rankings + " WEIGHTS, one a ranking");
     }
+    depth = page == null || arguments.get("CANDIDATES") != null ? null : depth(page);
+  }
+
+  /** The end of a page; null if that is known to be within the candidates, or is computed. */
+  private static @Nullable SqlNode depth(HybridRanks.Page page) {
+    BigDecimal known = BigDecimal.ZERO;
+    List<SqlNode> parameters = new ArrayList<>();
+    for (SqlNode count : Stream.of(page.offset(), page.limit()).filter(Objects::nonNull).toList()) {
+      if (count instanceof SqlNumericLiteral literal) {
+        known = known.add(literal.getValueAs(BigDecimal.class));
+      } else if (Calls.anyIn(count, call -> call.getKind() != SqlKind.CAST)) {
+        return null;
+      } else {
+        parameters.add(
+            call(
+                "least",
+                call("coalesce", cast(count, DataType.BIGINT), number(0)),
+                number(Integer.MAX_VALUE)));
+      }
+    }
+    long rows = known.min(BigDecimal.valueOf(Integer.MAX_VALUE)).longValue();
+    if (parameters.isEmpty()) {
+      return rows > DEFAULT_CANDIDATES ? number(rows) : null;
+    }
+    return call(
+        "greatest",
+        parameters.stream().reduce(number(rows), Trees::plus),
+        number(DEFAULT_CANDIDATES));
+  }
+
+  /** The score of a row, from aggregates of its parts and of its values in the tail. */
+  private SqlNode score(SqlNode parts, SqlNode tail) {
+    return depth == null ? parts : call("coalesce", parts, tail);
   }
 
   /**
@@ -118,7 +163,7 @@ final class FusedRanks {
       parts.add(candidates(i, rows).build());
     }
     return select(keys)
-        .item(call("sum", name("$part")), "$rank")
+        .item(score(call("sum", name("$part")), call("max", name("$tail"))), "$rank")
         .from(unionAll(parts), "p")
         .groupBy(keys)
         .build();
@@ -150,7 +195,11 @@ final class FusedRanks {
         List.of(apply(SqlStdOperatorTable.DESC, name("$ties")), name("$ranking"));
     SqlNode scored =
         select(own)
-            .item(over(call("sum", partOnce), ranks, List.of()), "$rank")
+            .item(
+                score(
+                    over(call("sum", partOnce), ranks, List.of()),
+                    over(call("max", name("$tail")), ranks, List.of())),
+                "$rank")
             .item(over(call("rank"), ranks, mostTiesFirst), "$choice")
             .from(unionAll(parts), "p")
             .build();
@@ -167,10 +216,21 @@ final class FusedRanks {
     SqlNode k = Objects.requireNonNullElse(arguments.get("K"), number(DEFAULT_K));
     SqlNode weight = cast(weights.isEmpty() ? number(1) : weights.get(position), DataType.DOUBLE);
     SqlNode rank = over(call("rank"), List.of(), List.of(order(ranking)));
-    return select(names(numbered("$key", rows.keys().size())))
-        .item(divided(weight, plus(cast(k, DataType.DOUBLE), rank)), "$part")
-        .from(best(ranking, rows), "b")
-        .where(isNotNull(name("$value")));
+    SqlNode part = divided(weight, plus(cast(k, DataType.DOUBLE), rank));
+    SelectBuilder best =
+        select(names(numbered("$key", rows.keys().size())))
+            .from(best(ranking, rows), "b")
+            .where(isNotNull(name("$value")));
+    if (depth == null) {
+      return best.item(part, "$part");
+    }
+    SqlNode place = over(call("row_number"), List.of(), placeOrder(ranking, rows));
+    SqlNode leastWeight =
+        weights.isEmpty()
+            ? weight
+            : call("least", weights.stream().map(each -> cast(each, DataType.DOUBLE)).toList());
+    return best.item(when(atMost(place, candidates), part, null), "$part")
+        .item(divided(leastWeight, plus(cast(k, DataType.DOUBLE), place)), "$tail");
   }
 
   /** The first rows of a ranking. */
@@ -181,11 +241,20 @@ final class FusedRanks {
             .from(rows.from())
             .where(rows.condition())
             .where(matches(ranking));
+    SqlNode count = Objects.requireNonNullElse(depth, candidates);
     // A join may repeat a row.
-    return ordered(
-        (rows.from() instanceof SqlJoin ? all.distinct() : all).build(),
-        order(ranking),
-        candidates);
+    SqlNode distinct = (rows.from() instanceof SqlJoin ? all.distinct() : all).build();
+    return new SqlOrderBy(
+        ranking.getParserPosition(), distinct, Trees.list(placeOrder(ranking, rows)), null, count);
+  }
+
+  /** An index returns ties in a fixed order, which a join does not keep. */
+  private static List<SqlNode> placeOrder(SqlNode ranking, Rows rows) {
+    List<SqlNode> order = new ArrayList<>(List.of(order(ranking)));
+    if (rows.from() instanceof SqlJoin) {
+      order.addAll(names(numbered("$key", rows.keys().size())));
+    }
+    return order;
   }
 
   private static SqlNode order(SqlNode ranking) {

@@ -28,6 +28,7 @@ import org.apache.calcite.sql.SqlJoin;
 import org.apache.calcite.sql.SqlKind;
 import org.apache.calcite.sql.SqlNode;
 import org.apache.calcite.sql.SqlNodeList;
+import org.apache.calcite.sql.SqlNumericLiteral;
 import org.apache.calcite.sql.SqlSelect;
 import org.apache.calcite.sql.util.SqlShuttle;
 import org.apache.calcite.util.Litmus;
@@ -46,8 +47,7 @@ import org.jspecify.annotations.Nullable;
  * <p>A view or a subquery has no key, so it is replaced by its ranked rows.
  *
  * <p>As an ordinary query, a fusion gets policies, tiers, snapshots and EXPLAIN without code of its
- * own. Its number of candidates does not follow the LIMIT, since more candidates for a later page
- * would change the scores of an earlier one.
+ * own.
  */
 public final class HybridRanks extends SqlShuttle {
   private final Predicate<SqlCall> isRank;
@@ -57,6 +57,12 @@ public final class HybridRanks extends SqlShuttle {
 
   /** The only item of FROM if it is a view or a subquery; else null. */
   private final @Nullable SqlNode derived;
+
+  /** The limit by which the query takes the best rows of its first call, or null. */
+  private @Nullable Page page;
+
+  /** The OFFSET and LIMIT of a query. */
+  public record Page(@Nullable SqlNode offset, @Nullable SqlNode limit) {}
 
   private HybridRanks(Predicate<SqlCall> isRank, @Nullable SqlNode derived) {
     this.derived = derived;
@@ -69,7 +75,7 @@ public final class HybridRanks extends SqlShuttle {
   }
 
   /** Replaces the calls in a query and in its ORDER BY. */
-  public static void resolve(SqlSelect select, SqlNodeList order, TableNames tables) {
+  public static void resolve(SqlSelect select, SqlNodeList order, Page page, TableNames tables) {
     Predicate<SqlCall> isRank =
         call -> isCalled(call) && UserFunctionNames.find(call, tables.context()) == null;
     if (!Calls.anyIn(select.getSelectList(), isRank) && !Calls.anyIn(order, isRank)) {
@@ -79,6 +85,12 @@ public final class HybridRanks extends SqlShuttle {
     SqlNode from = select.getFrom();
     boolean isDerived = from != null && !(from instanceof SqlJoin) && table(from, tables) == null;
     HybridRanks ranks = new HybridRanks(isRank, isDerived ? from : null);
+    if (leadingKey(select, order) instanceof SqlCall call
+        && isRank.test(call)
+        && page.limit() != null) {
+      ranks.calls.add(call);
+      ranks.page = page;
+    }
     ranks.replace(select.getSelectList());
     ranks.replace(order);
     if (ranks.calls.size() == 1 && ranks.derived != null) {
@@ -86,6 +98,33 @@ public final class HybridRanks extends SqlShuttle {
     } else if (!ranks.calls.isEmpty()) {
       ranks.join(select, tables);
     }
+  }
+
+  /** The first sort key if it descends, with a position or an alias resolved. Else null. */
+  private static @Nullable SqlNode leadingKey(SqlSelect select, SqlNodeList order) {
+    SqlNode key = order.isEmpty() ? null : order.getFirst();
+    if (key instanceof SqlCall nulls
+        && (nulls.getKind() == SqlKind.NULLS_FIRST || nulls.getKind() == SqlKind.NULLS_LAST)) {
+      key = nulls.operand(0);
+    }
+    if (!(key instanceof SqlCall descending) || descending.getKind() != SqlKind.DESCENDING) {
+      return null;
+    }
+    SqlNode value = descending.operand(0);
+    List<SqlNode> items = select.getSelectList();
+    for (int i = 0; i < items.size(); i++) {
+      SqlNode item = items.get(i);
+      boolean isAliased = item.getKind() == SqlKind.AS;
+      if ((value instanceof SqlNumericLiteral position
+              && position.toValue().equals(String.valueOf(i + 1)))
+          || (value instanceof SqlIdentifier name
+              && name.isSimple()
+              && isAliased
+              && alias(item).equalsIgnoreCase(name.getSimple()))) {
+        return isAliased ? ((SqlCall) item).operand(0) : item;
+      }
+    }
+    return value;
   }
 
   /** Leaves the lists alone that have no call: empty ones are shared. */
@@ -119,7 +158,8 @@ public final class HybridRanks extends SqlShuttle {
 
   private void replaceFrom(SqlSelect select, SqlNode from, TableNames tables) {
     List<String> columns = tables.columns(SelectBuilder.select(Trees.star()).from(from).build());
-    SqlNode ranked = new FusedRanks(calls.getFirst()).wholeRows(from, select.getWhere(), columns);
+    SqlNode ranked =
+        new FusedRanks(calls.getFirst(), page).wholeRows(from, select.getWhere(), columns);
     select.setFrom(as(ranked, alias(from).isEmpty() ? "$fused" : alias(from)));
     select.setWhere(null);
   }
@@ -147,7 +187,7 @@ public final class HybridRanks extends SqlShuttle {
           SelectBuilder.joined(
               joined,
               JoinType.INNER,
-              as(new FusedRanks(call).query(rows), fused),
+              as(new FusedRanks(call, i == 0 ? page : null).query(rows), fused),
               pairwise(Trees::equal, keys, columns(fused, numbered("$key", keys.size()))));
     }
     expandStars(select, items);

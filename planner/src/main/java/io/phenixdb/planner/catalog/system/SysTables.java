@@ -135,7 +135,7 @@ final class SysTables {
         expected_saving float8, advice text
       vector_health: schema_name text, table_name text, column_name text, index_name text,
         drift float8, drifted bool, recall float8, near_duplicates float8, warning text,
-        baseline text, mixed_models bool
+        baseline text, mixed_models bool, search_recall float8, checked_searches int4
       access_clusters: cluster_id int4, kind text, schema_name text, table_name text,
         row_key text, transactions int8, affinity float8
       """;

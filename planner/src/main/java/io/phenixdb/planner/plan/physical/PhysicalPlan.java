@@ -252,6 +252,33 @@ public sealed interface PhysicalPlan
           new Expression.Column(inputWidth(), table.columns().get(vectorColumn).type());
       Expression isNull =
           new Expression.Call(LogicOperator.IS_NULL, List.of(vector), DataType.BOOLEAN);
+      return with(null, List.of(vectorColumn), isNull, FilterAccess.NONE);
+    }
+
+    /** The same search with some conjuncts of its filter. Its lookup may still apply the others. */
+    public VectorSearch withWeakerFilter(@Nullable Expression weaker) {
+      if (weaker == null) {
+        return with(limit, List.of(), null, FilterAccess.NONE);
+      }
+      List<Integer> read =
+          ColumnPositions.of(weaker).stream()
+              .filter(column -> column >= inputWidth())
+              .sorted()
+              .toList();
+      return with(
+          limit,
+          read.stream().map(column -> filterColumns.get(column - inputWidth())).toList(),
+          ColumnPositions.moved(
+              weaker,
+              column -> column < inputWidth() ? column : inputWidth() + read.indexOf(column)),
+          new FilterAccess(List.of(), filterAccess.lookup(), List.of()));
+    }
+
+    private VectorSearch with(
+        @Nullable Expression count,
+        List<Integer> read,
+        @Nullable Expression condition,
+        FilterAccess access) {
       return new VectorSearch(
           input,
           table,
@@ -259,16 +286,16 @@ public sealed interface PhysicalPlan
           vectorColumn,
           distance,
           query,
-          null,
+          count,
           null,
           radius,
           radiusInclusive,
           outer,
           accuracyPercent,
           tiers,
-          List.of(vectorColumn),
-          isNull,
-          FilterAccess.NONE,
+          read,
+          condition,
+          access,
           tableColumns,
           null,
           columns,

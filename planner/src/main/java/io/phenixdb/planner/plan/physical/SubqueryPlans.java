@@ -20,7 +20,7 @@ public final class SubqueryPlans {
   }
 
   /** All expressions of one operator; null for those that it may have and has not. */
-  static Stream<@Nullable Expression> expressions(PhysicalPlan plan) {
+  public static Stream<@Nullable Expression> expressions(PhysicalPlan plan) {
     return switch (plan) {
       case PhysicalPlan.SegmentScan scan ->
           Stream.concat(

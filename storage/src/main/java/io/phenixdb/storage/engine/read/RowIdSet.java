@@ -4,6 +4,7 @@ import io.phenixdb.storage.index.vector.RowFilter;
 import java.util.Arrays;
 import java.util.Iterator;
 import java.util.NoSuchElementException;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
 import org.roaringbitmap.longlong.LongIterator;
@@ -30,6 +31,7 @@ public final class RowIdSet implements RowFilter {
   private int sharedPages;
 
   private volatile boolean kept;
+  private final AtomicLong searches = new AtomicLong();
 
   /** An empty set. */
   public RowIdSet() {}
@@ -55,6 +57,11 @@ public final class RowIdSet implements RowFilter {
   /** Whether {@link #keep} was called. */
   public boolean isKept() {
     return kept;
+  }
+
+  /** Counts a search within this set, and returns how many came before. */
+  public long countSearch() {
+    return searches.getAndIncrement();
   }
 
   /** Adds a row id. */

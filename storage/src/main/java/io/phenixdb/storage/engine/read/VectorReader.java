@@ -1,6 +1,9 @@
 package io.phenixdb.storage.engine.read;
 
 import io.phenixdb.storage.index.vector.BatchFilter;
+import io.phenixdb.storage.index.vector.ExactAnswers;
+import io.phenixdb.storage.index.vector.RowFilter;
+import io.phenixdb.storage.index.vector.SearchStages;
 import io.phenixdb.storage.index.vector.VectorMatches;
 import io.phenixdb.storage.runtime.protocol.MethodId;
 import org.jspecify.annotations.Nullable;
@@ -42,17 +45,10 @@ public interface VectorReader {
    */
   @MethodId(814744343)
   default double recall(float[] query, int k) {
-    VectorMatches exact = nearest(query, k, 100, null);
-    if (exact.count() == 0) {
-      return 1;
-    }
-    VectorMatches found = nearest(query, k, 0, null);
-    double bound = exact.distances()[exact.count() - 1];
-    int hits = 0;
-    while (hits < found.count() && found.distances()[hits] <= bound) {
-      hits++;
-    }
-    return (double) hits / exact.count();
+    return ExactAnswers.recall(
+        nearest(query, k, 100, null),
+        SearchStages.search(k, rows -> nearest(query, rows, 0, null)),
+        RowFilter.ALL);
   }
 
   /** All visible rows at a distance of at most {@code radius}, exact. */

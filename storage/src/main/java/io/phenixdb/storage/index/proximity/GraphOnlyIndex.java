@@ -9,6 +9,7 @@ import io.phenixdb.storage.index.vector.NearestRows;
 import io.phenixdb.storage.index.vector.Ranking;
 import io.phenixdb.storage.index.vector.RowFilter;
 import io.phenixdb.storage.index.vector.SearchGoal;
+import io.phenixdb.storage.index.vector.SearchTarget;
 import io.phenixdb.storage.index.vector.StructureReader;
 import io.phenixdb.storage.index.vector.StructureWriter;
 import io.phenixdb.storage.index.vector.VectorIndex;
@@ -112,23 +113,23 @@ public final class GraphOnlyIndex implements VectorIndex {
   }
 
   @Override
-  public VectorMatches nearest(float[] query, int k, int accuracyPercent, RowFilter filter) {
+  public VectorMatches nearest(float[] query, int k, SearchTarget target, RowFilter filter) {
     Ranking ranking = ranking(query);
-    VectorMatches found = walk(SearchGoal.of(ranking, filter, new NearestRows(k)), accuracyPercent);
+    VectorMatches found = walk(SearchGoal.of(ranking, filter, new NearestRows(k)), target);
     return found != null ? found : store.nearest(ranking, k, filter);
   }
 
   @Override
   public @Nullable VectorMatches nearestAsking(
-      float[] query, int k, int accuracyPercent, RowFilter filter, BatchFilter asked) {
-    return walk(SearchGoal.asking(ranking(query), filter, asked, k, size()), accuracyPercent);
+      float[] query, int k, SearchTarget target, RowFilter filter, BatchFilter asked) {
+    return walk(SearchGoal.asking(ranking(query), filter, asked, k, size()), target);
   }
 
-  private @Nullable VectorMatches walk(SearchGoal goal, int accuracyPercent) {
+  private @Nullable VectorMatches walk(SearchGoal goal, SearchTarget target) {
     VectorMatches found =
-        needsAll(goal.ranking(), goal.nearest().limit(), accuracyPercent)
+        needsAll(goal.ranking(), goal.nearest().limit(), target.accuracyPercent())
             ? null
-            : graph.nearest(goal, accuracyPercent, _ -> 0);
+            : graph.nearest(goal, target, _ -> 0);
     return damaged ? null : found;
   }
 

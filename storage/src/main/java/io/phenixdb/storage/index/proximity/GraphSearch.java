@@ -6,7 +6,9 @@ import io.phenixdb.storage.index.vector.NearestRows;
 import io.phenixdb.storage.index.vector.RowRanker;
 import io.phenixdb.storage.index.vector.SearchCancellation;
 import io.phenixdb.storage.index.vector.SearchGoal;
+import io.phenixdb.storage.index.vector.SearchSeries;
 import io.phenixdb.storage.index.vector.VectorStore;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -39,7 +41,7 @@ final class GraphSearch {
   private final long[] pendingRows = new long[Long.SIZE];
   private final float[] pendingEstimates = new float[Long.SIZE];
 
-  private @Nullable Object series;
+  private @Nullable SearchSeries series;
   private @Nullable SketchScan sketched;
   private boolean walking;
   private long estimatedBefore;
@@ -60,7 +62,7 @@ final class GraphSearch {
   }
 
   /** Whether it has served the previous search of a {@linkplain RowFilter#series series}. */
-  boolean continues(@Nullable Object other) {
+  boolean continues(@Nullable SearchSeries other) {
     return other != null && other.equals(series);
   }
 
@@ -79,14 +81,14 @@ final class GraphSearch {
     return ranked.count();
   }
 
-  /** Begins a walk, which leaves out a node unless that is {@link Nodes#NONE}. */
-  void beginWalk(SearchGoal goal, int avoided) {
+  /** Begins a walk, which leaves out the nodes of some rows. */
+  void beginWalk(SearchGoal goal, List<Long> avoided) {
     walking = true;
     Graph.Links links = graph.links();
     int count = nodes.count();
 
     if (begin(goal, count, links.count())) {
-      walk.avoid(avoided);
+      avoided.forEach(rowId -> walk.avoid(nodes.find(rowId)));
       for (int entry : links.entries()) {
         walk.enter(entry);
       }

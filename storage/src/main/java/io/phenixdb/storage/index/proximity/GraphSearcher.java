@@ -3,10 +3,13 @@ package io.phenixdb.storage.index.proximity;
 import io.phenixdb.storage.index.vector.HeldBackQueries;
 import io.phenixdb.storage.index.vector.RowSubset;
 import io.phenixdb.storage.index.vector.SearchGoal;
+import io.phenixdb.storage.index.vector.SearchSeries;
+import io.phenixdb.storage.index.vector.SearchTarget;
 import io.phenixdb.storage.index.vector.VectorMatches;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.Iterator;
+import java.util.List;
 import java.util.function.DoubleUnaryOperator;
 import org.jspecify.annotations.Nullable;
 
@@ -68,9 +71,10 @@ final class GraphSearcher {
 
   /** See {@link ProximityIndex#nearest}. */
   @Nullable VectorMatches nearest(
-      SearchGoal goal, int accuracyPercent, DoubleUnaryOperator treeCodes) {
+      SearchGoal goal, SearchTarget target, DoubleUnaryOperator treeCodes) {
+    int accuracyPercent = target.accuracyPercent();
     int wanted = Math.max(goal.nearest().limit(), HeldBackQueries.K);
-    double width = wanted / goal.share();
+    double width = wanted / goal.share() * target.widening();
     Effort effort = effort(accuracyPercent, width);
     double maxWidth =
         goal.asked() == null ? maxWidth() : goal.mostAsked() + graph.options().searchEffort();
@@ -90,15 +94,29 @@ final class GraphSearcher {
     effort = width <= maxWidth ? effort : null;
     return effort == null && scanned == null
         ? null
-        : run(goal, new Plan(effort, maxWidth, scanned), RankedRows.slack(accuracyPercent));
+        : run(
+            goal,
+            new Plan(effort, target.widening(), maxWidth, scanned),
+            RankedRows.slack(target.rankingAccuracy()));
   }
 
   /** A walk up to a width, and a scan if that finds too few rows. Either may be missing. */
-  private record Plan(@Nullable Effort effort, double maxWidth, @Nullable RowSubset scanned) {}
+  private record Plan(
+      @Nullable Effort effort, int widening, double maxWidth, @Nullable RowSubset scanned) {}
 
   private @Nullable VectorMatches run(SearchGoal goal, Plan plan, double slack) {
     GraphSearch search = take(goal.filter().series());
     long estimatedBefore = search.estimated();
+    if (goal.filter().series() instanceof SearchSeries series) {
+      if (!search.continues(series)) {
+        // Another search has taken the state. A new walk would find other rows than a resumed one.
+        for (int limit : series.limits()) {
+          SearchGoal earlier = goal.withLimit(limit);
+          var _ = collect(search, earlier, plan, slack) && search.rank(earlier, slack);
+        }
+      }
+      series.add(goal.nearest().limit());
+    }
     boolean found = collect(search, goal, plan, slack);
     int rankedBefore = search.ranked();
     VectorMatches matches =
@@ -122,12 +140,12 @@ final class GraphSearcher {
   private boolean collect(GraphSearch search, SearchGoal goal, Plan plan, double slack) {
     boolean begun = search.continues(goal.filter().series());
     if (plan.effort != null && !begun) {
-      search.beginWalk(goal, Nodes.NONE);
+      search.beginWalk(goal, List.of());
       begun = true;
     }
     if (plan.effort != null
         && search.isWalking()
-        && search.collect(goal, plan.effort, graph.options().searchEffort(), plan.maxWidth)) {
+        && search.collect(goal, plan.effort, minWidth(goal, plan), plan.maxWidth)) {
       return true;
     } else if (plan.scanned == null) {
       return false;
@@ -137,8 +155,14 @@ final class GraphSearcher {
     return search.collectScanned(goal);
   }
 
+  private int minWidth(SearchGoal goal, Plan plan) {
+    double widened =
+        Math.max(goal.nearest().limit(), HeldBackQueries.K) / goal.share() * plan.widening;
+    return Math.max(graph.options().searchEffort(), plan.widening == 1 ? 0 : (int) widened);
+  }
+
   /** The search that continues a series, or else the one that is least likely to be resumed. */
-  private GraphSearch take(@Nullable Object series) {
+  private GraphSearch take(@Nullable SearchSeries series) {
     synchronized (pool) {
       for (Iterator<GraphSearch> idle = pool.iterator(); idle.hasNext(); ) {
         GraphSearch search = idle.next();

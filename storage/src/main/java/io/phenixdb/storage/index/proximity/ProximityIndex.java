@@ -5,6 +5,7 @@ import io.phenixdb.storage.index.vector.Distance;
 import io.phenixdb.storage.index.vector.HeldBackQueries;
 import io.phenixdb.storage.index.vector.IndexSpace;
 import io.phenixdb.storage.index.vector.SearchGoal;
+import io.phenixdb.storage.index.vector.SearchTarget;
 import io.phenixdb.storage.index.vector.StructureReader;
 import io.phenixdb.storage.index.vector.StructureWriter;
 import io.phenixdb.storage.index.vector.VectorMatches;
@@ -311,11 +312,11 @@ public final class ProximityIndex {
    * @param treeCodes the codes that the tree scans to look at this many nearest rows
    */
   public @Nullable VectorMatches nearest(
-      SearchGoal goal, int accuracyPercent, DoubleUnaryOperator treeCodes) {
+      SearchGoal goal, SearchTarget target, DoubleUnaryOperator treeCodes) {
     return goal.nearest().limit() > 0
             && serving instanceof GraphSearcher searcher
             && !isOutgrown(searcher.graph())
-        ? searcher.nearest(goal, accuracyPercent, treeCodes)
+        ? searcher.nearest(goal, target, treeCodes)
         : null;
   }
 

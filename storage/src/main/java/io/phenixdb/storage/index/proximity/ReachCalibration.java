@@ -98,8 +98,8 @@ final class ReachCalibration {
   }
 
   /**
-   * Measurements with growing margins at one point of the samples. Each query walks around its own
-   * node.
+   * Measurements with growing margins at one point of the samples. Each query walks around the rows
+   * that it leaves out.
    */
   private static final class Sweep {
     private final Graph graph;
@@ -151,7 +151,7 @@ final class ReachCalibration {
       Effort effort = new Effort(margin, margin, 1, 1, Double.NaN);
       return (query, filter, rows) -> {
         SearchGoal goal = SearchGoal.of(query.ranking(), filter, rows);
-        search.beginWalk(goal, graph.nodes().find(query.rowId()));
+        search.beginWalk(goal, List.copyOf(query.leftOut()));
         costs.add(-graph.unlinked() - search.estimated());
         var _ = search.collect(goal, effort, 0, graph.nodes().count()) && search.rank(goal, slack);
         costs.add(search.estimated() + (long) RANK_COST * search.ranked());

@@ -22,9 +22,6 @@ final class FilteredTrees {
   private static final long MOST_BYTES = 32L << 20;
   private static final int ENTRY_BYTES = 128;
 
-  /** Vectors that are looked at in the time that a search loses by meeting rejected rows. */
-  private static final int VECTORS_FOR_A_SEARCH = 5_000;
-
   /** Filters that accept more would save little. */
   private static final double MOST_ACCEPTED = 0.6;
 
@@ -36,17 +33,10 @@ final class FilteredTrees {
           .executor(Runnable::run)
           .build();
 
-  /**
-   * What is known of a filter.
-   *
-   * @param searches that came with it before there was a tree
-   * @param state the tree, or null before there is one
-   */
-  private record Entry(int searches, @Nullable TreeState state, int bytes) {}
+  private record Entry(TreeState state, int bytes) {}
 
   /**
-   * The state to search for rows that a filter accepts: the given one until the filter was used
-   * often enough.
+   * The state to search for rows that a filter accepts: the given one unless the filter recurs.
    *
    * @param size vectors in the index
    */
@@ -56,19 +46,14 @@ final class FilteredTrees {
       return state;
     }
     Entry entry = entries.getIfPresent(recurring);
-    if (entry != null && entry.state() != null) {
+    if (entry != null) {
       return entry.state();
-    }
-    int searches = entry == null ? 0 : entry.searches();
-    if ((long) searches * VECTORS_FOR_A_SEARCH < size) {
-      entries.put(recurring, new Entry(searches + 1, null, 0));
-      return state;
     }
     Restriction restriction =
         new Restriction(filter instanceof RowSubset subset ? subset::contains : recurring);
     TreeState restricted = restriction.of(state);
     int bytes = (int) Math.min(Integer.MAX_VALUE - ENTRY_BYTES, restriction.bytes);
-    entries.put(recurring, new Entry(searches, restricted, bytes));
+    entries.put(recurring, new Entry(restricted, bytes));
     return restricted;
   }
 

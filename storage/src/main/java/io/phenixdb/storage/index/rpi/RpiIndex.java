@@ -14,6 +14,7 @@ import io.phenixdb.storage.index.vector.Ranking;
 import io.phenixdb.storage.index.vector.RowFilter;
 import io.phenixdb.storage.index.vector.RowSubset;
 import io.phenixdb.storage.index.vector.SearchGoal;
+import io.phenixdb.storage.index.vector.SearchTarget;
 import io.phenixdb.storage.index.vector.StructureReader;
 import io.phenixdb.storage.index.vector.StructureWriter;
 import io.phenixdb.storage.index.vector.VectorIndex;
@@ -519,39 +520,39 @@ public final class RpiIndex implements VectorIndex {
   }
 
   @Override
-  public VectorMatches nearest(float[] query, int k, int accuracyPercent, RowFilter filter) {
+  public VectorMatches nearest(float[] query, int k, SearchTarget target, RowFilter filter) {
     Ranking ranking = ranking(query);
     VectorMatches found =
-        needsAll(ranking, k, accuracyPercent) || damaged
+        needsAll(ranking, k, target.accuracyPercent()) || damaged
             ? null
-            : search(SearchGoal.of(ranking, filter, new NearestRows(k)), accuracyPercent);
+            : search(SearchGoal.of(ranking, filter, new NearestRows(k)), target);
     return found == null || damaged ? store.nearest(ranking, k, filter) : found;
   }
 
-  private @Nullable VectorMatches search(SearchGoal goal, int accuracyPercent) {
+  private @Nullable VectorMatches search(SearchGoal goal, SearchTarget target) {
     VectorMatches found =
-        graph.nearest(goal, accuracyPercent, k -> graphPolicy().treeCodes(accuracyPercent, k));
+        graph.nearest(goal, target, k -> graphPolicy().treeCodes(target.accuracyPercent(), k));
     if (found != null
         || (goal.filter() instanceof RowSubset subset && subset.size() <= RowSubset.FEW)) {
       return found;
     }
     return searching.nearest(
-        filtered.of(state, goal.filter(), store.size()), calibration, goal, accuracyPercent);
+        filtered.of(state, goal.filter(), store.size()), calibration, goal, target);
   }
 
   @Override
   public @Nullable VectorMatches nearestAsking(
-      float[] query, int k, int accuracyPercent, RowFilter filter, BatchFilter asked) {
+      float[] query, int k, SearchTarget target, RowFilter filter, BatchFilter asked) {
     SearchGoal goal = SearchGoal.asking(ranking(query), filter, asked, k, store.size());
-    if (needsAll(goal.ranking(), k, accuracyPercent)
+    if (needsAll(goal.ranking(), k, target.accuracyPercent())
         || k / asked.share() > goal.mostAsked()
         || damaged) {
       return null;
     }
     VectorMatches found =
-        graph.walks(accuracyPercent, k / asked.share())
-            ? graph.nearest(goal, accuracyPercent, _ -> 0)
-            : searching.nearest(state, calibration, goal, accuracyPercent);
+        graph.walks(target.accuracyPercent(), (double) k * target.widening() / asked.share())
+            ? graph.nearest(goal, target, _ -> 0)
+            : searching.nearest(state, calibration, goal, target);
     return damaged ? null : found;
   }
 

@@ -16,9 +16,16 @@ record SearchEffort(int leaves, int beam, float slack) {
   /** Nodes that are opened for few leaves too: one costs less than a leaf that is missed. */
   private static final int LEAST_BEAM = 64;
 
+  private static final double SLACK_GROWTH = 0.25;
+
   /** Effort that scans this many leaves. */
   static SearchEffort of(int leaves, float slack) {
     return new SearchEffort(leaves, Math.max(LEAST_BEAM, leaves), slack);
+  }
+
+  /** The slack grows with a widening, because a small one caps the recall. */
+  SearchEffort widened(int widening) {
+    return new SearchEffort(leaves, beam, slack * (float) Math.pow(widening, SLACK_GROWTH));
   }
 
   /**

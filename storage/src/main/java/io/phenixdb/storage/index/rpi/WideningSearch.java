@@ -1,6 +1,7 @@
 package io.phenixdb.storage.index.rpi;
 
 import io.phenixdb.storage.index.vector.SearchGoal;
+import io.phenixdb.storage.index.vector.SearchTarget;
 import io.phenixdb.storage.index.vector.VectorMatches;
 import io.phenixdb.storage.index.vector.VectorStore;
 import java.util.concurrent.ArrayBlockingQueue;
@@ -34,12 +35,12 @@ final class WideningSearch {
    *     have to be asked about too many rows
    */
   @Nullable VectorMatches nearest(
-      TreeState state, Calibration calibration, SearchGoal goal, int accuracyPercent) {
+      TreeState state, Calibration calibration, SearchGoal goal, SearchTarget target) {
     TreeSearch search = pool.poll();
     if (search == null || !search.fits(state)) {
       search = new TreeSearch(store, state.space(), state.codec());
     }
-    VectorMatches matches = run(search, state, calibration, goal, accuracyPercent);
+    VectorMatches matches = run(search, state, calibration, goal, target);
     pool.offer(search);
     return matches;
   }
@@ -49,13 +50,17 @@ final class WideningSearch {
       TreeState state,
       Calibration calibration,
       SearchGoal goal,
-      int accuracyPercent) {
+      SearchTarget target) {
     int leafCount = state.leafCount();
-    int k = goal.nearest().limit();
+    double rows = (double) goal.nearest().limit() * target.widening();
     LeafNeed need =
-        acceptance -> calibration.effort(accuracyPercent, k / acceptance, leafCount).leaves();
+        acceptance ->
+            calibration.effort(target.accuracyPercent(), rows / acceptance, leafCount).leaves();
     SearchEffort effort =
-        calibration.effort(accuracyPercent, k / goal.share(), leafCount).forRows(k);
+        calibration
+            .effort(target.accuracyPercent(), rows / goal.share(), leafCount)
+            .forRows(goal.nearest().limit())
+            .widened(target.widening());
     search.start(goal.ranking());
     while (true) {
       TreeSearch.Outcome outcome = search.search(state, goal, effort, need);

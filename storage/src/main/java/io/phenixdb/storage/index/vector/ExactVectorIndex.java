@@ -84,7 +84,7 @@ public final class ExactVectorIndex implements VectorIndex {
   }
 
   @Override
-  public VectorMatches nearest(float[] query, int k, int accuracyPercent, RowFilter filter) {
+  public VectorMatches nearest(float[] query, int k, SearchTarget target, RowFilter filter) {
     return store.nearest(ranking(query), k, filter);
   }
 

@@ -3,18 +3,19 @@ package io.phenixdb.storage.index.vector;
 import io.phenixdb.storage.runtime.schedule.PacedTasks;
 import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.Collections;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.Executor;
 import java.util.function.IntConsumer;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
+import java.util.stream.LongStream;
 
 /**
- * Vectors of an index taken as queries, each left out of its own answer, with the truth about them:
- * what an index measures itself with to learn how hard it must search for a recall.
+ * Vectors of an index taken as queries, with their exact answers, by which the index calibrates its
+ * effort. An answer leaves out the row of the query and its {@link NearCopies}.
  *
  * <p>Each query is asked for its {@link #K} nearest rows at some <em>points</em>: at point p under
  * a filter that accepts one row of {@code 10^p}, chosen without regard to the vectors.
@@ -36,22 +37,25 @@ public final class HeldBackQueries {
   /** Component differences that the exact answers of a sample may cost. */
   private static final double EXACT_WORK = 2e11;
 
-  /** Vectors that are read together, and then compared with each query. */
-  private static final int TILE = 8;
+  /** By point, the rows beyond {@link #K} that are kept, because copies are among them. */
+  private static final int[] SPARE_ROWS = {NearCopies.MAX_COUNT, 80, 16, 8};
+
+  private final VectorStore store;
 
   private final Query[] queries;
 
-  private HeldBackQueries(Query[] queries) {
+  private HeldBackQueries(VectorStore store, Query[] queries) {
+    this.store = store;
     this.queries = queries;
   }
 
   /**
    * One query.
    *
-   * @param rowId the row whose vector it is, which its answers do not contain
-   * @param bounds the exact distance of its tenth neighbour by point; infinite when there is none
+   * @param leftOut the rows that its answers do not contain
+   * @param answers by point
    */
-  public record Query(Ranking ranking, long rowId, double[] bounds) {}
+  public record Query(Ranking ranking, Set<Long> leftOut, List<VectorMatches> answers) {}
 
   /** A search that is measured, used by one thread at a time. */
   public interface Search {
@@ -91,7 +95,8 @@ public final class HeldBackQueries {
           (start, end) ->
               paced.execute(() -> answer(store, Arrays.copyOfRange(all, start, end), answers)));
     }
-    return new HeldBackQueries(answers.stream().map(Answer::finish).toArray(Query[]::new));
+    return new HeldBackQueries(
+        store, answers.stream().map(answer -> answer.finish(store)).toArray(Query[]::new));
   }
 
   /** Queries. */
@@ -100,26 +105,18 @@ public final class HeldBackQueries {
   }
 
   private static void answer(VectorStore store, long[] rowIds, List<Answer> answers) {
-    int dimension = store.dimension();
-    float[] copies = new float[TILE * dimension];
-    float[][] rows = Collections.nCopies(TILE, copies).toArray(float[][]::new);
-    int[] offsets = IntStream.range(0, TILE).map(i -> i * dimension).toArray();
-    float[] norms = new float[TILE];
-    float[] sums = new float[TILE];
-    double[] ranks = new double[TILE];
-    int[] lastPoints = new int[TILE];
     Answer first = answers.getFirst();
-    for (int from = 0; from < rowIds.length; from += TILE) {
-      int count = Math.min(TILE, rowIds.length - from);
-      long found = store.vectors().read(rowIds, from, count, dimension, copies);
+    VectorTile tile = new VectorTile(store, first.ranking);
+    int[] lastPoints = new int[VectorTile.ROWS];
+    for (int from = 0; from < rowIds.length; from += VectorTile.ROWS) {
+      int count = tile.read(rowIds, from);
       for (int i = 0; i < count; i++) {
-        norms[i] = first.ranking.normOf(copies, offsets[i]);
         lastPoints[i] = lastPoint(rowIds[from + i], first.nearest.length);
       }
       for (Answer answer : answers) {
-        answer.ranking.rank(rows, offsets, norms, count, sums, ranks, 0);
+        double[] ranks = tile.ranks(answer.ranking);
         for (int i = 0; i < count; i++) {
-          if (ranks[i] <= answer.bounds[lastPoints[i]] && (found >> i & 1) != 0) {
+          if (ranks[i] <= answer.bounds[lastPoints[i]] && tile.has(i)) {
             answer.offer(ranks[i], rowIds[from + i], lastPoints[i]);
           }
         }
@@ -133,28 +130,52 @@ public final class HeldBackQueries {
     private final long queryRow;
     private final NearestRows[] nearest;
 
-    /** By point, the rank that a row must not exceed. */
+    /** By point, the rank beyond which neither it nor an earlier point wants a row. */
     private volatile double[] bounds;
 
     Answer(Ranking ranking, long queryRow, int points) {
       this.ranking = ranking;
       this.queryRow = queryRow;
       this.nearest =
-          Stream.generate(() -> new NearestRows(K)).limit(points).toArray(NearestRows[]::new);
+          Arrays.stream(SPARE_ROWS, 0, points)
+              .mapToObj(spare -> new NearestRows(K + spare))
+              .toArray(NearestRows[]::new);
       this.bounds = Arrays.stream(nearest).mapToDouble(NearestRows::bound).toArray();
     }
 
     synchronized void offer(double rank, long rowId, int lastPoint) {
-      double[] tighter = bounds.clone();
-      for (int point = 0; point <= lastPoint && rowId != queryRow; point++) {
-        nearest[point].offer(rank, rowId);
-        tighter[point] = nearest[point].bound();
+      double[] tighter = new double[nearest.length];
+      double loosest = Double.NEGATIVE_INFINITY;
+      for (int point = 0; point < nearest.length; point++) {
+        if (point <= lastPoint && rowId != queryRow) {
+          nearest[point].offer(rank, rowId);
+        }
+        loosest = Math.max(loosest, nearest[point].bound());
+        tighter[point] = loosest;
       }
       bounds = tighter;
     }
 
-    Query finish() {
-      return new Query(ranking, queryRow, Arrays.stream(bounds).map(ranking::distance).toArray());
+    Query finish(VectorStore store) {
+      List<VectorMatches> found =
+          Arrays.stream(nearest).map(rows -> rows.drain(ranking, 0, 0)).toList();
+      Set<Long> leftOut =
+          LongStream.concat(
+                  LongStream.of(queryRow),
+                  NearCopies.among(found.getFirst(), ranking.query(), store))
+              .boxed()
+              .collect(Collectors.toSet());
+      return new Query(
+          ranking, leftOut, found.stream().map(rows -> without(leftOut, rows)).toList());
+    }
+
+    private static VectorMatches without(Set<Long> leftOut, VectorMatches rows) {
+      int[] kept =
+          IntStream.range(0, rows.count())
+              .filter(i -> !leftOut.contains(rows.rowIds()[i]))
+              .limit(K)
+              .toArray();
+      return rows.select(kept, kept.length);
     }
   }
 
@@ -170,9 +191,12 @@ public final class HeldBackQueries {
     return point;
   }
 
-  /** Accepts a fraction of the rows that does not depend on their vectors, the query never. */
-  private static RowFilter filter(int point, long query) {
-    return row -> row != query && lastPoint(row, point + 1) == point;
+  /**
+   * Accepts a fraction of the rows that does not depend on their vectors, and none that are left
+   * out.
+   */
+  private static RowFilter filter(int point, Query query) {
+    return row -> lastPoint(row, point + 1) == point && !query.leftOut().contains(row);
   }
 
   /**
@@ -199,14 +223,12 @@ public final class HeldBackQueries {
     return RecallEstimate.of(recalls);
   }
 
-  private static double recall(Search search, Query query, int point) {
+  private double recall(Search search, Query query, int point) {
     NearestRows nearest = new NearestRows(K);
-    search.nearest(query, filter(point, query.rowId()), nearest);
-    VectorMatches found = nearest.drain(query.ranking(), 0, 0);
-    int hits = 0;
-    while (hits < found.count() && found.distances()[hits] <= query.bounds()[point]) {
-      hits++;
-    }
-    return (double) hits / K;
+    search.nearest(query, filter(point, query), nearest);
+    return ExactAnswers.recall(
+        query.answers().get(point),
+        nearest.drain(query.ranking(), 0, 0),
+        rowId -> store.find(rowId) >= 0);
   }
 }

@@ -19,20 +19,17 @@ public interface RowFilter {
   }
 
   /**
-   * The part of this filter that searches to come have in common, for an index that prepares for
-   * them; null where none are expected. It accepts a row whenever this filter does. When the same
-   * object comes again, this filter accepts no other rows than those that were in the index and
-   * accepted the first time.
+   * The part of this filter that so many searches have in common that an index should prepare for
+   * them, or null. It accepts a row whenever this filter does. When the same object comes again,
+   * this filter accepts no other rows than those that were in the index and accepted the first
+   * time.
    */
   default @Nullable RowFilter recurring() {
     return null;
   }
 
-  /**
-   * Identifies a series of searches for more and more rows with the same query, accuracy and
-   * filters, or is null. An index may resume the previous search of the series.
-   */
-  default @Nullable Object series() {
+  /** The series that the search belongs to, or null. */
+  default @Nullable SearchSeries series() {
     return null;
   }
 }

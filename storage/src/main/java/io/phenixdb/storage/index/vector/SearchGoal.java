@@ -28,6 +28,11 @@ public record SearchGoal(
     return new SearchGoal(ranking, filter, null, 0, nearest);
   }
 
+  /** The same search for another number of rows. */
+  public SearchGoal withLimit(int k) {
+    return new SearchGoal(ranking, filter, asked, mostAsked, new NearestRows(k));
+  }
+
   /** About the share of all rows that counts, above 0. */
   public double share() {
     return asked == null ? filter.share() : asked.share();

@@ -29,7 +29,7 @@ final class SearchThenFilter {
   }
 
   /** The nearest rows that pass, or null when too few of the nearest do. */
-  @Nullable VectorMatches nearest(float[] query, int k, int accuracyPercent) {
+  @Nullable VectorMatches nearest(float[] query, int k, SearchTarget target) {
     double share = asked.share();
     long scanned = 0;
     long ranked = 0;
@@ -38,7 +38,7 @@ final class SearchThenFilter {
       if (wanted > Math.min(MOST, (long) k * MOST_FOR_EACH)) {
         return null;
       }
-      VectorMatches all = index.nearest(query, (int) wanted, accuracyPercent, filter);
+      VectorMatches all = index.nearest(query, (int) wanted, target, filter);
       scanned += all.vectorsScanned();
       ranked += all.vectorsRanked();
       int[] positions = new int[all.count()];

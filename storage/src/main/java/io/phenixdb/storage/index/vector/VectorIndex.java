@@ -100,12 +100,13 @@ public interface VectorIndex extends AutoCloseable {
         || ranking.isDirectionless();
   }
 
-  /**
-   * The {@code k} nearest accepted rows, fewer only when fewer exist.
-   *
-   * @param accuracyPercent recall to aim for, 1 to 99; 100 means exact
-   */
-  VectorMatches nearest(float[] query, int k, int accuracyPercent, RowFilter filter);
+  /** The {@code k} nearest accepted rows, fewer only when fewer exist. */
+  VectorMatches nearest(float[] query, int k, SearchTarget target, RowFilter filter);
+
+  /** The same at the calibrated effort for an accuracy. */
+  default VectorMatches nearest(float[] query, int k, int accuracyPercent, RowFilter filter) {
+    return nearest(query, k, SearchTarget.of(accuracyPercent), filter);
+  }
 
   /**
    * The {@code k} nearest accepted rows that pass another filter too, which is asked about
@@ -116,10 +117,10 @@ public interface VectorIndex extends AutoCloseable {
    *     query, or this search would look at every row
    */
   default @Nullable VectorMatches nearestAsking(
-      float[] query, int k, int accuracyPercent, RowFilter filter, BatchFilter asked) {
-    return accuracyPercent >= 100
+      float[] query, int k, SearchTarget target, RowFilter filter, BatchFilter asked) {
+    return target.accuracyPercent() >= 100
         ? null
-        : new SearchThenFilter(this, filter, asked).nearest(query, k, accuracyPercent);
+        : new SearchThenFilter(this, filter, asked).nearest(query, k, target);
   }
 
   /** All accepted rows at a distance of at most {@code radius}; exact. */

@@ -1,5 +1,8 @@
 package io.phenixdb.storage.index.vector;
 
+import io.phenixdb.storage.runtime.protocol.NotSent;
+import org.jspecify.annotations.Nullable;
+
 /**
  * The build progress of a vector index, and its calibration for one accuracy.
  *
@@ -9,8 +12,23 @@ package io.phenixdb.storage.index.vector;
  *     1 where searches are exact, NaN before a measurement
  * @param effort leaves, candidates or lists that a search for ten rows looks at; 0 where it ranks
  *     every vector
+ * @param searches the recall of real searches; null if it comes from another node
  */
-public record VectorIndexStatus(State state, long inStructure, double measuredRecall, int effort) {
+public record VectorIndexStatus(
+    State state,
+    long inStructure,
+    double measuredRecall,
+    int effort,
+    @NotSent @Nullable MeasuredRecall searches) {
+  /** A status without real searches. */
+  public VectorIndexStatus(State state, long inStructure, double measuredRecall, int effort) {
+    this(state, inStructure, measuredRecall, effort, null);
+  }
+
+  /** The same with the recall of real searches. */
+  public VectorIndexStatus withSearches(MeasuredRecall recall) {
+    return new VectorIndexStatus(state, inStructure, measuredRecall, effort, recall);
+  }
 
   /** What an index is doing. */
   public enum State {

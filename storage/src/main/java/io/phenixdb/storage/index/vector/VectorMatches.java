@@ -1,7 +1,7 @@
 package io.phenixdb.storage.index.vector;
 
 /**
- * The result of a vector search, nearest first; ties by ascending row id.
+ * The result of a vector search, nearest first. Ties are in a fixed order.
  *
  * @param rowIds at least {@code count} row ids
  * @param distances the exact distances in the index's metric, as {@link Distances#distance} has
@@ -12,6 +12,14 @@ package io.phenixdb.storage.index.vector;
 public record VectorMatches(
     long[] rowIds, double[] distances, int count, long vectorsScanned, long vectorsRanked)
     implements RankedMatches<VectorMatches> {
+  public static final VectorMatches NONE = new VectorMatches(new long[0], new double[0], 0, 0, 0);
+
+  /** At most this many of the nearest. */
+  public VectorMatches first(int size) {
+    return new VectorMatches(
+        rowIds, distances, Math.min(count, size), vectorsScanned, vectorsRanked);
+  }
+
   @Override
   public VectorMatches select(int[] positions, int size) {
     long[] selectedRows = new long[size];

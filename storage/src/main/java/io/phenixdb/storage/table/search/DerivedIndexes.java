@@ -36,6 +36,7 @@ public final class DerivedIndexes implements DerivedIndexFactory {
   private final Accelerators accelerators;
   private final GraphMemory graphMemory;
   private final GraphBudget graphBudget = GraphBudget.ofMachine();
+  private final CheckBudget checks = new CheckBudget(System::nanoTime);
 
   /** Indexes on the heap. */
   public DerivedIndexes() {
@@ -59,7 +60,8 @@ public final class DerivedIndexes implements DerivedIndexFactory {
               + " is "
               + type);
     }
-    return new VectorIndexMaintainer(definition, table, create(definition, type.precision()));
+    return new VectorIndexMaintainer(
+        definition, table, create(definition, type.precision()), checks);
   }
 
   private VectorIndex create(VectorIndexDefinition definition, int dimension) {

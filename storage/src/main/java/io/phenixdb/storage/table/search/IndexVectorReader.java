@@ -5,14 +5,16 @@ import io.phenixdb.storage.column.batch.VectorColumn;
 import io.phenixdb.storage.engine.read.RowIdSet;
 import io.phenixdb.storage.engine.read.RowSource;
 import io.phenixdb.storage.engine.read.TableReader;
+import io.phenixdb.storage.engine.read.TunedVectorReader;
 import io.phenixdb.storage.engine.read.UncommittedRows;
-import io.phenixdb.storage.engine.read.VectorReader;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
 import io.phenixdb.storage.index.vector.BatchFilter;
 import io.phenixdb.storage.index.vector.Distances;
 import io.phenixdb.storage.index.vector.NearestRows;
 import io.phenixdb.storage.index.vector.Ranking;
+import io.phenixdb.storage.index.vector.SearchSeries;
+import io.phenixdb.storage.index.vector.SearchTarget;
 import io.phenixdb.storage.index.vector.VectorIndex;
 import io.phenixdb.storage.index.vector.VectorMatches;
 import java.util.Arrays;
@@ -22,21 +24,24 @@ import org.jspecify.annotations.Nullable;
  * A vector index under one transaction: the index's rows that are visible, merged with the
  * transaction's own rows, which are ranked exactly. Confined to the transaction's thread.
  */
-final class IndexVectorReader implements VectorReader {
+final class IndexVectorReader implements TunedVectorReader {
+  /** Vectors that are looked at in the time that a search loses by meeting rejected rows. */
+  private static final int VECTORS_FOR_A_SEARCH = 5_000;
 
   private final VectorIndexDefinition definition;
   private final VectorIndex index;
   private final VectorIndexMaintainer maintainer;
   private final RowSource source;
   private @Nullable Search last;
+  private Tuning tuning = Tuning.NONE;
 
   private record Search(
       float[] query,
       float[] components,
       int k,
-      int accuracy,
+      SearchTarget target,
       @Nullable Object filter,
-      Object series) {}
+      SearchSeries series) {}
 
   IndexVectorReader(
       VectorIndexDefinition definition, VectorIndexMaintainer maintainer, RowSource source) {
@@ -47,20 +52,44 @@ final class IndexVectorReader implements VectorReader {
   }
 
   @Override
+  public Tuning tuning(int accuracyPercent, @Nullable RowIdSet filter) {
+    return new Tuning(
+        maintainer.monitor().widening(accuracy(accuracyPercent), filter != null),
+        filter != null
+            && filter.isKept()
+            && filter.countSearch() * VECTORS_FOR_A_SEARCH >= index.size());
+  }
+
+  @Override
+  public void use(Tuning next) {
+    tuning = next;
+  }
+
+  @Override
+  public void offer(float[] query, int k, int accuracyPercent, @Nullable RowIdSet filter) {
+    maintainer.monitor().offer(query, k, accuracy(accuracyPercent), filter);
+  }
+
+  @Override
+  public double recall(float[] query, int k) {
+    use(tuning(0, null));
+    return TunedVectorReader.super.recall(query, k);
+  }
+
+  @Override
   public VectorMatches nearest(
       float[] query, int k, int accuracyPercent, @Nullable RowIdSet filter) {
-    int accuracy = check(query, k, accuracyPercent);
-    VisibleEntries visible = visible(filter, series(query, k, accuracy, filter));
-    return withOwn(visible.toRows(index.nearest(query, k, accuracy, visible)), query, k, filter);
+    SearchTarget target = check(query, k, accuracyPercent);
+    VisibleEntries visible = visible(filter, series(query, k, target, filter));
+    return withOwn(visible.toRows(index.nearest(query, k, target, visible)), query, k, filter);
   }
 
   @Override
   public @Nullable VectorMatches nearestAsking(
       float[] query, int k, int accuracyPercent, BatchFilter filter) {
-    int accuracy = check(query, k, accuracyPercent);
-    VisibleEntries visible = visible(null, series(query, k, accuracy, filter));
-    VectorMatches committed =
-        index.nearestAsking(query, k, accuracy, visible, visible.byKey(filter));
+    SearchTarget target = check(query, k, accuracyPercent);
+    VisibleEntries visible = visible(null, series(query, k, target, filter));
+    VectorMatches committed = index.nearestAsking(query, k, target, visible, visible.byKey(filter));
     return committed == null
         ? null
         : withOwn(visible.toRows(committed), query, k, ownAccepted(filter));
@@ -101,26 +130,32 @@ final class IndexVectorReader implements VectorReader {
         : merge(committed, own.drain(ranking, 0, 0), Integer.MAX_VALUE);
   }
 
-  private VisibleEntries visible(@Nullable RowIdSet filter, @Nullable Object series) {
+  private VisibleEntries visible(@Nullable RowIdSet filter, @Nullable SearchSeries series) {
     TableReader table = source.reader(definition.tableId());
     return filter == null
         ? new VisibleEntries(maintainer.versions(), table::visible, series)
-        : new VisibleEntries.InSet(maintainer, table, filter, series);
+        : new VisibleEntries.InSet(
+            maintainer.versions(),
+            index.size(),
+            table::visible,
+            filter,
+            series,
+            tuning.recurring());
   }
 
   /** The series of the last search if this one only asks for more rows, and otherwise a new one. */
   @SuppressWarnings("ReferenceEquality")
-  private Object series(float[] query, int k, int accuracy, @Nullable Object filter) {
+  private SearchSeries series(float[] query, int k, SearchTarget target, @Nullable Object filter) {
     Search before = last;
     boolean resumes =
         before != null
             && k > before.k
-            && accuracy == before.accuracy
+            && target.equals(before.target)
             && filter == before.filter
             && query == before.query
             && Arrays.equals(query, before.components);
-    Object series = before != null && resumes ? before.series : new Object();
-    last = new Search(query, query.clone(), k, accuracy, filter, series);
+    SearchSeries series = before != null && resumes ? before.series : new SearchSeries();
+    last = new Search(query, query.clone(), k, target, filter, series);
     return series;
   }
 
@@ -171,8 +206,8 @@ final class IndexVectorReader implements VectorReader {
     return byDistance != 0 ? byDistance < 0 : a.rowIds()[i] < b.rowIds()[j];
   }
 
-  /** Checks what was asked for and returns the accuracy to aim for. */
-  private int check(float[] query, int k, int accuracyPercent) {
+  /** Checks what was asked for and returns the target. */
+  private SearchTarget check(float[] query, int k, int accuracyPercent) {
     check(query);
     if (k < 0 || accuracyPercent < 0 || accuracyPercent > 100) {
       throw new DatabaseException(
@@ -184,6 +219,10 @@ final class IndexVectorReader implements VectorReader {
               + " is not possible:"
               + " the number of rows must not be negative, the accuracy between 0 and 100");
     }
+    return new SearchTarget(accuracy(accuracyPercent), tuning.widening());
+  }
+
+  private int accuracy(int accuracyPercent) {
     return accuracyPercent == 0 ? definition.targetAccuracyPercent() : accuracyPercent;
   }
 

@@ -43,6 +43,7 @@ final class VectorIndexMaintainer implements DerivedIndex {
   private final TableDefinition table;
   private final int targetAccuracyPercent;
   private final VectorIndex index;
+  private final RecallMonitor monitor;
 
   private final RowVersions versions = new RowVersions();
 
@@ -58,7 +59,10 @@ final class VectorIndexMaintainer implements DerivedIndex {
   private final VectorIndexDefinition.Method method;
 
   VectorIndexMaintainer(
-      VectorIndexDefinition definition, TableDefinition table, VectorIndex index) {
+      VectorIndexDefinition definition,
+      TableDefinition table,
+      VectorIndex index,
+      CheckBudget checks) {
     this.table = table;
     this.method = definition.method();
     this.kind =
@@ -74,6 +78,11 @@ final class VectorIndexMaintainer implements DerivedIndex {
     this.predicate = RowPredicate.of(definition.predicate());
     this.targetAccuracyPercent = definition.targetAccuracyPercent();
     this.index = index;
+    this.monitor = new RecallMonitor(index, versions, definition, checks);
+  }
+
+  RecallMonitor monitor() {
+    return monitor;
   }
 
   RowVersions versions() {
@@ -167,6 +176,7 @@ final class VectorIndexMaintainer implements DerivedIndex {
   @Override
   public void maintain() {
     index.maintain();
+    monitor.check();
   }
 
   @Override
@@ -265,7 +275,7 @@ final class VectorIndexMaintainer implements DerivedIndex {
         index.size(),
         memoryBytes(),
         status.state().name().toLowerCase(Locale.ROOT),
-        status,
+        status.withSearches(monitor.recall()),
         index.accelerator().status());
   }
 

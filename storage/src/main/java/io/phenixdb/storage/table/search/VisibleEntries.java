@@ -1,11 +1,10 @@
 package io.phenixdb.storage.table.search;
 
 import io.phenixdb.storage.engine.read.RowIdSet;
-import io.phenixdb.storage.engine.read.TableReader;
 import io.phenixdb.storage.index.vector.BatchFilter;
-import io.phenixdb.storage.index.vector.NearestRows;
 import io.phenixdb.storage.index.vector.RowFilter;
 import io.phenixdb.storage.index.vector.RowSubset;
+import io.phenixdb.storage.index.vector.SearchSeries;
 import io.phenixdb.storage.index.vector.VectorMatches;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
@@ -17,9 +16,9 @@ import org.jspecify.annotations.Nullable;
 sealed class VisibleEntries implements RowFilter {
   final RowVersions versions;
   private final RowFilter rows;
-  private final @Nullable Object series;
+  private final @Nullable SearchSeries series;
 
-  VisibleEntries(RowVersions versions, RowFilter rows, @Nullable Object series) {
+  VisibleEntries(RowVersions versions, RowFilter rows, @Nullable SearchSeries series) {
     this.versions = versions;
     this.rows = rows;
     this.series = series;
@@ -35,20 +34,21 @@ sealed class VisibleEntries implements RowFilter {
   }
 
   @Override
-  public final @Nullable Object series() {
+  public final @Nullable SearchSeries series() {
     return series;
   }
 
-  /** The same matches with row ids instead of keys. */
+  /**
+   * The same matches with row ids instead of keys. Ties stay in the order of the keys, by which the
+   * index chose them.
+   */
   final VectorMatches toRows(VectorMatches found) {
     if (versions.isEmpty()) {
       return found;
     }
-    NearestRows sorted = new NearestRows(found.count());
-    for (int i = 0; i < found.count(); i++) {
-      sorted.offer(found.distances()[i], rowId(found.rowIds()[i]));
-    }
-    return sorted.drain(distance -> distance, found.vectorsScanned(), found.vectorsRanked());
+    long[] rowIds = Arrays.stream(found.rowIds(), 0, found.count()).map(this::rowId).toArray();
+    return new VectorMatches(
+        rowIds, found.distances(), found.count(), found.vectorsScanned(), found.vectorsRanked());
   }
 
   /** The same filter, asked about the keys of accepted entries. */
@@ -81,12 +81,20 @@ sealed class VisibleEntries implements RowFilter {
     private final RowIdSet set;
     private final long size;
     private final double share;
+    private final boolean recurring;
 
-    InSet(VectorIndexMaintainer index, TableReader table, RowIdSet set, @Nullable Object series) {
-      super(index.versions(), rowId -> set.accepts(rowId) && table.visible(rowId), series);
+    InSet(
+        RowVersions versions,
+        long entries,
+        RowFilter visible,
+        RowIdSet set,
+        @Nullable SearchSeries series,
+        boolean recurring) {
+      super(versions, rowId -> set.accepts(rowId) && visible.accepts(rowId), series);
+      this.recurring = recurring;
       this.set = set;
       this.size = set.size();
-      this.share = Math.min(1, (size + 1.0) / (index.index().size() + 1.0));
+      this.share = Math.min(1, (size + 1.0) / (entries + 1.0));
     }
 
     @Override
@@ -118,7 +126,7 @@ sealed class VisibleEntries implements RowFilter {
 
     @Override
     public @Nullable RowFilter recurring() {
-      return set.isKept() ? set : null;
+      return recurring && set.isKept() ? set : null;
     }
 
     @Override

@@ -16,10 +16,14 @@ import io.phenixdb.storage.index.vector.NearestRows;
 import io.phenixdb.storage.index.vector.Ranking;
 import io.phenixdb.storage.index.vector.RowFilter;
 import io.phenixdb.storage.index.vector.SearchGoal;
+import io.phenixdb.storage.index.vector.SearchSeries;
+import io.phenixdb.storage.index.vector.SearchTarget;
 import io.phenixdb.storage.index.vector.VectorMatches;
 import io.phenixdb.storage.index.vector.VectorStore;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -75,7 +79,7 @@ class ProximityIndexTest {
     @Nullable VectorMatches search(float[] query, int k, int accuracy, RowFilter filter) {
       return graph.nearest(
           SearchGoal.of(new Ranking(distance, query), filter, new NearestRows(k)),
-          accuracy,
+          SearchTarget.of(accuracy),
           _ -> SLOW_TREE);
     }
 
@@ -266,10 +270,28 @@ class ProximityIndexTest {
     assertTrue(hits >= 950 && estimated < 100 * ROWS / 4, hits + " hits, " + estimated + " codes");
   }
 
-  private record Series(Object series) implements RowFilter {
+  private record Series(SearchSeries series) implements RowFilter {
     @Override
     public boolean accepts(long rowId) {
       return true;
+    }
+  }
+
+  @Test
+  void aSeriesFindsTheSameRowsIfAnotherSearchTakesItsState() {
+    Indexed indexed = Indexed.built(256, Distance.EUCLIDEAN);
+    for (int search = 0; search < 100; search++) {
+      float[] query = indexed.vectors.next();
+      List<long[]> results = new ArrayList<>();
+      for (boolean disturbed : List.of(false, true)) {
+        RowFilter series = new Series(new SearchSeries());
+        var _ = indexed.search(query, 12, 80, series);
+        if (disturbed) {
+          var _ = indexed.search(indexed.vectors.next(), 12, 80, RowFilter.ALL);
+        }
+        results.add(Objects.requireNonNull(indexed.search(query, 32, 80, series)).rowIds());
+      }
+      assertArrayEquals(results.getFirst(), results.getLast());
     }
   }
 
@@ -285,10 +307,11 @@ class ProximityIndexTest {
               return row % 2 == 0;
             },
             0.5);
-    RowFilter series = new Series(new Object());
+    RowFilter series = new Series(new SearchSeries());
     for (int k : new int[] {3, 10, 40}) {
       VectorMatches found =
-          indexed.graph.nearest(SearchGoal.asking(query, series, even, k, ROWS), 99, _ -> 0);
+          indexed.graph.nearest(
+              SearchGoal.asking(query, series, even, k, ROWS), SearchTarget.of(99), _ -> 0);
       assertArrayEquals(
           indexed.store.nearest(query, k, row -> row % 2 == 0).rowIds(),
           Objects.requireNonNull(found).rowIds());

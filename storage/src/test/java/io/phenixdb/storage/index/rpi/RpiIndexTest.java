@@ -10,6 +10,7 @@ import io.phenixdb.storage.index.vector.AskedFilter;
 import io.phenixdb.storage.index.vector.Distance;
 import io.phenixdb.storage.index.vector.ExactVectorIndex;
 import io.phenixdb.storage.index.vector.RowFilter;
+import io.phenixdb.storage.index.vector.SearchTarget;
 import io.phenixdb.storage.index.vector.TestVectors;
 import io.phenixdb.storage.index.vector.VectorIndex;
 import io.phenixdb.storage.index.vector.VectorIndexConformance;
@@ -63,7 +64,7 @@ class RpiIndexTest implements VectorIndexConformance {
     for (int i = 0; i < clustered.length; i++) {
       int cluster = i / dimension % (2 * dimension);
       int centre = cluster / 2 != i % dimension ? 0 : cluster % 2 == 0 ? 100 : -100;
-      clustered[i] = centre + (float) random.nextGaussian() / 10;
+      clustered[i] = centre + (float) random.nextGaussian() / 4;
     }
     index.add(LongStream.rangeClosed(1, 8_000).toArray(), clustered, 8_000);
     index.maintain();
@@ -137,7 +138,8 @@ class RpiIndexTest implements VectorIndexConformance {
     for (int i = 0; i < 20; i++) {
       float[] query = Arrays.copyOfRange(rows, i * dimension, (i + 1) * dimension);
       double bound = index.nearest(query, 10, 100, rare).distances()[9];
-      if (index.nearestAsking(query, 10, 95, RowFilter.ALL, new AskedFilter(rare, 0.5))
+      if (index.nearestAsking(
+              query, 10, SearchTarget.of(95), RowFilter.ALL, new AskedFilter(rare, 0.5))
           instanceof VectorMatches found) {
         missed += (int) Arrays.stream(found.distances()).filter(each -> each > bound).count();
       }

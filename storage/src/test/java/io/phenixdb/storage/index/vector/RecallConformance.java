@@ -90,10 +90,12 @@ interface RecallConformance extends TestedIndex {
         10,
         query ->
             Objects.requireNonNull(
-                index.nearestAsking(query, 10, 95, seen, new AskedFilter(anywhere, 0.5))));
+                index.nearestAsking(
+                    query, 10, SearchTarget.of(95), seen, new AskedFilter(anywhere, 0.5))));
     RowFilter few = row -> row % 5_000 == 1;
     float[] query = Arrays.copyOf(rows, dimension);
-    assertNull(index.nearestAsking(query, 10, 95, seen, new AskedFilter(few, 0.5)));
+    assertNull(
+        index.nearestAsking(query, 10, SearchTarget.of(95), seen, new AskedFilter(few, 0.5)));
   }
 
   /** Also where the rows that are accepted lie on one side, and most queries on the other. */

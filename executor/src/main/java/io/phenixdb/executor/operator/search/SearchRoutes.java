@@ -1,0 +1,67 @@
+package io.phenixdb.executor.operator.search;
+
+import io.phenixdb.storage.engine.read.TunedVectorReader;
+import java.util.List;
+import java.util.concurrent.atomic.AtomicReferenceArray;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Remembers how the stages of recent vector searches ran, so that later pages run them in the same
+ * way. The way depends on caches and statistics, which the first page itself changes, and another
+ * way finds other rows. An entry holds no rows and no values, and any way is valid for any search.
+ *
+ * <p>A new search replaces an old one at random. Each database has one. Thread-safe.
+ */
+public final class SearchRoutes {
+  private static final int SLOT_BITS = 15;
+
+  /** A search that begins again and again gets a new route, which may be cheaper by now. */
+  private static final int MAX_FIRST_PAGES = 4;
+
+  /** Made for the first search. */
+  private volatile @Nullable AtomicReferenceArray<@Nullable Entry> slots;
+
+  /**
+   * How one stage ran.
+   *
+   * @param joined whether it applied the joins above the search
+   */
+  public record Stage(
+      boolean joined, FilteredRanking.Route route, TunedVectorReader.Tuning tuning) {}
+
+  private record Entry(long key, List<Stage> stages, int firstPages) {}
+
+  /** The known stages of a search. */
+  public List<Stage> find(long key, boolean firstPage) {
+    if (!(slots().get(slot(key)) instanceof Entry entry) || entry.key() != key) {
+      return List.of();
+    } else if (!firstPage) {
+      return entry.stages();
+    }
+    boolean expired = entry.firstPages() == MAX_FIRST_PAGES;
+    slots().set(slot(key), expired ? null : new Entry(key, entry.stages(), entry.firstPages() + 1));
+    return expired ? List.of() : entry.stages();
+  }
+
+  /** Replaces the stages of a search. */
+  public void put(long key, List<Stage> stages) {
+    int firstPages =
+        slots().get(slot(key)) instanceof Entry entry && entry.key() == key
+            ? entry.firstPages()
+            : 1;
+    slots().set(slot(key), new Entry(key, List.copyOf(stages), firstPages));
+  }
+
+  private static int slot(long key) {
+    return (int) (key >>> (Long.SIZE - SLOT_BITS));
+  }
+
+  private AtomicReferenceArray<@Nullable Entry> slots() {
+    AtomicReferenceArray<@Nullable Entry> known = slots;
+    if (known == null) {
+      known = new AtomicReferenceArray<>(1 << SLOT_BITS);
+      slots = known;
+    }
+    return known;
+  }
+}
