@@ -1,5 +1,6 @@
 package io.phenixdb.benchmarks.text;
 
+import java.util.List;
 import java.util.Random;
 
 /**
@@ -38,6 +39,11 @@ public final class GeneratedTexts {
   /** A text of 12 to 32 words. */
   public String next() {
     return words(12 + random.nextInt(21));
+  }
+
+  /** A title of 3 to 10 words, a text, and 1 to 5 words as tags. */
+  List<String> document() {
+    return List.of(words(3 + random.nextInt(8)), next(), words(1 + random.nextInt(5)));
   }
 
   /** A question of 5 to 11 words. */

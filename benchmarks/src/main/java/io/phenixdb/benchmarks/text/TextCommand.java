@@ -1,12 +1,10 @@
 package io.phenixdb.benchmarks.text;
 
-import com.sun.management.ThreadMXBean;
 import io.phenixdb.benchmarks.engine.Folders;
 import io.phenixdb.benchmarks.measure.Latencies;
 import io.phenixdb.benchmarks.measure.ProcessClock;
 import java.io.IOException;
 import java.io.PrintWriter;
-import java.lang.management.ManagementFactory;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.SQLException;
@@ -30,15 +28,6 @@ import picocli.CommandLine.Spec;
     mixinStandardHelpOptions = true,
     description = "Search by words: speed over generated texts, recall in conversations.")
 public final class TextCommand implements Callable<Integer> {
-  private static final int QUESTIONS = 300;
-
-  /** Questions that are asked beforehand, for the compiler; others than those measured. */
-  private static final int WARM_UP = 30_000;
-
-  private static final long MOST_WARM_UP_NANOS = 5_000_000_000L;
-
-  private static final ThreadMXBean THREADS = (ThreadMXBean) ManagementFactory.getThreadMXBean();
-
   private final CommandSpec noSpec = CommandSpec.create();
 
   @Spec private CommandSpec spec = noSpec;
@@ -55,6 +44,15 @@ public final class TextCommand implements Callable<Integer> {
   @Option(names = "--frequent", description = "texts and questions with words that many texts have")
   private boolean frequent;
 
+  @Option(names = "--fields", description = "instead, rank documents by three weighted fields")
+  private boolean fields;
+
+  @Option(
+      names = "--cranfield",
+      paramLabel = "FOLDER",
+      description = "instead, the same with nDCG@10 over cran.all.1400, cran.qry and cranqrel")
+  private @Nullable Path cranfield;
+
   @Option(
       names = "--texts",
       defaultValue = "1000000",
@@ -70,6 +68,23 @@ public final class TextCommand implements Callable<Integer> {
   @Override
   public Integer call() throws IOException, SQLException {
     PrintWriter out = spec.commandLine().getOut();
+    if (fields) {
+      new FieldsReport(out, peers).generated(new GeneratedTexts(1, frequent), count);
+    }
+    if (cranfield != null) {
+      new FieldsReport(out, peers).judged(Cranfield.read(cranfield));
+    }
+    if (!fields && cranfield == null) {
+      measureOneField(out);
+    }
+    if (data != null) {
+      printEvidence(EvidenceRecall.of(data), out);
+    }
+    out.flush();
+    return 0;
+  }
+
+  private void measureOneField(PrintWriter out) throws IOException, SQLException {
     GeneratedTexts generated = new GeneratedTexts(1, frequent);
     List<String> texts = new ArrayList<>();
     long characters = 0;
@@ -78,7 +93,9 @@ public final class TextCommand implements Callable<Integer> {
       characters += texts.getLast().length();
     }
     List<String> questions =
-        Stream.generate(generated::question).limit(WARM_UP + QUESTIONS).toList();
+        Stream.generate(generated::question)
+            .limit(SearchTimes.WARM_UP + SearchTimes.QUESTIONS)
+            .toList();
     out.printf(Locale.ROOT, "%,d texts of %,d characters; CPU times%n", count, characters / count);
     out.printf(
         Locale.ROOT,
@@ -95,8 +112,10 @@ public final class TextCommand implements Callable<Integer> {
     for (Opening opening : openings) {
       measure(opening, texts, questions, characters);
     }
-    for (EvidenceRecall recall :
-        data == null ? List.<EvidenceRecall>of() : EvidenceRecall.of(data)) {
+  }
+
+  private static void printEvidence(List<EvidenceRecall> recalls, PrintWriter out) {
+    for (EvidenceRecall recall : recalls) {
       out.printf(
           Locale.ROOT,
           "evidence for %,d questions among the first 5, 10, 20 turns, %s: %.1f, %.1f, %.1f %% in"
@@ -108,8 +127,6 @@ public final class TextCommand implements Callable<Integer> {
           recall.at20(),
           recall.millis());
     }
-    out.flush();
-    return 0;
   }
 
   private void measure(Opening opening, List<String> texts, List<String> questions, long characters)
@@ -120,21 +137,7 @@ public final class TextCommand implements Callable<Integer> {
       long start = ProcessClock.cpuNanos();
       system.index();
       double seconds = (ProcessClock.cpuNanos() - start) / 1e9;
-      int found = 0;
-      long warm = THREADS.getCurrentThreadCpuTime() + MOST_WARM_UP_NANOS;
-      for (int i = 0; i < WARM_UP && THREADS.getCurrentThreadCpuTime() < warm; i++) {
-        found += system.best(questions.get(i)).size();
-      }
-      long[] nanos = new long[QUESTIONS];
-      for (int i = 0; i < nanos.length; i++) {
-        long before = THREADS.getCurrentThreadCpuTime();
-        found += system.best(questions.get(WARM_UP + i)).size();
-        nanos[i] = THREADS.getCurrentThreadCpuTime() - before;
-      }
-      if (found < QUESTIONS) {
-        throw new IllegalStateException(system.name() + " finds " + found + " texts in all");
-      }
-      Latencies times = Latencies.of(List.of(nanos));
+      Latencies times = SearchTimes.of(system::best, questions);
       PrintWriter out = spec.commandLine().getOut();
       out.printf(
           Locale.ROOT,
