@@ -2,11 +2,14 @@ package io.phenixdb.executor.command;
 
 import io.phenixdb.executor.session.CommandContext;
 import io.phenixdb.executor.session.StatementActivity;
+import io.phenixdb.executor.value.Errors;
 import io.phenixdb.planner.statement.ddl.table.PartitionViews;
 import io.phenixdb.storage.catalog.Catalog;
 import io.phenixdb.storage.catalog.CatalogChange;
 import io.phenixdb.storage.catalog.TableDefinition;
+import io.phenixdb.storage.catalog.TextIndexDefinition;
 import io.phenixdb.storage.engine.SchemaChange;
+import io.phenixdb.storage.index.text.analysis.TextOptions;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
@@ -60,10 +63,28 @@ final class Definition {
 
   /** As {@link SchemaChange#add}. */
   void add(CatalogChange next) {
-    change().add(next);
+    change()
+        .add(
+            next instanceof CatalogChange.CreateTextIndex(var index)
+                ? new CatalogChange.CreateTextIndex(forAllNodes(index))
+                : next);
     if (next instanceof CatalogChange.AlterTable alter && alter.table().partitioning() != null) {
       partitioned.add(alter.table().id());
     }
+  }
+
+  /** An older node would ignore the options, so all nodes then build the index as that does. */
+  private TextIndexDefinition forAllNodes(TextIndexDefinition index) {
+    if (index.options() == null || !change().reachesNodesBefore(TextOptions.REVISION)) {
+      return index;
+    }
+    if (!index.options().equals(TextOptions.DEFAULT)) {
+      throw Errors.notSupported(
+          "the options of the index "
+              + index.name()
+              + " are not supported until all nodes are upgraded");
+    }
+    return index.withOptions(null);
   }
 
   /** Completes the changes so far, and locks the objects that they read. */

@@ -46,12 +46,16 @@ public final class TextQueries {
   private static TextReader.Prepared prepare(
       QueryText text, List<TextIndexDefinition> corpus, Transaction transaction) {
     List<TextReader> readers = corpus.stream().map(transaction::read).toList();
-    return readers.size() == 1
-        ? readers.getFirst().prepare(text)
-        : readers
-            .getFirst()
-            .prepare(
+    TextReader first = readers.getFirst();
+    TextReader.Prepared prepared =
+        readers.size() == 1
+            ? first.prepare(text)
+            : first.prepare(
                 text, CorpusStatistics.sum(readers.stream().map(TextReader::statistics).toList()));
+    TextIndexDefinition index = corpus.getFirst();
+    return prepared.scorer().analyzer().hasOptions(index.options())
+        ? prepared
+        : prepared.analyzedBy(index.analyzer());
   }
 
   /**

@@ -1,7 +1,11 @@
 package io.phenixdb.storage.catalog;
 
+import io.phenixdb.storage.index.text.TextAnalyzer;
+import io.phenixdb.storage.index.text.TextLanguage;
+import io.phenixdb.storage.index.text.analysis.TextOptions;
 import io.phenixdb.storage.runtime.protocol.NotSent;
 import java.util.List;
+import java.util.Objects;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -10,6 +14,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param columns ordinals of the columns whose texts are searched as one
  * @param language name of the {@code TextLanguage} of the texts
+ * @param options null for an index of an earlier release, and for one over lists of words
  * @param predicate the rows of a partial index; null for all
  */
 public record TextIndexDefinition(
@@ -18,6 +23,7 @@ public record TextIndexDefinition(
     long tableId,
     List<Integer> columns,
     String language,
+    @NotSent @Nullable TextOptions options,
     @NotSent @Nullable IndexPredicate predicate)
     implements SearchIndexDefinition {
   public TextIndexDefinition {
@@ -27,7 +33,7 @@ public record TextIndexDefinition(
   /** An index of all rows. */
   public TextIndexDefinition(
       long id, QualifiedName name, long tableId, List<Integer> columns, String language) {
-    this(id, name, tableId, columns, language, null);
+    this(id, name, tableId, columns, language, null, null);
   }
 
   @Override
@@ -37,11 +43,43 @@ public record TextIndexDefinition(
 
   /** Whether another index of its table makes the same terms of a row. */
   public boolean hasSameTerms(TextIndexDefinition other) {
-    return columns.equals(other.columns) && language.equals(other.language);
+    return columns.equals(other.columns)
+        && language.equals(other.language)
+        && Objects.equals(options, other.options);
   }
 
   /** A copy with a new identity, so that the index is rebuilt. */
   public TextIndexDefinition renewed(long newId, QualifiedName newName) {
-    return new TextIndexDefinition(newId, newName, tableId, columns, language, predicate);
+    return new TextIndexDefinition(newId, newName, tableId, columns, language, options, predicate);
+  }
+
+  /** The same index with another analysis of its texts. */
+  public TextIndexDefinition withOptions(@Nullable TextOptions others) {
+    return new TextIndexDefinition(id, name, tableId, columns, language, others, predicate);
+  }
+
+  /** The same index as this release would create it. */
+  public TextIndexDefinition upgraded() {
+    return options == null && !isOfWordLists() ? withOptions(TextOptions.DEFAULT) : this;
+  }
+
+  /** Whether its column has values of the type tsvector. */
+  public boolean isOfWordLists() {
+    return TextLanguage.TSVECTOR.title().equals(language);
+  }
+
+  /** Whether it has all lexemes that {@code to_tsvector} finds in its columns joined by blanks. */
+  public boolean hasAllLexemes() {
+    return options == null || options.equals(TextOptions.DEFAULT);
+  }
+
+  /** Whether it has no other lexemes, and has them at the same distances. */
+  public boolean hasExactLexemes() {
+    return columns.size() == 1 && (isOfWordLists() || TextOptions.DEFAULT.equals(options));
+  }
+
+  /** A new analyzer of its texts and queries. */
+  public TextAnalyzer analyzer() {
+    return TextAnalyzer.ofIndex(TextLanguage.of(language), options);
   }
 }

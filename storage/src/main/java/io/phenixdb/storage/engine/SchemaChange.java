@@ -79,7 +79,12 @@ public interface SchemaChange {
     return false;
   }
 
-  /** Whether a node of an earlier release may apply the changes. */
+  /** Whether a node may apply the changes that lacks a revision of the protocol. */
+  default boolean reachesNodesBefore(int revision) {
+    return true;
+  }
+
+  /** Whether a node may apply the changes that cannot apply patches. */
   default boolean reachesOlderNodes() {
     return true;
   }

@@ -88,7 +88,12 @@ final class OnlineChange implements SchemaChange {
 
   @Override
   public boolean reachesOlderNodes() {
-    return !home.transaction().system().sequencer().log().isReadWith(PatchWriter.REVISION);
+    return reachesNodesBefore(PatchWriter.REVISION);
+  }
+
+  @Override
+  public boolean reachesNodesBefore(int revision) {
+    return !home.transaction().system().sequencer().log().isReadWith(revision);
   }
 
   @Override

@@ -5,6 +5,7 @@ import io.phenixdb.storage.index.text.TextLanguage;
 import io.phenixdb.storage.index.text.TsMatcher;
 import io.phenixdb.storage.index.text.TsQuery;
 import io.phenixdb.storage.index.text.WordList;
+import io.phenixdb.storage.index.text.analysis.Markup;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
@@ -96,18 +97,18 @@ final class HeadlineText {
     return null;
   }
 
-  /** The text of a span, with marks around the wanted words. */
+  /** The text of a span without its tags, and with marks around the wanted words. */
   String marked(Span span, String before, String after) {
     int at = span.first() < 0 ? 0 : words.get(span.first()).start();
     StringBuilder out = new StringBuilder();
     for (Word word : words.subList(Math.max(0, span.first()), Math.min(size(), span.last() + 1))) {
       if (word.lexeme() != null && word.start() >= at) {
-        out.append(text, at, word.start()).append(before);
+        out.append(Markup.withoutTags(text.substring(at, word.start()))).append(before);
         out.append(text, word.start(), word.end()).append(after);
         at = word.end();
       }
     }
     int end = span.last() >= size() ? text.length() : words.get(span.last()).end();
-    return out.append(text, at, Math.max(at, end)).toString();
+    return out.append(Markup.withoutTags(text.substring(at, Math.max(at, end)))).toString();
   }
 }

@@ -7,7 +7,10 @@ import io.phenixdb.planner.plan.physical.MatchCombination;
 import io.phenixdb.storage.catalog.TextIndexDefinition;
 import io.phenixdb.storage.column.type.ExtendedValues;
 import io.phenixdb.storage.engine.read.TextReader;
+import io.phenixdb.storage.index.text.IndexQueries;
+import io.phenixdb.storage.index.text.QueryMode;
 import io.phenixdb.storage.index.text.QueryText;
+import io.phenixdb.storage.index.text.TsQueries;
 import java.nio.charset.StandardCharsets;
 import java.util.Optional;
 import java.util.function.Function;
@@ -30,13 +33,13 @@ record CompiledMatch(MatchCombination.Match plan, Evaluator text, @Nullable Eval
   }
 
   Bound bind(ExecutionContext context) {
+    String query = value(text, context);
+    if (plan.query().mode() == QueryMode.LEXEMES && !plan.index().hasExactLexemes()) {
+      query = IndexQueries.relaxed(TsQueries.read(query)).text();
+    }
     return new Bound(
         plan.index(),
-        new QueryText(
-            plan.query().mode(),
-            value(text, context),
-            plan.query().typos(),
-            value(synonyms, context)));
+        new QueryText(plan.query().mode(), query, plan.query().typos(), value(synonyms, context)));
   }
 
   private static String value(@Nullable Evaluator constant, ExecutionContext context) {

@@ -7,6 +7,7 @@ import io.phenixdb.storage.catalog.QualifiedName;
 import io.phenixdb.storage.catalog.TableDefinition;
 import io.phenixdb.storage.catalog.TextIndexDefinition;
 import io.phenixdb.storage.catalog.VectorIndexDefinition;
+import io.phenixdb.storage.index.text.analysis.TextOptions;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -46,6 +47,9 @@ record TableIndex(
 
   /** The parameters of its WITH clause. */
   Map<String, String> parameters() {
+    if (text != null && text.options() instanceof TextOptions analysis) {
+      return analysis.written();
+    }
     return vector == null ? options.parameters() : vector.options();
   }
 

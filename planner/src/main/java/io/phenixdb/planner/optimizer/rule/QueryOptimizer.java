@@ -177,8 +177,8 @@ public final class QueryOptimizer {
     rel =
         Rules.apply(
             rel,
-            new Rewrite(Rule.TEXT_TOP_K, new TextTopKRule(context)),
-            new Rewrite(Rule.TEXT_MATCH, new TextMatchRule(context)));
+            new Rewrite(Rule.TEXT_TOP_K, new TextTopKRule(lowering)),
+            new Rewrite(Rule.TEXT_MATCH, new TextMatchRule(lowering)));
     return Rules.apply(
         rel,
         new Rewrite(Rule.MERGE_PROJECTS, SEARCH_PROJECT_MERGE),

@@ -76,7 +76,7 @@ record SourcePlanner(
     }
     return RankedVectors.of(table, rank, lowering) instanceof RankedRows vectors
         ? vectors
-        : RankedTexts.of(table, rank, lowering.context().catalog());
+        : RankedTexts.of(table, rank, lowering);
   }
 
   /** Whether an ordered index has the order of the first key. */

@@ -3,6 +3,7 @@ package io.phenixdb.storage.engine.read;
 import io.phenixdb.storage.index.text.CorpusStatistics;
 import io.phenixdb.storage.index.text.QueryText;
 import io.phenixdb.storage.index.text.QueryWeights;
+import io.phenixdb.storage.index.text.TextAnalyzer;
 import io.phenixdb.storage.index.text.TextQuery;
 import io.phenixdb.storage.index.text.TextScorer;
 import io.phenixdb.storage.index.text.postings.ScoredList;
@@ -27,7 +28,12 @@ public interface TextReader {
    *
    * @param scorer puts the query to single texts
    */
-  record Prepared(TextQuery query, QueryWeights weights, TextScorer scorer) {}
+  record Prepared(TextQuery query, QueryWeights weights, TextScorer scorer) {
+    /** The same query for the analyzer of its index. Only the language crosses the network. */
+    public Prepared analyzedBy(TextAnalyzer analyzer) {
+      return new Prepared(query, weights, new TextScorer(query, analyzer, weights));
+    }
+  }
 
   /**
    * Prepares a query.

@@ -17,7 +17,16 @@ import org.tartarus.snowball.ext.EnglishStemmer;
  * {@code boy}). Thread-safe.
  */
 public final class EnglishWords extends Analyzer {
-  private final CharArraySet stopWords = new CharArraySet(EnglishStopWords.ALL, false);
+  private final CharArraySet stopWords;
+
+  /** With PostgreSQL's stop words. */
+  public EnglishWords() {
+    this(new CharArraySet(EnglishStopWords.ALL, false));
+  }
+
+  EnglishWords(CharArraySet stopWords) {
+    this.stopWords = stopWords;
+  }
 
   @Override
   protected TokenStreamComponents createComponents(String field) {

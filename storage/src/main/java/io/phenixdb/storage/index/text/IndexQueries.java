@@ -1,5 +1,6 @@
 package io.phenixdb.storage.index.text;
 
+import io.phenixdb.storage.index.text.analysis.MarkedTerms;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -23,6 +24,28 @@ public final class IndexQueries {
           TextQuery.any(operands(query, TsQuery.Or.class).stream().map(IndexQueries::of).toList());
       case TsQuery.Follows phrase -> isExact(phrase) ? phrase(phrase) : wordsOf(phrase);
     };
+  }
+
+  /** The same for an index in which some rows have their lexemes as {@link MarkedTerms}. */
+  static TextQuery amongMarkedTerms(TsQuery query) {
+    // No text has a lexeme with a mark, and none has one with a blank.
+    TsQuery unmarked =
+        query.withLexemes(lexeme -> lexeme.withWord(lexeme.word().replace(MarkedTerms.MARK, ' ')));
+    TsQuery marked =
+        unmarked.withLexemes(lexeme -> lexeme.withWord(MarkedTerms.lexeme(lexeme.word())));
+    TextQuery own = new TextQuery.Word(MarkedTerms.OWN_LEXEMES);
+    return TextQuery.any(
+        List.of(
+            new TextQuery.Clauses(List.of(of(unmarked)), List.of(), List.of(own)),
+            TextQuery.all(List.of(own, of(marked)))));
+  }
+
+  /**
+   * A query for which an index finds the texts that have the required words anywhere. It asks for a
+   * weight class, so {@link #of} drops its distances and negations.
+   */
+  public static TsQuery relaxed(TsQuery query) {
+    return query.withLexemes(lexeme -> new TsQuery.Lexeme(lexeme.word(), lexeme.prefix(), "D"));
   }
 
   /** Whether the index finds no text that does not match. */

@@ -28,8 +28,8 @@ public final class Lexemes {
       case TextQuery.Word word -> quoted(word.word());
       case TextQuery.Prefix prefix -> quoted(prefix.start()) + ":*";
       case TextQuery.Phrase phrase -> enclosed(phrase(phrase), SEQUENCE < around);
-      case TextQuery.Variants variants ->
-          throw new IllegalArgumentException("PostgreSQL has no words for " + variants);
+      case TextQuery.Variants _, TextQuery.Completion _ ->
+          throw new IllegalArgumentException("PostgreSQL has no words for " + query);
       case TextQuery.Every every -> "";
       case TextQuery.Clauses clauses ->
           clauses.must().isEmpty()

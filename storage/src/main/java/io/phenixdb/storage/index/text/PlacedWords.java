@@ -8,27 +8,30 @@ import org.jspecify.annotations.Nullable;
  * The words of a piece of a query in their order.
  *
  * @param positions of the words, not descending
+ * @param typed the words without stemming
+ * @param length the number of positions, those of stop words included
  */
-record PlacedWords(List<String> words, List<Integer> positions) {
+record PlacedWords(List<String> words, List<Integer> positions, List<String> typed, int length) {
+  /** Analyzes a piece. */
+  static PlacedWords of(String piece, TextAnalyzer analyzer) {
+    return ofPrepared(analyzer.prepared(piece), analyzer);
+  }
 
-  /**
-   * Takes a piece apart.
-   *
-   * @param analyzer null where the piece is one word, as it is indexed
-   */
-  static PlacedWords of(String piece, @Nullable TextAnalyzer analyzer) {
-    if (analyzer == null) {
-      return new PlacedWords(List.of(piece), List.of(0));
-    }
+  /** The same for a piece that is {@link TextAnalyzer#prepared}. */
+  static PlacedWords ofPrepared(String text, TextAnalyzer analyzer) {
     List<String> words = new ArrayList<>();
     List<Integer> positions = new ArrayList<>();
-    analyzer.analyze(
-        piece,
-        (word, position, start, end) -> {
-          words.add(word);
-          positions.add(position);
-        });
-    return new PlacedWords(words, positions);
+    List<String> typed = new ArrayList<>();
+    int length =
+        analyzer.tokenize(
+            text,
+            (word, position, start, end) -> {
+              words.add(word);
+              positions.add(position);
+              typed.add(
+                  analyzer.hasMarkedTerms() ? analyzer.unstemmed(word, text, start, end) : word);
+            });
+    return new PlacedWords(words, positions, typed, length);
   }
 
   /** Texts with the words one after the other; null when there are none. */

@@ -27,7 +27,10 @@ public final class QueryReader {
           case PHRASE -> IndexQueries.of(TsQueries.phrase(text, analyzer));
           case WEB -> IndexQueries.of(TsQueries.web(text, analyzer));
           case OPERATORS -> IndexQueries.of(TsQueries.withOperators(text, analyzer));
-          case LEXEMES -> IndexQueries.of(TsQueries.read(text));
+          case LEXEMES ->
+              analyzer.hasMarkedTerms()
+                  ? IndexQueries.amongMarkedTerms(TsQueries.read(text))
+                  : IndexQueries.of(TsQueries.read(text));
         };
     return query == null ? TextQuery.NOTHING : query;
   }

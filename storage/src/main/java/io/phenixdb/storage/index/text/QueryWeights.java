@@ -83,6 +83,8 @@ public final class QueryWeights {
                 Spellings spellings = new Spellings(its);
                 return new Weighted(spellings, weight.applyAsDouble(counts.textsWith(spellings)));
               });
+      case TextQuery.Completion completion ->
+          completion.words().forEach(word -> collect(new TextQuery.Word(word), counts, weight));
       case TextQuery.Prefix prefix -> {}
       case TextQuery.Every every -> {}
       case TextQuery.Clauses clauses -> {

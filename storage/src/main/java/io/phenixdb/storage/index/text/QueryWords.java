@@ -2,11 +2,15 @@ package io.phenixdb.storage.index.text;
 
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
+import io.phenixdb.storage.index.text.analysis.MarkedTerms;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -22,24 +26,21 @@ final class QueryWords {
   /** As many typing errors as fit the length of a word. */
   static final int FITTING_EDITS = -1;
 
+  private static final Pattern ONE_IDENTIFIER = Pattern.compile("[\\p{L}\\p{M}\\p{N}_]++");
+
   private static final int LETTERS_FOR_ONE_EDIT = 4;
   private static final int LETTERS_FOR_TWO_EDITS = 8;
 
   /** What is longer is no word that people type. */
   private static final int MOST_MISTYPED_LETTERS = 40;
 
-  private final @Nullable TextAnalyzer analyzer;
+  private final TextAnalyzer analyzer;
   private final Synonyms synonyms;
   private final int edits;
   private int words;
   private int mistyped;
 
-  /**
-   * Makes words.
-   *
-   * @param analyzer takes pieces apart; null where each is a word as it is indexed
-   */
-  QueryWords(QueryText query, @Nullable TextAnalyzer analyzer) {
+  QueryWords(QueryText query, TextAnalyzer analyzer) {
     this.analyzer = analyzer;
     this.synonyms = new Synonyms(query.synonyms(), analyzer);
     this.edits = query.typos() ? FITTING_EDITS : 0;
@@ -49,17 +50,19 @@ final class QueryWords {
   TextQuery any(String piece) {
     PlacedWords placed = PlacedWords.of(piece, analyzer);
     Set<TextQuery> distinct = new LinkedHashSet<>();
-    for (String word : new LinkedHashSet<>(placed.words())) {
-      distinct.addAll(alternatives(new TextQuery.Word(word), edits));
+    Set<String> typed = new HashSet<>();
+    for (int i = 0; i < placed.words().size(); i++) {
+      if (typed.add(placed.typed().get(i))) {
+        distinct.addAll(alternatives(placed.words().get(i), placed.typed().get(i), edits));
+      }
     }
+    distinct.addAll(joinedIdentifiers(piece));
     Set<TextQuery.Phrase> phrases = new LinkedHashSet<>();
     for (int i = 0; i < placed.words().size(); i++) {
       for (TextQuery.Phrase phrase : synonyms.phrasesFrom(placed.words().get(i))) {
         if (placed.has(phrase, i) && phrases.add(phrase)) {
           // Its own words count already.
-          alternatives(phrase, 0).stream()
-              .filter(not -> !not.equals(phrase))
-              .forEach(distinct::add);
+          alike(phrase).stream().filter(not -> !not.equals(phrase)).forEach(distinct::add);
         }
       }
     }
@@ -80,7 +83,25 @@ final class QueryWords {
     PlacedWords placed = PlacedWords.of(piece, analyzer);
     count(placed.words().size());
     TextQuery phrase = placed.phrase();
-    return phrase == null ? null : TextQuery.any(alternatives(phrase, mostEdits));
+    List<TextQuery> forms = new ArrayList<>();
+    if (phrase instanceof TextQuery.Word(String word)) {
+      forms.addAll(alternatives(word, placed.typed().getFirst(), mostEdits));
+    } else if (phrase != null) {
+      forms.addAll(alike(phrase));
+    }
+    if (ONE_IDENTIFIER.matcher(piece).matches()) {
+      forms.addAll(joinedIdentifiers(piece));
+    }
+    return forms.isEmpty() ? null : TextQuery.any(forms);
+  }
+
+  /** The identifiers of a piece that the index splits, each as one word. */
+  private List<TextQuery> joinedIdentifiers(String piece) {
+    List<TextQuery> joined = new ArrayList<>();
+    for (String name : analyzer.joinedIdentifiers(piece)) {
+      analyzer.tokenize(name, (word, _, _, _) -> joined.add(new TextQuery.Word(word)));
+    }
+    return joined;
   }
 
   /** A phrase, or what is left of it when it has fewer than two words. */
@@ -93,23 +114,46 @@ final class QueryWords {
         words, positions.stream().map(position -> position - first).toList());
   }
 
-  /** A word or a phrase with its synonyms and misspellings; the word itself counts among both. */
-  private List<TextQuery> alternatives(TextQuery given, int mostEdits) {
-    List<TextQuery> all = new ArrayList<>(synonyms.alike(given));
+  /** A word or a phrase with its synonyms. */
+  private List<TextQuery> alike(TextQuery given) {
+    List<TextQuery> all = synonyms.alike(given);
     if (!all.equals(List.of(given))) {
       count(all.size());
     }
-    if (given instanceof TextQuery.Word(String word) && edits(word, mostEdits) > 0) {
-      if (++mistyped > MOST_MISTYPED) {
-        throw new DatabaseException(
-            SqlState.PROGRAM_LIMIT_EXCEEDED,
-            "a text query can have at most "
-                + MOST_MISTYPED
-                + " words with typing errors; shorten it, or search without TYPOS");
+    return analyzer.hasMarkedTerms() ? all.stream().map(this::withinPairs).toList() : all;
+  }
+
+  /** Finds a word of one CJK character also where it has neighbours. */
+  private TextQuery withinPairs(TextQuery query) {
+    List<String> given =
+        query instanceof TextQuery.Word(String word)
+            ? List.of(word)
+            : query instanceof TextQuery.Variants variants ? variants.words() : List.of();
+    List<String> terms = new ArrayList<>(given);
+    for (String word : given) {
+      if (word.codePointCount(0, word.length()) == 1 && analyzer.isIndexedInPairs(word)) {
+        terms.add(MarkedTerms.unstemmed(word));
       }
-      all.add(new TextQuery.Variants(List.of(word), edits(word, mostEdits)));
     }
-    return all;
+    return terms.equals(given) ? query : new TextQuery.Variants(terms, 0);
+  }
+
+  /** A word with its synonyms and misspellings; the word itself counts among both. */
+  private List<TextQuery> alternatives(String stem, String typed, int mostEdits) {
+    List<TextQuery> misspellings =
+        Stream.of(stem, typed)
+            .distinct()
+            .filter(form -> edits(form, mostEdits) > 0)
+            .<TextQuery>map(form -> new TextQuery.Variants(List.of(form), edits(form, mostEdits)))
+            .toList();
+    if (!misspellings.isEmpty() && ++mistyped > MOST_MISTYPED) {
+      throw new DatabaseException(
+          SqlState.PROGRAM_LIMIT_EXCEEDED,
+          "a text query can have at most "
+              + MOST_MISTYPED
+              + " words with typing errors; shorten it, or search without TYPOS");
+    }
+    return Stream.concat(alike(new TextQuery.Word(stem)).stream(), misspellings.stream()).toList();
   }
 
   /** Numbers and codes that differ in a digit are others, not misspelt. */
@@ -127,6 +171,16 @@ final class QueryWords {
 
   /** Texts with a word that starts as a piece does; null when it has no letter. */
   @Nullable TextQuery prefix(String piece) {
+    if (!analyzer.hasMarkedTerms()) {
+      return stemPrefix(piece);
+    }
+    TextQuery.Completion completion = Completions.of(piece, analyzer);
+    count(completion == null ? 1 : completion.offsets().size());
+    return completion;
+  }
+
+  /** The same for an index that has only stems. */
+  private @Nullable TextQuery stemPrefix(String piece) {
     List<String> found = PlacedWords.of(piece, analyzer).words();
     count(1);
     if (found.size() > 1) {
@@ -134,7 +188,7 @@ final class QueryWords {
     }
     if (found.size() == 1) {
       List<TextQuery> forms = new ArrayList<>(List.of(new TextQuery.Prefix(found.getFirst())));
-      if (analyzer != null && analyzer.language() == TextLanguage.ENGLISH) {
+      if (analyzer.language() == TextLanguage.ENGLISH) {
         for (String stem : EnglishEndings.stemsOfCompletions(piece, analyzer)) {
           if (!stem.startsWith(found.getFirst())) {
             count(1);

@@ -1,5 +1,6 @@
 package io.phenixdb.storage.index.text;
 
+import io.phenixdb.storage.index.text.analysis.Markup;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -27,8 +28,7 @@ public record Snippet(String start, String stop, int mostWords) {
   /** That piece and further ones around the words that are found later, up to a number. */
   public List<String> pieces(TextQuery query, TextAnalyzer analyzer, String text, int most) {
     QueryWeights words = QueryWeights.of(query, 0, 0, word -> 0);
-    List<String> prefixes = new ArrayList<>();
-    TextScorer.addPrefixes(query, prefixes);
+    List<String> prefixes = TextScorer.prefixes(query);
     List<Place> places = new ArrayList<>();
     analyzer.analyze(
         text,
@@ -59,12 +59,18 @@ public record Snippet(String start, String stop, int mostWords) {
     StringBuilder out = new StringBuilder();
     for (Place place : places) {
       if (place.found() && place.start() >= at) {
-        out.append(text, at, place.start()).append(start);
+        out.append(plain(text, at, place.start())).append(start);
         out.append(text, place.start(), place.end()).append(stop);
         at = place.end();
       }
     }
     int end = toEnd || places.isEmpty() ? text.length() : places.getLast().end();
-    return out.append(text, at, Math.max(at, end)).toString();
+    return out.append(plain(text, at, Math.max(at, end))).toString();
+  }
+
+  /** An excerpt has no tags, because it may have only one of a pair. The whole text keeps them. */
+  private String plain(String text, int from, int to) {
+    String part = text.substring(from, to);
+    return mostWords == Integer.MAX_VALUE ? part : Markup.withoutTags(part);
   }
 }

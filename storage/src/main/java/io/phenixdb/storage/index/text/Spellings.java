@@ -1,5 +1,6 @@
 package io.phenixdb.storage.index.text;
 
+import io.phenixdb.storage.index.text.analysis.MarkedTerms;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import org.apache.lucene.util.automaton.Automata;
@@ -30,11 +31,24 @@ public final class Spellings {
             .map(word ->
                 variants.edits() == 0
                     ? Automata.makeString(word)
-                    : new LevenshteinAutomata(word, true).toAutomaton(variants.edits()))
+                    : misspelt(word, variants.edits()))
             .toList();
     // The words and their lengths are bounded where queries are read.
     automaton =
         new ByteRunAutomaton(Operations.determinize(Operations.union(words), Integer.MAX_VALUE));
+  }
+
+  /** The stems and the unstemmed words within an edit distance. */
+  private static Automaton misspelt(String word, int edits) {
+    return Operations.concatenate(
+        List.of(
+            new LevenshteinAutomata(word, true).toAutomaton(edits),
+            Operations.optional(Automata.makeChar(MarkedTerms.MARK))));
+  }
+
+  /** The lexemes of {@code to_tsvector} are no spellings. */
+  private static boolean isLexeme(byte[] word, int length) {
+    return length > 0 && word[0] == MarkedTerms.MARK;
   }
 
   /** What it was made of. */
@@ -50,13 +64,16 @@ public final class Spellings {
 
   /** The same of the first bytes of an array. */
   public boolean has(byte[] word, int length) {
-    return automaton.run(word, 0, length);
+    return !isLexeme(word, length) && automaton.run(word, 0, length);
   }
 
   /**
    * The length of a word's shortest beginning that no word has that counts, or {@link #HOPEFUL}.
    */
   public int hopelessLength(byte[] word, int length) {
+    if (isLexeme(word, length)) {
+      return 1;
+    }
     int state = 0;
     for (int i = 0; i < length; i++) {
       state = automaton.step(state, word[i] & 0xFF);

@@ -9,7 +9,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.regex.Pattern;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Words and phrases that mean the same: {@code car, automobile; nyc, new york}. A semicolon or the
@@ -29,7 +28,7 @@ final class Synonyms {
   private final Map<String, Set<TextQuery.Phrase>> phrases = new HashMap<>();
 
   /** Every text has a meaning; members that are stop words alone are skipped. */
-  Synonyms(String text, @Nullable TextAnalyzer analyzer) {
+  Synonyms(String text, TextAnalyzer analyzer) {
     for (String written : GROUP_END.split(text, -1)) {
       List<TextQuery> group = new ArrayList<>();
       for (String member : written.split(",", -1)) {

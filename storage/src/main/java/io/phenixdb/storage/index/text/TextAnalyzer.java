@@ -1,7 +1,13 @@
 package io.phenixdb.storage.index.text;
 
+import io.phenixdb.storage.index.text.analysis.Markup;
+import io.phenixdb.storage.index.text.analysis.TextNormalizer;
+import io.phenixdb.storage.index.text.analysis.TextOptions;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Objects;
 import org.apache.lucene.analysis.Analyzer;
 import org.apache.lucene.analysis.TokenStream;
 import org.apache.lucene.analysis.tokenattributes.CharTermAttribute;
@@ -9,21 +15,48 @@ import org.apache.lucene.analysis.tokenattributes.OffsetAttribute;
 import org.apache.lucene.analysis.tokenattributes.PositionIncrementAttribute;
 import org.jspecify.annotations.Nullable;
 
-/** Takes texts of one language apart into words. Thread-safe. */
+/** Splits texts of one language into words. Thread-safe. */
 public final class TextAnalyzer {
-  /**
-   * So far apart are the words of two texts of a row: no phrase reaches from one into the other.
-   */
-  private static final int GAP = 100;
+  /** The distance between the words of two texts of a row. No phrase spans it. */
+  static final int GAP = 100;
 
   private final TextLanguage language;
+  private final boolean skipsMarkup;
+
+  /** Null unless it is that of an index with options. */
+  private final @Nullable TextNormalizer normalizer;
 
   /** Null where the texts are lists of words already. */
   private final @Nullable Analyzer analyzer;
 
-  TextAnalyzer(TextLanguage language, @Nullable Analyzer analyzer) {
+  /** The analyzer of {@code to_tsvector}, which skips markup and does not normalize. */
+  TextAnalyzer(TextLanguage language) {
+    this(language, true, null);
+  }
+
+  private TextAnalyzer(
+      TextLanguage language, boolean skipsMarkup, @Nullable TextNormalizer normalizer) {
     this.language = language;
-    this.analyzer = analyzer;
+    this.skipsMarkup = skipsMarkup && language != TextLanguage.TSVECTOR;
+    this.normalizer = normalizer;
+    this.analyzer = language.tokenizer(normalizer);
+  }
+
+  /**
+   * The analyzer of a full-text index.
+   *
+   * @param options null for an index of an earlier release, in which markup is words
+   */
+  public static TextAnalyzer ofIndex(TextLanguage language, @Nullable TextOptions options) {
+    return new TextAnalyzer(
+        language, options != null, options == null ? null : new TextNormalizer(options));
+  }
+
+  /** Whether it equals {@link #ofIndex} for its language and some options. */
+  public boolean hasOptions(@Nullable TextOptions options) {
+    return normalizer == null
+        ? options == null && !skipsMarkup
+        : normalizer.options().equals(options);
   }
 
   /** The language of the texts. */
@@ -31,35 +64,54 @@ public final class TextAnalyzer {
     return language;
   }
 
-  /**
-   * Gives the words of a row's texts to a consumer; their places are those in each text.
-   *
-   * @return how many there are
-   */
-  public int analyze(@Nullable String[] texts, WordConsumer words) {
-    int[] state = new int[2]; // words so far, the position behind the last one
-    for (String text : texts) {
-      if (text != null) {
-        int from = state[1];
-        analyze(
-            text,
-            (word, position, start, end) -> {
-              state[0]++;
-              state[1] = from + position + GAP;
-              words.accept(word, from + position, start, end);
-            });
-      }
-    }
-    return state[0];
+  /** Whether the terms of a row include its unstemmed words and other {@link MarkedTerms}. */
+  boolean hasMarkedTerms() {
+    return normalizer != null;
   }
 
   /**
-   * Gives the words of a text to a consumer. As in PostgreSQL, an underscore and a colon separate
-   * words.
+   * Gives all terms of a row to a consumer. The positions of each term ascend.
+   *
+   * @return the length of the row: the number of its words without the stop words
+   */
+  public int analyze(@Nullable String[] texts, WordConsumer terms) {
+    RowTerms row = new RowTerms(this, terms);
+    List<String> present = Arrays.stream(texts).filter(Objects::nonNull).toList();
+    present.forEach(row::addText);
+    if (normalizer != null) {
+      present.forEach(text -> joinedIdentifiers(text).forEach(row::addIdentifier));
+      if (normalizer.options().equals(TextOptions.DEFAULT)) {
+        row.addLexemes(present);
+      }
+    }
+    return row.length();
+  }
+
+  /**
+   * Gives the words of a text to a consumer. If the text is normalized, their offsets are those in
+   * the {@link #prepared} text.
    *
    * @return the number of positions, those of stop words included
    */
   public int analyze(String text, WordConsumer words) {
+    return tokenize(prepared(text), words);
+  }
+
+  /** A text as it is tokenized. */
+  String prepared(String text) {
+    String visible = skipsMarkup ? Markup.blanked(text) : text;
+    return normalizer == null ? visible : normalizer.normalized(visible);
+  }
+
+  /** The identifiers that are split in a text, each as one prepared word. */
+  List<String> joinedIdentifiers(String text) {
+    return normalizer == null || !normalizer.options().splitIdentifiers()
+        ? List.of()
+        : normalizer.joinedIdentifiers(Markup.blanked(text));
+  }
+
+  /** Analyzes a prepared text. As in PostgreSQL, an underscore and a colon separate words. */
+  int tokenize(String text, WordConsumer words) {
     if (analyzer == null) {
       return WordList.readLeniently(text).forEach(words);
     }
@@ -78,5 +130,28 @@ public final class TextAnalyzer {
     } catch (IOException e) { // a text in memory has none
       throw new UncheckedIOException(e);
     }
+  }
+
+  /** A token of a prepared text as it is written, in lower case and without an elided article. */
+  String unstemmed(String stem, String text, int start, int end) {
+    if (end - start == stem.length() && text.startsWith(stem, start)) {
+      return stem;
+    }
+    String word = text.substring(start, end).toLowerCase(language.locale()).replace('\u2019', '\'');
+    return language.elides() && stem.indexOf('\'') < 0 && stem.indexOf('\u2019') < 0
+        ? word.substring(word.indexOf('\'') + 1)
+        : word;
+  }
+
+  /** Whether a word consists of characters that are indexed in pairs. */
+  boolean isIndexedInPairs(String word) {
+    return language == TextLanguage.CJK
+        && word.codePoints()
+            .mapToObj(Character.UnicodeScript::of)
+            .anyMatch(script ->
+                script == Character.UnicodeScript.HAN
+                    || script == Character.UnicodeScript.HIRAGANA
+                    || script == Character.UnicodeScript.KATAKANA
+                    || script == Character.UnicodeScript.HANGUL);
   }
 }

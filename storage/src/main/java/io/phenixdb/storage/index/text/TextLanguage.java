@@ -2,11 +2,16 @@ package io.phenixdb.storage.index.text;
 
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
+import io.phenixdb.storage.index.text.analysis.TextNormalizer;
+import io.phenixdb.storage.index.text.analysis.TextOptions;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
+import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.apache.lucene.analysis.Analyzer;
 import org.apache.lucene.analysis.CharArraySet;
 import org.apache.lucene.analysis.ar.ArabicAnalyzer;
@@ -38,36 +43,41 @@ import org.jspecify.annotations.Nullable;
  * off. {@link #SIMPLE} has neither, for names and codes.
  */
 public enum TextLanguage {
-  SIMPLE(() -> new StandardAnalyzer(CharArraySet.EMPTY_SET)),
-  ARABIC(ArabicAnalyzer::new),
-  CATALAN(CatalanAnalyzer::new),
+  SIMPLE(() -> CharArraySet.EMPTY_SET, StandardAnalyzer::new),
+  ARABIC(ArabicAnalyzer::getDefaultStopSet, ArabicAnalyzer::new),
+  CATALAN(CatalanAnalyzer::getDefaultStopSet, CatalanAnalyzer::new),
   /** Chinese, Japanese and Korean: two neighbouring characters are a word. */
-  CJK(CJKAnalyzer::new),
-  CZECH(CzechAnalyzer::new),
-  DANISH(DanishAnalyzer::new),
-  DUTCH(DutchAnalyzer::new),
-  ENGLISH(EnglishWords::new),
-  FINNISH(FinnishAnalyzer::new),
-  FRENCH(FrenchAnalyzer::new),
-  GERMAN(GermanAnalyzer::new),
-  GREEK(GreekAnalyzer::new),
-  HINDI(HindiAnalyzer::new),
-  HUNGARIAN(HungarianAnalyzer::new),
-  INDONESIAN(IndonesianAnalyzer::new),
-  ITALIAN(ItalianAnalyzer::new),
-  NORWEGIAN(NorwegianAnalyzer::new),
-  PORTUGUESE(PortugueseAnalyzer::new),
-  ROMANIAN(RomanianAnalyzer::new),
-  RUSSIAN(RussianAnalyzer::new),
-  SPANISH(SpanishAnalyzer::new),
-  SWEDISH(SwedishAnalyzer::new),
+  CJK(CJKAnalyzer::getDefaultStopSet, CJKAnalyzer::new),
+  CZECH(CzechAnalyzer::getDefaultStopSet, CzechAnalyzer::new),
+  DANISH(DanishAnalyzer::getDefaultStopSet, DanishAnalyzer::new),
+  DUTCH(DutchAnalyzer::getDefaultStopSet, DutchAnalyzer::new),
+  ENGLISH(() -> new CharArraySet(EnglishStopWords.ALL, false), EnglishWords::new),
+  FINNISH(FinnishAnalyzer::getDefaultStopSet, FinnishAnalyzer::new),
+  FRENCH(FrenchAnalyzer::getDefaultStopSet, FrenchAnalyzer::new),
+  GERMAN(GermanAnalyzer::getDefaultStopSet, GermanAnalyzer::new),
+  GREEK(GreekAnalyzer::getDefaultStopSet, GreekAnalyzer::new),
+  HINDI(HindiAnalyzer::getDefaultStopSet, HindiAnalyzer::new),
+  HUNGARIAN(HungarianAnalyzer::getDefaultStopSet, HungarianAnalyzer::new),
+  INDONESIAN(IndonesianAnalyzer::getDefaultStopSet, IndonesianAnalyzer::new),
+  ITALIAN(ItalianAnalyzer::getDefaultStopSet, ItalianAnalyzer::new),
+  NORWEGIAN(NorwegianAnalyzer::getDefaultStopSet, NorwegianAnalyzer::new),
+  PORTUGUESE(PortugueseAnalyzer::getDefaultStopSet, PortugueseAnalyzer::new),
+  ROMANIAN(RomanianAnalyzer::getDefaultStopSet, RomanianAnalyzer::new),
+  RUSSIAN(RussianAnalyzer::getDefaultStopSet, RussianAnalyzer::new),
+  SPANISH(SpanishAnalyzer::getDefaultStopSet, SpanishAnalyzer::new),
+  SWEDISH(SwedishAnalyzer::getDefaultStopSet, SwedishAnalyzer::new),
   /** No language: the texts are {@link WordList}s, as in columns of the type tsvector. */
-  TSVECTOR(() -> null),
-  TURKISH(TurkishAnalyzer::new);
+  TSVECTOR(() -> CharArraySet.EMPTY_SET, _ -> null),
+  TURKISH(TurkishAnalyzer::getDefaultStopSet, TurkishAnalyzer::new);
 
-  private final Supplier<@Nullable Analyzer> analyzers;
+  private static final Pattern SEPARATORS = Pattern.compile("[,\\s]+");
 
-  TextLanguage(Supplier<@Nullable Analyzer> analyzers) {
+  private final Supplier<CharArraySet> usualStopWords;
+  private final Function<CharArraySet, @Nullable Analyzer> analyzers;
+
+  TextLanguage(
+      Supplier<CharArraySet> usualStopWords, Function<CharArraySet, @Nullable Analyzer> analyzers) {
+    this.usualStopWords = usualStopWords;
     this.analyzers = analyzers;
   }
 
@@ -116,8 +126,35 @@ public enum TextLanguage {
     return all.stream().map(TextLanguage::title).collect(Collectors.joining(", "));
   }
 
-  /** A new analyzer, for any number of texts. */
+  /** The locale by which its words are put in lower case. */
+  Locale locale() {
+    return this == TURKISH ? Locale.forLanguageTag("tr") : Locale.ROOT;
+  }
+
+  /** Whether an article is joined to a word by an apostrophe. */
+  boolean elides() {
+    return this == FRENCH || this == ITALIAN || this == CATALAN;
+  }
+
+  /** Whether its stemmer removes accents from long words only. */
+  boolean foldsLongWords() {
+    return this == FRENCH || this == ITALIAN || this == PORTUGUESE || this == SPANISH;
+  }
+
+  /** A new Lucene analyzer, whose stop words are normalized as the texts are. */
+  @Nullable Analyzer tokenizer(@Nullable TextNormalizer normalizer) {
+    if (normalizer == null || normalizer.options().equals(TextOptions.DEFAULT)) {
+      return analyzers.apply(usualStopWords.get());
+    }
+    Stream<String> words =
+        normalizer.options().stopWords() instanceof String listed
+            ? SEPARATORS.splitAsStream(TextNormalizer.composed(listed).toLowerCase(locale()))
+            : usualStopWords.get().stream().map(word -> new String((char[]) word));
+    return analyzers.apply(new CharArraySet(words.map(normalizer::folded).toList(), false));
+  }
+
+  /** A new analyzer as {@code to_tsvector} uses it, for any number of texts. */
   public TextAnalyzer analyzer() {
-    return new TextAnalyzer(this, analyzers.get());
+    return new TextAnalyzer(this);
   }
 }

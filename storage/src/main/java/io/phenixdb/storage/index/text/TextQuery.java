@@ -15,11 +15,34 @@ public sealed interface TextQuery {
   @WireName("Word")
   record Word(String word) implements TextQuery {}
 
-  /** Texts with a word that starts so; worth {@link #PREFIX_SCORE}, whichever it is. */
+  /** Texts with a stem that starts so; worth {@link #PREFIX_SCORE}, whichever it is. */
   @WireName("Prefix")
   record Prefix(String start) implements TextQuery {}
 
-  /** What a text gets for a {@link Prefix}. */
+  /**
+   * Texts with a phrase whose last word is incomplete; worth {@link #PREFIX_SCORE}.
+   *
+   * @param words those before the last one, if any
+   * @param offsets of the words and then of the last one, from the first one
+   * @param start of the last word, stemmed or not
+   * @param stems that count as the last word although they do not start so
+   */
+  @WireName("Completion")
+  record Completion(List<String> words, List<Integer> offsets, String start, List<String> stems)
+      implements TextQuery {
+    public Completion {
+      words = List.copyOf(words);
+      offsets = List.copyOf(offsets);
+      stems = List.copyOf(stems);
+    }
+
+    /** Whether a term counts as the last word. */
+    boolean endsWith(String term) {
+      return term.startsWith(start) || stems.contains(term);
+    }
+  }
+
+  /** What a text gets for a {@link Prefix} or a {@link Completion}. */
   double PREFIX_SCORE = 1;
 
   /**

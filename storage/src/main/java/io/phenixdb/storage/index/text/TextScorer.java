@@ -1,11 +1,13 @@
 package io.phenixdb.storage.index.text;
 
+import io.phenixdb.storage.index.text.analysis.MarkedTerms;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.ToIntFunction;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -18,14 +20,21 @@ public final class TextScorer {
   private final TextQuery query;
   private final TextAnalyzer analyzer;
   private final QueryWeights weights;
-  private final List<String> prefixes = new ArrayList<>();
+  private final List<String> prefixes;
+  private final List<TextQuery.Completion> completions;
 
   /** A scorer with the weights of the query's words. */
   public TextScorer(TextQuery query, TextAnalyzer analyzer, QueryWeights weights) {
     this.query = query;
     this.analyzer = analyzer;
     this.weights = weights;
-    addPrefixes(query, prefixes);
+    this.prefixes = prefixes(query);
+    this.completions =
+        leaves(query)
+            .filter(TextQuery.Completion.class::isInstance)
+            .map(TextQuery.Completion.class::cast)
+            .distinct()
+            .toList();
   }
 
   /** What splits the texts into words. */
@@ -33,20 +42,20 @@ public final class TextScorer {
     return analyzer;
   }
 
-  /** Adds how words may begin that a query looks for. */
-  static void addPrefixes(TextQuery part, List<String> prefixes) {
-    switch (part) {
-      case TextQuery.Prefix prefix -> prefixes.add(prefix.start());
-      case TextQuery.Word word -> {}
-      case TextQuery.Variants variants -> {}
-      case TextQuery.Phrase phrase -> {}
-      case TextQuery.Every every -> {}
-      case TextQuery.Clauses clauses -> {
-        clauses.must().forEach(each -> addPrefixes(each, prefixes));
-        clauses.should().forEach(each -> addPrefixes(each, prefixes));
-        clauses.mustNot().forEach(each -> addPrefixes(each, prefixes));
-      }
-    }
+  /** How the stems may begin that a query looks for. */
+  static List<String> prefixes(TextQuery query) {
+    return leaves(query)
+        .flatMap(leaf ->
+            leaf instanceof TextQuery.Prefix(String start) ? Stream.of(start) : Stream.empty())
+        .toList();
+  }
+
+  private static Stream<TextQuery> leaves(TextQuery part) {
+    return part instanceof TextQuery.Clauses clauses
+        ? Stream.of(clauses.must(), clauses.should(), clauses.mustNot())
+            .flatMap(List::stream)
+            .flatMap(TextScorer::leaves)
+        : Stream.of(part);
   }
 
   /** Words of the query in a row's texts, and how many words these have. */
@@ -56,11 +65,19 @@ public final class TextScorer {
     final boolean[] starts = new boolean[prefixes.size()];
     final Map<TextQuery.Variants, Integer> variants = new HashMap<>();
 
+    /** The positions of the terms that count as the last word of each completion. */
+    final Map<TextQuery.Completion, List<Integer>> lastWords = new HashMap<>();
+
     int lengthCode;
 
     void add(String word, int position) {
       for (int i = 0; i < starts.length; i++) {
-        starts[i] |= word.startsWith(prefixes.get(i));
+        starts[i] |= word.startsWith(prefixes.get(i)) && !MarkedTerms.isUnstemmed(word);
+      }
+      for (TextQuery.Completion completion : completions) {
+        if (completion.endsWith(word)) {
+          lastWords.computeIfAbsent(completion, _ -> new ArrayList<>()).add(position);
+        }
       }
       weights
           .variants()
@@ -120,7 +137,10 @@ public final class TextScorer {
     return switch (part) {
       case TextQuery.Word word -> found.counts.containsKey(word.word());
       case TextQuery.Prefix prefix -> found.starts[prefixes.indexOf(prefix.start())];
-      case TextQuery.Phrase phrase -> hasPhrase(phrase, found);
+      case TextQuery.Phrase phrase -> hasPhrase(phrase.words(), List.of(), phrase.offsets(), found);
+      case TextQuery.Completion completion ->
+          found.lastWords.get(completion) instanceof List<Integer> last
+              && hasPhrase(completion.words(), last, completion.offsets(), found);
       case TextQuery.Variants variants -> found.variants.containsKey(variants);
       case TextQuery.Every every -> true;
       case TextQuery.Clauses clauses ->
@@ -131,28 +151,34 @@ public final class TextScorer {
     };
   }
 
-  private static boolean hasPhrase(TextQuery.Phrase phrase, Found found) {
-    int words = phrase.words().size();
-    int[][] positions = new int[words][];
-    int[] counts = new int[words];
-    for (int i = 0; i < words; i++) {
-      int[] known = found.positions.get(phrase.words().get(i));
+  /** {@code last} has the positions of one more word, if there is an offset for it. */
+  private static boolean hasPhrase(
+      List<String> words, List<Integer> last, List<Integer> offsets, Found found) {
+    int[][] positions = new int[offsets.size()][];
+    int[] counts = new int[offsets.size()];
+    for (int i = 0; i < words.size(); i++) {
+      int[] known = found.positions.get(words.get(i));
       if (known == null) {
         return false;
       }
       positions[i] = known;
-      counts[i] = found.counts.getOrDefault(phrase.words().get(i), 0);
+      counts[i] = found.counts.getOrDefault(words.get(i), 0);
     }
-    return Phrases.match(positions, counts, phrase.offsets());
+    if (words.size() < offsets.size()) {
+      positions[words.size()] = last.stream().mapToInt(Integer::intValue).toArray();
+      counts[words.size()] = last.size();
+    }
+    return Phrases.match(positions, counts, offsets);
   }
 
   private double add(double sum, TextQuery part, Found found) {
     return switch (part) {
       case TextQuery.Word word -> sum + score(word.word(), found);
-      case TextQuery.Prefix prefix -> matches(part, found) ? sum + TextQuery.PREFIX_SCORE : sum;
+      case TextQuery.Prefix _, TextQuery.Completion _ ->
+          matches(part, found) ? sum + TextQuery.PREFIX_SCORE : sum;
       case TextQuery.Phrase phrase -> {
         double words = 0;
-        if (hasPhrase(phrase, found)) {
+        if (matches(phrase, found)) {
           for (String word : phrase.words()) {
             words += score(word, found);
           }

@@ -2,6 +2,7 @@ package io.phenixdb.storage.index.text;
 
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
+import java.util.List;
 import java.util.Objects;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -18,8 +19,8 @@ public final class TsQueries {
               + SEPARATORS
               + "]++))");
 
-  private static final Pattern XML_ENTITY =
-      Pattern.compile("&(?:[A-Za-z_:][\\w:.-]*+|#\\d++|#[xX]\\p{XDigit}++);");
+  /** An ending that no stemmer removes, and that makes any word a long one. */
+  private static final String FILLER = "qzqzqz";
 
   private TsQueries() {}
 
@@ -31,15 +32,27 @@ public final class TsQueries {
 
   /** {@code to_tsquery}: the same syntax, with words that are analyzed. */
   public static TsQuery withOperators(String text, TextAnalyzer analyzer) {
-    return new TsQueryParser(text, lexemes(analyzer)).parse();
+    TsQuery query = new TsQueryParser(text, lexemes(analyzer)).parse();
+    return analyzer.language().foldsLongWords()
+        ? query.withLexemes(lexeme -> lexeme.prefix() ? withLongWords(lexeme, analyzer) : lexeme)
+        : query;
   }
 
-  /**
-   * {@code plainto_tsquery}: all words of a text, without XML entities. Phrases keep those, because
-   * they have positions in stored indexes.
-   */
+  /** A short prefix keeps the accents that the stems of longer words lose, so both forms count. */
+  private static TsQuery withLongWords(TsQuery.Lexeme prefix, TextAnalyzer analyzer) {
+    List<String> stems = PlacedWords.of(prefix.word() + FILLER, analyzer).words();
+    if (stems.size() != 1 || !stems.getFirst().endsWith(FILLER)) {
+      return prefix;
+    }
+    String folded = stems.getFirst().substring(0, stems.getFirst().length() - FILLER.length());
+    return folded.isEmpty() || folded.startsWith(prefix.word())
+        ? prefix
+        : new TsQuery.Or(prefix, prefix.withWord(folded));
+  }
+
+  /** {@code plainto_tsquery}: all words of a text. */
   public static TsQuery plain(String text, TextAnalyzer analyzer) {
-    return lexemes(analyzer).all(XML_ENTITY.matcher(text).replaceAll(" "));
+    return lexemes(analyzer).all(text);
   }
 
   /** {@code phraseto_tsquery}: the words of a text in their order. */

@@ -2,6 +2,7 @@ package io.phenixdb.storage.index.text;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Function;
 
 /** A text query as PostgreSQL has it. Immutable. */
 public sealed interface TsQuery {
@@ -19,6 +20,10 @@ public sealed interface TsQuery {
    * @param classes the weight classes that it matches, in order from A to D; empty for all
    */
   record Lexeme(String word, boolean prefix, String classes) implements TsQuery {
+    Lexeme withWord(String other) {
+      return new Lexeme(other, prefix, classes);
+    }
+
     boolean accepts(char weightClass) {
       return classes.isEmpty() || classes.indexOf(weightClass) >= 0;
     }
@@ -55,6 +60,23 @@ public sealed interface TsQuery {
   /** The negation; that of the empty query is empty. */
   default TsQuery negated() {
     return this instanceof Empty ? this : new Not(this);
+  }
+
+  /** The same operators, with each word replaced. */
+  default TsQuery withLexemes(Function<Lexeme, TsQuery> replacement) {
+    return switch (this) {
+      case Empty _ -> this;
+      case Lexeme lexeme -> replacement.apply(lexeme);
+      case Not not -> new Not(not.operand().withLexemes(replacement));
+      case And and ->
+          new And(and.left().withLexemes(replacement), and.right().withLexemes(replacement));
+      case Or or -> new Or(or.left().withLexemes(replacement), or.right().withLexemes(replacement));
+      case Follows phrase ->
+          new Follows(
+              phrase.left().withLexemes(replacement),
+              phrase.right().withLexemes(replacement),
+              phrase.distance());
+    };
   }
 
   /** The number of words and operators. */

@@ -49,7 +49,10 @@ public final class ManifestFile {
   private static final String FORMAT = "phenixdb";
   private static final long FORMAT_VERSION = 17;
 
-  /** The version of a catalog without predicates of search indexes, which came with version 17. */
+  /**
+   * The version of a catalog without predicates and options of search indexes, which came with
+   * version 17.
+   */
   private static final long SIXTEENTH_VERSION = 16;
 
   /** The version of a catalog without unindexed graphs, which came with version 16. */
@@ -137,8 +140,9 @@ public final class ManifestFile {
    */
   private static long versionOf(CatalogContents catalog) {
     if (Stream.<SearchIndexDefinition>concat(
-            catalog.vectorIndexes().stream(), catalog.textIndexes().stream())
-        .anyMatch(index -> index.predicate() != null)) {
+                catalog.vectorIndexes().stream(), catalog.textIndexes().stream())
+            .anyMatch(index -> index.predicate() != null)
+        || catalog.textIndexes().stream().anyMatch(index -> index.options() != null)) {
       return FORMAT_VERSION;
     }
     if (catalog.graphs().stream().anyMatch(PropertyGraphDefinition::unindexed)) {

@@ -112,11 +112,12 @@ final class IndexTextReader implements TextReader {
   }
 
   private void score(UncommittedRows own, Prepared query, RowFilter filter, Scored scored) {
+    TextScorer scorer = query.analyzedBy(index.analyzer()).scorer();
     for (int row = 0; row < own.rows().size(); row++) {
       long rowId = own.rowIds()[row];
       @Nullable String[] texts = TextIndexMaintainer.texts(own.rows(), definition.columns(), row);
-      if (filter.accepts(rowId) && query.scorer().matches(texts)) {
-        scored.add(rowId, query.scorer().score(texts));
+      if (filter.accepts(rowId) && scorer.matches(texts)) {
+        scored.add(rowId, scorer.score(texts));
       }
     }
   }

@@ -10,7 +10,7 @@ import io.phenixdb.storage.engine.spi.RowFeed;
 import io.phenixdb.storage.engine.spi.RowPredicate;
 import io.phenixdb.storage.index.key.DerivedIndexInfo;
 import io.phenixdb.storage.index.pgm.GraphMemory;
-import io.phenixdb.storage.index.text.TextLanguage;
+import io.phenixdb.storage.index.text.analysis.TextOptions;
 import io.phenixdb.storage.index.text.postings.TextIndex;
 import io.phenixdb.storage.index.text.postings.TextIndexFile;
 import io.phenixdb.storage.index.vector.StructureReader;
@@ -49,11 +49,19 @@ final class TextIndexMaintainer implements DerivedIndex {
     this.columns = definition.columns();
     this.predicate = RowPredicate.of(definition.predicate());
     this.memory = memory;
-    TextLanguage language = TextLanguage.of(definition.language());
-    this.index = new TextIndex(language.analyzer(), memory);
+    this.index = new TextIndex(definition.analyzer(), memory);
+    String words =
+        definition.options() instanceof TextOptions options
+            ? "words 4 " + digest(options)
+            : "words 3";
     this.kind =
-        ("words 3 " + language + " " + columns + " " + Version.LATEST)
+        (words + " " + index.analyzer().language() + " " + columns + " " + Version.LATEST)
             .getBytes(StandardCharsets.UTF_8);
+  }
+
+  /** A list of stop words may be longer than a description. */
+  private static String digest(TextOptions options) {
+    return Integer.toHexString(options.written().toString().hashCode());
   }
 
   /** The index. */

@@ -30,10 +30,10 @@ final class CombinationLowering {
   private final List<MatchCall> calls = new ArrayList<>();
 
   /** The path of {@code matches} has the conditions that the search does not answer. */
-  CombinationLowering(Matches matches, RelOptCluster cluster, PlanLowering lowering) {
+  CombinationLowering(Matches matches, RelOptCluster cluster) {
     this.matches = matches;
     this.cluster = cluster;
-    this.lowering = lowering;
+    this.lowering = matches.lowering();
   }
 
   /** The plan of some conditions that {@link Matches#narrows} accepts, and of a score. */

@@ -1,11 +1,11 @@
 package io.phenixdb.planner.optimizer.adapter.text;
 
+import io.phenixdb.planner.logical.convention.PlanLowering;
 import io.phenixdb.planner.logical.convention.Plans;
 import io.phenixdb.planner.logical.convention.Rewrites;
 import io.phenixdb.planner.optimizer.adapter.search.ScoreSums;
 import io.phenixdb.planner.optimizer.adapter.search.Threshold;
 import io.phenixdb.planner.optimizer.adapter.segment.AccessPath;
-import io.phenixdb.storage.catalog.Catalog;
 import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.List;
@@ -42,12 +42,13 @@ record MatchedRows(
    *
    * @param computed expressions over its columns; the search may compute one score in them
    */
-  static @Nullable MatchedRows demanded(RelNode rel, List<RexNode> computed, Catalog catalog) {
+  static @Nullable MatchedRows demanded(
+      RelNode rel, List<RexNode> computed, PlanLowering lowering) {
     AccessPath path = AccessPath.of(rel);
     if (path == null) {
       return null;
     }
-    Matches matches = new Matches(path, catalog);
+    Matches matches = new Matches(path, lowering);
     List<RexNode> conjuncts = Threshold.conjuncts(path.filter(), rel.getCluster().getRexBuilder());
     if (conjuncts.stream().noneMatch(matches::narrows)) {
       return null;
@@ -70,10 +71,10 @@ record MatchedRows(
   }
 
   /** The rows of a subtree with a score over its columns; null unless indexes compute that. */
-  static @Nullable MatchedRows ranked(RelNode rel, RexNode score, Catalog catalog) {
+  static @Nullable MatchedRows ranked(RelNode rel, RexNode score, PlanLowering lowering) {
     return AccessPath.of(rel) instanceof AccessPath path
-            && new Matches(path, catalog).isScore(score)
-        ? of(new Matches(path, catalog), path.onFields(score), rel)
+            && new Matches(path, lowering).isScore(score)
+        ? of(new Matches(path, lowering), path.onFields(score), rel)
         : null;
   }
 
@@ -113,8 +114,8 @@ record MatchedRows(
   }
 
   /** The search below a projection, which reads the score instead of computing it. */
-  RelNode under(Project project, TextSearchRel.@Nullable Best best, Catalog catalog) {
-    Matches matches = new Matches(path, catalog);
+  RelNode under(Project project, TextSearchRel.@Nullable Best best, PlanLowering lowering) {
+    Matches matches = new Matches(path, lowering);
     RexShuttle scored =
         Rewrites.calls(call ->
             matches.isScore(call) && isSame(path.onFields(call), score, matches)

@@ -3,6 +3,7 @@ package io.phenixdb.planner.optimizer.adapter.text;
 import static java.util.Objects.requireNonNull;
 
 import io.phenixdb.planner.catalog.builtin.SearchFunction;
+import io.phenixdb.planner.logical.convention.PlanLowering;
 import io.phenixdb.planner.logical.operator.BuiltinOperator;
 import io.phenixdb.planner.optimizer.adapter.search.ScoreSums;
 import io.phenixdb.planner.optimizer.adapter.segment.AccessPath;
@@ -21,18 +22,22 @@ import org.jspecify.annotations.Nullable;
  * set of rows, so OR is a union and AND an intersection. Conditions are over the fields of the
  * table in the plan.
  */
-record Matches(AccessPath path, Catalog catalog) {
+record Matches(AccessPath path, PlanLowering lowering) {
+  Catalog catalog() {
+    return lowering.context().catalog();
+  }
+
   /** A condition {@code score > least}, which only rows that match something pass. */
   record Bound(RexNode score, BigDecimal least) {}
 
   /** The MATCH that an expression is, or null. */
   @Nullable MatchCall call(RexNode node) {
-    return MatchCall.of(node, path, catalog);
+    return MatchCall.of(node, path, catalog());
   }
 
   /** The search that finds the rows of a condition with {@code @@}, or null. */
-  MatchCall.@Nullable Lexemes lexemes(RexNode condition) {
-    return MatchCall.Lexemes.of(condition, path, catalog);
+  @Nullable LexemeSearch lexemes(RexNode condition) {
+    return LexemeSearch.of(condition, path, lowering);
   }
 
   /** Whether an expression is a MATCH, or a weighted sum of them, that the indexes can compute. */
@@ -117,7 +122,7 @@ record Matches(AccessPath path, Catalog catalog) {
 
   /** The conjuncts of row policies must be evaluated before any ordinary condition. */
   private boolean canRepeatPolicies() {
-    return catalog.rowPolicies().of(path.table().id()).isEmpty()
+    return catalog().rowPolicies().of(path.table().id()).isEmpty()
         || path.conjuncts().stream().allMatch(each -> isOrdinary(each) || hasTextSearch(each));
   }
 

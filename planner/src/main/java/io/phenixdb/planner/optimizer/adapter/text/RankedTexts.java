@@ -1,11 +1,11 @@
 package io.phenixdb.planner.optimizer.adapter.text;
 
+import io.phenixdb.planner.logical.convention.PlanLowering;
 import io.phenixdb.planner.logical.convention.Plans;
 import io.phenixdb.planner.optimizer.adapter.search.Rank;
 import io.phenixdb.planner.optimizer.adapter.search.RankedRows;
 import io.phenixdb.planner.optimizer.adapter.segment.AccessPath;
 import io.phenixdb.planner.plan.physical.NullOrder;
-import io.phenixdb.storage.catalog.Catalog;
 import java.util.List;
 import java.util.stream.Stream;
 import org.apache.calcite.rel.RelNode;
@@ -21,19 +21,19 @@ public final class RankedTexts implements RankedRows {
   private final RelNode table;
   private final RexCall score;
   private final MatchedRows rows;
-  private final Catalog catalog;
+  private final PlanLowering lowering;
 
-  private RankedTexts(RelNode table, RexCall score, MatchedRows rows, Catalog catalog) {
+  private RankedTexts(RelNode table, RexCall score, MatchedRows rows, PlanLowering lowering) {
     this.table = table;
     this.score = score;
     this.rows = rows;
-    this.catalog = catalog;
+    this.lowering = lowering;
   }
 
   /** Null if the rank is no score that indexes compute. */
-  public static @Nullable RankedRows of(RelNode table, Rank rank, Catalog catalog) {
-    MatchedRows rows = MatchedRows.ranked(table, rank.call(), catalog);
-    return rows == null ? null : new RankedTexts(table, rank.call(), rows, catalog);
+  public static @Nullable RankedRows of(RelNode table, Rank rank, PlanLowering lowering) {
+    MatchedRows rows = MatchedRows.ranked(table, rank.call(), lowering);
+    return rows == null ? null : new RankedTexts(table, rank.call(), rows, lowering);
   }
 
   @Override
@@ -46,7 +46,7 @@ public final class RankedTexts implements RankedRows {
     List<RexNode> values =
         Stream.concat(places.stream().map(Plans.columns(table)::get), Stream.of(score)).toList();
     return rows.under(
-        Plans.project(table, values, null), new TextSearchRel.Best(limit, null), catalog);
+        Plans.project(table, values, null), new TextSearchRel.Best(limit, null), lowering);
   }
 
   @Override

@@ -1,6 +1,6 @@
 package io.phenixdb.planner.optimizer.adapter.text;
 
-import io.phenixdb.planner.catalog.context.PlanningContext;
+import io.phenixdb.planner.logical.convention.PlanLowering;
 import io.phenixdb.planner.optimizer.adapter.segment.AccessPath;
 import io.phenixdb.planner.optimizer.adapter.segment.SegmentScan;
 import java.util.List;
@@ -26,12 +26,12 @@ public final class TextMatchRule extends RelOptRule {
   /** Rows of a table for which it does not matter how they are read. */
   private static final int FEW_ROWS = 16;
 
-  private final PlanningContext context;
+  private final PlanLowering lowering;
 
-  /** A rule that sees the indexes of the context's catalog. */
-  public TextMatchRule(PlanningContext context) {
+  /** A rule that sees the indexes of the query's catalog. */
+  public TextMatchRule(PlanLowering lowering) {
     super(operand(RelNode.class, any()), "TextMatchRule");
-    this.context = context;
+    this.lowering = lowering;
   }
 
   @Override
@@ -45,14 +45,12 @@ public final class TextMatchRule extends RelOptRule {
     boolean computes = rel instanceof Project && AccessPath.of(rel) == null;
     MatchedRows rows =
         computes
-            ? MatchedRows.demanded(
-                rel.getInput(0), ((Project) rel).getProjects(), context.catalog())
-            : MatchedRows.demanded(rel, List.of(), context.catalog());
+            ? MatchedRows.demanded(rel.getInput(0), ((Project) rel).getProjects(), lowering)
+            : MatchedRows.demanded(rel, List.of(), lowering);
     if (rows == null || leavesOne(rows.path(), rel)) {
       return;
     }
-    call.transformTo(
-        computes ? rows.under((Project) rel, null, context.catalog()) : rows.alone(rel));
+    call.transformTo(computes ? rows.under((Project) rel, null, lowering) : rows.alone(rel));
   }
 
   private static boolean leavesOne(AccessPath path, RelNode rel) {

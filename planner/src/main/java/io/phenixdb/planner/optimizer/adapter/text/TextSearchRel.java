@@ -116,8 +116,7 @@ public final class TextSearchRel extends AbstractRelNode implements PhenixRel {
     FilterColumns filterColumns = new FilterColumns(0);
     RexNode filter = filterColumns.filter(path);
     CombinationLowering lowerer =
-        new CombinationLowering(
-            new Matches(path, lowering.context().catalog()), getCluster(), lowering);
+        new CombinationLowering(new Matches(path, lowering), getCluster());
     MatchCombination combination = lowerer.lower(rows.conditions(), rows.score());
     MatchCombination.Match first = combination.matches().getFirst();
     return new PhysicalPlan.TextSearch(

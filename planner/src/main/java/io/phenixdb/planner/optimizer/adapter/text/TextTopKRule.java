@@ -1,6 +1,6 @@
 package io.phenixdb.planner.optimizer.adapter.text;
 
-import io.phenixdb.planner.catalog.context.PlanningContext;
+import io.phenixdb.planner.logical.convention.PlanLowering;
 import io.phenixdb.planner.optimizer.fact.LimitPushdown;
 import java.util.List;
 import org.apache.calcite.plan.RelOptRule;
@@ -25,13 +25,13 @@ import org.apache.calcite.rex.RexNode;
  * several sort keys, window functions, or without a limit.
  */
 public final class TextTopKRule extends RelOptRule {
-  private final PlanningContext context;
+  private final PlanLowering lowering;
 
-  /** A rule that sees the indexes of the context's catalog. */
-  public TextTopKRule(PlanningContext context) {
+  /** A rule that sees the indexes of the query's catalog. */
+  public TextTopKRule(PlanLowering lowering) {
     super(
         operand(Sort.class, operand(Project.class, operand(RelNode.class, any()))), "TextTopKRule");
-    this.context = context;
+    this.lowering = lowering;
   }
 
   @Override
@@ -46,10 +46,10 @@ public final class TextTopKRule extends RelOptRule {
       return;
     }
     RexNode score = project.getProjects().get(keys.getFirst().getFieldIndex());
-    MatchedRows rows = MatchedRows.ranked(call.rel(2), score, context.catalog());
+    MatchedRows rows = MatchedRows.ranked(call.rel(2), score, lowering);
     if (rows != null) {
       TextSearchRel.Best best = new TextSearchRel.Best(sort.fetch, sort.offset);
-      RelNode found = rows.under(project, best, context.catalog());
+      RelNode found = rows.under(project, best, lowering);
       call.transformTo(sort.copy(sort.getTraitSet(), List.of(found)));
     }
   }

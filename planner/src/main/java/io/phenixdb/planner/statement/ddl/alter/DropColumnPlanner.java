@@ -231,6 +231,7 @@ public record DropColumnPlanner(DdlScope scope) {
                     index.tableId(),
                     shift.moved(index.columns()),
                     index.language(),
+                    index.options(),
                     shift.moved(index.predicate()))));
       }
     }

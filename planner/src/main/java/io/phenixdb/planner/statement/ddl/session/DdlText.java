@@ -41,6 +41,7 @@ import io.phenixdb.storage.catalog.ViewDefinition;
 import io.phenixdb.storage.column.type.DataType;
 import io.phenixdb.storage.column.type.EnumType;
 import io.phenixdb.storage.column.type.RowType;
+import io.phenixdb.storage.index.text.analysis.TextOptions;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -539,6 +540,19 @@ public record DdlText(Catalog catalog) {
   /** {@code CREATE FULLTEXT INDEX}. */
   public String of(TextIndexDefinition index) {
     TableDefinition table = table(index.tableId());
+    ColumnDefinition first = table.columns().get(index.columns().getFirst());
+    if (first.isHidden()) {
+      return "CREATE INDEX %s ON %s USING gin (%s)"
+          .formatted(
+              Identifiers.text(index.name().name()), ObjectText.name(table.name()), sql(first));
+    }
+    StringBuilder options = new StringBuilder();
+    if (index.options() instanceof TextOptions analysis) {
+      analysis
+          .written()
+          .forEach(
+              (name, value) -> options.append(", " + name + " = " + ObjectText.literal(value)));
+    }
     return "CREATE FULLTEXT INDEX "
         + Identifiers.text(index.name().name())
         + " ON "
@@ -547,6 +561,7 @@ public record DdlText(Catalog catalog) {
         + ObjectText.columns(table, index.columns())
         + " WITH (language = "
         + ObjectText.literal(index.language())
+        + options
         + ")"
         + where(index, table);
   }

@@ -55,9 +55,8 @@ public record IndexPlanner(DdlScope scope) {
     CreateIndex.Clauses clauses = statement.clauses();
     TableDefinition table = scope.names().table(clauses.table());
     String method = clauses.method() == null ? "" : CatalogNames.last(clauses.method());
-    SqlIdentifier words = OF_WORDS.matcher(method).matches() ? wordLists(statement, table) : null;
-    if (words != null) {
-      return new TextIndexPlanner(scope).plan(statement, words);
+    if (OF_WORDS.matcher(method).matches() && isOfWordLists(statement, table)) {
+      return new TextIndexPlanner(scope).plan(statement);
     }
     boolean inverted = isInverted(statement, method.toLowerCase(Locale.ROOT), table);
     boolean unbuilt = !inverted && WITHOUT_EQUAL.matcher(method).matches() && !clauses.unique();
@@ -193,22 +192,25 @@ public record IndexPlanner(DdlScope scope) {
         && columns.hasTerms(column.expression());
   }
 
-  /** The only column of an index, if it may be of the type tsvector; else null. */
-  private static @Nullable SqlIdentifier wordLists(CreateIndex statement, TableDefinition table) {
+  /** Whether an index has one key that may be of the type tsvector. */
+  private boolean isOfWordLists(CreateIndex statement, TableDefinition table) {
     IndexColumn column = statement.columns().getFirst();
     SqlIdentifier operatorClass = column.operatorClass();
     if (statement.columns().size() > 1
         || statement.clauses().unique()
-        || (operatorClass != null && !CatalogNames.last(operatorClass).equals("tsvector_ops"))
-        || !(column.expression() instanceof SqlIdentifier name)) {
-      return null;
+        || (operatorClass != null && !CatalogNames.last(operatorClass).equals("tsvector_ops"))) {
+      return false;
+    }
+    if (!(column.expression() instanceof SqlIdentifier name)) {
+      // The expression of a partial index may fail for the other rows.
+      return statement.clauses().where() == null
+          && table.continuous() == null
+          && new IndexedColumns(scope, new TableDraft(table)).isWordList(column.expression());
     }
     int ordinal = table.columnOrdinal(CatalogNames.last(name));
     return ordinal >= 0
-            && List.of(DataType.TSVECTOR, DataType.VARCHAR)
-                .contains(table.columns().get(ordinal).type())
-        ? name
-        : null;
+        && List.of(DataType.TSVECTOR, DataType.VARCHAR)
+            .contains(table.columns().get(ordinal).type());
   }
 
   /** Computes columns for the rows that exist, and checks the unique keys over them. */

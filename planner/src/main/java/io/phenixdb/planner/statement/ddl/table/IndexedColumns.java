@@ -17,6 +17,7 @@ import io.phenixdb.storage.catalog.PartialIndexKeys;
 import io.phenixdb.storage.catalog.SystemVersioning;
 import io.phenixdb.storage.catalog.TableDefinition;
 import io.phenixdb.storage.column.type.DataType;
+import io.phenixdb.storage.column.type.ExtendedKind;
 import io.phenixdb.storage.column.type.TypeKind;
 import io.phenixdb.storage.error.SqlState;
 import java.util.ArrayList;
@@ -131,6 +132,11 @@ public final class IndexedColumns {
   /** Whether a trigram index can be made over an expression. */
   boolean hasTrigrams(SqlNode expression) {
     return typeOf(GenerationPlanner.text(expression, draft.name.name())).kind() == TypeKind.VARCHAR;
+  }
+
+  /** Whether an expression is of the type tsvector. */
+  boolean isWordList(SqlNode expression) {
+    return typeOf(GenerationPlanner.text(expression, draft.name.name())).is(ExtendedKind.TSVECTOR);
   }
 
   /** Adds the terms of an expression that {@link #hasTerms} or {@link #hasTrigrams}. */

@@ -2,11 +2,10 @@ package io.phenixdb.planner.statement.ddl.table;
 
 import io.phenixdb.parser.ddl.CreateIndex;
 import io.phenixdb.parser.ddl.CreateTextIndex;
-import io.phenixdb.parser.tree.OptionEntry;
+import io.phenixdb.parser.tree.Statement;
 import io.phenixdb.planner.logical.lookup.CatalogNames;
 import io.phenixdb.planner.plan.command.Command;
 import io.phenixdb.planner.statement.ddl.scope.DdlScope;
-import io.phenixdb.planner.statement.ddl.scope.Options;
 import io.phenixdb.planner.syntax.error.StatementErrors;
 import io.phenixdb.storage.catalog.CatalogChange;
 import io.phenixdb.storage.catalog.ColumnDefinition;
@@ -14,43 +13,40 @@ import io.phenixdb.storage.catalog.QualifiedName;
 import io.phenixdb.storage.catalog.TableDefinition;
 import io.phenixdb.storage.catalog.TextIndexDefinition;
 import io.phenixdb.storage.column.type.ExtendedKind;
-import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
 import io.phenixdb.storage.index.text.TextLanguage;
 import java.util.List;
-import java.util.Objects;
-import org.apache.calcite.sql.SqlIdentifier;
-import org.apache.calcite.sql.SqlNode;
 import org.apache.calcite.sql.SqlNodeList;
-import org.apache.calcite.sql.parser.SqlParserPos;
-import org.jspecify.annotations.Nullable;
 
 /** Plans CREATE FULLTEXT INDEX. */
 public record TextIndexPlanner(DdlScope scope) {
 
-  /** Plans CREATE INDEX ... USING gin over a column with the words of texts. */
-  Command plan(CreateIndex statement, SqlIdentifier column) {
+  /** Plans CREATE INDEX ... USING gin over a column or an expression with lists of words. */
+  Command plan(CreateIndex statement) {
     CreateIndex.Clauses clauses = statement.clauses();
-    SqlParserPos position = statement.getParserPosition();
-    SqlNodeList columns = SqlNodeList.of(column);
-    return plan(
-        new CreateTextIndex(
-            position,
-            clauses.name(),
-            clauses.table(),
-            clauses.ifNotExists(),
-            columns,
+    IndexedRows rows = IndexedRows.of(scope, clauses.table(), clauses.where());
+    TableDraft draft = new TableDraft(rows.table());
+    IndexedColumns columns = new IndexedColumns(scope, draft);
+    columns.add(statement.columns().getFirst());
+    QualifiedName name = rows.name(clauses.name(), columns.words());
+    if (scope.isIndex(name)) {
+      return existing(statement, name, clauses.ifNotExists());
+    }
+    TextIndexDefinition index =
+        new TextIndexDefinition(
+            scope.newId(),
+            name,
+            rows.table().id(),
+            columns.ordinals(),
+            TextLanguage.TSVECTOR.title(),
             null,
-            clauses.where()),
-        TextLanguage.TSVECTOR);
+            rows.predicate(draft));
+    return rows.command(statement, draft, new CatalogChange.CreateTextIndex(index));
   }
 
   /** Plans CREATE FULLTEXT INDEX. */
   public Command plan(CreateTextIndex statement) {
-    return plan(statement, language(statement.options()));
-  }
-
-  private Command plan(CreateTextIndex statement, TextLanguage language) {
+    TextIndexOptions options = TextIndexOptions.of(statement.options());
     IndexedRows rows = IndexedRows.of(scope, statement.table(), statement.where());
     TableDefinition table = rows.table();
     List<Integer> columns = columns(table, statement.columns());
@@ -58,17 +54,27 @@ public record TextIndexPlanner(DdlScope scope) {
         columns.stream().map(column -> table.columns().get(column).name()).toList();
     QualifiedName name = rows.name(statement.name(), names);
     if (scope.isIndex(name)) {
-      if (statement.ifNotExists()) {
-        return DdlScope.skipped(statement.title(), "index \"" + name.name() + "\" already exists");
-      }
-      throw StatementErrors.at(
-          statement, SqlState.DUPLICATE_TABLE, "index \"" + name.name() + "\" already exists");
+      return existing(statement, name, statement.ifNotExists());
     }
     TableDraft draft = new TableDraft(table);
     TextIndexDefinition index =
         new TextIndexDefinition(
-            scope.newId(), name, table.id(), columns, language.title(), rows.predicate(draft));
+            scope.newId(),
+            name,
+            table.id(),
+            columns,
+            options.language().title(),
+            options.analysis(),
+            rows.predicate(draft));
     return rows.command(statement, draft, new CatalogChange.CreateTextIndex(index));
+  }
+
+  private static Command existing(Statement statement, QualifiedName name, boolean skips) {
+    String message = "index \"" + name.name() + "\" already exists";
+    if (!skips) {
+      throw StatementErrors.at(statement, SqlState.DUPLICATE_TABLE, message);
+    }
+    return DdlScope.skipped(statement.title(), message);
   }
 
   private static List<Integer> columns(TableDefinition table, SqlNodeList names) {
@@ -84,24 +90,5 @@ public record TextIndexPlanner(DdlScope scope) {
       }
     }
     return columns;
-  }
-
-  private static TextLanguage language(@Nullable SqlNodeList options) {
-    TextLanguage language = null;
-    for (SqlNode node : options == null ? SqlNodeList.EMPTY : options) {
-      OptionEntry option = (OptionEntry) node;
-      if (!Options.name(option).equals("language") || language != null) {
-        throw StatementErrors.at(
-            option,
-            SqlState.INVALID_ARGUMENT,
-            "a full-text index has the option language, once, not " + option.name());
-      }
-      try {
-        language = TextLanguage.of(Options.text(option));
-      } catch (DatabaseException e) {
-        throw StatementErrors.at(option, e.state(), Objects.toString(e.getMessage()));
-      }
-    }
-    return language == null ? TextLanguage.ENGLISH : language;
   }
 }

@@ -3,6 +3,7 @@ package io.phenixdb.storage.index.text.postings;
 import io.phenixdb.storage.index.pgm.GraphMemory;
 import io.phenixdb.storage.index.text.Bm25;
 import io.phenixdb.storage.index.text.Spellings;
+import io.phenixdb.storage.index.text.analysis.MarkedTerms;
 import io.phenixdb.storage.index.text.postings.WordPostings.Bytes;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -39,7 +40,7 @@ final class IndexBuffer implements PartView {
   private final List<Postings> touched = new ArrayList<>();
 
   /** The growing {@link WordPostings} of a word. */
-  private static final class Postings {
+  static final class Postings {
     final ByteList documents = new ByteList(6);
     final ByteList positions = new ByteList(8);
     int count;
@@ -93,9 +94,9 @@ final class IndexBuffer implements PartView {
     if (size == lengths.length) {
       lengths = Arrays.copyOf(lengths, 2 * size);
     }
-    lengths[size++] = (byte) (row.isText() ? Bm25.lengthCode(row.count()) : NO_TEXT);
+    lengths[size++] = (byte) (row.isText() ? Bm25.lengthCode(row.length()) : NO_TEXT);
     texts += row.isText() ? 1 : 0;
-    length += row.count();
+    length += row.length();
     rows.add(row.rowId());
   }
 
@@ -135,8 +136,9 @@ final class IndexBuffer implements PartView {
   }
 
   @Override
-  public List<WordPostings> startingWith(String start) {
-    return matching(word -> word.startsWith(start));
+  public List<WordPostings> startingWith(String start, boolean unstemmed, boolean withPositions) {
+    return matching(
+        word -> word.startsWith(start) && (unstemmed || !MarkedTerms.isUnstemmed(word)));
   }
 
   @Override

@@ -2,6 +2,7 @@ package io.phenixdb.storage.index.text.postings;
 
 import io.phenixdb.storage.index.pgm.GraphMemory;
 import io.phenixdb.storage.index.text.Spellings;
+import io.phenixdb.storage.index.text.analysis.MarkedTerms;
 import java.lang.foreign.MemorySegment;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -198,13 +199,15 @@ final class IndexSegment implements PartView {
   }
 
   @Override
-  public List<WordPostings> startingWith(String start) {
+  public List<WordPostings> startingWith(String start, boolean unstemmed, boolean withPositions) {
     byte[] wanted = start.getBytes(StandardCharsets.UTF_8);
     List<WordPostings> found = new ArrayList<>();
     TermCursor cursor = near(wanted);
     while (cursor.next()) {
       if (cursor.startsWith(wanted)) {
-        found.add(cursor.term().postings(false));
+        if (unstemmed || cursor.word()[cursor.wordLength() - 1] != MarkedTerms.MARK) {
+          found.add(cursor.term().postings(withPositions));
+        }
       } else if (cursor.compareTo(wanted) > 0) {
         break;
       }

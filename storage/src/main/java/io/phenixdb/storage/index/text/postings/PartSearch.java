@@ -89,7 +89,9 @@ final class PartSearch {
     return switch (query) {
       case TextQuery.Word word ->
           word(part.find(word.word(), false), scored ? weights.of(word.word()) : 0);
-      case TextQuery.Prefix prefix -> prefix(part.startingWith(prefix.start()), scored);
+      case TextQuery.Prefix prefix ->
+          prefix(part.startingWith(prefix.start(), false, false), scored);
+      case TextQuery.Completion completion -> completion(completion, scored);
       case TextQuery.Phrase phrase -> phrase(phrase, weights, scored);
       case TextQuery.Variants variants -> variants(weights.of(variants), scored);
       case TextQuery.Every every -> this::every;
@@ -154,6 +156,36 @@ final class PartSearch {
         for (long rest = scored ? found[word] : 0; rest != 0; rest &= rest - 1) {
           scores[(word << 6) + Long.numberOfTrailingZeros(rest)] += TextQuery.PREFIX_SCORE;
         }
+      }
+    };
+  }
+
+  private Matcher completion(TextQuery.Completion completion, boolean scored) {
+    boolean isPhrase = !completion.words().isEmpty();
+    List<PostingCursor> cursors = new ArrayList<>();
+    for (String word : completion.words()) {
+      if (!(part.find(word, true) instanceof WordPostings postings)) {
+        return NONE;
+      }
+      cursors.add(new PostingCursor(postings));
+    }
+    List<WordPostings> last =
+        new ArrayList<>(part.startingWith(completion.start(), true, isPhrase));
+    for (String stem : completion.stems()) {
+      if (part.find(stem, isPhrase) instanceof WordPostings postings) {
+        last.add(postings);
+      }
+    }
+    if (!isPhrase) {
+      return prefix(last, scored);
+    }
+    cursors.add(new PostingCursor(WordPostings.union(last)));
+    PhraseCursor found = new PhraseCursor(cursors, completion.offsets());
+    found.next();
+    return (from, to, matches) -> {
+      for (int at = found.document(); at < to; at = found.next()) {
+        matches[at - from >>> 6] |= 1L << at - from;
+        scores[at - from] += scored ? TextQuery.PREFIX_SCORE : 0;
       }
     };
   }

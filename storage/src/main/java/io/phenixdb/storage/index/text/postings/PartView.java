@@ -28,6 +28,10 @@ interface PartView {
   /** The documents with each of the words that count, without positions. */
   List<WordPostings> spelt(Spellings spellings);
 
-  /** The documents with each of the words that start so, without positions. */
-  List<WordPostings> startingWith(String start);
+  /**
+   * The documents with each of the terms that start so.
+   *
+   * @param unstemmed whether unstemmed words count, or only stems
+   */
+  List<WordPostings> startingWith(String start, boolean unstemmed, boolean withPositions);
 }

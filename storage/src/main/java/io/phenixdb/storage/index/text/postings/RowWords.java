@@ -8,6 +8,7 @@ import org.jspecify.annotations.Nullable;
 final class RowWords {
   private final long rowId;
   private final boolean isText;
+  private final int length;
   private String[] words = new String[16];
   private int[] positions = new int[16];
   private int count;
@@ -20,7 +21,7 @@ final class RowWords {
   RowWords(long rowId, TextAnalyzer analyzer, @Nullable String[] texts) {
     this.rowId = rowId;
     this.isText = !Arrays.stream(texts).allMatch(text -> text == null);
-    analyzer.analyze(texts, (word, position, start, end) -> add(word, position));
+    this.length = analyzer.analyze(texts, (word, position, start, end) -> add(word, position));
   }
 
   private void add(String word, int position) {
@@ -38,6 +39,11 @@ final class RowWords {
 
   boolean isText() {
     return isText;
+  }
+
+  /** The number of its words, without the further terms that are derived from them. */
+  int length() {
+    return length;
   }
 
   int count() {
