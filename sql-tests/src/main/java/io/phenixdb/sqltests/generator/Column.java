@@ -20,7 +20,9 @@ record Column(Sql sql, Type type, String link, Role role) {
     /** A distance, whose smallest values an index can find. */
     DISTANCE,
     /** A score or a similarity, whose largest values an index can find. */
-    SCORE
+    SCORE,
+    /** A condition that full-text indexes answer. */
+    MATCH
   }
 
   static Column computed(Sql sql, Type type) {

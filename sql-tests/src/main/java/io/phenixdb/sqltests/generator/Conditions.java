@@ -42,6 +42,9 @@ record Conditions(Grammar grammar, Draw draw) {
     if (draw.chance(3)) {
       return draw.chance(40) ? Sql.of("FALSE") : Sql.of("(random() < 2)").meaning(Sql.TRUE);
     }
+    if (left.role() == Column.Role.MATCH) {
+      return value;
+    }
     if (left.role() == Column.Role.SCORE && draw.chance(50)) {
       return Sql.of("({} > 0)", value);
     }

@@ -81,6 +81,7 @@ final class Definitions {
           name);
     }
     if (table.has(Table.Trait.DOCUMENTS)) {
+      addOwn("CREATE FULLTEXT INDEX ON {} (title)", name);
       addOwn("CREATE FULLTEXT INDEX ON {} (body)", name);
     }
     addPartialSearchIndexes(table);

@@ -3,7 +3,7 @@ package io.phenixdb.sqltests.generator;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Draws the distances and scores by which a table can be searched. */
+/** Draws the distances, scores and text matches by which a table can be searched. */
 record Searches(Grammar grammar, Draw draw) {
 
   /** A vector. Its small integers make distances exact, and give many ties. */
@@ -21,16 +21,59 @@ record Searches(Grammar grammar, Draw draw) {
       ranks.add(distance(table, alias, scope));
     }
     if (table.has(Table.Trait.DOCUMENTS) && draw.chance(35)) {
-      String words = words(draw, 2);
-      Sql score =
-          Sql.of(
-              "(MATCH ({}.body) AGAINST ({}))",
-              alias,
-              new Sql.Literal("'" + words + "'", "?", words));
-
-      ranks.add(rank(score.inPostgres(null), Column.Role.SCORE));
+      ranks.add(rank(score(alias).inPostgres(null), Column.Role.SCORE));
+    }
+    if (table.has(Table.Trait.DOCUMENTS) && draw.chance(45)) {
+      ranks.add(new Column(matches(alias), Type.BOOLEAN, "", Column.Role.MATCH));
     }
     return ranks;
+  }
+
+  /** The score of one field, or a weighted sum. */
+  private Sql score(String alias) {
+    Sql body = match(alias, "body");
+    if (draw.chance(50)) {
+      return body;
+    }
+    Sql weight = Sql.of(draw.of("3", "0.3", "2", "0", "-1"));
+    return Sql.of("({} * {} + {})", weight, match(alias, "title"), body).or(body);
+  }
+
+  private Sql match(String alias, String field) {
+    return Sql.of("(MATCH ({}.{}) AGAINST ({}))", alias, field, text(words(draw, 2)));
+  }
+
+  /** Conditions with {@code @@} under AND and OR. */
+  private Sql matches(String alias) {
+    Sql first = lexemes(alias);
+    Sql second = lexemes(alias);
+    Sql key = Sql.of("{}.id {} {}", alias, draw.of("=", "<"), Integer.toString(draw.number(1, 9)));
+    return switch (draw.number(0, 5)) {
+      case 0 -> first;
+      case 1 -> Sql.of("({} AND {})", first, second).or(first, second);
+      case 2 -> Sql.of("({} OR {})", first, key).or(first);
+      case 3 -> Sql.of("({} OR ({} AND {}))", first, second, key).or(first, second);
+      default -> Sql.of("({} OR {})", first, second).or(first, second);
+    };
+  }
+
+  private Sql lexemes(String alias) {
+    String document =
+        draw.of(
+            "#.title",
+            "#.body",
+            "#.body",
+            "#.title || ' ' || #.body",
+            "coalesce(#.title, '') || ' ' || coalesce(#.body, '')");
+    String query = words(draw, 2).replace(" ", draw.of(" & ", " | ", " <-> ", " & !"));
+    return Sql.of(
+        "(to_tsvector('english', {}) @@ to_tsquery('english', {}))",
+        document.replace("#", alias),
+        text(draw.of("", "", "", "!") + query + draw.of("", "", ":*")));
+  }
+
+  private static Sql text(String value) {
+    return new Sql.Literal("'" + value + "'", "?", value);
   }
 
   /** The distance between the vectors of two joined tables, if they have any. */

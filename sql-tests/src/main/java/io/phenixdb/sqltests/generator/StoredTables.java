@@ -135,6 +135,7 @@ final class StoredTables {
       columns.put("e", "VECTOR(2)");
     }
     if (table.has(Table.Trait.DOCUMENTS)) {
+      columns.put("title", "TEXT");
       columns.put("body", "TEXT");
     }
     if (table.has(Table.Trait.POLICY)) {
@@ -237,7 +238,7 @@ final class StoredTables {
       values.add(
           switch (extra) {
             case "secret" -> hidden ? "classified" : String.valueOf(draw.number(0, 5));
-            case "body" -> draw.chance(10) ? null : Searches.words(draw, 4);
+            case "title", "body" -> draw.chance(10) ? null : Searches.words(draw, 4);
             default -> draw.chance(10) ? null : Searches.vector(draw);
           });
     }

@@ -34,7 +34,7 @@ record Table(String name, List<Field> fields, Set<Trait> traits) {
     PARTITIONS,
     /** A column {@code e} of two dimensions. */
     VECTORS,
-    /** A column {@code body} with a full-text index. */
+    /** The columns {@code title} and {@code body}, each with a full-text index. */
     DOCUMENTS,
     /** A row policy, and a column {@code secret} that is a number only in the visible rows. */
     POLICY,
