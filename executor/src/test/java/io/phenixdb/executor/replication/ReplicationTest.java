@@ -15,6 +15,7 @@ import io.phenixdb.storage.engine.Durability;
 import io.phenixdb.storage.engine.StorageOptions;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
+import io.phenixdb.storage.index.text.analysis.TextOptions;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -164,6 +165,30 @@ class ReplicationTest {
     assertEquals(1L, value(two.session, "SELECT COUNT(*) FROM u"));
     assertEquals(4L, value(two.session, "SELECT COUNT(DISTINCT id) FROM t"));
     assertEqualContents();
+  }
+
+  @Test
+  void aTextIndexIsBuiltAsTheOldestNodeBuildsIt() {
+    Node one = node("one");
+    Node two = node("two");
+    shared.elect(one.member);
+    shared.oldestRevision = TextOptions.REVISION - 1;
+    run(one.session, "CREATE TABLE t (body TEXT)");
+    run(one.session, "INSERT INTO t VALUES ('<table>')");
+    assertState(
+        SqlState.FEATURE_NOT_SUPPORTED,
+        () -> run(one.session, "CREATE FULLTEXT INDEX ON t (body) WITH (unaccent = true)"));
+    run(one.session, "CREATE FULLTEXT INDEX ON t (body)");
+    String tags = "SELECT COUNT(*) FROM t WHERE MATCH (body) AGAINST ('table')";
+    assertEqualContents();
+    assertEquals(1L, value(two.session, tags));
+
+    shared.oldestRevision = TextOptions.REVISION;
+    run(one.session, "REINDEX TABLE t");
+    assertEqualContents();
+    two.restart();
+    assertEqualContents();
+    assertEquals(0L, value(two.session, tags));
   }
 
   @Test

@@ -4,6 +4,8 @@ import io.phenixdb.storage.engine.NodeChange;
 import io.phenixdb.storage.engine.NodeChannel;
 import io.phenixdb.storage.engine.NodeRecovery;
 import io.phenixdb.storage.engine.SharedLog;
+import io.phenixdb.storage.runtime.protocol.Since;
+import java.io.Reader;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
@@ -25,6 +27,9 @@ final class SharedLogInMemory {
   private final List<Entry> entries = new ArrayList<>();
   private long term;
   private @Nullable Member leader;
+
+  /** The revision of the protocol that the members take the oldest node to speak. */
+  volatile int oldestRevision = Since.CURRENT;
 
   private synchronized @Nullable Entry entry(long index) {
     return index <= entries.size() ? entries.get((int) index - 1) : null;
@@ -89,7 +94,7 @@ final class SharedLogInMemory {
 
     @Override
     public boolean allNodesHave(int revision) {
-      return true;
+      return revision <= oldestRevision;
     }
 
     @Override
