@@ -128,6 +128,7 @@ final class Checkpointer {
     this.transactions = transactions;
     this.log = log;
     this.depot = depot;
+    depot.shareWith(log);
     this.indexFiles = indexFiles;
     this.retention = retention;
     this.segmentRows = segmentRows;

@@ -1,6 +1,7 @@
 package io.phenixdb.storage.database;
 
 import io.phenixdb.storage.catalog.Tier;
+import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.log.manifest.Manifest;
 import io.phenixdb.storage.log.manifest.Manifest.IndexFile;
 import io.phenixdb.storage.log.manifest.Manifest.SegmentFiles;
@@ -10,16 +11,27 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * The files that the manifest lists. A file that it no longer lists is deleted once no snapshot can
- * read it and no backup has to copy it. Thread-safe.
+ * read it and no backup has to copy it.
+ *
+ * <p>No snapshot reads an index file. Its name is its digest, so it may be written and listed
+ * again. It is therefore deleted only by {@link #replace}, which is never concurrent with writing
+ * one. Thread-safe.
  */
 final class ListedFiles {
+  private static final Logger LOGGER = LoggerFactory.getLogger(ListedFiles.class);
+
   private final SegmentStores stores;
   private final SnapshotRegistry snapshots;
   private final List<Hold> holds = new ArrayList<>();
   private Set<FileName> listed;
+
+  /** The index files that the manifest lists, and earlier ones that are not deleted yet. */
+  private final Set<FileName> indexFiles = new HashSet<>();
 
   private record FileName(Tier tier, String name) {
     /** HOT and WARM segments are in one store, and move between the two without a new file. */
@@ -48,6 +60,7 @@ final class ListedFiles {
     this.stores = stores;
     this.snapshots = snapshots;
     this.listed = names(opened.tables(), opened.indexes());
+    indexFiles.addAll(names(List.of(), opened.indexes()));
   }
 
   private static Set<FileName> names(List<TableFiles> tables, List<IndexFile> indexes) {
@@ -75,10 +88,25 @@ final class ListedFiles {
   synchronized void replace(List<TableFiles> tables, List<IndexFile> indexes) {
     Set<FileName> before = listed;
     listed = names(tables, indexes);
+    indexFiles.addAll(names(List.of(), indexes));
     for (FileName file : before) {
-      if (!listed.contains(file)) {
+      if (!listed.contains(file) && !indexFiles.contains(file)) {
         snapshots.whenUnpinned(() -> delete(file));
       }
+    }
+    indexFiles.removeIf(file ->
+        !listed.contains(file)
+            && holds.stream().noneMatch(hold -> hold.files.contains(file))
+            && deleteIndexFile(file));
+  }
+
+  private boolean deleteIndexFile(FileName file) {
+    try {
+      stores.store(file.tier()).delete(file.name());
+      return true;
+    } catch (DatabaseException e) {
+      LOGGER.warn("the next checkpoint tries again: {}", e.getMessage());
+      return false;
     }
   }
 

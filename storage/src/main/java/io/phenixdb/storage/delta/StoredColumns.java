@@ -4,6 +4,7 @@ import io.phenixdb.storage.catalog.ColumnDefinition;
 import io.phenixdb.storage.catalog.TableDefinition;
 import io.phenixdb.storage.column.batch.ColumnVector;
 import io.phenixdb.storage.column.batch.NullColumns;
+import io.phenixdb.storage.column.batch.RowSizes;
 import io.phenixdb.storage.column.batch.VectorBlock;
 import io.phenixdb.storage.column.codec.ByteReader;
 import io.phenixdb.storage.column.codec.ByteWriter;
@@ -95,8 +96,11 @@ public final class StoredColumns {
 
   /** The mean size of the values of a column that is there. */
   int meanBytes(int columnId) {
-    MemorySegment column = columns[find(columnId)];
-    return ColumnCodec.isPacked(column) ? Long.BYTES : (int) (column.byteSize() / rows);
+    int place = find(columnId);
+    MemorySegment column = columns[place];
+    return ColumnCodec.isPacked(column)
+        ? Math.max(Long.BYTES, RowSizes.nominalBytes(types[place]))
+        : (int) (column.byteSize() / rows);
   }
 
   /** Whether a column is there. */

@@ -1,5 +1,6 @@
 package io.phenixdb.storage.database;
 
+import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -115,6 +116,24 @@ class IndexFilesTest {
 
   private static boolean has(long[] rowIds, long wanted) {
     return Arrays.stream(rowIds).anyMatch(id -> id == wanted);
+  }
+
+  @Test
+  void replacedFilesDoNotWaitForSnapshots() throws IOException {
+    VectorIndexDefinition index = Tables.vectorIndex(2, Method.RPI);
+    create(index);
+    try (StorageEngine engine = open();
+        Transaction old = Tables.begin(engine)) {
+      float[] query = new float[DIMENSION];
+      long[] nearest = old.read(index).nearest(query, 10, 100, null).rowIds();
+      List<Path> before = files();
+      insert(engine, ROWS, 2 * ROWS);
+      settle(engine, index);
+      engine.checkpoint();
+      assertEquals(1, files().size());
+      assertNotEquals(before, files());
+      assertArrayEquals(nearest, old.read(index).nearest(query, 10, 100, null).rowIds());
+    }
   }
 
   /** An index that was restored has its measurement; one that was built has to measure first. */

@@ -128,6 +128,20 @@ class DecoderFuzzTest {
   }
 
   @Test
+  void damagedColumnsWithoutTheirNullVectorsGiveAnErrorOrOtherValues() {
+    DataType type = DataType.vector(3, VectorElement.FLOAT32);
+    ByteWriter out = new ByteWriter(16);
+    ColumnCodec.writePacked(column(type, 70, new Random(4)), out);
+    new Mutations(5, out.toByteArray())
+        .feed(
+            INPUTS / 2,
+            bytes -> {
+              assertEquals(70, ColumnCodec.read(type, 70, new ByteReader(bytes, "x")).size());
+              ColumnCodec.skip(70, new ByteReader(bytes, "x"));
+            });
+  }
+
+  @Test
   void anArrayLengthBeyondTheHeapIsAnError() {
     assumeTrue(Runtime.getRuntime().maxMemory() < 30e9);
     ByteWriter out = new ByteWriter(32);

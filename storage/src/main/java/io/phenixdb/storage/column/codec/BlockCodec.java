@@ -19,6 +19,7 @@ import java.util.Objects;
 import java.util.function.IntToDoubleFunction;
 import java.util.function.IntUnaryOperator;
 import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The encoding of a block, that is of some rows of one column: every codec that fits states its
@@ -40,9 +41,18 @@ public final class BlockCodec {
    * @param heavy whether bytes count more than time: the cold tier
    */
   public static byte[] encode(ColumnVector column, boolean heavy) {
+    return encode(column, heavy, true);
+  }
+
+  /**
+   * The same for either version of the format.
+   *
+   * @param omitsNullVectors whether NULL vectors take no space, as from segment version 5 on
+   */
+  public static byte[] encode(ColumnVector column, boolean heavy, boolean omitsNullVectors) {
     ByteWriter out = new ByteWriter(1024);
     out.putByte(0);
-    encodeRaw(column, out);
+    encodeRaw(column, omitsNullVectors, out);
     int rawBytes = out.size() - 1;
     if (heavy && rawBytes > 64) {
       byte[] packed = compress(Arrays.copyOfRange(out.array(), 1, out.size()));
@@ -56,7 +66,7 @@ public final class BlockCodec {
     return out.toByteArray();
   }
 
-  private static void encodeRaw(ColumnVector column, ByteWriter out) {
+  private static void encodeRaw(ColumnVector column, boolean omitsNullVectors, ByteWriter out) {
     int size = column.size();
     ColumnCodec.writeNulls(column.nulls(), size, out);
     switch (column) {
@@ -73,7 +83,7 @@ public final class BlockCodec {
         DoubleBlocks.write(bits, size, out);
       }
       case BytesColumn bytes -> BytesBlocks.write(bytes, out);
-      case VectorColumn vectors -> VectorBlocks.write(vectors, out);
+      case VectorColumn vectors -> VectorBlocks.write(vectors, omitsNullVectors, out);
       case ArrayColumn arrays -> {
         long[] lengths = new long[size];
         for (int i = 0; i < size; i++) {
@@ -81,7 +91,7 @@ public final class BlockCodec {
         }
         LongBlocks.write(lengths, size, out);
         int[] positions = ColumnCodec.elementPositions(arrays);
-        encodeRaw(arrays.elements().gather(positions, positions.length), out);
+        encodeRaw(arrays.elements().gather(positions, positions.length), false, out);
       }
     }
   }
@@ -221,7 +231,7 @@ public final class BlockCodec {
 
   private static EncodedColumn openRaw(DataType type, int rows, ByteReader in) {
     LongBuffer nulls = in.getByte() == 0 ? null : in.viewLongs(NullBits.words(rows));
-    EncodedColumn values = openValues(type, rows, in);
+    EncodedColumn values = openValues(type, rows, nulls, in);
     return nulls == null
         ? values
         : (row, out) -> {
@@ -233,7 +243,8 @@ public final class BlockCodec {
         };
   }
 
-  private static EncodedColumn openValues(DataType type, int rows, ByteReader in) {
+  private static EncodedColumn openValues(
+      DataType type, int rows, @Nullable LongBuffer nulls, ByteReader in) {
     return switch (type.layout()) {
       case LONG -> {
         EncodedNumbers longs = LongBlocks.open(rows, in);
@@ -244,7 +255,7 @@ public final class BlockCodec {
         yield (row, out) -> out.appendDouble(doubles.applyAsDouble(row));
       }
       case BYTES -> BytesBlocks.open(rows, in);
-      case VECTOR -> VectorBlocks.open(type, rows, in);
+      case VECTOR -> VectorBlocks.open(type, rows, nulls, in);
       case ARRAY -> {
         EncodedNumbers lengths = LongBlocks.open(rows, in);
         int elementRows = BytesBlocks.end(lengths.sum(rows), in);

@@ -24,17 +24,28 @@ public final class ColumnCodec {
   /** Stands in the place of the layout for LONG values that are bit-packed. */
   private static final int PACKED = 5;
 
+  /** Stands in the place of the layout for vectors of which NULL rows are left out. */
+  static final int PRESENT_VECTORS = 6;
+
   /** Short transactions wait for the sync, however few bytes they write. */
   private static final int MIN_PACKED_ROWS = 64;
 
   private ColumnCodec() {}
 
   /**
-   * Writes all rows of a column, and many integers in as few bits as their range needs. Release
-   * 7e9813f1 cannot read that, so it is not for other nodes.
+   * Writes all rows of a column, many integers in as few bits as their range needs, and no NULL
+   * vectors. Earlier releases cannot read that, so it is not for other nodes.
    */
   public static void writePacked(ColumnVector column, ByteWriter out) {
     int size = column.size();
+    if (PresentRows.hasNullVector(column)) {
+      VectorColumn present = PresentRows.of((VectorColumn) column);
+      out.putByte(PRESENT_VECTORS);
+      writeNulls(column.nulls(), size, out);
+      out.putInt(present.dimension());
+      out.putFloats(present.values(), 0, present.size() * present.dimension());
+      return;
+    }
     if (!(column instanceof LongColumn longs) || size < MIN_PACKED_ROWS) {
       write(column, out);
       return;
@@ -62,7 +73,8 @@ public final class ColumnCodec {
 
   /** Whether the bytes of a column are of the form that only {@link #writePacked} writes. */
   public static boolean isPacked(MemorySegment column) {
-    return column.get(ValueLayout.JAVA_BYTE, 0) == PACKED;
+    byte layout = column.get(ValueLayout.JAVA_BYTE, 0);
+    return layout == PACKED || layout == PRESENT_VECTORS;
   }
 
   /** Writes all rows of a column. */
@@ -103,6 +115,11 @@ public final class ColumnCodec {
     int layout = in.getByte();
     if (layout == PACKED && type.layout() == Layout.LONG) {
       return readPacked(type, size, in);
+    }
+    if (layout == PRESENT_VECTORS && type.layout() == Layout.VECTOR) {
+      PresentRows present = new PresentRows(readNulls(size, in), size, in);
+      long components = (long) present.count() * VectorBlocks.dimension(type, in);
+      return present.spread(type, in.getFloats(BytesBlocks.end(components, in)), size, in);
     }
     if (layout != type.layout().ordinal()) {
       throw in.corrupt("a column of another layout than " + type);
@@ -150,6 +167,10 @@ public final class ColumnCodec {
   /** Passes over a column of {@code size} rows. */
   public static void skip(int size, ByteReader in) {
     int layout = in.getByte();
+    if (layout == PRESENT_VECTORS) {
+      in.skip(4L * new PresentRows(readNulls(size, in), size, in).count() * in.getInt());
+      return;
+    }
     if (layout >= LAYOUTS.length && layout != PACKED) {
       throw in.corrupt("a column of layout " + layout);
     }

@@ -1,9 +1,12 @@
 package io.phenixdb.storage.column.codec;
 
+import io.phenixdb.storage.column.batch.NullBits;
 import io.phenixdb.storage.column.batch.VectorColumn;
 import io.phenixdb.storage.column.type.DataType;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
+import java.nio.LongBuffer;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -16,6 +19,9 @@ final class VectorBlocks {
   private static final int INT8 = 6;
   private static final int BIT = 7;
 
+  /** Added to a codec if NULL rows are left out. */
+  static final int PRESENT_ONLY = 8;
+
   /** The eight components that each byte of bits stands for. */
   private static final float[] BITS_OF_BYTES = new float[256 * Byte.SIZE];
 
@@ -27,7 +33,15 @@ final class VectorBlocks {
 
   private VectorBlocks() {}
 
-  static void write(VectorColumn column, ByteWriter out) {
+  static void write(VectorColumn column, boolean omitsNulls, ByteWriter out) {
+    if (omitsNulls && PresentRows.hasNullVector(column)) {
+      write(PresentRows.of(column), PRESENT_ONLY, out);
+    } else {
+      write(column, 0, out);
+    }
+  }
+
+  private static void write(VectorColumn column, int flag, ByteWriter out) {
     int count = column.size() * column.dimension();
     float[] values = column.values();
     boolean bit = true;
@@ -42,33 +56,33 @@ final class VectorBlocks {
     }
     out.putInt(column.dimension());
     if (float16 && bit) {
-      out.putByte(BIT);
+      out.putByte(BIT | flag);
       byte[] packed = new byte[(count + 7) / 8];
       for (int i = 0; i < count; i++) {
         packed[i >> 3] |= values[i] == 1 ? (byte) (1 << (i & 7)) : 0;
       }
       out.putBytes(packed, 0, packed.length);
     } else if (float16 && int8) {
-      out.putByte(INT8);
+      out.putByte(INT8 | flag);
       for (int i = 0; i < count; i++) {
         out.putByte((int) values[i]);
       }
     } else if (float16) {
-      out.putByte(FLOAT16);
+      out.putByte(FLOAT16 | flag);
       for (int i = 0; i < count; i++) {
         short half = Float.floatToFloat16(values[i]);
         out.putByte(half);
         out.putByte(half >> 8);
       }
     } else {
-      out.putByte(FLOAT32);
+      out.putByte(FLOAT32 | flag);
       out.putFloats(values, 0, count);
     }
   }
 
   /** The name of a codec. */
   static String codec(int codec, ByteReader in) {
-    return switch (codec) {
+    return switch (codec & ~PRESENT_ONLY) {
       case FLOAT32 -> "float32";
       case FLOAT16 -> "float16";
       case INT8 -> "int8";
@@ -79,28 +93,41 @@ final class VectorBlocks {
 
   static VectorColumn read(DataType type, int rows, long @Nullable [] nulls, ByteReader in) {
     int dimension = dimension(type, in);
-    int codec = in.getByte();
-    int count = components(rows, dimension, in);
+    int tag = in.getByte();
+    int codec = tag & ~PRESENT_ONLY;
+    PresentRows present = tag == codec ? null : new PresentRows(nulls, rows, in);
+    int count = components(present == null ? rows : present.count(), dimension, in);
     float[] values =
         codec == FLOAT32
             ? in.getFloats(count)
             : floats(codec, in.getBytes(bytes(codec, count, in)), 0, count);
-    return new VectorColumn(type, values, nulls, rows);
+    return present == null
+        ? new VectorColumn(type, values, nulls, rows)
+        : present.spread(type, values, rows, in);
   }
 
-  /** Makes vectors ready for being read one at a time. */
-  static EncodedColumn open(DataType type, int rows, ByteReader in) {
+  /** Makes vectors ready for being read one at a time. Only rows that are not NULL may be read. */
+  static EncodedColumn open(DataType type, int rows, @Nullable LongBuffer nulls, ByteReader in) {
     int dimension = dimension(type, in);
-    int codec = in.getByte();
+    int tag = in.getByte();
+    int codec = tag & ~PRESENT_ONLY;
+    PresentRows present = tag == codec ? null : new PresentRows(words(nulls, rows), rows, in);
     int start = in.position();
-    in.skip(bytes(codec, components(rows, dimension, in), in));
+    in.skip(bytes(codec, components(present == null ? rows : present.count(), dimension, in), in));
     return (row, out) -> {
+      int component = (present == null ? row : present.rank(row)) * dimension;
       // Bits of two vectors may share a byte.
-      int first = codec == BIT ? row * dimension & 7 : 0;
-      int at = codec == BIT ? row * dimension >> 3 : bytes(codec, row * dimension, in);
+      int first = codec == BIT ? component & 7 : 0;
+      int at = codec == BIT ? component >> 3 : bytes(codec, component, in);
       byte[] bytes = in.getBytesAt(start + at, bytes(codec, first + dimension, in));
       out.appendVector(floats(codec, bytes, first, dimension), 0);
     };
+  }
+
+  private static long @Nullable [] words(@Nullable LongBuffer nulls, int rows) {
+    return nulls == null
+        ? null
+        : IntStream.range(0, NullBits.words(rows)).mapToLong(nulls::get).toArray();
   }
 
   static int dimension(DataType type, ByteReader in) {

@@ -10,6 +10,7 @@ import io.phenixdb.storage.column.codec.EncodedColumn;
 import io.phenixdb.storage.column.codec.EncodedVectors;
 import io.phenixdb.storage.column.codec.RangeCheck;
 import io.phenixdb.storage.column.type.DataType;
+import io.phenixdb.storage.column.type.Layout;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
 import io.phenixdb.storage.table.segment.SegmentFooter.BlockPart;
@@ -149,7 +150,10 @@ final class BlockReader {
     BlockPart part = part(block, position);
     int rows = rows(block);
     if (part.zone().min() != null || part.zone().nullCount() == rows) {
-      int meanBytes = part.lengthBytes() / rows;
+      int meanBytes =
+          type(position).layout() == Layout.VECTOR
+              ? RowSizes.nominalBytes(type(position))
+              : part.lengthBytes() / rows;
       return _ -> meanBytes;
     }
     ValueSizes sizes = valueSizes.get(part.offsetBytes());
@@ -185,7 +189,12 @@ final class BlockReader {
    * larger heap wrote it.
    */
   boolean isOversized(int block, int position) {
-    return part(block, position).lengthBytes() > 2 * Batch.TARGET_BYTES && rows(block) > 1;
+    BlockPart part = part(block, position);
+    long omittedBytes =
+        type(position).layout() == Layout.VECTOR
+            ? (long) part.zone().nullCount() * RowSizes.nominalBytes(type(position))
+            : 0;
+    return Math.max(part.lengthBytes(), omittedBytes) > 2 * Batch.TARGET_BYTES && rows(block) > 1;
   }
 
   private boolean hasPages(BlockPart part) {

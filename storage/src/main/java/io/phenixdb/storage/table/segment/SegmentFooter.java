@@ -36,7 +36,11 @@ record SegmentFooter(
 
   static final int MAGIC = 0x47535850;
   static final int END_MAGIC = 0x45535850;
-  static final int FORMAT_VERSION = 4;
+  static final int FORMAT_VERSION = 5;
+
+  /** The version of a segment that omits no NULL vectors, which came with version 5. */
+  static final int FOURTH_VERSION = 4;
+
   static final int HEADER_BYTES = 16;
 
   /** The place of the {@link PageChecksums} in versions that have none. */
@@ -98,10 +102,10 @@ record SegmentFooter(
   }
 
   /** The header of a segment file. */
-  static byte[] header(long tableId) {
+  static byte[] header(long tableId, boolean omitsNullVectors) {
     ByteWriter out = new ByteWriter(HEADER_BYTES);
     out.putInt(MAGIC);
-    out.putInt(FORMAT_VERSION);
+    out.putInt(omitsNullVectors ? FORMAT_VERSION : FOURTH_VERSION);
     out.putLong(tableId);
     return out.toByteArray();
   }

@@ -5,6 +5,7 @@ import io.phenixdb.storage.column.batch.LongColumn;
 import io.phenixdb.storage.column.codec.BlockCodec;
 import io.phenixdb.storage.column.codec.ByteWriter;
 import io.phenixdb.storage.column.type.DataType;
+import io.phenixdb.storage.column.type.Layout;
 import io.phenixdb.storage.runtime.file.NewFile;
 import io.phenixdb.storage.runtime.schedule.BulkWork;
 import io.phenixdb.storage.table.segment.SegmentFooter.Block;
@@ -25,6 +26,7 @@ public final class SegmentWriter implements AutoCloseable {
   private final long tableId;
   private final List<SegmentColumn> columns = new ArrayList<>();
   private final boolean heavy;
+  private final boolean omitsNullVectors;
   private final ImageOutput out;
   private final List<Block> blocks = new ArrayList<>();
   private final ByteWriter pages = new ByteWriter(1024);
@@ -40,8 +42,30 @@ public final class SegmentWriter implements AutoCloseable {
   public SegmentWriter(
       long tableId, int[] columnIds, DataType[] types, boolean heavy, @Nullable NewFile temporary)
       throws IOException {
+    this(tableId, columnIds, types, new Encoding(heavy, true), temporary);
+  }
+
+  /**
+   * How blocks are encoded.
+   *
+   * @param heavy whether bytes count more than time: the cold tier
+   * @param omitsNullVectors whether the format version may be 5
+   */
+  public record Encoding(boolean heavy, boolean omitsNullVectors) {}
+
+  /** Begins a segment with an encoding. */
+  public SegmentWriter(
+      long tableId,
+      int[] columnIds,
+      DataType[] types,
+      Encoding encoding,
+      @Nullable NewFile temporary)
+      throws IOException {
     this.tableId = tableId;
-    this.heavy = heavy;
+    this.heavy = encoding.heavy();
+    this.omitsNullVectors =
+        encoding.omitsNullVectors()
+            && Arrays.stream(types).anyMatch(type -> type.layout() == Layout.VECTOR);
     columns.add(new SegmentColumn(SegmentFooter.ROW_ID, DataType.BIGINT));
     columns.add(new SegmentColumn(SegmentFooter.BEGIN, DataType.BIGINT));
     for (int i = 0; i < columnIds.length; i++) {
@@ -49,7 +73,7 @@ public final class SegmentWriter implements AutoCloseable {
       columns.add(new SegmentColumn(columnIds[i], types[i]));
     }
     this.out = new ImageOutput(temporary);
-    out.write(SegmentFooter.header(tableId));
+    out.write(SegmentFooter.header(tableId, omitsNullVectors));
   }
 
   /** A finished segment: its bytes, their checksum and a digest for its name. */
@@ -78,7 +102,7 @@ public final class SegmentWriter implements AutoCloseable {
 
   private BlockPart part(ColumnVector column) throws IOException {
     BulkWork.pace();
-    byte[] bytes = BlockCodec.encode(column, heavy);
+    byte[] bytes = BlockCodec.encode(column, heavy, omitsNullVectors);
     CRC32C crc = new CRC32C();
     crc.update(bytes);
     long offset = out.sizeBytes();

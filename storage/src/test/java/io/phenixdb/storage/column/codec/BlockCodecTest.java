@@ -9,6 +9,7 @@ import io.phenixdb.storage.column.batch.ColumnBuilder;
 import io.phenixdb.storage.column.batch.ColumnVector;
 import io.phenixdb.storage.column.batch.DoubleColumn;
 import io.phenixdb.storage.column.batch.LongColumn;
+import io.phenixdb.storage.column.batch.VectorBlock;
 import io.phenixdb.storage.column.batch.VectorColumn;
 import io.phenixdb.storage.column.type.DataType;
 import io.phenixdb.storage.column.type.VectorElement;
@@ -22,6 +23,7 @@ import java.util.Map;
 import java.util.Random;
 import java.util.function.IntToDoubleFunction;
 import java.util.function.IntToLongFunction;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -190,6 +192,50 @@ class BlockCodecTest {
         yield text.toString();
       }
     };
+  }
+
+  @Test
+  void nullVectorsTakeNoSpaceAndSingleVectorsAreFound() {
+    for (int shape = 0; shape < 4; shape++) {
+      VectorColumn column = (VectorColumn) column(VECTOR, 1000, shape, 90);
+      long present = IntStream.range(0, 1000).filter(row -> !column.isNull(row)).count();
+      long mostBytes = 140 + present * VECTOR.precision() * Float.BYTES;
+      byte[] block = BlockCodec.encode(column, false);
+      ByteWriter log = new ByteWriter(16);
+      ColumnCodec.writePacked(column, log);
+      assertTrue(block.length <= mostBytes && log.size() <= mostBytes);
+      for (byte[] bytes : List.of(block, BlockCodec.encode(column, false, false))) {
+        assertVectors(
+            column, EncodedVectors.ofBlock(new ByteReader(bytes, "test"), VECTOR, 1000), bytes);
+        assertSame(column, BlockCodec.decode(ByteBuffer.wrap(bytes), VECTOR, 1000, "test"));
+      }
+      byte[] logged = log.toByteArray();
+      assertVectors(
+          column, EncodedVectors.ofColumn(new ByteReader(logged, "test"), VECTOR, 1000), logged);
+    }
+  }
+
+  private static void assertVectors(VectorColumn expected, EncodedVectors header, byte[] bytes) {
+    VectorBlock inPlace = header.in(ByteBuffer.wrap(bytes));
+    ColumnBuilder mapped = new ColumnBuilder(VECTOR);
+    ColumnBuilder ranged = new ColumnBuilder(VECTOR);
+    float[] vector = new float[VECTOR.precision()];
+    for (int row = 0; row < expected.size(); row++) {
+      ByteBuffer range =
+          ByteBuffer.wrap(bytes).slice(header.from(row), header.to(row) - header.from(row));
+      appendIf(mapped, inPlace.read(row, vector, 0), vector);
+      appendIf(ranged, header.decode(range, row, vector, 0), vector);
+    }
+    assertSame(expected, mapped.build());
+    assertSame(expected, ranged.build());
+  }
+
+  private static void appendIf(ColumnBuilder column, boolean present, float[] vector) {
+    if (present) {
+      column.appendVector(vector, 0);
+    } else {
+      column.appendNull();
+    }
   }
 
   @Test
