@@ -17,6 +17,7 @@ import io.phenixdb.executor.function.standard.BitsFunction;
 import io.phenixdb.executor.function.standard.PostgresFunction;
 import io.phenixdb.executor.function.standard.TransitionFunction;
 import io.phenixdb.executor.function.text.BitStringFunction;
+import io.phenixdb.executor.function.vector.MarginalRelevance;
 import io.phenixdb.executor.function.vector.OpenVectorFunction;
 import io.phenixdb.executor.function.xml.XmlFunction;
 import io.phenixdb.planner.catalog.builtin.FunctionLibrary;
@@ -32,6 +33,7 @@ public final class BuiltInLibrary implements FunctionLibrary {
   public List<LibraryFunction> functions() {
     return Stream.<ComputedFunction[]>of(
             OpenVectorFunction.values(),
+            MarginalRelevance.values(),
             BitStringFunction.values(),
             HstoreFunction.values(),
             NetworkFunction.values(),

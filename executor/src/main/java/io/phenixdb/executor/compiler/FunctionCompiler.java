@@ -9,6 +9,7 @@ import io.phenixdb.executor.expression.LetEvaluator;
 import io.phenixdb.executor.expression.LogicEvaluator;
 import io.phenixdb.executor.expression.NotEvaluator;
 import io.phenixdb.executor.expression.NullTestEvaluator;
+import io.phenixdb.executor.function.BoxedFunction;
 import io.phenixdb.executor.function.ComputedFunction;
 import io.phenixdb.executor.function.RowCall;
 import io.phenixdb.executor.function.RowFunction;
@@ -46,6 +47,8 @@ import io.phenixdb.executor.operator.ExecutionContext;
 import io.phenixdb.executor.operator.series.SeriesFunctions;
 import io.phenixdb.executor.operator.shard.FragmentParameters;
 import io.phenixdb.executor.value.BoxedValues;
+import io.phenixdb.executor.value.codec.SparseTerms;
+import io.phenixdb.executor.value.codec.SparseVector;
 import io.phenixdb.planner.catalog.builtin.ArithmeticOperator;
 import io.phenixdb.planner.catalog.builtin.ArrayFunction;
 import io.phenixdb.planner.catalog.builtin.CatalogFunction;
@@ -69,6 +72,7 @@ import io.phenixdb.planner.catalog.builtin.SearchFunction;
 import io.phenixdb.planner.catalog.builtin.SessionFunction;
 import io.phenixdb.planner.catalog.builtin.ShardFunction;
 import io.phenixdb.planner.catalog.builtin.SpanFunction;
+import io.phenixdb.planner.catalog.builtin.SparseFunction;
 import io.phenixdb.planner.catalog.builtin.Stability;
 import io.phenixdb.planner.catalog.builtin.StandardFunction;
 import io.phenixdb.planner.catalog.builtin.TextFunction;
@@ -152,6 +156,11 @@ final class FunctionCompiler {
       case RowValueFunction row -> RowValueFunctions.of(row);
       case ZonedTimeFunction time -> ZonedTimeFunctions.of(time).appending();
       case LibraryFunction library -> ((ComputedFunction) library).rows(type);
+      case SparseFunction _ -> {
+        BoxedFunction terms =
+            (args, row) -> SparseTerms.of(SparseVector.decode(args.value(0, row)));
+        yield terms.appending();
+      }
       case TrigramFunction trigrams -> TrigramTerms.of(trigrams).appending();
       case CollationFunction collation -> CollationKeys.of(collation);
 

@@ -6,6 +6,7 @@ import io.phenixdb.planner.catalog.builtin.LogicOperator;
 import io.phenixdb.planner.plan.physical.CallOrder;
 import io.phenixdb.planner.plan.physical.Expression;
 import io.phenixdb.planner.plan.physical.JoinKind;
+import io.phenixdb.planner.plan.physical.KeyCondition;
 import io.phenixdb.planner.plan.physical.Operands;
 import io.phenixdb.planner.plan.physical.PhysicalPlan;
 import io.phenixdb.storage.column.type.DataType;
@@ -31,7 +32,10 @@ final class OrderedConditions {
               rest ->
                   new PhysicalPlan.IndexScan(
                       with(index.scan(), rest),
-                      index.alternatives(),
+                      index.alternatives().stream()
+                          .filter(union ->
+                              !(union.getFirst().condition() instanceof KeyCondition.Nearest))
+                          .toList(),
                       index.order(),
                       index.notes()));
       case PhysicalPlan.NestedLoopJoin join when join.kind() == JoinKind.INNER ->

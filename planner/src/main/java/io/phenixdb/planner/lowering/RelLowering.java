@@ -10,6 +10,7 @@ import io.phenixdb.planner.logical.type.TypeMapping;
 import io.phenixdb.planner.optimizer.adapter.rpi.UnusedIndex;
 import io.phenixdb.planner.optimizer.adapter.segment.AccessPath;
 import io.phenixdb.planner.optimizer.adapter.segment.SegmentScan;
+import io.phenixdb.planner.optimizer.adapter.segment.SparseSearchLowering;
 import io.phenixdb.planner.optimizer.adapter.segment.WantedOrder;
 import io.phenixdb.planner.optimizer.adapter.text.TextSearchRel;
 import io.phenixdb.planner.optimizer.estimate.JoinSelectivity;
@@ -260,7 +261,11 @@ public final class RelLowering implements PlanLowering {
     if (byIndex != null) {
       return byIndex;
     }
-    PhysicalPlan input = lower(sort.getInput());
+    PhysicalPlan all = lower(sort.getInput());
+    PhysicalPlan narrowed =
+        Rule.SPARSE_SEARCH.attempt(
+            () -> new SparseSearchLowering(this, sort, wanted).narrowed(all));
+    PhysicalPlan input = narrowed == null ? all : narrowed;
     String unused = UnusedIndex.remark(sort, context.catalog());
     PlanNotes notes = unused == null ? notes(sort) : notes(sort, unused);
     return new PhysicalPlan.Sort(input, keys, limit, offset, input.columns(), notes);

@@ -63,7 +63,7 @@ public enum DistanceMetric {
    * halfvec_cosine_ops} names the same metric.
    */
   public static Optional<DistanceMetric> ofOperatorClass(String name) {
-    String canonical = name.startsWith("halfvec_") ? "vector_" + name.substring(8) : name;
+    String canonical = name.replaceFirst("^(?:halfvec|sparsevec)_", "vector_");
     for (DistanceMetric metric : values()) {
       if (!metric.operatorClass.isEmpty() && metric.operatorClass.equals(canonical)) {
         return Optional.of(metric);

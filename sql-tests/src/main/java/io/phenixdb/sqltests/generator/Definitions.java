@@ -84,6 +84,12 @@ final class Definitions {
       addOwn("CREATE FULLTEXT INDEX ON {} (title)", name);
       addOwn("CREATE FULLTEXT INDEX ON {} (body)", name);
     }
+    if (table.has(Table.Trait.VECTORS) && draw.chance(60)) {
+      addOwn(
+          "CREATE INDEX ON {} USING hnsw ((CAST(e AS SPARSEVEC(2))) sparsevec_ip_ops){}",
+          name,
+          draw.sometimes(25, () -> predicate(table)));
+    }
     addPartialSearchIndexes(table);
     if (table.has(Table.Trait.HISTORY)) {
       addOwn("ALTER TABLE {} ADD SYSTEM VERSIONING", name);

@@ -51,6 +51,13 @@ public record IndexDefinition(
         .anyMatch(key -> key.nullsNotDistinct() && key.name().equals(name.name()));
   }
 
+  /** Whether it is the inverted index of sparse vectors. */
+  public boolean isSparse() {
+    return !traits().unbuilt()
+        && traits().key(0).operatorClass() instanceof String operators
+        && operators.startsWith("sparsevec_");
+  }
+
   /** Its options. */
   public IndexClauses traits() {
     return options == null ? IndexClauses.DEFAULT : options;

@@ -4,6 +4,7 @@ import io.phenixdb.storage.catalog.CatalogChange;
 import io.phenixdb.storage.catalog.CatalogVersion;
 import io.phenixdb.storage.catalog.ColumnDefinition;
 import io.phenixdb.storage.catalog.IndexPredicate;
+import io.phenixdb.storage.catalog.QualifiedName;
 import io.phenixdb.storage.catalog.SearchIndexDefinition;
 import io.phenixdb.storage.catalog.TableDefinition;
 import io.phenixdb.storage.error.DatabaseException;
@@ -44,6 +45,9 @@ record CatalogChecks(TransactionSystem system) {
       case CatalogChange.CreateIndex create -> {
         TableDefinition table = Objects.requireNonNull(after.table(create.index().tableId()));
         checkKeyColumns(table, create.index().columns());
+        if (create.index().isSparse()) {
+          requireUpgraded(create.index().name());
+        }
       }
       case CatalogChange.DropIndex ignored -> {}
       case CatalogChange.CreateSequence ignored -> {}
@@ -83,11 +87,16 @@ record CatalogChecks(TransactionSystem system) {
 
   /** An older node would take a partial index for one of all rows. */
   private void checkPredicate(SearchIndexDefinition index) {
-    if (index.predicate() != null
-        && !system.sequencer().log().isReadWith(IndexPredicate.REVISION)) {
+    if (index.predicate() != null) {
+      requireUpgraded(index.name());
+    }
+  }
+
+  private void requireUpgraded(QualifiedName index) {
+    if (!system.sequencer().log().isReadWith(IndexPredicate.REVISION)) {
       throw new DatabaseException(
           SqlState.FEATURE_NOT_SUPPORTED,
-          "the partial index " + index.name() + " cannot be created until all nodes are upgraded");
+          "index " + index + " cannot be created until all nodes are known to be upgraded");
     }
   }
 

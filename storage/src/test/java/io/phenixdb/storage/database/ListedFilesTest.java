@@ -2,8 +2,10 @@ package io.phenixdb.storage.database;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.phenixdb.storage.catalog.CatalogVersion;
 import io.phenixdb.storage.catalog.Tier;
 import io.phenixdb.storage.delta.HotBudget;
+import io.phenixdb.storage.log.LogPosition;
 import io.phenixdb.storage.log.manifest.Manifest;
 import io.phenixdb.storage.log.manifest.Manifest.IndexFile;
 import io.phenixdb.storage.table.state.SnapshotRegistry;
@@ -18,7 +20,21 @@ import org.junit.jupiter.api.Test;
 class ListedFilesTest {
   private final SegmentStores stores = SegmentStores.inMemory(HotBudget.unlimited(), () -> 0);
   private final SnapshotRegistry snapshots = new SnapshotRegistry();
-  private final ListedFiles files = new ListedFiles(stores, snapshots, Manifest.empty());
+  private final ListedFiles files =
+      new ListedFiles(
+          stores,
+          snapshots,
+          new Manifest(
+              1,
+              LogPosition.START,
+              0,
+              1,
+              CatalogVersion.empty().contents(),
+              List.of(),
+              List.of(),
+              null,
+              List.of(),
+              true));
 
   @AfterEach
   void close() {

@@ -7,6 +7,7 @@ import io.phenixdb.executor.operator.Operator;
 import io.phenixdb.executor.operator.scan.SegmentScanOperator;
 import io.phenixdb.planner.plan.physical.Expression;
 import io.phenixdb.planner.plan.physical.IndexAccess;
+import io.phenixdb.planner.plan.physical.KeyCondition;
 import io.phenixdb.planner.plan.physical.PhysicalPlan;
 import io.phenixdb.storage.catalog.TableDefinition;
 import io.phenixdb.storage.column.batch.BatchCursor;
@@ -64,6 +65,9 @@ public final class IndexScanOperator implements Operator {
   }
 
   private Candidates.Finder finder(IndexAccess access, Function<Expression, Evaluator> compiler) {
+    if (access.condition() instanceof KeyCondition.Nearest nearest) {
+      return new SparseNeighbors(access.index(), nearest, rows, compiler);
+    }
     if (table.columns().get(access.index().columns().getFirst()).isIndexTerms()) {
       return new TermSearch(access.index(), compiler).of(access.condition());
     }
@@ -98,6 +102,9 @@ public final class IndexScanOperator implements Operator {
     TableReader reader = context.transaction().read(table);
     Choice best = new Choice(null, Long.MAX_VALUE);
     for (Candidates.Finder finder : alternatives) {
+      if (finder instanceof SparseNeighbors && best.cost() <= FEW_ROWS) {
+        continue; // The search would cost more than these rows.
+      }
       Candidates candidates = finder.find(reader, context);
       long count = candidates == null ? Long.MAX_VALUE : candidates.count();
       best = count < best.cost() ? new Choice(candidates, count) : best;

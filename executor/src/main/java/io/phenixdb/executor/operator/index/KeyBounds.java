@@ -41,7 +41,7 @@ interface KeyBounds {
                 ? List.of(KeyBox.ALL)
                 : List.of());
       }
-      case KeyCondition.HasTerms terms ->
+      case KeyCondition.HasTerms _, KeyCondition.Nearest _ ->
           throw new IllegalArgumentException("terms are no range of keys");
     };
   }

@@ -23,7 +23,7 @@ record TermSearch(LookupIndex index, Function<Expression, Evaluator> compiler) {
       case KeyCondition.Or or ->
           Candidates.Finder.anyOf(or.parts().stream().map(this::of).toList());
       case KeyCondition.HasTerms has -> terms(compiler.apply(has.terms()), has.all());
-      case KeyCondition.OfColumn _, KeyCondition.When _ ->
+      case KeyCondition.OfColumn _, KeyCondition.When _, KeyCondition.Nearest _ ->
           throw new IllegalArgumentException("an inverted index has no columns");
     };
   }

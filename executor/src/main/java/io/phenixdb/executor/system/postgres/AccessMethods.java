@@ -3,6 +3,7 @@ package io.phenixdb.executor.system.postgres;
 import io.phenixdb.planner.catalog.system.ObjectIds;
 import io.phenixdb.planner.catalog.system.PostgresType;
 import io.phenixdb.storage.catalog.VectorIndexDefinition;
+import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.Locale;
 import java.util.Map;
@@ -45,7 +46,7 @@ final class AccessMethods {
     for (PostgresType type : PostgresType.values()) {
       switch (type) {
         case VARCHAR, CHAR, PG_NODE_TREE, UNKNOWN, ACLITEM, RECORD, VOID, TRIGGER, BIT, TID -> {}
-        case VECTOR, HALFVEC -> {
+        case VECTOR, HALFVEC, SPARSEVEC -> {
           for (String distance : new String[] {"l2", "ip", "cosine", "l1"}) {
             CLASSES.put(type.typeName() + "_" + distance + "_ops", type);
           }
@@ -71,10 +72,12 @@ final class AccessMethods {
 
   /** The method of an index. */
   static long oid(TableIndex index) {
-    VectorIndexDefinition vector = index.vector();
-    return vector == null
-        ? STANDARD.getOrDefault(DefinitionTexts.method(index), BTREE)
-        : oid(vector.method());
+    String name = DefinitionTexts.method(index);
+    return Arrays.stream(VectorIndexDefinition.Method.values())
+        .filter(method -> method.name().equalsIgnoreCase(name))
+        .map(AccessMethods::oid)
+        .findFirst()
+        .orElse(STANDARD.getOrDefault(name, BTREE));
   }
 
   static void methods(CatalogRows rows) {
@@ -87,7 +90,10 @@ final class AccessMethods {
 
   static void classes(CatalogRows rows) {
     CLASSES.forEach((name, type) -> {
-      boolean vector = type == PostgresType.VECTOR || type == PostgresType.HALFVEC;
+      boolean vector =
+          type == PostgresType.VECTOR
+              || type == PostgresType.HALFVEC
+              || type == PostgresType.SPARSEVEC;
       rows.add(
           "oid",
           classOid(name),

@@ -15,6 +15,7 @@ import io.phenixdb.planner.binder.scope.Namespace;
 import io.phenixdb.planner.binder.scope.Relation;
 import io.phenixdb.planner.binder.scope.Scope;
 import io.phenixdb.planner.binder.scope.Source;
+import io.phenixdb.planner.binder.search.DiverseHits;
 import io.phenixdb.planner.binder.search.HitContext;
 import io.phenixdb.planner.binder.search.LexemeStatistics;
 import io.phenixdb.planner.binder.search.SimilarRows;
@@ -241,6 +242,7 @@ final class TableFunctions {
           call.operandCount() == 1 ? sequenceParameters(call.operand(0)) : null;
       case "forecast" -> Forecasts.query(call);
       case "similar_rows" -> SimilarRows.query(call, tables);
+      case "mmr" -> new DiverseHits(call, tables).query();
       case "context" ->
           new HitContext(call, tables).query(tables.context(), binder.relations()::prepared);
       case "json_to_record", "jsonb_to_record", "json_to_recordset", "jsonb_to_recordset" ->

@@ -35,6 +35,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class SimilarRows {
   private static final String NAME = "SIMILAR_ROWS";
+  private static final String USAGE = "write SIMILAR_ROWS('table', 0.95, 'column')";
 
   /** Neighbours that are looked at for each row. */
   private static final int MAX_NEIGHBORS = 100;
@@ -48,7 +49,7 @@ public final class SimilarRows {
       throw wrong(call);
     }
     TableDefinition table = tables.keyedTable(text(call, 0), call.operand(0), NAME);
-    ColumnDefinition vector = vector(call, table, operands == 3 ? text(call, 2) : null);
+    ColumnDefinition vector = vector(call, table, operands == 3 ? text(call, 2) : null, USAGE);
     KeyDefinition key = Objects.requireNonNull(table.primaryKey());
     List<String> keys =
         key.columns().stream().map(column -> table.columns().get(column).name()).toList();
@@ -79,11 +80,12 @@ public final class SimilarRows {
     return keys.size() == 1 ? name(alias, keys.getFirst()) : row(columns(alias, keys));
   }
 
-  private static ColumnDefinition vector(
-      SqlCall call, TableDefinition table, @Nullable String name) {
+  /** The vector column of a name, or else the only one. */
+  static ColumnDefinition vector(
+      SqlCall call, TableDefinition table, @Nullable String name, String usage) {
     List<ColumnDefinition> vectors =
         table.columns().stream()
-            .filter(column -> column.type().kind() == TypeKind.VECTOR)
+            .filter(column -> column.type().kind() == TypeKind.VECTOR && !column.isHidden())
             .filter(column -> name == null || column.name().equals(name))
             .toList();
     if (vectors.size() != 1) {
@@ -95,7 +97,7 @@ public final class SimilarRows {
               + (name == null
                   ? " has " + vectors.size() + " columns of vectors"
                   : " has no column \"" + name + "\" of vectors"),
-          "write SIMILAR_ROWS('table', 0.95, 'column')");
+          usage);
     }
     return vectors.getFirst();
   }
@@ -112,6 +114,6 @@ public final class SimilarRows {
         place,
         SqlState.UNDEFINED_FUNCTION,
         "SIMILAR_ROWS takes a table, a similarity and, where it has several, a column of vectors",
-        "write SIMILAR_ROWS('table', 0.95, 'column')");
+        USAGE);
   }
 }

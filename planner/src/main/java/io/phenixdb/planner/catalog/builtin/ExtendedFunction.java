@@ -17,6 +17,7 @@ public sealed interface ExtendedFunction extends ScalarFunction
         StandardFunction,
         CollationFunction,
         TrigramFunction,
+        SparseFunction,
         LibraryFunction {
   /** Its declarations, where one computation serves several signatures. */
   default List<Declaration> overloads() {

@@ -13,6 +13,7 @@ import io.phenixdb.planner.catalog.builtin.PatternFunction;
 import io.phenixdb.planner.catalog.builtin.RowValueFunction;
 import io.phenixdb.planner.catalog.builtin.ScalarFunction;
 import io.phenixdb.planner.catalog.builtin.SearchFunction;
+import io.phenixdb.planner.catalog.builtin.SparseFunction;
 import io.phenixdb.planner.catalog.builtin.TextFunction;
 import io.phenixdb.planner.catalog.builtin.TrigramFunction;
 import io.phenixdb.planner.catalog.builtin.ValueFunction;
@@ -180,7 +181,7 @@ public enum Failure {
   /** Whether a function has no invalid arguments. */
   private static boolean acceptsAll(ScalarFunction function) {
     return switch (function) {
-      case CollationFunction _, TrigramFunction _ -> true;
+      case CollationFunction _, TrigramFunction _, SparseFunction _ -> true;
       case NumericFunction.NUMERIC_ADD,
           NumericFunction.NUMERIC_SUBTRACT,
           NumericFunction.NUMERIC_MULTIPLY,

@@ -1,5 +1,6 @@
 package io.phenixdb.planner.plan.physical;
 
+import io.phenixdb.storage.index.vector.Distance;
 import io.phenixdb.storage.runtime.protocol.WireName;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -108,4 +109,19 @@ public sealed interface KeyCondition {
    */
   @WireName("HasTerms")
   record HasTerms(Expression terms, boolean all) implements KeyCondition {}
+
+  /**
+   * The row may be among those that pass the filter and are nearest to a sparse vector. Unlike
+   * other conditions, this one leaves out rows that pass, so it needs the whole filter in the scan.
+   *
+   * @param distance over the output columns of the scan
+   */
+  @WireName("Nearest")
+  record Nearest(
+      Distance metric,
+      Expression query,
+      Expression distance,
+      Expression limit,
+      @Nullable Expression offset)
+      implements KeyCondition {}
 }

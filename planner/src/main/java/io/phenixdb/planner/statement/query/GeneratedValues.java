@@ -1,6 +1,7 @@
 package io.phenixdb.planner.statement.query;
 
 import io.phenixdb.planner.catalog.builtin.JsonFunction;
+import io.phenixdb.planner.catalog.builtin.SparseFunction;
 import io.phenixdb.planner.catalog.builtin.TrigramFunction;
 import io.phenixdb.planner.logical.type.Casts;
 import io.phenixdb.planner.plan.physical.Expression;
@@ -11,6 +12,7 @@ import io.phenixdb.storage.catalog.ColumnDefinition;
 import io.phenixdb.storage.catalog.SystemVersioning;
 import io.phenixdb.storage.catalog.TableDefinition;
 import io.phenixdb.storage.column.type.DataType;
+import io.phenixdb.storage.column.type.ExtendedKind;
 import io.phenixdb.storage.column.type.TypeKind;
 import java.util.IdentityHashMap;
 import java.util.List;
@@ -59,6 +61,9 @@ final class GeneratedValues {
   private static Expression terms(Expression value, ColumnDefinition column) {
     if (Casts.isText(value.type())) {
       return new Expression.Call(TrigramFunction.TRIGRAM_TERMS, List.of(value), column.type());
+    }
+    if (value.type().is(ExtendedKind.SPARSEVEC)) {
+      return new Expression.Call(SparseFunction.SPARSE_TERMS, List.of(value), column.type());
     }
     if (value.type().kind() == TypeKind.JSON) {
       return new Expression.Call(JsonFunction.JSON_TERMS, List.of(value), column.type());

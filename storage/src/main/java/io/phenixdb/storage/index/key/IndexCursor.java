@@ -14,6 +14,22 @@ public abstract sealed class IndexCursor permits KeyCursor, MergedCursor, PagedC
    */
   public abstract int next(long[] rowIds, int most);
 
+  /**
+   * Reads as many visible rows as an array holds, with their first key column. Its values must be
+   * of layout LONG, not NULL, and fit in seven bytes.
+   *
+   * @return how many were stored; 0 at the end
+   */
+  public int nextWithKeys(long[] rowIds, long[] keys) {
+    long[] one = new long[1];
+    int count = 0;
+    for (; count < rowIds.length && next(one, 1) == 1; count++) {
+      rowIds[count] = one[0];
+      keys[count] = KeyEncoder.decodeLong(key().head);
+    }
+    return count;
+  }
+
   /** Reads all remaining rows. */
   public long[] rest() {
     LongStream.Builder all = LongStream.builder();

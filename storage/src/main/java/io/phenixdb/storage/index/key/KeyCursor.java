@@ -92,6 +92,15 @@ public final class KeyCursor extends IndexCursor {
   }
 
   @Override
+  public int nextWithKeys(long[] rowIds, long[] keys) {
+    int count = next(rowIds, rowIds.length);
+    for (int i = 0; i < count; i++) {
+      keys[i] = KeyEncoder.decodeLong(heads[i]);
+    }
+    return count;
+  }
+
+  @Override
   public long @Nullable [] firstKeyColumn() {
     long[] values = new long[returned];
     for (int i = 0; i < values.length; i++) {

@@ -7,6 +7,7 @@ import io.phenixdb.storage.catalog.ForeignKeyDefinition;
 import io.phenixdb.storage.catalog.ForeignKeyDefinition.ReferentialAction;
 import io.phenixdb.storage.catalog.FunctionDefinition;
 import io.phenixdb.storage.catalog.IdentityKind;
+import io.phenixdb.storage.catalog.IndexDefinition;
 import io.phenixdb.storage.catalog.KeyDefinition;
 import io.phenixdb.storage.catalog.PropertyGraphDefinition;
 import io.phenixdb.storage.catalog.SearchIndexDefinition;
@@ -50,8 +51,8 @@ public final class ManifestFile {
   private static final long FORMAT_VERSION = 17;
 
   /**
-   * The version of a catalog without predicates and options of search indexes, which came with
-   * version 17.
+   * The version of a catalog without partial search indexes, text options and sparse indexes, which
+   * came with version 17.
    */
   private static final long SIXTEENTH_VERSION = 16;
 
@@ -142,7 +143,8 @@ public final class ManifestFile {
     if (Stream.<SearchIndexDefinition>concat(
                 catalog.vectorIndexes().stream(), catalog.textIndexes().stream())
             .anyMatch(index -> index.predicate() != null)
-        || catalog.textIndexes().stream().anyMatch(index -> index.options() != null)) {
+        || catalog.textIndexes().stream().anyMatch(index -> index.options() != null)
+        || catalog.indexes().stream().anyMatch(IndexDefinition::isSparse)) {
       return FORMAT_VERSION;
     }
     if (catalog.graphs().stream().anyMatch(PropertyGraphDefinition::unindexed)) {

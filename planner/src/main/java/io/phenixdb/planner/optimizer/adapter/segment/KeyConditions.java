@@ -241,7 +241,7 @@ record KeyConditions(TableDefinition table, List<Integer> indexColumns) {
       case KeyCondition.And and -> and.parts().forEach(part -> positions.or(positions(part)));
       case KeyCondition.Or or -> or.parts().forEach(part -> positions.or(positions(part)));
       case KeyCondition.OfColumn one -> positions.set(one.position());
-      case KeyCondition.HasTerms terms -> positions.set(0);
+      case KeyCondition.HasTerms _, KeyCondition.Nearest _ -> positions.set(0);
       case KeyCondition.When _ -> {}
     }
     return positions;
@@ -279,7 +279,7 @@ record KeyConditions(TableDefinition table, List<Integer> indexColumns) {
       case KeyCondition.And and -> and.parts().stream().anyMatch(p -> holds(p, position, test));
       case KeyCondition.Or or -> or.parts().stream().allMatch(p -> holds(p, position, test));
       case KeyCondition.OfColumn one -> one.position() == position && test.test(one);
-      case KeyCondition.HasTerms terms -> position == 0;
+      case KeyCondition.HasTerms _, KeyCondition.Nearest _ -> position == 0;
       case KeyCondition.When _ -> true; // It is expected to be false.
     };
   }

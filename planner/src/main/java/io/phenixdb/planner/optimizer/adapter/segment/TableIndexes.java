@@ -43,6 +43,11 @@ public final class TableIndexes {
     return List.copyOf(indexes.values());
   }
 
+  /** The indexes over sparse vectors. */
+  static List<IndexDefinition> sparse(TableDefinition table, Catalog catalog) {
+    return catalog.indexesOf(table.id()).stream().filter(IndexDefinition::isSparse).toList();
+  }
+
   /** Whether a table has any index. */
   public static boolean areOn(TableDefinition table, Catalog catalog) {
     return !table.keys().isEmpty()

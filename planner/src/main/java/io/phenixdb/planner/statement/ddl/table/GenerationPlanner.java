@@ -50,7 +50,7 @@ public record GenerationPlanner(DdlScope scope) {
 
   private void check(
       SqlNode place, TableDefinition table, ColumnDefinition column, Expression expression) {
-    if (!KeyTypes.areAssignable(expression.type(), column.type())) {
+    if (!column.isIndexTerms() && !KeyTypes.areAssignable(expression.type(), column.type())) {
       throw StatementErrors.at(
           place,
           SqlState.DATATYPE_MISMATCH,

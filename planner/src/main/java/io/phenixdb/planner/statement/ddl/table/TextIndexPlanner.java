@@ -2,7 +2,6 @@ package io.phenixdb.planner.statement.ddl.table;
 
 import io.phenixdb.parser.ddl.CreateIndex;
 import io.phenixdb.parser.ddl.CreateTextIndex;
-import io.phenixdb.parser.tree.Statement;
 import io.phenixdb.planner.logical.lookup.CatalogNames;
 import io.phenixdb.planner.plan.command.Command;
 import io.phenixdb.planner.statement.ddl.scope.DdlScope;
@@ -24,13 +23,13 @@ public record TextIndexPlanner(DdlScope scope) {
   /** Plans CREATE INDEX ... USING gin over a column or an expression with lists of words. */
   Command plan(CreateIndex statement) {
     CreateIndex.Clauses clauses = statement.clauses();
-    IndexedRows rows = IndexedRows.of(scope, clauses.table(), clauses.where());
+    IndexTarget rows = IndexTarget.of(scope, clauses.table(), clauses.where());
     TableDraft draft = new TableDraft(rows.table());
     IndexedColumns columns = new IndexedColumns(scope, draft);
     columns.add(statement.columns().getFirst());
     QualifiedName name = rows.name(clauses.name(), columns.words());
-    if (scope.isIndex(name)) {
-      return existing(statement, name, clauses.ifNotExists());
+    if (rows.ifExists(statement, name, clauses.ifNotExists()) instanceof Command skipped) {
+      return skipped;
     }
     TextIndexDefinition index =
         new TextIndexDefinition(
@@ -47,14 +46,14 @@ public record TextIndexPlanner(DdlScope scope) {
   /** Plans CREATE FULLTEXT INDEX. */
   public Command plan(CreateTextIndex statement) {
     TextIndexOptions options = TextIndexOptions.of(statement.options());
-    IndexedRows rows = IndexedRows.of(scope, statement.table(), statement.where());
+    IndexTarget rows = IndexTarget.of(scope, statement.table(), statement.where());
     TableDefinition table = rows.table();
     List<Integer> columns = columns(table, statement.columns());
     List<String> names =
         columns.stream().map(column -> table.columns().get(column).name()).toList();
     QualifiedName name = rows.name(statement.name(), names);
-    if (scope.isIndex(name)) {
-      return existing(statement, name, statement.ifNotExists());
+    if (rows.ifExists(statement, name, statement.ifNotExists()) instanceof Command skipped) {
+      return skipped;
     }
     TableDraft draft = new TableDraft(table);
     TextIndexDefinition index =
@@ -67,14 +66,6 @@ public record TextIndexPlanner(DdlScope scope) {
             options.analysis(),
             rows.predicate(draft));
     return rows.command(statement, draft, new CatalogChange.CreateTextIndex(index));
-  }
-
-  private static Command existing(Statement statement, QualifiedName name, boolean skips) {
-    String message = "index \"" + name.name() + "\" already exists";
-    if (!skips) {
-      throw StatementErrors.at(statement, SqlState.DUPLICATE_TABLE, message);
-    }
-    return DdlScope.skipped(statement.title(), message);
   }
 
   private static List<Integer> columns(TableDefinition table, SqlNodeList names) {

@@ -13,6 +13,7 @@ import io.phenixdb.storage.catalog.QualifiedName;
 import io.phenixdb.storage.catalog.TableDefinition;
 import io.phenixdb.storage.catalog.VectorIndexDefinition;
 import io.phenixdb.storage.column.type.DataType;
+import io.phenixdb.storage.column.type.ExtendedKind;
 import io.phenixdb.storage.column.type.TypeKind;
 import io.phenixdb.storage.error.SqlState;
 import io.phenixdb.storage.index.hnsw.HnswOptions;
@@ -33,7 +34,7 @@ public record VectorIndexPlanner(DdlScope scope) {
   /** Plans CREATE VECTOR INDEX. */
   public Command plan(CreateVectorIndex statement) {
     CreateVectorIndex.Clauses clauses = statement.clauses();
-    IndexedRows rows = IndexedRows.of(scope, clauses.table(), clauses.where());
+    IndexTarget rows = IndexTarget.of(scope, clauses.table(), clauses.where());
     TableDefinition table = rows.table();
     TableDraft draft = new TableDraft(table);
     IndexedColumns columns = new IndexedColumns(scope, draft, rows.condition());
@@ -42,6 +43,10 @@ public record VectorIndexPlanner(DdlScope scope) {
             clauses.column().getParserPosition(), clauses.column(), null, false, false));
     int column = columns.ordinals().getFirst();
     DataType type = draft.columns.get(column).type();
+    if (type.is(ExtendedKind.SPARSEVEC)) {
+      return new SparseIndexPlanner(scope, statement, rows)
+          .plan(distance(clauses.metric()), included(table, clauses.include()), options(clauses));
+    }
     if (type.kind() != TypeKind.VECTOR) {
       throw StatementErrors.at(
           clauses.column(),
@@ -51,19 +56,8 @@ public record VectorIndexPlanner(DdlScope scope) {
     }
 
     QualifiedName name = rows.name(clauses.name(), columns.words());
-    if (scope.isIndex(name)) {
-      if (clauses.ifNotExists()) {
-        return DdlScope.skipped(statement.title(), "index \"" + name.name() + "\" already exists");
-      }
-      throw StatementErrors.at(
-          statement, SqlState.DUPLICATE_TABLE, "index \"" + name.name() + "\" already exists");
-    }
-    Map<String, String> options = Options.all(clauses.options());
-    VectorIndexDefinition.Method method =
-        VectorIndexDefinition.Method.valueOf(clauses.method().name());
-    if (method == VectorIndexDefinition.Method.HNSW) {
-      // For what is wrong with them.
-      HnswOptions unused = HnswOptions.of(options);
+    if (rows.ifExists(statement, name, clauses.ifNotExists()) instanceof Command skipped) {
+      return skipped;
     }
     VectorIndexDefinition index =
         new VectorIndexDefinition(
@@ -72,13 +66,22 @@ public record VectorIndexPlanner(DdlScope scope) {
             table.id(),
             column,
             included(table, clauses.include()),
-            method,
+            VectorIndexDefinition.Method.valueOf(clauses.method().name()),
             distance(clauses.metric()),
             accuracy(clauses.targetAccuracyPercent()),
-            options,
+            options(clauses),
             // The hidden column of an expression is NULL for the other rows.
             columns.isOverColumn() ? rows.predicate(draft) : null);
     return rows.command(statement, draft, new CatalogChange.CreateVectorIndex(index));
+  }
+
+  private static Map<String, String> options(CreateVectorIndex.Clauses clauses) {
+    Map<String, String> options = Options.all(clauses.options());
+    if (clauses.method() == CreateVectorIndex.Method.HNSW) {
+      // For what is wrong with them.
+      HnswOptions unused = HnswOptions.of(options);
+    }
+    return options;
   }
 
   private static Distance distance(@Nullable DistanceMetric metric) {

@@ -1,0 +1,65 @@
+package io.phenixdb.executor.value.codec;
+
+import io.phenixdb.storage.index.key.KeyEncoder;
+import io.phenixdb.storage.index.key.KeyRange;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * The terms of a sparse vector in an inverted index. A term is the number of a posting list,
+ * followed by the upper 24 bits of a float. They are stored, so they must never change; see
+ * docs/formats/keys.md. Stateless.
+ */
+public final class SparseTerms {
+  /** The posting list that has each vector with its Euclidean norm. */
+  public static final int L2_NORMS = 0;
+
+  /** The one that has it with the sum of its absolute values. */
+  public static final int L1_NORMS = 1;
+
+  private static final int WEIGHT_BITS = 24;
+
+  private SparseTerms() {}
+
+  /** The terms of a vector. */
+  public static List<Long> of(SparseVector vector) {
+    List<Long> terms = new ArrayList<>();
+    terms.add(term(L2_NORMS, (float) l2Norm(vector)));
+    terms.add(term(L1_NORMS, (float) l1Norm(vector)));
+    vector.components().forEach((index, value) -> terms.add(term(listOf(index), value)));
+    return terms;
+  }
+
+  /** The Euclidean norm. */
+  public static double l2Norm(SparseVector vector) {
+    return Math.sqrt(
+        vector.components().values().stream().mapToDouble(value -> (double) value * value).sum());
+  }
+
+  /** The sum of the absolute values. */
+  public static double l1Norm(SparseVector vector) {
+    return vector.components().values().stream().mapToDouble(Math::abs).sum();
+  }
+
+  /** The posting list of the vectors that have a component, given by its index from 0. */
+  public static int listOf(int index) {
+    return index + 2;
+  }
+
+  private static long term(int list, float weight) {
+    return ((long) list << WEIGHT_BITS)
+        | (Float.floatToIntBits(weight) >>> (Float.SIZE - WEIGHT_BITS));
+  }
+
+  /** The weight in a term. It is rounded towards zero, by at most one part in 32,768. */
+  public static float weight(long term) {
+    return Float.intBitsToFloat((int) term << (Float.SIZE - WEIGHT_BITS));
+  }
+
+  /** The keys of a posting list. */
+  public static KeyRange keys(int list) {
+    return new KeyRange(
+        new KeyEncoder().appendLong(term(list, 0)).before(),
+        new KeyEncoder().appendLong(term(list + 1, 0)).before());
+  }
+}
