@@ -164,7 +164,8 @@ final class Corpus {
     return nearest;
   }
 
-  private static float distance(float[] left, float[] right) {
+  /** The cosine distance of two unit vectors. */
+  static float distance(float[] left, float[] right) {
     return (float) (1 + Distances.distance(Distance.DOT, left, 0, right, 0, left.length));
   }
 }

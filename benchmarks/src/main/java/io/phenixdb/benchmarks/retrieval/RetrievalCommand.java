@@ -36,6 +36,7 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
 
 /**
@@ -73,11 +74,27 @@ public final class RetrievalCommand implements Callable<Integer> {
           "unit vectors to use, one [1,2,...] a line (default: generated, 768 dimensions)")
   private @Nullable Path vectors;
 
+  @Option(
+      names = "--data",
+      paramLabel = "FOLDER",
+      description = "passages.txt and questions.txt, whose lines the model of EMBED embeds")
+  private @Nullable Path data;
+
+  @Option(names = "--recall", description = "instead, compare true and reported recall on --data")
+  private boolean recall;
+
   @Option(names = "--peers", description = "PostgreSQL with pgvector too, where it is installed")
   private boolean peers;
 
   @Override
   public Integer call() throws Exception {
+    if (recall) {
+      if (data == null) {
+        throw new ParameterException(spec.commandLine(), "--recall needs --data");
+      }
+      new RecallReport(embeddings(data), line -> print("%s", line)).print();
+      return 0;
+    }
     Corpus corpus = corpus();
     if (corpus == null || !(seconds > 0)) {
       spec.commandLine()
@@ -117,6 +134,9 @@ public final class RetrievalCommand implements Callable<Integer> {
 
   /** Null if it would be too small. */
   private @Nullable Corpus corpus() throws IOException {
+    if (data != null) {
+      return embeddings(data).corpus();
+    }
     if (vectors == null) {
       TopicEmbeddings generated = new TopicEmbeddings(DIMENSION);
       return rows < Corpus.BLOCK_ROWS
@@ -138,6 +158,10 @@ public final class RetrievalCommand implements Callable<Integer> {
                       block % blocks * Corpus.BLOCK_ROWS,
                       (block % blocks + 1) * Corpus.BLOCK_ROWS));
     }
+  }
+
+  private RealEmbeddings embeddings(Path folder) throws IOException {
+    return RealEmbeddings.read(folder, line -> print("%s", line));
   }
 
   private static float[] parse(String line) {
