@@ -93,6 +93,9 @@ final class SparseBounds {
   }
 
   private double bound(double norm, double shared) {
+    if (distance == Distance.COSINE && norm == 0) {
+      return Double.POSITIVE_INFINITY; // Its distance is NaN.
+    }
     if (norm > LARGEST || (distance == Distance.COSINE && !isModerate(norm))) {
       return Double.NEGATIVE_INFINITY;
     }

@@ -11,7 +11,10 @@ import java.util.List;
  * docs/formats/keys.md. Stateless.
  */
 public final class SparseTerms {
-  /** The posting list that has each vector with its Euclidean norm. */
+  /**
+   * The posting list that has each vector with its Euclidean norm, which is 0 only for the zero
+   * vector.
+   */
   public static final int L2_NORMS = 0;
 
   /** The one that has it with the sum of its absolute values. */
@@ -24,7 +27,8 @@ public final class SparseTerms {
   /** The terms of a vector. */
   public static List<Long> of(SparseVector vector) {
     List<Long> terms = new ArrayList<>();
-    terms.add(term(L2_NORMS, (float) l2Norm(vector)));
+    float leastNorm = vector.components().isEmpty() ? 0 : Float.MIN_NORMAL;
+    terms.add(term(L2_NORMS, Math.max(leastNorm, (float) l2Norm(vector))));
     terms.add(term(L1_NORMS, (float) l1Norm(vector)));
     vector.components().forEach((index, value) -> terms.add(term(listOf(index), value)));
     return terms;
