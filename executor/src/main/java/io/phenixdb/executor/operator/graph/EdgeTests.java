@@ -42,7 +42,7 @@ final class EdgeTests {
   /** The edges of a hop that pass the tests of an edge; there once all edges were asked. */
   private final Map<Tested, EdgeFilter> accepted = new HashMap<>();
 
-  private final List<Tested> open;
+  private final List<Transition> transitions;
   private long begun;
 
   /** The edges of a hop with the tests of an edge and its ends that they must pass. */
@@ -70,13 +70,17 @@ final class EdgeTests {
             });
       }
     }
-    this.open =
-        states.transitions().stream()
-            .filter(transition -> transition.direction() != EdgeFilter.Direction.ANY)
-            .map(this::tested)
-            .filter(tested -> !tested.tests().isEmpty())
-            .distinct()
-            .toList();
+    this.transitions = states.transitions();
+  }
+
+  /** The tests that can be evaluated for all edges at once. */
+  private List<Tested> ofAllEdges() {
+    return transitions.stream()
+        .filter(transition -> transition.direction() != EdgeFilter.Direction.ANY)
+        .map(this::tested)
+        .filter(tested -> !tested.tests().isEmpty())
+        .distinct()
+        .toList();
   }
 
   private Tested tested(Transition transition) {
@@ -93,15 +97,16 @@ final class EdgeTests {
 
   /** The edges that a transition follows. */
   EdgeFilter edges(Transition transition) {
-    EdgeFilter known = accepted.get(tested(transition));
+    EdgeFilter known = accepted.isEmpty() ? null : accepted.get(tested(transition));
     return known == null ? filters.getOrDefault(transition.hop(), PatternSearch.UNUSED) : known;
   }
 
   /** What they must pass besides; null for nothing. */
   @Nullable EdgeTest test(Transition transition) {
-    boolean known = accepted.containsKey(tested(transition));
     List<Test> left =
-        transition.tests().stream().filter(test -> !(known && isOfEdge(test))).toList();
+        !accepted.isEmpty() && accepted.containsKey(tested(transition))
+            ? transition.tests().stream().filter(test -> !isOfEdge(test)).toList()
+            : transition.tests();
     return left.isEmpty() ? null : all(left);
   }
 
@@ -126,11 +131,11 @@ final class EdgeTests {
   boolean begin(int vertices) {
     boolean before = begun * GOOD_PART >= graph.vertexLimit();
     begun += vertices;
-    if (open.isEmpty() || before || begun * GOOD_PART < graph.vertexLimit()) {
+    if (before || begun * GOOD_PART < graph.vertexLimit()) {
       return false;
     }
     try {
-      open.forEach(tested -> accepted.put(tested, accepted(tested)));
+      ofAllEdges().forEach(tested -> accepted.put(tested, accepted(tested)));
     } catch (DatabaseException e) {
       if (!e.state().isCausedByValues()) {
         throw e;

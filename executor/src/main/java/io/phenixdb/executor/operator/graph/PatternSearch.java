@@ -1,5 +1,7 @@
 package io.phenixdb.executor.operator.graph;
 
+import static java.util.Objects.requireNonNull;
+
 import io.phenixdb.planner.plan.physical.PathAutomaton;
 import io.phenixdb.storage.index.pgm.EdgeFilter;
 import io.phenixdb.storage.index.pgm.GraphTopology;
@@ -47,7 +49,9 @@ final class PatternSearch {
   private final boolean readsInput;
 
   private List<PatternTransition> transitions;
-  private PatternTopology topology;
+
+  /** Null until a search needs it. */
+  private @Nullable PatternTopology topology;
 
   /** Conditions on the last vertex, and a test of what the path remembers, if there is one. */
   private record Ending(List<VertexCondition> checks, @Nullable EdgeTest test) {
@@ -99,7 +103,6 @@ final class PatternSearch {
                   compared.isEmpty() ? null : EdgeTests.inTurn(compared)));
     }
     this.readsInput = !program.given().isEmpty();
-    this.topology = newTopology();
   }
 
   private void addExit(int state, Set<Integer> exitChecks) {
@@ -136,10 +139,6 @@ final class PatternSearch {
         .toList();
   }
 
-  private PatternTopology newTopology() {
-    return new PatternTopology(permitted, states.count(), transitions);
-  }
-
   /** Says where the next paths begin. */
   void begin(int[] sources) {
     if (permitted instanceof PermittedGraph secured) {
@@ -148,7 +147,7 @@ final class PatternSearch {
     }
     if (edges.begin(sources.length)) {
       transitions = transitions();
-      topology = newTopology();
+      topology = null;
     }
   }
 
@@ -157,8 +156,8 @@ final class PatternSearch {
     if (!permitted.isVisible(source)) {
       return PathIterator.NONE;
     }
-    if (readsInput || topology.memoryBytes() > MOST_KEPT_BYTES) {
-      topology = newTopology();
+    if (topology == null || readsInput || topology.memoryBytes() > MOST_KEPT_BYTES) {
+      topology = new PatternTopology(permitted, states.count(), transitions);
     }
     PatternTopology own = topology;
     IntPredicate ending =
@@ -178,10 +177,10 @@ final class PatternSearch {
   }
 
   int base(int number) {
-    return topology.base(number);
+    return requireNonNull(topology).base(number);
   }
 
   int hop(int number) {
-    return hopOfState[topology.state(number)];
+    return hopOfState[requireNonNull(topology).state(number)];
   }
 }
