@@ -3,11 +3,13 @@ package io.phenixdb.storage.table.search;
 import java.util.function.LongSupplier;
 
 /**
- * Limits the time that the indexes of a database spend on checking their recall to 2% of one
+ * Limits the time that the indexes of a database spend on checking their recall to 0.5% of one
  * thread. Unused time is saved for up to three seconds of checks. Thread-safe.
  */
 final class CheckBudget {
-  private static final int ONE_IN = 50;
+  /** Below 1%, so that checks do not decide the 99th percentile of a busy machine's latency. */
+  private static final int ONE_IN = 200;
+
   private static final long MAX_SAVED_NANOS = 3_000_000_000L;
 
   private final LongSupplier nanoClock;

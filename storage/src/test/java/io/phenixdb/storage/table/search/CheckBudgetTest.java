@@ -10,7 +10,7 @@ class CheckBudgetTest {
   private long now = -5 * SECOND;
 
   @Test
-  void checksTakeTwoPercentAfterTheSavedTime() {
+  void checksTakeHalfAPercentAfterTheSavedTime() {
     CheckBudget budget = new CheckBudget(() -> now);
     now += 1000 * SECOND;
     long start = now;
@@ -19,6 +19,6 @@ class CheckBudgetTest {
       tenths += budget.run(() -> now += SECOND / 10) ? 1 : 0;
       now += SECOND / 10;
     }
-    assertEquals(3 + 20, tenths / 10.0, 0.2);
+    assertEquals(3 + 5, tenths / 10.0, 0.2);
   }
 }
