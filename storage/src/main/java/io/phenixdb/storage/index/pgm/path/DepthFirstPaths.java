@@ -14,11 +14,21 @@ import org.jspecify.annotations.Nullable;
 final class DepthFirstPaths implements PathIterator {
   private static final int CHECK_MASK = (1 << 10) - 1;
 
+  /** Neighbours of the source that are expanded together, so that they share fetches of rows. */
+  private static final int READ_AHEAD = 16;
+
   private final GraphTopology graph;
   private final PathSearch search;
   private final GraphPath path = new GraphPath();
   private final List<Expansion> expansions = new ArrayList<>();
   private int[] cursors = new int[8];
+
+  /** The edges of some neighbours of the source, and the first that was not taken yet. */
+  private final Expansion ahead = new Expansion();
+
+  private int aheadEdge;
+  private int aheadCount;
+  private int aheadTaken;
   private boolean started;
   private int steps;
 
@@ -56,6 +66,9 @@ final class DepthFirstPaths implements PathIterator {
       int table = edges.edgeTables()[edge];
       long row = edges.edgeRows()[edge];
       if (allows(table, row, neighbor)) {
+        if (depth == 0 && aheadTaken == aheadCount && readsAhead()) {
+          readAhead(edges, edge);
+        }
         path.append(table, row, neighbor);
         open();
         if (isWanted()) {
@@ -85,9 +98,41 @@ final class DepthFirstPaths implements PathIterator {
         search.mode() == PathSearch.Mode.SIMPLE
             && depth > 0
             && graph.base(path.lastVertex()) == graph.base(path.vertices()[0]);
-    if (depth < search.maxHops() && !closed) {
+    if (depth == 1 && readsAhead()) {
+      takeAhead(edges);
+    } else if (depth < search.maxHops() && !closed) {
       graph.expand(new int[] {path.lastVertex()}, 1, search.edges(), edges);
     }
+  }
+
+  private boolean readsAhead() {
+    return search.maxHops() > 1 && search.mode() != PathSearch.Mode.SIMPLE;
+  }
+
+  /** Expands the neighbours that the source's edges from one on lead to. */
+  private void readAhead(Expansion edges, int from) {
+    int[] vertices = new int[READ_AHEAD];
+    aheadEdge = 0;
+    aheadCount = 0;
+    aheadTaken = 0;
+    for (int edge = from; edge < edges.count() && aheadCount < READ_AHEAD; edge++) {
+      if (allows(edges.edgeTables()[edge], edges.edgeRows()[edge], edges.neighbors()[edge])) {
+        vertices[aheadCount++] = edges.neighbors()[edge];
+      }
+    }
+    ahead.clear();
+    graph.expand(vertices, aheadCount, search.edges(), ahead);
+  }
+
+  private void takeAhead(Expansion out) {
+    for (; aheadEdge < ahead.count() && ahead.origins()[aheadEdge] == aheadTaken; aheadEdge++) {
+      out.add(
+          0,
+          ahead.neighbors()[aheadEdge],
+          ahead.edgeTables()[aheadEdge],
+          ahead.edgeRows()[aheadEdge]);
+    }
+    aheadTaken++;
   }
 
   private boolean allows(int edgeTable, long edgeRow, int vertex) {
