@@ -1,5 +1,6 @@
 package io.phenixdb.planner.optimizer.rule;
 
+import io.phenixdb.planner.optimizer.adapter.pgm.PathSource;
 import io.phenixdb.planner.optimizer.fact.Dependence;
 import io.phenixdb.planner.optimizer.fact.RowOrder;
 import java.util.function.Predicate;
@@ -39,7 +40,11 @@ final class Decorrelation {
   /** Whether the domain cannot come from a second run of the left side, which may differ. */
   static boolean needsStoredLeft(Correlate join) {
     ImmutableBitSet read = RelOptUtil.correlationColumns(join.getCorrelationId(), join.getRight());
-    return !isFunction(join.getRight()) && !Dependence.hasRepeatableValues(join.getLeft(), read);
+    return !isFunction(join.getRight())
+        && !Dependence.hasRepeatableValues(join.getLeft(), read)
+        && !(PathSource.isIn(join.getRight())
+            && isJoinedByKeys(join)
+            && !LateralJoins.usesDomain(join));
   }
 
   /**
@@ -47,8 +52,12 @@ final class Decorrelation {
    * those around it.
    */
   static boolean givesInnerJoins(Correlate join) {
+    return isJoinedByKeys(join) && isValid(join);
+  }
+
+  private static boolean isJoinedByKeys(Correlate join) {
     return join.getJoinType() == JoinRelType.INNER
-        && isValid(join)
+        && !Dependence.readsOuterRow(join)
         && !anyDependent(join.getRight(), rel -> !readsOnlyKeys(rel));
   }
 

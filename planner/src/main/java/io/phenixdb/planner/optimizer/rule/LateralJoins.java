@@ -44,14 +44,7 @@ final class LateralJoins {
     if (read.isEmpty()) {
       return product(given.getLeft(), given.getJoinType(), decorrelated(given.getRight()));
     }
-    Correlate join =
-        given.copy(
-            given.getTraitSet(),
-            given.getLeft(),
-            given.getRight(),
-            given.getCorrelationId(),
-            read,
-            given.getJoinType());
+    Correlate join = requiring(given, read);
     if (Dependence.readsOuterRow(join) || !Decorrelation.isValid(join)) {
       return join.copy(join.getTraitSet(), List.of(join.getLeft(), decorrelated(join.getRight())));
     }
@@ -62,6 +55,32 @@ final class LateralJoins {
         new Rewrite(Rule.FILTER_INTO_JOIN, CoreRules.FILTER_INTO_JOIN),
         new Rewrite(Rule.MERGE_PROJECTS, CoreRules.PROJECT_MERGE),
         new Rewrite(Rule.REMOVE_PROJECT, CoreRules.PROJECT_REMOVE));
+  }
+
+  private static Correlate requiring(Correlate join, ImmutableBitSet columns) {
+    return join.copy(
+        join.getTraitSet(),
+        join.getLeft(),
+        join.getRight(),
+        join.getCorrelationId(),
+        columns,
+        join.getJoinType());
+  }
+
+  /** Whether the decorrelated form of a join reads its left side a second time. */
+  static boolean usesDomain(Correlate join) {
+    ImmutableBitSet read = RelOptUtil.correlationColumns(join.getCorrelationId(), join.getRight());
+    return read.isEmpty()
+        || occurrences(
+                join.getLeft(),
+                OuterDomain.withExactDomain(requiring(join, read), LateralJoins::unnested))
+            != 1;
+  }
+
+  private static int occurrences(RelNode part, RelNode plan) {
+    return plan.equals(part)
+        ? 1
+        : plan.getInputs().stream().mapToInt(input -> occurrences(part, input)).sum();
   }
 
   private static RelNode unnested(Correlate join) {

@@ -5,10 +5,15 @@ import io.phenixdb.planner.logical.convention.PlanLowering;
 import io.phenixdb.planner.logical.rel.RowExpansion;
 import io.phenixdb.planner.logical.type.PhenixTypeFactory;
 import io.phenixdb.planner.plan.physical.Expression;
+import io.phenixdb.planner.plan.physical.PathSpecification;
 import io.phenixdb.planner.plan.physical.PhysicalPlan;
 import io.phenixdb.planner.rewrite.graph.PathExpandFunction;
+import io.phenixdb.storage.catalog.PropertyGraphDefinition.VertexTable;
 import io.phenixdb.storage.index.pgm.path.PathSearch;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.stream.IntStream;
 import org.apache.calcite.plan.Convention;
 import org.apache.calcite.plan.RelOptCluster;
 import org.apache.calcite.plan.RelOptCost;
@@ -65,6 +70,25 @@ public final class PathExpandRel extends SingleRel implements PhenixRel, RowExpa
   /** Which ends the input gives. */
   public Ends ends() {
     return ends;
+  }
+
+  /**
+   * Whether columns are the whole key of the vertices that the search reaches.
+   *
+   * @param columns by the column of a table, the output column that is equal to it
+   */
+  boolean isFarEnd(Map<Integer, Integer> columns, long tableId) {
+    PathSpecification path = function.path();
+    VertexTable far =
+        function
+            .graph()
+            .vertexTables()
+            .get(ends.reverse() ? path.startVertexTable() : path.endVertexTable());
+    int inputWidth = getInput().getRowType().getFieldCount();
+    return far.tableId() == tableId
+        && columns.size() == far.keyColumns().size()
+        && IntStream.range(0, columns.size())
+            .allMatch(i -> Objects.equals(columns.get(far.keyColumns().get(i)), inputWidth + i));
   }
 
   @Override

@@ -23,7 +23,7 @@ import org.apache.calcite.rex.RexNode;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Removes a join with the destination vertices of edges if only their keys are used.
+ * Removes a join with the vertices at the far end of edges or paths if only their keys are used.
  *
  * <pre>
  * Join(e.destination = v.key)               Project(*, e.destination as v.key)
@@ -100,6 +100,7 @@ final class VertexJoinRule extends RelOptRule {
     RelNode node = rel.stripped();
     return switch (node) {
       case ExpandRel expand -> isFarEnd(expand, columns, tableId);
+      case PathExpandRel paths -> paths.isFarEnd(columns, tableId);
       case Filter filter -> leadsTo(filter.getInput(), columns, tableId);
       case Project project -> {
         Map<Integer, Integer> below = new HashMap<>();
