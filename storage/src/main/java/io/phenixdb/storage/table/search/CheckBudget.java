@@ -3,27 +3,38 @@ package io.phenixdb.storage.table.search;
 import java.util.function.LongSupplier;
 
 /**
- * Limits the time that the indexes of a database spend on checking their recall to 0.5% of one
- * thread. Unused time is saved for up to three seconds of checks. Thread-safe.
+ * Limits the time that the indexes of a database spend on checking their recall to a share of one
+ * thread. The unused share of the last five minutes is saved. Thread-safe.
  */
 final class CheckBudget {
-  /** Below 1%, so that checks do not decide the 99th percentile of a busy machine's latency. */
-  private static final int ONE_IN = 200;
-
-  private static final long MAX_SAVED_NANOS = 3_000_000_000L;
+  private static final long MAX_SAVED_NANOS = 300_000_000_000L;
 
   private final LongSupplier nanoClock;
 
   /** The time at which nothing is saved, and nothing owed. */
   private long paidUntil;
 
+  /** The share of a thread that checks may take. */
+  enum Share {
+    /** 5%, while an index lacks the sample that its effort depends on. */
+    FIRST_SAMPLE(20),
+    /** 0.5%, so that checks do not decide the 99th percentile of a busy machine's latency. */
+    ROUTINE(200);
+
+    private final int oneIn;
+
+    Share(int oneIn) {
+      this.oneIn = oneIn;
+    }
+  }
+
   CheckBudget(LongSupplier nanoClock) {
     this.nanoClock = nanoClock;
-    this.paidUntil = nanoClock.getAsLong() - ONE_IN * MAX_SAVED_NANOS;
+    this.paidUntil = nanoClock.getAsLong() - MAX_SAVED_NANOS;
   }
 
   /** Runs a check unless the budget is used up, and returns whether it has. */
-  boolean run(Runnable check) {
+  boolean run(Share share, Runnable check) {
     long start = nanoClock.getAsLong();
     if (!charge(start, 0)) {
       return false;
@@ -31,14 +42,14 @@ final class CheckBudget {
     try {
       check.run();
     } finally {
-      var _ = charge(start, nanoClock.getAsLong() - start);
+      var _ = charge(start, share.oneIn * (nanoClock.getAsLong() - start));
     }
     return true;
   }
 
   /** Returns whether time is left. */
   private synchronized boolean charge(long now, long nanos) {
-    paidUntil = Math.max(paidUntil, now - ONE_IN * MAX_SAVED_NANOS) + ONE_IN * nanos;
+    paidUntil = Math.max(paidUntil, now - MAX_SAVED_NANOS) + nanos;
     return paidUntil <= now;
   }
 }

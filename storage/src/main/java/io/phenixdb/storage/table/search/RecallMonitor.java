@@ -128,7 +128,9 @@ final class RecallMonitor {
     }
     double batchWork = (double) CHECKED_TOGETHER * index.size() * index.dimension();
     double work = 0;
-    while (work < WORK_AT_ONCE && !waiting.isEmpty() && budget.run(this::checkBatch)) {
+    CheckBudget.Share share =
+        window.isFull() ? CheckBudget.Share.ROUTINE : CheckBudget.Share.FIRST_SAMPLE;
+    while (work < WORK_AT_ONCE && !waiting.isEmpty() && budget.run(share, this::checkBatch)) {
       work += batchWork;
     }
     if (work > 0) {
