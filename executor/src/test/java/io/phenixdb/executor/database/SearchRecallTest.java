@@ -105,7 +105,7 @@ class SearchRecallTest {
   void copiesDoNotMisleadTheCalibration(double edits) {
     List<float[]> originals = Stream.generate(this::anywhere).limit(1000).toList();
     load(12_000, row -> around(originals.get(row % originals.size()), edits));
-    // The widening is 1 for these, because no group has enough searches to change it.
+    // No group has enough searches to change the first widening.
     assertTrue(recall(20, 1, 1) + recall(20, 10, 1) + recall(20, 100, 1) > 3 * (TARGET - 0.05));
     assertTrue(status().effort() > 4, status().toString());
   }

@@ -59,8 +59,11 @@ public final class Pacer {
     return cpuNanos.getAsLong();
   }
 
-  /** A virtual thread has no such clock, and is charged the elapsed time. */
-  private static long threadCpuNanos() {
+  /**
+   * The CPU time of the current thread. A virtual thread has no such clock, and is charged the
+   * elapsed time.
+   */
+  public static long threadCpuNanos() {
     ThreadMXBean threads = ManagementFactory.getThreadMXBean();
     long nanos = threads.isCurrentThreadCpuTimeSupported() ? threads.getCurrentThreadCpuTime() : -1;
     return nanos < 0 ? System.nanoTime() : nanos;

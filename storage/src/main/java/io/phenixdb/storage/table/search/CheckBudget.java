@@ -3,13 +3,14 @@ package io.phenixdb.storage.table.search;
 import java.util.function.LongSupplier;
 
 /**
- * Limits the time that the indexes of a database spend on checking their recall to a share of one
- * thread. The unused share of the last five minutes is saved. Thread-safe.
+ * Limits the CPU time that the indexes of a database spend on checking their recall to a share of
+ * one thread. The unused share of the last five minutes is saved. Thread-safe.
  */
 final class CheckBudget {
   private static final long MAX_SAVED_NANOS = 300_000_000_000L;
 
   private final LongSupplier nanoClock;
+  private final LongSupplier cpuClock;
 
   /** The time at which nothing is saved, and nothing owed. */
   private long paidUntil;
@@ -28,7 +29,8 @@ final class CheckBudget {
     }
   }
 
-  CheckBudget(LongSupplier nanoClock) {
+  CheckBudget(LongSupplier nanoClock, LongSupplier cpuClock) {
+    this.cpuClock = cpuClock;
     this.nanoClock = nanoClock;
     this.paidUntil = nanoClock.getAsLong() - MAX_SAVED_NANOS;
   }
@@ -39,10 +41,11 @@ final class CheckBudget {
     if (!charge(start, 0)) {
       return false;
     }
+    long cpuBefore = cpuClock.getAsLong();
     try {
       check.run();
     } finally {
-      var _ = charge(start, share.oneIn * (nanoClock.getAsLong() - start));
+      var _ = charge(start, share.oneIn * (cpuClock.getAsLong() - cpuBefore));
     }
     return true;
   }

@@ -27,6 +27,7 @@ import io.phenixdb.storage.index.rpi.RpiIndex;
 import io.phenixdb.storage.index.rpi.RpiOptions;
 import io.phenixdb.storage.index.vector.Accelerators;
 import io.phenixdb.storage.index.vector.VectorIndex;
+import io.phenixdb.storage.runtime.schedule.Pacer;
 
 /**
  * The kinds of derived index: RPI, HNSW and IVF_PQ for vectors, posting lists for texts, the PGM
@@ -36,7 +37,7 @@ public final class DerivedIndexes implements DerivedIndexFactory {
   private final Accelerators accelerators;
   private final GraphMemory graphMemory;
   private final GraphBudget graphBudget = GraphBudget.ofMachine();
-  private final CheckBudget checks = new CheckBudget(System::nanoTime);
+  private final CheckBudget checks = new CheckBudget(System::nanoTime, Pacer::threadCpuNanos);
 
   /** Indexes on the heap. */
   public DerivedIndexes() {

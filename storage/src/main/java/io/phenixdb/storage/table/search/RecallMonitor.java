@@ -14,7 +14,6 @@ import io.phenixdb.storage.index.vector.VectorIndexStatus;
 import io.phenixdb.storage.index.vector.VectorMatches;
 import io.phenixdb.storage.index.vector.VectorStore;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Queue;
@@ -41,6 +40,9 @@ final class RecallMonitor {
 
   /** What a waiting search counts at least, so that at most about a window of them wait. */
   private static final long SAMPLE_BYTES = MAX_WAITING_BYTES / RecallWindow.CAPACITY;
+
+  /** Finding the last rows of a large search would cost more than the exact answer. */
+  private static final int SURPLUS_PERCENT = 4;
 
   /** Searches that share a pass over the table. */
   private static final int CHECKED_TOGETHER = 48;
@@ -87,7 +89,11 @@ final class RecallMonitor {
   }
 
   int widening(int accuracyPercent, boolean filtered) {
-    return widenings.getOrDefault(new RecallWindow.Kind(accuracyPercent, filtered), 1);
+    return widening(new RecallWindow.Kind(accuracyPercent, filtered));
+  }
+
+  private int widening(RecallWindow.Kind kind) {
+    return hasFixedEffort ? 1 : widenings.getOrDefault(kind, RecallWindow.FIRST_WIDENING);
   }
 
   /** That of the searches at the index's own target. */
@@ -134,8 +140,8 @@ final class RecallMonitor {
       work += batchWork;
     }
     if (work > 0) {
-      widenings = hasFixedEffort ? Map.of() : window.widenings();
-      recall = window.recall(targetPercent, widenings);
+      widenings = window.widenings();
+      recall = window.recall(targetPercent, this::widening);
       hasEnough = window.isFull();
     }
   }
@@ -168,18 +174,23 @@ final class RecallMonitor {
     }
   }
 
-  /** Repeats a search at each level, until one finds all rows. */
+  /**
+   * Repeats a search at each level, until one is well above the target. Higher ones count as equal.
+   */
   private void measure(Sample sample, VectorMatches exact) {
-    List<Double> recalls = new ArrayList<>(Collections.nCopies(RecallWindow.LEVELS, 1.0));
-    for (int level = 0;
-        level == 0 || (level < recalls.size() && recalls.get(level - 1) < 1);
-        level++) {
+    double enough = Math.min(1, (sample.accuracyPercent() + SURPLUS_PERCENT) / 100.0);
+    List<Double> recalls = new ArrayList<>();
+    for (int level = 0; level < RecallWindow.LEVELS; level++) {
+      if (level > 0 && recalls.getLast() >= enough) {
+        recalls.add(recalls.getLast());
+        continue;
+      }
       SearchTarget target = new SearchTarget(sample.accuracyPercent(), 1 << level);
       RowFilter entries = entries(sample);
       VectorMatches found =
           SearchStages.search(
               sample.k(), rows -> index.nearest(sample.query().query(), rows, target, entries));
-      recalls.set(level, ExactAnswers.recall(exact, found, key -> index.store().find(key) >= 0));
+      recalls.add(ExactAnswers.recall(exact, found, key -> index.store().find(key) >= 0));
     }
     window.add(sample.kind(), sample.k(), recalls);
   }

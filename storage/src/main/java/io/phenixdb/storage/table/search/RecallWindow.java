@@ -6,8 +6,11 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.DoubleSummaryStatistics;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.function.ToIntFunction;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
@@ -23,6 +26,12 @@ final class RecallWindow {
   static final int LEVELS = 9;
   static final int CAPACITY = 1024;
 
+  /**
+   * The least widening until many searches of a kind are checked. The index is calibrated with its
+   * own rows, and real queries are often unlike those.
+   */
+  static final int FIRST_WIDENING = 2;
+
   /** A group with fewer searches decides nothing. */
   private static final int MIN_SEARCHES = 24;
 
@@ -34,6 +43,9 @@ final class RecallWindow {
 
   private final Deque<Checked> checked = new ArrayDeque<>();
   private final Map<Group, Integer> levels = new HashMap<>();
+
+  /** The kinds of which many searches have been checked. */
+  private final Set<Kind> known = new HashSet<>();
 
   /** Searches that have the same widening. */
   record Kind(int accuracyPercent, boolean filtered) {}
@@ -60,7 +72,7 @@ final class RecallWindow {
     checked.clear();
   }
 
-  /** Updates the levels, and returns the widenings. */
+  /** Updates the levels, and returns the widenings. Other kinds have {@link #FIRST_WIDENING}. */
   Map<Kind, Integer> widenings() {
     Map<Group, List<Checked>> groups =
         checked.stream().collect(Collectors.groupingBy(Checked::group));
@@ -68,6 +80,9 @@ final class RecallWindow {
       levels.keySet().retainAll(groups.keySet());
     }
     groups.forEach((group, searches) -> {
+      if (searches.size() >= MANY_SEARCHES) {
+        known.add(group.kind());
+      }
       if (searches.size() >= MIN_SEARCHES) {
         levels.put(
             group,
@@ -76,6 +91,8 @@ final class RecallWindow {
     });
     Map<Kind, Integer> widenings = new HashMap<>();
     levels.forEach((group, level) -> widenings.merge(group.kind(), 1 << level, Math::max));
+    widenings.replaceAll(
+        (kind, widening) -> known.contains(kind) ? widening : Math.max(FIRST_WIDENING, widening));
     return widenings;
   }
 
@@ -104,15 +121,13 @@ final class RecallWindow {
   }
 
   /** The recall of the searches with an accuracy, at some widenings. */
-  MeasuredRecall recall(int accuracyPercent, Map<Kind, Integer> widenings) {
+  MeasuredRecall recall(int accuracyPercent, ToIntFunction<Kind> widenings) {
     DoubleSummaryStatistics recalls =
         checked.stream()
             .filter(each -> each.group().kind().accuracyPercent() == accuracyPercent)
             .mapToDouble(each ->
                 each.recalls()
-                    .get(
-                        Integer.numberOfTrailingZeros(
-                            widenings.getOrDefault(each.group().kind(), 1))))
+                    .get(Integer.numberOfTrailingZeros(widenings.applyAsInt(each.group().kind()))))
             .summaryStatistics();
     return recalls.getCount() == 0
         ? MeasuredRecall.NONE

@@ -13,7 +13,7 @@ class CheckBudgetTest {
   @ParameterizedTest
   @CsvSource({"FIRST_SAMPLE, 0.05", "ROUTINE, 0.005"})
   void checksTakeTheirShareAndThatOfFiveIdleMinutes(CheckBudget.Share share, double fraction) {
-    CheckBudget budget = new CheckBudget(() -> now);
+    CheckBudget budget = new CheckBudget(() -> now, () -> now);
     now += 1000 * SECOND;
     long start = now;
     int tenths = 0;

@@ -28,8 +28,16 @@ class RecallWindowTest {
   void aFewMissesChangeNothing() {
     add(10, 10, 0.5, 3);
     assertEquals(Map.of(), window.widenings());
-    assertEquals(new MeasuredRecall(0.5, 10), window.recall(95, Map.of()));
-    assertEquals(MeasuredRecall.NONE, window.recall(99, Map.of()));
+    assertEquals(new MeasuredRecall(0.5, 10), window.recall(95, _ -> 1));
+    assertEquals(MeasuredRecall.NONE, window.recall(99, _ -> 1));
+  }
+
+  @Test
+  void onlyManySearchesLowerTheFirstWidening() {
+    add(100, 10, 1, 0);
+    assertEquals(Map.of(PLAIN, RecallWindow.FIRST_WIDENING), window.widenings());
+    add(100, 10, 1, 0);
+    assertEquals(Map.of(PLAIN, 1), window.widenings());
   }
 
   @Test
@@ -37,7 +45,7 @@ class RecallWindowTest {
     add(900, 10, 0.5, 1);
     add(30, 100, 0.5, 3);
     assertEquals(Map.of(PLAIN, 8), window.widenings());
-    assertEquals(new MeasuredRecall(1, 930), window.recall(95, window.widenings()));
+    assertEquals(new MeasuredRecall(1, 930), window.recall(95, _ -> 8));
   }
 
   @Test
