@@ -6,7 +6,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** A vector index or a full-text index. */
-public interface SearchIndexDefinition {
+public sealed interface SearchIndexDefinition permits TextIndexDefinition, VectorIndexDefinition {
   long id();
 
   QualifiedName name();

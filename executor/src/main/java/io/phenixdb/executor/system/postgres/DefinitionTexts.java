@@ -2,6 +2,7 @@ package io.phenixdb.executor.system.postgres;
 
 import io.phenixdb.planner.printer.postgres.ObjectNaming;
 import io.phenixdb.planner.printer.postgres.PostgresText;
+import io.phenixdb.planner.statement.ddl.scope.ObjectText;
 import io.phenixdb.planner.statement.ddl.session.DdlText;
 import io.phenixdb.storage.catalog.CheckDefinition;
 import io.phenixdb.storage.catalog.ColumnDefinition;
@@ -212,7 +213,7 @@ final class DefinitionTexts {
         : " WITH ("
             + new TreeMap<>(options)
                 .entrySet().stream()
-                    .map(option -> option.getKey() + "='" + option.getValue() + "'")
+                    .map(option -> option.getKey() + "=" + ObjectText.literal(option.getValue()))
                     .collect(Collectors.joining(", "))
             + ")";
   }

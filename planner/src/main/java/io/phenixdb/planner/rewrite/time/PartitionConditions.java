@@ -140,7 +140,12 @@ public final class PartitionConditions {
   /** Whether an index is that of a partition: a partial one whose condition is the bound. */
   public boolean isOf(IndexDefinition index, long viewId) {
     String condition = index.condition(table);
-    return condition != null && condition.equals(CanonicalText.of(syntax(viewId)));
+    return condition != null && condition.equals(canonical(viewId));
+  }
+
+  /** The canonical text of the condition of a partition. */
+  public String canonical(long viewId) {
+    return CanonicalText.of(syntax(viewId));
   }
 
   /** The canonical text of the condition of a partial vector or full-text index, or null. */
@@ -161,9 +166,7 @@ public final class PartitionConditions {
    */
   public boolean isOverExpressions(String sql) {
     return partitioning.levels().anyMatch(level -> level.byHash() || !level.expressions().isEmpty())
-        && partitioning
-            .all()
-            .anyMatch(each -> CanonicalText.of(syntax(each.viewId())).contains(sql));
+        && partitioning.all().anyMatch(each -> canonical(each.viewId()).contains(sql));
   }
 
   /** The condition of a partition, to be stored in its view or index. */

@@ -2,7 +2,6 @@ package io.phenixdb.planner.statement.ddl.alter;
 
 import static java.util.Objects.requireNonNull;
 
-import io.phenixdb.parser.CanonicalText;
 import io.phenixdb.parser.ddl.alter.AlterAttributes;
 import io.phenixdb.parser.ddl.alter.DropColumn;
 import io.phenixdb.parser.tree.Statement;
@@ -159,7 +158,7 @@ public final class DropSet {
     if (!searchable.isEmpty()) {
       Set<String> bounds =
           Partitioning.viewIds(List.of(partition.path().getLast())).stream()
-              .map(viewId -> CanonicalText.of(conditions.syntax(viewId)))
+              .map(conditions::canonical)
               .collect(Collectors.toSet());
       searchable.stream()
           .filter(index -> bounds.contains(conditions.conditionOf(index)))

@@ -26,8 +26,8 @@ import org.apache.calcite.sql.SqlNodeList;
 import org.apache.calcite.sql.parser.SqlParserPos;
 
 /**
- * The table that a partition becomes when it is detached. It keeps the constraints that held for
- * its rows, and its own partitions.
+ * The table that a partition becomes when it is detached. It keeps the constraints and indexes that
+ * held for its rows, and its own partitions.
  */
 record DetachedTable(DdlScope scope, PartitionedRelation partition) {
 
@@ -62,6 +62,7 @@ record DetachedTable(DdlScope scope, PartitionedRelation partition) {
                   .toList(),
               key.referencedColumns()));
     }
+    searchIndexes().addColumns(draft);
     if (partition.partitioning() instanceof Partitioning own) {
       draft.partitioning =
           own.map(each ->
@@ -74,8 +75,13 @@ record DetachedTable(DdlScope scope, PartitionedRelation partition) {
     return draft.definition();
   }
 
+  private DetachedSearchIndexes searchIndexes() {
+    return new DetachedSearchIndexes(partition, scope.catalog());
+  }
+
   /** The changes that take the partition out of its old table, once its rows have moved. */
-  List<CatalogChange> completion(Catalog catalog) {
+  List<CatalogChange> completion(DdlScope now) {
+    Catalog catalog = now.catalog();
     TableDefinition old = Objects.requireNonNull(catalog.table(partition.table().id()));
     List<CatalogChange> changes = new ArrayList<>();
     changes.add(new CatalogChange.AlterTable(Partitions.without(old, Set.of(partition.id()))));
@@ -84,6 +90,7 @@ record DetachedTable(DdlScope scope, PartitionedRelation partition) {
     if (own != null) {
       changes.addAll(PartitionViews.changes(table, catalog));
     }
+    changes.addAll(searchIndexes().creation(table, now));
     for (TriggerDefinition trigger : catalog.triggersOf(old.id())) {
       boolean below = own != null && own.ofView(trigger.relationId()) != null;
       if (below || trigger.relationId() == partition.id()) {

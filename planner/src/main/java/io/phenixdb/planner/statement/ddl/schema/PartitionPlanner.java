@@ -246,6 +246,6 @@ public final class PartitionPlanner {
         statement.title(),
         List.of(
             _ -> new Command.InSteps(statement.title(), null, _ -> steps),
-            now -> DdlScope.changed(statement.title(), detached.completion(now.catalog()))));
+            now -> DdlScope.changed(statement.title(), detached.completion(now))));
   }
 }

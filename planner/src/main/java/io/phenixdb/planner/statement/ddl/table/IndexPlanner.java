@@ -11,6 +11,7 @@ import io.phenixdb.planner.rewrite.time.PartitionConditions;
 import io.phenixdb.planner.statement.ddl.scope.DdlScope;
 import io.phenixdb.planner.statement.ddl.scope.Naming;
 import io.phenixdb.planner.statement.ddl.scope.Options;
+import io.phenixdb.planner.syntax.Calls;
 import io.phenixdb.planner.syntax.Trees;
 import io.phenixdb.planner.syntax.error.StatementErrors;
 import io.phenixdb.storage.catalog.CatalogChange;
@@ -28,6 +29,7 @@ import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.apache.calcite.sql.SqlIdentifier;
+import org.apache.calcite.sql.SqlLiteral;
 import org.apache.calcite.sql.SqlNode;
 import org.jspecify.annotations.Nullable;
 
@@ -45,6 +47,9 @@ public record IndexPlanner(DdlScope scope) {
 
   /** Operator classes of gin for JSON and arrays. */
   private static final Set<String> OF_TERMS = Set.of("jsonb_ops", "jsonb_path_ops", "array_ops");
+
+  private static final Set<String> JOINING_TEXTS =
+      Set.of("to_tsvector", "setweight", "coalesce", "||");
 
   /** Plans CREATE INDEX. */
   public Command plan(CreateIndex statement) {
@@ -202,8 +207,8 @@ public record IndexPlanner(DdlScope scope) {
       return false;
     }
     if (!(column.expression() instanceof SqlIdentifier name)) {
-      // The expression of a partial index may fail for the other rows.
-      return statement.clauses().where() == null
+      // The expression of a partial index is computed for the other rows too.
+      return (statement.clauses().where() == null || onlyJoinsTexts(column.expression()))
           && table.continuous() == null
           && new IndexedColumns(scope, new TableDraft(table)).isWordList(column.expression());
     }
@@ -211,6 +216,17 @@ public record IndexPlanner(DdlScope scope) {
     return ordinal >= 0
         && List.of(DataType.TSVECTOR, DataType.VARCHAR)
             .contains(table.columns().get(ordinal).type());
+  }
+
+  /** Whether an expression makes words of columns in ways that do not fail. */
+  private static boolean onlyJoinsTexts(SqlNode expression) {
+    return !Calls.anyIn(
+        expression,
+        call ->
+            !JOINING_TEXTS.contains(call.getOperator().getName().toLowerCase(Locale.ROOT))
+                || (call.getOperator().getName().equalsIgnoreCase("to_tsvector")
+                    && call.operandCount() == 2
+                    && !(call.operand(0) instanceof SqlLiteral)));
   }
 
   /** Computes columns for the rows that exist, and checks the unique keys over them. */
