@@ -30,7 +30,7 @@ import org.junit.jupiter.params.provider.CsvSource;
  */
 @Tag("long")
 class SearchPagesTest {
-  private static final int SEARCHES = 40 * Integer.getInteger("phenix.test.scale", 1);
+  private static final int SEARCHES = 66 * Integer.getInteger("phenix.test.scale", 1);
   private static final int PAGES = 20;
   private static final int ROWS = 12_000;
   private static final int DIMENSION = 24;
@@ -52,7 +52,7 @@ class SearchPagesTest {
 
   private final Database database = EmbeddedDatabase.open(DatabaseOptions.inMemory());
   private final Session session = database.connect("");
-  private final Random random = new Random(Long.getLong("phenix.test.seed", 1));
+  private final Random random = new Random(Long.getLong("phenix.test.seed", 7731));
 
   @AfterEach
   void close() {
@@ -110,7 +110,7 @@ class SearchPagesTest {
       String order = byKey || random.nextBoolean() ? " ORDER BY 1, 2" : " ORDER BY 1";
       int size = random.nextInt(3, 14);
       String whole = select + order + " LIMIT " + PAGES * size;
-      List<List<Object>> before = random.nextBoolean() ? rows(session, whole) : List.of();
+      List<List<Object>> before = random.nextBoolean() ? rows(session, whole) : null;
       List<List<Object>> pages =
           byKey ? byKey(select, distance, size) : byOffset(select + order, size);
       assertEquals(PAGES * size, new HashSet<>(pages).size(), whole);
@@ -118,10 +118,7 @@ class SearchPagesTest {
           pages.stream().sorted(Comparator.comparing(row -> (Double) row.getFirst())).toList(),
           pages,
           whole);
-      // A first page takes up a change of the index's effort, which may have come in between.
-      if (!pages.equals(before)) {
-        assertEquals(rows(session, whole), pages, whole);
-      }
+      assertEquals(before == null ? rows(session, whole) : before, pages, whole);
       approximate +=
           pages.equals(
                   rows(

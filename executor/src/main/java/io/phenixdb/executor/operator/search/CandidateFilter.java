@@ -88,7 +88,7 @@ public final class CandidateFilter {
   }
 
   /** Finds the partial index that has the rows that pass. */
-  public IndexSelection indexes() {
+  public CoveringIndexes indexes() {
     return filter.indexes();
   }
 

@@ -31,7 +31,10 @@ public final class FilteredRanking<M extends RankedMatches<M>> {
   private final @Nullable Batch input;
   private final int inputRow;
   private @Nullable Test test;
-  private boolean gaveUpTesting;
+
+  /** No call returns to an earlier strategy, whose state a repetition of the routes would lack. */
+  private Strategy reached = Strategy.TEST;
+
   private Route route = Route.OF_SET;
 
   private enum Strategy {
@@ -88,7 +91,7 @@ public final class FilteredRanking<M extends RankedMatches<M>> {
     boolean probes =
         joins == null
             || (!joins.hasCandidates() && count / joined <= joins.budget(filter.tableRows()));
-    if (probes && !gaveUpTesting && (filter.passesAll() || filter.areAsked())) {
+    if (probes && reached == Strategy.TEST && (filter.passesAll() || filter.areAsked())) {
       double share =
           route.strategy() == Strategy.TEST
               ? route.share()
@@ -96,39 +99,48 @@ public final class FilteredRanking<M extends RankedMatches<M>> {
       if (best(count, new Route(Strategy.TEST, share)) instanceof M found) {
         return found;
       }
-      gaveUpTesting = true;
     }
-    if (probes && filter.superset() instanceof RowIdSet rows) {
+    if (probes
+        && reached.compareTo(Strategy.SUPERSET) <= 0
+        && filter.superset() instanceof RowIdSet rows) {
       route =
           joins == null && filter.isExactly(rows)
               ? Route.OF_SET
               : new Route(Strategy.SUPERSET, joined);
       if (rechecked(count, rows, joined) instanceof M found) {
+        reached = route.strategy();
         return found;
       }
     }
-    if (!filter.passesAll()
+    if (reached != Strategy.SET
+        && !filter.passesAll()
         && filter.hasAllTiers()
         && best(count, new Route(Strategy.JOINED_SUPERSET, 1)) instanceof M found) {
       return found;
     }
     route = Route.OF_SET;
+    reached = Strategy.SET;
     return index.best(count, rows());
   }
 
   /** The best rows by a given route; null if it is closed, or exceeds its budget. */
   public @Nullable M best(int count, Route given) {
     route = given;
-    return switch (given.strategy()) {
-      case TEST -> filter.hasAllTiers() ? tested(count) : null;
-      case SUPERSET ->
-          filter.looseSuperset() instanceof RowIdSet rows
-              ? rechecked(count, rows, given.share())
-              : null;
-      case JOINED_SUPERSET ->
-          joins == null || !filter.hasAllTiers() ? null : rechecked(count, joins.candidates(), 1);
-      case SET -> index.best(count, rows());
-    };
+    M found =
+        switch (given.strategy()) {
+          case TEST -> filter.hasAllTiers() ? tested(count) : null;
+          case SUPERSET ->
+              filter.looseSuperset() instanceof RowIdSet rows
+                  ? rechecked(count, rows, given.share())
+                  : null;
+          case JOINED_SUPERSET ->
+              joins == null || !filter.hasAllTiers()
+                  ? null
+                  : rechecked(count, joins.candidates(), 1);
+          case SET -> index.best(count, rows());
+        };
+    reached = found == null ? reached : given.strategy();
+    return found;
   }
 
   private @Nullable M tested(int count) {

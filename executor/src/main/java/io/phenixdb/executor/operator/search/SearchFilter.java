@@ -31,7 +31,7 @@ public record SearchFilter(
     @Nullable MemberFilter members,
     FilterSelectivity share,
     RecentFilters recent,
-    IndexSelection indexes) {
+    CoveringIndexes indexes) {
 
   /** The filter of a search that has not run yet. */
   public static SearchFilter of(
@@ -50,6 +50,6 @@ public record SearchFilter(
         MemberFilter.of(plan, compiler),
         new FilterSelectivity(),
         recent,
-        new IndexSelection(plan, compiler));
+        new CoveringIndexes(plan, compiler));
   }
 }

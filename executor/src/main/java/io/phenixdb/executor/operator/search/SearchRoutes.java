@@ -2,6 +2,7 @@ package io.phenixdb.executor.operator.search;
 
 import io.phenixdb.storage.engine.read.TunedVectorReader;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReferenceArray;
 import org.jspecify.annotations.Nullable;
 
@@ -18,6 +19,11 @@ public final class SearchRoutes {
   /** A search that begins again and again gets a new route, which may be cheaper by now. */
   private static final int MAX_FIRST_PAGES = 4;
 
+  /** A search that is repeated within this many others keeps its effort, and so its order. */
+  private static final int RECENT_SEARCHES = 64;
+
+  private final AtomicLong searches = new AtomicLong();
+
   /** Made for the first search. */
   private volatile @Nullable AtomicReferenceArray<@Nullable Entry> slots;
 
@@ -29,18 +35,33 @@ public final class SearchRoutes {
   public record Stage(
       boolean joined, FilteredRanking.Route route, TunedVectorReader.Tuning tuning) {}
 
-  private record Entry(long key, List<Stage> stages, int firstPages) {}
+  /**
+   * The stages that a search has run before.
+   *
+   * @param keepsEffort false if they give way to a newer effort of the index
+   */
+  public record Known(List<Stage> stages, boolean keepsEffort) {
+    /** Of a new search. */
+    public static final Known NONE = new Known(List.of(), false);
+  }
 
-  /** The known stages of a search. */
-  public List<Stage> find(long key, boolean firstPage) {
+  private record Entry(long key, List<Stage> stages, int firstPages, long lastSearch) {}
+
+  /** Counts a page of a search, and returns what is known of its stages. */
+  public Known find(long key, boolean firstPage) {
+    long now = searches.incrementAndGet();
     if (!(slots().get(slot(key)) instanceof Entry entry) || entry.key() != key) {
-      return List.of();
-    } else if (!firstPage) {
-      return entry.stages();
+      return Known.NONE;
     }
-    boolean expired = entry.firstPages() == MAX_FIRST_PAGES;
-    slots().set(slot(key), expired ? null : new Entry(key, entry.stages(), entry.firstPages() + 1));
-    return expired ? List.of() : entry.stages();
+    if (firstPage && entry.firstPages() == MAX_FIRST_PAGES) {
+      slots().set(slot(key), null);
+      return Known.NONE;
+    }
+    slots()
+        .set(
+            slot(key),
+            new Entry(key, entry.stages(), entry.firstPages() + (firstPage ? 1 : 0), now));
+    return new Known(entry.stages(), !firstPage || now - entry.lastSearch() <= RECENT_SEARCHES);
   }
 
   /** Replaces the stages of a search. */
@@ -49,7 +70,7 @@ public final class SearchRoutes {
         slots().get(slot(key)) instanceof Entry entry && entry.key() == key
             ? entry.firstPages()
             : 1;
-    slots().set(slot(key), new Entry(key, List.copyOf(stages), firstPages));
+    slots().set(slot(key), new Entry(key, List.copyOf(stages), firstPages, searches.get()));
   }
 
   private static int slot(long key) {

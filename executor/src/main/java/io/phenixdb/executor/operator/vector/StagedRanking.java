@@ -25,6 +25,7 @@ final class StagedRanking {
   private final SearchStages stages;
   private final List<SearchRoutes.Stage> routes;
   private final boolean hasUsualEffort;
+  private final boolean keepsEffort;
   private FilteredRanking<VectorMatches> ranking;
   private int stagesRun;
   private boolean offered;
@@ -70,9 +71,12 @@ final class StagedRanking {
     this.search = search;
     this.stages = new SearchStages(leastRows);
     this.hasUsualEffort = leastRows == 0;
-    this.routes =
-        new ArrayList<>(
-            index.isExact() ? List.of() : search.known().find(search.key(), search.isFirstPage()));
+    SearchRoutes.Known known =
+        index.isExact()
+            ? SearchRoutes.Known.NONE
+            : search.known().find(search.key(), search.isFirstPage());
+    this.routes = new ArrayList<>(known.stages());
+    this.keepsEffort = known.keepsEffort();
     this.ranking = search.rankings().apply(null);
   }
 
@@ -145,11 +149,11 @@ final class StagedRanking {
     stagesRun++;
   }
 
-  /** Null if the route fails. A first page also leaves it once the index has changed its effort. */
+  /** Null if the route fails, or gives way to a newer effort of the index. */
   private @Nullable VectorMatches repeated(int rows, SearchRoutes.Stage earlier) {
     index.repeat(earlier.tuning());
     VectorMatches found = ranking.best(rows, earlier.route());
-    return search.isFirstPage() && index.isOutdated() ? null : found;
+    return !keepsEffort && index.isOutdated() ? null : found;
   }
 
   /** Brings {@link #passing} up to date. */

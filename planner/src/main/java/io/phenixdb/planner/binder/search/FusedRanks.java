@@ -171,9 +171,10 @@ final class FusedRanks {
 
   /**
    * The query for a view or a subquery, whose rows have no key: its columns, then {@link
-   * HiddenColumns#HYBRID_RANK}. Each ranking returns whole rows with their values in all rankings.
-   * Rows that tie in all rankings share their score, and come from the ranking that has found most
-   * of them. So no row appears twice, and duplicates stay.
+   * HiddenColumns#HYBRID_RANK} and {@link HiddenColumns#HYBRID_TIE}. Each ranking returns whole
+   * rows with their values in all rankings. Rows that tie in all rankings share their score, and
+   * come from the ranking that has found most of them. So no row appears twice, and duplicates
+   * stay.
    */
   SqlNode wholeRows(SqlNode from, @Nullable SqlNode condition, List<String> columns) {
     List<SqlNode> values = new ArrayList<>(names(columns));
@@ -201,10 +202,17 @@ final class FusedRanks {
                     over(call("max", name("$tail")), ranks, List.of())),
                 "$rank")
             .item(over(call("rank"), ranks, mostTiesFirst), "$choice")
+            .item(
+                over(
+                    call("row_number"),
+                    List.of(),
+                    Stream.concat(ranks.stream(), Stream.of(name("$tie"))).toList()),
+                "$order")
             .from(unionAll(parts), "p")
             .build();
     return select(aliased(own, columns))
         .item(name("$rank"), HiddenColumns.HYBRID_RANK)
+        .item(name("$order"), HiddenColumns.HYBRID_TIE)
         .from(scored, "s")
         .where(equal(name("$choice"), number(1)))
         .build();

@@ -93,10 +93,16 @@ public final class HybridRanks extends SqlShuttle {
     }
     ranks.replace(select.getSelectList());
     ranks.replace(order);
+    List<SqlNode> tieBreakers = List.of();
     if (ranks.calls.size() == 1 && ranks.derived != null) {
       ranks.replaceFrom(select, ranks.derived, tables);
+      tieBreakers = List.of(Trees.name(HiddenColumns.HYBRID_TIE));
     } else if (!ranks.calls.isEmpty()) {
-      ranks.join(select, tables);
+      tieBreakers = ranks.join(select, tables);
+    }
+    // Equal scores would come in an order that depends on the depth of the rankings.
+    if (ranks.page != null && !select.isDistinct() && select.getGroup() == null) {
+      order.addAll(tieBreakers);
     }
   }
 
@@ -164,7 +170,9 @@ public final class HybridRanks extends SqlShuttle {
     select.setWhere(null);
   }
 
-  private void join(SqlSelect select, TableNames tables) {
+  /** Returns the keys of the first fusion. */
+  private List<SqlNode> join(SqlSelect select, TableNames tables) {
+    List<List<SqlNode>> fusedKeys = new ArrayList<>();
     SqlNode from = select.getFrom();
     List<SqlNode> items = from == null ? List.of() : items(from, false);
     SqlNode joined = from;
@@ -183,18 +191,20 @@ public final class HybridRanks extends SqlShuttle {
       List<SqlNode> keys = columns(alias(ranked), keyColumns(table));
       FusedRanks.Rows rows = new FusedRanks.Rows(from, select.getWhere(), keys);
       String fused = "$fused" + i;
+      fusedKeys.add(columns(fused, numbered("$key", keys.size())));
       joined =
           SelectBuilder.joined(
               joined,
               JoinType.INNER,
               as(new FusedRanks(call, i == 0 ? page : null).query(rows), fused),
-              pairwise(Trees::equal, keys, columns(fused, numbered("$key", keys.size()))));
+              pairwise(Trees::equal, keys, fusedKeys.getLast()));
     }
     expandStars(select, items);
     select.setFrom(joined);
     if (items.size() == 1) {
       select.setWhere(null);
     }
+    return fusedKeys.getFirst().stream().map(key -> key.clone(key.getParserPosition())).toList();
   }
 
   /** Keeps the columns of the fusion out of {@code *}. */

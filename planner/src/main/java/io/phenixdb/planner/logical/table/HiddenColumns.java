@@ -37,6 +37,9 @@ public final class HiddenColumns {
   /** The value of {@code HYBRID_RANK}, beside the columns of the view or subquery that it ranks. */
   public static final String HYBRID_RANK = "$hybrid_rank";
 
+  /** Orders the rows of that view or subquery whose HYBRID_RANK is equal. */
+  public static final String HYBRID_TIE = "$hybrid_tie";
+
   /** The pseudo-columns, in the order in which they stand behind a table's own columns. */
   public static final List<String> PSEUDO_COLUMNS = List.of(ROW_ID, TIER, WRITTEN, LAST_READ);
 
@@ -71,7 +74,10 @@ public final class HiddenColumns {
   /** Whether a column name is one of them. */
   public static boolean isHidden(String name) {
     return name.startsWith("$")
-        && (name.equals(PRESENT) || name.equals(HYBRID_RANK) || NAMES.matcher(name).matches());
+        && (name.equals(PRESENT)
+            || name.equals(HYBRID_RANK)
+            || name.equals(HYBRID_TIE)
+            || NAMES.matcher(name).matches());
   }
 
   /** The hidden column that a name stands for if no other column has it; else null. */

@@ -178,7 +178,7 @@ record SourcePlanner(
             source.joinedKey(),
             (table, _) ->
                 new SegmentScan(
-                    table.getCluster(), search.unbounded().withColumn(ScanRequest.ROW_ID)));
+                    table.getCluster(), search.allPages().withColumn(ScanRequest.ROW_ID)));
     if (rows == null) {
       return null;
     }

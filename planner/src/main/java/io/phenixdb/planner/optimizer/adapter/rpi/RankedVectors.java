@@ -20,6 +20,7 @@ import org.apache.calcite.plan.RelOptUtil;
 import org.apache.calcite.rel.RelNode;
 import org.apache.calcite.rex.RexBuilder;
 import org.apache.calcite.rex.RexCall;
+import org.apache.calcite.rex.RexDynamicParam;
 import org.apache.calcite.rex.RexInputRef;
 import org.apache.calcite.rex.RexNode;
 import org.apache.calcite.rex.RexUtil;
@@ -126,6 +127,28 @@ public record RankedVectors(
     RexBuilder builder = cluster.getRexBuilder();
     return path.withFilter(RexUtil.composeConjunction(builder, conjuncts()))
         .without(thresholds(), builder);
+  }
+
+  @Override
+  public AccessPath allPages() {
+    AccessPath rows = unbounded();
+    return rows.without(
+        rows.conjuncts().stream().filter(this::readsRank).toList(), cluster.getRexBuilder());
+  }
+
+  /** A parameter may have the same vector as the query, under another number. */
+  private boolean readsRank(RexNode node) {
+    return node instanceof RexCall part
+        && (part.equals(path.onFields(call))
+            || (part.getOperator().equals(call.getOperator())
+                && part.getOperands().stream().anyMatch(RankedVectors::isParameter))
+            || part.getOperands().stream().anyMatch(this::readsRank));
+  }
+
+  private static boolean isParameter(RexNode node) {
+    return node instanceof RexDynamicParam
+        || (node instanceof RexCall call
+            && call.getOperands().stream().anyMatch(RankedVectors::isParameter));
   }
 
   private List<RexNode> conjuncts() {

@@ -11,6 +11,11 @@ public interface RankedRows {
   /** The access path without the conditions that only end the order. */
   AccessPath unbounded();
 
+  /** The same without the conditions that say where a page begins. */
+  default AccessPath allPages() {
+    return unbounded();
+  }
+
   /**
    * The best rows in their order: some columns of the path, then the rank.
    *

@@ -21,14 +21,14 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /** Selects the index whose predicate a search's filter implies in one run. Thread-safe. */
-public final class IndexSelection {
+public final class CoveringIndexes {
   private static final int EXACT = 100;
 
   private final TableDefinition table;
   private final List<Expression> conjuncts;
   private final Map<Expression, Evaluator> values = new HashMap<>();
 
-  IndexSelection(PhysicalPlan.FilteredSearch plan, Function<Expression, Evaluator> compiler) {
+  CoveringIndexes(PhysicalPlan.FilteredSearch plan, Function<Expression, Evaluator> compiler) {
     this.table = plan.table();
     this.conjuncts = plan.filterAccess().keyConjuncts();
     KeyConjuncts compiling =
