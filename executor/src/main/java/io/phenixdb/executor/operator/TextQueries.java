@@ -11,7 +11,9 @@ import io.phenixdb.storage.index.text.CorpusStatistics;
 import io.phenixdb.storage.index.text.QueryText;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.ConcurrentHashMap;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The queries of one statement, each prepared once: what an index finds has the score that is
@@ -23,7 +25,18 @@ public final class TextQueries {
 
   private final Map<Query, TextReader.Prepared> queries = new ConcurrentHashMap<>();
 
+  /** The fields of a search mostly have the same text and analyzer, so that is read once. */
+  private volatile @Nullable Analyzed latest;
+
   private record Query(long indexId, QueryText text) {}
+
+  private record Analyzed(QueryText text, TextIndexDefinition index, TextReader.Prepared prepared) {
+    boolean fits(QueryText other, TextIndexDefinition otherIndex) {
+      return text.equals(other)
+          && index.language().equals(otherIndex.language())
+          && Objects.equals(index.options(), otherIndex.options());
+    }
+  }
 
   /** A query of the index with an id. */
   public TextReader.Prepared prepared(long indexId, QueryText text, Transaction transaction) {
@@ -43,19 +56,24 @@ public final class TextQueries {
     return prepared;
   }
 
-  private static TextReader.Prepared prepare(
+  private TextReader.Prepared prepare(
       QueryText text, List<TextIndexDefinition> corpus, Transaction transaction) {
     List<TextReader> readers = corpus.stream().map(transaction::read).toList();
     TextReader first = readers.getFirst();
-    TextReader.Prepared prepared =
+    CorpusStatistics statistics =
         readers.size() == 1
-            ? first.prepare(text)
-            : first.prepare(
-                text, CorpusStatistics.sum(readers.stream().map(TextReader::statistics).toList()));
+            ? first.statistics()
+            : CorpusStatistics.sum(readers.stream().map(TextReader::statistics).toList());
     TextIndexDefinition index = corpus.getFirst();
-    return prepared.scorer().analyzer().hasOptions(index.options())
-        ? prepared
-        : prepared.analyzedBy(index.analyzer());
+    if (latest instanceof Analyzed known && known.fits(text, index)) {
+      return known.prepared().among(statistics);
+    }
+    TextReader.Prepared prepared = first.prepare(text, statistics);
+    if (!prepared.scorer().analyzer().hasOptions(index.options())) {
+      prepared = prepared.analyzedBy(index.analyzer());
+    }
+    latest = new Analyzed(text, index, prepared);
+    return prepared;
   }
 
   /**

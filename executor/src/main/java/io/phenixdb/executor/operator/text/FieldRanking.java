@@ -4,16 +4,22 @@ import static io.phenixdb.storage.index.text.postings.ScoredList.WINDOW;
 
 import io.phenixdb.storage.index.text.postings.HighestScores;
 import io.phenixdb.storage.index.text.postings.ScoredList;
+import io.phenixdb.storage.index.text.postings.ScoredRows;
 import io.phenixdb.storage.index.text.postings.TextMatches;
 import io.phenixdb.storage.index.vector.RowFilter;
+import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 
 /**
  * Finds the rows with the highest weighted sums over the lists of several full-text indexes:
  * block-max MaxScore (Ding and Suel, 2011) over row ids. For one search; confined to one thread.
  *
- * <p>For each window of row ids:
+ * <p>The short lists, whose rare words count most, give a first threshold. Then, for each window of
+ * row ids:
  *
  * <ol>
  *   <li>The lists are sorted by the weighted upper bounds of their scores.
@@ -24,12 +30,16 @@ import java.util.List;
  * </ol>
  */
 final class FieldRanking {
+  /** Up to this limit, the short lists give a first threshold. */
+  private static final int MAX_SEEDED = 1_024;
+
   /** Bounds are rounded otherwise than sums, so the threshold is lowered by this share. */
   private static final double SLACK = 1e-9;
 
   private final WeightedSum sum;
   private final List<int[]> demands;
   private final RowFilter filter;
+  private final int limit;
   private final HighestScores best;
   private final boolean prunes;
   private final double[] coefficients;
@@ -46,6 +56,9 @@ final class FieldRanking {
   private Active[] active = new Active[16];
 
   private int count;
+
+  /** A score that enough rows are known to reach. */
+  private double floor = Double.NEGATIVE_INFINITY;
 
   /** A list of a field. */
   record Input(int field, ScoredList list) {}
@@ -74,6 +87,7 @@ final class FieldRanking {
     this.sum = sum;
     this.demands = demands;
     this.filter = filter;
+    this.limit = limit;
     this.best = new HighestScores(limit);
     this.row = new double[sum.fields().size()];
     this.scores = new double[row.length][WINDOW];
@@ -87,6 +101,9 @@ final class FieldRanking {
    * @param inputs ascending by their first row ids
    */
   TextMatches run(List<Input> inputs, Runnable checkCancelled) {
+    if (prunes && limit <= MAX_SEEDED) {
+      floor = floor(inputs);
+    }
     int begun = 0;
     for (long start = Long.MIN_VALUE; ; start += WINDOW) {
       long pending = begun < inputs.size() ? inputs.get(begun).list().firstRowId() : ScoredList.END;
@@ -102,6 +119,43 @@ final class FieldRanking {
       enter(start);
       search(start);
     }
+  }
+
+  /**
+   * The least score of the best rows in the lists that are already scored, each by one list alone.
+   */
+  private double floor(List<Input> inputs) {
+    record Seed(ScoredRows rows, double factor) {
+      double highest() {
+        return factor * rows.highest();
+      }
+    }
+    List<Seed> seeds = new ArrayList<>();
+    for (Input input : inputs) {
+      if (input.list() instanceof ScoredRows rows && meetsDemands(input.field())) {
+        seeds.add(new Seed(rows, coefficients[input.field()]));
+      }
+    }
+    seeds.sort(Comparator.comparingDouble(seed -> -seed.highest()));
+    HighestScores known = new HighestScores(limit);
+    Set<Long> offered = new HashSet<>();
+    for (int i = 0; i < seeds.size() && seeds.get(i).highest() > known.least(); i++) {
+      seeds
+          .get(i)
+          .rows()
+          .offerTo(
+              known, seeds.get(i).factor(), rowId -> offered.add(rowId) && filter.accepts(rowId));
+    }
+    return known.least();
+  }
+
+  private boolean meetsDemands(int field) {
+    for (int[] fields : demands) {
+      if (Arrays.stream(fields).noneMatch(each -> each == field)) {
+        return false;
+      }
+    }
+    return true;
   }
 
   /** The first row id from one on that an active list may have. Drops the lists that have ended. */
@@ -133,7 +187,9 @@ final class FieldRanking {
   }
 
   private double threshold() {
-    return prunes ? best.least() * (1 - SLACK) - Double.MIN_NORMAL : Double.NEGATIVE_INFINITY;
+    return prunes
+        ? Math.max(floor, best.least()) * (1 - SLACK) - Double.MIN_NORMAL
+        : Double.NEGATIVE_INFINITY;
   }
 
   private void search(long start) {

@@ -29,6 +29,12 @@ public interface TextReader {
    * @param scorer puts the query to single texts
    */
   record Prepared(TextQuery query, QueryWeights weights, TextScorer scorer) {
+    /** The same query with the weights of other texts. */
+    public Prepared among(CorpusStatistics corpus) {
+      QueryWeights others = corpus.weights(query);
+      return new Prepared(query, others, new TextScorer(query, scorer.analyzer(), others));
+    }
+
     /** The same query for the analyzer of its index. Only the language crosses the network. */
     public Prepared analyzedBy(TextAnalyzer analyzer) {
       return new Prepared(query, weights, new TextScorer(query, analyzer, weights));

@@ -120,7 +120,11 @@ final class QueryWords {
     if (!all.equals(List.of(given))) {
       count(all.size());
     }
-    return analyzer.hasMarkedTerms() ? all.stream().map(this::withinPairs).toList() : all;
+    return !analyzer.hasMarkedTerms()
+        ? all
+        : all.size() == 1
+            ? List.of(withinPairs(all.getFirst()))
+            : all.stream().map(this::withinPairs).toList();
   }
 
   /** Finds a word of one CJK character also where it has neighbours. */
@@ -140,6 +144,9 @@ final class QueryWords {
 
   /** A word with its synonyms and misspellings; the word itself counts among both. */
   private List<TextQuery> alternatives(String stem, String typed, int mostEdits) {
+    if (mostEdits == 0) {
+      return alike(new TextQuery.Word(stem));
+    }
     List<TextQuery> misspellings =
         Stream.of(stem, typed)
             .distinct()

@@ -57,6 +57,9 @@ final class Synonyms {
    * @throws DatabaseException 54000 when there are too many
    */
   List<TextQuery> alike(TextQuery given) {
+    if (groups.isEmpty()) {
+      return List.of(given);
+    }
     Set<TextQuery> all = new LinkedHashSet<>(List.of(given));
     groups.getOrDefault(given, List.of()).forEach(all::addAll);
     if (all.size() > MOST_ALIKE) {

@@ -13,6 +13,9 @@ final class BlockCursor {
   /** Of a document: its distance and its frequency. */
   private static final int MOST_BYTES = 10;
 
+  /** Documents that are passed at once within a block. */
+  private static final int STRIDE = 8;
+
   private final MemorySegment list;
   private final PostingBlocks blocks;
   private final byte[] lengths;
@@ -84,6 +87,9 @@ final class BlockCursor {
       read(ahead);
     }
     int next = at;
+    while (next + STRIDE < size && documents[next + STRIDE] < document) {
+      next += STRIDE;
+    }
     while (documents[next] < document) {
       next++;
     }

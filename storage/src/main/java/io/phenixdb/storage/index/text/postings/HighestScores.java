@@ -11,6 +11,9 @@ public final class HighestScores {
   private final PriorityQueue<Match> worstFirst =
       new PriorityQueue<>((one, other) -> one.compare(other.score(), other.rowId()));
 
+  /** The head of the queue once that is full. */
+  private double least = Double.NEGATIVE_INFINITY;
+
   private record Match(double score, long rowId) {
     /** Negative if another row is better than this one. */
     int compare(double otherScore, long otherRowId) {
@@ -26,15 +29,14 @@ public final class HighestScores {
 
   /** The score that a row must reach to be kept; negative infinity until the limit is reached. */
   public double least() {
-    return worstFirst.size() == limit && worstFirst.peek() instanceof Match worst
-        ? worst.score()
-        : Double.NEGATIVE_INFINITY;
+    return least;
   }
 
   /** Whether a row would be kept. */
   public boolean wants(double score, long rowId) {
-    return worstFirst.size() < limit
-        || (worstFirst.peek() instanceof Match worst && worst.compare(score, rowId) < 0);
+    return !(score < least)
+        && (worstFirst.size() < limit
+            || (worstFirst.peek() instanceof Match worst && worst.compare(score, rowId) < 0));
   }
 
   /** Offers a row that is not held yet. O(log limit). */
@@ -44,12 +46,16 @@ public final class HighestScores {
         worstFirst.remove();
       }
       worstFirst.add(new Match(score, rowId));
+      if (worstFirst.size() == limit) {
+        least = worstFirst.element().score();
+      }
     }
   }
 
   /** The rows, best first; empties this object. */
   public TextMatches drain() {
     int count = worstFirst.size();
+    least = Double.NEGATIVE_INFINITY;
     long[] rowIds = new long[count];
     double[] scores = new double[count];
     for (int i = count - 1; i >= 0; i--) {

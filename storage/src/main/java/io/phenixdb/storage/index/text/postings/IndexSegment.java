@@ -1,6 +1,7 @@
 package io.phenixdb.storage.index.text.postings;
 
 import io.phenixdb.storage.index.pgm.GraphMemory;
+import io.phenixdb.storage.index.text.QueryWeights;
 import io.phenixdb.storage.index.text.Spellings;
 import io.phenixdb.storage.index.text.analysis.MarkedTerms;
 import java.lang.foreign.MemorySegment;
@@ -18,7 +19,7 @@ import org.jspecify.annotations.Nullable;
 /** Rows with their words that do not change any more. Thread-safe. */
 final class IndexSegment implements PartView {
   /** The blocks of shorter lists are made for each search. */
-  private static final int LEAST_WITH_KEPT_BLOCKS = 512;
+  private static final int LEAST_WITH_KEPT_BLOCKS = 128;
 
   /** Words with a hopeless beginning after which a search for the last of them pays. */
   private static final int WORDS_BEFORE_A_JUMP = 2 * PartWriter.BLOCK;
@@ -264,10 +265,29 @@ final class IndexSegment implements PartView {
   }
 
   /** Adds the documents with a word, for a search by row ids. */
-  void addLists(String word, WordScore score, List<ScoredList> lists) {
+  void addLists(String word, QueryWeights weights, List<ScoredList> lists) {
     if (at(word) instanceof Term term) {
-      ascending.forEach(range -> lists.add(new TermList(term, score, range)));
+      WordScore score = new WordScore(weights.bm25(), weights.of(word), term.count());
+      if (term.count() < LEAST_WITH_KEPT_BLOCKS) {
+        lists.add(scored(term, score));
+      } else {
+        ascending.forEach(range -> lists.add(new TermList(term, score, range)));
+      }
     }
+  }
+
+  /** Making the skip data of a short list would cost as much as scoring it. */
+  private ScoredRows scored(Term term, WordScore score) {
+    int[] found = new int[term.count()];
+    int[] frequencies = new int[found.length];
+    term.read(found, frequencies);
+    long[] rowIds = new long[found.length];
+    double[] scores = new double[found.length];
+    for (int i = 0; i < found.length; i++) {
+      rowIds[i] = rows.rowId(found[i]);
+      scores[i] = score.of(frequencies[i], lengths[found[i]] & 0xFF);
+    }
+    return new ScoredRows(new TextMatches(rowIds, scores, found.length));
   }
 
   /** Bytes of the heap. */

@@ -15,7 +15,10 @@ record PartCounts(List<IndexSegment> frozen, IndexBuffer fresh, Object lock)
 
   @Override
   public long textsWith(String word) {
-    long count = frozen.stream().mapToLong(part -> part.count(word)).sum();
+    long count = 0;
+    for (IndexSegment part : frozen) {
+      count += part.count(word);
+    }
     synchronized (lock) {
       WordPostings postings = fresh.find(word, false);
       return count + (postings == null ? 0 : postings.count());

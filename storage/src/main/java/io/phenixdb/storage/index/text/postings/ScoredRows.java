@@ -1,11 +1,13 @@
 package io.phenixdb.storage.index.text.postings;
 
+import io.phenixdb.storage.index.vector.RowFilter;
 import java.util.Arrays;
 
 /** A list whose scores are all computed in advance. */
 public final class ScoredRows implements ScoredList {
   private final long[] rowIds;
   private final double[] scores;
+  private final double highest;
 
   /** The list of some matches in any order. */
   public ScoredRows(TextMatches matches) {
@@ -15,6 +17,28 @@ public final class ScoredRows implements ScoredList {
     for (int i = 0; i < rowIds.length; i++) {
       long rowId = matches.rowIds()[i];
       scores[rowIds[i] == rowId ? i : Arrays.binarySearch(rowIds, rowId)] = matches.scores()[i];
+    }
+    double most = 0;
+    for (double score : scores) {
+      most = Math.max(most, score);
+    }
+    highest = most;
+  }
+
+  /** Its highest score, or 0. */
+  public double highest() {
+    return highest;
+  }
+
+  /**
+   * Offers the rows that pass a test, with their scores times a factor. Only wanted ones are
+   * tested.
+   */
+  public void offerTo(HighestScores best, double factor, RowFilter test) {
+    for (int i = 0; i < rowIds.length; i++) {
+      if (best.wants(factor * scores[i], rowIds[i]) && test.accepts(rowIds[i])) {
+        best.offer(factor * scores[i], rowIds[i]);
+      }
     }
   }
 

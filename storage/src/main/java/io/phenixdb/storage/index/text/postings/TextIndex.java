@@ -159,13 +159,7 @@ public final class TextIndex {
     List<ScoredList> lists = new ArrayList<>();
     BiConsumer<IndexSegment, PartSearch.Hits> deferring = null;
     if (MaxScoreSearch.words(query) instanceof List<String> words) {
-      List<WordScore> scores = WordScore.of(words, weights);
-      deferring =
-          (part, _) -> {
-            for (int i = 0; i < words.size(); i++) {
-              part.addLists(words.get(i), scores.get(i), lists);
-            }
-          };
+      deferring = (part, _) -> words.forEach(word -> part.addLists(word, weights, lists));
     }
     Collected found = new Collected();
     search(query, weights, deferring, rows -> new All(rows, RowFilter.ALL, found));
