@@ -4,9 +4,10 @@ import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
-import java.util.Arrays;
-import java.util.Comparator;
+import java.util.List;
 import java.util.PriorityQueue;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
  * Queries over unit vectors, of which the first half has exact answers. Immutable.
@@ -17,6 +18,7 @@ import java.util.PriorityQueue;
 final class JudgedQueries {
   static final int MAX_LIMIT = 100;
   private static final float ROUNDING = 1e-6f;
+  private static final int QUERIES_A_PASS = 16;
 
   private final float[][] rows;
   private final float[][] queries;
@@ -28,29 +30,40 @@ final class JudgedQueries {
     this.rows = rows;
     this.queries = queries;
     this.best = new float[queries.length / 2][];
-    Arrays.parallelSetAll(best, query -> greatestSimilarities(queries[query]));
+    IntStream.range(0, Math.ceilDiv(best.length, QUERIES_A_PASS))
+        .parallel()
+        .forEach(pass -> judge(pass * QUERIES_A_PASS));
   }
 
   int judged() {
     return best.length;
   }
 
-  private float[] greatestSimilarities(float[] query) {
-    PriorityQueue<Float> greatest = new PriorityQueue<>(Comparator.naturalOrder());
+  /** Finds the exact answers of some queries in one pass over the rows. */
+  private void judge(int first) {
+    List<PriorityQueue<Float>> heaps =
+        Stream.generate(PriorityQueue<Float>::new)
+            .limit(Math.min(QUERIES_A_PASS, best.length - first))
+            .toList();
     for (float[] row : rows) {
-      float similarity = 1 - Corpus.distance(query, row);
-      if (greatest.size() < MAX_LIMIT || similarity > greatest.element()) {
-        greatest.add(similarity);
-        if (greatest.size() > MAX_LIMIT) {
-          greatest.remove();
+      for (int i = 0; i < heaps.size(); i++) {
+        PriorityQueue<Float> greatest = heaps.get(i);
+        float similarity = 1 - Corpus.distance(queries[first + i], row);
+        if (greatest.size() < MAX_LIMIT || similarity > greatest.element()) {
+          greatest.add(similarity);
+          if (greatest.size() > MAX_LIMIT) {
+            greatest.remove();
+          }
         }
       }
     }
-    float[] descending = new float[greatest.size()];
-    for (int i = descending.length - 1; i >= 0; i--) {
-      descending[i] = greatest.remove();
+    for (int i = 0; i < heaps.size(); i++) {
+      float[] descending = new float[heaps.get(i).size()];
+      for (int place = descending.length - 1; place >= 0; place--) {
+        descending[place] = heaps.get(i).remove();
+      }
+      best[first + i] = descending;
     }
-    return descending;
   }
 
   /** Runs a range of the queries, and returns the sum of the recalls of those that are judged. */

@@ -34,7 +34,7 @@ record RecallReport(RealEmbeddings data, Consumer<String> out) {
   private static final int OPENINGS = 15;
 
   /** Checks are rationed, so a large index needs minutes for all of its sample. */
-  private static final int LEAST_CHECKS = 900;
+  private static final int LEAST_CHECKS = 400;
 
   private static final Duration POLLING = Duration.ofMillis(200);
 
@@ -126,8 +126,11 @@ record RecallReport(RealEmbeddings data, Consumer<String> out) {
       var _ = queries.search(connection, limit, queries.judged(), 2 * queries.judged());
       String health = "SELECT search_recall, checked_searches FROM sys.vector_health";
       double[] reported;
-      while ((reported = firstRow(connection, health))[1] < LEAST_CHECKS) {
-        Thread.sleep(POLLING);
+      // The table of health runs exact searches itself, so it is read less and less often.
+      for (Duration pause = POLLING;
+          (reported = firstRow(connection, health))[1] < LEAST_CHECKS;
+          pause = pause.plus(POLLING.multipliedBy(5))) {
+        Thread.sleep(pause);
       }
       out.accept(
           String.format(

@@ -1,6 +1,5 @@
 package io.phenixdb.benchmarks.retrieval;
 
-import io.phenixdb.benchmarks.dataset.TopicEmbeddings;
 import io.phenixdb.benchmarks.engine.Folders;
 import io.phenixdb.benchmarks.remote.DatabaseServer;
 import io.phenixdb.benchmarks.remote.PostgresServer;
@@ -23,7 +22,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
-import java.util.SplittableRandom;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -48,7 +46,7 @@ import picocli.CommandLine.Spec;
     description =
         "Searches below joins, filters and groups through the PostgreSQL port, in a heap of 2 GB.")
 public final class RetrievalCommand implements Callable<Integer> {
-  private static final int DIMENSION = 768;
+
   private static final int PASSES = 3;
   private static final double TARGET_RECALL = 0.95;
   private static final List<Integer> SEARCH_WIDTHS = List.of(20, 40, 60, 100, 200, 400, 1_000);
@@ -86,6 +84,9 @@ public final class RetrievalCommand implements Callable<Integer> {
   @Option(names = "--peers", description = "PostgreSQL with pgvector too, where it is installed")
   private boolean peers;
 
+  @Option(names = "--early", description = "also measure from the moment that CREATE INDEX returns")
+  private boolean early;
+
   @Override
   public Integer call() throws Exception {
     if (recall) {
@@ -113,7 +114,11 @@ public final class RetrievalCommand implements Callable<Integer> {
       print(
           "PhenixDB: RPI built in %.1f s",
           searcher.execute("CREATE VECTOR INDEX chunk_e ON chunk (e) DISTANCE COSINE"));
+      if (early) {
+        measure("PhenixDB, once the index exists", searcher, true);
+      }
       searcher.awaitIndexes();
+      print("leaves that the tree scans for ten rows: %d", searcher.effort());
       searcher.execute("CHECKPOINT");
       passes(searcher, false);
       own = measure("PhenixDB", searcher, true);
@@ -138,12 +143,7 @@ public final class RetrievalCommand implements Callable<Integer> {
       return embeddings(data).corpus();
     }
     if (vectors == null) {
-      TopicEmbeddings generated = new TopicEmbeddings(DIMENSION);
-      return rows < Corpus.BLOCK_ROWS
-          ? null
-          : new Corpus(
-              rows,
-              block -> generated.draw(Corpus.BLOCK_ROWS, new SplittableRandom(block).nextLong()));
+      return rows < Corpus.BLOCK_ROWS ? null : new Corpus(rows, new HardEmbeddings()::block);
     }
     try (Stream<String> lines = Files.lines(vectors)) {
       float[][] all = lines.map(RetrievalCommand::parse).toArray(float[][]::new);

@@ -106,6 +106,14 @@ record Searcher(Connection connection, Corpus corpus, Duration budget, AtomicInt
     return (System.nanoTime() - start) / 1e9;
   }
 
+  /** The calibrated effort of PhenixDB's vector index. */
+  int effort() throws SQLException {
+    try (PreparedStatement effort =
+        connection.prepareStatement("SELECT search_effort FROM sys.vector_indexes")) {
+      return ids(effort).iterator().next();
+    }
+  }
+
   /** Waits until the vector indexes of PhenixDB are calibrated. */
   void awaitIndexes() throws SQLException, InterruptedException {
     try (PreparedStatement pending =

@@ -39,7 +39,7 @@ record FieldsReport(PrintWriter out, boolean peers) {
             .limit(SearchTimes.WARM_UP + SearchTimes.QUESTIONS)
             .toList();
     heading(documents.size() + " generated documents", "");
-    measure(documents, questions, _ -> "");
+    measure(documents, questions, List.of(), _ -> "");
   }
 
   /** Searches a judged collection. Its questions are too few to warm up with other ones. */
@@ -53,6 +53,7 @@ record FieldsReport(PrintWriter out, boolean peers) {
     measure(
         collection.documents(),
         repeated,
+        List.of(LuceneFields::withOwnWords),
         system -> {
           List<List<Integer>> rankings = new ArrayList<>();
           for (String question : own) {
@@ -72,11 +73,16 @@ record FieldsReport(PrintWriter out, boolean peers) {
     out.printf(Locale.ROOT, "%-12s %30s%s%n", "", "best ten: median, 95 % in ms", more);
   }
 
-  private void measure(List<List<String>> documents, List<String> questions, Figures figures)
+  private void measure(
+      List<List<String>> documents,
+      List<String> questions,
+      List<Opening> morePeers,
+      Figures figures)
       throws IOException, SQLException {
     List<Opening> openings = new ArrayList<>(List.of(PhenixFields::new));
     if (peers) {
-      openings.add(LuceneFields::new);
+      openings.add(LuceneFields::withSameWords);
+      openings.addAll(morePeers);
     }
     for (Opening opening : openings) {
       Path folder = Files.createTempDirectory("phenix-fields");

@@ -3,14 +3,16 @@ package io.phenixdb.benchmarks.text;
 import static java.util.Objects.requireNonNull;
 
 import io.phenixdb.storage.index.text.EnglishWords;
-import io.phenixdb.storage.index.text.TextAnalyzer;
-import io.phenixdb.storage.index.text.TextLanguage;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
+import org.apache.lucene.analysis.Analyzer;
+import org.apache.lucene.analysis.TokenStream;
+import org.apache.lucene.analysis.en.EnglishAnalyzer;
+import org.apache.lucene.analysis.tokenattributes.CharTermAttribute;
 import org.apache.lucene.document.Document;
 import org.apache.lucene.document.Field;
 import org.apache.lucene.document.NumericDocValuesField;
@@ -34,26 +36,39 @@ import org.apache.lucene.store.Directory;
 import org.apache.lucene.store.FSDirectory;
 import org.jspecify.annotations.Nullable;
 
-/** Lucene's index of the same words, searched by a disjunction of boosted terms. */
+/** Lucene's index, searched by a disjunction of boosted terms. */
 final class LuceneFields implements FieldSystem {
   private static final int BEST = 10;
 
   private final Directory directory;
-  private final TextAnalyzer words = TextLanguage.ENGLISH.analyzer();
+  private final String name;
+  private final Analyzer analyzer;
   private @Nullable IndexSearcher searcher;
 
-  LuceneFields(Path folder) throws IOException {
+  /** An index of the words that PhenixDB finds. */
+  static LuceneFields withSameWords(Path folder) throws IOException {
+    return new LuceneFields(folder, "Lucene", new EnglishWords());
+  }
+
+  /** An index with Lucene's own stemmer and stop words. */
+  static LuceneFields withOwnWords(Path folder) throws IOException {
+    return new LuceneFields(folder, "its analyzer", new EnglishAnalyzer());
+  }
+
+  private LuceneFields(Path folder, String name, Analyzer analyzer) throws IOException {
+    this.name = name;
+    this.analyzer = analyzer;
     this.directory = FSDirectory.open(folder);
   }
 
   @Override
   public String name() {
-    return "Lucene";
+    return name;
   }
 
   @Override
   public void index(List<List<String>> documents) throws IOException {
-    IndexWriterConfig config = new IndexWriterConfig(new EnglishWords()).setRAMBufferSizeMB(256);
+    IndexWriterConfig config = new IndexWriterConfig(analyzer).setRAMBufferSizeMB(256);
     try (IndexWriter writer = new IndexWriter(directory, config)) {
       for (int i = 0; i < documents.size(); i++) {
         Document document = new Document();
@@ -71,7 +86,14 @@ final class LuceneFields implements FieldSystem {
   @Override
   public List<Integer> best(String question) throws IOException {
     Set<String> distinct = new LinkedHashSet<>();
-    words.analyze(question, (word, _, _, _) -> distinct.add(word));
+    try (TokenStream words = analyzer.tokenStream("", question)) {
+      CharTermAttribute word = words.addAttribute(CharTermAttribute.class);
+      words.reset();
+      while (words.incrementToken()) {
+        distinct.add(word.toString());
+      }
+      words.end();
+    }
     BooleanQuery.Builder query = new BooleanQuery.Builder();
     for (String word : distinct) {
       for (int field = 0; field < FIELDS.size(); field++) {

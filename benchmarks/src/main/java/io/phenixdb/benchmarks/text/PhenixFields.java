@@ -3,11 +3,8 @@ package io.phenixdb.benchmarks.text;
 import io.phenixdb.benchmarks.engine.SqlEngines;
 import java.nio.file.Path;
 import java.sql.Connection;
-import java.sql.PreparedStatement;
-import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -43,7 +40,7 @@ final class PhenixFields implements FieldSystem {
     try (Statement statement = connection.createStatement()) {
       statement.execute(
           "CREATE TABLE document (id INT PRIMARY KEY, title TEXT, body TEXT, tags TEXT)");
-      insert(documents);
+      new TextRows(connection).insert("document", documents);
       for (String field : FIELDS) {
         statement.execute("CREATE FULLTEXT INDEX ON document (" + field + ")");
       }
@@ -51,41 +48,9 @@ final class PhenixFields implements FieldSystem {
     }
   }
 
-  private void insert(List<List<String>> documents) throws SQLException {
-    connection.setAutoCommit(false);
-    try (PreparedStatement insert =
-        connection.prepareStatement("INSERT INTO document VALUES (?, ?, ?, ?)")) {
-      for (int i = 0; i < documents.size(); i++) {
-        insert.setInt(1, i);
-        for (int field = 0; field < FIELDS.size(); field++) {
-          insert.setString(field + 2, documents.get(i).get(field));
-        }
-        insert.addBatch();
-        if (i % 10_000 == 9_999) {
-          insert.executeBatch();
-        }
-      }
-      insert.executeBatch();
-    }
-    connection.commit();
-    connection.setAutoCommit(true);
-  }
-
   @Override
   public List<Integer> best(String question) throws SQLException {
-    List<Integer> found = new ArrayList<>();
-    // The driver keeps the prepared statement of a text.
-    try (PreparedStatement search = connection.prepareStatement(SEARCH)) {
-      for (int parameter = 1; parameter <= 2 * FIELDS.size(); parameter++) {
-        search.setString(parameter, question);
-      }
-      try (ResultSet rows = search.executeQuery()) {
-        while (rows.next()) {
-          found.add(rows.getInt(1));
-        }
-      }
-    }
-    return found;
+    return new TextRows(connection).search(SEARCH, 2 * FIELDS.size(), question);
   }
 
   @Override

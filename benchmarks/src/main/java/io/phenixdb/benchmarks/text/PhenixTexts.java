@@ -5,11 +5,8 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Connection;
-import java.sql.PreparedStatement;
-import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -43,37 +40,16 @@ final class PhenixTexts implements TextSystem {
   /** The rows are in the table first, so that the index alone is measured. */
   @Override
   public void take(List<String> texts) throws SQLException {
-    connection.setAutoCommit(false);
-    try (PreparedStatement insert = connection.prepareStatement("INSERT INTO note VALUES (?, ?)")) {
-      for (int i = 0; i < texts.size(); i++) {
-        insert.setInt(1, i);
-        insert.setString(2, texts.get(i));
-        insert.addBatch();
-        if (i % 10_000 == 9_999) {
-          insert.executeBatch();
-        }
-      }
-      insert.executeBatch();
-    }
-    connection.commit();
-    connection.setAutoCommit(true);
+    new TextRows(connection).insert("note", texts.stream().map(List::of).toList());
   }
 
   @Override
   public List<Integer> best(String question) throws SQLException {
-    List<Integer> found = new ArrayList<>();
-    // The driver keeps the prepared statement of a text.
-    try (PreparedStatement search =
-        connection.prepareStatement(
-            "SELECT id, MATCH (text) AGAINST (?) AS score FROM note ORDER BY score DESC LIMIT 10")) {
-      search.setString(1, question);
-      try (ResultSet rows = search.executeQuery()) {
-        while (rows.next()) {
-          found.add(rows.getInt(1));
-        }
-      }
-    }
-    return found;
+    return new TextRows(connection)
+        .search(
+            "SELECT id, MATCH (text) AGAINST (?) AS score FROM note ORDER BY score DESC LIMIT 10",
+            1,
+            question);
   }
 
   @Override
