@@ -203,7 +203,9 @@ final class CellTraining {
                 index.shardsByDistance(sample, (int) found.rowIds()[n] * dimension)[0])]++;
       }
     }
-    Arrays.parallelPrefix(hitsByRank, Long::sum);
+    for (int rank = 1; rank < hitsByRank.length; rank++) {
+      hitsByRank[rank] += hitsByRank[rank - 1];
+    }
     return Arrays.stream(hitsByRank)
         .mapToObj(hits -> (int) (1_000 * hits / hitsByRank[shards - 1]))
         .toList();

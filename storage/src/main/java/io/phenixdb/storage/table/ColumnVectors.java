@@ -7,11 +7,13 @@ import io.phenixdb.storage.column.batch.VectorColumn;
 import io.phenixdb.storage.column.type.DataType;
 import io.phenixdb.storage.index.vector.TableVectors;
 import io.phenixdb.storage.runtime.file.PageCache;
+import io.phenixdb.storage.runtime.schedule.ParallelParts;
 import java.lang.ref.WeakReference;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.atomic.LongAdder;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -117,16 +119,17 @@ public final class ColumnVectors implements TableVectors {
   /** Requests all blocks at once, and decodes them on all cores. */
   private long fetch(Map<RowBlock, List<Integer>> placesByBlock, int[] rows, float[] out) {
     placesByBlock.keySet().forEach(block -> block.fetchAhead(column.ids()));
-    return List.copyOf(placesByBlock.entrySet()).parallelStream()
-        .mapToLong(entry -> {
-          VectorBlock block = vectors(entry.getKey());
-          long found = 0;
-          for (int place : entry.getValue()) {
-            found |= block.read(rows[place], out, place * type.precision()) ? 1L << place : 0;
+    List<Map.Entry<RowBlock, List<Integer>>> blocks = List.copyOf(placesByBlock.entrySet());
+    LongAdder found = new LongAdder();
+    ParallelParts.forEach(
+        blocks.size(),
+        i -> {
+          VectorBlock block = vectors(blocks.get(i).getKey());
+          for (int place : blocks.get(i).getValue()) {
+            found.add(block.read(rows[place], out, place * type.precision()) ? 1L << place : 0);
           }
-          return found;
-        })
-        .sum();
+        });
+    return found.sum();
   }
 
   @Override

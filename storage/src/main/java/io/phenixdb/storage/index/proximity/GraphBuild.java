@@ -1,5 +1,6 @@
 package io.phenixdb.storage.index.proximity;
 
+import io.phenixdb.storage.runtime.schedule.ParallelParts;
 import java.util.Arrays;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
@@ -167,9 +168,9 @@ final class GraphBuild {
         parallel
             ? Math.min(Runtime.getRuntime().availableProcessors(), Math.ceilDiv(to - from, RUN))
             : 1;
-    IntStream.range(0, threads)
-        .parallel()
-        .forEach(_ -> {
+    ParallelParts.forEach(
+        threads,
+        _ -> {
           Linker linker = new Linker(graph, graph.links().records(), locks);
           for (int start = next.getAndAdd(RUN); start < to; start = next.getAndAdd(RUN)) {
             run.link(linker, start, Math.min(to, start + RUN));

@@ -4,11 +4,13 @@ import io.phenixdb.storage.index.vector.IndexSpace;
 import io.phenixdb.storage.index.vector.ParallelRanges;
 import io.phenixdb.storage.index.vector.TableVectors;
 import io.phenixdb.storage.index.vector.VectorStore;
+import io.phenixdb.storage.runtime.schedule.ParallelParts;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
 import java.util.SplittableRandom;
+import java.util.function.IntConsumer;
 import java.util.stream.IntStream;
 
 /**
@@ -23,8 +25,8 @@ import java.util.stream.IntStream;
  *       tree is rebuilt over these leaves ({@link NodeGrouping}).
  * </ol>
  *
- * All three run on the common pool, at most one task a core at a time. Deterministic: the result
- * depends on slots and vectors alone, not on the number of threads.
+ * All three run on all cores, at most one task a core at a time. Deterministic: the result depends
+ * on slots and vectors alone, not on the number of threads.
  */
 final class BulkBuild {
   /** Vectors whose residuals a codec is trained with. */
@@ -149,9 +151,8 @@ final class BulkBuild {
     int[] starts = new int[clusters + 1];
     divide(slots, from, to, centroids, clusters, starts);
     List<List<Leaf>> parts = new ArrayList<>(Collections.nCopies(clusters, List.of()));
-    IntStream positions = IntStream.range(0, clusters);
-    (count >= PARALLEL_FROM ? positions.parallel() : positions)
-        .forEach(i -> {
+    IntConsumer cluster =
+        i -> {
           int size = starts[i + 1] - starts[i];
           if (size == count) {
             parts.set(i, List.of(emptyLeaf(slots, from, to))); // Nothing tells them apart.
@@ -159,7 +160,12 @@ final class BulkBuild {
             int start = from + starts[i];
             parts.set(i, partition(slots, start, start + size, seed * 31 + i, depth + 1));
           }
-        });
+        };
+    if (count >= PARALLEL_FROM) {
+      ParallelParts.forEach(clusters, cluster);
+    } else {
+      IntStream.range(0, clusters).forEach(cluster);
+    }
     List<Leaf> leaves = new ArrayList<>();
     parts.forEach(leaves::addAll);
     return leaves;

@@ -9,7 +9,7 @@ import java.util.SplittableRandom;
 /**
  * Measures a tree: for vectors of its own, left out of their answers, the recall against the exact
  * answer at growing numbers of leaves, until each target is met with a margin for the sampling
- * error. Runs on the common pool; deterministic.
+ * error. Runs on all cores; deterministic.
  */
 final class Calibrator {
   /** Vectors below which nothing is measured. */

@@ -12,7 +12,7 @@ import java.util.List;
 
 /**
  * Finds the leaves that stored vectors belong into: by the store's accelerator as far as that does
- * it, else on the common pool, with the same result.
+ * it, else on all cores, with the same result.
  */
 final class LeafAssignment implements RoutingWork {
   /**

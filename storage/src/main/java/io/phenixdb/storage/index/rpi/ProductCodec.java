@@ -3,10 +3,10 @@ package io.phenixdb.storage.index.rpi;
 import io.phenixdb.storage.index.vector.StructureReader;
 import io.phenixdb.storage.index.vector.StructureWriter;
 import io.phenixdb.storage.kernel.VectorKernels;
+import io.phenixdb.storage.runtime.schedule.ParallelParts;
 import java.io.IOException;
 import java.util.Arrays;
 import java.util.SplittableRandom;
-import java.util.stream.IntStream;
 
 /**
  * Product quantization of residuals: a vector's difference r to its leaf's centroid c is cut into
@@ -53,14 +53,14 @@ final class ProductCodec implements VectorCodec {
   }
 
   /**
-   * Learns codewords by k-means, each segment for itself, on the common pool.
+   * Learns codewords by k-means, each segment for itself, on all cores.
    *
    * @param segment components of a segment; the last one may be filled up with zeros
    * @param residuals row-major, at least one row
    */
   static ProductCodec train(int dimension, int segment, float[] mean, float[] residuals) {
     ProductCodec codec = new ProductCodec(dimension, segment, mean);
-    IntStream.range(0, codec.groups).parallel().forEach(group -> codec.train(group, residuals));
+    ParallelParts.forEach(codec.groups, group -> codec.train(group, residuals));
     return codec;
   }
 

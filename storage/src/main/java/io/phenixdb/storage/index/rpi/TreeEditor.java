@@ -123,7 +123,7 @@ final class TreeEditor {
     return !underfull.isEmpty();
   }
 
-  /** Moves vectors, given by their slots, into the tree: many at a time on the common pool. */
+  /** Moves vectors, given by their slots, into the tree: many at a time on all cores. */
   void insert(int[] slots, int from, int to) {
     reserveTags();
     for (Leaf leaf : store.reading(slots, from, to, () -> grownLeaves(slots, from, to))) {
@@ -156,7 +156,7 @@ final class TreeEditor {
     int[] leaves = LeafAssignment.of(encoding, root(), slots, from, to);
     long[] routed = new long[leaves.length];
     Arrays.setAll(routed, i -> (long) leaves[i] << 32 | i);
-    Arrays.parallelSort(routed);
+    Arrays.sort(routed);
     return routed;
   }
 

@@ -1,6 +1,7 @@
 package io.phenixdb.storage.index.vector;
 
 import io.phenixdb.storage.runtime.schedule.PacedTasks;
+import io.phenixdb.storage.runtime.schedule.ParallelParts;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -20,7 +21,7 @@ import java.util.stream.LongStream;
  * <p>Each query is asked for its {@link #K} nearest rows at some <em>points</em>: at point p under
  * a filter that accepts one row of {@code 10^p}, chosen without regard to the vectors.
  *
- * <p>Immutable. The work is done on the common pool, with the same results each time.
+ * <p>Immutable. The work is done on all cores, with the same results each time.
  */
 public final class HeldBackQueries {
   /** Rows that each query asks for. */
@@ -217,9 +218,7 @@ public final class HeldBackQueries {
           }
         };
     Executor paced = PacedTasks.paced();
-    IntStream.range(0, groups)
-        .parallel()
-        .forEach(group -> paced.execute(() -> measure.accept(group)));
+    ParallelParts.forEach(groups, group -> paced.execute(() -> measure.accept(group)));
     return RecallEstimate.of(recalls);
   }
 

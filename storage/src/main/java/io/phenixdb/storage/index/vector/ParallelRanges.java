@@ -1,10 +1,8 @@
 package io.phenixdb.storage.index.vector;
 
-import java.util.concurrent.atomic.AtomicReference;
-import java.util.stream.IntStream;
-import org.jspecify.annotations.Nullable;
+import io.phenixdb.storage.runtime.schedule.ParallelParts;
 
-/** Work on many items on the common pool, a range of them at a time. */
+/** Work on many items on all cores, a range of them at a time. */
 public final class ParallelRanges {
   private static final int RANGES = 64;
   private static final int PARALLEL_FROM = 256;
@@ -24,22 +22,8 @@ public final class ParallelRanges {
       range.run(0, count);
       return;
     }
-    // A task that ends for want of memory may find none to tell the pool, which waits for ever.
-    AtomicReference<@Nullable OutOfMemoryError> noMemory = new AtomicReference<>();
-    IntStream.range(0, ranges)
-        .parallel()
-        .forEach(i -> {
-          int start = (int) ((long) count * i / ranges);
-          int end = (int) ((long) count * (i + 1) / ranges);
-          try {
-            range.run(start, end);
-          } catch (OutOfMemoryError e) {
-            noMemory.set(e);
-          }
-        });
-    OutOfMemoryError failure = noMemory.get();
-    if (failure != null) {
-      throw failure;
-    }
+    ParallelParts.forEach(
+        ranges,
+        i -> range.run((int) ((long) count * i / ranges), (int) ((long) count * (i + 1) / ranges)));
   }
 }
