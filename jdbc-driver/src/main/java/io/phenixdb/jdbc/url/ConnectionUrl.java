@@ -1,5 +1,6 @@
 package io.phenixdb.jdbc.url;
 
+import java.io.File;
 import java.net.URI;
 import java.net.URISyntaxException;
 import java.net.URLDecoder;
@@ -113,10 +114,23 @@ public sealed interface ConnectionUrl {
     }
     try {
       return new Directory(
-          Path.of(target), flag(url, properties.getOrDefault("create", "true")), properties);
+          path(target), flag(url, properties.getOrDefault("create", "true")), properties);
     } catch (InvalidPathException e) {
       throw bad(url, "'" + target + "' is no path: " + reason(e));
     }
+  }
+
+  /**
+   * Expands {@code ~} and removes {@code file:}. Earlier releases took both as parts of the name,
+   * so a folder that exists under that name wins.
+   */
+  private static Path path(String target) {
+    String plain = target.replaceFirst("^file:(?=.)", "");
+    Path meant =
+        plain.matches("(?s)~([/\\\\].*)?")
+            ? Path.of(System.getProperty("user.home"), plain.substring(1))
+            : Path.of(plain);
+    return new File(target).exists() ? Path.of(target) : meant;
   }
 
   /** A JVM names files in the encoding of the locale that it was started in. */

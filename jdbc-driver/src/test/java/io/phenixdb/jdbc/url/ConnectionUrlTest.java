@@ -35,6 +35,25 @@ class ConnectionUrlTest {
   }
 
   @Test
+  void aTildeIsTheHomeFolderAndAFilePrefixIsRemoved() throws SQLException {
+    Map<String, Path> paths =
+        Map.of(
+            "~/shop",
+            Path.of(System.getProperty("user.home"), "shop"),
+            "file:~/shop",
+            Path.of(System.getProperty("user.home"), "shop"),
+            "file:./shop",
+            Path.of("./shop"),
+            "~shop",
+            Path.of("~shop"));
+    for (Map.Entry<String, Path> path : paths.entrySet()) {
+      assertEquals(
+          new ConnectionUrl.Directory(path.getValue(), true, Map.of()),
+          parse("jdbc:phenix:" + path.getKey()));
+    }
+  }
+
+  @Test
   void serverUrlsHaveDefaultsAndDecodedProperties() throws SQLException {
     assertEquals(
         new ConnectionUrl.Server("host", 8765, null, Map.of()), parse("jdbc:phenix://host"));

@@ -83,6 +83,15 @@ class DirectoryTest {
   }
 
   @Test
+  void whatFileManagersLeaveDoesNotFillAFolder() throws IOException {
+    Path kept = Files.writeString(folder.resolve(".DS_Store"), "kept");
+    Files.createDirectory(folder.resolve("lost+found"));
+    open(folder, true).close();
+    open(folder, false).close();
+    assertEquals("kept", Files.readString(kept));
+  }
+
+  @Test
   void whatIsNoDatabaseIsRefusedWithItsReason() throws IOException {
     assertRefused(SqlState.UNDEFINED_FILE, folder.resolve("absent"), false);
     assertRefused(SqlState.UNDEFINED_FILE, Files.createDirectory(folder.resolve("empty")), false);

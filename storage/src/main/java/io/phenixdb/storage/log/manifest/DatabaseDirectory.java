@@ -33,6 +33,10 @@ public final class DatabaseDirectory implements AutoCloseable {
   /** The folder of the log, which is made once there is a manifest. */
   private static final String LOG = "wal";
 
+  /** What file systems, file managers and version control put into an empty folder. */
+  private static final Set<String> BYSTANDERS =
+      Set.of("lost+found", ".DS_Store", "Thumbs.db", "desktop.ini", ".gitkeep", ".keep");
+
   /** What a creation that was interrupted leaves behind. */
   private static final Set<String> UNFINISHED =
       Set.of(
@@ -128,7 +132,7 @@ public final class DatabaseDirectory implements AutoCloseable {
     boolean empty = true;
     for (Path entry : disk.entries(path)) {
       String name = entry.getFileName().toString();
-      empty &= UNFINISHED.contains(name);
+      empty &= UNFINISHED.contains(name) || BYSTANDERS.contains(name);
     }
     if (!empty) {
       throw new DatabaseException(
