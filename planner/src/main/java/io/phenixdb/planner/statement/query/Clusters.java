@@ -8,6 +8,7 @@ import org.apache.calcite.plan.RelOptCluster;
 import org.apache.calcite.plan.volcano.VolcanoPlanner;
 import org.apache.calcite.rel.hint.HintPredicates;
 import org.apache.calcite.rel.hint.HintStrategyTable;
+import org.apache.calcite.rel.metadata.RelMetadataQueryBase;
 import org.apache.calcite.rex.RexBuilder;
 
 /** Makes what Calcite's operators of one statement share. Stateless. */
@@ -26,6 +27,8 @@ final class Clusters {
     planner.addRelTraitDef(ConventionTraitDef.INSTANCE);
     planner.setExecutor(ExpressionBuilder.NO_FOLDING);
     RelOptCluster cluster = RelOptCluster.create(planner, builder);
+    // Calcite leaves its default provider on the thread, where it would pin the class loader.
+    RelMetadataQueryBase.THREAD_PROVIDERS.remove();
     cluster.setHintStrategies(HINTS);
     cluster.setMetadataQuerySupplier(RowCounts::new);
     return cluster;

@@ -1,6 +1,7 @@
 package io.phenixdb.storage.runtime.file;
 
 import com.sun.management.OperatingSystemMXBean;
+import io.phenixdb.storage.runtime.memory.JdkModules;
 import java.lang.foreign.FunctionDescriptor;
 import java.lang.foreign.Linker;
 import java.lang.foreign.MemorySegment;
@@ -20,7 +21,9 @@ public final class PageCache {
   /** Initialized on first use, which takes some milliseconds. */
   private static final class Size {
     static final long BYTES =
-        ManagementFactory.getOperatingSystemMXBean() instanceof OperatingSystemMXBean system
+        JdkModules.HAS_MANAGEMENT
+                && ManagementFactory.getOperatingSystemMXBean()
+                    instanceof OperatingSystemMXBean system
             ? system.getTotalMemorySize()
             : 0;
   }

@@ -65,9 +65,22 @@ final class HeapPressure {
     }
   }
 
+  /** Those of a runtime that does not report them. */
+  private record Unknown() implements Collections {
+    @Override
+    public long count() {
+      return 0;
+    }
+
+    @Override
+    public long usedBytes() {
+      return 0;
+    }
+  }
+
   /** The pressure in this JVM. */
   HeapPressure() {
-    this(OfJvm.find(), System::nanoTime);
+    this(JdkModules.HAS_MANAGEMENT ? OfJvm.find() : new Unknown(), System::nanoTime);
   }
 
   /** For tests. */

@@ -3,6 +3,7 @@ package io.phenixdb.storage.runtime.schedule;
 import java.util.concurrent.DelayQueue;
 import java.util.concurrent.Delayed;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -21,11 +22,14 @@ final class BackgroundThreads {
 
   private final DelayQueue<Timer> timers = new DelayQueue<>();
 
+  /** The cancellations since the queue was last cleaned. */
+  private final AtomicInteger cancelled = new AtomicInteger();
+
   /** Guarded by this object. */
   private int waiting;
 
   /** An action that is due at a time of {@link System#nanoTime}. */
-  static final class Timer implements Delayed {
+  final class Timer implements Delayed {
     private final long dueNanos;
     private volatile @Nullable Runnable action;
 
@@ -37,6 +41,11 @@ final class BackgroundThreads {
     /** Releases the action, which may still run if it is due. */
     void cancel() {
       action = null;
+      // A queue of cancelled timers would keep a thread alive.
+      if (cancelled.incrementAndGet() > timers.size() / 2) {
+        cancelled.set(0);
+        timers.removeIf(timer -> timer.action == null);
+      }
     }
 
     @Override
