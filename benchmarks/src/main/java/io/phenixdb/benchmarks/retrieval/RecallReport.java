@@ -34,7 +34,7 @@ record RecallReport(RealEmbeddings data, Consumer<String> out) {
   private static final int OPENINGS = 15;
 
   /** Checks are rationed, so a large index needs minutes for all of its sample. */
-  private static final int LEAST_CHECKS = 400;
+  private static final int LEAST_CHECKS = 384;
 
   private static final Duration POLLING = Duration.ofMillis(200);
 

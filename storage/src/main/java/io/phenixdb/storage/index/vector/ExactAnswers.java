@@ -8,22 +8,30 @@ import java.util.stream.IntStream;
 public final class ExactAnswers {
   private ExactAnswers() {}
 
-  /** The nearest rows of several queries, in one pass over a store. */
-  public static List<VectorMatches> of(
-      VectorStore store, List<Ranking> queries, List<Integer> counts) {
+  /** A search for the nearest rows among those that pass a filter. */
+  public record Question(Ranking query, int count, RowFilter filter) {}
+
+  /** The answers to several questions, in one pass over a store. */
+  public static List<VectorMatches> of(VectorStore store, List<Question> questions) {
+    List<Ranking> queries = questions.stream().map(Question::query).toList();
     if (queries.isEmpty()) {
       return List.of();
     }
-    List<NearestRows> nearest = counts.stream().map(NearestRows::new).toList();
+    List<NearestRows> nearest =
+        questions.stream().map(each -> new NearestRows(each.count())).toList();
     VectorTile tile = new VectorTile(store, queries.getFirst());
     long[] rowIds = store.rowIds().toArray();
     for (int from = 0; from < rowIds.length; from += VectorTile.ROWS) {
       int count = tile.read(rowIds, from);
       for (int query = 0; query < queries.size(); query++) {
         double[] ranks = tile.ranks(queries.get(query));
+        NearestRows best = nearest.get(query);
+        double bound = best.bound();
         for (int i = 0; i < count; i++) {
-          if (tile.has(i)) {
-            nearest.get(query).offer(ranks[i], rowIds[from + i]);
+          if (!(ranks[i] > bound)
+              && tile.has(i)
+              && questions.get(query).filter().accepts(rowIds[from + i])) {
+            best.offer(ranks[i], rowIds[from + i]);
           }
         }
       }

@@ -33,6 +33,9 @@ final class RecallMonitor {
   /** Larger searches are rare, and their recall is high. */
   private static final int MAX_ROWS = 2048;
 
+  /** The checks that may take the larger share of the budget. */
+  private static final int FIRST_SAMPLE = 384;
+
   /** Once the window is full, one search in this many is taken. */
   private static final int ONE_IN = 32;
 
@@ -46,6 +49,9 @@ final class RecallMonitor {
 
   /** Searches that share a pass over the table. */
   private static final int CHECKED_TOGETHER = 48;
+
+  /** A filter that passes more than one row in this many shares that pass. */
+  private static final int SHARED_PASS_ONE_IN = 4;
 
   /** One call ranks about this many components, but checks at least one batch. */
   private static final double WORK_AT_ONCE = 2e9;
@@ -134,9 +140,8 @@ final class RecallMonitor {
     }
     double batchWork = (double) CHECKED_TOGETHER * index.size() * index.dimension();
     double work = 0;
-    CheckBudget.Share share =
-        window.isFull() ? CheckBudget.Share.ROUTINE : CheckBudget.Share.FIRST_SAMPLE;
-    while (work < WORK_AT_ONCE && !waiting.isEmpty() && budget.run(share, this::checkBatch)) {
+
+    while (work < WORK_AT_ONCE && !waiting.isEmpty() && budget.run(share(), this::checkBatch)) {
       work += batchWork;
     }
     if (work > 0) {
@@ -144,6 +149,12 @@ final class RecallMonitor {
       recall = window.recall(targetPercent, this::widening);
       hasEnough = window.isFull();
     }
+  }
+
+  private CheckBudget.Share share() {
+    return window.size() < FIRST_SAMPLE
+        ? CheckBudget.Share.FIRST_SAMPLE
+        : CheckBudget.Share.ROUTINE;
   }
 
   private boolean isAffordable() {
@@ -155,11 +166,11 @@ final class RecallMonitor {
   }
 
   private void checkBatch() {
-    List<Sample> plain = new ArrayList<>();
+    List<Sample> together = new ArrayList<>();
     for (int i = 0; i < CHECKED_TOGETHER && waiting.poll() instanceof Sample sample; i++) {
       waitingBytes.addAndGet(-sample.bytes());
-      if (sample.filter() == null) {
-        plain.add(sample);
+      if (sample.filter() == null || sample.filter().size() > index.size() / SHARED_PASS_ONE_IN) {
+        together.add(sample);
       } else {
         measure(sample, index.store().nearest(sample.query(), sample.k(), entries(sample)));
       }
@@ -167,10 +178,15 @@ final class RecallMonitor {
     List<VectorMatches> exact =
         ExactAnswers.of(
             index.store(),
-            plain.stream().map(Sample::query).toList(),
-            plain.stream().map(Sample::k).toList());
-    for (int i = 0; i < plain.size(); i++) {
-      measure(plain.get(i), exact.get(i));
+            together.stream()
+                .map(each ->
+                    new ExactAnswers.Question(
+                        each.query(),
+                        each.k(),
+                        each.filter() == null ? RowFilter.ALL : entries(each)))
+                .toList());
+    for (int i = 0; i < together.size(); i++) {
+      measure(together.get(i), exact.get(i));
     }
   }
 

@@ -63,6 +63,10 @@ final class RecallWindow {
     checked.addLast(new Checked(new Group(kind, k < 5 ? 0 : k < 50 ? 1 : 2), recalls));
   }
 
+  int size() {
+    return checked.size();
+  }
+
   boolean isFull() {
     return checked.size() == CAPACITY;
   }
