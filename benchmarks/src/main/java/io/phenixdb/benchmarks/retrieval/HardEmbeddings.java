@@ -6,7 +6,7 @@ import java.util.random.RandomGenerator;
 
 /**
  * Unit vectors that are as hard to search as real embeddings: at an equal size, the same recall
- * takes as many distance estimates. The variance decays slowly over all dimensions, and the sizes
+ * takes as many leaves of the tree. The variance decays slowly over all dimensions, and the sizes
  * of the topics follow Zipf's law. Immutable.
  */
 final class HardEmbeddings {
@@ -17,7 +17,7 @@ final class HardEmbeddings {
   private static final double DECAY = 1;
 
   /** The length of a vector's own part, relative to that of its topic. */
-  private static final double VARIATION = 1;
+  private static final double VARIATION = 1.32;
 
   private final double[] deviations = new double[DIMENSION];
   private final double[][] topics = new double[TOPICS][];

@@ -118,10 +118,13 @@ public final class RetrievalCommand implements Callable<Integer> {
         measure("PhenixDB, once the index exists", searcher, true);
       }
       searcher.awaitIndexes();
-      print("leaves that the tree scans for ten rows: %d", searcher.effort());
+
       searcher.execute("CHECKPOINT");
       passes(searcher, false);
       own = measure("PhenixDB", searcher, true);
+      print(
+          "leaves of the tree for 10 rows: %d; distances estimated for 10 rows: %d, for 100: %d",
+          searcher.leaves(), searcher.effort(10), searcher.effort(100));
       besideWriter(server, searcher);
     } finally {
       Folders.delete(folder);

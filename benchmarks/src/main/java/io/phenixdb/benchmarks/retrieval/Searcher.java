@@ -17,11 +17,13 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.regex.MatchResult;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /** Runs the shapes on one connection, with another query and filter value on each call. */
 record Searcher(Connection connection, Corpus corpus, Duration budget, AtomicInteger runs) {
   private static final Pattern PARAMETER = Pattern.compile(":(q|words|value)\\b");
+  private static final Pattern SCANNED = Pattern.compile("vectors: (\\d+) scanned");
   private static final int MIN_CALLS = 3;
 
   /** A multiple of the number of values of each filter, so that all runs select the same rows. */
@@ -106,12 +108,32 @@ record Searcher(Connection connection, Corpus corpus, Duration budget, AtomicInt
     return (System.nanoTime() - start) / 1e9;
   }
 
-  /** The calibrated effort of PhenixDB's vector index. */
-  int effort() throws SQLException {
+  /** The leaves that the tree of PhenixDB's vector index scans for ten rows. */
+  int leaves() throws SQLException {
     try (PreparedStatement effort =
         connection.prepareStatement("SELECT search_effort FROM sys.vector_indexes")) {
       return ids(effort).iterator().next();
     }
+  }
+
+  /** The mean number of distances that PhenixDB estimates in a plain search for some rows. */
+  long effort(int rows) throws SQLException {
+    long scanned = 0;
+    for (int query = 0; query < Corpus.JUDGED_QUERIES; query++) {
+      try (Statement statement = connection.createStatement();
+          ResultSet plan =
+              statement.executeQuery(
+                  "EXPLAIN ANALYZE SELECT id FROM chunk ORDER BY e <=> '"
+                      + Arrays.toString(corpus.query(query))
+                      + "' LIMIT "
+                      + rows)) {
+        while (plan.next()) {
+          Matcher count = SCANNED.matcher(plan.getString(1));
+          scanned += count.find() ? Long.parseLong(count.group(1)) : 0;
+        }
+      }
+    }
+    return scanned / Corpus.JUDGED_QUERIES;
   }
 
   /** Waits until the vector indexes of PhenixDB are calibrated. */

@@ -316,7 +316,9 @@ public final class CandidateFilter {
         return null;
       }
       MemberDictionary dictionary = filter.recent().find(key);
-      if (dictionary == null && !beforeScan && !filter.recent().comesOften(key, size)) {
+      // The fewer rows pass, the more a search loses without it.
+      long weighed = (long) (size * Math.min(1, filter.share().get() / SELECTIVE));
+      if (dictionary == null && !beforeScan && !filter.recent().comesOften(key, weighed)) {
         return null;
       }
       dictionary = dictionary == null ? new MemberDictionary(key) : dictionary;

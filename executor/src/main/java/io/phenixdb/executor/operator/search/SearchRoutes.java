@@ -19,7 +19,10 @@ public final class SearchRoutes {
   /** A search that begins again and again gets a new route, which may be cheaper by now. */
   private static final int MAX_FIRST_PAGES = 4;
 
-  /** A search that is repeated within this many others keeps its effort, and so its order. */
+  /**
+   * A search that is repeated within this many others keeps its order. A later one keeps its route
+   * only if it has had further pages.
+   */
   private static final int RECENT_SEARCHES = 64;
 
   private final AtomicLong searches = new AtomicLong();
@@ -45,7 +48,8 @@ public final class SearchRoutes {
     public static final Known NONE = new Known(List.of(), false);
   }
 
-  private record Entry(long key, List<Stage> stages, int firstPages, long lastSearch) {}
+  private record Entry(
+      long key, List<Stage> stages, int firstPages, boolean paged, long lastSearch) {}
 
   /** Counts a page of a search, and returns what is known of its stages. */
   public Known find(long key, boolean firstPage) {
@@ -53,24 +57,33 @@ public final class SearchRoutes {
     if (!(slots().get(slot(key)) instanceof Entry entry) || entry.key() != key) {
       return Known.NONE;
     }
-    if (firstPage && entry.firstPages() == MAX_FIRST_PAGES) {
+    boolean recent = now - entry.lastSearch() <= RECENT_SEARCHES;
+    if (firstPage && (entry.firstPages() == MAX_FIRST_PAGES || !(recent || entry.paged()))) {
       slots().set(slot(key), null);
       return Known.NONE;
     }
     slots()
         .set(
             slot(key),
-            new Entry(key, entry.stages(), entry.firstPages() + (firstPage ? 1 : 0), now));
-    return new Known(entry.stages(), !firstPage || now - entry.lastSearch() <= RECENT_SEARCHES);
+            new Entry(
+                key,
+                entry.stages(),
+                entry.firstPages() + (firstPage ? 1 : 0),
+                entry.paged() || !firstPage,
+                now));
+    return new Known(entry.stages(), !firstPage || recent);
   }
 
   /** Replaces the stages of a search. */
   public void put(long key, List<Stage> stages) {
-    int firstPages =
+    Entry known =
         slots().get(slot(key)) instanceof Entry entry && entry.key() == key
-            ? entry.firstPages()
-            : 1;
-    slots().set(slot(key), new Entry(key, List.copyOf(stages), firstPages, searches.get()));
+            ? entry
+            : new Entry(key, List.of(), 1, false, 0);
+    slots()
+        .set(
+            slot(key),
+            new Entry(key, List.copyOf(stages), known.firstPages(), known.paged(), searches.get()));
   }
 
   private static int slot(long key) {

@@ -140,8 +140,9 @@ final class RoundPlanner {
             .max()
             .orElseThrow();
     double share = Math.min(joined / mostRows(trace), trace.groups() || searches ? 1 : MAX_FANOUT);
+    // A search resumes in the next round, so its first one assumes groups of single rows.
     if (searches) {
-      return trace.groups() ? share / ROWS_A_GROUP : share;
+      return share;
     }
     // A prefix that is too short costs less than one that is too long.
     return Math.sqrt(share);

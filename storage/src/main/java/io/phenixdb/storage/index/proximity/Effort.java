@@ -18,13 +18,12 @@ record Effort(double margin, double wideMargin, double cost, double wideCost, do
   static final Effort ASSUMED = new Effort(0.5, 0.2, 2_000, 8_000, Double.NaN);
 
   float reach(int width) {
-    return margin == 0
-        ? 1
-        : (float)
-            (1
-                + margin
-                    * Math.pow(
-                        wideMargin / margin, Math.log10((double) width / HeldBackQueries.K)));
+    if (margin == 0) {
+      return 1;
+    }
+    double growth = Math.pow(wideMargin / margin, Math.log10((double) width / HeldBackQueries.K));
+    // A margin that kept growing would make a wide walk visit most of the graph.
+    return (float) (1 + Math.min(margin * growth, Math.max(margin, wideMargin)));
   }
 
   /** The width of a walk that costs this many estimates. */

@@ -24,6 +24,9 @@ final class GraphSearcher {
   /** The cost of an estimate in a scan, relative to one in a walk. */
   private static final double SCAN_COST = 0.5;
 
+  /** The same in a scan that begins with sketches. */
+  private static final double SKETCH_COST = 0.15;
+
   /** A beam may be as wide as this, plus one in this many of all nodes. */
   private static final int FREE_WIDTH = 128;
 
@@ -74,7 +77,7 @@ final class GraphSearcher {
       SearchGoal goal, SearchTarget target, DoubleUnaryOperator treeCodes) {
     int accuracyPercent = target.accuracyPercent();
     int wanted = Math.max(goal.nearest().limit(), HeldBackQueries.K);
-    double width = wanted / goal.share() * target.widening();
+    double width = target.rows(wanted) / goal.share();
     Effort effort = effort(accuracyPercent, width);
     double maxWidth =
         goal.asked() == null ? maxWidth() : goal.mostAsked() + graph.options().searchEffort();
@@ -87,7 +90,11 @@ final class GraphSearcher {
       boolean beatsTree =
           calibration.effort(accuracyPercent) != null
               || subset.size() <= RowSubset.FEW
-              || scanCost * ReachCalibration.ESTIMATE_COST < treeCodes.applyAsDouble(width);
+              || (graph.hasCodes() && graph.sketches().fit()
+                          ? SKETCH_COST * subset.size()
+                          : scanCost)
+                      * ReachCalibration.ESTIMATE_COST
+                  < treeCodes.applyAsDouble(width);
       scanned = graph.hasCodes() && beatsTree ? subset : null;
       maxWidth = effort == null ? 0 : Math.min(maxWidth, effort.widthFor(scanCost));
     }
@@ -96,13 +103,13 @@ final class GraphSearcher {
         ? null
         : run(
             goal,
-            new Plan(effort, target.widening(), maxWidth, scanned),
+            new Plan(effort, target, maxWidth, scanned),
             RankedRows.slack(target.rankingAccuracy()));
   }
 
   /** A walk up to a width, and a scan if that finds too few rows. Either may be missing. */
   private record Plan(
-      @Nullable Effort effort, int widening, double maxWidth, @Nullable RowSubset scanned) {}
+      @Nullable Effort effort, SearchTarget target, double maxWidth, @Nullable RowSubset scanned) {}
 
   private @Nullable VectorMatches run(SearchGoal goal, Plan plan, double slack) {
     GraphSearch search = take(goal.filter().series());
@@ -157,8 +164,9 @@ final class GraphSearcher {
 
   private int minWidth(SearchGoal goal, Plan plan) {
     double widened =
-        Math.max(goal.nearest().limit(), HeldBackQueries.K) / goal.share() * plan.widening;
-    return Math.max(graph.options().searchEffort(), plan.widening == 1 ? 0 : (int) widened);
+        plan.target.rows(Math.max(goal.nearest().limit(), HeldBackQueries.K)) / goal.share();
+    return Math.max(
+        graph.options().searchEffort(), plan.target.widening() == 1 ? 0 : (int) widened);
   }
 
   /** The search that continues a series, or else the one that is least likely to be resumed. */

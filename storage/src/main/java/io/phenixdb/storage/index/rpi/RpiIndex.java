@@ -550,7 +550,7 @@ public final class RpiIndex implements VectorIndex {
       return null;
     }
     VectorMatches found =
-        graph.walks(target.accuracyPercent(), (double) k * target.widening() / asked.share())
+        graph.walks(target.accuracyPercent(), target.rows(k) / asked.share())
             ? graph.nearest(goal, target, _ -> 0)
             : searching.nearest(state, calibration, goal, target);
     return damaged ? null : found;

@@ -52,7 +52,7 @@ final class WideningSearch {
       SearchGoal goal,
       SearchTarget target) {
     int leafCount = state.leafCount();
-    double rows = (double) goal.nearest().limit() * target.widening();
+    double rows = target.rows(goal.nearest().limit());
     LeafNeed need =
         acceptance ->
             calibration.effort(target.accuracyPercent(), rows / acceptance, leafCount).leaves();

@@ -30,7 +30,7 @@ final class RecallWindow {
    * The least widening until many searches of a kind are checked. The index is calibrated with its
    * own rows, and real queries are often unlike those.
    */
-  static final int FIRST_WIDENING = 2;
+  static final int FIRST_WIDENING = 4;
 
   /** A group with fewer searches decides nothing. */
   private static final int MIN_SEARCHES = 24;
@@ -117,7 +117,9 @@ final class RecallWindow {
         level++;
       }
     } else {
-      while (many && level > 0 && recalls.get(level - 1).promises(target)) {
+      while (many
+          && level > 0
+          && recalls.get(level - 1).mean() - recalls.get(level - 1).standardError() >= target) {
         level--;
       }
     }
