@@ -5,6 +5,7 @@ import static io.phenixdb.planner.syntax.Trees.columns;
 import static io.phenixdb.planner.syntax.Trees.numbered;
 import static io.phenixdb.planner.syntax.Trees.pairwise;
 
+import io.phenixdb.parser.expression.TiedFetch;
 import io.phenixdb.parser.tier.TieredTable;
 import io.phenixdb.planner.binder.macro.ItemNames;
 import io.phenixdb.planner.binder.macro.TableNames;
@@ -101,7 +102,10 @@ public final class HybridRanks extends SqlShuttle {
       tieBreakers = ranks.join(select, tables);
     }
     // Equal scores would come in an order that depends on the depth of the rankings.
-    if (ranks.page != null && !select.isDistinct() && select.getGroup() == null) {
+    if (ranks.page != null
+        && !(page.limit() instanceof TiedFetch)
+        && !select.isDistinct()
+        && select.getGroup() == null) {
       order.addAll(tieBreakers);
     }
   }
