@@ -27,6 +27,9 @@ final class GraphSearcher {
   /** The same in a scan that begins with sketches. */
   private static final double SKETCH_COST = 0.15;
 
+  /** The reach already covers several times a width, so a widening adds this multiple again. */
+  private static final int BEYOND_REACH = 3;
+
   /** A beam may be as wide as this, plus one in this many of all nodes. */
   private static final int FREE_WIDTH = 128;
 
@@ -163,10 +166,14 @@ final class GraphSearcher {
   }
 
   private int minWidth(SearchGoal goal, Plan plan) {
-    double widened =
-        plan.target.rows(Math.max(goal.nearest().limit(), HeldBackQueries.K)) / goal.share();
+    int wanted = Math.max(goal.nearest().limit(), HeldBackQueries.K);
+    double rows = plan.target.rows(wanted);
+    double widened = rows / goal.share() + BEYOND_REACH * (rows - wanted);
     return Math.max(
-        graph.options().searchEffort(), plan.target.widening() == 1 ? 0 : (int) widened);
+        graph.options().searchEffort(),
+        plan.target.widening() == 1
+            ? 0
+            : (int) Math.min(widened, Math.max(rows / goal.share(), plan.maxWidth)));
   }
 
   /** The search that continues a series, or else the one that is least likely to be resumed. */
