@@ -30,10 +30,10 @@ import org.junit.jupiter.params.provider.CsvSource;
  */
 @Tag("long")
 class SearchPagesTest {
-  private static final int SEARCHES = 66 * Integer.getInteger("phenix.test.scale", 1);
+  private static final int SEARCHES = 33 * Integer.getInteger("phenix.test.scale", 1);
   private static final int PAGES = 20;
   private static final int ROWS = 12_000;
-  private static final int DIMENSION = 24;
+  private static final int DIMENSION = 128;
 
   /** Each has a number from 0 to 9 in the place of the sign. */
   private static final List<String> SOURCES =

@@ -42,10 +42,12 @@ public final class SearchRoutes {
    * The stages that a search has run before.
    *
    * @param keepsEffort false if they give way to a newer effort of the index
+   * @param kept for a search that takes new routes, but should keep its effort; else null
    */
-  public record Known(List<Stage> stages, boolean keepsEffort) {
+  public record Known(
+      List<Stage> stages, boolean keepsEffort, TunedVectorReader.@Nullable Tuning kept) {
     /** Of a new search. */
-    public static final Known NONE = new Known(List.of(), false);
+    public static final Known NONE = new Known(List.of(), false, null);
   }
 
   private record Entry(
@@ -60,7 +62,13 @@ public final class SearchRoutes {
     boolean recent = now - entry.lastSearch() <= RECENT_SEARCHES;
     if (firstPage && (entry.firstPages() == MAX_FIRST_PAGES || !(recent || entry.paged()))) {
       slots().set(slot(key), null);
-      return Known.NONE;
+      // Each page of a hybrid rank is the first page of its searches.
+      return recent && !entry.stages().isEmpty()
+          ? new Known(
+              List.of(),
+              true,
+              new TunedVectorReader.Tuning(entry.stages().getLast().tuning().widening(), true))
+          : Known.NONE;
     }
     slots()
         .set(
@@ -71,7 +79,7 @@ public final class SearchRoutes {
                 entry.firstPages() + (firstPage ? 1 : 0),
                 entry.paged() || !firstPage,
                 now));
-    return new Known(entry.stages(), !firstPage || recent);
+    return new Known(entry.stages(), !firstPage || recent, null);
   }
 
   /** Replaces the stages of a search. */

@@ -25,7 +25,7 @@ final class StagedRanking {
   private final SearchStages stages;
   private final List<SearchRoutes.Stage> routes;
   private final boolean hasUsualEffort;
-  private final boolean keepsEffort;
+  private final SearchRoutes.Known known;
   private FilteredRanking<VectorMatches> ranking;
   private int stagesRun;
   private boolean offered;
@@ -71,12 +71,12 @@ final class StagedRanking {
     this.search = search;
     this.stages = new SearchStages(leastRows);
     this.hasUsualEffort = leastRows == 0;
-    SearchRoutes.Known known =
+    this.known =
         index.isExact()
             ? SearchRoutes.Known.NONE
             : search.known().find(search.key(), search.isFirstPage());
     this.routes = new ArrayList<>(known.stages());
-    this.keepsEffort = known.keepsEffort();
+
     this.ranking = search.rankings().apply(null);
   }
 
@@ -139,7 +139,7 @@ final class StagedRanking {
     int rows = index.isExact() ? Math.max(stages.nextRows(), count) : stages.nextRows();
     VectorMatches found = earlier == null ? null : repeated(rows, earlier);
     if (found == null) {
-      index.repeat(null);
+      index.repeat(known.kept());
       found = ranking.best(rows);
       routes.subList(Math.min(stagesRun, routes.size()), routes.size()).clear();
       routes.add(new SearchRoutes.Stage(firstJoined >= 0, ranking.route(), index.tuning()));
@@ -153,7 +153,7 @@ final class StagedRanking {
   private @Nullable VectorMatches repeated(int rows, SearchRoutes.Stage earlier) {
     index.repeat(earlier.tuning());
     VectorMatches found = ranking.best(rows, earlier.route());
-    return !keepsEffort && index.isOutdated() ? null : found;
+    return !known.keepsEffort() && index.isOutdated() ? null : found;
   }
 
   /** Brings {@link #passing} up to date. */
