@@ -71,6 +71,7 @@ public final class ExecutionContext implements EvaluationContext {
 
   private final boolean forked;
   private boolean alone;
+  private boolean belowOffset;
   private int buffers;
   private @Nullable ScanStatistics reads;
 
@@ -163,6 +164,7 @@ public final class ExecutionContext implements EvaluationContext {
             onceValues());
     fork.memos = memos();
     fork.rowGoal = rowGoal;
+    fork.belowOffset = belowOffset;
     return fork;
   }
 
@@ -200,6 +202,16 @@ public final class ExecutionContext implements EvaluationContext {
     return inner;
   }
 
+  /** Called by an operator that skips rows, before it opens its input. */
+  void noteOffset() {
+    belowOffset = true;
+  }
+
+  /** Whether the statement skips rows, and so reads a later page of its searches. */
+  public boolean isBelowOffset() {
+    return belowOffset;
+  }
+
   /** What the enclosing top-N wants. */
   public RowGoal rowGoal() {
     return rowGoal;
@@ -224,6 +236,7 @@ public final class ExecutionContext implements EvaluationContext {
             profile);
     other.routines = routines;
     other.alone = alone;
+    other.belowOffset = belowOffset;
     other.reads = reads();
     other.triggers = triggers;
     return other;

@@ -17,7 +17,11 @@ public final class RowCount {
 
   /** The value of OFFSET; 0 for NULL or none; 2201X when negative. */
   public static long offset(@Nullable Evaluator expression, ExecutionContext context) {
-    return of(expression, context, 0, "OFFSET", SqlState.INVALID_OFFSET);
+    long skipped = of(expression, context, 0, "OFFSET", SqlState.INVALID_OFFSET);
+    if (skipped > 0) {
+      context.noteOffset();
+    }
+    return skipped;
   }
 
   private static long of(

@@ -30,7 +30,7 @@ import org.junit.jupiter.params.provider.CsvSource;
  */
 @Tag("long")
 class SearchPagesTest {
-  private static final int SEARCHES = 33 * Integer.getInteger("phenix.test.scale", 1);
+  private static final int SEARCHES = 40 * Integer.getInteger("phenix.test.scale", 1);
   private static final int PAGES = 20;
   private static final int ROWS = 12_000;
   private static final int DIMENSION = 128;

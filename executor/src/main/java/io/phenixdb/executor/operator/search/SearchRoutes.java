@@ -42,12 +42,10 @@ public final class SearchRoutes {
    * The stages that a search has run before.
    *
    * @param keepsEffort false if they give way to a newer effort of the index
-   * @param kept for a search that takes new routes, but should keep its effort; else null
    */
-  public record Known(
-      List<Stage> stages, boolean keepsEffort, TunedVectorReader.@Nullable Tuning kept) {
+  public record Known(List<Stage> stages, boolean keepsEffort) {
     /** Of a new search. */
-    public static final Known NONE = new Known(List.of(), false, null);
+    public static final Known NONE = new Known(List.of(), false);
   }
 
   private record Entry(
@@ -62,13 +60,7 @@ public final class SearchRoutes {
     boolean recent = now - entry.lastSearch() <= RECENT_SEARCHES;
     if (firstPage && (entry.firstPages() == MAX_FIRST_PAGES || !(recent || entry.paged()))) {
       slots().set(slot(key), null);
-      // Each page of a hybrid rank is the first page of its searches.
-      return recent && !entry.stages().isEmpty()
-          ? new Known(
-              List.of(),
-              true,
-              new TunedVectorReader.Tuning(entry.stages().getLast().tuning().widening(), true))
-          : Known.NONE;
+      return Known.NONE;
     }
     slots()
         .set(
@@ -79,7 +71,7 @@ public final class SearchRoutes {
                 entry.firstPages() + (firstPage ? 1 : 0),
                 entry.paged() || !firstPage,
                 now));
-    return new Known(entry.stages(), !firstPage || recent, null);
+    return new Known(entry.stages(), !firstPage || recent);
   }
 
   /** Replaces the stages of a search. */

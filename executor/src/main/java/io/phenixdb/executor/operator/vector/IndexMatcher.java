@@ -113,6 +113,7 @@ final class IndexMatcher implements VectorMatcher {
             page == null ? null : page.own().asked(input, row),
             goal,
             hasOffset,
+            !hasOffset && page == null && !context.isBelowOffset(),
             filter.routes(),
             key),
         effort);

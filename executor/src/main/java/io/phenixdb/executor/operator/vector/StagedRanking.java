@@ -46,6 +46,8 @@ final class StagedRanking {
    * @param whole the same with all conditions
    * @param keyset null on a page without a keyset condition
    * @param goal that of the enclosing top-N, or null
+   * @param firstPage false after a keyset condition, and anywhere below an OFFSET, as in a hybrid
+   *     rank
    * @param key identifies the search among {@code known}, whatever its page
    */
   record Search(
@@ -54,11 +56,9 @@ final class StagedRanking {
       @Nullable BatchFilter keyset,
       @Nullable RowGoal goal,
       boolean hasOffset,
+      boolean firstPage,
       SearchRoutes known,
       long key) {
-    boolean isFirstPage() {
-      return !hasOffset && keyset == null;
-    }
 
     RowGoal.@Nullable Joins joins() {
       return goal == null ? null : goal.joins();
@@ -74,7 +74,7 @@ final class StagedRanking {
     this.known =
         index.isExact()
             ? SearchRoutes.Known.NONE
-            : search.known().find(search.key(), search.isFirstPage());
+            : search.known().find(search.key(), search.firstPage());
     this.routes = new ArrayList<>(known.stages());
 
     this.ranking = search.rankings().apply(null);
@@ -139,7 +139,7 @@ final class StagedRanking {
     int rows = index.isExact() ? Math.max(stages.nextRows(), count) : stages.nextRows();
     VectorMatches found = earlier == null ? null : repeated(rows, earlier);
     if (found == null) {
-      index.repeat(known.kept());
+      index.repeat(null);
       found = ranking.best(rows);
       routes.subList(Math.min(stagesRun, routes.size()), routes.size()).clear();
       routes.add(new SearchRoutes.Stage(firstJoined >= 0, ranking.route(), index.tuning()));
