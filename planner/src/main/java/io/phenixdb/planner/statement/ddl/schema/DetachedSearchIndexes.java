@@ -17,8 +17,10 @@ import io.phenixdb.storage.catalog.TextIndexDefinition;
 import io.phenixdb.storage.catalog.VectorIndexDefinition;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.function.IntUnaryOperator;
@@ -55,15 +57,15 @@ final class DetachedSearchIndexes {
     this.partition = partition;
     PartitionConditions conditions = new PartitionConditions(partition.table());
     Partitioning all = Objects.requireNonNull(partition.table().partitioning());
-    for (SearchIndexDefinition index :
-        SearchIndexDefinition.allOf(partition.table().id(), catalog).toList()) {
-      String condition = conditions.conditionOf(index);
-      long owner =
-          all.all()
-              .map(Partitioning.Partition::viewId)
-              .filter(id -> conditions.canonical(id).equals(condition))
-              .findFirst()
-              .orElse(partition.table().id());
+    List<? extends SearchIndexDefinition> existing =
+        SearchIndexDefinition.allOf(partition.table().id(), catalog).toList();
+    Map<String, Long> owners = new HashMap<>();
+    if (!existing.isEmpty()) {
+      all.all()
+          .forEach(each -> owners.putIfAbsent(conditions.canonical(each.viewId()), each.viewId()));
+    }
+    for (SearchIndexDefinition index : existing) {
+      long owner = owners.getOrDefault(conditions.conditionOf(index), partition.table().id());
       if (owner == partition.table().id()) {
         indexes.add(new Kept(index, index.predicate(), false));
       } else if (partition.path().stream().anyMatch(each -> each.viewId() == owner)) {
