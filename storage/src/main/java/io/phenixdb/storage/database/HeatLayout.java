@@ -4,14 +4,13 @@ import io.phenixdb.storage.catalog.TableDefinition;
 import io.phenixdb.storage.catalog.Tier;
 import io.phenixdb.storage.catalog.TierPlace;
 import io.phenixdb.storage.engine.report.TierMove;
+import io.phenixdb.storage.runtime.schedule.Pacer;
 import io.phenixdb.storage.table.TableStore;
 import io.phenixdb.storage.table.heat.LayoutPlanner;
 import io.phenixdb.storage.table.heat.LayoutPlanner.Choice;
 import io.phenixdb.storage.table.heat.LayoutPlanner.SegmentUse;
 import io.phenixdb.storage.table.segment.Segment;
 import io.phenixdb.storage.table.state.DatabaseState;
-import java.lang.management.ManagementFactory;
-import java.lang.management.ThreadMXBean;
 import java.time.Clock;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -42,7 +41,7 @@ final class HeatLayout {
   private final MoveLog moves;
   private final IoBudget bytes;
   private final IoBudget cpu = new IoBudget(() -> CPU_NANOS_PER_SECOND, System::nanoTime);
-  private final ThreadMXBean threads = ManagementFactory.getThreadMXBean();
+
   private final Map<Long, LayoutEffect> effects = new HashMap<>();
   private long evictedBytes;
 
@@ -86,7 +85,7 @@ final class HeatLayout {
         return 0; // Whatever is read stays in memory, wherever it lies.
       }
       evictedBytes = evicted;
-      long began = cpuNanos();
+      long began = Pacer.threadCpuNanos();
       long rows = 0;
       for (TableStore store : state.tables()) {
         TableDefinition table = state.published().catalog().table(store.tableId());
@@ -94,13 +93,9 @@ final class HeatLayout {
           rows += arrange(store, table);
         }
       }
-      cpu.spend(cpuNanos() - began);
+      cpu.spend(Pacer.threadCpuNanos() - began);
       return rows;
     }
-  }
-
-  private long cpuNanos() {
-    return threads.getCurrentThreadCpuTime();
   }
 
   private long arrange(TableStore store, TableDefinition table) {

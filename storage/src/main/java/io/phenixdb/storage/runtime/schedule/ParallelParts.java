@@ -8,8 +8,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Runs the parts of one piece of work on the caller's thread and on the spare cores. The JVM's
- * common pool belongs to the program around an embedded database, so helpers are threads of their
- * own, which end with the work. Calls may nest. Thread-safe.
+ * common pool belongs to the program around an embedded database, so the workers are threads of
+ * their own, which end with the work. Calls may nest. Thread-safe.
  */
 public final class ParallelParts {
   /** Static, because all databases of a process share its cores. */
@@ -33,13 +33,13 @@ public final class ParallelParts {
   }
 
   private void run() {
-    int helpers = 0;
+    int workers = 0;
     do {
-      while (next.get() + 1 < parts && helpers + 1 < parts && startHelper()) {
-        helpers++;
+      while (next.get() + 1 < parts && workers + 1 < parts && startWorker()) {
+        workers++;
       }
     } while (runNext());
-    ended.acquireUninterruptibly(helpers);
+    ended.acquireUninterruptibly(workers);
     switch (failure.get()) {
       case null -> {}
       case Error error -> throw error;
@@ -47,16 +47,16 @@ public final class ParallelParts {
     }
   }
 
-  private boolean startHelper() {
+  private boolean startWorker() {
     if (failure.get() != null || !SPARE.tryAcquire()) {
       return false;
     }
     try {
       Thread.ofPlatform()
-          .name("phenix-helper")
+          .name("phenix-part")
           .daemon()
           .inheritInheritableThreadLocals(false)
-          .start(this::help);
+          .start(this::work);
       return true;
     } catch (OutOfMemoryError noThread) {
       SPARE.release();
@@ -64,7 +64,7 @@ public final class ParallelParts {
     }
   }
 
-  private void help() {
+  private void work() {
     try {
       boolean more = true;
       while (more) {
