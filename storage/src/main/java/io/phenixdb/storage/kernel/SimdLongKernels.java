@@ -10,6 +10,12 @@ final class SimdLongKernels implements LongKernels {
   private static final VectorSpecies<Long> L = LongVector.SPECIES_PREFERRED;
   private static final int LANES = L.length();
 
+  /**
+   * NEON has two lanes, and neither makes a mask from bits nor compresses. The JVM would emulate
+   * both, far slower than a plain loop.
+   */
+  private static final boolean SELECTS_LANES = LANES > 2;
+
   /** So few rows of a word are taken quicker one by one, which reads less of the memory, too. */
   private static final int FEW_ROWS = 12;
 
@@ -100,7 +106,7 @@ final class SimdLongKernels implements LongKernels {
     for (int word = 0; word < whole >> 6; word++) {
       rows += Long.bitCount(mask[word]);
     }
-    if (rows <= whole / Long.SIZE * FEW_ROWS / 2) {
+    if (!SELECTS_LANES || rows <= whole / Long.SIZE * FEW_ROWS / 2) {
       ScalarLongKernels.INSTANCE.sum(values, size, mask, halves);
       return;
     }
@@ -134,7 +140,7 @@ final class SimdLongKernels implements LongKernels {
       if (bits == -1) {
         System.arraycopy(values, start, out, count, Long.SIZE);
         count += Long.SIZE;
-      } else if (Long.bitCount(bits) > FEW_ROWS && count + Long.SIZE <= room) {
+      } else if (SELECTS_LANES && Long.bitCount(bits) > FEW_ROWS && count + Long.SIZE <= room) {
         for (int lane = 0; lane < Long.SIZE; lane += LANES) {
           VectorMask<Long> chosen = VectorMask.fromLong(L, bits >>> lane);
           LongVector.fromArray(L, values, start + lane).compress(chosen).intoArray(out, count);
