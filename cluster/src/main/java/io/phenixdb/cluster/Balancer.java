@@ -121,7 +121,7 @@ final class Balancer {
     if (shard < 1 || shard > host.engines().shardCount()) {
       throw new DatabaseException(
           SqlState.INVALID_ARGUMENT,
-          "shard %d cannot be moved: only the shards 1 to %d can, and shard 0 is on every node"
+          "shard %s cannot be moved: only the shards 1 to %s can, and shard 0 is on every node"
               .formatted(shard, host.engines().shardCount()));
     }
     host.first().knownNodes().require(move.to());

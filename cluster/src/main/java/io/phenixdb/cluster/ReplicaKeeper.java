@@ -228,7 +228,7 @@ final class ReplicaKeeper {
     if (copied == null) {
       throw new DatabaseException(
           SqlState.OBJECT_NOT_IN_PREREQUISITE_STATE,
-          "shard %d could not be copied; see the log of node %s".formatted(shard, host.self()));
+          "shard %s could not be copied; see the log of node %s".formatted(shard, host.self()));
     }
     return new RaftLog(copied, past);
   }
@@ -250,7 +250,7 @@ final class ReplicaKeeper {
     }
     throw new DatabaseException(
         SqlState.OBJECT_NOT_IN_PREREQUISITE_STATE,
-        "no other replica of shard %d responds to node %s".formatted(shard, host.self()));
+        "no other replica of shard %s responds to node %s".formatted(shard, host.self()));
   }
 
   private void open(RaftLog next) {

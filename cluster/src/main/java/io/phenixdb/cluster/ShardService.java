@@ -134,7 +134,7 @@ final class ShardService {
     if (refusal != null) {
       throw new DatabaseException(
           SqlState.SERIALIZATION_FAILURE,
-          "node %s did not take over shard %d: %s".formatted(to, shard, refusal.getMessage()),
+          "node %s did not take over shard %s: %s".formatted(to, shard, refusal.getMessage()),
           refusal);
     }
   }
@@ -199,7 +199,7 @@ final class ShardService {
   private static DatabaseException copyFailed(int shard, String node, String why) {
     return new DatabaseException(
         SqlState.OBJECT_NOT_IN_PREREQUISITE_STATE,
-        "shard %d stays where it is, because node %s got no replica: %s"
+        "shard %s stays where it is, because node %s got no replica: %s"
             .formatted(shard, node, why));
   }
 }

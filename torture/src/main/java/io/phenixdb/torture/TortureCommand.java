@@ -222,7 +222,7 @@ final class TortureCommand implements Callable<Integer> {
     PrintWriter out = spec.commandLine().getOut();
     Long given = seed;
     long base = given == null ? System.nanoTime() & 0xFFFF_FFFFL : given;
-    out.printf("seed %d%n", base);
+    out.printf(Locale.ROOT, "seed %d%n", base);
     out.flush();
     Map<Campaign, Tally> tallies = new LinkedHashMap<>();
     Map<Campaign, Long> cases = new LinkedHashMap<>();
@@ -273,6 +273,7 @@ final class TortureCommand implements Callable<Integer> {
           .skip(told)
           .forEach(line -> err.println(campaign.name() + ": " + line));
       err.printf(
+          Locale.ROOT,
           "run it again: ./phenix torture %s--only %s --case %d%n",
           part.equals("all")
               ? ""
@@ -294,13 +295,18 @@ final class TortureCommand implements Callable<Integer> {
       List<String> counts = new ArrayList<>();
       entry.getValue().counts().forEach((outcome, count) -> counts.add(outcome + " " + count));
       out.printf(
+          Locale.ROOT,
           "%-18s %8d  %s%n",
-          entry.getKey().name(), cases.getOrDefault(entry.getKey(), 0L), String.join(", ", counts));
+          entry.getKey().name(),
+          cases.getOrDefault(entry.getKey(), 0L),
+          String.join(", ", counts));
       failed += entry.getValue().failed();
     }
     out.printf(
+        Locale.ROOT,
         "%n%s (seed %d)%n",
-        failed == 0 ? "0 lost, 0 inconsistent" : failed + " BROKEN PROMISES", base);
+        failed == 0 ? "0 lost, 0 inconsistent" : failed + " BROKEN PROMISES",
+        base);
     out.flush();
     return failed == 0 ? 0 : 1;
   }

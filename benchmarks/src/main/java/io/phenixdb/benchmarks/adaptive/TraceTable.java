@@ -61,7 +61,7 @@ final class TraceTable {
         Statement statement = connection.createStatement()) {
       statement.execute("CREATE TABLE item (id BIGINT PRIMARY KEY, content VARCHAR NOT NULL)");
       statement.execute(
-          "INSERT INTO item SELECT x, '%s' || CAST(x AS VARCHAR) FROM generate_series(0, %d) AS g(x)"
+          "INSERT INTO item SELECT x, '%s' || CAST(x AS VARCHAR) FROM generate_series(0, %s) AS g(x)"
               .formatted(TEXT, trace.rows() - 1));
     }
     return new TraceTable(trace, directory);

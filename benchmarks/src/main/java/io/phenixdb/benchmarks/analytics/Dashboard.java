@@ -102,7 +102,7 @@ final class Dashboard {
   }
 
   private static String series(String table, String columns, int rows) {
-    return "CREATE TABLE %s AS SELECT %s FROM (SELECT CAST(n AS INTEGER) AS i FROM generate_series(0, %d) AS g(n)) AS t"
+    return "CREATE TABLE %s AS SELECT %s FROM (SELECT CAST(n AS INTEGER) AS i FROM generate_series(0, %s) AS g(n)) AS t"
         .formatted(table, columns, rows - 1);
   }
 

@@ -9,6 +9,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.List;
+import java.util.Locale;
 import java.util.function.Consumer;
 import java.util.function.Function;
 
@@ -25,7 +26,9 @@ public record EmbeddedTexts(Function<String, float[]> model, Consumer<String> pr
   /** One vector for each line that is not blank. */
   public float[][] of(Path file) throws IOException {
     List<String> lines = Files.readAllLines(file).stream().filter(line -> !line.isBlank()).toList();
-    Path cache = file.resolveSibling("%s.%08x.f32".formatted(file.getFileName(), lines.hashCode()));
+    Path cache =
+        file.resolveSibling(
+            String.format(Locale.ROOT, "%s.%08x.f32", file.getFileName(), lines.hashCode()));
     if (!Files.exists(cache)) {
       Path partial = file.resolveSibling(cache.getFileName() + ".partial");
       write(lines, partial);

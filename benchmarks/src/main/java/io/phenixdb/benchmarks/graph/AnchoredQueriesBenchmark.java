@@ -121,7 +121,7 @@ public final class AnchoredQueriesBenchmark implements Benchmark {
               "CREATE TABLE link (a INT, b INT, weight INT)",
               "INSERT INTO node SELECT i, i % 10 FROM generate_series(0, " + (vertices - 1) + ") i",
               // Squares modulo a prime give the same scattered destinations in each run.
-              "INSERT INTO link SELECT i %% %1$d, CAST(i * i %% 2147483647 AS BIGINT) * 48271 %% 2147483647 %% %1$d, i * 37 %% 101 FROM generate_series(1, CAST(%2$d AS BIGINT)) i"
+              "INSERT INTO link SELECT i %% %1$s, CAST(i * i %% 2147483647 AS BIGINT) * 48271 %% 2147483647 %% %1$s, i * 37 %% 101 FROM generate_series(1, CAST(%2$s AS BIGINT)) i"
                   .formatted(vertices, DEGREE * vertices),
               "CREATE PROPERTY GRAPH net VERTEX TABLES (node) EDGE TABLES"
                   + " (link SOURCE KEY (a) REFERENCES node DESTINATION KEY (b) REFERENCES node)",

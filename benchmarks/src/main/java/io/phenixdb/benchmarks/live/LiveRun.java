@@ -85,7 +85,7 @@ final class LiveRun {
         CREATE TABLE event (id BIGINT PRIMARY KEY) PARTITION BY RANGE (id);
         CREATE TABLE new_event PARTITION OF event FOR VALUES FROM (0) TO (MAXVALUE);
         CREATE TABLE old_event (id BIGINT PRIMARY KEY);
-        INSERT INTO old_event SELECT -i FROM generate_series(1, %d) g(i)
+        INSERT INTO old_event SELECT -i FROM generate_series(1, %s) g(i)
         """
             .formatted(rows / 20),
         "");
@@ -97,7 +97,7 @@ final class LiveRun {
           INSERT INTO account SELECT i, i * CAST(48271 AS BIGINT) %% 2147483647, i %% 1000, 0, 'Note ' || i %% 50000, i,
             TIMESTAMP '2020-01-01' + i * INTERVAL '1 second',
             CASE WHEN i %% 100 = 0 THEN CAST(ARRAY[i %% 97, i %% 89, i %% 83] AS REAL[]) END
-          FROM generate_series(%d, %d) g(i)
+          FROM generate_series(%s, %s) g(i)
           """
               .formatted(first, Math.min(rows, first + LOADED_AT_ONCE - 1)));
     }

@@ -10,6 +10,7 @@ import io.phenixdb.benchmarks.suite.Workbench;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.List;
+import java.util.Locale;
 
 /**
  * A workload that lures the tuner into an index that hurts. Long texts are rewritten much more
@@ -54,9 +55,12 @@ final class PlantedIndexBenchmark implements Benchmark {
     terminal.define(
         List.of(
             "CREATE TABLE note (id INT PRIMARY KEY, revision INT, body TEXT)",
-            ("INSERT INTO note SELECT i, 0, STRING_AGG('word' || i * j %% 5003, ' ') FROM"
-                    + " generate_series(1, %d) AS g (i), generate_series(1, %d) AS h (j) GROUP BY i")
-                .formatted(ROWS, WORDS)));
+            String.format(
+                Locale.ROOT,
+                ("INSERT INTO note SELECT i, 0, STRING_AGG('word' || i * j %% 5003, ' ') FROM"
+                    + " generate_series(1, %d) AS g (i), generate_series(1, %d) AS h (j) GROUP BY i"),
+                ROWS,
+                WORDS)));
     return () -> {
       for (int i = 0; i < UPDATES_A_SEARCH; i++) {
         terminal.transaction(

@@ -162,7 +162,7 @@ final class TpccClient {
             id);
     if (customer[0].equals("BC")) {
       String data =
-          "%d %d %d %d %d %s|%s"
+          "%s %s %s %s %s %s|%s"
               .formatted(
                   id,
                   d,

@@ -7,6 +7,7 @@ import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.SQLException;
 import java.util.List;
+import java.util.Locale;
 import java.util.SplittableRandom;
 import java.util.function.LongUnaryOperator;
 import java.util.stream.LongStream;
@@ -94,9 +95,11 @@ final class AnalyticPaths {
   /** A new name of a column each time keeps the cache of plans from answering. */
   private void plan() throws SQLException {
     String sql =
-        ("SELECT c.region, SUM(s.amount) AS total%d FROM sale s JOIN customer c ON c.id = s.customer"
-                + " WHERE s.kind < 7 GROUP BY c.region")
-            .formatted(plans++);
+        String.format(
+            Locale.ROOT,
+            ("SELECT c.region, SUM(s.amount) AS total%d FROM sale s JOIN customer c ON c.id = s.customer"
+                + " WHERE s.kind < 7 GROUP BY c.region"),
+            plans++);
     try (PreparedStatement query = connection.prepareStatement(sql)) {
       HotPath.expect(query.getMetaData().getColumnCount(), 2);
     }

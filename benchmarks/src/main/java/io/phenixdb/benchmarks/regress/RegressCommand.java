@@ -50,7 +50,7 @@ public final class RegressCommand implements Callable<Integer> {
 
   /** What figures depend on; neither cores nor memory, of which a trial takes a fixed share. */
   String kind() {
-    return "%s, %s, JDK %d%s"
+    return "%s, %s, JDK %s%s"
         .formatted(
             Machine.current(null).cpu(),
             System.getProperty("os.name"),
@@ -90,7 +90,7 @@ public final class RegressCommand implements Callable<Integer> {
     say(
         losses.isEmpty()
             ? "nothing lost more than 5 %"
-            : "lost more than 5 %% in each of %d trials: %s"
+            : "lost more than 5 %% in each of %s trials: %s"
                 .formatted(comparison.trials(), String.join("; ", losses)));
     return losses.isEmpty() ? 0 : 1;
   }

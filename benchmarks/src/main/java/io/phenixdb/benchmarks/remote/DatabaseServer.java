@@ -56,7 +56,7 @@ public record DatabaseServer(String name, String url, int port, AutoCloseable ru
         PhenixServer.start(database, ServerOptions.onLoopback(0).withPostgresPort(0));
     return new DatabaseServer(
         SqlEngines.PHENIX,
-        "jdbc:postgresql://127.0.0.1:%d/%s?user=postgres"
+        "jdbc:postgresql://127.0.0.1:%s/%s?user=postgres"
             .formatted(server.postgresPort(), database.name()),
         server.postgresPort(),
         () -> {

@@ -49,7 +49,7 @@ record PgbenchCluster(LocalCluster nodes, DatabaseServer server) implements Auto
       addShards(nodes, shards);
       String leader = nodes.leader().id();
       int port = ports.get(3 * (Integer.parseInt(leader) - 1) + 2);
-      String url = "jdbc:postgresql://127.0.0.1:%d/node%s?user=postgres".formatted(port, leader);
+      String url = "jdbc:postgresql://127.0.0.1:%s/node%s?user=postgres".formatted(port, leader);
       return new PgbenchCluster(nodes, new DatabaseServer(size + " nodes", url, port, nodes));
     } catch (SQLException | RuntimeException e) {
       nodes.close();

@@ -95,7 +95,7 @@ public final class ServerProcess {
       // Its cache, in KiB, holds the table, as PhenixDB's memory does.
       announce(
           port,
-          "jdbc:h2:tcp://127.0.0.1:%d/h2;WRITE_DELAY=0;CACHE_SIZE=524288;LOCK_TIMEOUT=60000;DB_CLOSE_DELAY=-1"
+          "jdbc:h2:tcp://127.0.0.1:%s/h2;WRITE_DELAY=0;CACHE_SIZE=524288;LOCK_TIMEOUT=60000;DB_CLOSE_DELAY=-1"
               .formatted(port));
     } else if (arguments[0].equals(POSTGRES_PORT)) {
       DatabaseServer server = DatabaseServer.phenixForPostgres(data);

@@ -106,7 +106,7 @@ final class ShardClient implements AutoCloseable {
       long sum = total.next() ? total.getLong(1) : -1;
       if (sum < acknowledged || sum > acknowledged + inDoubt) {
         throw new IllegalStateException(
-            "the counters add up to %d after %d updates and %d in doubt"
+            "the counters add up to %s after %s updates and %s in doubt"
                 .formatted(sum, acknowledged, inDoubt));
       }
     }

@@ -9,6 +9,7 @@ import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 
 /**
@@ -128,7 +129,7 @@ public final class ShardCostBenchmark implements Benchmark {
         long before = cpu.micros();
         long count = work.run(kind, CLIENTS, seconds);
         double micros = (double) (cpu.micros() - before) / count;
-        bench.say("%s, %s: %.0f us".formatted(layout, kind.title, micros));
+        bench.say(String.format(Locale.ROOT, "%s, %s: %.0f us", layout, kind.title, micros));
         costs.computeIfAbsent(layout, _ -> new EnumMap<>(Kind.class)).put(kind, micros);
         figures.add(Measurement.single(kind.title + ", CPU", layout, micros, "us"));
         figures.add(Measurement.single(kind.title, layout, (double) count / seconds, "1/s"));

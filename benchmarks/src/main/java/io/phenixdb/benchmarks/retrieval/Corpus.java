@@ -81,12 +81,12 @@ final class Corpus {
           CREATE TABLE collection (id int PRIMARY KEY, name text);
           INSERT INTO collection VALUES (0, 'first'), (1, 'second');
           CREATE TABLE topic (id int PRIMARY KEY, name text);
-          INSERT INTO topic SELECT n, 't' || n FROM generate_series(0, %d) AS g(n);
+          INSERT INTO topic SELECT n, 't' || n FROM generate_series(0, %s) AS g(n);
           CREATE TABLE doc (id int PRIMARY KEY, tenant int, language int, title text);
-          INSERT INTO doc SELECT n, n %% %d, n %% %d, 'document ' || n FROM generate_series(0, %d) AS g(n);
+          INSERT INTO doc SELECT n, n %% %s, n %% %s, 'document ' || n FROM generate_series(0, %s) AS g(n);
           CREATE INDEX ON doc (tenant);
           CREATE TABLE chunk (id int PRIMARY KEY, doc int, tenant int, topic int, collection int,
-            body text, metadata jsonb, e vector(%d))
+            body text, metadata jsonb, e vector(%s))
           """
               .formatted(TOPICS - 1, TENANTS, LANGUAGES, document(rows), queries[0].length));
       copy(connection, 0, rows);
@@ -130,7 +130,7 @@ final class Corpus {
     }
     int document = document(id % rows);
     String metadata =
-        "\1{\"language\": \"l%d\", \"page\": %d, \"user_id\": \"u%d\"}"
+        "\1{\"language\": \"l%s\", \"page\": %s, \"user_id\": \"u%s\"}"
             .formatted(document % LANGUAGES, id, document % TENANTS);
     int[] numbers = {id, document, document % TENANTS, topic, document / LANGUAGES % 2};
     ByteBuffer components = ByteBuffer.allocate(Float.BYTES * (1 + vector.length));

@@ -24,7 +24,7 @@ record RealEmbeddings(float[][] rows, float[][] heldOut, float[][] questions) {
     int rows = (passages.length - QUERIES) / Corpus.BLOCK_ROWS * Corpus.BLOCK_ROWS;
     if (questions.length < QUERIES || rows <= 0) {
       throw new IOException(
-          "%s needs %d questions and %d passages"
+          "%s needs %s questions and %s passages"
               .formatted(folder, QUERIES, QUERIES + Corpus.BLOCK_ROWS));
     }
     return new RealEmbeddings(

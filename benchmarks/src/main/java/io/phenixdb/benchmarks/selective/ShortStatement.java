@@ -77,21 +77,21 @@ record ShortStatement(String name, String sql) {
     return List.of(
         """
         CREATE TABLE account (id int PRIMARY KEY, name text UNIQUE);
-        INSERT INTO account SELECT n, 'user' || n FROM generate_series(0, %1$d / 10) AS g(n);
+        INSERT INTO account SELECT n, 'user' || n FROM generate_series(0, %1$s / 10) AS g(n);
         CREATE TABLE post (id int PRIMARY KEY, account int, forum int, score int);
-        INSERT INTO post SELECT n, n %% (%1$d / 10), n %% 20, n %% 101 FROM generate_series(1, %1$d) AS g(n);
+        INSERT INTO post SELECT n, n %% (%1$s / 10), n %% 20, n %% 101 FROM generate_series(1, %1$s) AS g(n);
         CREATE INDEX ON post (account);
         CREATE INDEX ON post (forum, id);
         CREATE TABLE remark (id int PRIMARY KEY, post int, account int, body text);
-        INSERT INTO remark SELECT n, n::bigint * 7919 %% (%1$d / 2), n::bigint * 31 %% (%1$d / 10), 'remark ' || n FROM generate_series(1, %1$d) AS g(n);
+        INSERT INTO remark SELECT n, n::bigint * 7919 %% (%1$s / 2), n::bigint * 31 %% (%1$s / 10), 'remark ' || n FROM generate_series(1, %1$s) AS g(n);
         CREATE INDEX ON remark (post);
         CREATE INDEX ON remark (account);
         CREATE VIEW activity AS SELECT id, account FROM post UNION ALL SELECT -id, account FROM remark;
         CREATE TABLE job (id int PRIMARY KEY, state text, priority int);
-        INSERT INTO job SELECT n, CASE n %% 3 WHEN 0 THEN 'ready' ELSE 'done' END, n %% 5 FROM generate_series(1, %1$d) AS g(n);
+        INSERT INTO job SELECT n, CASE n %% 3 WHEN 0 THEN 'ready' ELSE 'done' END, n %% 5 FROM generate_series(1, %1$s) AS g(n);
         CREATE INDEX ON job (priority DESC, id) WHERE state = 'ready';
         CREATE TABLE booking (id int PRIMARY KEY, during int4range);
-        INSERT INTO booking SELECT n, int4range(n, n + 1 + n %% 30) FROM generate_series(1, %1$d) AS g(n);
+        INSERT INTO booking SELECT n, int4range(n, n + 1 + n %% 30) FROM generate_series(1, %1$s) AS g(n);
         CREATE INDEX ON booking USING gist (during);
         CREATE FUNCTION checksum(seed int) RETURNS bigint LANGUAGE plpgsql AS $$ DECLARE s bigint := seed; BEGIN
           FOR i IN 1..1000 LOOP IF i %% 3 = 0 THEN s := s + i; ELSE s := (s * 31 + i) %% 1000003; END IF; END LOOP; RETURN s; END $$;

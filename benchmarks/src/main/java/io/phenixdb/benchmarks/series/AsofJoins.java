@@ -88,8 +88,8 @@ final class AsofJoins {
             CREATE TABLE %s AS
             SELECT TIMESTAMP '2026-01-01 00:00:00' + i * INTERVAL '0.01' SECOND AS made,
                    h %% 1000 AS symbol, h %% 4001 %% 4 AS size, h %% 9973 AS price
-            FROM (SELECT i, CAST(CAST(i AS BIGINT) * i %% 2147483647 AS BIGINT) * %d %% 2147483647 AS h
-                  FROM GENERATE_SERIES(1, %d) AS g (i)) AS s ORDER BY i
+            FROM (SELECT i, CAST(CAST(i AS BIGINT) * i %% 2147483647 AS BIGINT) * %s %% 2147483647 AS h
+                  FROM GENERATE_SERIES(1, %s) AS g (i)) AS s ORDER BY i
             """
                 .formatted(table, table.equals("trade") ? 48_271 : 16_807, rows));
       }

@@ -74,7 +74,7 @@ public final class KeyRangeBenchmark implements Benchmark {
     try (Statement statement = connection.createStatement()) {
       statement.execute("CREATE TABLE entry (id BIGINT PRIMARY KEY, amount BIGINT NOT NULL)");
       statement.execute(
-          "INSERT INTO entry SELECT k, 3 * k FROM (SELECT CAST(i AS BIGINT) * %d %% %d AS k FROM generate_series(1, %d) g(i)) AS ids"
+          "INSERT INTO entry SELECT k, 3 * k FROM (SELECT CAST(i AS BIGINT) * %s %% %s AS k FROM generate_series(1, %s) g(i)) AS ids"
               .formatted(stride, rows, rows));
       statement.execute("CHECKPOINT");
     }

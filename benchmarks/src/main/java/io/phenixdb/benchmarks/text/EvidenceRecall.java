@@ -73,7 +73,7 @@ record EvidenceRecall(
       statement.execute(
           """
           CREATE TABLE said (id INT PRIMARY KEY, conversation VARCHAR, turn VARCHAR, session INT,
-            day DATE, text VARCHAR, embedding VECTOR(%d))\
+            day DATE, text VARCHAR, embedding VECTOR(%s))\
           """
               .formatted(Math.max(1, dimension)));
       statement.execute("CREATE FULLTEXT INDEX ON said (text)");

@@ -7,6 +7,7 @@ import java.sql.SQLException;
 import java.sql.Statement;
 import java.time.LocalDateTime;
 import java.time.format.DateTimeFormatter;
+import java.util.Locale;
 
 /**
  * The table {@code reading}: each device reports a temperature every ten seconds, with a daily
@@ -29,7 +30,7 @@ record Readings(long rows) {
   /** That moment in SQL. */
   static String literal(long row) {
     return "TIMESTAMP '"
-        + time(row).format(DateTimeFormatter.ofPattern("uuuu-MM-dd HH:mm:ss"))
+        + time(row).format(DateTimeFormatter.ofPattern("uuuu-MM-dd HH:mm:ss", Locale.ROOT))
         + "'";
   }
 
@@ -43,12 +44,12 @@ record Readings(long rows) {
           connection,
           """
           INSERT INTO reading
-          SELECT %s + step * INTERVAL '%d' SECOND, device,
+          SELECT %s + step * INTERVAL '%s' SECOND, device,
                  (200 + device %% 50 + noise + FLOOR(CAST(ABS(step %% 8640 - 4320) AS DOUBLE PRECISION) / 72)) / 10
-          FROM (SELECT CAST((i - i %% %d) / %d AS INT) AS step, i %% %d AS device,
+          FROM (SELECT CAST((i - i %% %s) / %s AS INT) AS step, i %% %s AS device,
                        CAST(CAST(i AS BIGINT) * i %% 2147483647 AS BIGINT) * 48271 %% 2147483647 %% 8
                          AS noise
-                FROM GENERATE_SERIES(%d, %d) AS g (i)) AS s
+                FROM GENERATE_SERIES(%s, %s) AS g (i)) AS s
           """
               .formatted(
                   literal(0),

@@ -72,7 +72,7 @@ public final class TpcdsTables {
           case TIME -> " TIME";
           case CHAR, VARCHAR -> " VARCHAR";
           case DECIMAL ->
-              " DECIMAL(%d, %d)"
+              " DECIMAL(%s, %s)"
                   .formatted(type.getPrecision().orElseThrow(), type.getScale().orElseThrow());
         };
   }

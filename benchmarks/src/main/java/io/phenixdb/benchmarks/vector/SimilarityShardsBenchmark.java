@@ -94,7 +94,7 @@ public final class SimilarityShardsBenchmark implements Benchmark {
 
   private static int asked(Statement statement, float[] query) throws SQLException {
     String sql =
-        "EXPLAIN SELECT id FROM sample ORDER BY embedding <-> '%s' LIMIT %d"
+        "EXPLAIN SELECT id FROM sample ORDER BY embedding <-> '%s' LIMIT %s"
             .formatted(Arrays.toString(query), NEIGHBOURS);
     try (ResultSet plan = statement.executeQuery(sql)) {
       while (plan.next()) {

@@ -55,7 +55,7 @@ public final class BalancePolicy {
       if (occupancy.room(node) < 0) {
         throw new DatabaseException(
             SqlState.PROGRAM_LIMIT_EXCEEDED,
-            "cannot add %d shards: node %s would hold %d replicas, and the limit is %d; add nodes to its zone first"
+            "cannot add %s shards: node %s would hold %s replicas, and the limit is %s; add nodes to its zone first"
                 .formatted(count, node, occupancy.replicas(node), ShardMap.MAX_SHARDS_PER_NODE));
       }
     }
@@ -157,7 +157,7 @@ public final class BalancePolicy {
         ? replicas.replace(
             shard,
             node,
-            "the replica on node %s has been out of service for %d s"
+            "the replica on node %s has been out of service for %s s"
                 .formatted(node, patienceSeconds))
         : Optional.empty();
   }

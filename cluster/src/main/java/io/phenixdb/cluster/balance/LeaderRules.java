@@ -101,7 +101,7 @@ record LeaderRules(Occupancy occupancy) implements Role {
                 shard.shard(),
                 from,
                 to,
-                "node %s leads %d shards and node %s leads %d"
+                "node %s leads %s shards and node %s leads %s"
                     .formatted(busy, occupancy.leaders(busy), to, occupancy.leaders(to)));
           } else if (reached.add(to)) {
             queue.add(to);

@@ -94,7 +94,7 @@ final class LoadRules {
   }
 
   private static String reads(ShardState shard) {
-    return "%d replicas serve %d reads a second"
+    return "%s replicas serve %s reads a second"
         .formatted(shard.members().size(), Math.round(shard.load().readsPerSecond()));
   }
 
@@ -111,8 +111,8 @@ final class LoadRules {
                 null,
                 null,
                 isLarge(shard, state)
-                    ? "shard %d holds %d MiB".formatted(shard.shard(), shard.load().bytes() >> 20)
-                    : "shard %d writes %d row versions a second"
+                    ? "shard %s holds %s MiB".formatted(shard.shard(), shard.load().bytes() >> 20)
+                    : "shard %s writes %s row versions a second"
                         .formatted(shard.shard(), Math.round(shard.load().writesPerSecond()))));
   }
 }

@@ -165,7 +165,7 @@ final class NodeLoads {
   }
 
   private List<Step> steps(List<Move> swap, String from, String to) {
-    String reason = "%s and node %s has %d %%".formatted(describe(from), to, percent(to));
+    String reason = "%s and node %s has %s %%".formatted(describe(from), to, percent(to));
     return swap.stream()
         .map(move ->
             new Step(
@@ -188,7 +188,7 @@ final class NodeLoads {
   }
 
   private String describe(String node) {
-    return "node %s has %d %% of the mean %s".formatted(node, percent(node), role.loadName());
+    return "node %s has %s %% of the mean %s".formatted(node, percent(node), role.loadName());
   }
 
   private long percent(String node) {

@@ -59,7 +59,7 @@ record ReplicaRules(Occupancy occupancy, List<String> targets) implements Role {
       return Optional.empty();
     }
     String reason =
-        "the shard has %d voters instead of %d".formatted(count, occupancy.wantedVoters());
+        "the shard has %s voters instead of %s".formatted(count, occupancy.wantedVoters());
     if (count < occupancy.wantedVoters()) {
       return target(shard, null).map(to -> give(shard, null, to, reason));
     }
@@ -114,7 +114,7 @@ record ReplicaRules(Occupancy occupancy, List<String> targets) implements Role {
                   best.get(),
                   from,
                   to,
-                  "node %s has %d voting replicas and node %s has %d"
+                  "node %s has %s voting replicas and node %s has %s"
                       .formatted(from, occupancy.voters(from), to, occupancy.voters(to))));
         }
       }

@@ -50,7 +50,7 @@ final class Resharding {
         .outlier(TOLERANCE)
         .or(() -> data.outlier(TOLERANCE))
         .map(outlier ->
-            "%s, and %d nodes need %d equal shards".formatted(outlier, state.votingNodes(), wanted))
+            "%s, and %s nodes need %s equal shards".formatted(outlier, state.votingNodes(), wanted))
         .map(reason -> new Step(Step.Action.RESHARD, wanted, null, null, reason));
   }
 

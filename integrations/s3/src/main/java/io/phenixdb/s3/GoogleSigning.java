@@ -40,7 +40,7 @@ final class GoogleSigning
   private static final String PAYLOAD = "UNSIGNED-PAYLOAD";
 
   private static final DateTimeFormatter TIME =
-      DateTimeFormatter.ofPattern("yyyyMMdd'T'HHmmss'Z'").withZone(ZoneOffset.UTC);
+      DateTimeFormatter.ofPattern("yyyyMMdd'T'HHmmss'Z'", Locale.ROOT).withZone(ZoneOffset.UTC);
 
   /** It takes the place of AWS's scheme. */
   @Override

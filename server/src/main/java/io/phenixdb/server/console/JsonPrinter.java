@@ -2,6 +2,7 @@ package io.phenixdb.server.console;
 
 import java.io.PrintWriter;
 import java.util.List;
+import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
 /** An array of objects, one a line. */
@@ -70,7 +71,7 @@ final class JsonPrinter implements RowPrinter {
         case '\t' -> line.append("\\t");
         default -> {
           if (c < 0x20) {
-            line.append(String.format("\\u%04x", (int) c));
+            line.append(String.format(Locale.ROOT, "\\u%04x", (int) c));
           } else {
             line.append(c);
           }

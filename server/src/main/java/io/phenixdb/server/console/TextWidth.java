@@ -1,5 +1,6 @@
 package io.phenixdb.server.console;
 
+import java.util.Locale;
 import org.jline.utils.WCWidth;
 
 /** Columns that text takes on a terminal: wide characters take two, combining ones none. */
@@ -50,7 +51,7 @@ final class TextWidth {
           case '\n' -> visible.append("\\n");
           case '\r' -> visible.append("\\r");
           case '\t' -> visible.append("\\t");
-          default -> visible.append(String.format("\\u%04x", (int) c));
+          default -> visible.append(String.format(Locale.ROOT, "\\u%04x", (int) c));
         }
       } else if (visible != null) {
         visible.append(c);

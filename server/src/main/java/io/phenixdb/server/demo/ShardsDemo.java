@@ -115,7 +115,7 @@ SELECT (SELECT COUNT(*) FROM paper) || ' papers, '
   }
 
   private static List<String> transfer(long number) {
-    String update = "UPDATE account SET balance = balance + %d WHERE id = %d";
+    String update = "UPDATE account SET balance = balance + %s WHERE id = %s";
     return List.of(
         "INSERT INTO transfer VALUES (" + number + ")",
         update.formatted(-10, 1 + number % ACCOUNTS),
@@ -130,8 +130,10 @@ SELECT (SELECT COUNT(*) FROM paper) || ' papers, '
     NodeProcess killed = cluster.nodes().get(Integer.parseInt(id) - 1);
     killed.kill();
     out.printf(
+        Locale.ROOT,
         "%n== A program has made %d transfers. Node %s, the leader of shard 1, is killed.%n",
-        writer.written(), id);
+        writer.written(),
+        id);
     ClusterDemo.await(writer, writer.written() + TRANSFERS_A_STEP);
     out.printf(Locale.ROOT, "   the transfers went on after %.1f s%n", writer.longestNanos() / 1e9);
     return killed;
@@ -179,8 +181,11 @@ SELECT (SELECT COUNT(*) FROM paper) || ' papers, '
                     nodes.getLast().url(),
                     "SELECT COUNT(*) FROM transfer WHERE id <= " + transfers));
     out.printf(
+        Locale.ROOT,
         "%n%d transfers were acknowledged, %d are lost; the answers are %s.%n",
-        transfers, lost, same ? "those without shards" : "DIFFERENT");
+        transfers,
+        lost,
+        same ? "those without shards" : "DIFFERENT");
     return same && lost == 0 ? 0 : 1;
   }
 

@@ -38,7 +38,7 @@ final class CheckCommand {
     System.out.println("only checksums are verified: " + noKey);
     report.problems().forEach(System.out::println);
     System.out.printf(
-        "%d files and %d records of the log verified without the key: %s%n",
+        "%s files and %s records of the log verified without the key: %s%n",
         report.files(), report.logRecords(), found(report.problems().size()));
     return report.problems().isEmpty() ? 0 : 1;
   }
@@ -52,7 +52,7 @@ final class CheckCommand {
       CheckReport report = database.engine().check();
       report.problems().forEach(System.out::println);
       System.out.printf(
-          "%d blocks, %d rows and %d index entries verified: %s%n",
+          "%s blocks, %s rows and %s index entries verified: %s%n",
           report.blocksVerified(),
           report.rowsVerified(),
           report.indexEntriesVerified(),

@@ -13,6 +13,7 @@ import java.time.LocalDateTime;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeParseException;
 import java.util.List;
+import java.util.Locale;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
@@ -83,6 +84,7 @@ final class RestoreCommand implements Callable<Integer> {
                           folder, directory, logs, moment == null ? null : millis(moment)),
                       (done, total) -> {}));
       out.printf(
+          Locale.ROOT,
           "restored %d files with %d bytes to %s; its last commit is of %s UTC%n",
           report.files(),
           report.bytes(),

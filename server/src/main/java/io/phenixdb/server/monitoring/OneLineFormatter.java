@@ -2,6 +2,7 @@ package io.phenixdb.server.monitoring;
 
 import java.io.PrintWriter;
 import java.io.StringWriter;
+import java.util.Locale;
 import java.util.logging.Formatter;
 import java.util.logging.LogRecord;
 
@@ -49,7 +50,7 @@ final class OneLineFormatter extends Formatter {
         case '\t' -> line.append(c);
         case '\n' -> line.append("\\n");
         case '\r' -> line.append("\\r");
-        default -> line.append(isControl(c) ? "\\u%04x".formatted((int) c) : c);
+        default -> line.append(isControl(c) ? String.format(Locale.ROOT, "\\u%04x", (int) c) : c);
       }
     }
     return line.toString();

@@ -3,6 +3,7 @@ package io.phenixdb.parser.expression;
 import io.phenixdb.parser.error.ParseError;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import org.apache.calcite.sql.SqlBasicTypeNameSpec;
 import org.apache.calcite.sql.SqlDataTypeSpec;
 import org.apache.calcite.sql.SqlIdentifier;
@@ -51,7 +52,8 @@ public final class XmlSyntax {
               || (at > 0 && (Character.isDigit(c) || c == '-' || c == '.'))
               || (at > 0 && c == ':' && !fullyEscaped);
       boolean reserved = fullyEscaped && at == 0 && text.regionMatches(true, 0, "xml", 0, 3);
-      name.append(allowed && !reserved ? Character.toString(c) : "_x%04X_".formatted(c));
+      name.append(
+          allowed && !reserved ? Character.toString(c) : String.format(Locale.ROOT, "_x%04X_", c));
     }
     return SqlLiteral.createCharString(name.toString(), identifier.getParserPosition());
   }

@@ -84,7 +84,7 @@ public final class PartitionBound extends SyntaxNode {
         writer,
         remainder == null
             ? "DEFAULT"
-            : "FOR VALUES WITH (MODULUS %d, REMAINDER %d)"
+            : "FOR VALUES WITH (MODULUS %s, REMAINDER %s)"
                 .formatted(remainder.modulus(), remainder.value()));
     Texts.listClause(writer, to == null ? "FOR VALUES IN" : "FOR VALUES FROM", values);
     Texts.listClause(writer, "TO", to);

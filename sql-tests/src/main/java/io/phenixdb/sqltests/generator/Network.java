@@ -52,11 +52,11 @@ record Network(Grammar grammar, Draw draw) {
     }
     IntFunction<String> vertices =
         side ->
-            "t0 AS side%d KEY (%s) LABEL node %s"
+            "t0 AS side%s KEY (%s) LABEL node %s"
                 .formatted(side, key, properties(vertices(), side));
     IntFunction<String> edges =
         side ->
-            "%s AS from%d %s LABEL link %s"
+            "%s AS from%s %s LABEL link %s"
                 .formatted(
                     edgeRows,
                     side,
@@ -96,7 +96,7 @@ record Network(Grammar grammar, Draw draw) {
   private static String bothSides(Table table, String more) {
     IntFunction<String> rows =
         side ->
-            "SELECT %s, %d AS side%s FROM %s"
+            "SELECT %s, %s AS side%s FROM %s"
                 .formatted(columns(table, side), side, more, table.name());
     return "(" + rows.apply(0) + " UNION ALL " + rows.apply(1) + ")";
   }

@@ -111,7 +111,7 @@ record Searches(Grammar grammar, Draw draw) {
   private Column distance(Table table, String alias, Scope scope) {
     String value = vector(draw);
     if (draw.chance(15)) {
-      String sparse = "'{%d:%d}/2'".formatted(draw.number(1, 2), draw.of(List.of(-1, 1, 3)));
+      String sparse = "'{%s:%s}/2'".formatted(draw.number(1, 2), draw.of(List.of(-1, 1, 3)));
       return rank(
           Sql.of("(CAST({}.e AS SPARSEVEC(2)) {} {})", alias, draw.of("<->", "<#>", "<+>"), sparse),
           Column.Role.DISTANCE);

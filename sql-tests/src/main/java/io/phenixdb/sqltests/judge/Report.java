@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.BinaryOperator;
@@ -89,7 +90,7 @@ public final class Report {
       counts
           .getOrDefault(section, Map.of())
           .forEach((name, times) -> {
-            text.append("%8d %s\n".formatted(times, name));
+            text.append(String.format(Locale.ROOT, "%8d %s\n", times, name));
             if (examples.get(name) instanceof String example) {
               text.append("           ").append(example).append('\n');
             }
@@ -97,7 +98,7 @@ public final class Report {
     }
     for (String kind : List.of("rule", "operator")) {
       text.append(
-          "%ss: %d, not reached: %s\n".formatted(kind, section(kind).size(), unreached(kind)));
+          "%ss: %s, not reached: %s\n".formatted(kind, section(kind).size(), unreached(kind)));
     }
     return text + "pairs of adjacent operators reached: " + section("pair").size();
   }

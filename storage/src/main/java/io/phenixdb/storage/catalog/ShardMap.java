@@ -154,7 +154,7 @@ public record ShardMap(List<Range> ranges) {
     if (positions(shard) < atLeast) {
       throw new DatabaseException(
           SqlState.INVALID_ARGUMENT,
-          "shard %d cannot be %s: it owns no range of the hash ring; sys.shards lists the shards"
+          "shard %s cannot be %s: it owns no range of the hash ring; sys.shards lists the shards"
               .formatted(shard, action));
     }
   }
@@ -169,7 +169,7 @@ public record ShardMap(List<Range> ranges) {
     if (more > MAX_SHARDS - owners.length) {
       throw new DatabaseException(
           SqlState.PROGRAM_LIMIT_EXCEEDED,
-          "cannot add %d shards to %d; a database has at most %d"
+          "cannot add %s shards to %s; a database has at most %s"
               .formatted(more, owners.length, MAX_SHARDS));
     }
     return IntStream.rangeClosed(1, MAX_SHARDS)

@@ -36,7 +36,7 @@ record ShardFiles(StorageDatabase.Parts first) {
     if (!disk.exists(folder.resolve(ManifestFile.NAME))) {
       throw new DatabaseException(
           SqlState.DATA_CORRUPTED,
-          "shard %d of the database is missing from %s; nothing was changed, put the folder back or restore a backup"
+          "shard %s of the database is missing from %s; nothing was changed, put the folder back or restore a backup"
               .formatted(shard, folder));
     }
     return folder;

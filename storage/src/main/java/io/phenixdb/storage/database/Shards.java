@@ -161,7 +161,7 @@ final class Shards implements ShardControl, ShardSet {
       if (set.map().count() > ShardMap.MAX_SHARDS_PER_NODE) {
         throw new DatabaseException(
             SqlState.PROGRAM_LIMIT_EXCEEDED,
-            "one process holds at most %d shards, not %d; more need a cluster"
+            "one process holds at most %s shards, not %s; more need a cluster"
                 .formatted(ShardMap.MAX_SHARDS_PER_NODE, set.map().count()));
       }
       coordinate();

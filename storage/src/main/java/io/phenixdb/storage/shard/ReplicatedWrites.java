@@ -134,7 +134,7 @@ record ReplicatedWrites(Branches branches, Router router) {
     }
     return new DatabaseException(
         SqlState.DATA_CORRUPTED,
-        "shard %d lacks its copy of a row of replicated table %s; recreate the table with CREATE TABLE ... AS"
+        "shard %s lacks its copy of a row of replicated table %s; recreate the table with CREATE TABLE ... AS"
             .formatted(shard, table().name()));
   }
 }

@@ -13,6 +13,7 @@ import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.Locale;
 import java.util.Random;
 import java.util.concurrent.atomic.AtomicLong;
 
@@ -138,7 +139,7 @@ final class Client {
   /** Commits so much that the logs need new files. */
   void commitBallast() throws SQLException, InterruptedException {
     for (int i = 0; i < BALLAST_MEBIBYTES; i++) {
-      String piece = String.format("%016d", marks.incrementAndGet());
+      String piece = String.format(Locale.ROOT, "%016d", marks.incrementAndGet());
       String update = "UPDATE ballast SET content = REPEAT('" + piece + "', 65536)";
       atLeader("the cluster commits much", statement -> statement.execute(update));
     }

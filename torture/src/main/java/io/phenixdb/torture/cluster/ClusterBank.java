@@ -52,7 +52,7 @@ SELECT 'balance differs from ledger', id FROM account a WHERE balance <>
       "CREATE TABLE IF NOT EXISTS account (id INT PRIMARY KEY, balance BIGINT NOT NULL, currency INT REFERENCES currency) DISTRIBUTED BY (id)",
       "CREATE TABLE IF NOT EXISTS ledger (id BIGINT GENERATED ALWAYS AS IDENTITY PRIMARY KEY, receipt BIGINT, payer INT REFERENCES account, payee INT, amount INT) DISTRIBUTED BY (id)",
       "INSERT INTO currency VALUES (1, 0) ON CONFLICT DO NOTHING",
-      "INSERT INTO account SELECT x, 0, 1 FROM generate_series(1, %d) AS g (x) ON CONFLICT DO NOTHING"
+      "INSERT INTO account SELECT x, 0, 1 FROM generate_series(1, %s) AS g (x) ON CONFLICT DO NOTHING"
           .formatted(ACCOUNTS)
     };
   }
@@ -67,9 +67,9 @@ SELECT 'balance differs from ledger', id FROM account a WHERE balance <>
         List.of("READ COMMITTED", "REPEATABLE READ", "SERIALIZABLE").get(random.nextInt(3));
     client.run(
         "BEGIN ISOLATION LEVEL " + level,
-        "UPDATE account SET balance = balance - %d WHERE id = %d".formatted(amount, payer),
-        "UPDATE account SET balance = balance + %d WHERE id = %d".formatted(amount, payee),
-        "INSERT INTO ledger (receipt, payer, payee, amount) VALUES (%s, %d, %d, %d)"
+        "UPDATE account SET balance = balance - %s WHERE id = %s".formatted(amount, payer),
+        "UPDATE account SET balance = balance + %s WHERE id = %s".formatted(amount, payee),
+        "INSERT INTO ledger (receipt, payer, payee, amount) VALUES (%s, %s, %s, %s)"
             .formatted(receipt, payer, payee, amount));
     possible.add(receipt);
     try {

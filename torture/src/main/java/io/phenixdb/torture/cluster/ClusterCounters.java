@@ -22,7 +22,7 @@ final class ClusterCounters {
   String[] schema() {
     return new String[] {
       "CREATE TABLE IF NOT EXISTS counter (id INT PRIMARY KEY, n BIGINT) DISTRIBUTED BY (id)",
-      "INSERT INTO counter SELECT x, 0 FROM generate_series(0, %d) AS g (x) ON CONFLICT DO NOTHING"
+      "INSERT INTO counter SELECT x, 0 FROM generate_series(0, %s) AS g (x) ON CONFLICT DO NOTHING"
           .formatted(counters.size() - 1)
     };
   }
@@ -65,7 +65,7 @@ final class ClusterCounters {
       if (others < 0 || others > inDoubt) {
         tally.fail(
             others < 0 ? "LOST" : "APPLIED TWICE",
-            "counter %d went from %d to %d, with %d in doubt".formatted(id, last, value, inDoubt));
+            "counter %s went from %s to %s, with %s in doubt".formatted(id, last, value, inDoubt));
       }
       inDoubt -= Math.clamp(others, 0, inDoubt);
       last = value;

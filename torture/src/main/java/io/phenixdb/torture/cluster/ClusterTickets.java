@@ -45,7 +45,7 @@ final class ClusterTickets {
     return new String[] {
       "CREATE TABLE IF NOT EXISTS ticket (id BIGINT PRIMARY KEY, seat BIGINT UNIQUE) DISTRIBUTED BY (id)",
       "CREATE TABLE IF NOT EXISTS till (id INT PRIMARY KEY, cash BIGINT, visits BIGINT) DISTRIBUTED BY (id)",
-      "INSERT INTO till SELECT x, 0, 0 FROM generate_series(1, %d) AS g (x) ON CONFLICT DO NOTHING"
+      "INSERT INTO till SELECT x, 0, 0 FROM generate_series(1, %s) AS g (x) ON CONFLICT DO NOTHING"
           .formatted(TILLS)
     };
   }
@@ -62,7 +62,7 @@ final class ClusterTickets {
   private void sell(SqlClient client) throws SQLException {
     long id = tickets.incrementAndGet();
     try {
-      client.run("INSERT INTO ticket VALUES (%d, %d)".formatted(id, id / RIVALS));
+      client.run("INSERT INTO ticket VALUES (%s, %s)".formatted(id, id / RIVALS));
       sold.add(Long.toString(id));
       tally.count("tickets sold");
     } catch (SQLException e) {

@@ -166,7 +166,7 @@ final class ShardWorkload implements AutoCloseable {
       run(
           client,
           "shard moves",
-          "ALTER DATABASE MOVE SHARD %d FROM '%s' TO '%s'".formatted(shard, from, to));
+          "ALTER DATABASE MOVE SHARD %s FROM '%s' TO '%s'".formatted(shard, from, to));
     } catch (SQLException e) {
       if (!"42704".equals(e.getSQLState()) && !"42710".equals(e.getSQLState())) {
         throw e;

@@ -104,7 +104,7 @@ final class SimulatedShard {
   private void apply(long timestamp, CompletableFuture<Void> applied) {
     if (timestamp <= appliedTimestamp) {
       throw new IllegalStateException(
-          "shard %d applies %d after %d".formatted(number(), timestamp, appliedTimestamp));
+          "shard %s applies %s after %s".formatted(number(), timestamp, appliedTimestamp));
     }
     appliedTimestamp = timestamp;
     nodes.time().after(0, () -> applied.complete(null));

@@ -7,6 +7,7 @@ import java.sql.SQLException;
 import java.time.Duration;
 import java.util.Base64;
 import java.util.List;
+import java.util.Locale;
 import java.util.SplittableRandom;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.postgresql.PGConnection;
@@ -39,7 +40,7 @@ final class EventLog {
     while (loaded.get() < batches) {
       load(request);
       if (loaded.get() % 100 == 0) {
-        progress.printf("loaded %d of %d batches%n", loaded.get(), batches).flush();
+        progress.printf(Locale.ROOT, "loaded %d of %d batches%n", loaded.get(), batches).flush();
       }
     }
   }
@@ -108,7 +109,7 @@ final class EventLog {
     if (found.isEmpty()
         ? batch >= loaded.get() - batches
         : !found.equals(List.of(payload(batch, id)))) {
-      throw new AssertionError("event %d of batch %d is %s".formatted(id, batch, found));
+      throw new AssertionError("event %s of batch %s is %s".formatted(id, batch, found));
     }
   }
 }

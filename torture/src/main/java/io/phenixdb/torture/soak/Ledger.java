@@ -19,13 +19,13 @@ final class Ledger {
     request.runLines(
         """
         CREATE TABLE account (tenant INT, id INT, balance BIGINT NOT NULL, PRIMARY KEY (tenant, id)) %1$s
-        INSERT INTO account SELECT t, n, 0 FROM generate_series(0, %2$d - 1) a(t), generate_series(0, %3$d - 1) b(n)
+        INSERT INTO account SELECT t, n, 0 FROM generate_series(0, %2$s - 1) a(t), generate_series(0, %3$s - 1) b(n)
         CREATE ROLE member
         GRANT SELECT, UPDATE ON account TO member
         ALTER TABLE account ENABLE ROW LEVEL SECURITY
         CREATE POLICY own ON account USING (tenant = CAST(current_setting('app.tenant') AS INT))
         CREATE TABLE job (id BIGSERIAL PRIMARY KEY, tenant INT NOT NULL)
-        INSERT INTO job (tenant) SELECT n %% %2$d FROM generate_series(1, %4$d) g(n)
+        INSERT INTO job (tenant) SELECT n %% %2$s FROM generate_series(1, %4$s) g(n)
         """
             .formatted(shards ? "DISTRIBUTED BY (tenant)" : "", TENANTS, ACCOUNTS, WAITING_JOBS));
   }

@@ -22,12 +22,12 @@ final class Library {
   static void create(Request request, boolean shards) throws SQLException {
     request.runLines(
         """
-        CREATE TABLE doc (id INT PRIMARY KEY, tenant INT, body TEXT, embedding VECTOR(%2$d)) %1$s
-        INSERT INTO doc SELECT n, n %% %3$d, 'title' || n || ' draft', %4$s FROM generate_series(0, %5$d - 1) g(n)
+        CREATE TABLE doc (id INT PRIMARY KEY, tenant INT, body TEXT, embedding VECTOR(%2$s)) %1$s
+        INSERT INTO doc SELECT n, n %% %3$s, 'title' || n || ' draft', %4$s FROM generate_series(0, %5$s - 1) g(n)
         CREATE VECTOR INDEX ON doc (embedding) DISTANCE EUCLIDEAN
         CREATE FULLTEXT INDEX ON doc (body)
         CREATE TABLE link (id INT PRIMARY KEY REFERENCES doc, target INT NOT NULL REFERENCES doc) %1$s
-        INSERT INTO link SELECT id, (id + 1) %% %5$d FROM doc
+        INSERT INTO link SELECT id, (id + 1) %% %5$s FROM doc
         CREATE PROPERTY GRAPH web VERTEX TABLES (doc KEY (id)) EDGE TABLES (link KEY (id) SOURCE KEY (id) REFERENCES doc (id) DESTINATION KEY (target) REFERENCES doc (id))
         """
             .formatted(

@@ -10,6 +10,7 @@ import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.List;
+import java.util.Locale;
 import java.util.SplittableRandom;
 import java.util.UUID;
 import java.util.concurrent.CountDownLatch;
@@ -149,6 +150,7 @@ public final class Soak {
         printedFailures = failures.size();
         if (count % REPORTED_SAMPLES == 0) {
           out.printf(
+                  Locale.ROOT,
                   "%5d s: %s, failures %d%n",
                   TimeUnit.NANOSECONDS.toSeconds(System.nanoTime() - start),
                   timeline.recent(REPORTED_SAMPLES),
@@ -167,12 +169,17 @@ public final class Soak {
   public boolean report(Path folder) throws IOException {
     Files.writeString(folder.resolve("soak.csv"), timeline.csv());
     out.println("plots: " + Files.writeString(folder.resolve("soak.svg"), timeline.svg()));
-    tally.counts().forEach((task, count) -> out.printf("%-26s %10d%n", task, count));
+    tally.counts().forEach((task, count) -> out.printf(Locale.ROOT, "%-26s %10d%n", task, count));
     tally.failures().forEach(out::println);
     List<Timeline.Goal> goals = timeline.goals(events.liveBytes(), !options.shards());
     goals.forEach(goal -> out.println((goal.met() ? "met: " : "MISSED: ") + goal.measured()));
     long missed = goals.stream().filter(goal -> !goal.met()).count();
-    out.printf("%d failures, %d missed goals (seed %d)%n", tally.failed(), missed, options.seed())
+    out.printf(
+            Locale.ROOT,
+            "%d failures, %d missed goals (seed %d)%n",
+            tally.failed(),
+            missed,
+            options.seed())
         .flush();
     return tally.failed() == 0 && missed == 0;
   }

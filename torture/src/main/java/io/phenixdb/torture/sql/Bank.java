@@ -21,10 +21,10 @@ final class Bank {
   /** Each query returns no row in a consistent snapshot. */
   private static final List<String> VIOLATIONS =
       List.of(
-          "SELECT 'total', SUM(balance), COUNT(*) FROM account HAVING SUM(balance) <> %d OR COUNT(*) <> %d"
+          "SELECT 'total', SUM(balance), COUNT(*) FROM account HAVING SUM(balance) <> %s OR COUNT(*) <> %s"
               .formatted(ACCOUNTS * OPENING_BALANCE, ACCOUNTS),
           """
-          SELECT 'balance', id FROM account a WHERE balance <> %d
+          SELECT 'balance', id FROM account a WHERE balance <> %s
             + (SELECT COALESCE(SUM(amount), 0) FROM ledger WHERE payee = a.id)
             - (SELECT COALESCE(SUM(amount), 0) FROM ledger WHERE payer = a.id)\
           """
@@ -44,7 +44,7 @@ final class Bank {
             "CREATE TABLE topic (id INT PRIMARY KEY)",
             "CREATE TABLE tag (id INT PRIMARY KEY)",
             "CREATE TABLE note (id INT PRIMARY KEY, topic INT REFERENCES topic ON DELETE CASCADE, tag INT REFERENCES tag)",
-            "INSERT INTO account SELECT x, %d FROM generate_series(1, %d) AS g (x)"
+            "INSERT INTO account SELECT x, %s FROM generate_series(1, %s) AS g (x)"
                 .formatted(OPENING_BALANCE, ACCOUNTS))
         .forEach(sql -> SessionRows.of(session, sql));
   }
@@ -67,7 +67,7 @@ final class Bank {
       case 7 -> "ALTER TABLE tag SET DISTRIBUTED REPLICATED";
       case 8 -> "CHECKPOINT";
       default ->
-          "ALTER DATABASE MERGE SHARDS %d, %d"
+          "ALTER DATABASE MERGE SHARDS %s, %s"
               .formatted(owners[0], owners[random.nextInt(1, shards)]);
     };
   }
@@ -81,14 +81,14 @@ final class Bank {
         session, random.nextBoolean() ? "BEGIN" : "BEGIN ISOLATION LEVEL READ COMMITTED");
     SessionRows.of(
         session,
-        "UPDATE account SET balance = balance - %d WHERE id = %d".formatted(amount, payer));
+        "UPDATE account SET balance = balance - %s WHERE id = %s".formatted(amount, payer));
     SessionRows.of(
         session,
-        "UPDATE account SET balance = balance + %d WHERE id = %d".formatted(amount, payee));
+        "UPDATE account SET balance = balance + %s WHERE id = %s".formatted(amount, payee));
     List<String> row =
         SessionRows.of(
             session,
-            "INSERT INTO ledger (receipt, payer, payee, amount) VALUES (%d, %d, %d, %d) RETURNING id, receipt"
+            "INSERT INTO ledger (receipt, payer, payee, amount) VALUES (%s, %s, %s, %s) RETURNING id, receipt"
                 .formatted(random.nextInt(RECEIPTS), payer, payee, amount));
     SessionRows.of(session, "COMMIT");
     acknowledged.addAll(row);
@@ -106,7 +106,7 @@ final class Bank {
           case 3 -> "DELETE FROM tag WHERE id = " + key;
           case 4 -> "DELETE FROM note WHERE tag = " + key;
           default ->
-              "INSERT INTO note VALUES (%d, %d, %d)"
+              "INSERT INTO note VALUES (%s, %s, %s)"
                   .formatted(random.nextInt(20), key, random.nextInt(3));
         });
   }

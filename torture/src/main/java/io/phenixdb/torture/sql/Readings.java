@@ -75,19 +75,19 @@ final class Readings {
     int device = random.nextInt(DEVICES);
     return switch (random.nextInt(40)) {
       case 0, 1, 2 ->
-          "UPDATE reading SET v = v + 1 WHERE id BETWEEN %d AND %d".formatted(id, id + 3);
+          "UPDATE reading SET v = v + 1 WHERE id BETWEEN %s AND %s".formatted(id, id + 3);
       case 3, 4, 5 ->
-          "UPDATE reading SET at = %s, day = day + 9 WHERE id = %d".formatted(time(), id);
-      case 6, 7, 8 -> "DELETE FROM reading WHERE id BETWEEN %d AND %d".formatted(id, id + 2);
+          "UPDATE reading SET at = %s, day = day + 9 WHERE id = %s".formatted(time(), id);
+      case 6, 7, 8 -> "DELETE FROM reading WHERE id BETWEEN %s AND %s".formatted(id, id + 2);
       case 9, 10 ->
           "INSERT INTO reading VALUES %s ON CONFLICT (id) DO UPDATE SET at = excluded.at"
               .formatted(row(id));
-      case 11 -> "UPDATE device SET site = 's%d' WHERE id = %d".formatted(id % 3, device);
+      case 11 -> "UPDATE device SET site = 's%s' WHERE id = %s".formatted(id % 3, device);
       case 12 ->
           random.nextInt(5) == 0
               ? "DELETE FROM device WHERE id = " + device
-              : "DELETE FROM reading WHERE v %% 13 = %d".formatted(id % 13);
-      case 13, 14 -> "INSERT INTO device VALUES (%d, 'c') ON CONFLICT DO NOTHING".formatted(device);
+              : "DELETE FROM reading WHERE v %% 13 = %s".formatted(id % 13);
+      case 13, 14 -> "INSERT INTO device VALUES (%s, 'c') ON CONFLICT DO NOTHING".formatted(device);
       default -> {
         int count = random.nextInt(30) == 0 ? 300 : 1 + random.nextInt(6);
         minute += random.nextInt(12);
@@ -99,7 +99,7 @@ final class Readings {
   }
 
   private String row(int id) {
-    return "(%d, %s, DATE '2026-01-01' + %d, %s, %s, %d.%d)"
+    return "(%s, %s, DATE '2026-01-01' + %s, %s, %s, %s.%s)"
         .formatted(
             id,
             time(),

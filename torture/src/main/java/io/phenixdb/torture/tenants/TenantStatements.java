@@ -38,7 +38,7 @@ final class TenantStatements {
     for (int i = 0; i < count; i++) {
       int source = id(tenant, random.nextInt(Math.min(known, 30)));
       int target = random.nextInt(Math.min(known, 30) * TenantSchema.TENANTS.size());
-      values.add("(%d, '%s', %d, %d)".formatted(newId(tenant), tenant, source, target));
+      values.add("(%s, '%s', %s, %s)".formatted(newId(tenant), tenant, source, target));
     }
     return "INSERT INTO main.link VALUES " + values;
   }
@@ -52,7 +52,7 @@ final class TenantStatements {
   }
 
   private String row(int id, String tenant) {
-    return "(%d, '%s', TIMESTAMP '2026-01-0%d 10:00:00', %d, '%s %s', '%s')"
+    return "(%s, '%s', TIMESTAMP '2026-01-0%s 10:00:00', %s, '%s %s', '%s')"
         .formatted(id, tenant, 1 + random.nextInt(9), random.nextInt(10), word(), word(), vector());
   }
 
@@ -99,7 +99,7 @@ final class TenantStatements {
       case 0 -> insert(tenant, 1 + random.nextInt(20));
       case 1 -> links(tenant, 3);
       case 2 ->
-          "DELETE FROM %s WHERE MOD(id, 17) = %d RETURNING id"
+          "DELETE FROM %s WHERE MOD(id, 17) = %s RETURNING id"
               .formatted(table(), random.nextInt(17));
       case 3 -> "UPDATE main.as_owner SET n = MOD(n + 3, 10) WHERE " + condition();
       case 4 ->

@@ -109,7 +109,7 @@ final class ParquetRows implements FileRows {
 
   /** A failed conversion is a fault of the file's data, so the error names its place and type. */
   private DatabaseException unfit(SchemaNode field, DataType wanted, DatabaseException cause) {
-    String place = "row %d of %s, column %s: ".formatted(read, file.name(), field.name());
+    String place = "row %s of %s, column %s: ".formatted(read, file.name(), field.name());
     return cause.state() == SqlState.CANNOT_COERCE
         ? new DatabaseException(
             SqlState.BAD_COPY_FILE_FORMAT,

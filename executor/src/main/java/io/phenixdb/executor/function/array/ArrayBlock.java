@@ -56,7 +56,7 @@ record ArrayBlock(Arguments args, int row, Iterator<@Nullable Object> source) {
     if (first < 1 || last < first || (length == 0 ? first > 1 : last > length)) {
       throw new DatabaseException(
           SqlState.ARRAY_ELEMENT_ERROR,
-          "the slice [%d:%d] is outside of a dimension of %d elements"
+          "the slice [%s:%s] is outside of a dimension of %s elements"
               .formatted(first, last, length));
     }
     for (int i = first - 1; i < last; i++) {

@@ -202,7 +202,7 @@ final class ArrayElementFunctions {
     if (first < 1 || last < first || first > length + (long) MOST_ADDED || last - first >= given) {
       throw new DatabaseException(
           SqlState.ARRAY_ELEMENT_ERROR,
-          "the slice [%d:%d] of an array of %d elements cannot be set to %d elements"
+          "the slice [%s:%s] of an array of %s elements cannot be set to %s elements"
               .formatted(first, last, length, given));
     }
     for (int i = 1; i <= Math.max(length, last); i++) {

@@ -109,7 +109,7 @@ public final class TextFunctions {
     if ((long) source.length * target.length > MAX_COMPARISONS) {
       throw new DatabaseException(
           SqlState.PROGRAM_LIMIT_EXCEEDED,
-          "LEVENSHTEIN of texts of %d and %d characters takes too long; compare shorter parts"
+          "LEVENSHTEIN of texts of %s and %s characters takes too long; compare shorter parts"
               .formatted(source.length, target.length));
     }
     int[] edits = new int[target.length + 1];

@@ -105,7 +105,7 @@ public final class Advisor {
       if (catalog.table(tableId) instanceof TableDefinition table) {
         advice.add(
             new Advice(
-                "ALTER TABLE %s ADD TIER POLICY unread MOVE TO COLD AFTER INTERVAL '%d' DAY OF NO ACCESS"
+                "ALTER TABLE %s ADD TIER POLICY unread MOVE TO COLD AFTER INTERVAL '%s' DAY OF NO ACCESS"
                     .formatted(ObjectText.name(table.name()), UNREAD.toDays()),
                 bytes + " bytes in HOT and WARM were not read for " + UNREAD.toDays() + " days",
                 (double) bytes,

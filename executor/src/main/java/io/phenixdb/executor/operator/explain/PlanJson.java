@@ -5,6 +5,7 @@ import io.phenixdb.planner.plan.physical.SubqueryPlans;
 import io.phenixdb.storage.catalog.Tier;
 import io.phenixdb.storage.engine.read.RemoteUse;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
@@ -61,7 +62,7 @@ final class PlanJson {
       field(
           indent,
           "tier_" + entry.getKey().name().toLowerCase(java.util.Locale.ROOT),
-          "{\"rows\": %d, \"bytes\": %d, \"blocks_read\": %d, \"blocks_skipped\": %d}"
+          "{\"rows\": %s, \"bytes\": %s, \"blocks_read\": %s, \"blocks_skipped\": %s}"
               .formatted(counts[0], counts[1], counts[2], counts[3]));
     }
     RemoteUse remote = measured.scan().remote();
@@ -69,7 +70,7 @@ final class PlanJson {
       field(
           indent,
           "object_store",
-          "{\"requests\": %d, \"bytes\": %d, \"milliseconds_waited\": %s}"
+          "{\"requests\": %s, \"bytes\": %s, \"milliseconds_waited\": %s}"
               .formatted(remote.requests(), remote.bytes(), PlanText.millis(remote.nanos())));
     }
     if (measured.parts() > 0) {
@@ -120,7 +121,7 @@ final class PlanJson {
       if (c == '"' || c == '\\') {
         quoted.append('\\').append(c);
       } else if (c < ' ') {
-        quoted.append(String.format("\\u%04x", (int) c));
+        quoted.append(String.format(Locale.ROOT, "\\u%04x", (int) c));
       } else {
         quoted.append(c);
       }

@@ -129,25 +129,25 @@ public final class PlanText {
     for (Map.Entry<Tier, long[]> entry : measured.scan().perTier().entrySet()) {
       long[] counts = entry.getValue();
       out.add(
-          "%s: %d rows, %d bytes, %d blocks read, %d skipped"
+          "%s: %s rows, %s bytes, %s blocks read, %s skipped"
               .formatted(entry.getKey(), counts[0], counts[1], counts[2], counts[3]));
     }
     RemoteUse remote = measured.scan().remote();
     if (remote.requests() > 0 || remote.nanos() > 0) {
       out.add(
-          "object store: %d requests, %d bytes, %s ms waited"
+          "object store: %s requests, %s bytes, %s ms waited"
               .formatted(remote.requests(), remote.bytes(), millis(remote.nanos())));
     }
     if (measured.spilledBytes() > 0) {
-      out.add("spilled: %d bytes".formatted(measured.spilledBytes()));
+      out.add("spilled: %s bytes".formatted(measured.spilledBytes()));
     }
     if (measured.countsVectors()) {
       out.add(
-          "vectors: %d scanned, %d re-ranked"
+          "vectors: %s scanned, %s re-ranked"
               .formatted(measured.vectorsScanned(), measured.vectorsRanked()));
     }
     if (measured.countsEdges()) {
-      out.add("edges: %d touched".formatted(measured.edges()));
+      out.add("edges: %s touched".formatted(measured.edges()));
     }
     return out;
   }

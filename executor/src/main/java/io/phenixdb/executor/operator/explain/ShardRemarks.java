@@ -49,7 +49,7 @@ public record ShardRemarks(Sharding sharding) {
     } else if (most > 1 && routes.stream().anyMatch(ShardGather.ByNumber.class::isInstance)) {
       return "shards: those of " + shards + " that SHARD_OF selects";
     }
-    return "shards: %s of %d, by the distribution key"
+    return "shards: %s of %s, by the distribution key"
         .formatted(most == 1 ? "1" : "at most " + most, shards);
   }
 
@@ -66,7 +66,7 @@ public record ShardRemarks(Sharding sharding) {
         distribution.kind() == Distribution.Kind.HASH
             && Arrays.stream(distribution.ordinals(table)).allMatch(fixed::contains);
     return Optional.of(
-        (routed ? "shards: 1 of %d, by the distribution key" : "shards: all %d")
+        (routed ? "shards: 1 of %s, by the distribution key" : "shards: all %s")
             .formatted(sharding.map().owners().length));
   }
 
@@ -98,7 +98,7 @@ public record ShardRemarks(Sharding sharding) {
       int accuracy =
           search.accuracyPercent() == 0 ? index.targetAccuracyPercent() : search.accuracyPercent();
       return Optional.of(
-              "shards: the nearest %d of %d".formatted(cells.shardsFor(accuracy), shards))
+              "shards: the nearest %s of %s".formatted(cells.shardsFor(accuracy), shards))
           .filter(_ -> accuracy < 100);
     }
     return Optional.empty();

@@ -271,7 +271,7 @@ public final class ForeignWriter implements AutoCloseable {
                 .collect(joining(", "));
         throw new DatabaseException(
             SqlState.CARDINALITY_VIOLATION,
-            "the key %s of foreign table %s matches %d rows in the source, not one"
+            "the key %s of foreign table %s matches %s rows in the source, not one"
                 .formatted(text, table.name(), counts[row]));
       }
     }

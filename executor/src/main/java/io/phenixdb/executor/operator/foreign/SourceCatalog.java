@@ -223,7 +223,7 @@ final class SourceCatalog {
   private double rows(Listed table) throws SQLException {
     if (dialect == SourceDialect.SQLITE && table.addressed()) {
       String count =
-          "SELECT COUNT(*) FROM (SELECT 1 FROM %s LIMIT %d)"
+          "SELECT COUNT(*) FROM (SELECT 1 FROM %s LIMIT %s)"
               .formatted(dialect.quoted(table.qualified()), COUNTED_ROWS);
       try (Statement statement = connection.createStatement()) {
         return all(statement.executeQuery(count), row -> row.getDouble(1)).getFirst();

@@ -164,7 +164,7 @@ final class AlgorithmArguments {
         key == null ? List.of() : new NamedVertices(graph, key, context).find();
     if (found.size() != 1) {
       throw Errors.invalidArgument(
-          "SOURCE is %s, which names %d vertices of %s; it must name one%s"
+          "SOURCE is %s, which names %s vertices of %s; it must name one%s"
               .formatted(
                   key == null ? "NULL" : ValueText.standard(key, 0, context.zone()),
                   found.size(),

@@ -63,7 +63,7 @@ final class CheckedCursor implements BatchCursor {
   private void checkColumns(Batch batch) {
     if (batch.size() == 0 || batch.width() != types.size()) {
       throw violation(
-          "returns a batch of %d rows and %d columns, and declares %d columns"
+          "returns a batch of %s rows and %s columns, and declares %s columns"
               .formatted(batch.size(), batch.width(), types.size()));
     }
     for (int column : operator.read()) {

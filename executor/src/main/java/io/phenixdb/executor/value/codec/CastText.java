@@ -186,7 +186,7 @@ public final class CastText {
       if (!truncate && !text.substring(end).chars().allMatch(c -> c == ' ')) {
         throw new DatabaseException(
             SqlState.STRING_DATA_RIGHT_TRUNCATION,
-            "value too long for type %s: it has %d characters"
+            "value too long for type %s: it has %s characters"
                 .formatted(
                     type.kind() == TypeKind.CHAR
                         ? "character(" + limit + ")"

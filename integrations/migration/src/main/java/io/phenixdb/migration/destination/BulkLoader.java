@@ -79,7 +79,7 @@ public final class BulkLoader implements RowSink {
     }
     if (inserted != pendingRows) {
       throw new MigrationException(
-          "table %s: the target has taken %d of %d rows"
+          "table %s: the target has taken %s of %s rows"
               .formatted(table.source(), inserted, pendingRows));
     }
     count(pendingRows);

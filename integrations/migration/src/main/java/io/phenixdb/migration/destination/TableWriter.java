@@ -208,7 +208,7 @@ final class TableWriter implements AutoCloseable {
         throw missing(batch.get(i));
       } else if (counts[i] != 1) {
         throw new MigrationException(
-            "%s: the change matches %d rows of the target. %s"
+            "%s: the change matches %s rows of the target. %s"
                 .formatted(
                     table.describe(batch.get(i)),
                     counts[i],

@@ -3,6 +3,7 @@ package io.phenixdb.migration.model;
 import java.math.BigInteger;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
@@ -66,6 +67,8 @@ public record KeyRange(@Nullable BigInteger from, @Nullable BigInteger to) {
   }
 
   private static String literal(Column column, BigInteger bound) {
-    return column.type().kind() == ValueKind.UUID ? "'%032x'".formatted(bound) : bound.toString();
+    return column.type().kind() == ValueKind.UUID
+        ? String.format(Locale.ROOT, "'%032x'", bound)
+        : bound.toString();
   }
 }

@@ -117,7 +117,7 @@ public interface Standby {
         for (int i = 0; i < batch.size(); i++) {
           if (counts[i] != 1) {
             throw new MigrationException(
-                "%s: writing it back has changed %d rows of the source, not one. %s"
+                "%s: writing it back has changed %s rows of the source, not one. %s"
                     .formatted(
                         table.describe(batch.get(i)),
                         counts[i],

@@ -202,8 +202,11 @@ final class Copy {
     migration
         .out()
         .printf(
+            Locale.ROOT,
             "copying %d of %d chunks with %d connections%n",
-            pending.size(), all.size(), snapshot.readers().size());
+            pending.size(),
+            all.size(),
+            snapshot.readers().size());
     Runnable progress =
         () ->
             migration
@@ -266,7 +269,10 @@ final class Copy {
     Set<String> created = Set.copyOf(state.notes(MigrationState.Note.CREATED));
     List<Definition> pending =
         migration.plan().late().stream().filter(each -> !created.contains(each.sql())).toList();
-    migration.out().printf("creating %d indexes, constraints and other objects%n", pending.size());
+    migration
+        .out()
+        .printf(
+            Locale.ROOT, "creating %d indexes, constraints and other objects%n", pending.size());
     boolean mayExist =
         state.has(MigrationState.Note.RECOPIED) || state.has(MigrationState.Note.ADOPTED);
     List<String> failures = new ArrayList<>();

@@ -186,7 +186,7 @@ record Migration(
       target()
           .control()
           .execute(
-              "SELECT setval(%s, %d, %b)"
+              "SELECT setval(%s, %s, %b)"
                   .formatted(plan.sequences().get(i).target(), state.value(), state.used()));
     }
   }

@@ -59,7 +59,7 @@ public record Plan(
             each -> mapped.computeIfAbsent(each.kind(), _ -> new ArrayList<>()).add(each.name()));
     List<String> lines = new ArrayList<>();
     mapped.forEach((kind, names) ->
-        lines.add("%s (%d): %s".formatted(kind, names.size(), String.join(", ", names))));
+        lines.add("%s (%s): %s".formatted(kind, names.size(), String.join(", ", names))));
     section(out, "maps", lines);
     section(out, "changes", changes());
     section(out, "left out", leftOut.stream().map(each -> each + ": " + each.remark()).toList());

@@ -11,6 +11,7 @@ import io.phenixdb.migration.source.Source;
 import java.io.PrintWriter;
 import java.sql.SQLException;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 
@@ -143,8 +144,10 @@ public record Steps(Source source, Target target, Options options, PrintWriter o
     out.println("source: " + status.source());
     out.println("phase: " + status.phase());
     out.printf(
+        Locale.ROOT,
         "chunks copied: %d of %d%n",
-        chunks.stream().filter(MigrationState.Chunk::done).count(), chunks.size());
+        chunks.stream().filter(MigrationState.Chunk::done).count(),
+        chunks.size());
     out.println(
         "changes: "
             + (!status.followed()

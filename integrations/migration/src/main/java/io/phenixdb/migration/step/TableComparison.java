@@ -129,7 +129,7 @@ final class TableComparison {
             });
     if (!digest.confirms(received)) {
       return List.of(
-          "table %s: the %d rows that the source has sent are not the %d that it has counted and hashed"
+          "table %s: the %s rows that the source has sent are not the %s that it has counted and hashed"
               .formatted(table.source(), received.rows(), digest.rows()));
     }
     int[] differing =
@@ -152,7 +152,7 @@ final class TableComparison {
     if (lines.size() > SHOWN_ROWS || examined.cardinality() < differing.length) {
       int atLeast = lines.size() + differing.length - examined.cardinality();
       lines = new ArrayList<>(lines.subList(0, Math.min(lines.size(), SHOWN_ROWS)));
-      lines.add("table %s: at least %d rows differ in all".formatted(table.source(), atLeast));
+      lines.add("table %s: at least %s rows differ in all".formatted(table.source(), atLeast));
     }
     return lines;
   }

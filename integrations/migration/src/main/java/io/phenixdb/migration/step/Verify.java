@@ -7,6 +7,7 @@ import io.phenixdb.migration.model.Schema;
 import io.phenixdb.migration.model.Table;
 import java.sql.SQLException;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
@@ -75,6 +76,7 @@ final class Verify {
     steps
         .out()
         .printf(
+            Locale.ROOT,
             "verified: %d tables, %d rows, %s%s%n",
             tables.size(),
             rows.sum(),
@@ -107,6 +109,6 @@ final class Verify {
             steps.out().println(String.join(System.lineSeparator(), lines));
           }
         },
-        () -> steps.out().printf("  %d rows compared%n", rows.sum()));
+        () -> steps.out().printf(Locale.ROOT, "  %d rows compared%n", rows.sum()));
   }
 }

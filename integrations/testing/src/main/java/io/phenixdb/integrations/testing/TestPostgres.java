@@ -108,7 +108,7 @@ public final class TestPostgres implements AutoCloseable {
       arguments.addAll(List.of("--auth=trust", "--username=postgres", "--no-sync"));
       server.run("initdb", arguments);
       String options =
-          "-c listen_addresses=127.0.0.1 -c unix_socket_directories='' -p %d %s"
+          "-c listen_addresses=127.0.0.1 -c unix_socket_directories='' -p %s %s"
               .formatted(server.port, settings);
       String log = server.directory.resolve("log").toString();
       server.run("pg_ctl", List.of("-w", "-l", log, "-o", options, "start"));

@@ -198,7 +198,7 @@ final class PatternScope implements Scope.Variables {
       if (element.tables.size() != 1 || member.hop() == PatternReader.NOWHERE) {
         throw StatementErrors.unsupported(
             place,
-            "variable %s inside a path cannot be read: it can be of %d tables, or lies between two quantified parts"
+            "variable %s inside a path cannot be read: it can be of %s tables, or lies between two quantified parts"
                 .formatted(element.name, element.tables.size()),
             "give it a label that one table has, or use VERTICES(p) and EDGES(p)");
       }

@@ -7,6 +7,7 @@ import io.phenixdb.storage.catalog.Dialect;
 import io.phenixdb.storage.column.type.DataType;
 import io.phenixdb.storage.column.type.TypeKind;
 import java.math.BigDecimal;
+import java.util.Locale;
 import java.util.function.Supplier;
 import org.apache.calcite.rex.RexCall;
 import org.apache.calcite.rex.RexLiteral;
@@ -107,8 +108,12 @@ public final class Literals {
 
   private RexNode ofAllFields(IntervalText value, DataType type) {
     String text =
-        "%+d months %+d days %+d microseconds"
-            .formatted(value.months(), value.days(), value.micros());
+        String.format(
+            Locale.ROOT,
+            "%+d months %+d days %+d microseconds",
+            value.months(),
+            value.days(),
+            value.micros());
     return make.literal(make.text(text), make.type(type, false));
   }
 

@@ -332,7 +332,7 @@ final class CatalogRelations implements Relations {
   /** A sequence read as a table shows its position, as in PostgreSQL. */
   private static ViewDefinition position(SequenceDefinition sequence) {
     String sql =
-        "SELECT sequence_value(%d) AS last_value, CAST(0 AS BIGINT) AS log_cnt, sequence_is_called(%d) AS is_called";
+        "SELECT sequence_value(%s) AS last_value, CAST(0 AS BIGINT) AS log_cnt, sequence_is_called(%s) AS is_called";
     return new ViewDefinition(
         sequence.id(), sequence.name(), sql.formatted(sequence.id(), sequence.id()), List.of());
   }

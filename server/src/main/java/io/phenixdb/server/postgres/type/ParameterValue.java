@@ -16,6 +16,7 @@ import java.time.OffsetDateTime;
 import java.time.Period;
 import java.time.ZoneOffset;
 import java.time.temporal.ChronoUnit;
+import java.util.Locale;
 import java.util.UUID;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
@@ -166,7 +167,8 @@ public final class ParameterValue {
     int days = value.int32();
     int months = value.int32();
     if (months != 0 && (micros != 0 || days != 0)) {
-      return "%+d months %+d days %+d microseconds".formatted(months, days, micros);
+      return String.format(
+          Locale.ROOT, "%+d months %+d days %+d microseconds", months, days, micros);
     }
     return months != 0
         ? Period.ofMonths(months)

@@ -263,7 +263,7 @@ public final class BackupRestore {
       if (!logs.get(shard).isComplete()) {
         throw new DatabaseException(
             SqlState.INVALID_ARGUMENT,
-            "the log of shard %d is known only up to %s; name the log archive and the wal folder of every node, or restore to an earlier moment"
+            "the log of shard %s is known only up to %s; name the log archive and the wal folder of every node, or restore to an earlier moment"
                 .formatted(shard, CommitTime.text(logs.get(shard).knownMillis())));
       }
     }

@@ -15,6 +15,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
@@ -158,7 +159,7 @@ public final class BackupWriter {
         target
             .path()
             .resolve(series + BackupContents.BASES)
-            .resolve(String.format("%08d", source.manifest().generation()));
+            .resolve(String.format(Locale.ROOT, "%08d", source.manifest().generation()));
     disk.createFolders(folder);
     ManifestFile.write(disk, folder, source.manifest());
     Path file = folder.resolve(ManifestFile.NAME);

@@ -4,6 +4,7 @@ import java.time.Instant;
 import java.time.LocalDateTime;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
+import java.util.Locale;
 
 /**
  * Commit timestamps as moments: milliseconds since 1970 in the upper 44 bits, a counter in the
@@ -26,7 +27,7 @@ final class CommitTime {
 
   /** A moment as SQL writes it, in UTC. */
   static String text(long millis) {
-    return DateTimeFormatter.ofPattern("yyyy-MM-dd HH:mm:ss.SSS")
+    return DateTimeFormatter.ofPattern("yyyy-MM-dd HH:mm:ss.SSS", Locale.ROOT)
         .format(LocalDateTime.ofInstant(Instant.ofEpochMilli(millis), ZoneOffset.UTC));
   }
 }

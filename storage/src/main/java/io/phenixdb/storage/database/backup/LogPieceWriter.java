@@ -9,6 +9,7 @@ import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.zip.CRC32C;
 import org.jspecify.annotations.Nullable;
 
@@ -106,8 +107,8 @@ final class LogPieceWriter implements AutoCloseable {
     file = null;
     String name =
         namesLast
-            ? String.format("%016x-%016x.log", first, last)
-            : String.format("%016x.log", first);
+            ? String.format(Locale.ROOT, "%016x-%016x.log", first, last)
+            : String.format(Locale.ROOT, "%016x.log", first);
     Path piece = folder.resolve(name);
     disk.rename(temporary(), piece);
     copy.created(piece);

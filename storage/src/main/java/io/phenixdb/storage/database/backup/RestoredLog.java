@@ -12,6 +12,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Set;
 import java.util.TreeSet;
 
@@ -56,7 +57,7 @@ final class RestoredLog {
       List<BackupContents.LogPiece> written = writer.finish();
       if (written.isEmpty()) {
         // The log must reach up to the manifest: a file that begins right after it says so.
-        Path file = wal.resolve(String.format("%016x.log", base.appliedIndex() + 1));
+        Path file = wal.resolve(String.format(Locale.ROOT, "%016x.log", base.appliedIndex() + 1));
         disk.create(file).close();
         copy.created(file);
       }
@@ -84,7 +85,7 @@ final class RestoredLog {
     if (!passed && reached < reach.endIndex()) {
       throw new DatabaseException(
           SqlState.DATA_CORRUPTED,
-          "the log of the backup in %s ends with record %d, not %d; verify the backup, and try again if it was taken just now"
+          "the log of the backup in %s ends with record %s, not %s; verify the backup, and try again if it was taken just now"
               .formatted(request.backup(), reached, reach.endIndex()));
     }
   }

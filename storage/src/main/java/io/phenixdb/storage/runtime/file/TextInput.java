@@ -10,6 +10,7 @@ import java.nio.charset.Charset;
 import java.nio.charset.CharsetDecoder;
 import java.nio.charset.CoderResult;
 import java.nio.charset.StandardCharsets;
+import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -39,10 +40,13 @@ public final class TextInput extends Reader {
     private UnreadableTextException(long line, byte wrong, Charset charset) {
       this.message =
           String.format(
+              Locale.ROOT,
               "line %d is not valid %s (byte %02X); the text may be in Windows-1252: save it as"
                   + " UTF-8, convert it with iconv -f WINDOWS-1252 -t UTF-8, or name its encoding"
                   + " where there is an option for it: ENCODING 'windows-1252'",
-              line, charset, wrong);
+              line,
+              charset,
+              wrong);
     }
 
     @Override

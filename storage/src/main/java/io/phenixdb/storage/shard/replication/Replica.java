@@ -250,7 +250,7 @@ public final class Replica implements SharedLog.Reader {
         if (rows.count() > 0 && rows.rowId(0) < store.frozenBelow()) {
           throw new DatabaseException(
               SqlState.DATA_CORRUPTED,
-              "this replica has diverged from the leader: a commit inserts row %d into table %d, whose checkpoint covers the rows below %d"
+              "this replica has diverged from the leader: a commit inserts row %s into table %s, whose checkpoint covers the rows below %s"
                   .formatted(rows.rowId(0), table.tableId(), store.frozenBelow()));
         }
       }

@@ -59,7 +59,7 @@ public final class QuorumWait {
   public static DatabaseException unavailable(String what) {
     return new DatabaseException(
         SqlState.OBJECT_NOT_IN_PREREQUISITE_STATE,
-        "waited %d s for %s; check that a majority of the replicas of every shard is running, and try again"
+        "waited %s s for %s; check that a majority of the replicas of every shard is running, and try again"
             .formatted(LIMIT_MILLIS / 1_000, what));
   }
 }

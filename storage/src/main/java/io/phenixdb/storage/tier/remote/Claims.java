@@ -9,6 +9,7 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.util.Locale;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -126,7 +127,7 @@ final class Claims {
   }
 
   private static String name(String root, long number) {
-    return String.format("%s/claims/%08d", root, number);
+    return String.format(Locale.ROOT, "%s/claims/%08d", root, number);
   }
 
   private void save(PlaceFile changed) {

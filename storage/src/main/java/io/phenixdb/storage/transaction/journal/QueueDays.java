@@ -5,6 +5,7 @@ import java.time.Instant;
 import java.time.LocalDate;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
+import java.util.Locale;
 import java.util.concurrent.TimeUnit;
 import net.openhft.chronicle.core.time.TimeProvider;
 
@@ -19,7 +20,8 @@ import net.openhft.chronicle.core.time.TimeProvider;
  */
 final class QueueDays implements TimeProvider {
   private static final long DAY_MILLIS = TimeUnit.DAYS.toMillis(1);
-  private static final DateTimeFormatter NAME = DateTimeFormatter.ofPattern("yyyyMMdd'F.cq4'");
+  private static final DateTimeFormatter NAME =
+      DateTimeFormatter.ofPattern("yyyyMMdd'F.cq4'", Locale.ROOT);
 
   private final Clock clock;
   private long clockDay;

@@ -111,7 +111,7 @@ final class BinaryLog implements ChangeLog {
       }
     }
     throw new MigrationException(
-        "the source has purged or reset file %d of its binary log, so changes may be missing. %s"
+        "the source has purged or reset file %s of its binary log, so changes may be missing. %s"
             .formatted(position >>> OFFSET_BITS, MigrationException.START_AGAIN));
   }
 

@@ -110,7 +110,7 @@ final class MySqlStandby implements Standby {
           }
           connection.execute(
               """
-              CREATE TRIGGER %1$s_%2$d_%3$s BEFORE %3$s ON %4$s FOR EACH ROW
+              CREATE TRIGGER %1$s_%2$s_%3$s BEFORE %3$s ON %4$s FOR EACH ROW
                 IF @%1$s IS NULL THEN
                   SIGNAL SQLSTATE '25006' SET MESSAGE_TEXT = 'this database has moved to PhenixDB and is read-only';
                 END IF\
@@ -158,7 +158,7 @@ final class MySqlStandby implements Standby {
     try (SqlConnection connection = source.connect()) {
       for (int i = 0; i < sequences.size(); i++) {
         connection.execute(
-            "ALTER TABLE %s AUTO_INCREMENT = %d"
+            "ALTER TABLE %s AUTO_INCREMENT = %s"
                 .formatted(MySqlSource.quote(sequences.get(i).source().name()), nextValues.get(i)));
       }
     }

@@ -109,7 +109,7 @@ final class PostgresStandby implements Standby {
   public void prepare(long feedPosition) throws SQLException {
     try (SqlConnection connection = source.connect()) {
       connection.execute(
-          "DROP TABLE IF EXISTS %1$s.position; CREATE TABLE %1$s.position AS SELECT %2$d::bigint AS commit_id; ALTER TABLE %1$s.position REPLICA IDENTITY FULL"
+          "DROP TABLE IF EXISTS %1$s.position; CREATE TABLE %1$s.position AS SELECT %2$s::bigint AS commit_id; ALTER TABLE %1$s.position REPLICA IDENTITY FULL"
               .formatted(name, feedPosition));
     }
   }
