@@ -3,9 +3,13 @@ package io.phenixdb.executor.connection;
 import io.phenixdb.executor.operator.Cancellation;
 import io.phenixdb.executor.operator.StatementResources;
 import io.phenixdb.executor.operator.spill.SpillFiles;
+import io.phenixdb.storage.column.batch.Batch;
 
 /** The memory, threads and time that the statements of a session get. Confined to the session. */
 final class StatementLimits {
+  /** About what the batches in flight on one thread take; they have no account. */
+  private static final long THREAD_BYTES = 8L * Batch.TARGET_BYTES;
+
   private final SessionServices services;
   private final SessionSettings settings;
   private final RequestCancel requestCancel;
@@ -18,12 +22,17 @@ final class StatementLimits {
 
   /** What the next statement may use; the caller closes it. */
   StatementResources newResources() {
+    long memoryBytes = services.memory().targetBytes();
+    int threads = settings.parallelism(services.workers().threads());
+    if (memoryBytes < services.memory().limitBytes()) {
+      threads = Math.clamp(memoryBytes / THREAD_BYTES, 1, threads);
+    }
     return new StatementResources(
         services.memory().child("the statement", Long.MAX_VALUE),
         new SpillFiles(services.temporaryFolder(), settings.temporaryFileLimitBytes()),
-        settings.workMemoryBytes(services.memory().limitBytes()),
+        settings.workMemoryBytes(memoryBytes),
         services.workers(),
-        settings.parallelism(services.workers().threads()),
+        threads,
         settings.optimizer().perturbation());
   }
 

@@ -138,6 +138,11 @@ public final class MemoryBudget implements AutoCloseable {
     return limitBytes;
   }
 
+  /** The size that operators plan with: the limit, or less while others hold much of the heap. */
+  public long targetBytes() {
+    return share == null ? limitBytes : share.pool().target(limitBytes);
+  }
+
   /** Bytes reserved now. */
   public long reservedBytes() {
     return reserved.get();

@@ -1,6 +1,7 @@
 package io.phenixdb.executor.session;
 
 import io.phenixdb.storage.engine.StorageOptions;
+import io.phenixdb.storage.runtime.memory.HeapLimit;
 
 /**
  * How to open a database.
@@ -12,11 +13,11 @@ import io.phenixdb.storage.engine.StorageOptions;
 public record DatabaseOptions(StorageOptions storage, long memoryBytes) {
   /** A database in memory, statements limited to half of the heap. */
   public static DatabaseOptions inMemory() {
-    return new DatabaseOptions(StorageOptions.inMemory(), Runtime.getRuntime().maxMemory() / 2);
+    return new DatabaseOptions(StorageOptions.inMemory(), HeapLimit.bytes() / 2);
   }
 
   /** A database in a directory. */
   public static DatabaseOptions at(java.nio.file.Path directory) {
-    return new DatabaseOptions(StorageOptions.at(directory), Runtime.getRuntime().maxMemory() / 2);
+    return new DatabaseOptions(StorageOptions.at(directory), HeapLimit.bytes() / 2);
   }
 }

@@ -2,10 +2,11 @@ package io.phenixdb.executor.value;
 
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
+import io.phenixdb.storage.runtime.memory.HeapLimit;
 
 /** The size limits that keep one request from exhausting the heap. */
 public final class HeapLimits {
-  private static final long HEAP_BYTES = Runtime.getRuntime().maxMemory();
+  private static final long HEAP_BYTES = HeapLimit.bytes();
 
   /** The longest request: it is copied and decoded a few times. */
   public static final long REQUEST_BYTES = HEAP_BYTES / 8;

@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 /** The statements of several databases share the pool with each other and with new rows. */
 class MemoryBudgetTest {
   private static final long MIB = 1 << 20;
-  private final MemoryPool pool = new MemoryPool(1_024 * MIB, _ -> 0);
+  private final MemoryPool pool = new MemoryPool(1_024 * MIB, 1_024 * MIB, _ -> 0);
 
   private MemoryBudget statementOfNewDatabase() {
     return new MemoryBudget("the database", 512 * MIB, pool).child("the statement", 512 * MIB);

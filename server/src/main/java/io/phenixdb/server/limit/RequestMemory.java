@@ -2,6 +2,7 @@ package io.phenixdb.server.limit;
 
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
+import io.phenixdb.storage.runtime.memory.HeapLimit;
 import io.phenixdb.storage.runtime.memory.MemoryPool;
 import io.phenixdb.storage.runtime.memory.MemoryUse;
 import java.time.Duration;
@@ -15,7 +16,7 @@ import java.util.concurrent.TimeUnit;
 public final class RequestMemory {
   /** The heap is the JVM's, whichever servers run in it. */
   public static final RequestMemory OF_JVM =
-      new RequestMemory(Runtime.getRuntime().maxMemory() / 2, Duration.ofMinutes(1));
+      new RequestMemory(HeapLimit.bytes() / 2, Duration.ofMinutes(1));
 
   private static final long SMALL_BYTES = 256 << 10;
 

@@ -19,6 +19,8 @@ import io.phenixdb.storage.log.manifest.Manifest.SegmentFiles;
 import io.phenixdb.storage.log.manifest.Manifest.TableFiles;
 import io.phenixdb.storage.log.manifest.ManifestFile;
 import io.phenixdb.storage.runtime.file.DiskFailure;
+import io.phenixdb.storage.runtime.file.FileContent;
+import io.phenixdb.storage.runtime.file.OpenMappings;
 import io.phenixdb.storage.runtime.schedule.BulkWork;
 import io.phenixdb.storage.table.LiveSnapshots;
 import io.phenixdb.storage.table.TableStore;
@@ -189,13 +191,19 @@ final class Checkpointer {
     }
   }
 
-  /** The last checkpoint: sequences continue without a gap. No transaction may begin any more. */
-  synchronized void close() {
+  /**
+   * The last checkpoint: sequences continue without a gap. No transaction may begin any more.
+   *
+   * @return whether there were changes
+   */
+  synchronized boolean close() {
     closing = true;
-    if (isBehind()) {
+    boolean behind = isBehind();
+    if (behind) {
       checkpoint();
     }
     saveIndexes();
+    return behind;
   }
 
   /** Saves indexes with many new entries, so that a long build need not restart. */
@@ -523,6 +531,17 @@ final class Checkpointer {
     }
     described = nowDescribed;
     listed.replace(tables, indexes);
+    releaseUnused();
+  }
+
+  /** Releases the files, mappings and indexes that no snapshot can read any more. */
+  void releaseUnused() {
+    if (directory != null) {
+      OpenMappings mappings = directory.mappings();
+      for (FileContent abandoned : mappings.takeAbandoned()) {
+        state.snapshots().whenUnpinned(() -> mappings.release(abandoned));
+      }
+    }
     state.snapshots().runDeferred();
   }
 

@@ -34,10 +34,13 @@ final class Closing {
   }
 
   /** Called when nothing is committed any more. */
-  static void close(StorageDatabase.Parts parts, HeatWatch heatWatch) {
+  static void close(
+      StorageDatabase.Parts parts, HeatWatch heatWatch, SegmentCompaction compaction) {
     try {
       if (!parts.options().readOnly()) {
-        parts.checkpointer().close();
+        if (parts.checkpointer().close() && parts.options().background()) {
+          compaction.mergeTiny();
+        }
         heatWatch.save();
         KeyFiles keyFiles = parts.keyFiles();
         if (keyFiles != null) {
@@ -60,11 +63,19 @@ final class Closing {
     try {
       parts.log().close();
     } finally {
-      parts.transactions().whenUnused(parts.state().followers()::close);
-      parts.depot().close();
       DatabaseDirectory directory = parts.directory();
+      parts
+          .state()
+          .snapshots()
+          .afterLastReader(() -> {
+            parts.state().followers().close();
+            if (directory != null) {
+              directory.mappings().close();
+            }
+          });
+      parts.depot().close();
       if (directory != null) {
-        directory.close();
+        directory.unlock();
       }
     }
   }

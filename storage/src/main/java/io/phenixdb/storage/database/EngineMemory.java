@@ -60,6 +60,7 @@ final class EngineMemory implements AutoCloseable {
     metadata.set(cache.slotBytes());
     blocks.set(cache.usedBytes());
     pool.evict();
+    hot.aimAt(pool.target(hot.limitBytes()));
     long fixed = fixedCacheBytes.getAsLong();
     return fixed > 0 ? fixed : pool.limitOf(blocks);
   }

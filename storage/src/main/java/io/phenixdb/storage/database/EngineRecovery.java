@@ -51,8 +51,7 @@ final class EngineRecovery {
         new HotBudget(options.hotMemory().budgetBytes(), options.hotMemory().share());
     SegmentStores depot =
         SegmentStores.in(
-            directory.disk(),
-            directory.path(),
+            directory,
             new RemotePlaces(
                 directory.disk(),
                 coldFolder(options, directory),
@@ -71,7 +70,7 @@ final class EngineRecovery {
     if (ownsKeys) {
       encryption.owners(new ObjectSchemas(() -> catalog));
     }
-    KeyFiles keyFiles = new KeyFiles(encryption, directory.path(), manifest);
+    KeyFiles keyFiles = new KeyFiles(encryption, directory.path(), directory.mappings(), manifest);
     KeySpill spill =
         new KeySpill(hotBudget, scratchFiles(encryption, directory.path(), writable), keyFiles);
     Path coldFolder = coldFolder(options, directory);
@@ -200,14 +199,14 @@ final class EngineRecovery {
       boolean kept =
           named.contains("HOT" + name) || named.contains("WARM" + name) || named.contains(name);
       if (ours && !kept) {
-        local.delete(name);
+        ListedFiles.tryDelete(local, name);
       }
     }
     if (ownsCold) {
       ObjectStore cold = depot.store(Tier.COLD);
       for (String name : cold.list()) {
         if (!named.contains("COLD" + name)) {
-          cold.delete(name);
+          ListedFiles.tryDelete(cold, name);
         }
       }
     }

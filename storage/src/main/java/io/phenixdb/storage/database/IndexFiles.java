@@ -71,7 +71,7 @@ final class IndexFiles implements IndexFollowers.SavedIndexes {
 
   IndexFiles(DatabaseDirectory directory, IndexFollowers followers, List<IndexFile> opened) {
     this.directory = directory;
-    this.store = new FolderObjectStore(directory.disk(), directory.path(), false);
+    this.store = new FolderObjectStore(directory.disk(), directory.path());
     this.mappings = new IndexMappings(directory);
     this.followers = followers;
     opened.forEach(file -> saved.put(file.indexId(), new Saved(file, 0)));

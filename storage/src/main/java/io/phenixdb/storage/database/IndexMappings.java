@@ -5,6 +5,7 @@ import io.phenixdb.storage.log.manifest.DatabaseDirectory;
 import io.phenixdb.storage.log.manifest.Manifest.IndexFile;
 import io.phenixdb.storage.runtime.file.DiskFailure;
 import io.phenixdb.storage.runtime.file.FileContent;
+import io.phenixdb.storage.runtime.memory.HeapLimit;
 import java.io.IOException;
 import java.lang.ref.WeakReference;
 import java.nio.ByteBuffer;
@@ -16,8 +17,7 @@ import org.jspecify.annotations.Nullable;
 /** Maps large index files. Used under the checkpointer's lock. */
 final class IndexMappings {
   /** Smaller files are read into memory, where their codes are scanned a little faster. */
-  private static final long MIN_MAPPED_BYTES =
-      Math.min(64 << 20, Runtime.getRuntime().maxMemory() / 32);
+  private static final long MIN_MAPPED_BYTES = Math.min(64 << 20, HeapLimit.bytes() / 32);
 
   /** The disk space of replaced files that is worth a garbage collection. */
   private static final long MAX_REPLACED_BYTES = 1 << 30;
@@ -25,7 +25,7 @@ final class IndexMappings {
   private final DatabaseDirectory directory;
   private final List<Mapping> mappings = new ArrayList<>();
 
-  private record Mapping(IndexFile file, WeakReference<FileContent> content) {}
+  private record Mapping(IndexFile file, WeakReference<StructureReader.Source> source) {}
 
   IndexMappings(DatabaseDirectory directory) {
     this.directory = directory;
@@ -38,13 +38,24 @@ final class IndexMappings {
     }
     try {
       FileContent content = directory.disk().ranges(directory.path().resolve(file.file()));
-      if (content.sizeBytes() != file.sizeBytes() || !content.range(0, 1).isDirect()) {
+      if (!isMapped(content, file)) {
+        content.close();
         return null;
       }
-      mappings.add(new Mapping(file, new WeakReference<>(content)));
-      return (offset, length) -> range(content, offset, length);
+      StructureReader.Source source = (offset, length) -> range(content, offset, length);
+      mappings.add(new Mapping(file, new WeakReference<>(source)));
+      directory.mappings().addShared(content, source);
+      return source;
     } catch (IOException e) {
       return null; // The pages are kept in memory instead.
+    }
+  }
+
+  private static boolean isMapped(FileContent content, IndexFile file) {
+    try {
+      return content.sizeBytes() == file.sizeBytes() && content.range(0, 1).isDirect();
+    } catch (IOException e) {
+      return false;
     }
   }
 
@@ -57,11 +68,11 @@ final class IndexMappings {
   }
 
   /**
-   * A deleted file occupies the disk until the garbage collector unmaps it. Requests a collection
-   * if that would free much.
+   * A deleted file occupies the disk until the garbage collector finds that no page refers to it.
+   * Requests a collection if that would free much.
    */
   void releaseReplaced(Predicate<IndexFile> isCurrent) {
-    mappings.removeIf(mapping -> mapping.content.refersTo(null));
+    mappings.removeIf(mapping -> mapping.source.refersTo(null));
     if (mappings.stream()
             .map(Mapping::file)
             .filter(isCurrent.negate())

@@ -158,6 +158,7 @@ final class JournalFeeder implements EventJournal, AutoCloseable {
     } catch (DatabaseException e) {
       if (e.state() != SqlState.DISK_FULL) {
         feeder.unpin();
+        feeder.unmapLog();
         throw new DatabaseException(
             e.state(),
             e.getMessage()
@@ -386,6 +387,11 @@ final class JournalFeeder implements EventJournal, AutoCloseable {
   /** Feeds and forces everything up to a position, which is durable already. */
   void catchUp(LogPosition position) {
     UninterruptibleCall.run(() -> feedUpTo(position));
+    unmapLog(); // The checkpoint deletes the files up to there.
+  }
+
+  private synchronized void unmapLog() {
+    cursor.unmap();
   }
 
   private synchronized void feedUpTo(LogPosition position) {
@@ -533,6 +539,7 @@ final class JournalFeeder implements EventJournal, AutoCloseable {
     } finally {
       closed = true;
       unpin();
+      unmapLog();
       JournalQueues open = queues;
       if (open != null) {
         open.close();

@@ -9,6 +9,8 @@ import io.phenixdb.storage.log.manifest.Manifest;
 import io.phenixdb.storage.log.manifest.Manifest.TableFiles;
 import io.phenixdb.storage.runtime.file.Disk;
 import io.phenixdb.storage.runtime.file.Disk.DiskFile;
+import io.phenixdb.storage.runtime.file.FileMapping;
+import io.phenixdb.storage.runtime.file.OpenMappings;
 import io.phenixdb.storage.runtime.file.ScratchFiles;
 import io.phenixdb.storage.runtime.json.JsonText;
 import io.phenixdb.storage.runtime.json.RecordJson;
@@ -50,6 +52,7 @@ final class KeyFiles implements SavedKeys {
   private final Encryption encryption;
   private final Disk disk;
   private final Path folder;
+  private final OpenMappings mappings;
   private final Manifest manifest;
   private final SavedIndexes saved;
 
@@ -91,7 +94,8 @@ final class KeyFiles implements SavedKeys {
    *
    * @param manifest of the opening
    */
-  KeyFiles(Encryption encryption, Path directory, Manifest manifest) {
+  KeyFiles(Encryption encryption, Path directory, OpenMappings mappings, Manifest manifest) {
+    this.mappings = mappings;
     this.encryption = encryption;
     this.disk = encryption.disk();
     this.folder = directory.resolve(FOLDER);
@@ -174,12 +178,15 @@ final class KeyFiles implements SavedKeys {
     List<MappedRun> runs = new ArrayList<>();
     for (RunFile file : index.runs) {
       try {
-        MemorySegment content = disk.map(folder.resolve(file.file));
+        FileMapping mapping = disk.map(folder.resolve(file.file));
+        MemorySegment content = mapping.content();
         if (content.byteSize() != file.sizeBytes || crc(content) != file.crc32c) {
+          mapping.close();
           LOGGER.warn("keys are sorted again, {} is damaged", folder.resolve(file.file));
           return KeyRuns.NONE;
         }
         MappedRun run = new MappedRun(content, file.entries);
+        mappings.addShared(mapping, content);
         runs.add(run);
         files.put(run, file);
       } catch (IOException | DatabaseException e) {
@@ -297,13 +304,19 @@ final class KeyFiles implements SavedKeys {
     return new RunFile(name, run.entries(), run.fileBytes(), crc.getValue());
   }
 
-  /** Deletes files that the list does not name. Existing mappings stay valid. */
+  /**
+   * Deletes files that the list does not name. Where a mapping prevents that, a later call does.
+   */
   private void deleteOthers() throws IOException {
     Set<String> named = new HashSet<>(Set.of(LIST));
     files.values().forEach(file -> named.add(file.file));
     for (Path entry : disk.entries(folder)) {
       if (!named.contains(entry.getFileName().toString())) {
-        disk.delete(entry);
+        try {
+          disk.delete(entry);
+        } catch (IOException e) {
+          LOGGER.debug("{} is not deleted yet: {}", entry, e.toString());
+        }
       }
     }
   }

@@ -7,6 +7,7 @@ import io.phenixdb.storage.log.manifest.Manifest.IndexFile;
 import io.phenixdb.storage.log.manifest.Manifest.SegmentFiles;
 import io.phenixdb.storage.log.manifest.Manifest.TableFiles;
 import io.phenixdb.storage.table.state.SnapshotRegistry;
+import io.phenixdb.storage.tier.ObjectStore;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -32,6 +33,9 @@ final class ListedFiles {
 
   /** The index files that the manifest lists, and earlier ones that are not deleted yet. */
   private final Set<FileName> indexFiles = new HashSet<>();
+
+  /** Files whose deletion has failed. Each new manifest tries again. */
+  private final Set<FileName> undeleted = new HashSet<>();
 
   private record FileName(Tier tier, String name) {
     /** HOT and WARM segments are in one store, and move between the two without a new file. */
@@ -97,22 +101,30 @@ final class ListedFiles {
     indexFiles.removeIf(file ->
         !listed.contains(file)
             && holds.stream().noneMatch(hold -> hold.files.contains(file))
-            && deleteIndexFile(file));
+            && tryDelete(stores.store(file.tier()), file.name()));
+    undeleted.removeIf(
+        file -> listed.contains(file) || tryDelete(stores.store(file.tier()), file.name()));
   }
 
-  private boolean deleteIndexFile(FileName file) {
+  /**
+   * Deletes garbage, and returns whether that succeeded. A failure is no error: on Windows, a virus
+   * scanner that reads the file is enough.
+   */
+  static boolean tryDelete(ObjectStore store, String name) {
     try {
-      stores.store(file.tier()).delete(file.name());
+      store.delete(name);
       return true;
     } catch (DatabaseException e) {
-      LOGGER.warn("the next checkpoint tries again: {}", e.getMessage());
+      LOGGER.warn("a file that is no longer needed is deleted later: {}", e.getMessage());
       return false;
     }
   }
 
   private void delete(FileName file) {
-    if (!postpone(file)) {
-      stores.store(file.tier()).delete(file.name());
+    if (!postpone(file) && !tryDelete(stores.store(file.tier()), file.name())) {
+      synchronized (this) {
+        undeleted.add(file);
+      }
     }
   }
 

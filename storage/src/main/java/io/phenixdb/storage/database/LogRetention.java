@@ -1,5 +1,6 @@
 package io.phenixdb.storage.database;
 
+import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.log.CommitLog;
 import io.phenixdb.storage.log.LogPosition;
 import io.phenixdb.storage.log.LogReader;
@@ -84,7 +85,11 @@ final class LogRetention {
       LOGGER.warn("log files cannot be archived in {} and are kept: {}", archive, e.toString());
       return;
     }
-    log.truncateBefore(limit);
+    try {
+      log.truncateBefore(limit);
+    } catch (DatabaseException e) {
+      LOGGER.warn("the next checkpoint tries again: {}", e.getMessage());
+    }
   }
 
   private void archive(LogPosition limit) throws IOException {

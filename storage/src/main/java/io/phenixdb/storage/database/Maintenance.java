@@ -46,7 +46,7 @@ final class Maintenance {
     }
     checkpointer.saveIndexes();
     compaction.runWithin();
-    state.snapshots().runDeferred();
+    checkpointer.releaseUnused();
   }
 
   /** Saves the sorted keys, so that an opening after a crash need not sort them again. */

@@ -184,7 +184,7 @@ final class OnlineBackup {
   private static boolean isIntact(DatabaseDirectory source, IndexFile file) {
     try {
       SegmentStores.verify(
-          new FolderObjectStore(source.disk(), source.path(), false),
+          new FolderObjectStore(source.disk(), source.path()),
           file.file(),
           file.sizeBytes(),
           file.crc32c());

@@ -2,6 +2,7 @@ package io.phenixdb.storage.database;
 
 import io.phenixdb.storage.catalog.CatalogVersion;
 import io.phenixdb.storage.catalog.TableDefinition;
+import io.phenixdb.storage.catalog.Tier;
 import io.phenixdb.storage.engine.TableUpkeep;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
@@ -29,6 +30,9 @@ final class SegmentCompaction {
 
   /** Merging larger segments, which have few but wide rows, would only cost time and disk space. */
   private static final long MAX_MERGED_BYTES = 64 << 20;
+
+  /** Closing merges segments up to this size, which takes milliseconds. */
+  private static final long MAX_TINY_BYTES = 64 << 10;
 
   private final DatabaseState state;
   private final Checkpointer checkpointer;
@@ -65,15 +69,33 @@ final class SegmentCompaction {
 
   /** Runs all due compactions; returns the number of segments that were replaced. */
   int run() {
-    return run(false);
+    return run(false, this::choose);
   }
 
   /** Runs due compactions as far as the budget allows; the rest waits for the next call. */
   int runWithin() {
-    return run(true);
+    return run(true, this::choose);
   }
 
-  private int run(boolean within) {
+  /**
+   * Merges tiny local segments. Each closing writes one, and a program without a connection pool
+   * never keeps the database open until the background compaction starts.
+   */
+  void mergeTiny() {
+    run(
+        false,
+        (store, placement) ->
+            mergeable(store, placement, MAX_TINY_BYTES).stream()
+                .filter(segment -> segment.tier() != Tier.COLD)
+                .toList());
+  }
+
+  /** Which segments of a placement are replaced by one. */
+  private interface Choice {
+    List<Segment> of(TableStore store, Placement placement);
+  }
+
+  private int run(boolean within, Choice choice) {
     int replaced = 0;
     synchronized (checkpointer) {
       CatalogVersion catalog = state.published().catalog();
@@ -83,17 +105,18 @@ final class SegmentCompaction {
           break;
         }
         if (table != null) {
-          replaced += (int) upkeep.run(table, "compaction", () -> compact(store, table, within));
+          replaced +=
+              (int) upkeep.run(table, "compaction", () -> compact(store, table, within, choice));
         }
       }
     }
     return replaced;
   }
 
-  private int compact(TableStore store, TableDefinition table, boolean within) {
+  private int compact(TableStore store, TableDefinition table, boolean within, Choice choice) {
     int replaced = 0;
     for (Placement placement : placements(store)) {
-      List<Segment> chosen = choose(store, placement);
+      List<Segment> chosen = choice.of(store, placement);
       if (!chosen.isEmpty()
           && chosen.stream().noneMatch(depot::isAway)
           && (!within || budget.allows())) {
@@ -142,16 +165,22 @@ final class SegmentCompaction {
   }
 
   private List<Segment> choose(TableStore store, Placement placement) {
+    for (Segment segment : store.segments()) {
+      if (Placement.of(segment).equals(placement)
+          && segment.ends().count() * 2 > segment.rows()
+          && isDead(store, segment)) {
+        return List.of(segment);
+      }
+    }
+    return mergeable(store, placement, MAX_MERGED_BYTES);
+  }
+
+  private List<Segment> mergeable(TableStore store, Placement placement, long maxBytes) {
     List<Segment> small = new ArrayList<>();
     long smallRows = 0;
     for (Segment segment : store.segments()) {
-      if (!Placement.of(segment).equals(placement)) {
-        continue;
-      }
-      if (segment.ends().count() * 2 > segment.rows() && isDead(store, segment)) {
-        return List.of(segment);
-      }
-      if (segment.sizeBytes() <= MAX_MERGED_BYTES
+      if (Placement.of(segment).equals(placement)
+          && segment.sizeBytes() <= maxBytes
           && segment.rows() * 2 <= segmentRows
           && smallRows + segment.rows() <= segmentRows) {
         small.add(segment);

@@ -11,9 +11,10 @@ import io.phenixdb.storage.engine.report.EngineMetrics;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
 import io.phenixdb.storage.log.CommitLog;
+import io.phenixdb.storage.log.manifest.DatabaseDirectory;
 import io.phenixdb.storage.log.manifest.Manifest.SegmentFiles;
-import io.phenixdb.storage.runtime.file.Disk;
 import io.phenixdb.storage.runtime.file.NewFile;
+import io.phenixdb.storage.runtime.memory.HeapLimit;
 import io.phenixdb.storage.runtime.memory.MemoryPool;
 import io.phenixdb.storage.table.heat.CountMemory;
 import io.phenixdb.storage.table.segment.BlockCache;
@@ -27,7 +28,6 @@ import io.phenixdb.storage.tier.StoredChecksum;
 import io.phenixdb.storage.tier.StoredImage;
 import io.phenixdb.storage.tier.remote.RemotePlaces;
 import java.io.IOException;
-import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.Locale;
 import java.util.concurrent.ThreadLocalRandom;
@@ -57,7 +57,7 @@ final class SegmentStores {
   private final BlockCache cache;
 
   private final CountMemory counts =
-      new CountMemory(Math.min(MAX_COUNT_BYTES, Runtime.getRuntime().maxMemory() / COUNT_SHARE));
+      new CountMemory(Math.min(MAX_COUNT_BYTES, HeapLimit.bytes() / COUNT_SHARE));
   private final AtomicLong nextSegmentId = new AtomicLong(1);
   private final AtomicLong nextTemporary = new AtomicLong(1);
   private volatile @Nullable SegmentRepair repair;
@@ -92,11 +92,11 @@ final class SegmentStores {
 
   /** Stores in a database directory and in the places of the cold tier, which it closes. */
   static SegmentStores in(
-      Disk disk, Path directory, RemotePlaces cold, HotBudget hot, LongSupplier cacheBytes) {
+      DatabaseDirectory directory, RemotePlaces cold, HotBudget hot, LongSupplier cacheBytes) {
     return new SegmentStores(
-        new FolderObjectStore(disk, directory, true),
+        new FolderObjectStore(directory.disk(), directory.path(), directory.mappings()),
         cold,
-        new NewFile(disk, directory),
+        new NewFile(directory.disk(), directory.path()),
         hot,
         cacheBytes);
   }
@@ -324,11 +324,14 @@ final class SegmentStores {
                 files.id(), files.tier(), files.file(), files.sizeBytes(), files.crc32c()));
     String ends = files.ends();
     if (ends != null) {
-      long size = local.sizeBytes(ends);
-      verify(local, ends, size, files.endsCrc32c());
+      // Not through a mapping, which would outlive this reading and keep Windows from replacing the
+      // file.
+      ObjectStore store =
+          directory == null ? local : new FolderObjectStore(directory.disk(), directory.path());
+      long size = store.sizeBytes(ends);
+      verify(store, ends, size, files.endsCrc32c());
       byte[] bytes = new byte[(int) size];
-      ByteBuffer content = local.getRange(ends, 0, bytes.length);
-      content.get(bytes);
+      store.getRange(ends, 0, bytes.length).get(bytes);
       segment.restoreEnds(bytes, local.location(ends) + " offset 0");
     }
     return segment;

@@ -375,7 +375,7 @@ final class StorageDatabase implements StorageEngine, ShardEngine {
         });
     warmStart = heatWatch.load();
     if (options.background()) {
-      background.finish("warm-start", warmStart::step);
+      background.finish("warm-start", () -> pinned(warmStart::step));
       if (oldFiles != null) {
         background.finish("encryption", this::encryptNext);
       }
@@ -400,7 +400,17 @@ final class StorageDatabase implements StorageEngine, ShardEngine {
   void warmUp() {
     boolean more = true;
     while (more) {
-      more = warmStart.step();
+      more = pinned(warmStart::step);
+    }
+  }
+
+  /** Reads segments outside of a transaction. None of them is unmapped meanwhile. */
+  private <T> T pinned(Supplier<T> reading) {
+    SnapshotRegistry.Pin pin = state.snapshots().pin(() -> Long.MAX_VALUE);
+    try {
+      return reading.get();
+    } finally {
+      state.snapshots().unpin(pin);
     }
   }
 
@@ -616,7 +626,7 @@ final class StorageDatabase implements StorageEngine, ShardEngine {
     TableDefinition table = catalog().table(tableId);
     return store == null || table == null
         ? List.of()
-        : CompressionReport.of(table, store.segments());
+        : pinned(() -> CompressionReport.of(table, store.segments()));
   }
 
   @Override
@@ -715,6 +725,6 @@ final class StorageDatabase implements StorageEngine, ShardEngine {
     }
     transactions.close();
     parts.log().stopSharing();
-    Closing.close(parts, heatWatch);
+    Closing.close(parts, heatWatch, compaction);
   }
 }

@@ -44,6 +44,11 @@ final class WarmStart {
     if (resident == null) {
       return false;
     }
+    if (resident.segment().isReleased()) {
+      next = 0;
+      segments.remove();
+      return true;
+    }
     int end = Math.min(resident.columns().length, next + STEP);
     try {
       resident.segment().fetchAhead(Arrays.copyOfRange(resident.columns(), next, end));

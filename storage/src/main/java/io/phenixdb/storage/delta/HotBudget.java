@@ -42,7 +42,7 @@ public final class HotBudget {
   private final AtomicLong used = new AtomicLong();
   private final AtomicLong freezable = new AtomicLong();
   private final AtomicLong keys = new AtomicLong();
-  private final long toldShareBytes;
+  private volatile long targetBytes;
   private volatile long toldBytes;
   private volatile long keysAfterFreeze;
   private volatile Consumer<BooleanSupplier> freeze = due -> {};
@@ -62,7 +62,7 @@ public final class HotBudget {
   public HotBudget(long limitBytes, @Nullable HotShare share) {
     this.share = share;
     this.limitBytes = limitBytes;
-    this.toldShareBytes = limitBytes / TOLD_SHARE;
+    this.targetBytes = limitBytes;
     if (share != null) {
       share.join(this);
     }
@@ -76,6 +76,16 @@ public final class HotBudget {
   /** Bytes that may be in use. */
   public long limitBytes() {
     return limitBytes;
+  }
+
+  /** The size from which the thresholds for moving rows and keys to files follow. */
+  public long targetBytes() {
+    return targetBytes;
+  }
+
+  /** Lowers those thresholds while others hold much of the heap, or raises them up to the limit. */
+  public void aimAt(long bytes) {
+    targetBytes = bytes;
   }
 
   /** Bytes in use. */
@@ -111,7 +121,7 @@ public final class HotBudget {
   }
 
   private void tell(long now) {
-    if (now - toldBytes > toldShareBytes) {
+    if (now - toldBytes > targetBytes / TOLD_SHARE) {
       toldBytes = now;
       growth.run();
     } else if (now < toldBytes) {
@@ -157,7 +167,7 @@ public final class HotBudget {
   }
 
   private boolean isPressed() {
-    return freezable.get() >= limitBytes / MIN_FREEZABLE_SHARE && pressure.getAsBoolean();
+    return freezable.get() >= targetBytes / MIN_FREEZABLE_SHARE && pressure.getAsBoolean();
   }
 
   private List<HotBudget> others() {
@@ -169,7 +179,7 @@ public final class HotBudget {
   }
 
   private boolean isFreezable() {
-    return freezable.get() + keys.get() >= limitBytes / MIN_FREEZABLE_SHARE;
+    return freezable.get() + keys.get() >= targetBytes / MIN_FREEZABLE_SHARE;
   }
 
   /** Counts memory that a write set takes without asking, or gives back when negative. */
@@ -210,20 +220,20 @@ public final class HotBudget {
   }
 
   private boolean isFull(long moreKeyBytes) {
-    return freezable.get() > limitBytes / FULL_DELTA_SHARE
+    return freezable.get() > targetBytes / FULL_DELTA_SHARE
         || (keys.get() > 0 && keys.get() + moreKeyBytes > keyLimitBytes());
   }
 
   /** Whether writers wait for a freeze, or soon will. */
   public boolean isNearlyFull() {
-    return freezable.get() > (limitBytes / DELTA_SHARE + limitBytes / FULL_DELTA_SHARE) / 2
+    return freezable.get() > (targetBytes / DELTA_SHARE + targetBytes / FULL_DELTA_SHARE) / 2
         || keys.get() > keyLimitBytes()
         || isPressed();
   }
 
   /** Whether delta and keys take so much more memory than after a freeze that one is due. */
   public boolean isFilling() {
-    return freezable.get() > limitBytes / DELTA_SHARE
+    return freezable.get() > targetBytes / DELTA_SHARE
         || keys.get() - keysAfterFreeze > keyLimitBytes() / FILLING_SHARE;
   }
 
@@ -234,7 +244,7 @@ public final class HotBudget {
 
   /** Bytes that key indexes may have in use where they can be in files instead. */
   public long keyLimitBytes() {
-    return limitBytes / KEY_SHARE;
+    return targetBytes / KEY_SHARE;
   }
 
   /** Bytes in use by rows that are on their way into files. */

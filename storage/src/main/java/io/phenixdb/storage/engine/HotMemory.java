@@ -3,6 +3,7 @@ package io.phenixdb.storage.engine;
 import io.phenixdb.storage.delta.HotShare;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
+import io.phenixdb.storage.runtime.memory.HeapLimit;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -46,7 +47,6 @@ public record HotMemory(long budgetBytes, Overflow overflow, @Nullable HotShare 
 
   /** Half of the heap, and a freeze when it is used up. */
   public static HotMemory standard() {
-    return new HotMemory(
-        Math.max(MIN_BYTES, Runtime.getRuntime().maxMemory() / 2), Overflow.FREEZE);
+    return new HotMemory(Math.max(MIN_BYTES, HeapLimit.bytes() / 2), Overflow.FREEZE);
   }
 }

@@ -1,11 +1,11 @@
 package io.phenixdb.storage.log;
 
 import io.phenixdb.storage.runtime.file.Disk;
+import io.phenixdb.storage.runtime.file.FileMapping;
 import java.io.IOException;
-import java.nio.ByteBuffer;
-import java.nio.ByteOrder;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Path;
+import java.util.Locale;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.regex.Matcher;
@@ -36,7 +36,7 @@ final class DirectoryLogFiles implements LogFiles {
   }
 
   private Path path(long firstIndex) {
-    return directory.resolve(String.format("%016x.log", firstIndex));
+    return directory.resolve(String.format(Locale.ROOT, "%016x.log", firstIndex));
   }
 
   @Override
@@ -63,8 +63,8 @@ final class DirectoryLogFiles implements LogFiles {
   }
 
   @Override
-  public ByteBuffer read(long firstIndex) throws IOException {
-    return disk.map(path(firstIndex)).asByteBuffer().order(ByteOrder.LITTLE_ENDIAN);
+  public FileMapping map(long firstIndex) throws IOException {
+    return disk.map(path(firstIndex));
   }
 
   @Override

@@ -1,6 +1,7 @@
 package io.phenixdb.storage.log;
 
 import io.phenixdb.storage.runtime.file.Disk;
+import io.phenixdb.storage.runtime.file.FileMapping;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
@@ -19,6 +20,7 @@ public final class LogCursor {
   private final List<Path> folders;
   private long nextIndex;
   private @Nullable Path path;
+  private @Nullable FileMapping mapping;
   private @Nullable ByteBuffer file;
   private int offset;
 
@@ -73,13 +75,28 @@ public final class LogCursor {
         path = found;
         offset = 0;
       }
-      ByteBuffer mapped = LogReader.map(disk, found);
+      unmap();
+      FileMapping opened = disk.map(found);
+      mapping = opened;
+      ByteBuffer mapped = LogReader.bytes(opened, found.toString());
       file = mapped;
       if (holdsNext(mapped)) {
         return true;
       }
     }
     return false;
+  }
+
+  /**
+   * Releases the current file, so that it can be deleted, and with it the bytes of earlier frames.
+   * The cursor keeps its position.
+   */
+  public void unmap() {
+    file = null;
+    if (mapping != null) {
+      mapping.close();
+      mapping = null;
+    }
   }
 
   /** Skips to the next record, if the file holds it. */

@@ -1,7 +1,7 @@
 package io.phenixdb.storage.log;
 
+import io.phenixdb.storage.runtime.file.FileMapping;
 import java.io.IOException;
-import java.nio.ByteBuffer;
 import java.util.SortedMap;
 
 /**
@@ -19,8 +19,8 @@ interface LogFiles {
   /** Opens an existing file for writing; its name survives a power failure from now on. */
   LogFile open(long firstIndex) throws IOException;
 
-  /** The content of a file, little endian, read only. */
-  ByteBuffer read(long firstIndex) throws IOException;
+  /** Maps a file. The caller closes the mapping. */
+  FileMapping map(long firstIndex) throws IOException;
 
   /** Deletes a file. */
   void delete(long firstIndex) throws IOException;

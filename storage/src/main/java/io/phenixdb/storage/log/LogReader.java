@@ -3,6 +3,7 @@ package io.phenixdb.storage.log;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
 import io.phenixdb.storage.runtime.file.Disk;
+import io.phenixdb.storage.runtime.file.FileMapping;
 import java.io.IOException;
 import java.lang.foreign.MemorySegment;
 import java.nio.ByteBuffer;
@@ -142,12 +143,18 @@ public final class LogReader {
   }
 
   /**
-   * Gives the records of one file to the consumer, until one does not read back whole.
+   * Gives the records of one file to the consumer, until one does not read back whole. The bytes of
+   * a frame are valid only during its call.
    *
    * @return the offset after the last one that does
    */
   public static long readFile(Disk disk, Path file, FrameConsumer consumer) throws IOException {
-    ByteBuffer bytes = map(disk, file);
+    try (FileMapping mapping = disk.map(file)) {
+      return readFrames(bytes(mapping, file.toString()), consumer);
+    }
+  }
+
+  private static long readFrames(ByteBuffer bytes, FrameConsumer consumer) throws IOException {
     int offset = 0;
     Envelope envelope = Envelope.read(bytes, offset);
     while (envelope != null) {
@@ -172,8 +179,8 @@ public final class LogReader {
     }
   }
 
-  static ByteBuffer map(Disk disk, Path file) throws IOException {
-    MemorySegment content = disk.map(file);
+  static ByteBuffer bytes(FileMapping mapping, String file) {
+    MemorySegment content = mapping.content();
     if (content.byteSize() > Integer.MAX_VALUE) {
       throw new DatabaseException(
           SqlState.PROGRAM_LIMIT_EXCEEDED,

@@ -2,6 +2,7 @@ package io.phenixdb.storage.log;
 
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
+import io.phenixdb.storage.runtime.file.FileMapping;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.List;
@@ -80,7 +81,14 @@ final class LogTail {
   /** Returns the offset after the last good record. */
   private long readFile(long firstIndex, boolean isLast, CommitLog.LogConsumer consumer)
       throws IOException {
-    ByteBuffer file = files.read(firstIndex);
+    try (FileMapping mapping = files.map(firstIndex)) {
+      return readRecords(
+          LogReader.bytes(mapping, files.name(firstIndex)), firstIndex, isLast, consumer);
+    }
+  }
+
+  private long readRecords(
+      ByteBuffer file, long firstIndex, boolean isLast, CommitLog.LogConsumer consumer) {
     long expected = firstIndex;
     int offset = 0;
     int lastStart = 0;

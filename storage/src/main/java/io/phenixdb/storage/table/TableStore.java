@@ -334,7 +334,7 @@ public final class TableStore {
     ScratchFiles files = keys.files();
     chunks.removeIf(chunk -> chunk.stored() != null);
     long bytes = chunks.stream().mapToLong(DeltaChunk::memoryBytes).sum();
-    if (files == null || bytes < hotBudget.limitBytes() / FILE_SHARE) {
+    if (files == null || bytes < hotBudget.targetBytes() / FILE_SHARE) {
       return;
     }
     try {

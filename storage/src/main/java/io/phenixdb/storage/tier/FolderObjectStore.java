@@ -7,6 +7,7 @@ import io.phenixdb.storage.runtime.file.Disk;
 import io.phenixdb.storage.runtime.file.Disk.DiskFile;
 import io.phenixdb.storage.runtime.file.DiskFailure;
 import io.phenixdb.storage.runtime.file.FileContent;
+import io.phenixdb.storage.runtime.file.OpenMappings;
 import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;
@@ -20,27 +21,35 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.ConcurrentHashMap;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Objects as files of a folder.
  *
- * <p>Mapped: each file is mapped once and ranges are views of the mapping, which lives as long as a
- * view is referenced (an automatic arena, so deleting the file does not affect readers). Otherwise
- * each range is one read, as an object store in the network would do it.
+ * <p>A store with mappings maps each file once, and its ranges are views that end when the object
+ * is deleted. Otherwise each range is one read.
  */
 public final class FolderObjectStore implements ObjectStore {
   private static final int COPY_BYTES = 1 << 18;
 
   private final Disk disk;
   private final Path folder;
-  private final boolean mapped;
+  private final @Nullable OpenMappings open;
   private final Map<String, FileContent> mappings = new ConcurrentHashMap<>();
 
+  /** The mappings of damaged files that were replaced while others may have been reading them. */
+  private final Map<FileContent, String> replaced = new ConcurrentHashMap<>();
+
   /** A store over a folder, which is created when it is first written to. */
-  public FolderObjectStore(Disk disk, Path folder, boolean mapped) {
+  public FolderObjectStore(Disk disk, Path folder) {
+    this(disk, folder, null);
+  }
+
+  /** The same, with mapped files unless their owner is null. */
+  public FolderObjectStore(Disk disk, Path folder, @Nullable OpenMappings open) {
     this.disk = disk;
     this.folder = folder;
-    this.mapped = mapped;
+    this.open = open;
   }
 
   private Path path(String name) {
@@ -100,7 +109,9 @@ public final class FolderObjectStore implements ObjectStore {
     } catch (IOException e) {
       throw failed("write", path, e);
     } finally {
-      mappings.remove(name); // Of a damaged file, whose place this one takes.
+      if (mappings.remove(name) instanceof FileContent damaged) {
+        replaced.put(damaged, name);
+      }
     }
   }
 
@@ -122,8 +133,8 @@ public final class FolderObjectStore implements ObjectStore {
         return known.range(offsetBytes, lengthBytes);
       }
       Path path = path(name);
-      return mapped
-          ? content(name, path).range(offsetBytes, lengthBytes)
+      return open != null
+          ? content(name, path, open).range(offsetBytes, lengthBytes)
           : ByteBuffer.wrap(disk.read(path, offsetBytes, lengthBytes));
     } catch (UncheckedIOException e) {
       throw failed("read", path(name), Objects.requireNonNull(e.getCause()));
@@ -137,12 +148,12 @@ public final class FolderObjectStore implements ObjectStore {
     }
   }
 
-  private FileContent content(String name, Path path) {
+  private FileContent content(String name, Path path, OpenMappings owner) {
     return mappings.computeIfAbsent(
         name,
         key -> {
           try {
-            return disk.ranges(path);
+            return owner.add(disk.ranges(path));
           } catch (IOException e) {
             throw new UncheckedIOException(e);
           }
@@ -159,9 +170,22 @@ public final class FolderObjectStore implements ObjectStore {
     }
   }
 
+  private void unmap(String name, OpenMappings owner) {
+    if (mappings.remove(name) instanceof FileContent content) {
+      owner.release(content);
+    }
+    replaced.forEach((content, of) -> {
+      if (of.equals(name) && replaced.remove(content, name)) {
+        owner.release(content);
+      }
+    });
+  }
+
   @Override
   public void delete(String name) {
-    mappings.remove(name);
+    if (open != null) {
+      unmap(name, open);
+    }
     Path path = path(name);
     try {
       disk.delete(path);

@@ -8,6 +8,8 @@ import io.phenixdb.storage.error.SqlState;
 import io.phenixdb.storage.log.effects.CommitEffects;
 import io.phenixdb.storage.log.effects.InsertedRows;
 import io.phenixdb.storage.log.effects.TableEffects;
+import io.phenixdb.storage.runtime.memory.GarbageCollections;
+import io.phenixdb.storage.runtime.memory.HeapLimit;
 import io.phenixdb.storage.table.TableStore;
 import java.util.ArrayList;
 import java.util.List;
@@ -37,10 +39,11 @@ final class HeapRoom {
   /** Held while there is plenty. */
   static final Reservation NOTHING = new Reservation(List.of());
 
-  /** Asked once: every commit pays for what {@link #freeBytes()} asks. */
-  private static final long HEAP_BYTES = Runtime.getRuntime().maxMemory();
+  /** A heap with less than one part in this many free counts as full. */
+  private static final int FULL_SHARE = 32;
 
   private final LongSupplier freeBytes;
+  private final GarbageCollections collections = GarbageCollections.ofJvm();
   private int uncheckedCommits;
 
   /** Memory that others cannot take until it is released. */
@@ -75,7 +78,7 @@ final class HeapRoom {
 
   private static long freeBytes() {
     Runtime runtime = Runtime.getRuntime();
-    return HEAP_BYTES - runtime.totalMemory() + runtime.freeMemory();
+    return HeapLimit.JVM_BYTES - runtime.totalMemory() + runtime.freeMemory();
   }
 
   /**
@@ -116,17 +119,31 @@ final class HeapRoom {
     if (spare > PLENTY_BYTES) {
       return NOTHING;
     }
+    // The program may end the JVM at any OutOfMemoryError, so an attempt must be likely to succeed.
+    if (!fits(bytes)) {
+      collections.collect();
+      if (!fits(bytes)) {
+        throw noRoom(bytes);
+      }
+    }
     try {
-      // Only an attempt tells how much of what is in use is garbage.
       return allocate(bytes);
     } catch (OutOfMemoryError e) {
-      throw new DatabaseException(
-          SqlState.OUT_OF_MEMORY,
-          "nothing was committed, the heap has no room for "
-              + bytes
-              + " more bytes; commit in smaller transactions, or give the JVM a larger heap (-Xmx)",
-          e);
+      throw noRoom(bytes);
     }
+  }
+
+  private boolean fits(long bytes) {
+    return collections.tenuredBytes() + bytes
+        <= HeapLimit.JVM_BYTES - HeapLimit.JVM_BYTES / FULL_SHARE;
+  }
+
+  private static DatabaseException noRoom(long bytes) {
+    return new DatabaseException(
+        SqlState.OUT_OF_MEMORY,
+        "nothing was committed, the heap has no room for "
+            + bytes
+            + " more bytes; commit in smaller transactions, or give the JVM a larger heap (-Xmx)");
   }
 
   private static Reservation allocate(long bytes) {

@@ -327,7 +327,7 @@ final class TableWriteSet {
 
   /** Takes memory for rows, and makes room for them where others have moved into files. */
   private void reserve(long bytes) {
-    if (reservedBytes + bytes > hotBudget.limitBytes() / MEMORY_SHARE) {
+    if (reservedBytes + bytes > hotBudget.targetBytes() / MEMORY_SHARE) {
       boolean unused = storeRows();
     }
     try {
@@ -344,7 +344,7 @@ final class TableWriteSet {
   /** Moves full chunks into a file; false when there is nothing worth it. */
   private boolean storeRows() {
     int full = chunks.size() - 1;
-    if (files == null || full <= storedChunks || heldBytes < hotBudget.limitBytes() / FILE_SHARE) {
+    if (files == null || full <= storedChunks || heldBytes < hotBudget.targetBytes() / FILE_SHARE) {
       return false;
     }
     ChunkFiles.move(files, chunks.subList(storedChunks, full));
@@ -528,7 +528,7 @@ final class TableWriteSet {
       }
     }
     UncommittedKeys fresh =
-        new UncommittedKeys(blocks, columns, files, hotBudget.limitBytes() / FILE_SHARE);
+        new UncommittedKeys(blocks, columns, files, hotBudget.targetBytes() / FILE_SHARE);
     if (indexes.isEmpty()) {
       indexes = new ArrayList<>(1);
     }

@@ -22,8 +22,6 @@ import io.phenixdb.storage.transaction.journal.AccessRecorder;
 import io.phenixdb.storage.transaction.lock.LockTable;
 import java.util.List;
 import java.util.Objects;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.stream.Stream;
@@ -329,18 +327,6 @@ public final class TransactionSystem {
 
   boolean isRetired() {
     return retired;
-  }
-
-  /**
-   * Releases something at the closing. The sessions of a retired database continue, and may be in
-   * the middle of reading it: then this waits for their last transaction.
-   */
-  public void whenUnused(Runnable release) {
-    if (!retired || state.snapshots().size() == 0) {
-      release.run();
-      return;
-    }
-    CompletableFuture.delayedExecutor(1, TimeUnit.SECONDS).execute(() -> whenUnused(release));
   }
 
   /** Refuses everything from now on. */

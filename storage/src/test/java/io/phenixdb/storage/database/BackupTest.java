@@ -496,7 +496,7 @@ class BackupTest {
   }
 
   private List<String> segmentFiles() {
-    return new FolderObjectStore(new LocalDisk(), at("db"), false)
+    return new FolderObjectStore(new LocalDisk(), at("db"))
         .list().stream().filter(name -> name.endsWith(".seg")).toList();
   }
 

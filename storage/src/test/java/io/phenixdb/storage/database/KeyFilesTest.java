@@ -19,6 +19,7 @@ import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
 import io.phenixdb.storage.log.manifest.ManifestFile;
 import io.phenixdb.storage.runtime.file.LocalDisk;
+import io.phenixdb.storage.runtime.file.OpenMappings;
 import io.phenixdb.storage.runtime.json.JsonText;
 import io.phenixdb.storage.runtime.json.RecordJson;
 import io.phenixdb.storage.tier.encryption.Encryption;
@@ -215,7 +216,10 @@ class KeyFilesTest {
     try (StorageDatabase engine = open(path)) {
       KeyFiles files =
           new KeyFiles(
-              Encryption.none(new LocalDisk()), path, ManifestFile.read(new LocalDisk(), path));
+              Encryption.none(new LocalDisk()),
+              path,
+              new OpenMappings(),
+              ManifestFile.read(new LocalDisk(), path));
       long below = below(engine);
       files.save(engine.state().tables(), () -> insert(engine, 3 * ROWS));
       assertNotEquals(below, below(engine));

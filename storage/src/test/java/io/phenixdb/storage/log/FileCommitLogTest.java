@@ -9,7 +9,9 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.phenixdb.storage.engine.Durability;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
+import io.phenixdb.storage.runtime.file.FileMapping;
 import java.io.IOException;
+import java.lang.foreign.MemorySegment;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.time.Duration;
@@ -104,8 +106,8 @@ class FileCommitLogTest {
     }
 
     @Override
-    public ByteBuffer read(long firstIndex) {
-      return ByteBuffer.wrap(content.get(firstIndex)).order(ByteOrder.LITTLE_ENDIAN);
+    public FileMapping map(long firstIndex) {
+      return FileMapping.copied(MemorySegment.ofArray(content.get(firstIndex)));
     }
 
     @Override

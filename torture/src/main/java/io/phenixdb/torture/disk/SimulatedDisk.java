@@ -1,6 +1,7 @@
 package io.phenixdb.torture.disk;
 
 import io.phenixdb.storage.runtime.file.Disk;
+import io.phenixdb.storage.runtime.file.FileMapping;
 import io.phenixdb.torture.disk.FaultPlan.Call;
 import java.io.ByteArrayInputStream;
 import java.io.EOFException;
@@ -20,7 +21,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * An in-memory disk with a capacity. It tracks syncs, records its history and injects the faults of
- * a {@link FaultPlan}. Thread-safe.
+ * a {@link FaultPlan}. It follows the {@link WindowsRules}. Thread-safe.
  */
 public final class SimulatedDisk implements Disk {
   /** What each file takes besides its bytes. */
@@ -28,6 +29,7 @@ public final class SimulatedDisk implements Disk {
 
   private final DiskState state;
   private final Set<Path> locks = new HashSet<>();
+  private final WindowsRules windows = new WindowsRules();
   private final @Nullable List<DiskOperation> history;
   private final @Nullable DiskState base;
   private FaultPlan faults = FaultPlan.NONE;
@@ -83,6 +85,16 @@ public final class SimulatedDisk implements Disk {
   /** All files, by path. */
   public synchronized List<Path> files() {
     return List.copyOf(state.files().keySet());
+  }
+
+  /** The files that are open or mapped. */
+  public synchronized List<Path> filesInUse() {
+    return windows.inUse();
+  }
+
+  /** What was refused by the rules of Windows, even if the caller has ignored the failure. */
+  public synchronized List<String> refusals() {
+    return windows.refusals();
   }
 
   /** The bytes of a file. */
@@ -156,6 +168,7 @@ public final class SimulatedDisk implements Disk {
   public synchronized void createFolders(Path folder) throws IOException {
     if (!isFolder(folder)) {
       faults.before(Call.CREATE_FOLDERS, folder);
+      windows.requireDistinct(folder, state.folders());
       requireRoom(FILE_OVERHEAD_BYTES);
       state.addFolders(folder);
       remember(new DiskOperation.CreateFolders(folder));
@@ -165,6 +178,8 @@ public final class SimulatedDisk implements Disk {
   @Override
   public synchronized DiskFile create(Path path) throws IOException {
     faults.before(Call.CREATE, path);
+    windows.requireUnmapped(path);
+    windows.requireDistinct(path, state.files().keySet());
     requireFolder(path);
     if (!state.files().containsKey(path)) {
       requireRoom(FILE_OVERHEAD_BYTES);
@@ -193,10 +208,17 @@ public final class SimulatedDisk implements Disk {
   }
 
   @Override
-  public synchronized MemorySegment map(Path path) throws IOException {
+  public synchronized FileMapping map(Path path) throws IOException {
     faults.before(Call.MAP, path);
     FileContent content = file(path).current();
-    return MemorySegment.ofArray(content.frozen()).asSlice(0, content.size()).asReadOnly();
+    windows.mapped(path);
+    return new FileMapping(
+        MemorySegment.ofArray(content.frozen()).asSlice(0, content.size()).asReadOnly(),
+        () -> unmap(path));
+  }
+
+  private synchronized void unmap(Path path) {
+    windows.unmapped(path);
   }
 
   @Override
@@ -220,6 +242,9 @@ public final class SimulatedDisk implements Disk {
     faults.before(Call.RENAME, to);
     file(from);
     requireFolder(to);
+    windows.requireUnused(from);
+    windows.requireUnused(to);
+    windows.requireDistinct(to, state.files().keySet());
     state.rename(from, to);
     remember(new DiskOperation.Rename(from, to));
   }
@@ -233,6 +258,7 @@ public final class SimulatedDisk implements Disk {
   @Override
   public synchronized void delete(Path path) throws IOException {
     faults.before(Call.DELETE, path);
+    windows.requireUnused(path);
     if (state.files().containsKey(path)) {
       state.delete(path);
       remember(new DiskOperation.Delete(path));
@@ -271,10 +297,12 @@ public final class SimulatedDisk implements Disk {
   private final class OpenFile implements DiskFile {
     private final Path path;
     private final DiskFileState file;
+    private boolean closed;
 
     OpenFile(Path path, DiskFileState file) {
       this.path = path;
       this.file = file;
+      windows.opened(path);
     }
 
     @Override
@@ -330,6 +358,13 @@ public final class SimulatedDisk implements Disk {
     }
 
     @Override
-    public void close() {}
+    public void close() {
+      synchronized (SimulatedDisk.this) {
+        if (!closed) {
+          closed = true;
+          windows.closed(path);
+        }
+      }
+    }
   }
 }

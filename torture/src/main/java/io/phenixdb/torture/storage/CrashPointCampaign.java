@@ -81,6 +81,11 @@ public final class CrashPointCampaign implements Campaign {
     } finally {
       engine.close();
     }
+    if (!disk.refusals().isEmpty() || !disk.filesInUse().isEmpty()) {
+      tally.fail(
+          "WINDOWS",
+          "seed " + seed + ": refused " + disk.refusals() + ", left in use " + disk.filesInUse());
+    }
     workload.secured();
     Cuts cuts = new Cuts(workload.states(), durability, seed, random, tally);
     cuts.run(disk.history(), most, 0);

@@ -11,6 +11,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Random;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
@@ -42,6 +43,24 @@ class SimulatedDiskTest {
 
   private SimulatedDisk bare() {
     return disk.crashed(Crash.POWER_BARE, random, false);
+  }
+
+  @Test
+  void aFileInUseCanBeNeitherDeletedNorReplaced() throws IOException {
+    write(A, filled(3, 1), true);
+    write(B, filled(3, 2), true);
+    try (var _ = disk.map(A);
+        var _ = disk.open(B)) {
+      assertEquals(List.of(B, A), disk.filesInUse());
+      assertThrows(IOException.class, () -> disk.delete(A));
+      assertThrows(IOException.class, () -> disk.create(A));
+      assertThrows(IOException.class, () -> disk.delete(B));
+      assertThrows(IOException.class, () -> disk.rename(B, A));
+    }
+    assertThrows(IOException.class, () -> disk.create(FOLDER.resolve("A")));
+    assertEquals(5, disk.refusals().size());
+    disk.rename(B, A);
+    assertEquals(List.of(A), disk.files());
   }
 
   @Test

@@ -26,6 +26,7 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Random;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -62,6 +63,39 @@ class FailedCheckpointTest {
         assertEquals(acknowledged, Verification.describe(engine));
       }
     }
+  }
+
+  @Test
+  void garbageThatCannotBeDeletedFailsNothingAndIsDeletedLater() {
+    FaultPlan noDeletions =
+        (call, path) -> {
+          if (call == FaultPlan.Call.DELETE && path.toString().matches(".*\\.(seg|log)")) {
+            throw new IOException("injected fault");
+          }
+        };
+    disk.setFaults(noDeletions);
+    for (int opening = 1; opening <= 2; opening++) {
+      try (StorageEngine engine = Engines.open(disk, Durability.ON)) {
+        TableDefinition table = create(engine, "t" + opening);
+        for (int i = 0; i < 4; i++) {
+          insert(engine, table, 10 * i);
+          engine.checkpoint();
+        }
+        assertEquals(opening, engine.segments().size());
+        assertEquals(5 * opening, segmentFiles());
+        if (opening == 2) {
+          disk.setFaults(FaultPlan.NONE);
+          engine.checkpoint();
+          assertEquals(6, segmentFiles());
+        }
+      }
+    }
+    Engines.open(disk, Durability.ON).close();
+    assertEquals(2, segmentFiles());
+  }
+
+  private long segmentFiles() {
+    return disk.files().stream().filter(file -> file.toString().endsWith(".seg")).count();
   }
 
   private static FaultPlan noSegmentsOf(String table) {

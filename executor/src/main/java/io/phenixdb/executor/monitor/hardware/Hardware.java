@@ -1,6 +1,7 @@
 package io.phenixdb.executor.monitor.hardware;
 
 import io.phenixdb.storage.kernel.VectorKernels;
+import io.phenixdb.storage.runtime.memory.HeapLimit;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
@@ -48,7 +49,7 @@ public final class Hardware {
 
   /** The facts. The first call times a few syncs of the disk. */
   public List<Fact> facts() {
-    long heap = Runtime.getRuntime().maxMemory();
+    long heap = HeapLimit.JVM_BYTES;
     Long numaNodes = numaNodes();
     Double cpuLimit = cpuLimit();
     Long memoryLimit = memoryLimit();
@@ -69,7 +70,7 @@ public final class Hardware {
 
   /** The same in one line, for the start of a server. */
   public String summary() {
-    long heapMebibytes = Runtime.getRuntime().maxMemory() >> 20;
+    long heapMebibytes = HeapLimit.JVM_BYTES >> 20;
     return String.format(
         Locale.ROOT,
         "hardware: %d cores, NUMA nodes %s, CPU limit %s, memory limit %s, disk sync %s;"

@@ -134,7 +134,7 @@ public final class FragmentDecoder implements ShardTask.Decoder {
 
     private StatementResources newResources() {
       long workMemoryBytes =
-          Math.min(message.options().workMemoryBytes(), memory.limitBytes() / WORK_MEMORY_SHARE);
+          Math.min(message.options().workMemoryBytes(), memory.targetBytes() / WORK_MEMORY_SHARE);
       return new StatementResources(
           memory.child("the plan fragment", Long.MAX_VALUE),
           new SpillFiles(temporaryFolder, message.temporaryFileLimitBytes()),

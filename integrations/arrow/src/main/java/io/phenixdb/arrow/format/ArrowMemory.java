@@ -2,6 +2,7 @@ package io.phenixdb.arrow.format;
 
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
+import io.phenixdb.storage.runtime.memory.HeapLimit;
 import java.nio.Buffer;
 import org.apache.arrow.memory.BufferAllocator;
 import org.apache.arrow.memory.OutOfMemoryException;
@@ -20,7 +21,7 @@ public final class ArrowMemory {
           SqlState.FEATURE_NOT_SUPPORTED,
           "Arrow needs the JVM flag --add-opens=java.base/java.nio=ALL-UNNAMED");
     }
-    return new RootAllocator(Runtime.getRuntime().maxMemory() / 2);
+    return new RootAllocator(HeapLimit.bytes() / 2);
   }
 
   /** The error for an allocator that has reached its limit. */

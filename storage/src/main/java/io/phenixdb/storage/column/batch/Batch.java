@@ -1,5 +1,6 @@
 package io.phenixdb.storage.column.batch;
 
+import io.phenixdb.storage.runtime.memory.HeapLimit;
 import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
@@ -21,8 +22,7 @@ public final class Batch {
    * Each has at least one row. A statement holds several of them for each thread, so the limit
    * follows the heap.
    */
-  public static final int TARGET_BYTES =
-      Math.clamp(Runtime.getRuntime().maxMemory() / 128, 2 << 20, 32 << 20);
+  public static final int TARGET_BYTES = Math.clamp(HeapLimit.bytes() / 128, 2 << 20, 32 << 20);
 
   private static final ColumnVector[] NO_COLUMNS = {};
 

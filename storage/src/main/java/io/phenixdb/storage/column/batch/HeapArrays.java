@@ -1,5 +1,7 @@
 package io.phenixdb.storage.column.batch;
 
+import io.phenixdb.storage.runtime.memory.HeapLimit;
+
 /**
  * Estimates the heap size of arrays. The garbage collector gives a large one whole regions to
  * itself: a block of 4,096 vectors may take half as much again as its numbers. Stateless.
@@ -13,9 +15,7 @@ public final class HeapArrays {
   /** The size that G1 chooses by the size of the heap. */
   private static final long REGION_BYTES =
       Math.clamp(
-          Long.highestOneBit(Runtime.getRuntime().maxMemory() / REGIONS),
-          MIN_REGION_BYTES,
-          MAX_REGION_BYTES);
+          Long.highestOneBit(HeapLimit.JVM_BYTES / REGIONS), MIN_REGION_BYTES, MAX_REGION_BYTES);
 
   private HeapArrays() {}
 

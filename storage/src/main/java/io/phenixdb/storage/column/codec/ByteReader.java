@@ -2,6 +2,7 @@ package io.phenixdb.storage.column.codec;
 
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
+import io.phenixdb.storage.runtime.memory.HeapLimit;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.nio.LongBuffer;
@@ -13,7 +14,7 @@ import java.nio.charset.StandardCharsets;
  */
 public final class ByteReader {
   private static final long MAX_NUMBERS =
-      Math.min(Integer.MAX_VALUE - 8, Runtime.getRuntime().maxMemory() / (2 * Long.BYTES));
+      Math.min(Integer.MAX_VALUE - 8, HeapLimit.JVM_BYTES / (2 * Long.BYTES));
 
   private final ByteBuffer buffer;
   private final Object source;

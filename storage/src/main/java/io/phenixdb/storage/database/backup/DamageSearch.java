@@ -53,7 +53,7 @@ final class DamageSearch {
     Segment segment =
         new Segment(
             new Segment.Address(0, Tier.WARM, String.valueOf(file.getFileName()), size, crc32c),
-            new FolderObjectStore(disk, folder, false),
+            new FolderObjectStore(disk, folder),
             new BlockCache(1 << 20));
     long unused = segment.verify();
   }

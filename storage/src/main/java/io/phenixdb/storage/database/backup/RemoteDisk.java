@@ -3,6 +3,7 @@ package io.phenixdb.storage.database.backup;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
 import io.phenixdb.storage.runtime.file.Disk;
+import io.phenixdb.storage.runtime.file.FileMapping;
 import io.phenixdb.storage.runtime.file.ForwardingDisk;
 import io.phenixdb.storage.tier.RemoteStore;
 import io.phenixdb.storage.tier.StoredImage;
@@ -14,6 +15,7 @@ import java.nio.ByteBuffer;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
@@ -66,7 +68,7 @@ final class RemoteDisk extends ForwardingDisk {
   }
 
   private static String numbered(long number) {
-    return String.format("BACKUP-%08d.json", number);
+    return String.format(Locale.ROOT, "BACKUP-%08d.json", number);
   }
 
   private Path scratch(Path file) {
@@ -172,10 +174,11 @@ final class RemoteDisk extends ForwardingDisk {
   }
 
   @Override
-  public MemorySegment map(Path file) throws IOException {
+  public FileMapping map(Path file) throws IOException {
     return isHere(file)
         ? local.map(file)
-        : MemorySegment.ofArray(read(file, 0, Math.toIntExact(sizeBytes(file)))).asReadOnly();
+        : FileMapping.copied(
+            MemorySegment.ofArray(read(file, 0, Math.toIntExact(sizeBytes(file)))));
   }
 
   @Override

@@ -6,6 +6,7 @@ import io.phenixdb.storage.index.vector.ParallelRanges;
 import io.phenixdb.storage.index.vector.StructureReader;
 import io.phenixdb.storage.index.vector.StructureWriter;
 import io.phenixdb.storage.index.vector.VectorStore;
+import io.phenixdb.storage.runtime.memory.HeapLimit;
 import java.io.IOException;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
@@ -62,7 +63,7 @@ final class Graph {
             nodes,
             codes,
             codeSpace == null ? 0 : codeSpace.codeLength(),
-            Runtime.getRuntime().maxMemory() / SKETCH_HEAP_SHARE);
+            HeapLimit.bytes() / SKETCH_HEAP_SHARE);
     this.encoder = codeSpace == null ? null : new CodeEstimator(space, codeSpace, codes);
     this.links = new Links(new Records(options.degree()), 0, new int[0]);
   }

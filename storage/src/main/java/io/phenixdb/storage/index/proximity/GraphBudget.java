@@ -1,6 +1,7 @@
 package io.phenixdb.storage.index.proximity;
 
 import io.phenixdb.storage.runtime.file.PageCache;
+import io.phenixdb.storage.runtime.memory.HeapLimit;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.function.LongPredicate;
@@ -41,6 +42,6 @@ public final class GraphBudget {
 
   /** Whether all graphs together are small enough to be cached on the heap. */
   synchronized boolean fitsHeap() {
-    return reservedBytes <= Runtime.getRuntime().maxMemory() / 8;
+    return reservedBytes <= HeapLimit.bytes() / 8;
   }
 }

@@ -4,6 +4,7 @@ import io.phenixdb.storage.index.vector.IndexSpace;
 import io.phenixdb.storage.index.vector.ParallelRanges;
 import io.phenixdb.storage.index.vector.TableVectors;
 import io.phenixdb.storage.index.vector.VectorStore;
+import io.phenixdb.storage.runtime.memory.HeapLimit;
 import io.phenixdb.storage.runtime.schedule.ParallelParts;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -78,7 +79,7 @@ final class BulkBuild {
     NodeGrouping grouping = new NodeGrouping(encoding.space().dimension(), shape.fanout());
     long codeBytes = encoding.store().size() * encoding.codec().groups();
     // New codes take the heap a second time, and need all vectors in the order of the leaves.
-    if (codeBytes > Runtime.getRuntime().maxMemory() / 8
+    if (codeBytes > HeapLimit.bytes() / 8
         || encoding.store().vectors().access() != TableVectors.Access.MEMORY) {
       return grouping.over(leaves);
     }

@@ -5,6 +5,7 @@ import io.phenixdb.storage.error.SqlState;
 import io.phenixdb.storage.runtime.file.Disk;
 import io.phenixdb.storage.runtime.file.Disk.DiskLock;
 import io.phenixdb.storage.runtime.file.DiskFailure;
+import io.phenixdb.storage.runtime.file.OpenMappings;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -78,6 +79,7 @@ public final class DatabaseDirectory implements AutoCloseable {
   private final Path path;
   private final DiskLock lock;
   private final @Nullable Manifest manifest;
+  private final OpenMappings mappings = new OpenMappings();
 
   private DatabaseDirectory(Disk disk, Path path, DiskLock lock, @Nullable Manifest manifest) {
     this.disk = disk;
@@ -197,9 +199,20 @@ public final class DatabaseDirectory implements AutoCloseable {
     return manifest;
   }
 
-  /** Lets others open the database. */
+  /** The files that stay mapped while the database is open. */
+  public OpenMappings mappings() {
+    return mappings;
+  }
+
+  /** Unmaps its files and unlocks it. */
   @Override
   public void close() {
+    mappings.close();
+    unlock();
+  }
+
+  /** Lets others open the database. */
+  public void unlock() {
     try {
       lock.close();
     } catch (IOException e) {

@@ -2,7 +2,6 @@ package io.phenixdb.storage.runtime.file;
 
 import java.io.IOException;
 import java.io.InputStream;
-import java.lang.foreign.MemorySegment;
 import java.nio.file.Path;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -43,12 +42,12 @@ public interface Disk {
   /** The size of a file in bytes. */
   long sizeBytes(Path file) throws IOException;
 
-  /** The content of a file, read only, alive as long as it is referenced. */
-  MemorySegment map(Path file) throws IOException;
+  /** Maps a file. The caller closes the mapping. */
+  FileMapping map(Path file) throws IOException;
 
-  /** The content of a file by ranges, alive as long as it is referenced. */
+  /** The content of a file by ranges. The caller closes it. */
   default FileContent ranges(Path file) throws IOException {
-    return new MappedContent(map(file));
+    return map(file);
   }
 
   /**

@@ -4,7 +4,7 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 
 /** The bytes of a file that does not change, by ranges. Thread-safe. */
-public interface FileContent {
+public interface FileContent extends AutoCloseable {
   /** How many there are. */
   long sizeBytes();
 
@@ -15,4 +15,8 @@ public interface FileContent {
    * @throws DamagedFileException when they are not what was written
    */
   ByteBuffer range(long offsetBytes, int lengthBytes) throws IOException;
+
+  /** Ends the mapping behind it, if there is one. Its ranges must not be read afterwards. */
+  @Override
+  default void close() {}
 }

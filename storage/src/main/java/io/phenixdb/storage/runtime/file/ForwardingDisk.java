@@ -2,7 +2,6 @@ package io.phenixdb.storage.runtime.file;
 
 import java.io.IOException;
 import java.io.InputStream;
-import java.lang.foreign.MemorySegment;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Objects;
@@ -53,7 +52,7 @@ public abstract class ForwardingDisk implements Disk {
   }
 
   @Override
-  public MemorySegment map(Path file) throws IOException {
+  public FileMapping map(Path file) throws IOException {
     return disk.map(file);
   }
 

@@ -5,8 +5,6 @@ import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.RandomAccessFile;
-import java.lang.foreign.Arena;
-import java.lang.foreign.MemorySegment;
 import java.nio.channels.AsynchronousFileChannel;
 import java.nio.channels.FileChannel;
 import java.nio.file.DirectoryStream;
@@ -117,12 +115,8 @@ public final class LocalDisk implements Disk {
   }
 
   @Override
-  public MemorySegment map(Path file) throws IOException {
-    return UninterruptedMapping.of(() -> {
-      try (FileChannel channel = FileChannel.open(file, StandardOpenOption.READ)) {
-        return channel.map(FileChannel.MapMode.READ_ONLY, 0, channel.size(), Arena.ofAuto());
-      }
-    });
+  public FileMapping map(Path file) throws IOException {
+    return FileMapping.of(file);
   }
 
   @Override

@@ -1,5 +1,6 @@
 package io.phenixdb.storage.runtime.file;
 
+import io.phenixdb.storage.runtime.memory.HeapLimit;
 import java.lang.foreign.Arena;
 import java.lang.foreign.MemorySegment;
 
@@ -16,7 +17,7 @@ final class NativeMemory {
   /** Smaller pieces are not worth an arena of their own. */
   private static final long MIN_BYTES = 1 << 15;
 
-  private static final long MIN_GROWTH_BYTES = Runtime.getRuntime().maxMemory();
+  private static final long MIN_GROWTH_BYTES = HeapLimit.bytes();
 
   private static long heldBytes;
 

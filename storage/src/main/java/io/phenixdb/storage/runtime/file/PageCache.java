@@ -1,6 +1,7 @@
 package io.phenixdb.storage.runtime.file;
 
 import com.sun.management.OperatingSystemMXBean;
+import io.phenixdb.storage.runtime.memory.HeapLimit;
 import io.phenixdb.storage.runtime.memory.JdkModules;
 import java.lang.foreign.FunctionDescriptor;
 import java.lang.foreign.Linker;
@@ -50,7 +51,7 @@ public final class PageCache {
    * That is taken to be at least half as large as the heap.
    */
   public static boolean holds(long bytes) {
-    long heapBytes = Runtime.getRuntime().maxMemory();
+    long heapBytes = HeapLimit.JVM_BYTES;
     return bytes <= heapBytes / 2 || bytes <= Size.BYTES - heapBytes;
   }
 

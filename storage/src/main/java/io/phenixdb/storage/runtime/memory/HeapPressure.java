@@ -1,109 +1,70 @@
 package io.phenixdb.storage.runtime.memory;
 
-import com.sun.management.GarbageCollectorMXBean;
-import com.sun.management.GcInfo;
-import java.lang.management.ManagementFactory;
-import java.lang.management.MemoryType;
-import java.lang.management.MemoryUsage;
-import java.util.Set;
 import java.util.function.LongSupplier;
-import org.jspecify.annotations.Nullable;
 
 /**
- * The live heap outside the cache after a full garbage collection. It includes unaccounted memory,
- * such as the row locks of a large transaction. A JVM that is short of memory repeats such
- * collections until the cache shrinks. Thread-safe.
+ * The live heap that has no account in the pool: the objects of the program around an embedded
+ * database, and such things as the row locks of a large transaction. Thread-safe.
+ *
+ * <p>Only a full garbage collection tells live objects from garbage. A JVM that is short of memory
+ * runs them by itself, but in a small heap the first one can come too late. There, one is requested
+ * when much more has survived than is known.
  */
 final class HeapPressure {
-  /** Collectors of the whole heap; the others leave garbage, so that what they find says little. */
-  private static final Set<String> FULL =
-      Set.of("G1 Old Generation", "PS MarkSweep", "MarkSweepCompact");
-
-  /** Then what was found may be gone. */
+  /** For this long a measurement holds. Afterwards it falls with the old generation. */
   private static final long LASTING_NANOS = 60_000_000_000L;
 
-  private final Collections collections;
+  /** Larger heaps leave time to react, and their collections pause the program for too long. */
+  private static final long SMALL_HEAP_BYTES = 512L << 20;
+
+  /** Requested collections take at most one part in this many of the time. */
+  private static final int COLLECTION_SHARE = 20;
+
+  private final GarbageCollections collections;
+  private final long heapBytes;
   private final LongSupplier nanoTime;
   private long count;
-  private long seenNanos;
-  private long othersBytes;
-
-  /** The full collections so far. */
-  interface Collections {
-    /** How many there were; asked at each commit. */
-    long count();
-
-    /** Bytes of the heap that the last one has left in use. */
-    long usedBytes();
-  }
-
-  /** Those of this JVM; none where its collector makes no such difference. */
-  private record OfJvm(@Nullable GarbageCollectorMXBean collector) implements Collections {
-    static OfJvm find() {
-      for (var each : ManagementFactory.getGarbageCollectorMXBeans()) {
-        if (FULL.contains(each.getName()) && each instanceof GarbageCollectorMXBean full) {
-          return new OfJvm(full);
-        }
-      }
-      return new OfJvm(null);
-    }
-
-    @Override
-    public long count() {
-      return collector == null ? 0 : collector.getCollectionCount();
-    }
-
-    @Override
-    public long usedBytes() {
-      GcInfo info = collector == null ? null : collector.getLastGcInfo();
-      long bytes = 0;
-      for (var pool : ManagementFactory.getMemoryPoolMXBeans()) {
-        MemoryUsage usage = info == null ? null : info.getMemoryUsageAfterGc().get(pool.getName());
-        bytes += usage != null && pool.getType() == MemoryType.HEAP ? usage.getUsed() : 0;
-      }
-      return bytes;
-    }
-  }
-
-  /** Those of a runtime that does not report them. */
-  private record Unknown() implements Collections {
-    @Override
-    public long count() {
-      return 0;
-    }
-
-    @Override
-    public long usedBytes() {
-      return 0;
-    }
-  }
+  private long measuredNanos;
+  private long measuredBytes;
+  private long nextRequestNanos;
 
   /** The pressure in this JVM. */
   HeapPressure() {
-    this(JdkModules.HAS_MANAGEMENT ? OfJvm.find() : new Unknown(), System::nanoTime);
+    this(GarbageCollections.ofJvm(), HeapLimit.JVM_BYTES, System::nanoTime);
   }
 
-  /** For tests. */
-  HeapPressure(Collections collections, LongSupplier nanoTime) {
+  HeapPressure(GarbageCollections collections, long heapBytes, LongSupplier nanoTime) {
     this.collections = collections;
+    this.heapBytes = heapBytes;
     this.nanoTime = nanoTime;
-    this.count = collections.count();
+    this.count = collections.fullCount();
+    this.nextRequestNanos = nanoTime.getAsLong();
   }
 
-  /**
-   * What others than the cache take, as far as a recent collection has shown; else 0.
-   *
-   * @param cacheBytes what the cache takes now
-   */
-  synchronized long othersBytes(long cacheBytes) {
-    long counted = collections.count();
+  /** The live bytes beyond the given sum of all accounts, as far as they are known. */
+  synchronized long unaccountedBytes(long accountedBytes) {
+    long known = measured(accountedBytes);
+    if (heapBytes > SMALL_HEAP_BYTES
+        || collections.tenuredBytes() - accountedBytes - known <= (heapBytes - known) / 3) {
+      return known;
+    }
+    long start = nanoTime.getAsLong();
+    if (start - nextRequestNanos >= 0) {
+      collections.collect();
+      nextRequestNanos = start + COLLECTION_SHARE * (nanoTime.getAsLong() - start);
+    }
+    return measured(accountedBytes);
+  }
+
+  private long measured(long accountedBytes) {
+    long counted = collections.fullCount();
     if (counted != count) {
       count = counted;
-      seenNanos = nanoTime.getAsLong();
-      othersBytes = Math.max(0, collections.usedBytes() - cacheBytes);
-    } else if (othersBytes > 0 && nanoTime.getAsLong() - seenNanos > LASTING_NANOS) {
-      othersBytes = 0;
+      measuredNanos = nanoTime.getAsLong();
+      measuredBytes = Math.max(0, collections.liveBytes() - accountedBytes);
+    } else if (measuredBytes > 0 && nanoTime.getAsLong() - measuredNanos > LASTING_NANOS) {
+      measuredBytes = Math.clamp(collections.tenuredBytes() - accountedBytes, 0, measuredBytes);
     }
-    return othersBytes;
+    return measuredBytes;
   }
 }

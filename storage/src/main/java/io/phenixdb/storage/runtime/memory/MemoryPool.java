@@ -12,8 +12,9 @@ import java.util.function.LongUnaryOperator;
 import java.util.function.ToLongFunction;
 
 /**
- * Three quarters of the heap, with an account for each consumer. The rest is for unaccounted
- * objects and for the garbage collector. Thread-safe.
+ * Three quarters of the {@link HeapLimit}, with an account for each consumer. The rest is for
+ * short-lived objects and for the garbage collector. The pool shrinks when live objects without an
+ * account, such as those of the host program, leave less. Thread-safe.
  *
  * <p>Pressure is relieved in this order:
  *
@@ -30,7 +31,7 @@ public final class MemoryPool {
 
   /** The heap belongs to the process, whichever databases and servers run in it. */
   public static final MemoryPool OF_PROCESS =
-      new MemoryPool(Runtime.getRuntime().maxMemory(), new HeapPressure()::othersBytes);
+      new MemoryPool(HeapLimit.bytes(), HeapLimit.JVM_BYTES, new HeapPressure()::unaccountedBytes);
 
   /** About what the program itself takes. */
   private static final long PROGRAM_BYTES = 24L << 20;
@@ -38,8 +39,13 @@ public final class MemoryPool {
   /** Batches stop growing at a heap of eight times this size. */
   private static final long MAX_HEADROOM_BYTES = 512L << 20;
 
+  /** The shares are never derived from less. */
+  private static final long MIN_AVAILABLE_BYTES = 16L << 20;
+
+  private final long maxBytes;
   private final long heapBytes;
-  private final LongUnaryOperator measuredBeside;
+  private final LongUnaryOperator unaccounted;
+  private volatile long unaccountedBytes;
   private final AtomicLongArray totals = new AtomicLongArray(MemoryUse.values().length);
   private final Set<Account> caches =
       Collections.synchronizedSet(Collections.newSetFromMap(new WeakHashMap<>()));
@@ -47,12 +53,14 @@ public final class MemoryPool {
   /**
    * An empty pool.
    *
-   * @param measuredBeside given the size of the caches, the rest of the live heap if it is known,
-   *     or 0
+   * @param maxBytes the part of the heap that the databases may use
+   * @param unaccounted given the sum of all accounts, the rest of the live heap if it is known, or
+   *     0
    */
-  public MemoryPool(long heapBytes, LongUnaryOperator measuredBeside) {
+  public MemoryPool(long maxBytes, long heapBytes, LongUnaryOperator unaccounted) {
+    this.maxBytes = maxBytes;
     this.heapBytes = heapBytes;
-    this.measuredBeside = measuredBeside;
+    this.unaccounted = unaccounted;
   }
 
   private record Balance(AtomicLongArray totals, MemoryUse use, AtomicLong bytes) {
@@ -110,7 +118,20 @@ public final class MemoryPool {
 
   /** The size of the pool. */
   public long limitBytes() {
-    return heapBytes / 4 * 3;
+    return availableBytes() / 4 * 3;
+  }
+
+  /** The limit of a consumer, lowered in proportion while the pool is smaller than it could be. */
+  public long target(long consumerLimitBytes) {
+    long available = availableBytes();
+    return available == maxBytes
+        ? consumerLimitBytes
+        : (long) (consumerLimitBytes * ((double) available / maxBytes));
+  }
+
+  /** The heap from which the shares follow now. A quarter of the whole heap stays free. */
+  private long availableBytes() {
+    return Math.min(maxBytes, Math.max(MIN_AVAILABLE_BYTES, heapBytes - unaccountedBytes / 3 * 4));
   }
 
   /** The sum of the accounts of one kind. */
@@ -135,7 +156,14 @@ public final class MemoryPool {
    * Whether this many more bytes would leave too little of the heap for the process to continue.
    */
   public boolean isExhausted(long bytes) {
-    return unevictableBytes() + bytes > heapBytes / 8 * 7;
+    return unevictableBytes() + bytes
+        > Math.min(maxBytes / 8 * 7, heapBytes / 8 * 7 - unaccountedBytes);
+  }
+
+  /** Measures again, and returns whether this many more bytes would nearly fill the JVM's heap. */
+  public boolean isNearlyOutOfMemory(long bytes) {
+    evict();
+    return unevictableBytes() + unaccountedBytes + bytes > heapBytes / 10 * 9;
   }
 
   /**
@@ -144,12 +172,12 @@ public final class MemoryPool {
    * to full collections.
    */
   private long roomOfCaches() {
-    long others =
-        Math.max(
-            unevictableBytes() + usedBytes(MemoryUse.NEW_ROWS),
-            measuredBeside.applyAsLong(usedBytes(MemoryUse.BLOCK_CACHE)));
-    long headroom = Math.min(heapBytes / 8, MAX_HEADROOM_BYTES);
-    return Math.max(limitBytes() - headroom - others, heapBytes / 16);
+    long unevictable = unevictableBytes();
+    unaccountedBytes = unaccounted.applyAsLong(unevictable + usedBytes(MemoryUse.BLOCK_CACHE));
+    long available = availableBytes();
+    long headroom = Math.min(available / 8, MAX_HEADROOM_BYTES);
+    return Math.max(
+        limitBytes() - headroom - unevictable - usedBytes(MemoryUse.NEW_ROWS), available / 16);
   }
 
   /**

@@ -558,6 +558,11 @@ public final class Segment {
         && stored.isInPlace();
   }
 
+  /** Whether it was replaced, so that its file may be gone. */
+  public boolean isReleased() {
+    return released;
+  }
+
   /** Releases the cached blocks when the segment is no longer used. */
   public void release() {
     released = true;

@@ -7,6 +7,7 @@ import io.phenixdb.storage.catalog.TableDefinition;
 import io.phenixdb.storage.engine.spi.DerivedIndex;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
+import io.phenixdb.storage.runtime.memory.MemoryPool;
 import io.phenixdb.storage.table.IndexColumns;
 import io.phenixdb.storage.table.StoredIndex;
 import io.phenixdb.storage.table.TableKeys;
@@ -30,6 +31,9 @@ import org.jspecify.annotations.Nullable;
  * to the transaction's thread, except for {@link #find}.
  */
 public final class IndexBuilds implements AutoCloseable {
+  private static final long SMALL_INDEX_BYTES = 1L << 20;
+  private static final long MAX_COPY_BYTES = 32L << 20;
+
   private final DatabaseState state;
   private final LongUnaryOperator ownRows;
 
@@ -191,18 +195,35 @@ public final class IndexBuilds implements AutoCloseable {
         index.build(read);
         begun.add(index);
       });
-      derived.values().forEach(build -> build.advance(to, read));
+      long before = derived.isEmpty() ? 0 : state.followers().memoryBytes();
+      LongConsumer checked =
+          read.andThen(_ -> requireMemory(state.followers().memoryBytes() - before));
+      derived.values().forEach(build -> build.advance(to, checked));
       done = true;
     } catch (OutOfMemoryError e) {
-      throw new DatabaseException(
-          SqlState.OUT_OF_MEMORY,
-          "nothing was changed, there is no memory for the indexes that the definition needs; give the JVM a larger heap",
-          e);
+      throw noMemory();
     } finally {
       if (!done) {
         close();
       }
     }
+  }
+
+  /**
+   * Vector, text and graph indexes cannot spill, so their build must stop before the heap is full.
+   */
+  private static void requireMemory(long grownBytes) {
+    // Arrays that double need room for their copies.
+    if (grownBytes > SMALL_INDEX_BYTES
+        && MemoryPool.OF_PROCESS.isNearlyOutOfMemory(Math.min(grownBytes, MAX_COPY_BYTES))) {
+      throw noMemory();
+    }
+  }
+
+  private static DatabaseException noMemory() {
+    return new DatabaseException(
+        SqlState.OUT_OF_MEMORY,
+        "nothing was changed, there is no memory for the indexes that the definition needs; give the JVM a larger heap");
   }
 
   /** Lets lookups sort the rows above the last watermark, which have all their values now. */

@@ -6,9 +6,11 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.NavigableSet;
+import java.util.Queue;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReferenceArray;
 import java.util.function.LongSupplier;
@@ -37,6 +39,9 @@ public final class SnapshotRegistry {
   private final Activity activity = new Activity();
   private final AtomicLong rewinds = new AtomicLong();
   private final ArrayDeque<Deferred> deferred = new ArrayDeque<>();
+
+  /** What closed engines release after their last readers. */
+  private final Queue<Deferred> closings = new ConcurrentLinkedQueue<>();
 
   /** The oldest snapshot that another node may still bring. */
   private volatile long horizon = Long.MAX_VALUE;
@@ -173,6 +178,9 @@ public final class SnapshotRegistry {
     if (!slots.compareAndSet(pin.slot, pin, null)) {
       pins.remove(pin);
     }
+    if (!closings.isEmpty()) {
+      runClosings();
+    }
   }
 
   /** The use of the database, which includes the start and the end of each snapshot. */
@@ -271,6 +279,24 @@ public final class SnapshotRegistry {
   public void whenUnpinned(Runnable action) {
     synchronized (deferred) {
       deferred.add(new Deferred(sequence.get(), action));
+    }
+  }
+
+  /**
+   * Like {@link #whenUnpinned}, for an engine whose background work has stopped: the action runs at
+   * once, or on the thread that ends the last of those snapshots.
+   */
+  public void afterLastReader(Runnable action) {
+    closings.add(new Deferred(sequence.get(), action));
+    runClosings();
+  }
+
+  private void runClosings() {
+    for (Deferred closing : closings) {
+      if (closing.sequence() < least(pin -> pin.protectsFrom, Long.MAX_VALUE)
+          && closings.remove(closing)) {
+        closing.action().run();
+      }
     }
   }
 

@@ -53,6 +53,11 @@ final class EncryptedContent implements FileContent {
     return sizeBytes;
   }
 
+  @Override
+  public void close() {
+    stored.close();
+  }
+
   /** In an array of its own, which checksums and codecs read faster than what is read only. */
   @Override
   public ByteBuffer range(long offsetBytes, int lengthBytes) throws IOException {

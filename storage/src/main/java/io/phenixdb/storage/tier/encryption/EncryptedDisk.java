@@ -3,6 +3,7 @@ package io.phenixdb.storage.tier.encryption;
 import io.phenixdb.storage.runtime.file.DamagedFileException;
 import io.phenixdb.storage.runtime.file.Disk;
 import io.phenixdb.storage.runtime.file.FileContent;
+import io.phenixdb.storage.runtime.file.FileMapping;
 import io.phenixdb.storage.runtime.file.ForwardingDisk;
 import io.phenixdb.storage.runtime.file.ScratchFiles;
 import io.phenixdb.storage.tier.encryption.EncryptedLayout.Header;
@@ -110,8 +111,13 @@ final class EncryptedDisk extends ForwardingDisk {
   @Override
   public FileContent ranges(Path file) throws IOException {
     FileContent stored = disk.ranges(file);
-    EncryptedContent content = PlainFiles.contains(file) ? null : sealed(file, stored);
-    return content == null ? stored : content;
+    try {
+      EncryptedContent content = PlainFiles.contains(file) ? null : sealed(file, stored);
+      return content == null ? stored : content;
+    } catch (IOException | RuntimeException e) {
+      stored.close();
+      throw e;
+    }
   }
 
   /** The content of a sealed file read bit by bit; null when it is plain. */
@@ -127,7 +133,7 @@ final class EncryptedDisk extends ForwardingDisk {
 
   /** A sealed file is opened into memory whole. */
   @Override
-  public MemorySegment map(Path file) throws IOException {
+  public FileMapping map(Path file) throws IOException {
     EncryptedContent content = opened(file);
     if (content == null) {
       return disk.map(file);
@@ -139,7 +145,7 @@ final class EncryptedDisk extends ForwardingDisk {
       content.read(at, bytes, 0, count);
       MemorySegment.copy(bytes, 0, memory, ValueLayout.JAVA_BYTE, at, count);
     }
-    return memory.asReadOnly();
+    return FileMapping.copied(memory);
   }
 
   @Override

@@ -15,7 +15,12 @@ public final class EncryptedFileCheck {
 
   /** What is wrong with a file, as sentences; nothing for a whole or a plain one. */
   public static List<String> problems(Disk stored, Path file) throws IOException {
-    FileContent text = stored.ranges(file);
+    try (FileContent text = stored.ranges(file)) {
+      return problems(text, file);
+    }
+  }
+
+  private static List<String> problems(FileContent text, Path file) throws IOException {
     FileContent bytes =
         EncryptedManifest.isName(file) ? EncryptedManifest.stored(file, text) : text;
     if (bytes.sizeBytes() < EncryptedLayout.HEADER_BYTES) {

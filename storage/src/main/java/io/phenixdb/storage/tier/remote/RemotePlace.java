@@ -82,7 +82,7 @@ final class RemotePlace implements ObjectStore {
       Disk disk, Path folder, Supplier<RemoteStore> remote, RemoteReader reader, Claims claims) {
     this.disk = disk;
     this.folder = folder;
-    this.local = new FolderObjectStore(disk, folder, false);
+    this.local = new FolderObjectStore(disk, folder);
     this.remote = remote;
     this.reader = reader;
     this.claims = claims;

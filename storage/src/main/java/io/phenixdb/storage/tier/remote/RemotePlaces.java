@@ -62,7 +62,7 @@ public final class RemotePlaces implements ObjectStore, AutoCloseable {
     this.encryption = encryption;
     this.disk = disk;
     this.folder = folder;
-    this.files = new FolderObjectStore(disk, folder, false);
+    this.files = new FolderObjectStore(disk, folder);
     this.options = options;
     this.reader = new RemoteReader(new DiskCache(disk, cache, () -> options.get().cacheBytes()));
     Path all = folder.resolve(TierPlace.FOLDER);

@@ -4,6 +4,7 @@ import io.phenixdb.storage.engine.RemoteWait;
 import io.phenixdb.storage.engine.read.RemoteUse;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
+import io.phenixdb.storage.runtime.memory.HeapLimit;
 import io.phenixdb.storage.tier.ObjectStore.Span;
 import io.phenixdb.storage.tier.RemoteStore;
 import java.nio.ByteBuffer;
@@ -48,8 +49,7 @@ final class RemoteReader implements AutoCloseable {
   /** How long a statement waits before it looks whether it is still wanted. */
   private static final int CHECK_MILLIS = 50;
 
-  private final long memoryBytes =
-      Math.min(MAX_MEMORY_BYTES, Runtime.getRuntime().maxMemory() / MEMORY_SHARE);
+  private final long memoryBytes = Math.min(MAX_MEMORY_BYTES, HeapLimit.bytes() / MEMORY_SHARE);
   private final DiskCache cache;
   private final Semaphore permits = new Semaphore(REQUESTS, true);
   private final ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();

@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
  */
 class MemoryPoolTest {
   private static final long MIB = 1 << 20;
-  private final MemoryPool pool = new MemoryPool(1_632 * MIB, _ -> 0);
+  private final MemoryPool pool = new MemoryPool(1_632 * MIB, 1_632 * MIB, _ -> 0);
 
   private final class Cache {
     final MemoryPool.Account account = pool.openCache(this::hold);
@@ -46,6 +46,24 @@ class MemoryPoolTest {
     second.account.close();
     assertEquals(896, first.fill());
     assertEquals(100, idle.stream().mapToLong(Cache::mebibytes).sum());
+  }
+
+  @Test
+  void whatTheHostHoldsIsTakenFromThePool() {
+    MemoryPool shared = new MemoryPool(1_632 * MIB, 1_632 * MIB, _ -> 600 * MIB);
+    shared.evict();
+    assertEquals(624 * MIB, shared.limitBytes());
+    assertTrue(shared.hasRoom(600 * MIB));
+    assertFalse(shared.hasRoom(601 * MIB) || shared.isExhausted(804 * MIB));
+    assertTrue(shared.isExhausted(805 * MIB));
+  }
+
+  @Test
+  void aLimitBelowTheFreeHeapDecidesAlone() {
+    MemoryPool limited = new MemoryPool(128 * MIB, 1_632 * MIB, _ -> 600 * MIB);
+    limited.evict();
+    assertEquals(96 * MIB, limited.limitBytes());
+    assertTrue(limited.isExhausted(89 * MIB));
   }
 
   @Test

@@ -10,6 +10,7 @@ import io.phenixdb.storage.runtime.file.DamagedFileException;
 import io.phenixdb.storage.runtime.file.Disk;
 import io.phenixdb.storage.runtime.file.Disk.DiskFile;
 import io.phenixdb.storage.runtime.file.FileContent;
+import io.phenixdb.storage.runtime.file.FileMapping;
 import io.phenixdb.storage.runtime.file.LocalDisk;
 import java.io.EOFException;
 import java.io.IOException;
@@ -62,11 +63,15 @@ class EncryptedDiskTest {
         byte[] content = written(file, size);
         assertEquals(size, disk.sizeBytes(file));
         assertArrayEquals(content, disk.read(file, 0, size));
-        assertArrayEquals(content, disk.map(file).toArray(ValueLayout.JAVA_BYTE));
+        try (FileMapping mapping = disk.map(file)) {
+          assertArrayEquals(content, mapping.content().toArray(ValueLayout.JAVA_BYTE));
+        }
         try (InputStream in = disk.stream(file)) {
           assertArrayEquals(content, in.readAllBytes());
         }
-        readsRanges(disk.ranges(file), file, content);
+        try (var ranges = disk.ranges(file)) {
+          readsRanges(ranges, file, content);
+        }
         assertThrows(EOFException.class, () -> disk.read(file, 1, size));
       }
     }

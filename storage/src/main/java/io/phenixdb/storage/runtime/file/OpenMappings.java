@@ -1,0 +1,69 @@
+package io.phenixdb.storage.runtime.file;
+
+import io.phenixdb.storage.error.DatabaseException;
+import io.phenixdb.storage.error.SqlState;
+import java.lang.ref.WeakReference;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.IdentityHashMap;
+import java.util.List;
+import java.util.Set;
+
+/**
+ * The mapped files of one engine, so that closing it unmaps them all. Windows can neither delete
+ * nor replace a mapped file, and on Linux a deleted one keeps its disk space. Thread-safe.
+ */
+public final class OpenMappings implements AutoCloseable {
+  private final Set<FileContent> open = Collections.newSetFromMap(new IdentityHashMap<>());
+  private final List<Held> held = new ArrayList<>();
+  private boolean closed;
+
+  private record Held(WeakReference<Object> holder, FileContent content) {}
+
+  /**
+   * Takes ownership of a mapping, until {@link #release}.
+   *
+   * @throws DatabaseException 57P01 after {@link #close}; the mapping is closed
+   */
+  public synchronized FileContent add(FileContent content) {
+    if (closed) {
+      content.close();
+      throw new DatabaseException(SqlState.SHUTTING_DOWN, "the database has been closed");
+    }
+    open.add(content);
+    return content;
+  }
+
+  /**
+   * Takes ownership of a mapping that many versions of an index share, so that none of them knows
+   * when it ends.
+   *
+   * @param holder what every version that uses the mapping refers to
+   */
+  public synchronized void addShared(FileContent content, Object holder) {
+    held.add(new Held(new WeakReference<>(holder), add(content)));
+  }
+
+  /** Removes and returns the shared mappings whose holders are gone, for {@link #release}. */
+  public synchronized List<FileContent> takeAbandoned() {
+    List<Held> abandoned = held.stream().filter(each -> each.holder.refersTo(null)).toList();
+    held.removeAll(abandoned);
+    return abandoned.stream().map(Held::content).toList();
+  }
+
+  /** Unmaps a file that nothing reads any more. */
+  public void release(FileContent content) {
+    content.close();
+    synchronized (this) {
+      open.remove(content);
+    }
+  }
+
+  @Override
+  public synchronized void close() {
+    closed = true;
+    open.forEach(FileContent::close);
+    open.clear();
+    held.clear();
+  }
+}
