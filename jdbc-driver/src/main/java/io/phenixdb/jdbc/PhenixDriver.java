@@ -38,6 +38,9 @@ import org.jspecify.annotations.Nullable;
 public final class PhenixDriver extends UnregisteredDriver {
   private final @Nullable DatabaseMeta bound;
 
+  /** The driver itself runs on older ones. */
+  private static final int ENGINE_JAVA = 25;
+
   static {
     try {
       DriverManager.registerDriver(new PhenixDriver());
@@ -144,19 +147,28 @@ public final class PhenixDriver extends UnregisteredDriver {
     return embedded().open(withProperties((ConnectionUrl.Embedded) url, properties));
   }
 
-  /** How a directory is opened may be said in the properties beside the URL too. */
+  /** How a database is opened may be said in the properties beside the URL too. */
   private static ConnectionUrl.Embedded withProperties(
       ConnectionUrl.Embedded url, Properties properties) {
-    if (!(url instanceof ConnectionUrl.Directory directory)) {
-      return url;
-    }
+
     Map<String, String> all = new HashMap<>();
     properties.stringPropertyNames().forEach(name -> all.put(name, properties.getProperty(name)));
-    return new ConnectionUrl.Directory(
-        directory.path(), ConnectionProperty.CREATE.flag(properties), all);
+    return url instanceof ConnectionUrl.Directory directory
+        ? new ConnectionUrl.Directory(
+            directory.path(), ConnectionProperty.CREATE.flag(properties), all)
+        : new ConnectionUrl.Memory(((ConnectionUrl.Memory) url).name(), all);
   }
 
   private static EmbeddedMetaFactory embedded() throws SQLException {
+    if (Runtime.version().feature() < ENGINE_JAVA) {
+      throw SqlErrors.of(
+          "08001",
+          "an embedded database needs Java "
+              + ENGINE_JAVA
+              + ", and this is Java "
+              + Runtime.version().feature()
+              + "; here the thin driver phenix-jdbc can reach a server at jdbc:phenix://host:port");
+    }
     EmbeddedMetaFactory factory = EmbeddedEngine.FACTORY;
     if (factory == null) {
       throw SqlErrors.of(

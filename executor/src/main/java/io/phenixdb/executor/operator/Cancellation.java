@@ -3,13 +3,22 @@ package io.phenixdb.executor.operator;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
 import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
 
-/** The cancellation flag and the deadline of a statement. Thread-safe. */
+/**
+ * The cancellation flag and the deadline of a statement. An interrupt of the thread that started it
+ * also cancels it. Thread-safe.
+ */
 public final class Cancellation {
   private static final long NO_DEADLINE = Long.MAX_VALUE;
 
   private final long startNanos;
   private final long timeoutNanos;
+
+  /** Null if it was interrupted before: a program must be able to clean up after an interrupt. */
+  private final @Nullable Thread starter =
+      Thread.currentThread().isInterrupted() ? null : Thread.currentThread();
+
   private volatile boolean cancelled;
 
   private Cancellation(long startNanos, long timeoutNanos) {
@@ -43,12 +52,12 @@ public final class Cancellation {
 
   /** Whether the statement must stop. */
   public boolean requested() {
-    return cancelled || timedOut();
+    return isCancelled() || timedOut();
   }
 
   /** Raises 57014 when the statement must stop. */
   public void check() {
-    if (cancelled) {
+    if (isCancelled()) {
       throw new DatabaseException(
           SqlState.QUERY_CANCELED, "the statement was cancelled by the user");
     }
@@ -59,6 +68,15 @@ public final class Cancellation {
               + timeoutNanos / 1_000_000
               + " ms; raise statement_timeout or narrow the statement");
     }
+  }
+
+  private boolean isCancelled() {
+    // A later page of the result may be read by another thread, while the first one does other
+    // work.
+    if (Thread.currentThread().equals(starter) && Thread.currentThread().isInterrupted()) {
+      cancelled = true;
+    }
+    return cancelled;
   }
 
   private boolean timedOut() {

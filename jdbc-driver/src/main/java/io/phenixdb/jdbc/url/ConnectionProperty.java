@@ -24,6 +24,12 @@ public enum ConnectionProperty {
       "synchronousCommit",
       "on",
       "when commits are acknowledged by a database that this connection opens: on, group, off"),
+  MEMORY_LIMIT(
+      "memoryLimit", "", "the heap that the embedded databases of this JVM share, such as 256MB"),
+  CLOSE_DELAY(
+      "closeDelay",
+      "0",
+      "seconds that an embedded database stays open without connections, -1 for no end"),
   ENCRYPTION_KEY(
       "encryptionKey",
       "",

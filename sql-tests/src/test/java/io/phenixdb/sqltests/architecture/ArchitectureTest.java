@@ -56,4 +56,7 @@ class ArchitectureTest {
 
   @Nested
   class Storage extends StorageRules {}
+
+  @Nested
+  class Host extends HostRules {}
 }

@@ -1,9 +1,5 @@
 package io.phenixdb.sqltests.architecture;
 
-import static com.tngtech.archunit.core.domain.JavaCall.Predicates.target;
-import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAPackage;
-import static com.tngtech.archunit.core.domain.properties.HasName.Predicates.nameMatching;
-import static com.tngtech.archunit.core.domain.properties.HasOwner.Predicates.With.owner;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 
 import com.tngtech.archunit.core.domain.JavaClasses;
@@ -32,16 +28,6 @@ abstract class StorageRules {
         .should()
         .dependOnClassesThat()
         .resideInAPackage("net.openhft..")
-        .check(classes);
-  }
-
-  @Test
-  void theCommonPoolIsLeftToTheProgram() {
-    noClasses()
-        .should()
-        .callMethodWhere(
-            target(nameMatching("parallel.*|commonPool"))
-                .and(target(owner(resideInAPackage("java..")))))
         .check(classes);
   }
 

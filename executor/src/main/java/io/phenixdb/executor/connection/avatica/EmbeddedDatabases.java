@@ -3,6 +3,7 @@ package io.phenixdb.executor.connection.avatica;
 import io.phenixdb.executor.session.Database;
 import io.phenixdb.executor.session.DatabaseOptions;
 import io.phenixdb.executor.session.LoginRule;
+import io.phenixdb.executor.setting.ByteSizes;
 import io.phenixdb.jdbc.spi.DatabaseMeta;
 import io.phenixdb.jdbc.spi.EmbeddedMetaFactory;
 import io.phenixdb.jdbc.url.ConnectionProperty;
@@ -12,24 +13,31 @@ import io.phenixdb.storage.engine.StorageOptions;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
 import io.phenixdb.storage.runtime.file.DiskFailure;
+import io.phenixdb.storage.runtime.memory.HeapLimit;
+import io.phenixdb.storage.runtime.schedule.Scheduler;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.SQLException;
+import java.time.Duration;
 import java.util.HashMap;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Properties;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
  * The databases that are open in this JVM, one a directory or name in memory, counted by their
- * connections: the first opens, the last closes. Thread-safe.
+ * connections: the first opens, the last closes, perhaps after a delay. Thread-safe.
  */
 public class EmbeddedDatabases implements EmbeddedMetaFactory {
+  private static final int NEVER = -1;
+
   private final Function<DatabaseOptions, Database> opener;
   private final Map<Object, Shared> open = new HashMap<>();
+  private final Scheduler closings = new Scheduler(() -> {});
 
   /** Databases that are opened by a function. */
   public EmbeddedDatabases(Function<DatabaseOptions, Database> opener) {
@@ -42,6 +50,10 @@ public class EmbeddedDatabases implements EmbeddedMetaFactory {
     final Database database;
     final boolean readOnly;
     int connections;
+    int closeDelaySeconds;
+
+    /** Counts the connections ever made, so that a delayed closing notices a new one. */
+    long uses;
 
     Shared(Object key, Database database, boolean readOnly) {
       this.key = key;
@@ -53,7 +65,14 @@ public class EmbeddedDatabases implements EmbeddedMetaFactory {
   @Override
   public DatabaseMeta open(ConnectionUrl.Embedded url) throws SQLException {
     try {
-      Shared shared = acquire(url);
+      Properties properties = new Properties();
+      properties.putAll(url.properties());
+      limitMemory(ConnectionProperty.MEMORY_LIMIT.in(properties));
+      Integer delay =
+          properties.containsKey(ConnectionProperty.CLOSE_DELAY.propertyName())
+              ? ConnectionProperty.CLOSE_DELAY.number(properties, NEVER, Integer.MAX_VALUE)
+              : null;
+      Shared shared = acquire(url, delay);
       AtomicBoolean released = new AtomicBoolean();
       return new PhenixMeta(
           shared.database,
@@ -67,6 +86,20 @@ public class EmbeddedDatabases implements EmbeddedMetaFactory {
           System::nanoTime);
     } catch (RuntimeException e) {
       throw SqlFailures.sql(e);
+    }
+  }
+
+  private static void limitMemory(String limit) {
+    if (limit.isBlank()) {
+      return;
+    }
+    try {
+      HeapLimit.require(ByteSizes.parse(limit));
+    } catch (IllegalArgumentException | ArithmeticException e) {
+      throw new DatabaseException(
+          SqlState.INVALID_ARGUMENT,
+          "property memoryLimit is '" + limit + "', not a size such as 256MB",
+          e);
     }
   }
 
@@ -87,9 +120,14 @@ public class EmbeddedDatabases implements EmbeddedMetaFactory {
     }
   }
 
-  private synchronized Shared acquire(ConnectionUrl.Embedded url) {
+  private synchronized Shared acquire(
+      ConnectionUrl.Embedded url, @Nullable Integer closeDelaySeconds) {
     Object found = key(url);
     Shared shared = found == null ? null : open.get(found);
+    if (shared != null && shared.connections == 0 && shared.readOnly != readOnly(url)) {
+      close(shared);
+      shared = null;
+    }
     if (shared != null && shared.readOnly && !readOnly(url)) {
       throw new DatabaseException(
           SqlState.OBJECT_IN_USE,
@@ -103,6 +141,11 @@ public class EmbeddedDatabases implements EmbeddedMetaFactory {
       shared = new Shared(key == null ? new Object() : key, database, readOnly(url));
       open.put(shared.key, shared);
     }
+    // Nothing could connect to a private database again.
+    if (closeDelaySeconds != null && (found != null || url instanceof ConnectionUrl.Directory)) {
+      shared.closeDelaySeconds = closeDelaySeconds;
+    }
+    shared.uses++;
     shared.connections++;
     return shared;
   }
@@ -158,11 +201,38 @@ public class EmbeddedDatabases implements EmbeddedMetaFactory {
     }
   }
 
-  /** Closes under the lock: who opens the directory next must find it released. */
   private synchronized void release(Shared shared) {
-    if (--shared.connections == 0) {
-      open.remove(shared.key);
-      shared.database.close();
+    if (--shared.connections > 0) {
+      return;
     }
+    if (shared.closeDelaySeconds == 0) {
+      close(shared);
+      return;
+    }
+    if (shared.closeDelaySeconds != NEVER) {
+      long uses = shared.uses;
+      closings.schedule(
+          "close-delay",
+          Duration.ofSeconds(shared.closeDelaySeconds),
+          _ -> {
+            closeIfUnused(shared, uses);
+            return null;
+          });
+    }
+    if (!shared.readOnly) {
+      shared.database.engine().sync(); // The JVM may end before the delay does.
+    }
+  }
+
+  private synchronized void closeIfUnused(Shared shared, long uses) {
+    if (shared.uses == uses && shared.equals(open.get(shared.key))) {
+      close(shared);
+    }
+  }
+
+  /** Called under the lock: whoever opens the directory next must find it released. */
+  private void close(Shared shared) {
+    open.remove(shared.key);
+    shared.database.close();
   }
 }

@@ -22,7 +22,7 @@ final class FolderStore implements RemoteStore {
   FolderStore(Disk disk, Path folder) {
     this.disk = disk;
     this.folder = folder;
-    this.files = new FolderObjectStore(disk, folder, false);
+    this.files = new FolderObjectStore(disk, folder);
   }
 
   @Override
