@@ -25,6 +25,11 @@ public final class DurableFiles {
 
   /** Copies a file under another name; its folder is not synced. */
   public static void copy(Disk disk, Path from, Path to) throws IOException {
+    disk.rename(copyBeside(disk, from, to), to);
+  }
+
+  /** Writes and syncs a copy of a file under a temporary name beside a target, and returns that. */
+  public static Path copyBeside(Disk disk, Path from, Path to) throws IOException {
     Path temporary = to.resolveSibling(to.getFileName() + ".tmp");
     byte[] chunk = new byte[CHUNK_BYTES];
     try (InputStream in = disk.stream(from);
@@ -36,7 +41,7 @@ public final class DurableFiles {
       }
       out.force();
     }
-    disk.rename(temporary, to);
+    return temporary;
   }
 
   /** Renames a synced file over another one and syncs the folder. */

@@ -1,5 +1,6 @@
 package io.phenixdb.storage.tier.encryption;
 
+import io.phenixdb.storage.log.manifest.DurableFiles;
 import io.phenixdb.storage.runtime.file.DamagedFileException;
 import io.phenixdb.storage.runtime.file.Disk;
 import io.phenixdb.storage.runtime.file.FileContent;
@@ -10,7 +11,6 @@ import io.phenixdb.storage.tier.encryption.EncryptedLayout.Header;
 import java.io.IOException;
 import java.io.InputStream;
 import java.lang.foreign.MemorySegment;
-import java.lang.foreign.ValueLayout;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
@@ -29,15 +29,22 @@ final class EncryptedDisk extends ForwardingDisk {
   /** The table that all new files are of; -1 when their names tell. */
   private final long tableId;
 
+  private final PendingRewrites rewrites;
+
   EncryptedDisk(Disk disk, DataKeys keys) {
     this(disk, keys, -1);
   }
 
   EncryptedDisk(Disk disk, DataKeys keys, long tableId) {
+    this(disk, keys, tableId, new PendingRewrites(() -> true));
+  }
+
+  EncryptedDisk(Disk disk, DataKeys keys, long tableId, PendingRewrites rewrites) {
     super(disk);
     this.disk = disk;
     this.keys = keys;
     this.tableId = tableId;
+    this.rewrites = rewrites;
   }
 
   /** The key for what is written to a file from now on. */
@@ -108,8 +115,22 @@ final class EncryptedDisk extends ForwardingDisk {
     return header == null ? -1 : header.keyId();
   }
 
+  private boolean awaitsRewrite(Path file) throws IOException {
+    return rewrites.exist()
+        && !PlainFiles.contains(file)
+        && !rewrites.reading(() -> isRightlySealed(file));
+  }
+
+  /** Encrypts a file with the right key, under its name. The folder is not synced. */
+  void rewrite(Path file) throws IOException {
+    rewrites.replace(disk, DurableFiles.copyBeside(this, file, file), file);
+  }
+
   @Override
   public FileContent ranges(Path file) throws IOException {
+    if (awaitsRewrite(file)) {
+      return rewrites.content(this, file);
+    }
     FileContent stored = disk.ranges(file);
     try {
       EncryptedContent content = PlainFiles.contains(file) ? null : sealed(file, stored);
@@ -127,33 +148,35 @@ final class EncryptedDisk extends ForwardingDisk {
 
   @Override
   public long sizeBytes(Path file) throws IOException {
-    EncryptedContent content = opened(file);
-    return content == null ? disk.sizeBytes(file) : content.sizeBytes();
+    return rewrites.reading(() ->
+        opened(file) instanceof EncryptedContent content
+            ? content.sizeBytes()
+            : disk.sizeBytes(file));
   }
 
-  /** A sealed file is opened into memory whole. */
+  /** A file that is encrypted, or soon will be, is copied to memory. */
   @Override
   public FileMapping map(Path file) throws IOException {
-    EncryptedContent content = opened(file);
+    FileContent content = awaitsRewrite(file) ? rewrites.content(this, file) : opened(file);
     if (content == null) {
       return disk.map(file);
     }
-    MemorySegment memory = ScratchFiles.allocate(content.sizeBytes());
-    byte[] bytes = new byte[(int) Math.min(PIECE_BYTES, content.sizeBytes())];
-    for (long at = 0; at < content.sizeBytes(); at += PIECE_BYTES) {
-      int count = (int) Math.min(PIECE_BYTES, content.sizeBytes() - at);
-      content.read(at, bytes, 0, count);
-      MemorySegment.copy(bytes, 0, memory, ValueLayout.JAVA_BYTE, at, count);
+    try (content) {
+      MemorySegment memory = ScratchFiles.allocate(content.sizeBytes());
+      for (long at = 0; at < content.sizeBytes(); at += PIECE_BYTES) {
+        int count = (int) Math.min(PIECE_BYTES, content.sizeBytes() - at);
+        memory.asSlice(at, count).copyFrom(MemorySegment.ofBuffer(content.range(at, count)));
+      }
+      return FileMapping.copied(memory);
     }
-    return FileMapping.copied(memory);
   }
 
   @Override
   public byte[] read(Path file, long offsetBytes, int lengthBytes) throws IOException {
-    EncryptedContent content = opened(file);
-    return content == null
-        ? disk.read(file, offsetBytes, lengthBytes)
-        : content.read(offsetBytes, lengthBytes);
+    return rewrites.reading(() ->
+        opened(file) instanceof EncryptedContent content
+            ? content.read(offsetBytes, lengthBytes)
+            : disk.read(file, offsetBytes, lengthBytes));
   }
 
   @Override

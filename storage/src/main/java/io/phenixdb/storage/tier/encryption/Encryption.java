@@ -46,7 +46,11 @@ public final class Encryption {
   private Encryption(Disk stored, @Nullable FolderKeys keys, @Nullable DataKeys replicaKeys) {
     this.replicaKeys = replicaKeys;
     this.stored = stored;
-    this.disk = keys == null ? stored : new EncryptedDisk(stored, data(keys));
+    this.disk =
+        keys == null
+            ? stored
+            : new EncryptedDisk(
+                stored, data(keys), -1, new PendingRewrites(() -> keys.file().complete()));
     this.keys = keys;
     this.token = keys == null ? null : MasterKeySources.token(keys.location());
     this.logSealing = keys == null ? null : new LogCipher(data(keys));

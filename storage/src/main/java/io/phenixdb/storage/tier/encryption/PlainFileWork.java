@@ -1,7 +1,6 @@
 package io.phenixdb.storage.tier.encryption;
 
 import io.phenixdb.storage.catalog.Sharding;
-import io.phenixdb.storage.log.manifest.DurableFiles;
 import io.phenixdb.storage.runtime.file.DiskFailure;
 import java.io.IOException;
 import java.nio.file.NoSuchFileException;
@@ -21,8 +20,8 @@ import org.slf4j.LoggerFactory;
  * <ol>
  *   <li>{@link #begin}, while nobody else uses the database: the wrapped keys, then the few files
  *       that are replaced now and then, the manifest among them.
- *   <li>{@link #step}, while it is used: all others, which never change. Readers that have opened
- *       an unencrypted file continue to use it.
+ *   <li>{@link #step}, while it is used: all others, which never change. {@link PendingRewrites}
+ *       reads them meanwhile.
  * </ol>
  */
 public final class PlainFileWork {
@@ -141,7 +140,7 @@ public final class PlainFileWork {
     if (PlainFiles.contains(file) || disk.isRightlySealed(file)) {
       return;
     }
-    DurableFiles.copy(disk, file, file);
+    disk.rewrite(file);
     disk.syncFolder(Objects.requireNonNull(file.getParent()));
     files++;
   }
