@@ -3,12 +3,9 @@ package io.phenixdb.executor.connection;
 import io.phenixdb.executor.operator.Cancellation;
 import io.phenixdb.executor.operator.StatementResources;
 import io.phenixdb.executor.operator.spill.SpillFiles;
-import io.phenixdb.storage.column.batch.Batch;
 
 /** The memory, threads and time that the statements of a session get. Confined to the session. */
 final class StatementLimits {
-  /** About what the batches in flight on one thread take; they have no account. */
-  private static final long THREAD_BYTES = 8L * Batch.TARGET_BYTES;
 
   private final SessionServices services;
   private final SessionSettings settings;
@@ -24,8 +21,9 @@ final class StatementLimits {
   StatementResources newResources() {
     long memoryBytes = services.memory().targetBytes();
     int threads = settings.parallelism(services.workers().threads());
-    if (memoryBytes < services.memory().limitBytes()) {
-      threads = Math.clamp(memoryBytes / THREAD_BYTES, 1, threads);
+    if (memoryBytes < services.memory().limitBytes() / 2) {
+      // The batches that each thread has in flight are in no account.
+      threads = Math.clamp(2 * threads * memoryBytes / services.memory().limitBytes(), 1, threads);
     }
     return new StatementResources(
         services.memory().child("the statement", Long.MAX_VALUE),

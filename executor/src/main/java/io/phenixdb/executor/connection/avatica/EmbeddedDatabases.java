@@ -34,6 +34,7 @@ import org.jspecify.annotations.Nullable;
  */
 public class EmbeddedDatabases implements EmbeddedMetaFactory {
   private static final int NEVER = -1;
+  private static final Duration WATCH_PAUSE = Duration.ofSeconds(1);
 
   private final Function<DatabaseOptions, Database> opener;
   private final Map<Object, Shared> open = new HashMap<>();
@@ -52,8 +53,10 @@ public class EmbeddedDatabases implements EmbeddedMetaFactory {
     int connections;
     int closeDelaySeconds;
 
-    /** Counts the connections ever made, so that a delayed closing notices a new one. */
-    long uses;
+    long idleSinceNanos;
+
+    /** Whether a task waits for its close delay to end. */
+    boolean watched;
 
     Shared(Object key, Database database, boolean readOnly) {
       this.key = key;
@@ -145,7 +148,7 @@ public class EmbeddedDatabases implements EmbeddedMetaFactory {
     if (closeDelaySeconds != null && (found != null || url instanceof ConnectionUrl.Directory)) {
       shared.closeDelaySeconds = closeDelaySeconds;
     }
-    shared.uses++;
+
     shared.connections++;
     return shared;
   }
@@ -209,25 +212,29 @@ public class EmbeddedDatabases implements EmbeddedMetaFactory {
       close(shared);
       return;
     }
-    if (shared.closeDelaySeconds != NEVER) {
-      long uses = shared.uses;
-      closings.schedule(
-          "close-delay",
-          Duration.ofSeconds(shared.closeDelaySeconds),
-          _ -> {
-            closeIfUnused(shared, uses);
-            return null;
-          });
+    shared.idleSinceNanos = System.nanoTime();
+    if (shared.closeDelaySeconds != NEVER && !shared.watched) {
+      shared.watched = true;
+      closings.schedule("close-delay", WATCH_PAUSE, _ -> watch(shared));
     }
     if (!shared.readOnly) {
       shared.database.engine().sync(); // The JVM may end before the delay does.
     }
   }
 
-  private synchronized void closeIfUnused(Shared shared, long uses) {
-    if (shared.uses == uses && shared.equals(open.get(shared.key))) {
+  /** Closes a database whose delay has ended. Returns the pause until the next look, or null. */
+  private synchronized @Nullable Duration watch(Shared shared) {
+    if (shared.connections == 0
+        && shared.closeDelaySeconds != NEVER
+        && shared.equals(open.get(shared.key))) {
+      if (Duration.ofNanos(System.nanoTime() - shared.idleSinceNanos).toSeconds()
+          < shared.closeDelaySeconds) {
+        return WATCH_PAUSE;
+      }
       close(shared);
     }
+    shared.watched = false;
+    return null;
   }
 
   /** Called under the lock: whoever opens the directory next must find it released. */

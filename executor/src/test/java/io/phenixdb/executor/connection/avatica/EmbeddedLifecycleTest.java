@@ -158,6 +158,15 @@ class EmbeddedLifecycleTest {
   }
 
   @Test
+  void theMemoryLimitCannotChangeOnceADatabaseHasBeenOpen() throws SQLException {
+    connect("").close();
+    assertEquals(
+        "55000",
+        assertThrows(SQLException.class, () -> connect(";memoryLimit=65MB")).getSQLState());
+    connect(";memoryLimit=1000TB").close();
+  }
+
+  @Test
   void anInterruptCancelsTheRunningStatementAlone() throws Exception {
     try (Connection connection = connect("");
         Connection observer = connect("")) {
