@@ -179,7 +179,7 @@ final class KeyFiles implements SavedKeys {
     for (RunFile file : index.runs) {
       try {
         FileMapping mapping = disk.map(folder.resolve(file.file));
-        MemorySegment content = mapping.content();
+        MemorySegment content = mapping.content().asSlice(0); // Only its runs refer to this view.
         if (content.byteSize() != file.sizeBytes || crc(content) != file.crc32c) {
           mapping.close();
           LOGGER.warn("keys are sorted again, {} is damaged", folder.resolve(file.file));
