@@ -10,7 +10,7 @@ import java.util.function.LongSupplier;
  * runs them by itself, but in a small heap the first one can come too late. There, one is requested
  * when much more has survived than is known.
  */
-final class HeapPressure {
+final class HeapPressure implements MemoryPool.Unaccounted {
   /** For this long a measurement holds. Afterwards it falls with the old generation. */
   private static final long LASTING_NANOS = 60_000_000_000L;
 
@@ -41,13 +41,18 @@ final class HeapPressure {
     this.nextRequestNanos = nanoTime.getAsLong();
   }
 
-  /** The live bytes beyond the given sum of all accounts, as far as they are known. */
-  synchronized long unaccountedBytes(long accountedBytes) {
+  @Override
+  public synchronized long unaccountedBytes(long accountedBytes) {
     long known = measured(accountedBytes);
     if (heapBytes > SMALL_HEAP_BYTES
         || collections.tenuredBytes() - accountedBytes - known <= (heapBytes - known) / 3) {
       return known;
     }
+    return remeasure(accountedBytes);
+  }
+
+  @Override
+  public synchronized long remeasure(long accountedBytes) {
     long start = nanoTime.getAsLong();
     if (start - nextRequestNanos >= 0) {
       collections.collect();

@@ -8,7 +8,6 @@ import java.util.WeakHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicLongArray;
 import java.util.function.LongConsumer;
-import java.util.function.LongUnaryOperator;
 import java.util.function.ToLongFunction;
 
 /**
@@ -31,7 +30,7 @@ public final class MemoryPool {
 
   /** The heap belongs to the process, whichever databases and servers run in it. */
   public static final MemoryPool OF_PROCESS =
-      new MemoryPool(HeapLimit.bytes(), HeapLimit.JVM_BYTES, new HeapPressure()::unaccountedBytes);
+      new MemoryPool(HeapLimit.bytes(), HeapLimit.JVM_BYTES, new HeapPressure());
 
   /** About what the program itself takes. */
   private static final long PROGRAM_BYTES = 24L << 20;
@@ -44,20 +43,29 @@ public final class MemoryPool {
 
   private final long maxBytes;
   private final long heapBytes;
-  private final LongUnaryOperator unaccounted;
+  private final Unaccounted unaccounted;
   private volatile long unaccountedBytes;
   private final AtomicLongArray totals = new AtomicLongArray(MemoryUse.values().length);
   private final Set<Account> caches =
       Collections.synchronizedSet(Collections.newSetFromMap(new WeakHashMap<>()));
 
+  /** The live heap beyond a given sum of all accounts. */
+  public interface Unaccounted {
+    /** As far as it is known, or 0. */
+    long unaccountedBytes(long accountedBytes);
+
+    /** The same after a new measurement, which may pause the program. */
+    default long remeasure(long accountedBytes) {
+      return unaccountedBytes(accountedBytes);
+    }
+  }
+
   /**
    * An empty pool.
    *
    * @param maxBytes the part of the heap that the databases may use
-   * @param unaccounted given the sum of all accounts, the rest of the live heap if it is known, or
-   *     0
    */
-  public MemoryPool(long maxBytes, long heapBytes, LongUnaryOperator unaccounted) {
+  public MemoryPool(long maxBytes, long heapBytes, Unaccounted unaccounted) {
     this.maxBytes = maxBytes;
     this.heapBytes = heapBytes;
     this.unaccounted = unaccounted;
@@ -156,14 +164,22 @@ public final class MemoryPool {
    * Whether this many more bytes would leave too little of the heap for the process to continue.
    */
   public boolean isExhausted(long bytes) {
-    return unevictableBytes() + bytes
-        > Math.min(maxBytes / 8 * 7, heapBytes / 8 * 7 - unaccountedBytes);
+    return unevictableBytes() + bytes > maxBytes / 8 * 7 || exceeds(heapBytes / 8 * 7 - bytes);
   }
 
-  /** Measures again, and returns whether this many more bytes would nearly fill the JVM's heap. */
+  /** Whether this many more bytes would nearly fill the JVM's heap. */
   public boolean isNearlyOutOfMemory(long bytes) {
     evict();
-    return unevictableBytes() + unaccountedBytes + bytes > heapBytes / 10 * 9;
+    return exceeds(heapBytes / 10 * 9 - bytes);
+  }
+
+  /** Whether more is live than this. Nothing fails for objects that may have died since. */
+  private boolean exceeds(long bytes) {
+    if (unaccountedBytes > 0 && unevictableBytes() + unaccountedBytes > bytes) {
+      unaccountedBytes =
+          unaccounted.remeasure(unevictableBytes() + usedBytes(MemoryUse.BLOCK_CACHE));
+    }
+    return unevictableBytes() + unaccountedBytes > bytes;
   }
 
   /**
@@ -173,7 +189,7 @@ public final class MemoryPool {
    */
   private long roomOfCaches() {
     long unevictable = unevictableBytes();
-    unaccountedBytes = unaccounted.applyAsLong(unevictable + usedBytes(MemoryUse.BLOCK_CACHE));
+    unaccountedBytes = unaccounted.unaccountedBytes(unevictable + usedBytes(MemoryUse.BLOCK_CACHE));
     long available = availableBytes();
     long headroom = Math.min(available / 8, MAX_HEADROOM_BYTES);
     return Math.max(

@@ -59,6 +59,29 @@ class MemoryPoolTest {
   }
 
   @Test
+  void nothingIsRefusedForAnOutdatedMeasurement() {
+    MemoryPool relieved =
+        new MemoryPool(
+            1_632 * MIB,
+            1_632 * MIB,
+            new MemoryPool.Unaccounted() {
+              @Override
+              public long unaccountedBytes(long accountedBytes) {
+                return 1_500 * MIB;
+              }
+
+              @Override
+              public long remeasure(long accountedBytes) {
+                return 0;
+              }
+            });
+    relieved.evict();
+    assertFalse(relieved.hasRoom(MIB));
+    assertFalse(relieved.isExhausted(100 * MIB));
+    assertTrue(relieved.hasRoom(100 * MIB));
+  }
+
+  @Test
   void aLimitBelowTheFreeHeapDecidesAlone() {
     MemoryPool limited = new MemoryPool(128 * MIB, 1_632 * MIB, _ -> 600 * MIB);
     limited.evict();
