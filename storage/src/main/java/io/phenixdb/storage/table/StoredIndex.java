@@ -1,6 +1,7 @@
 package io.phenixdb.storage.table;
 
 import io.phenixdb.storage.column.batch.ColumnVector;
+import io.phenixdb.storage.column.batch.RowSizes;
 import io.phenixdb.storage.index.key.IndexedRows;
 import io.phenixdb.storage.index.key.KeyEncoder;
 import io.phenixdb.storage.index.key.KeyIndex;
@@ -167,6 +168,8 @@ public final class StoredIndex {
   }
 
   private final class Rows implements IndexedRows {
+    private static final int SAMPLED_FROM_ROWS = 4_096;
+
     @Override
     public long below() {
       return Math.min(limit, store.settledBelow());
@@ -202,7 +205,18 @@ public final class StoredIndex {
 
     @Override
     public boolean fitInMemory(long rows) {
-      return !spill.isFull(rows);
+      return !spill.isFull(rows < SAMPLED_FROM_ROWS ? rows : rows * keyWeight(below() - rows));
+    }
+
+    /** How many entries of short keys take the memory of one key, judging by one block. */
+    private long keyWeight(long from) {
+      for (ScanUnit unit : ScanUnit.between(store.contents(), from, below())) {
+        if (unit.count() > 0) {
+          ColumnVector[] keys = columns.read(unit.block(), unit.count());
+          return 1 + RowSizes.bytes(keys, 0, unit.count()) / unit.count() / KeySpill.ENTRY_BYTES;
+        }
+      }
+      return 1;
     }
 
     @Override

@@ -51,17 +51,18 @@ class HostProgramTest {
   void largeStatementsSpillOrFailBesideWhatTheHostHolds(int heldPercent, String result)
       throws Exception {
     assertLinesMatch(
-        List.of("ok", "ok", result, result, result, "ok", "53200", "100000"),
+        List.of("ok", "ok", "ok", "ok", result, result, result, "53200", "100000"),
         run(
             "-Xmx256m -XX:+UseG1GC -XX:+ExitOnOutOfMemoryError",
             url(),
             heldPercent,
             "CREATE TABLE t (id INT, s VARCHAR)",
             "INSERT INTO t SELECT n, repeat(n::text, 170) FROM generate_series(100000, 199999) AS g (n)",
+            "CREATE INDEX ON t (s)",
+            "DROP INDEX t_s_idx",
             "SELECT count(*) FROM (SELECT s FROM t GROUP BY s) x",
             "SELECT max(n) FROM (SELECT row_number() OVER (ORDER BY s DESC) AS n FROM t) x",
             "SELECT count(*) FROM t a JOIN t b ON a.s = b.s",
-            "CREATE INDEX ON t (s)",
             "CREATE FULLTEXT INDEX ON t (s)",
             "SELECT count(*) FROM t"));
   }

@@ -5,6 +5,7 @@ import io.phenixdb.storage.index.text.Bm25;
 import io.phenixdb.storage.index.text.Spellings;
 import io.phenixdb.storage.index.text.analysis.MarkedTerms;
 import io.phenixdb.storage.index.text.postings.WordPostings.Bytes;
+import io.phenixdb.storage.runtime.memory.HeapLimit;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -23,9 +24,11 @@ final class IndexBuffer implements PartView {
   private static final int MOST_DOCUMENTS = 1 << 15;
 
   private static final int MOST_WORDS = 1 << 17;
-  private static final long MOST_BYTES = 64L << 20;
 
-  /** What a word takes beside its postings: its text, its place in the map, arrays. */
+  /** Freezing copies the words several times. */
+  private static final long MOST_BYTES = Math.min(64L << 20, HeapLimit.bytes() / 64);
+
+  /** What a word takes beside its text and postings: its place in the map, and arrays. */
   private static final int WORD_BYTES = 200;
 
   private final Map<String, Postings> words = new HashMap<>();
@@ -83,6 +86,7 @@ final class IndexBuffer implements PartView {
       Postings postings = words.computeIfAbsent(row.word(i), word -> new Postings());
       if (postings.frequency == 0) {
         touched.add(postings);
+        bytes += postings.count == 0 ? row.word(i).length() : 0;
       }
       postings.add(row.position(i));
     }

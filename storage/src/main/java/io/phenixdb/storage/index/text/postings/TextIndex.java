@@ -6,6 +6,7 @@ import io.phenixdb.storage.index.text.QueryWeights;
 import io.phenixdb.storage.index.text.TextAnalyzer;
 import io.phenixdb.storage.index.text.TextQuery;
 import io.phenixdb.storage.index.vector.RowFilter;
+import io.phenixdb.storage.runtime.memory.MemoryPool;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.BitSet;
@@ -20,6 +21,8 @@ import org.jspecify.annotations.Nullable;
  * look up those of a query, not while texts are taken apart or scored.
  */
 public final class TextIndex {
+  private static final long SMALL_MERGE_BYTES = 1 << 20;
+
   private final TextAnalyzer analyzer;
   private final GraphMemory memory;
   private final Object lock = new Object();
@@ -237,11 +240,17 @@ public final class TextIndex {
     }
   }
 
-  /** Background work: merges parts, as long as that pays. */
+  /** Background work: merges parts, as long as that pays and there is memory for it. */
   public void maintain() {
-    for (List<Part> due = due(); !due.isEmpty(); due = due()) {
+    for (List<Part> due = due(); !due.isEmpty() && fits(due); due = due()) {
       merge(due);
     }
+  }
+
+  /** The merged dictionary grows by copying, and is copied once more at the end. */
+  private static boolean fits(List<Part> merged) {
+    long bytes = merged.stream().mapToLong(part -> part.rows.memoryBytes()).sum();
+    return bytes < SMALL_MERGE_BYTES || !MemoryPool.OF_PROCESS.isNearlyOutOfMemory(3 * bytes);
   }
 
   private List<Part> due() {
