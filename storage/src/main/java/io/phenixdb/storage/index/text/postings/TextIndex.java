@@ -250,7 +250,7 @@ public final class TextIndex {
   /** The merged dictionary grows by copying, and is copied once more at the end. */
   private static boolean fits(List<Part> merged) {
     long bytes = merged.stream().mapToLong(part -> part.rows.memoryBytes()).sum();
-    return bytes < SMALL_MERGE_BYTES || !MemoryPool.OF_PROCESS.isNearlyOutOfMemory(3 * bytes);
+    return bytes < SMALL_MERGE_BYTES || MemoryPool.OF_PROCESS.hasRoom(3 * bytes);
   }
 
   private List<Part> due() {
