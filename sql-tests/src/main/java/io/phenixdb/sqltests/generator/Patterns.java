@@ -112,7 +112,10 @@ record Patterns(Grammar grammar, Draw draw, Network net) {
                 .conditions()
                 .link(net.vertices().columns("vx"), net.vertices().columns("vy"), false)
             : net.condition(25, ends, Scope.EMPTY);
-    Sql filter = ascending ? Sql.of("({}) AND ve.id > COALESCE(PREV(ve.id), -99)", onEdge) : onEdge;
+    String rising =
+        draw.of(
+            "ve.id > COALESCE(PREV(ve.id), -99)", "(PREV(ve.id) IS NULL OR ve.id > PREV(ve.id))");
+    Sql filter = ascending ? Sql.of("({}) AND {}", onEdge, rising) : onEdge;
     Sql arrow =
         Sql.of(hop.arrow(), Sql.of("ve{}{}", where(filter), cheapest ? " COST " + cost : ""));
     Sql path =

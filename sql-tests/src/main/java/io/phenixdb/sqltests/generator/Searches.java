@@ -138,13 +138,24 @@ record Searches(Grammar grammar, Draw draw) {
     if (!outer.isEmpty() && draw.chance(80)) {
       return Sql.of(draw.of(outer)).or(constant);
     }
-    if (draw.chance(scope.outer().isEmpty() ? 85 : 50)) {
+    if (draw.chance(scope.outer().isEmpty() ? 75 : 50)) {
       return constant;
     }
+    if (draw.chance(35)) {
+      // Its dimension is known only from the other operand.
+      return Sql.of("(SELECT CAST('[' || count(*) % 5 || ',1]' AS VECTOR) FROM {})", table.name())
+          .or(constant);
+    }
     Sql key = grammar.values().leaf(Type.INT, scope);
+    // A view may have a row twice.
+    String limit = table.has(Table.Trait.STORED) ? "" : " LIMIT 1";
     return (draw.chance(50)
             ? Sql.of(
-                "(SELECT {} FROM {} AS q WHERE q.id = {})", withAnyType("q.e"), table.name(), key)
+                "(SELECT {} FROM {} AS q WHERE q.id = {}{})",
+                withAnyType("q.e"),
+                table.name(),
+                key,
+                limit)
             : Sql.of("CAST(ARRAY[COALESCE({}, 0), 1] AS VECTOR(2))", key))
         .or(constant);
   }

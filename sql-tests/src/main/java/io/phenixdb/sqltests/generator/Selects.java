@@ -127,10 +127,21 @@ record Selects(Grammar grammar, Draw draw) {
     Sql having =
         draw.sometimes(
             withKeys ? 25 : 8,
-            () -> Sql.of(" HAVING {}", grammar.conditions().of(groups.failing(false), 1)));
+            () -> having(grammar.conditions().of(groups.failing(false), 1), keys));
     // Without an aggregate, the block would not be a single group.
     Sql single = withKeys ? Sql.NOTHING : Sql.of(" GROUP BY ()").optional();
     return new Body(Sql.of("{}{}{}{}", input.sql(), groupBy, single, having), groups, calls, false);
+  }
+
+  /**
+   * PostgreSQL applies a condition without aggregates to the rows instead of the groups, even if it
+   * tells equal keys apart. An aggregate prevents that.
+   */
+  private static Sql having(Sql condition, List<Column> keys) {
+    Sql having = Sql.of(" HAVING {}", condition);
+    return keys.stream().anyMatch(key -> key.type().hasSpellings())
+        ? having.inPostgres(Sql.of("{} OR count(*) < 0", having))
+        : having;
   }
 
   private static Column asKey(Column column) {

@@ -100,6 +100,11 @@ enum Type {
     return Stream.of(values.split(";", -1)).map(each -> List.of(each.split("\\|", -1))).toList();
   }
 
+  /** Whether equal values can be written differently. */
+  boolean hasSpellings() {
+    return values.contains("|");
+  }
+
   /** A constant of exactly this type. */
   Sql literal(Draw draw) {
     String value = draw.of(draw.of(distinctValues()));

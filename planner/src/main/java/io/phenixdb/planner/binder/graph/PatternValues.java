@@ -259,8 +259,8 @@ final class PatternValues {
     }
     if (branches.isEmpty()) {
       branches.add(SelectBuilder.select(Trees.nullOf(DataType.VARCHAR)).build());
-    } else if (element.iterates != null) {
-      // The elements of an array may be NULL.
+    } else if (element.iterates != null || element.previousOf != null) {
+      // The elements of an array may be NULL, and the first edge has no previous one.
       branches.add(SelectBuilder.select(SqlLiteral.createNull(names.position())).build());
     }
     BoundQuery query = context.described(Trees.unionAll(branches));

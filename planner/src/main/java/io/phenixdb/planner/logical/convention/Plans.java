@@ -117,10 +117,11 @@ public final class Plans {
 
   /** The rows that pass some conditions; the input itself for none. */
   public static RelNode filter(RelNode input, List<RexNode> conditions) {
+    RexBuilder builder = input.getCluster().getRexBuilder();
     return conditions.isEmpty()
         ? input
         : LogicalFilter.create(
-            input, RexUtil.composeConjunction(input.getCluster().getRexBuilder(), conditions));
+            input, Rewrites.flattened(builder, RexUtil.composeConjunction(builder, conditions)));
   }
 
   /** The estimated number of rows. */

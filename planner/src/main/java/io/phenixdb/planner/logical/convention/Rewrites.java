@@ -9,12 +9,14 @@ import java.util.function.UnaryOperator;
 import org.apache.calcite.rel.RelHomogeneousShuttle;
 import org.apache.calcite.rel.RelNode;
 import org.apache.calcite.rel.core.Project;
+import org.apache.calcite.rex.RexBuilder;
 import org.apache.calcite.rex.RexCall;
 import org.apache.calcite.rex.RexInputRef;
 import org.apache.calcite.rex.RexNode;
 import org.apache.calcite.rex.RexOver;
 import org.apache.calcite.rex.RexShuttle;
 import org.apache.calcite.rex.RexSubQuery;
+import org.apache.calcite.rex.RexUtil;
 import org.jspecify.annotations.Nullable;
 
 /** Traversals that replace parts of logical plans and of their expressions. Stateless. */
@@ -55,6 +57,19 @@ public final class Rewrites {
         return replacement.apply(call) instanceof RexNode other ? other : super.visitCall(call);
       }
     };
+  }
+
+  /** A condition without AND directly in AND, or OR in OR, which Calcite's filters forbid. */
+  public static RexNode flattened(RexBuilder builder, RexNode condition) {
+    return RexUtil.isFlat(condition)
+        ? condition
+        : condition.accept(
+            new RexShuttle() {
+              @Override
+              public RexNode visitCall(RexCall call) {
+                return RexUtil.flatten(builder, super.visitCall(call));
+              }
+            });
   }
 
   /** Replaces the plans of the subqueries in an expression. */

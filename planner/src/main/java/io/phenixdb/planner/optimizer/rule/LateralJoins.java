@@ -51,7 +51,7 @@ final class LateralJoins {
     RelNode joins = decorrelated(OuterDomain.withExactDomain(join, LateralJoins::unnested));
     return TreeRewriter.apply(
         OuterDomain.withoutEarlierJoins(joins),
-        new Rewrite(Rule.FILTER_BELOW_PROJECT, CoreRules.FILTER_PROJECT_TRANSPOSE),
+        FilterBelowProject.REWRITE,
         new Rewrite(Rule.FILTER_INTO_JOIN, CoreRules.FILTER_INTO_JOIN),
         new Rewrite(Rule.MERGE_PROJECTS, CoreRules.PROJECT_MERGE),
         new Rewrite(Rule.REMOVE_PROJECT, CoreRules.PROJECT_REMOVE));
@@ -89,7 +89,7 @@ final class LateralJoins {
         TreeRewriter.apply(
             join.getRight(),
             new Rewrite(Rule.MERGE_FILTERS, CoreRules.FILTER_MERGE),
-            new Rewrite(Rule.FILTER_BELOW_PROJECT, CoreRules.FILTER_PROJECT_TRANSPOSE),
+            FilterBelowProject.REWRITE,
             new Rewrite(Rule.FILTER_INTO_JOIN, CoreRules.FILTER_INTO_JOIN),
             new Rewrite(Rule.FILTER_BELOW_LATERAL_JOIN, CoreRules.FILTER_CORRELATE));
     return Plans.leadingColumns(joined(new Unnesting(join, right), join, right), join);

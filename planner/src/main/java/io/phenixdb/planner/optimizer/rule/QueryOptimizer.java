@@ -83,8 +83,6 @@ public final class QueryOptimizer {
               join -> join.operand(Join.class).predicate(QueryOptimizer::computes).anyInputs())
           .toRule();
 
-  private static final Rewrite FILTER_BELOW_PROJECT =
-      new Rewrite(Rule.FILTER_BELOW_PROJECT, CoreRules.FILTER_PROJECT_TRANSPOSE);
   private static final Rewrite MERGE_FILTERS =
       new Rewrite(Rule.MERGE_FILTERS, CoreRules.FILTER_MERGE);
   private static final Rewrite REMOVE_PROJECT =
@@ -134,7 +132,7 @@ public final class QueryOptimizer {
                 Rule.PRUNE_COLUMNS,
                 plan,
                 new ColumnPruner(UNMERGED.create(plan.getCluster(), null))::trim);
-    return TreeRewriter.apply(rel, FILTER_BELOW_PROJECT, REMOVE_PROJECT);
+    return TreeRewriter.apply(rel, FilterBelowProject.REWRITE, REMOVE_PROJECT);
   }
 
   /** The remaining steps, for a normalized plan. The leaves of the result are access paths. */
@@ -247,7 +245,7 @@ public final class QueryOptimizer {
         plan,
         new Rewrite(Rule.FILTER_INTO_JOIN, CoreRules.FILTER_INTO_JOIN),
         new Rewrite(Rule.JOIN_CONDITION_PUSHDOWN, CoreRules.JOIN_CONDITION_PUSH),
-        FILTER_BELOW_PROJECT,
+        FilterBelowProject.REWRITE,
         new Rewrite(Rule.FILTER_PUSHDOWN, new FilterPushdownRule()),
         new Rewrite(Rule.FILTER_BELOW_GROUPS, new FilterBelowGroups()),
         MERGE_FILTERS,

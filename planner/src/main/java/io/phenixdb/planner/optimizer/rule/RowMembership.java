@@ -25,7 +25,6 @@ import org.apache.calcite.sql.SqlKind;
 import org.apache.calcite.sql.SqlOperator;
 import org.apache.calcite.sql.fun.SqlQuantifyOperator;
 import org.apache.calcite.sql.fun.SqlStdOperatorTable;
-import org.apache.calcite.sql.type.SqlTypeName;
 
 /**
  * {@code IN} of several values or of a constant where one may be NULL, and comparisons with {@code
@@ -75,7 +74,7 @@ final class RowMembership extends RelHomogeneousShuttle {
     return outer.used
         ? LogicalFilter.create(
             filter.getInput(),
-            RexUtil.flatten(outer.builder, RexUtil.composeConjunction(outer.builder, conjuncts)),
+            Rewrites.flattened(outer.builder, RexUtil.composeConjunction(outer.builder, conjuncts)),
             outer.variables())
         : filter;
   }
@@ -141,17 +140,19 @@ final class RowMembership extends RelHomogeneousShuttle {
 
     /** Replaces by what is NULL where the subquery is. */
     RexShuttle value() {
-      return replacing(subquery ->
-          builder.makeCall(
-              SqlStdOperatorTable.OR,
-              exists(subquery, equality -> equality),
-              builder.makeCall(
-                  SqlStdOperatorTable.AND,
-                  builder.makeNullLiteral(
-                      builder.getTypeFactory().createSqlType(SqlTypeName.BOOLEAN)),
-                  exists(
-                      subquery,
-                      equality -> builder.makeCall(SqlStdOperatorTable.IS_NULL, equality)))));
+      return replacing(subquery -> {
+        RexNode found = exists(subquery, equality -> equality);
+        if (!subquery.getType().isNullable()) {
+          return found;
+        }
+        RexNode unknown =
+            builder.makeCall(
+                SqlStdOperatorTable.AND,
+                builder.makeNullLiteral(subquery.getType()),
+                exists(
+                    subquery, equality -> builder.makeCall(SqlStdOperatorTable.IS_NULL, equality)));
+        return builder.makeCall(SqlStdOperatorTable.OR, found, unknown);
+      });
     }
 
     /** Replaces by whether the subquery is true. */
@@ -168,11 +169,6 @@ final class RowMembership extends RelHomogeneousShuttle {
 
     private RexShuttle replacing(UnaryOperator<RexNode> replacement) {
       return new RexShuttle() {
-        @Override
-        public RexNode visitCall(RexCall call) {
-          RexNode visited = super.visitCall(call);
-          return visited == call ? call : RexUtil.flatten(builder, visited); // OR within OR
-        }
 
         @Override
         public RexNode visitSubQuery(RexSubQuery subquery) {

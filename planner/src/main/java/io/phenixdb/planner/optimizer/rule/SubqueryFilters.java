@@ -100,7 +100,9 @@ final class SubqueryFilters {
       } else if (rel instanceof Sort sort
           && sort.offset == null
           && (sort.fetch == null
-              || (sort.fetch instanceof RexLiteral && RexLiteral.intValue(sort.fetch) > 0))) {
+              || (sort.fetch instanceof RexLiteral rows
+                  && rows.getValue() instanceof Number count
+                  && count.doubleValue() > 0))) {
         rel = sort.getInput();
       } else {
         return rel;
