@@ -9,6 +9,7 @@ import io.phenixdb.benchmarks.analytics.QuerySetBenchmark;
 import io.phenixdb.benchmarks.analytics.TpchBenchmark;
 import io.phenixdb.benchmarks.graph.ActivationBenchmark;
 import io.phenixdb.benchmarks.graph.AnchoredQueriesBenchmark;
+import io.phenixdb.benchmarks.graph.GeneratedGraphQueriesBenchmark;
 import io.phenixdb.benchmarks.graph.GraphRagBenchmark;
 import io.phenixdb.benchmarks.graph.KroneckerBenchmark;
 import io.phenixdb.benchmarks.graph.LsqbBenchmark;
@@ -115,6 +116,7 @@ public final class BenchmarkSuites {
                 ReadsBenchmark.snb(),
                 ReadsBenchmark.finBench(),
                 new AnchoredQueriesBenchmark(),
+                new GeneratedGraphQueriesBenchmark(),
                 new GraphRagBenchmark(),
                 new ActivationBenchmark())),
         new BenchmarkSuite(

@@ -1,7 +1,5 @@
-package io.phenixdb.executor.database;
+package io.phenixdb.sqltests.anchored;
 
-import static io.phenixdb.executor.database.Sessions.rows;
-import static io.phenixdb.executor.database.Sessions.run;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -9,6 +7,7 @@ import io.phenixdb.executor.EmbeddedDatabase;
 import io.phenixdb.executor.session.Database;
 import io.phenixdb.executor.session.DatabaseOptions;
 import io.phenixdb.executor.session.Session;
+import io.phenixdb.sqltests.reference.Outcome;
 import io.phenixdb.storage.column.batch.Batch;
 import java.util.ArrayList;
 import java.util.List;
@@ -32,18 +31,18 @@ class AnchoredQueriesTest {
   @Test
   void anchoredQueriesReadLittleMoreThanATraversalFromTheirBestEnd() {
     long firstSeed = Long.getLong("phenix.test.seed", 0);
-    AnchoredGraph graph = new AnchoredGraph();
+    AnchoredGraph graph = new AnchoredGraph(20_000);
     List<String> costly = new ArrayList<>();
     try (Database database = EmbeddedDatabase.open(DatabaseOptions.inMemory());
         Session session = database.connect("me")) {
-      AnchoredGraph.statements().forEach(statement -> run(session, statement));
+      graph.statements().forEach(statement -> rows(session, statement));
       for (long seed = firstSeed; seed < firstSeed + QUERIES; seed++) {
         AnchoredQuery query = new AnchoredQuery(new SplittableRandom(seed), graph);
-        run(session, query.isUnderPolicy() ? "SET ROLE reader" : "RESET ROLE");
+        rows(session, query.isUnderPolicy() ? "SET ROLE reader" : "RESET ROLE");
         String sql = query.sql();
         String name = "seed " + seed + (query.isUnderPolicy() ? " under the policy: " : ": ") + sql;
         assertEquals(
-            query.answer(), ((Number) rows(session, sql).getFirst().getFirst()).longValue(), name);
+            query.answer(), Long.parseLong(rows(session, sql).getFirst().getFirst()), name);
         long reads = reads(session, sql);
         if (reads > 10 * query.elementsMet() + Batch.TARGET_ROWS) {
           costly.add(reads + " for " + query.elementsMet() + ", " + name);
@@ -54,10 +53,16 @@ class AnchoredQueriesTest {
     assertTrue(costly.size() <= QUERIES / 100, String.join("\n", costly));
   }
 
+  private static List<List<String>> rows(Session session, String sql) {
+    Outcome outcome = Outcome.of(() -> session.prepare(sql).execute(List.of(), 0, 0));
+    assertEquals("", outcome.error(), sql);
+    return outcome.rows();
+  }
+
   private static long reads(Session session, String sql) {
     long reads = 0;
-    for (List<Object> line : rows(session, "EXPLAIN ANALYZE " + sql)) {
-      for (Matcher count = READ.matcher(line.getFirst().toString()); count.find(); ) {
+    for (List<String> line : rows(session, "EXPLAIN ANALYZE " + sql)) {
+      for (Matcher count = READ.matcher(line.getFirst()); count.find(); ) {
         reads += Long.parseLong(count.group(1));
       }
     }

@@ -1,6 +1,6 @@
-package io.phenixdb.executor.database;
+package io.phenixdb.sqltests.anchored;
 
-import io.phenixdb.executor.database.AnchoredGraph.Step;
+import io.phenixdb.sqltests.anchored.AnchoredGraph.Step;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
@@ -16,7 +16,7 @@ import java.util.stream.LongStream;
  * A random query from {@code a} to {@code b} with at least one anchored end. Traversals over the
  * adjacency lists give its answer and the number of elements that it must meet.
  */
-final class AnchoredQuery {
+public final class AnchoredQuery {
   /** How the keys of the anchored end are given. */
   private enum Anchor {
     KEY,
@@ -64,7 +64,8 @@ final class AnchoredQuery {
   private final int otherKey;
   private long met;
 
-  AnchoredQuery(SplittableRandom random, AnchoredGraph graph) {
+  /** Draws a query. The same random numbers give the same form on graphs of any size. */
+  public AnchoredQuery(SplittableRandom random, AnchoredGraph graph) {
     this.graph = graph;
     this.anchor = Anchor.values()[random.nextInt(Anchor.values().length)];
     this.body = Body.values()[random.nextInt(Body.values().length)];
@@ -76,31 +77,35 @@ final class AnchoredQuery {
     this.firstSeed = random.nextInt(AnchoredGraph.SEEDS - AnchoredGraph.GROUP_SIZE);
     this.keys =
         IntStream.range(0, anchor.compareTo(Anchor.NAME) <= 0 ? 1 : AnchoredGraph.GROUP_SIZE)
-            .mapToObj(i -> AnchoredGraph.seed(firstSeed + i))
+            .mapToObj(i -> graph.seed(firstSeed + i))
             .toList();
+    boolean toHub = !fromA && random.nextInt(3) == 0;
     int near = keys.getFirst();
     for (int i = isSelective() ? 6 : hops; i > 0; i--) {
       List<Step> steps = graph.steps(near, fromA);
       near = steps.isEmpty() ? near : steps.get(random.nextInt(steps.size())).vertex();
     }
-    this.otherKey = !fromA && random.nextInt(3) == 0 ? AnchoredGraph.HUB : near;
+    this.otherKey = toHub ? graph.hub() : near;
   }
 
-  boolean isUnderPolicy() {
+  /** Whether it is to run as the role {@code reader}. */
+  public boolean isUnderPolicy() {
     return underPolicy;
   }
 
-  private boolean isSelective() {
+  /** Whether it asks for shortest or cheapest paths, whose length it does not bound. */
+  public boolean isSelective() {
     return body.compareTo(Body.ANY_SHORTEST) >= 0;
   }
 
-  String sql() {
+  /** A statement whose result is one number. */
+  public String sql() {
     String end = fromA ? "a" : "b";
     String list = keys.stream().map(String::valueOf).collect(Collectors.joining(", "));
-    String group = "n BETWEEN %d AND %d".formatted(firstSeed, firstSeed + keys.size() - 1);
+    String group = "n BETWEEN %s AND %s".formatted(firstSeed, firstSeed + keys.size() - 1);
     String seeds = "(SELECT id FROM seed WHERE " + group + ") AS s";
     String nearest =
-        "(SELECT id FROM seed ORDER BY place <-> CAST(ARRAY[%d, 0] AS VECTOR(2)) LIMIT 3) AS s"
+        "(SELECT id FROM seed ORDER BY place <-> CAST(ARRAY[%s, 0] AS VECTOR(2)) LIMIT 3) AS s"
             .formatted(firstSeed + 1);
     String any = table("TRUE");
     String partner = "EXISTS (SELECT 1 FROM " + table(end + ".id = s.id") + ")";
