@@ -4,11 +4,13 @@ import io.phenixdb.executor.expression.CatalogCalls;
 import io.phenixdb.executor.function.Arguments;
 import io.phenixdb.executor.function.RowFunction;
 import io.phenixdb.executor.value.BoxedValues;
+import io.phenixdb.executor.value.codec.RowCodec;
 import io.phenixdb.planner.catalog.builtin.CatalogFunction;
 import io.phenixdb.storage.column.batch.ColumnBuilder;
 import io.phenixdb.storage.column.type.TypeKind;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
+import java.nio.charset.StandardCharsets;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -47,6 +49,20 @@ final class CatalogFunctions {
     };
   }
 
+  /** Texts, and lists of them, in the layouts of their types. */
+  private static @Nullable Object[] boxed(List<?> values) {
+    @Nullable Object[] boxed = new Object[values.size()];
+    for (int i = 0; i < boxed.length; i++) {
+      boxed[i] =
+          switch (values.get(i)) {
+            case null -> null;
+            case List<?> elements -> boxed(elements);
+            case Object text -> text.toString().getBytes(StandardCharsets.UTF_8);
+          };
+    }
+    return boxed;
+  }
+
   private static void append(ColumnBuilder out, @Nullable Object value) {
     switch (value) {
       case null -> out.appendNull();
@@ -54,6 +70,8 @@ final class CatalogFunctions {
       case byte[] bytes -> BoxedValues.append(out, bytes);
       case Long number -> out.appendLong(number);
       case Boolean flag -> out.appendLong(flag ? 1 : 0);
+      case List<?> fields when out.type().row() != null ->
+          BoxedValues.append(out, RowCodec.box(boxed(fields), out.type()));
       case List<?> elements -> {
         elements.forEach(element -> append(out.elements(), element));
         out.endArray();

@@ -2,10 +2,8 @@ package io.phenixdb.executor.system;
 
 import io.phenixdb.executor.system.SystemRows.Reading;
 import io.phenixdb.executor.system.directory.ViewColumns;
-import io.phenixdb.parser.tree.Identifiers;
 import io.phenixdb.planner.catalog.builtin.CatalogFunction;
-import io.phenixdb.planner.statement.ddl.scope.ObjectText;
-import io.phenixdb.storage.catalog.Catalog;
+import io.phenixdb.planner.printer.dump.PropertyQueries;
 import io.phenixdb.storage.catalog.Collation;
 import io.phenixdb.storage.catalog.ColumnDefinition;
 import io.phenixdb.storage.catalog.GraphColumns;
@@ -13,13 +11,11 @@ import io.phenixdb.storage.catalog.PropertyGraphDefinition;
 import io.phenixdb.storage.catalog.PropertyGraphDefinition.ElementTable;
 import io.phenixdb.storage.catalog.PropertyGraphDefinition.Label;
 import io.phenixdb.storage.catalog.PropertyGraphDefinition.Property;
-import io.phenixdb.storage.catalog.QualifiedName;
 import io.phenixdb.storage.catalog.TableDefinition;
 import io.phenixdb.storage.catalog.ViewDefinition;
 import java.util.Collection;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
@@ -60,7 +56,7 @@ record GraphPropertyRows(ViewColumns queries) {
         reading,
         (graph, table) -> {
           for (Property property : properties(table)) {
-            String sql = value(reading, table, property);
+            String sql = PropertyQueries.value(reading.catalog(), table, property);
             Object shown =
                 reading.execution().dialect().isPostgres()
                     ? reading
@@ -121,12 +117,6 @@ record GraphPropertyRows(ViewColumns queries) {
     return byName.values();
   }
 
-  private static String value(Reading reading, ElementTable table, Property property) {
-    return property.expressionSql() instanceof String sql
-        ? sql
-        : Identifiers.text(GraphColumns.name(reading.catalog(), table, property.column()));
-  }
-
   private static @Nullable ColumnDefinition stored(
       Reading reading, ElementTable table, Property property) {
     return property.column() >= 0
@@ -141,14 +131,7 @@ record GraphPropertyRows(ViewColumns queries) {
     if (stored(reading, table, property) instanceof ColumnDefinition column) {
       return column;
     }
-    String sql =
-        "SELECT "
-            + value(reading, table, property)
-            + " FROM "
-            + ObjectText.name(GraphColumns.relation(reading.catalog(), table).name());
-    ViewDefinition query =
-        new ViewDefinition(
-            0, new QualifiedName(Catalog.DEFAULT_SCHEMA, table.alias()), sql, List.of());
+    ViewDefinition query = PropertyQueries.query(reading.catalog(), table, property);
     return queries.of(query, reading.catalog(), reading.execution()).stream()
         .findFirst()
         .map(result -> new ColumnDefinition(0, property.name(), result.type(), true))

@@ -66,6 +66,9 @@ final class DependencyRows {
   void dependencies(CatalogRows rows) {
     new DumpRules(objects, schemas).dependencies(rows);
     new DefinitionDependencies(objects, schemas, rows).addAll();
+    if (!schemas.forDump()) {
+      GraphPartRows.dependencies(rows);
+    }
     rows.wanted().constraints().forEach(constraint -> ofConstraint(rows, constraint));
     for (PostgresType type : PostgresType.values()) {
       if (rows.wanted().hasBuiltIns() && TypeRows.isOfExtension(type)) {

@@ -26,6 +26,7 @@ import io.phenixdb.storage.engine.Transaction;
 import io.phenixdb.storage.engine.TransactionOutcome;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
@@ -101,6 +102,16 @@ final class FunctionCalls implements CatalogCalls {
             : null;
       }
       case PG_GET_PROPGRAPHDEF -> graph(names.relation(present(first)));
+      case PG_DESCRIBE_OBJECT ->
+          identity(arguments) instanceof ObjectIdentity found ? found.description() : null;
+      case PG_IDENTIFY_OBJECT ->
+          identity(arguments) instanceof ObjectIdentity found
+              ? Arrays.asList(found.type(), found.schema(), found.name(), found.identity())
+              : null;
+      case PG_IDENTIFY_OBJECT_AS_ADDRESS ->
+          identity(arguments) instanceof ObjectIdentity found
+              ? List.of(found.type(), found.names(), found.arguments())
+              : null;
       case PG_STAT_STATEMENTS_RESET -> statements.reset(arguments);
       case PG_GET_RULEDEF -> rule((Long) present(first));
 
@@ -212,6 +223,18 @@ final class FunctionCalls implements CatalogCalls {
       case PG_IS_IN_RECOVERY -> followedMicros != null;
       case PG_LAST_XACT_REPLAY_TIMESTAMP -> followedMicros;
     };
+  }
+
+  private @Nullable ObjectIdentity identity(@Nullable Object[] arguments) {
+    return new ObjectAddresses(objects, schemas)
+        .of(number(arguments[0]), number(arguments[1]), number(arguments[2]));
+  }
+
+  /** An OID, which may be written as a text. */
+  private long number(@Nullable Object argument) {
+    return argument instanceof String text
+        ? Objects.requireNonNull(oid(new Object[] {"regclass", text}))
+        : (Long) present(argument);
   }
 
   private RelationCalls relation(@Nullable Object name) {

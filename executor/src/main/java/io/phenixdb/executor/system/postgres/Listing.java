@@ -66,7 +66,7 @@ record Listing(CatalogObjects objects, Coverage coverage) {
     return members(SequenceDefinition.class, catalog -> catalog.sequences().values());
   }
 
-  private List<PropertyGraphDefinition> graphs() {
+  List<PropertyGraphDefinition> graphs() {
     return members(PropertyGraphDefinition.class, catalog -> catalog.graphs().values());
   }
 

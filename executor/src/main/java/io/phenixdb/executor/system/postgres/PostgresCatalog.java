@@ -257,6 +257,11 @@ public final class PostgresCatalog {
       case "pg_index" -> constraints::indexes;
       case "pg_constraint" -> constraints::constraints;
       case "pg_policy" -> constraints::policies;
+      case "pg_propgraph_element" -> new GraphPartRows(objects)::elements;
+      case "pg_propgraph_label" -> GraphPartRows::labels;
+      case "pg_propgraph_element_label" -> GraphPartRows::elementLabels;
+      case "pg_propgraph_property" -> new GraphPartRows(objects)::properties;
+      case "pg_propgraph_label_property" -> new GraphPartRows(objects)::labelProperties;
       case "pg_type" -> types::types;
       case "pg_enum" -> types::labels;
       case "pg_range" -> TypeRows::ranges;

@@ -40,6 +40,11 @@ record SchemaNames(String defaultName, List<String> searchPath, boolean forDump)
         context.setting(SettingDefinition.APPLICATION_NAME).equals("pg_dump"));
   }
 
+  /** The names for a text that must not depend on the session. */
+  SchemaNames withoutSearchPath() {
+    return new SchemaNames(defaultName, List.of(SystemTableDefinitions.PG_CATALOG), forDump);
+  }
+
   /** What the session calls a schema of the catalog. */
   String shown(String schema) {
     if (schema.equals(Catalog.DEFAULT_SCHEMA)) {

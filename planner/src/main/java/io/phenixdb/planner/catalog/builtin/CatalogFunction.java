@@ -10,6 +10,9 @@ import static io.phenixdb.storage.column.type.DataType.TIMESTAMP_TZ;
 import static io.phenixdb.storage.column.type.DataType.VARCHAR;
 
 import io.phenixdb.storage.column.type.DataType;
+import io.phenixdb.storage.column.type.RowType;
+import java.util.List;
+import java.util.stream.Stream;
 
 /**
  * PostgreSQL's functions about the objects of the database. An argument that stands for an object
@@ -37,6 +40,25 @@ public enum CatalogFunction implements ScalarFunction {
   SEQUENCE_ID(about(takes(BIGINT), BIGINT).named("$SEQUENCE_ID").hidden()),
   PG_GET_VIEWDEF(about(takes(ANY, ANY).requiring(1), VARCHAR)),
   PG_GET_PROPGRAPHDEF(about(takes(ANY), VARCHAR)),
+  /** Arguments: the OID of a system table, that of an object in it, the number of a column or 0. */
+  PG_DESCRIBE_OBJECT(about(takes(ANY, ANY, INTEGER), VARCHAR)),
+  PG_IDENTIFY_OBJECT(
+      about(
+          takes(ANY, ANY, INTEGER),
+          DataType.of(
+              RowType.of(
+                  Stream.of("type", "schema", "name", "identity")
+                      .map(name -> new RowType.Field(name, VARCHAR))
+                      .toList())))),
+  PG_IDENTIFY_OBJECT_AS_ADDRESS(
+      about(
+          takes(ANY, ANY, INTEGER),
+          DataType.of(
+              RowType.of(
+                  List.of(
+                      new RowType.Field("type", VARCHAR),
+                      new RowType.Field("object_names", TEXTS),
+                      new RowType.Field("object_args", TEXTS)))))),
   /** Arguments: an expression of the catalog, the table that it is about. */
   PG_GET_EXPR(about(takes(VARCHAR, ANY, BOOLEAN).requiring(2), VARCHAR)),
   /** The rule that makes a view what it is. */

@@ -45,6 +45,15 @@ final class PostgresObjectTables {
         tgattr int2vector, tgargs bytea, tgqual pg_node_tree, tgoldtable name, tgnewtable name
       pg_policy 3256 r open: oid oid, polname name, polrelid oid, polcmd char, polpermissive bool,
         polroles _oid, polqual pg_node_tree, polwithcheck pg_node_tree
+      pg_propgraph_element 8299 r open: oid oid, pgepgid oid, pgerelid oid, pgealias name,
+        pgekind char, pgesrcvertexid oid, pgedestvertexid oid, pgekey _int2, pgesrckey _int2,
+        pgesrcref _int2, pgedestkey _int2, pgedestref _int2
+      pg_propgraph_label 8303 r open: oid oid, pglpgid oid, pgllabel name
+      pg_propgraph_element_label 8305 r open: oid oid, pgellabelid oid, pgelelid oid
+      pg_propgraph_property 8306 r open: oid oid, pgppgid oid, pgpname name, pgptypid oid,
+        pgptypmod int4
+      pg_propgraph_label_property 8318 r open: oid oid, plppropid oid, plpellabelid oid,
+        plpexpr pg_node_tree
       pg_description 2609 r open: objoid oid, classoid oid, objsubid int4, description text
       pg_shdescription 2396 r open: objoid oid, classoid oid, description text
       pg_statistic_ext 3381 r open: oid oid, stxrelid oid, stxname name, stxnamespace oid,

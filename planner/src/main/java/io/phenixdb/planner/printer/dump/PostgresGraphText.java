@@ -76,10 +76,10 @@ public record PostgresGraphText(Catalog catalog, ObjectNaming naming) {
 
   private String property(ElementTable table, Property property) {
     String name = Identifiers.text(property.name());
-    String value =
-        property.expressionSql() instanceof String sql
-            ? PostgresText.expression(sql, naming)
-            : Identifiers.text(GraphColumns.name(catalog, table, property.column()));
+    String value = PropertyQueries.value(catalog, table, property);
+    if (property.expressionSql() != null) {
+      value = PostgresText.expression(value, naming);
+    }
     return value.equals(name) ? name : value + " AS " + name;
   }
 }
