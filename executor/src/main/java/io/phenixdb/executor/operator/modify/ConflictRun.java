@@ -39,6 +39,9 @@ final class ConflictRun {
   private final RowWriter writer;
   private final RowIdTracker written;
 
+  /** Rows whose update gives them another key, but is deferred, so that the old key finds them. */
+  private final RowIdTracker moved = new RowIdTracker();
+
   ConflictRun(
       ConflictRule rule,
       RowEvaluators evaluators,
@@ -192,6 +195,12 @@ final class ConflictRun {
     }
     int size = rows.size();
     long[] existing = lookup(rule.key(), rows);
+    Arrays.setAll(
+        existing,
+        i ->
+            existing[i] != TableReader.NO_ROW && moved.contains(existing[i])
+                ? TableReader.NO_ROW
+                : existing[i]);
     // A row that repeats a key must see what the earlier one has done, which may be nothing.
     if (size > 1 && (repeatsStoredKey(rows, existing) || !fitInBatch(existing))) {
       return upsert(LimitOperator.range(rows, 0, size / 2), update)
@@ -312,8 +321,27 @@ final class ConflictRun {
       evaluators.check(changed, Rule.UPDATE_POLICY, context);
       long[] ids = writer.update(table, rowIds, changed, null);
       written.addAll(ids, changed.size());
+      if (writer instanceof DeferredWriter) {
+        noteMoved(rowIds, changed, rows.select(positions, changed.size()));
+      }
     }
     return returned;
+  }
+
+  private void noteMoved(long[] rowIds, Batch changed, Batch proposed) {
+    List<Batch> keys = List.of(keyColumns(rule.key(), changed), keyColumns(rule.key(), proposed));
+    List<DataType> types =
+        IntStream.range(0, keys.getFirst().width())
+            .mapToObj(i -> keys.getFirst().column(i).type())
+            .toList();
+    ClaimedKeys claimed = new ClaimedKeys(List.of(Columns.concat(keys, types)));
+    IntStream.range(0, changed.size()).forEach(claimed::claim);
+    long[] freed =
+        IntStream.range(0, changed.size())
+            .filter(i -> claimed.claim(changed.size() + i))
+            .mapToLong(i -> rowIds[i])
+            .toArray();
+    moved.addAll(freed, freed.length);
   }
 
   /** Gives the rows to RETURNING in the order in which they were proposed. */
