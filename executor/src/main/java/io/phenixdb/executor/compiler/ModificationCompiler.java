@@ -16,8 +16,10 @@ import io.phenixdb.executor.operator.modify.ModificationInput;
 import io.phenixdb.executor.operator.modify.RowEvaluators;
 import io.phenixdb.executor.operator.modify.UpdateModification;
 import io.phenixdb.executor.operator.modify.WithModifications;
+import io.phenixdb.planner.catalog.builtin.ValueFunction;
 import io.phenixdb.planner.plan.physical.ColumnPositions;
 import io.phenixdb.planner.plan.physical.Effects;
+import io.phenixdb.planner.plan.physical.Expression;
 import io.phenixdb.planner.plan.physical.ModifyPlan;
 import io.phenixdb.planner.plan.physical.PhysicalPlan;
 import io.phenixdb.planner.plan.physical.ReferentialUpdate;
@@ -130,7 +132,11 @@ final class ModificationCompiler {
     return checks.stream()
         .map(check ->
             new RowEvaluators.Check(
-                check.name(), expressions.compile(check.condition()), check.rule()))
+                check.name(),
+                expressions.compile(check.condition()),
+                check.rule(),
+                check.condition() instanceof Expression.Call call
+                    && call.function() == ValueFunction.PER_ROW))
         .toList();
   }
 

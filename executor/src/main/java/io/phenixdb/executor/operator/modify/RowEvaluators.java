@@ -11,6 +11,7 @@ import io.phenixdb.storage.column.batch.Batch;
 import io.phenixdb.storage.column.batch.ColumnVector;
 import io.phenixdb.storage.column.batch.LongColumn;
 import io.phenixdb.storage.column.type.DataType;
+import io.phenixdb.storage.engine.NotNullCheck;
 import io.phenixdb.storage.engine.read.ScanStatistics;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.ErrorSubject;
@@ -35,7 +36,7 @@ public record RowEvaluators(
   }
 
   /** A condition over the table's columns. */
-  public record Check(String name, Evaluator condition, Rule rule) {}
+  public record Check(String name, Evaluator condition, Rule rule, boolean runsQuery) {}
 
   /**
    * Checks rows that are about to be written: raises 42501 when a row policy is not true, then
@@ -103,6 +104,10 @@ public record RowEvaluators(
   void checkPolicies(Batch rows, Rule policies, ExecutionContext context) {
     for (Check check : checks) {
       if (check.rule() == policies) {
+        // The plan of a query over the row relies on the columns that are NOT NULL.
+        for (int i = 0; check.runsQuery() && i < table.columns().size(); i++) {
+          NotNullCheck.check(table, table.columns().get(i), rows.column(i));
+        }
         require(check.condition(), rows, context);
       }
     }
