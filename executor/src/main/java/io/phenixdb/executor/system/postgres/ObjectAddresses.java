@@ -16,6 +16,7 @@ import io.phenixdb.storage.error.SqlState;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -56,9 +57,19 @@ record ObjectAddresses(CatalogObjects objects, SchemaNames schemas) {
     return new ObjectNames(objects, schemas, new TypeNames(objects, schemas));
   }
 
-  /** The types as a session without a search path writes them. */
-  private TypeNames qualifiedTypes() {
-    return new TypeNames(objects, schemas.withoutSearchPath());
+  /** A type with its schema, unless the grammar has words for it; null for an unknown OID. */
+  private @Nullable String qualifiedType(long oid) {
+    String text =
+        new TypeNames(objects, schemas.withoutSearchPath()).text(oid, PostgresType.NO_MODIFIER);
+    PostgresType builtIn =
+        TypeNames.elementOfArray(oid) instanceof PostgresType element
+            ? element
+            : PostgresType.of(oid);
+    boolean bare =
+        builtIn != null
+            && builtIn.sqlName().equals(builtIn.typeName())
+            && !Set.of("bit", "interval", "json", "numeric").contains(builtIn.typeName());
+    return bare ? SystemTableDefinitions.PG_CATALOG + "." + text : text;
   }
 
   private static ObjectIdentity global(String type, String name) {
@@ -122,7 +133,7 @@ record ObjectAddresses(CatalogObjects objects, SchemaNames schemas) {
   }
 
   private @Nullable ObjectIdentity type(long oid) {
-    if (!(qualifiedTypes().text(oid, PostgresType.NO_MODIFIER) instanceof String identity)) {
+    if (!(qualifiedType(oid) instanceof String identity)) {
       return null;
     }
     QualifiedName name = typeName(oid);
@@ -154,12 +165,11 @@ record ObjectAddresses(CatalogObjects objects, SchemaNames schemas) {
   }
 
   private ObjectIdentity of(FunctionDefinition function) {
-    TypeNames types = qualifiedTypes();
+    TypeNames types = new TypeNames(objects, schemas);
     List<String> arguments = new ArrayList<>();
     for (FunctionDefinition.Parameter parameter : function.inputs()) {
       long type = Objects.requireNonNullElse(types.find(parameter.type()), 0L);
-      arguments.add(
-          Objects.requireNonNullElse(types.text(type, PostgresType.NO_MODIFIER), parameter.type()));
+      arguments.add(Objects.requireNonNullElse(qualifiedType(type), parameter.type()));
     }
     return new ObjectIdentity(
         function.traits().procedure()

@@ -223,7 +223,10 @@ final class ObjectNames {
 
     String name = schemas.text(function.name(), objects.catalog()::hasFunction);
     return withArguments
-        ? name + "(" + new FunctionTexts(schemas, types).argumentTypes(function) + ")"
+        ? name
+            + "("
+            + new FunctionTexts(schemas, types).argumentTypes(function).replace(", ", ",")
+            + ")"
         : name;
   }
 
