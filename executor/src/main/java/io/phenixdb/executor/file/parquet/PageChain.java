@@ -1,6 +1,5 @@
 package io.phenixdb.executor.file.parquet;
 
-import dev.hardwood.InputFile;
 import dev.hardwood.metadata.ColumnChunk;
 import dev.hardwood.metadata.ColumnMetaData;
 import dev.hardwood.metadata.CompressionCodec;
@@ -8,6 +7,7 @@ import dev.hardwood.metadata.FileMetaData;
 import dev.hardwood.metadata.RowGroup;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
+import io.phenixdb.storage.runtime.file.FileContent;
 import java.io.IOException;
 import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;
@@ -29,14 +29,14 @@ public final class PageChain {
   /** The metadata's length, and PAR1 again. */
   private static final int END_BYTES = 8;
 
-  private final InputFile file;
+  private final FileContent file;
 
-  private PageChain(InputFile file) {
+  private PageChain(FileContent file) {
     this.file = file;
   }
 
   /** Checks all pages of an open file; 22P04 for one that does not fit. */
-  public static void check(InputFile file, FileMetaData metadata) throws IOException {
+  public static void check(FileContent file, FileMetaData metadata) throws IOException {
     PageChain chain = new PageChain(file);
     long rows = 0;
     for (RowGroup group : metadata.rowGroups()) {
@@ -54,20 +54,20 @@ public final class PageChain {
 
   /** Whether there is anything between the mark at the beginning and the metadata at the end. */
   private boolean holdsData() throws IOException {
-    ByteBuffer end = file.readRange(file.length() - END_BYTES, END_BYTES);
+    ByteBuffer end = file.range(file.sizeBytes() - END_BYTES, END_BYTES);
     int metadataBytes = end.order(ByteOrder.LITTLE_ENDIAN).getInt(end.position());
-    return file.length() > MARK_BYTES + metadataBytes + END_BYTES;
+    return file.sizeBytes() > MARK_BYTES + metadataBytes + END_BYTES;
   }
 
   private void check(ColumnMetaData column, long start) throws IOException {
     long end = start + column.totalCompressedSize();
-    if (start < 0 || end < start || end > file.length()) {
+    if (start < 0 || end < start || end > file.sizeBytes()) {
       throw damaged(column, start, "the column does not lie in the file");
     }
     long position = start;
     long values = 0;
     while (position < end && values < column.numValues()) {
-      ByteBuffer bytes = file.readRange(position, (int) Math.min(end - position, MAX_HEADER_BYTES));
+      ByteBuffer bytes = file.range(position, (int) Math.min(end - position, MAX_HEADER_BYTES));
       PageHeader page = page(column, position, end, bytes);
       values += page.values();
       position += page.length() + page.bytes();

@@ -18,9 +18,11 @@ import io.phenixdb.storage.column.type.DataType;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
 import io.phenixdb.storage.kernel.VectorModule;
+import io.phenixdb.storage.runtime.file.FileMapping;
+import io.phenixdb.storage.runtime.file.LocalDisk;
+import java.io.Closeable;
 import java.io.IOException;
 import java.io.OutputStream;
-import java.nio.channels.FileChannel;
 import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -135,16 +137,16 @@ public final class ParquetFormat implements FileFormat {
   /** Opens a file whose pages fit together; 22P04 for one whose pages do not. */
   public static ParquetFileReader open(SourceFile file) throws IOException {
     boolean unusedSimd = VectorModule.load(); // the library uses it if it is there by now
-    try (FileChannel unused = file.channel()) {
-      InputFile input = InputFile.of(file.path());
+    InputFile input = new CopyingInputFile(file);
+    Closeable opened = input;
+    try (FileMapping pages = new LocalDisk().map(file.path())) {
       ParquetFileReader reader = ParquetFileReader.open(input);
-      try {
-        PageChain.check(input, reader.getFileMetaData());
-        return reader;
-      } catch (IOException | RuntimeException e) {
-        reader.close();
-        throw e;
-      }
+      opened = reader::close;
+      PageChain.check(pages, reader.getFileMetaData());
+      return reader;
+    } catch (IOException | RuntimeException e) {
+      opened.close();
+      throw e;
     }
   }
 

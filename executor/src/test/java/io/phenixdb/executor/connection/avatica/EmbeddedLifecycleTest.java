@@ -90,6 +90,23 @@ class EmbeddedLifecycleTest {
   }
 
   @Test
+  @EnabledOnOs(OS.LINUX)
+  void aParquetFileIsNotMappedAfterItsStatement() throws Exception {
+    Path file = folder.resolve("t.parquet");
+    try (Connection connection = connect("/db")) {
+      run(
+          connection,
+          "COPY (SELECT n, md5(n::text) AS s FROM generate_series(1, 30000) AS g (n)) TO '"
+              + file
+              + "'");
+      assertEquals(
+          "30000", run(connection, "SELECT count(DISTINCT s) FROM read_parquet('" + file + "')"));
+      assertEquals(
+          List.of(), mappings().stream().filter(line -> line.contains(".parquet")).toList());
+    }
+  }
+
+  @Test
   void aConnectionForEachInsertLeavesFewSegments() throws Exception {
     try (Connection connection = connect("")) {
       run(connection, "CREATE TABLE t (id INT PRIMARY KEY)");
