@@ -11,7 +11,6 @@ import io.phenixdb.storage.engine.spi.DerivedIndexFactory;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.index.gpu.Gpu;
 import io.phenixdb.storage.index.gpu.GpuLimits;
-import io.phenixdb.storage.index.pgm.GraphMemory;
 import io.phenixdb.storage.index.vector.Accelerators;
 import io.phenixdb.storage.log.CommitLog;
 import io.phenixdb.storage.log.LogPosition;
@@ -25,7 +24,6 @@ import io.phenixdb.storage.runtime.file.Disk;
 import io.phenixdb.storage.runtime.file.DiskFailure;
 import io.phenixdb.storage.runtime.file.LocalDisk;
 import io.phenixdb.storage.runtime.file.ReadOnlyDisk;
-import io.phenixdb.storage.runtime.file.ScratchFiles;
 import io.phenixdb.storage.table.KeySpill;
 import io.phenixdb.storage.table.search.DerivedIndexes;
 import io.phenixdb.storage.table.state.DatabaseState;
@@ -39,8 +37,6 @@ import java.util.UUID;
 
 /** Opens and creates databases. Stateless. */
 public final class DatabaseFiles {
-  /** Arrays of graphs that are smaller stay on the heap. */
-  private static final long GRAPH_FILE_BYTES = 1L << 20;
 
   /** Names the master keys where no setting does. */
   private static final String KEY_VARIABLE = "PHENIX_ENCRYPTION_KEY";
@@ -57,8 +53,7 @@ public final class DatabaseFiles {
     Path directory = options.directory();
     if (directory == null) {
 
-      return open(
-          options, new DerivedIndexes(accelerators(options.operations()), GraphMemory.HEAP));
+      return open(options, new DerivedIndexes(accelerators(options.operations())));
     }
     SharedLog shared = options.shared();
     if (shared == null) {
@@ -71,15 +66,11 @@ public final class DatabaseFiles {
 
   private static StorageDatabase openIn(Path directory, StorageOptions options) {
     Encryption encryption = encryption(options, directory, disk(options));
-    ScratchFiles files = EngineRecovery.scratchFiles(encryption, directory, !options.readOnly());
+
     OperationOptions set =
         SettingsFile.read(disk(options), directory, options.operations()).current();
 
-    return open(
-        options,
-        new DerivedIndexes(accelerators(set), GraphMemory.in(files, GRAPH_FILE_BYTES)),
-        directory,
-        encryption);
+    return open(options, new DerivedIndexes(accelerators(set)), directory, encryption);
   }
 
   private static Accelerators accelerators(OperationOptions options) {

@@ -71,8 +71,9 @@ final class EngineRecovery {
       encryption.owners(new ObjectSchemas(() -> catalog));
     }
     KeyFiles keyFiles = new KeyFiles(encryption, directory.path(), directory.mappings(), manifest);
-    KeySpill spill =
-        new KeySpill(hotBudget, scratchFiles(encryption, directory.path(), writable), keyFiles);
+    ScratchFiles scratch = scratchFiles(encryption, directory, writable);
+    KeySpill spill = new KeySpill(hotBudget, scratch, keyFiles);
+    DerivedIndexFactory indexes = factory.spillingTo(scratch);
     Path coldFolder = coldFolder(options, directory);
     List<TableStore> stores =
         openTables(
@@ -93,7 +94,7 @@ final class EngineRecovery {
       log = new ReplicatedLog(log, shared, encryption.shared());
     }
     try {
-      DatabaseState state = new DatabaseState(log, factory, hotBudget, spill, shard.snapshots());
+      DatabaseState state = new DatabaseState(log, indexes, hotBudget, spill, shard.snapshots());
       if (ownsKeys) {
         encryption.owners(new ObjectSchemas(() -> state.published().catalog()));
       }
@@ -120,7 +121,7 @@ final class EngineRecovery {
       }
       return EngineAssembly.start(
           options,
-          factory,
+          indexes,
           new EngineAssembly.Opened(
               directory,
               shard,
@@ -213,10 +214,11 @@ final class EngineRecovery {
   }
 
   /** What is encrypted at rest leaves no plain files either: the memory takes their place. */
-  static ScratchFiles scratchFiles(Encryption encryption, Path directory, boolean writable) {
+  private static ScratchFiles scratchFiles(
+      Encryption encryption, DatabaseDirectory directory, boolean writable) {
     return encryption.isOn()
         ? ScratchFiles.inMemory()
-        : new ScratchFiles(temporaryFolder(directory, writable));
+        : new ScratchFiles(temporaryFolder(directory.path(), writable), directory.mappings());
   }
 
   /** Where files go that need not survive the process. */

@@ -44,7 +44,7 @@ final class IndexMappings {
       }
       StructureReader.Source source = (offset, length) -> range(content, offset, length);
       mappings.add(new Mapping(file, new WeakReference<>(source)));
-      directory.mappings().addShared(content, source);
+      directory.mappings().addShared(content, List.of(source));
       return source;
     } catch (IOException e) {
       return null; // The pages are kept in memory instead.

@@ -186,7 +186,7 @@ final class KeyFiles implements SavedKeys {
           return KeyRuns.NONE;
         }
         MappedRun run = new MappedRun(content, file.entries);
-        mappings.addShared(mapping, content);
+        mappings.addShared(mapping, List.of(content));
         runs.add(run);
         files.put(run, file);
       } catch (IOException | DatabaseException e) {

@@ -21,30 +21,25 @@ public final class ChunkFiles {
    */
   public static void move(ScratchFiles files, List<DeltaChunk> chunks) {
     List<int[]> starts = new ArrayList<>();
-    List<Long> ends = new ArrayList<>();
-    MemorySegment file;
+    List<MemorySegment> parts;
     try {
-      file =
-          files.write(out -> {
+      parts =
+          files.writeParts(out -> {
             starts.clear();
-            ends.clear();
-            long end = 0;
             ByteWriter writer = new ByteWriter(1 << 16);
             for (DeltaChunk chunk : chunks) {
               writer.clear();
               starts.add(chunk.writeColumns(writer));
               out.putBytes(writer.array(), 0, writer.size());
-              end += writer.size();
-              ends.add(end);
+              out.endPart();
             }
           });
     } catch (IOException e) {
       throw DiskFailure.of("cannot write new rows to a temporary file", e);
     }
-    long from = 0;
+
     for (int i = 0; i < chunks.size(); i++) {
-      chunks.get(i).moveTo(starts.get(i), file.asSlice(from, ends.get(i) - from));
-      from = ends.get(i);
+      chunks.get(i).moveTo(starts.get(i), parts.get(i));
     }
   }
 }

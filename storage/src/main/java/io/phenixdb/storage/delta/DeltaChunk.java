@@ -6,6 +6,7 @@ import io.phenixdb.storage.column.batch.RowSizes;
 import io.phenixdb.storage.column.codec.ByteWriter;
 import io.phenixdb.storage.column.codec.ColumnCodec;
 import io.phenixdb.storage.column.type.DataType;
+import io.phenixdb.storage.delta.StoredColumns.Encoded;
 import java.lang.foreign.MemorySegment;
 import java.util.Arrays;
 import java.util.function.IntUnaryOperator;
@@ -255,10 +256,10 @@ public final class DeltaChunk {
   void moveTo(int[] starts, MemorySegment file) {
     Columns moved = columns;
     DataType[] types = new DataType[moved.ids().length];
-    MemorySegment[] parts = new MemorySegment[types.length];
+    Encoded[] parts = new Encoded[types.length];
     for (int i = 0; i < types.length; i++) {
       types[i] = moved.columns()[i].type();
-      parts[i] = file.asSlice(starts[i], starts[i + 1] - starts[i]);
+      parts[i] = Encoded.in(file, starts[i], starts[i + 1]);
     }
     stored = new StoredColumns(count, moved.ids(), types, parts);
     columns = Columns.NONE; // Readers look here first.

@@ -24,7 +24,19 @@ public final class StoredColumns {
   private final int rows;
   private final int[] ids;
   private final DataType[] types;
-  private final MemorySegment[] columns;
+  private final Encoded[] columns;
+
+  /**
+   * The bytes of a column.
+   *
+   * @param source the segment that they are a slice of, which keeps a temporary file mapped
+   */
+  public record Encoded(MemorySegment bytes, MemorySegment source) {
+    /** A range of a segment. */
+    public static Encoded in(MemorySegment source, long from, long to) {
+      return new Encoded(source.asSlice(from, to - from), source);
+    }
+  }
 
   /**
    * Columns that are in a file already.
@@ -32,7 +44,7 @@ public final class StoredColumns {
    * @param types of the columns when they were written
    * @param columns the bytes of each
    */
-  public StoredColumns(int rows, int[] ids, DataType[] types, MemorySegment[] columns) {
+  public StoredColumns(int rows, int[] ids, DataType[] types, Encoded[] columns) {
     if (columns.length != ids.length || types.length != ids.length) {
       throw new IllegalArgumentException(columns.length + " columns for " + ids.length);
     }
@@ -47,7 +59,7 @@ public final class StoredColumns {
     List<ColumnDefinition> kept = table.columns().stream().filter(this::has).toList();
     int[] keptIds = new int[kept.size()];
     DataType[] keptTypes = new DataType[keptIds.length];
-    MemorySegment[] keptColumns = new MemorySegment[keptIds.length];
+    Encoded[] keptColumns = new Encoded[keptIds.length];
     for (int i = 0; i < keptIds.length; i++) {
       keptIds[i] = kept.get(i).id();
       keptTypes[i] = kept.get(i).type();
@@ -57,17 +69,17 @@ public final class StoredColumns {
   }
 
   /** The same columns with other bytes for one of them, as {@link #encoded(ColumnVector)} says. */
-  public StoredColumns with(int columnId, MemorySegment bytes) {
-    MemorySegment[] changed = columns.clone();
+  public StoredColumns with(int columnId, Encoded bytes) {
+    Encoded[] changed = columns.clone();
     changed[find(columnId)] = bytes;
     return new StoredColumns(rows, ids, types, changed);
   }
 
   /** The bytes of a column in memory. */
-  public static MemorySegment encoded(ColumnVector column) {
+  public static Encoded encoded(ColumnVector column) {
     ByteWriter writer = new ByteWriter(0);
     ColumnCodec.write(column, writer);
-    return MemorySegment.ofArray(Arrays.copyOf(writer.array(), writer.size())).asReadOnly();
+    return Encoded.in(MemorySegment.ofArray(writer.toByteArray()).asReadOnly(), 0, writer.size());
   }
 
   private boolean has(ColumnDefinition column) {
@@ -91,13 +103,13 @@ public final class StoredColumns {
 
   /** Bytes in the file. */
   public long sizeBytes() {
-    return Arrays.stream(columns).mapToLong(MemorySegment::byteSize).sum();
+    return Arrays.stream(columns).mapToLong(column -> column.bytes().byteSize()).sum();
   }
 
   /** The mean size of the values of a column that is there. */
   int meanBytes(int columnId) {
     int place = find(columnId);
-    MemorySegment column = columns[place];
+    MemorySegment column = columns[place].bytes();
     return ColumnCodec.isPacked(column)
         ? Math.max(Long.BYTES, RowSizes.nominalBytes(types[place]))
         : (int) (column.byteSize() / rows);
@@ -127,17 +139,17 @@ public final class StoredColumns {
     return column < 0
         ? NullColumns.of(type, rows)
         : ColumnCodec.read(
-            type, rows, new ByteReader(encoded(column).asByteBuffer(), "a temporary file"));
+            type, rows, new ByteReader(encoded(column).bytes().asByteBuffer(), "a temporary file"));
   }
 
   /** The bytes of a column, by its place among them. */
-  public MemorySegment encoded(int column) {
+  public Encoded encoded(int column) {
     return columns[column];
   }
 
   /** The vectors of a column that is there, without decoding all of them. */
   public VectorBlock vectors(int columnId, DataType type) {
-    ByteBuffer bytes = encoded(find(columnId)).asByteBuffer();
+    ByteBuffer bytes = encoded(find(columnId)).bytes().asByteBuffer();
     return EncodedVectors.ofColumn(new ByteReader(bytes.slice(), "a temporary file"), type, rows)
         .in(bytes);
   }

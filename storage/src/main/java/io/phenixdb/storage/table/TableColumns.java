@@ -145,17 +145,15 @@ public final class TableColumns {
 
   private void spill(ScratchFiles files) {
     try {
-      MemorySegment file =
-          files.write(out -> {
+      List<MemorySegment> parts =
+          files.writeParts(out -> {
             for (StoredPatch patch : inHeap) {
               out.putAll(patch.content().encoded());
+              out.endPart();
             }
           });
-      long offset = 0;
-      for (StoredPatch patch : inHeap) {
-        long bytes = patch.content().encoded().byteSize();
-        patch.moveTo(file.asSlice(offset, bytes));
-        offset += bytes;
+      for (int i = 0; i < parts.size(); i++) {
+        inHeap.get(i).moveTo(parts.get(i));
       }
     } catch (IOException e) {
       LOGGER.warn("new values of table {} stay in memory: {}", store.tableId(), e.getMessage());

@@ -6,9 +6,9 @@ import io.phenixdb.storage.catalog.TableDefinition;
 import io.phenixdb.storage.column.batch.ColumnVector;
 import io.phenixdb.storage.column.batch.LongColumn;
 import io.phenixdb.storage.delta.StoredColumns;
+import io.phenixdb.storage.delta.StoredColumns.Encoded;
 import io.phenixdb.storage.log.effects.CommitTimestamp;
 import io.phenixdb.storage.log.effects.InsertedRows;
-import java.lang.foreign.MemorySegment;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -22,7 +22,7 @@ final class CommitTimes {
   /**
    * The bytes of a column that has the time in all rows: most chunks of a large commit share it.
    */
-  private @Nullable MemorySegment everywhere;
+  private @Nullable Encoded everywhere;
 
   private int rowsOfEverywhere;
 
@@ -73,14 +73,14 @@ final class CommitTimes {
     return new LongColumn(old.type(), values, null, values.length);
   }
 
-  private MemorySegment encoded(ColumnVector times) {
+  private Encoded encoded(ColumnVector times) {
     LongColumn settled = (LongColumn) times;
     for (int row = 0; row < settled.size(); row++) {
       if (settled.get(row) != micros) {
         return StoredColumns.encoded(settled);
       }
     }
-    MemorySegment known = everywhere;
+    Encoded known = everywhere;
     if (known == null || rowsOfEverywhere != settled.size()) {
       known = StoredColumns.encoded(settled);
       everywhere = known;

@@ -15,7 +15,6 @@ import io.phenixdb.storage.engine.StorageEngine;
 import io.phenixdb.storage.engine.StorageOptions;
 import io.phenixdb.storage.engine.Transaction;
 import io.phenixdb.storage.index.gpu.StandInDriver;
-import io.phenixdb.storage.index.pgm.GraphMemory;
 import io.phenixdb.storage.index.vector.Accelerators;
 import io.phenixdb.storage.index.vector.VectorMatches;
 import io.phenixdb.storage.log.manifest.SettingsFile;
@@ -68,8 +67,7 @@ class GpuDatabaseTest {
     try (StandInDriver driver = new StandInDriver()) {
       Accelerators accelerators = driver.gpu(StandInDriver.EAGER).accelerators();
       try (StorageEngine engine =
-          DatabaseFiles.open(
-              StorageOptions.inMemory(), new DerivedIndexes(accelerators, GraphMemory.HEAP))) {
+          DatabaseFiles.open(StorageOptions.inMemory(), new DerivedIndexes(accelerators))) {
         fill(engine, index, ROWS);
         try (Transaction before = Tables.begin(engine)) {
           for (int i = 0; i < 3; i++) {

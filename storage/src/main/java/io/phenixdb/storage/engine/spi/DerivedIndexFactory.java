@@ -9,6 +9,7 @@ import io.phenixdb.storage.engine.read.GraphReader;
 import io.phenixdb.storage.engine.read.RowSource;
 import io.phenixdb.storage.engine.read.TextReader;
 import io.phenixdb.storage.engine.read.VectorReader;
+import io.phenixdb.storage.runtime.file.ScratchFiles;
 
 /**
  * Makes the derived indexes of an engine, and readers over them; the composition root hands it to
@@ -20,6 +21,10 @@ import io.phenixdb.storage.engine.read.VectorReader;
  * more. Row ids given to an index are committed ones, that is positive.
  */
 public interface DerivedIndexFactory {
+  /** The same factory, whose indexes may keep large arrays in the files of one engine. */
+  default DerivedIndexFactory spillingTo(ScratchFiles files) {
+    return this;
+  }
 
   /** An empty vector index over a table. */
   DerivedIndex create(VectorIndexDefinition definition, TableDefinition table);

@@ -85,23 +85,18 @@ public final class CommitParts {
   }
 
   private void store(ScratchFiles to) {
-    MemorySegment file;
     try {
-      file =
-          to.write(out -> {
+      stored.addAll(
+          to.writeParts(out -> {
             for (LogRecord part : held) {
               out.putBytes(part.payload(), 0, part.payload().length);
+              out.endPart();
             }
-          });
+          }));
     } catch (IOException e) {
       throw DiskFailure.of("cannot write a large commit to a temporary file", e);
     }
-    long from = 0;
-    for (LogRecord part : held) {
-      stored.add(file.asSlice(from, part.payload().length));
-      storedSchemas.add(part.schema());
-      from += part.payload().length;
-    }
+    held.forEach(part -> storedSchemas.add(part.schema()));
     held.clear();
     heldBytes = 0;
   }

@@ -4,6 +4,7 @@ import io.phenixdb.storage.catalog.TableDefinition;
 import io.phenixdb.storage.column.codec.ByteReader;
 import io.phenixdb.storage.column.codec.ByteWriter;
 import io.phenixdb.storage.delta.StoredColumns;
+import io.phenixdb.storage.delta.StoredColumns.Encoded;
 import io.phenixdb.storage.log.LogPosition;
 import io.phenixdb.storage.log.LogRecord;
 import io.phenixdb.storage.log.LogRecordType;
@@ -128,7 +129,7 @@ public final class EarlyRows {
       if (Arrays.stream(rows.columnIds()).noneMatch(other -> other == id)) {
         throw in.corrupt("no column " + id);
       }
-      MemorySegment bytes = again.encoded(i);
+      Encoded bytes = again.encoded(i);
       rows = rows.with(id, old -> again.column(id, old.type()), _ -> bytes);
     }
     return rows;

@@ -5,7 +5,7 @@ import io.phenixdb.storage.column.batch.ColumnVector;
 import io.phenixdb.storage.column.batch.NullColumns;
 import io.phenixdb.storage.column.type.DataType;
 import io.phenixdb.storage.delta.StoredColumns;
-import java.lang.foreign.MemorySegment;
+import io.phenixdb.storage.delta.StoredColumns.Encoded;
 import java.util.Arrays;
 import java.util.Objects;
 import java.util.function.Function;
@@ -109,9 +109,7 @@ public final class InsertedRows {
    *     same ones for equal columns
    */
   public InsertedRows with(
-      int columnId,
-      UnaryOperator<ColumnVector> change,
-      Function<ColumnVector, MemorySegment> encoding) {
+      int columnId, UnaryOperator<ColumnVector> change, Function<ColumnVector, Encoded> encoding) {
     StoredColumns stored = file;
     int place = 0;
     while (columnIds[place] != columnId) {

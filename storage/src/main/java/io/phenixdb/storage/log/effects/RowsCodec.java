@@ -9,6 +9,7 @@ import io.phenixdb.storage.column.codec.ByteWriter;
 import io.phenixdb.storage.column.codec.ColumnCodec;
 import io.phenixdb.storage.column.type.DataType;
 import io.phenixdb.storage.delta.StoredColumns;
+import io.phenixdb.storage.delta.StoredColumns.Encoded;
 import java.lang.foreign.MemorySegment;
 import java.util.function.IntPredicate;
 
@@ -36,8 +37,8 @@ final class RowsCodec {
         continue;
       }
       out.putVarLong(ids[i]);
-      if (file != null && (local || !ColumnCodec.isPacked(file.encoded(i)))) {
-        out.putBytes(file.encoded(i));
+      if (file != null && (local || !ColumnCodec.isPacked(file.encoded(i).bytes()))) {
+        out.putBytes(file.encoded(i).bytes());
       } else if (file != null) {
         ColumnCodec.write(file.column(file.ids()[i], file.types()[i]), out);
       } else if (batch != null && local) {
@@ -70,13 +71,13 @@ final class RowsCodec {
     int width = in.getCount(2);
     int[] columnIds = new int[width];
     DataType[] types = new DataType[width];
-    MemorySegment[] columns = new MemorySegment[width];
+    Encoded[] columns = new Encoded[width];
     for (int i = 0; i < width; i++) {
       columnIds[i] = (int) in.getVarLong();
       types[i] = type(table, columnIds[i], in);
       int start = in.position();
       ColumnCodec.skip(rows, in);
-      columns[i] = payload.asSlice(start, in.position() - start);
+      columns[i] = Encoded.in(payload, start, in.position());
     }
     return new StoredColumns(rows, columnIds, types, columns);
   }

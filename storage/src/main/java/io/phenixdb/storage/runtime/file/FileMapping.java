@@ -11,9 +11,8 @@ import java.nio.file.StandardOpenOption;
 import java.util.concurrent.atomic.AtomicBoolean;
 
 /**
- * A read-only file in memory, whose ranges are views. Reading a view after {@link #close} throws
- * {@link IllegalStateException}. Native code has no such check, so it must be given copies.
- * Thread-safe.
+ * A file in memory, whose ranges are views. Reading a view after {@link #close} throws {@link
+ * IllegalStateException}. Native code has no such check, so it must be given copies. Thread-safe.
  */
 public final class FileMapping implements FileContent {
   private final MemorySegment content;
@@ -33,14 +32,22 @@ public final class FileMapping implements FileContent {
 
   /** Maps a local file. */
   static FileMapping of(Path file) throws IOException {
+    return of(arena -> {
+      try (FileChannel channel = FileChannel.open(file, StandardOpenOption.READ)) {
+        return channel.map(FileChannel.MapMode.READ_ONLY, 0, channel.size(), arena);
+      }
+    });
+  }
+
+  /** Opens a file and maps it; called again after an interrupt. */
+  @FunctionalInterface
+  interface Mapper {
+    MemorySegment map(Arena arena) throws IOException;
+  }
+
+  static FileMapping of(Mapper mapper) throws IOException {
     Arena arena = Arena.ofShared();
-    MemorySegment content =
-        UninterruptedMapping.of(() -> {
-          try (FileChannel channel = FileChannel.open(file, StandardOpenOption.READ)) {
-            return channel.map(FileChannel.MapMode.READ_ONLY, 0, channel.size(), arena);
-          }
-        });
-    return new FileMapping(content, () -> close(arena));
+    return new FileMapping(UninterruptedMapping.of(() -> mapper.map(arena)), () -> close(arena));
   }
 
   private static void close(Arena arena) {

@@ -18,7 +18,11 @@ public final class OpenMappings implements AutoCloseable {
   private final List<Held> held = new ArrayList<>();
   private boolean closed;
 
-  private record Held(WeakReference<Object> holder, FileContent content) {}
+  private record Held(List<WeakReference<Object>> holders, FileContent content) {
+    boolean isAbandoned() {
+      return holders.stream().allMatch(holder -> holder.refersTo(null));
+    }
+  }
 
   /**
    * Takes ownership of a mapping, until {@link #release}.
@@ -35,20 +39,20 @@ public final class OpenMappings implements AutoCloseable {
   }
 
   /**
-   * Takes ownership of a mapping that many versions of an index share, so that none of them knows
-   * when it ends.
+   * Takes ownership of a mapping that many versions of an index or many rows share, so that none of
+   * them knows when it ends.
    *
-   * @param holder what every version that uses the mapping refers to
+   * @param holders every user of the mapping refers to one of these, or reads under a snapshot
    */
-  public synchronized void addShared(FileContent content, Object holder) {
-    held.add(new Held(new WeakReference<>(holder), add(content)));
+  public synchronized void addShared(FileContent content, List<?> holders) {
+    held.add(new Held(holders.stream().map(WeakReference<Object>::new).toList(), add(content)));
   }
 
   /** Removes and returns the shared mappings whose holders are gone, for {@link #release}. */
   public synchronized List<FileContent> takeAbandoned() {
-    List<Held> abandoned = held.stream().filter(each -> each.holder.refersTo(null)).toList();
-    held.removeAll(abandoned);
-    return abandoned.stream().map(Held::content).toList();
+    List<FileContent> abandoned = new ArrayList<>();
+    held.removeIf(each -> each.isAbandoned() && abandoned.add(each.content()));
+    return abandoned;
   }
 
   /** Unmaps a file that nothing reads any more. */

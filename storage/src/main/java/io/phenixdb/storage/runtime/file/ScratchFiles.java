@@ -2,7 +2,6 @@ package io.phenixdb.storage.runtime.file;
 
 import io.phenixdb.storage.runtime.schedule.BulkWork;
 import java.io.IOException;
-import java.lang.foreign.Arena;
 import java.lang.foreign.MemorySegment;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
@@ -10,12 +9,15 @@ import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.util.ArrayList;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Mapped temporary files for data that can be rebuilt. A file is unlinked while it is in use, so a
- * crash leaves nothing behind. Its disk space is freed when its mapping is no longer referenced.
- * Thread-safe.
+ * crash leaves nothing behind. It is unmapped, which frees its disk space, when the engine closes
+ * or finds that none of the segments returned for it is referenced. A slice of such a segment does
+ * not count as a reference. Thread-safe.
  */
 public final class ScratchFiles {
   /** A large file is synced after each this many bytes. */
@@ -26,15 +28,17 @@ public final class ScratchFiles {
   private static final int BUFFER_BYTES = 1 << 16;
   private static final int COPY_BYTES = 1 << 20;
 
-  private final @Nullable Path folder;
+  private final @Nullable Place place;
+
+  private record Place(Path folder, OpenMappings mappings) {}
 
   /** Files in a folder, which is made when it is needed. */
-  public ScratchFiles(Path folder) {
-    this.folder = folder;
+  public ScratchFiles(Path folder, OpenMappings mappings) {
+    this.place = new Place(folder, mappings);
   }
 
   private ScratchFiles() {
-    this.folder = null;
+    this.place = null;
   }
 
   /**
@@ -62,6 +66,9 @@ public final class ScratchFiles {
     private final Sink sink;
     private final ByteBuffer buffer =
         ByteBuffer.allocateDirect(BUFFER_BYTES).order(ByteOrder.LITTLE_ENDIAN);
+
+    private final List<Long> partEnds = new ArrayList<>();
+    private long flushedBytes;
 
     private Output(Sink sink) {
       this.sink = sink;
@@ -97,6 +104,12 @@ public final class ScratchFiles {
         sink.write(file.asSlice(at, length).asByteBuffer());
         at += length;
       }
+      flushedBytes += file.byteSize();
+    }
+
+    /** Ends a part of the file, for {@link ScratchFiles#writeParts}. */
+    public void endPart() {
+      partEnds.add(flushedBytes + buffer.position());
     }
 
     private void room(int bytes) throws IOException {
@@ -106,6 +119,7 @@ public final class ScratchFiles {
     }
 
     private void flush() throws IOException {
+      flushedBytes += buffer.position();
       buffer.flip();
       sink.write(buffer);
       buffer.clear();
@@ -115,10 +129,39 @@ public final class ScratchFiles {
 
   /** A new file with this content, read only and mapped. */
   public MemorySegment write(Content content) throws IOException {
-    Path files = folder;
-    return files == null
-        ? GrowingMemory.of(content).asReadOnly()
-        : map(files, content, FileChannel.MapMode.READ_ONLY);
+    return store(content, file -> List.of(file.asSlice(0))).getFirst();
+  }
+
+  /** The same, as one segment for each call of {@link Output#endPart}. */
+  public List<MemorySegment> writeParts(Content content) throws IOException {
+    List<Long> ends = new ArrayList<>();
+    return store(
+        out -> {
+          content.write(out);
+          ends.clear();
+          ends.addAll(out.partEnds);
+        },
+        file -> {
+          List<MemorySegment> parts = new ArrayList<>();
+          long from = 0;
+          for (long end : ends) {
+            parts.add(file.asSlice(from, end - from));
+            from = end;
+          }
+          return parts;
+        });
+  }
+
+  /** Makes the segments of a file that its users refer to. */
+  @FunctionalInterface
+  private interface Views {
+    List<MemorySegment> of(MemorySegment file);
+  }
+
+  private List<MemorySegment> store(Content content, Views views) throws IOException {
+    return place == null
+        ? views.of(GrowingMemory.of(content).asReadOnly())
+        : map(place, content, FileChannel.MapMode.READ_ONLY, views);
   }
 
   /**
@@ -126,19 +169,20 @@ public final class ScratchFiles {
    * place on the disk would end the process.
    */
   public MemorySegment zeros(long bytes) throws IOException {
-    Path files = folder;
-    if (files == null) {
+    if (place == null) {
       return allocate(bytes);
     }
     byte[] piece = new byte[(int) Math.min(BUFFER_BYTES, bytes)];
     return map(
-        files,
-        out -> {
-          for (long written = 0; written < bytes; written += piece.length) {
-            out.putBytes(piece, 0, (int) Math.min(piece.length, bytes - written));
-          }
-        },
-        FileChannel.MapMode.READ_WRITE);
+            place,
+            out -> {
+              for (long written = 0; written < bytes; written += piece.length) {
+                out.putBytes(piece, 0, (int) Math.min(piece.length, bytes - written));
+              }
+            },
+            FileChannel.MapMode.READ_WRITE,
+            file -> List.of(file.asSlice(0)))
+        .getFirst();
   }
 
   /**
@@ -213,22 +257,26 @@ public final class ScratchFiles {
     }
   }
 
-  private static MemorySegment map(Path folder, Content content, FileChannel.MapMode mode)
-      throws IOException {
-    return UninterruptedMapping.of(() -> {
-      Files.createDirectories(folder);
-      Path file = Files.createTempFile(folder, "scratch-", ".tmp");
-      try (FileChannel channel =
-          FileChannel.open(
-              file,
-              StandardOpenOption.READ,
-              StandardOpenOption.WRITE,
-              StandardOpenOption.DELETE_ON_CLOSE)) {
-        Output out = new Output(new FileSink(channel, mode == FileChannel.MapMode.READ_ONLY));
-        content.write(out);
-        out.flush();
-        return channel.map(mode, 0, channel.size(), Arena.ofAuto());
-      }
-    });
+  private static List<MemorySegment> map(
+      Place place, Content content, FileChannel.MapMode mode, Views views) throws IOException {
+    FileMapping mapping =
+        FileMapping.of(arena -> {
+          Files.createDirectories(place.folder());
+          Path file = Files.createTempFile(place.folder(), "scratch-", ".tmp");
+          try (FileChannel channel =
+              FileChannel.open(
+                  file,
+                  StandardOpenOption.READ,
+                  StandardOpenOption.WRITE,
+                  StandardOpenOption.DELETE_ON_CLOSE)) {
+            Output out = new Output(new FileSink(channel, mode == FileChannel.MapMode.READ_ONLY));
+            content.write(out);
+            out.flush();
+            return channel.map(mode, 0, channel.size(), arena);
+          }
+        });
+    List<MemorySegment> holders = views.of(mapping.content());
+    place.mappings().addShared(mapping, holders);
+    return holders;
   }
 }

@@ -27,6 +27,7 @@ import io.phenixdb.storage.index.rpi.RpiIndex;
 import io.phenixdb.storage.index.rpi.RpiOptions;
 import io.phenixdb.storage.index.vector.Accelerators;
 import io.phenixdb.storage.index.vector.VectorIndex;
+import io.phenixdb.storage.runtime.file.ScratchFiles;
 import io.phenixdb.storage.runtime.schedule.Pacer;
 
 /**
@@ -34,20 +35,43 @@ import io.phenixdb.storage.runtime.schedule.Pacer;
  * for graphs.
  */
 public final class DerivedIndexes implements DerivedIndexFactory {
+  /** Smaller arrays of graphs and texts stay on the heap. */
+  private static final long MIN_FILE_BYTES = 1L << 20;
+
   private final Accelerators accelerators;
   private final GraphMemory graphMemory;
-  private final GraphBudget graphBudget = GraphBudget.ofMachine();
-  private final CheckBudget checks = new CheckBudget(System::nanoTime, Pacer::threadCpuNanos);
+  private final GraphBudget graphBudget;
+  private final CheckBudget checks;
 
   /** Indexes on the heap. */
   public DerivedIndexes() {
-    this(Accelerators.NONE, GraphMemory.HEAP);
+    this(Accelerators.NONE);
   }
 
-  /** Indexes that may use a GPU, and whose large arrays of graphs and texts may be in files. */
-  public DerivedIndexes(Accelerators accelerators, GraphMemory graphMemory) {
+  /** Indexes that may use a GPU. */
+  public DerivedIndexes(Accelerators accelerators) {
+    this(
+        accelerators,
+        GraphMemory.HEAP,
+        GraphBudget.ofMachine(),
+        new CheckBudget(System::nanoTime, Pacer::threadCpuNanos));
+  }
+
+  private DerivedIndexes(
+      Accelerators accelerators,
+      GraphMemory graphMemory,
+      GraphBudget graphBudget,
+      CheckBudget checks) {
     this.accelerators = accelerators;
     this.graphMemory = graphMemory;
+    this.graphBudget = graphBudget;
+    this.checks = checks;
+  }
+
+  @Override
+  public DerivedIndexes spillingTo(ScratchFiles files) {
+    return new DerivedIndexes(
+        accelerators, GraphMemory.in(files, MIN_FILE_BYTES), graphBudget, checks);
   }
 
   @Override

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.phenixdb.storage.runtime.file.OpenMappings;
 import io.phenixdb.storage.runtime.file.ScratchFiles;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -19,6 +20,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongPredicate;
 import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -29,12 +31,13 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Tag("long")
 class KeyIndexTest {
   @TempDir private Path folder;
+  @AutoClose private final OpenMappings mappings = new OpenMappings();
 
   @ParameterizedTest
   @CsvSource({"true,true", "true,false", "false,true", "false,false"})
   void lookupsAndRangesFindTheRowsOfAModelWhereverTheirKeysAre(boolean text, boolean hashed) {
     Random random = new Random(5);
-    ListedRows rows = new ListedRows(text, hashed, new ScratchFiles(folder));
+    ListedRows rows = new ListedRows(text, hashed, new ScratchFiles(folder, mappings));
     TreeMap<Long, List<Long>> model = new TreeMap<>();
     for (int step = 1; step <= 40; step++) {
       for (int i = random.nextInt(step % 4 == 0 ? 5_000 : 20); i >= 0; i--) {
@@ -130,7 +133,7 @@ class KeyIndexTest {
   @ParameterizedTest
   @ValueSource(booleans = {true, false})
   void aRunInAFileCountsEveryRangeAmongRepeatedKeys(boolean text) {
-    ListedRows rows = new ListedRows(text, false, new ScratchFiles(folder));
+    ListedRows rows = new ListedRows(text, false, new ScratchFiles(folder, mappings));
     int keys = 60;
     for (long value = 0; value < keys; value++) {
       for (int copy = 0; copy < value; copy++) {
@@ -214,7 +217,7 @@ class KeyIndexTest {
   @ValueSource(longs = {-20_000, Long.MIN_VALUE, Long.MAX_VALUE - 5_000})
   void loadsOfSerialAndOtherKeysAreFoundAsInAModel(long start) {
     Random random = new Random(start);
-    ListedRows rows = new ListedRows(false, true, new ScratchFiles(folder));
+    ListedRows rows = new ListedRows(false, true, new ScratchFiles(folder, mappings));
     TreeMap<Long, List<Long>> model = new TreeMap<>();
     long next = start;
     for (int step = 1; step <= 60; step++) {
@@ -252,7 +255,7 @@ class KeyIndexTest {
   @CsvSource({"1,4", "100,4", "9000,4", "-1,16", "-100,16", "-9000,16"})
   void filesAreFewHoweverSmallTheLastOneIs(int signed, int most) {
     int last = Math.abs(signed);
-    ListedRows rows = new ListedRows(false, false, new ScratchFiles(folder));
+    ListedRows rows = new ListedRows(false, false, new ScratchFiles(folder, mappings));
     for (int count : new int[] {40_000 + last, last, 3 * last}) {
       for (int i = 0; i < count; i++) {
         long unused = rows.add(-Integer.signum(signed) * rows.below());
@@ -269,7 +272,7 @@ class KeyIndexTest {
 
   @Test
   void mergedFilesLoseTheirDeadRows() {
-    ListedRows rows = new ListedRows(true, false, new ScratchFiles(folder));
+    ListedRows rows = new ListedRows(true, false, new ScratchFiles(folder, mappings));
     for (long value = 1; value <= 8_000; value++) {
       long rowId = rows.add(value);
       rows.dead.add(value % 10 == 0 ? 0 : rowId);

@@ -2,21 +2,26 @@ package io.phenixdb.storage.index.pgm;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.phenixdb.storage.runtime.file.OpenMappings;
 import io.phenixdb.storage.runtime.file.ScratchFiles;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Random;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 class StoredIdsTest {
   @TempDir private Path folder;
+  @AutoClose private final OpenMappings mappings = new OpenMappings();
 
   @Test
   void itKeepsTheLastIdOfEachKey() {
     for (GraphMemory memory :
-        new GraphMemory[] {GraphMemory.HEAP, GraphMemory.in(new ScratchFiles(folder), 10_000)}) {
+        new GraphMemory[] {
+          GraphMemory.HEAP, GraphMemory.in(new ScratchFiles(folder, mappings), 10_000)
+        }) {
       Random random = new Random(3);
       StoredIds ids = new StoredIds(memory);
       Map<Long, Integer> model = new HashMap<>();
@@ -32,7 +37,8 @@ class StoredIdsTest {
 
   @Test
   void recordsOfAllPagesAreToldApart() {
-    GrowingRecords records = new GrowingRecords(GraphMemory.in(new ScratchFiles(folder), 1), 16);
+    GrowingRecords records =
+        new GrowingRecords(GraphMemory.in(new ScratchFiles(folder, mappings), 1), 16);
     int count = 300_000;
     for (int i = 0; i < count; i++) {
       records.makeRoom(i);

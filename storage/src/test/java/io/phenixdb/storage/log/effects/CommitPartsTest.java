@@ -22,12 +22,14 @@ import io.phenixdb.storage.column.type.VectorElement;
 import io.phenixdb.storage.engine.read.RowIdSet;
 import io.phenixdb.storage.log.LogPosition;
 import io.phenixdb.storage.log.LogRecord;
+import io.phenixdb.storage.runtime.file.OpenMappings;
 import io.phenixdb.storage.runtime.file.ScratchFiles;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Random;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -47,6 +49,7 @@ class CommitPartsTest {
           DataType.array(DataType.BIGINT));
 
   @TempDir private Path folder;
+  @AutoClose private final OpenMappings mappings = new OpenMappings();
 
   private final Random random = new Random(5);
   private final List<InsertedRows> inserted = new ArrayList<>();
@@ -144,7 +147,7 @@ class CommitPartsTest {
   @ParameterizedTest
   @ValueSource(booleans = {false, true})
   void itIsTheSameFromMemoryAndFromFiles(boolean inFiles) {
-    CommitParts parts = new CommitParts(inFiles ? new ScratchFiles(folder) : null, 0);
+    CommitParts parts = new CommitParts(inFiles ? new ScratchFiles(folder, mappings) : null, 0);
     records.forEach(part -> parts.add(FIRST, part));
     assertTrue(parts.changeCatalog());
     CommitEffects read = parts.effects(CatalogVersion.empty());
@@ -162,7 +165,7 @@ class CommitPartsTest {
   @Test
   void rowsThatArePackedInFilesReachASharedLogUnpacked() {
     assertTrue(records.size() > 2, () -> records.size() + " records");
-    CommitParts parts = new CommitParts(new ScratchFiles(folder), 0);
+    CommitParts parts = new CommitParts(new ScratchFiles(folder, mappings), 0);
     List<LogRecord> packed = new ArrayList<>();
     EffectsCodec.encodeOneByOne(EffectsCodec.decode(records, CatalogVersion.empty()), null, false)
         .forEachRemaining(packed::add);
@@ -180,7 +183,7 @@ class CommitPartsTest {
   /** It decides on the key that a record is sealed with. */
   @Test
   void eachRecordKeepsItsSchemaInFiles() {
-    CommitParts parts = new CommitParts(new ScratchFiles(folder), 0);
+    CommitParts parts = new CommitParts(new ScratchFiles(folder, mappings), 0);
     List<String> schemas = new ArrayList<>();
     for (LogRecord part : records) {
       schemas.add("schema" + schemas.size());

@@ -39,8 +39,8 @@ class OpenMappingsTest {
     try (mappings) {
       Object holder = new Object();
       FileMapping abandoned = map("b");
-      mappings.addShared(map("a"), holder);
-      mappings.addShared(abandoned, new Object());
+      mappings.addShared(map("a"), List.of(new Object(), holder));
+      mappings.addShared(abandoned, List.of(new Object()));
       System.gc();
       assertEquals(List.of(abandoned), mappings.takeAbandoned());
       assertEquals(List.of(), mappings.takeAbandoned());

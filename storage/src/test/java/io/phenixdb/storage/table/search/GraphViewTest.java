@@ -19,6 +19,7 @@ import io.phenixdb.storage.index.pgm.EdgeFilter;
 import io.phenixdb.storage.index.pgm.EdgeFilter.Direction;
 import io.phenixdb.storage.index.pgm.Expansion;
 import io.phenixdb.storage.index.pgm.GraphMemory;
+import io.phenixdb.storage.runtime.file.OpenMappings;
 import io.phenixdb.storage.runtime.file.ScratchFiles;
 import io.phenixdb.storage.table.search.FakeRows.FakeTable;
 import java.nio.file.Path;
@@ -28,11 +29,14 @@ import java.util.Map;
 import java.util.Random;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The graph's adjacency under a transaction, against lists of rows. */
 class GraphViewTest {
+  @AutoClose private final OpenMappings mappings = new OpenMappings();
+
   private static final long PERSON = 1;
   private static final long CITY = 2;
   private static final long KNOWS = 3;
@@ -212,7 +216,7 @@ class GraphViewTest {
 
   @Test
   void expansionEqualsTheModelUnderRandomChanges(@TempDir Path folder) {
-    GraphMemory inFiles = GraphMemory.in(new ScratchFiles(folder), 4_096);
+    GraphMemory inFiles = GraphMemory.in(new ScratchFiles(folder, mappings), 4_096);
     for (int seed = 0; seed < 20; seed++) {
       new RandomChanges(seed, seed % 2 == 0 ? GraphMemory.HEAP : inFiles).run();
     }
