@@ -23,16 +23,23 @@ public final class SessionRows {
     try (PreparedStatement statement = session.prepare(sql);
         Result result = statement.execute(List.of(), 0, 0)) {
       for (Batch batch = result.next(); batch != null; batch = result.next()) {
-        for (int row = 0; row < batch.size(); row++) {
-          StringJoiner values = new StringJoiner("|");
-          for (int column = 0; column < batch.width(); column++) {
-            values.add(String.valueOf(VALUES.toJava(batch.column(column), row)));
-          }
-          rows.add(values.toString());
-        }
+        rows.addAll(of(batch));
       }
     }
     Collections.sort(rows);
+    return rows;
+  }
+
+  /** The rows of a batch in the same form, in their order. */
+  public static List<String> of(Batch batch) {
+    List<String> rows = new ArrayList<>();
+    for (int row = 0; row < batch.size(); row++) {
+      StringJoiner values = new StringJoiner("|");
+      for (int column = 0; column < batch.width(); column++) {
+        values.add(String.valueOf(VALUES.toJava(batch.column(column), row)));
+      }
+      rows.add(values.toString());
+    }
     return rows;
   }
 }

@@ -15,6 +15,7 @@ public final class StorageCampaigns {
         new DiskFullCampaign(),
         new BackupCampaign(),
         new InterruptCampaign(),
+        new CursorCampaign(),
         new JournalCampaign(),
         new BitRotCampaign(),
         new KillCampaign(),
