@@ -25,7 +25,8 @@
       <!--
         Libraries of which a program may have another version are inside, under other names
         (pluginManagement of the parent). The others stay dependencies: logging and metrics, which
-        programs share with the database, and what is bound to native code.
+        programs share with the database, what is bound to native code, and Chronicle Queue, whose
+        files name its classes.
       -->
       <plugin>
         <groupId>org.apache.maven.plugins</groupId><artifactId>maven-shade-plugin</artifactId>
@@ -56,8 +57,6 @@
                   <include>com.google.*:*</include>
                   <include>com.jayway.jsonpath:*</include>
                   <include>net.minidev:*</include>
-                  <!-- Not every build tool would leave out its library that reports use. -->
-                  <include>net.openhft:*</include>
                 </includes>
               </artifactSet>
               <relocations combine.children="append">
@@ -144,6 +143,7 @@
               <cloneProjectsTo>${project.build.directory}/it</cloneProjectsTo>
               <settingsFile>src/it/settings.xml</settingsFile>
               <goals><goal>test</goal></goals>
+              <mavenOpts>${phenix.test.jit.simple}</mavenOpts>
               <!-- Shading drops it from this project's dependencies before they are installed there. -->
               <extraArtifacts><extraArtifact>io.phenixdb:phenix-jdbc:${project.version}:jar</extraArtifact></extraArtifacts>
               <streamLogsOnFailures>true</streamLogsOnFailures>

@@ -20,6 +20,7 @@ final class DefaultLogging {
     String provider = "org.slf4j.jul.JULServiceProvider";
     ClassLoader loader = LoggerFactory.class.getClassLoader();
     if (System.getProperty(PROVIDER) != null
+        || !exists("org.slf4j.spi.SLF4JServiceProvider", loader) // SLF4J 1.7 has no providers.
         || ServiceLoader.load(SLF4JServiceProvider.class, loader).stream().findAny().isPresent()
         || !exists(provider, loader)) {
       return;
