@@ -12,6 +12,7 @@ import io.phenixdb.storage.log.effects.SharedPlace;
 import io.phenixdb.storage.log.manifest.DatabaseDirectory;
 import io.phenixdb.storage.log.manifest.Manifest;
 import io.phenixdb.storage.runtime.file.LocalDisk;
+import io.phenixdb.storage.runtime.library.OptionalLibrary;
 import io.phenixdb.storage.shard.replication.Replica;
 import io.phenixdb.storage.shard.replication.ReplicatedLog;
 import io.phenixdb.storage.table.state.DatabaseState;
@@ -56,6 +57,11 @@ final class EngineAssembly {
 
   /** Builds the transaction system and the maintenance around a recovered state. */
   static StorageDatabase start(StorageOptions options, DerivedIndexFactory factory, Opened opened) {
+    if (opened.directory() != null && !options.readOnly() && options.operations().journal().any()) {
+      // Commits without the journal would leave a gap in it.
+      OptionalLibrary.CHRONICLE_QUEUE.require(
+          "a database with audit, change_feed or access_events on in its settings.properties");
+    }
     DatabaseState state = opened.state();
     opened.depot().leaveRoomFor(state.followers()::memoryBytes);
     DatabaseDirectory directory = opened.directory();

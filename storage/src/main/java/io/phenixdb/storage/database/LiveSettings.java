@@ -11,6 +11,7 @@ import io.phenixdb.storage.log.manifest.DatabaseDirectory;
 import io.phenixdb.storage.log.manifest.DurableFiles;
 import io.phenixdb.storage.log.manifest.KeptSettings;
 import io.phenixdb.storage.log.manifest.SettingsFile;
+import io.phenixdb.storage.runtime.library.OptionalLibrary;
 import io.phenixdb.storage.tier.encryption.Encryption;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -137,6 +138,10 @@ final class LiveSettings implements EngineSettings {
         if (begins && options.shared() != null) {
           throw ClusterParticipation.notEncrypted();
         }
+      }
+      if (changed.journal().any() && !current.journal().any()) {
+        OptionalLibrary.CHRONICLE_QUEUE.require(
+            setting.label()); // Else the next opening would fail.
       }
       return setting.get(changed);
     } catch (IllegalArgumentException e) {

@@ -8,6 +8,7 @@ import dev.hardwood.metadata.RowGroup;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
 import io.phenixdb.storage.runtime.file.FileContent;
+import io.phenixdb.storage.runtime.library.OptionalLibrary;
 import java.io.IOException;
 import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;
@@ -42,6 +43,7 @@ public final class PageChain {
     for (RowGroup group : metadata.rowGroups()) {
       rows += group.numRows();
       for (ColumnChunk column : group.columns()) {
+        requireLibrary(column.metaData().codec());
         chain.check(column.metaData(), column.chunkStartOffset());
       }
     }
@@ -49,6 +51,14 @@ public final class PageChain {
       throw new DatabaseException(
           SqlState.BAD_COPY_FILE_FORMAT,
           "the Parquet file is damaged: it claims " + metadata.numRows() + " rows and has others");
+    }
+  }
+
+  private static void requireLibrary(CompressionCodec codec) {
+    if (codec == CompressionCodec.SNAPPY) {
+      OptionalLibrary.SNAPPY.require("a Parquet file that is compressed with Snappy");
+    } else if (codec == CompressionCodec.LZ4 || codec == CompressionCodec.LZ4_RAW) {
+      OptionalLibrary.LZ4.require("a Parquet file that is compressed with LZ4");
     }
   }
 

@@ -18,6 +18,7 @@ import io.phenixdb.planner.catalog.builtin.Declaration;
 import io.phenixdb.planner.catalog.builtin.Stability;
 import io.phenixdb.storage.column.type.DataType;
 import io.phenixdb.storage.error.DatabaseException;
+import io.phenixdb.storage.runtime.library.OptionalLibrary;
 import java.math.BigInteger;
 import java.security.GeneralSecurityException;
 import java.security.MessageDigest;
@@ -217,6 +218,7 @@ public enum ContribFunction implements ComputedFunction {
       throw Errors.notSupported("GEN_SALT supports only the algorithm 'bf'");
     }
     int cost = cost(args.count() > 1 ? args.intAt(1, row) : DEFAULT_COST);
+    OptionalLibrary.BOUNCY_CASTLE.require("GEN_SALT");
     String digits =
         OpenBSDBCrypt.generate("2a", new byte[0], randomBytes(SALT_BYTES), MIN_COST)
             .substring(7, 29);
@@ -235,6 +237,7 @@ public enum ContribFunction implements ComputedFunction {
           bits.shiftLeft(6).add(BigInteger.valueOf(BCRYPT_DIGITS.indexOf(salt.group(3).charAt(i))));
     }
     byte[] bytes = Arrays.copyOfRange(bits.shiftRight(4).toByteArray(), 1, 1 + SALT_BYTES);
+    OptionalLibrary.BOUNCY_CASTLE.require("CRYPT");
     return OpenBSDBCrypt.generate(
         salt.group(1), args.value(0, row), bytes, cost(Integer.parseInt(salt.group(2))));
   }

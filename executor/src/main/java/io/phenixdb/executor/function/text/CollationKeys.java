@@ -2,17 +2,15 @@ package io.phenixdb.executor.function.text;
 
 import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
-import com.github.benmanes.caffeine.cache.LoadingCache;
 import com.ibm.icu.text.Collator;
 import com.ibm.icu.text.RawCollationKey;
-import com.ibm.icu.util.ULocale;
 import io.phenixdb.executor.expression.EvaluationContext;
 import io.phenixdb.executor.function.RowFunction;
 import io.phenixdb.executor.value.BoxedValues;
-import io.phenixdb.executor.value.Errors;
 import io.phenixdb.planner.catalog.builtin.CollationFunction;
 import io.phenixdb.storage.column.type.ExtendedValues;
 import io.phenixdb.storage.engine.SortKeys;
+import io.phenixdb.storage.runtime.library.OptionalLibrary;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
@@ -20,11 +18,8 @@ import java.util.function.IntFunction;
 
 /** Makes values that compare as ICU compares their texts. Confined to one batch. */
 public final class CollationKeys {
-  private static final int CACHED_LOCALES = 64;
   private static final int LONG_TEXT_CHARACTERS = 4096;
   private static final int CACHED_BYTES = 4 << 20;
-  private static final LoadingCache<String, Collator> COLLATORS =
-      Caffeine.newBuilder().maximumSize(CACHED_LOCALES).build(CollationKeys::collator);
 
   private final String locale;
   private final EvaluationContext context;
@@ -43,7 +38,7 @@ public final class CollationKeys {
   public static final class Service implements SortKeys {
     @Override
     public byte[] of(String locale, String text) {
-      RawCollationKey key = COLLATORS.get(locale).getRawCollationKey(text, null);
+      RawCollationKey key = Collators.of(locale).getRawCollationKey(text, null);
       return Arrays.copyOf(key.bytes, key.size);
     }
   }
@@ -52,13 +47,14 @@ public final class CollationKeys {
     this.locale = locale;
     this.context = context;
     // A frozen collator locks for each call.
-    this.collator = COLLATORS.get(locale).cloneAsThawed();
+    this.collator = Collators.of(locale).cloneAsThawed();
     this.keyOfEmptyText = sortKey("");
     this.lastKey = keyOfEmptyText;
   }
 
-  /** The computation of a function. */
+  /** The computation of a function; 0A000 without ICU. */
   public static RowFunction.Factory of(CollationFunction function) {
+    OptionalLibrary.ICU.require("an ICU collation");
     return args -> {
       IntFunction<CollationKeys> keys =
           args.meaning(1, locale -> new CollationKeys(locale, args.context()));
@@ -75,19 +71,6 @@ public final class CollationKeys {
         out.endArray();
       };
     };
-  }
-
-  /** The collator of a language tag, or of ICU's older form with keywords behind an at sign. */
-  private static Collator collator(String locale) {
-    try {
-      return Collator.getInstance(
-              locale.contains("@")
-                  ? new ULocale(locale)
-                  : ULocale.forLanguageTag(locale.replace('_', '-')))
-          .freeze();
-    } catch (IllegalArgumentException | UnsupportedOperationException e) {
-      throw Errors.invalidArgument("the locale '" + locale + "' is not valid: " + e.getMessage());
-    }
   }
 
   private byte[] sortKey(String text) {

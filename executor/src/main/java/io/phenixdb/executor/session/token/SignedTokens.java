@@ -3,6 +3,7 @@ package io.phenixdb.executor.session.token;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.phenixdb.storage.catalog.access.AccessControl;
 import io.phenixdb.storage.catalog.access.TokenDefinition;
+import io.phenixdb.storage.runtime.library.OptionalLibrary;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.security.SecureRandom;
@@ -48,6 +49,7 @@ public final class SignedTokens {
 
   /** Signs a new token. */
   public static Signed sign(String name, String role, long expiresMillis, SecureRandom random) {
+    OptionalLibrary.BOUNCY_CASTLE.require("a token");
     String claims =
         JSON.createObjectNode()
             .put("jti", name)
@@ -67,6 +69,7 @@ public final class SignedTokens {
 
   /** The definition of a JSON Web Token; null if it is malformed, unknown or forged. */
   public static @Nullable TokenDefinition verify(String jwt, AccessControl access) {
+    OptionalLibrary.BOUNCY_CASTLE.require("a token");
     String[] parts = jwt.split("\\.", -1);
     Base64.Decoder base64 = Base64.getUrlDecoder();
     try {

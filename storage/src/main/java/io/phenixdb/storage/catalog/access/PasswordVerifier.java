@@ -2,6 +2,7 @@ package io.phenixdb.storage.catalog.access;
 
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
+import io.phenixdb.storage.runtime.library.OptionalLibrary;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.security.SecureRandom;
@@ -135,6 +136,7 @@ public final class PasswordVerifier {
   }
 
   private static byte[] digest(byte[] password, byte[] salt, int memoryKib, int passes) {
+    OptionalLibrary.BOUNCY_CASTLE.require("a password");
     Argon2BytesGenerator generator = new Argon2BytesGenerator();
     generator.init(
         new Argon2Parameters.Builder(Argon2Parameters.ARGON2_id)

@@ -17,6 +17,7 @@ import io.phenixdb.storage.engine.SortKeys;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
 import io.phenixdb.storage.index.pgm.VertexKey;
+import io.phenixdb.storage.runtime.library.OptionalLibrary;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
@@ -58,11 +59,15 @@ final class KeyColumns {
     this.singleLong = types.size() == 1 && types.get(0).layout() == Layout.LONG;
     this.positions = IntStream.range(0, types.size()).toArray();
     this.sortKeys =
-        types.stream().anyMatch(DataType::hasNondeterministicCollation)
-            ? ServiceLoader.load(SortKeys.class, KeyColumns.class.getClassLoader())
-                .findFirst()
-                .orElseThrow()
-            : null;
+        types.stream().anyMatch(DataType::hasNondeterministicCollation) ? loadSortKeys() : null;
+  }
+
+  /** Fails before a commit needs a sort key, which would be too late to refuse the commit. */
+  private static SortKeys loadSortKeys() {
+    OptionalLibrary.ICU.require("a property graph whose key has a nondeterministic collation");
+    return ServiceLoader.load(SortKeys.class, KeyColumns.class.getClassLoader())
+        .findFirst()
+        .orElseThrow();
   }
 
   /** Whether an encoded key holds sort keys, so that only the vertex's row has its values. */

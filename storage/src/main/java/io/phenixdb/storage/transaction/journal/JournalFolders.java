@@ -1,14 +1,15 @@
 package io.phenixdb.storage.transaction.journal;
 
+import io.phenixdb.storage.runtime.library.OptionalLibrary;
 import java.nio.file.Path;
 
 /** Where the queues of a database are, and whether this JVM can open them. Stateless. */
 public final class JournalFolders {
   private JournalFolders() {}
 
-  /** Whether this JVM was started with the flags that the journal needs. */
+  /** Whether this JVM has the library and the flags that the journal needs. */
   public static boolean supported() {
-    return JournalQueue.supported();
+    return OptionalLibrary.CHRONICLE_QUEUE.isPresent() && JournalQueue.supported();
   }
 
   /** The audit trail of a database directory. */
