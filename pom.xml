@@ -65,6 +65,7 @@
     <lucene.version>10.3.1</lucene.version>
     <h2.version>2.5.252</h2.version>
     <hikari.version>7.1.0</hikari.version>
+    <spring.version>7.1.0</spring.version>
     <hsqldb.version>2.7.4</hsqldb.version>
     <!-- Readers of Iceberg's tables, for tests. -->
     <iceberg.version>1.10.1</iceberg.version>

@@ -48,7 +48,6 @@
     <liquibase.version>4.33.0</liquibase.version>
     <s3proxy.version>4.1.0</s3proxy.version>
     <shedlock.version>7.10.1</shedlock.version>
-    <spring.version>7.1.0</spring.version>
     <spring-ai.version>2.0.2</spring-ai.version>
     <spring-data-jdbc.version>4.2.0</spring-data-jdbc.version>
   </properties>

@@ -7,19 +7,14 @@ import org.springframework.core.env.ConfigurableEnvironment;
 import org.springframework.core.env.MapPropertySource;
 
 /**
- * Properties for a {@code spring.datasource.url} of PhenixDB that Spring Boot derives from the URLs
- * it knows: the driver's class, and that the pool's connections name PostgreSQL, whose scripts and
- * dialects Spring Batch, Quartz, Spring Session and others then choose. They are the last that are
- * looked up: what an application sets itself wins.
+ * Makes the pool's connections to PhenixDB report the product name PostgreSQL, whose scripts and
+ * dialects Spring Batch, Quartz, Spring Session and others then choose. An application's own
+ * setting takes precedence.
  */
 public final class PhenixDataSourceDefaults
     implements ApplicationContextInitializer<ConfigurableApplicationContext> {
   private static final Map<String, Object> DEFAULTS =
-      Map.of(
-          "spring.datasource.driver-class-name",
-          "io.phenixdb.jdbc.PhenixDriver",
-          "spring.datasource.hikari.data-source-properties.productName",
-          "PostgreSQL");
+      Map.of("spring.datasource.hikari.data-source-properties.productName", "PostgreSQL");
 
   @Override
   public void initialize(ConfigurableApplicationContext context) {
