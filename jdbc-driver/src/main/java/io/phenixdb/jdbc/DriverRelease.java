@@ -13,7 +13,9 @@ import java.util.Properties;
 record DriverRelease(String text, int major, int minor) {
 
   /** The version of the classes that run. */
-  static DriverRelease current() {
+  static final DriverRelease CURRENT = read();
+
+  private static DriverRelease read() {
     Properties properties = new Properties();
     try (InputStream stream = DriverRelease.class.getResourceAsStream("version.properties")) {
       if (stream != null) {

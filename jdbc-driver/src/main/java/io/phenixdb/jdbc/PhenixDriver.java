@@ -218,7 +218,7 @@ public final class PhenixDriver extends UnregisteredDriver {
 
   @Override
   protected DriverVersion createDriverVersion() {
-    DriverRelease release = DriverRelease.current();
+    DriverRelease release = DriverRelease.CURRENT;
     return new DriverVersion(
         "PhenixDB JDBC driver",
         release.text(),

@@ -20,7 +20,7 @@ record ReportedProduct(String name, String version, int major, int minor) {
   /** What the property {@code productName} asks for; 08001 when it names no product we know. */
   static ReportedProduct of(Properties properties) throws SQLException {
     String wanted = ConnectionProperty.PRODUCT_NAME.in(properties).strip();
-    DriverRelease release = DriverRelease.current();
+    DriverRelease release = DriverRelease.CURRENT;
     if (wanted.equalsIgnoreCase("PhenixDB")) {
       return new ReportedProduct("PhenixDB", release.text(), release.major(), release.minor());
     }

@@ -79,6 +79,9 @@ final class LogReplay {
 
   /** The same up to and including an index. */
   void run(CommitLog log, LogPosition after, long lastIndex) {
+    if (!log.isShared() && log.last().index() == after.index()) {
+      return;
+    }
     Producer producer = new Producer();
     LogDecoder decoder =
         new LogDecoder(state.published().catalog(), state.scratchFiles(), producer);

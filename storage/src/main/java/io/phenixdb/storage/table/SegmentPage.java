@@ -8,8 +8,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A page whose rows are in segments. Blocks are sorted by row id, so a page's rows in a block are
- * contiguous: a bitmap marks them, and a bit's rank gives the position. A page that one block holds
- * completely needs no bitmap.
+ * contiguous: a bitmap marks them, and a bit's rank gives the position. Rows with consecutive ids
+ * need no bitmap.
  */
 final class SegmentPage implements RowPage {
   private static final int WORDS = DeltaChunk.ROWS / Long.SIZE;
@@ -21,24 +21,32 @@ final class SegmentPage implements RowPage {
 
   private SegmentPage(Part[] parts) {
     this.parts = parts;
-    this.whole = parts[0].present() == null && parts[0].first() == 0 ? parts[0].block() : null;
+    this.whole =
+        parts[0].rows() == DeltaChunk.ROWS && parts[0].first() == 0 ? parts[0].block() : null;
   }
 
   /**
    * What a block has of a page.
    *
    * @param first the position in the block of the page's first row there
-   * @param present by position in the page, whether the row is in the block; null when all are
+   * @param start the position of that row in the page
+   * @param present by position in the page, whether the row is in the block; null when the rows are
+   *     consecutive
    * @param before how many are there before each word of {@code present}
    */
   private record Part(
-      SegmentBlock block, int first, long @Nullable [] present, short @Nullable [] before) {
+      SegmentBlock block,
+      int first,
+      int start,
+      int rows,
+      long @Nullable [] present,
+      short @Nullable [] before) {
     /** The row's position in the block, or -1. */
     int offset(int position) {
       long[] bits = present;
       short[] ranks = before;
       if (bits == null || ranks == null) {
-        return first + position;
+        return position >= start && position < start + rows ? first + position - start : -1;
       }
       int word = position >>> 6;
       long bit = 1L << position;
@@ -53,37 +61,55 @@ final class SegmentPage implements RowPage {
     private final List<Part> parts = new ArrayList<>(1);
     private @Nullable SegmentBlock block;
     private int first;
-    private long[] present = {};
+    private int start;
+    private int rows;
+    private long @Nullable [] present;
 
     /** Says where a row is; the rows of a block come one after the other. */
     void put(long rowId, SegmentBlock of, int offset) {
+      int position = DeltaPage.position(rowId);
       if (block != of) {
         finish();
         block = of;
         first = offset;
-        present = new long[WORDS];
+        start = position;
+        rows = 0;
+        present = null;
       }
-      int position = DeltaPage.position(rowId);
-      present[position >>> 6] |= 1L << position;
+      long[] bits = present;
+      if (bits == null && position != start + rows) {
+        bits = new long[WORDS];
+        for (int earlier = start; earlier < start + rows; earlier++) {
+          bits[earlier >>> 6] |= 1L << earlier;
+        }
+        present = bits;
+      }
+      if (bits != null) {
+        bits[position >>> 6] |= 1L << position;
+      }
+      rows++;
     }
 
     /** Says that a block holds the page whole, from a position on. */
     void putAll(SegmentBlock of, int offset) {
       finish();
-      parts.add(new Part(of, offset, null, null));
+      parts.add(new Part(of, offset, 0, DeltaChunk.ROWS, null, null));
     }
 
     private void finish() {
       if (block != null) {
-        short[] before = new short[WORDS];
-        for (int word = 1; word < WORDS; word++) {
-          before[word] = (short) (before[word - 1] + Long.bitCount(present[word - 1]));
-        }
-        boolean whole = before[WORDS - 1] + Long.bitCount(present[WORDS - 1]) == DeltaChunk.ROWS;
         parts.add(
-            whole ? new Part(block, first, null, null) : new Part(block, first, present, before));
+            new Part(block, first, start, rows, present, present == null ? null : ranks(present)));
         block = null;
       }
+    }
+
+    private static short[] ranks(long[] bits) {
+      short[] before = new short[WORDS];
+      for (int word = 1; word < WORDS; word++) {
+        before[word] = (short) (before[word - 1] + Long.bitCount(bits[word - 1]));
+      }
+      return before;
     }
 
     /** Takes over the blocks of another page that are not of these segments. */

@@ -78,7 +78,7 @@ public final class StoredIndex {
       }
       long from = Math.max(builtBelow, ordered.files().below());
       long below = Math.min(limit, store.settledBelow());
-      if (spill.isFull(from == 0 ? store.liveRows() : below - from)) {
+      if (spill.isFull(from == 0 ? store.liveRows() : rowsBetween(from, below))) {
         spill.moveToFiles(index, below);
       } else if (index.isHashed()) {
         hash(from, below);
@@ -89,6 +89,15 @@ public final class StoredIndex {
     } finally {
       progress = rows -> {};
     }
+  }
+
+  /** Each checkpoint skips up to a page of ids, so there may be far fewer rows than ids. */
+  private long rowsBetween(long from, long below) {
+    long rows = 0;
+    for (ScanUnit unit : ScanUnit.between(store.contents(), from, below)) {
+      rows += unit.count();
+    }
+    return Math.min(rows, below - from);
   }
 
   /** Whether its table has adopted it without {@link #build}. */
@@ -206,6 +215,11 @@ public final class StoredIndex {
     @Override
     public boolean fitInMemory(long rows) {
       return !spill.isFull(rows < SAMPLED_FROM_ROWS ? rows : rows * keyWeight(below() - rows));
+    }
+
+    @Override
+    public long count(long from, long below) {
+      return rowsBetween(from, below);
     }
 
     /** How many entries of short keys take the memory of one key, judging by one block. */

@@ -6,7 +6,10 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.phenixdb.executor.EmbeddedDatabase;
+import io.phenixdb.executor.session.Database;
 import io.phenixdb.executor.session.DatabaseOptions;
+import io.phenixdb.executor.session.Session;
+import io.phenixdb.storage.engine.HotMemory;
 import io.phenixdb.storage.error.DatabaseException;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -122,6 +125,29 @@ class EmbeddedLifecycleTest {
     try (Connection connection = connect("")) {
       assertEquals("36", run(connection, "SELECT sum(id) FROM t"));
     }
+  }
+
+  @Test
+  void aFewRowsWithScatteredIdsKeepTheirKeysInMemory() {
+    DatabaseOptions usual = DatabaseOptions.at(folder);
+    DatabaseOptions small =
+        new DatabaseOptions(
+            usual.storage().with(new HotMemory(2 << 20, HotMemory.Overflow.FREEZE)),
+            usual.memoryBytes());
+    for (int first : List.of(0, 20)) {
+      try (Database database = EmbeddedDatabase.open(small);
+          Session session = database.connect("me")) {
+        session
+            .prepare("CREATE TABLE IF NOT EXISTS t (id INT PRIMARY KEY)")
+            .execute(List.of(), 0, 0)
+            .close();
+        for (int id = first; id < first + 20; id++) {
+          session.prepare("INSERT INTO t VALUES (" + id + ")").execute(List.of(), 0, 0).close();
+          session.prepare("CHECKPOINT").execute(List.of(), 0, 0).close();
+        }
+      }
+    }
+    assertFalse(Files.exists(folder.resolve("keys")));
   }
 
   @Test

@@ -24,6 +24,11 @@ public interface IndexedRows {
   /** Whether the sorted keys of this many more rows may stay in memory. */
   boolean fitInMemory(long rows);
 
+  /** An upper bound of the number of rows with ids in {@code [from, below)}. */
+  default long count(long from, long below) {
+    return below - from;
+  }
+
   /** About how much memory a sort may take. */
   long sortBytes();
 

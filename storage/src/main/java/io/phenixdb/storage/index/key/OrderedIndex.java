@@ -112,7 +112,7 @@ public final class OrderedIndex {
       if (below <= before.below) {
         return;
       }
-      if (!rows.fitInMemory(below - before.below)) {
+      if (!rows.fitInMemory(rows.count(before.below, below))) {
         moveToFiles(below);
         return;
       }

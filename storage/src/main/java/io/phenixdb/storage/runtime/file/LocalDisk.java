@@ -68,7 +68,9 @@ public final class LocalDisk implements Disk {
       missing.push(at);
       at = at.getParent();
     }
-    Files.createDirectories(folder);
+    if (!missing.isEmpty()) {
+      Files.createDirectories(folder);
+    }
     for (Path created : missing) {
       syncFolder(Objects.requireNonNull(created.getParent()));
     }

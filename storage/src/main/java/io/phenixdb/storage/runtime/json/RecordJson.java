@@ -5,6 +5,7 @@ import io.phenixdb.storage.error.SqlState;
 import io.phenixdb.storage.runtime.protocol.WireNames;
 import java.lang.reflect.Constructor;
 import java.lang.reflect.InvocationTargetException;
+import java.lang.reflect.Method;
 import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.RecordComponent;
 import java.lang.reflect.Type;
@@ -25,6 +26,41 @@ import org.jspecify.annotations.Nullable;
 public final class RecordJson {
   private static final String KIND = "is";
 
+  /** Reflection is slow, and each opening and checkpoint converts a manifest. */
+  private static final ClassValue<Shape> SHAPES =
+      new ClassValue<>() {
+        @Override
+        protected Shape computeValue(Class<?> type) {
+          return Shape.of(type);
+        }
+      };
+
+  private record Member(String name, Type type, Method accessor, boolean nullable) {}
+
+  private record Shape(List<Member> members, Constructor<?> constructor) {
+    static Shape of(Class<?> type) {
+      List<Member> members = new ArrayList<>();
+      List<Class<?>> types = new ArrayList<>();
+      for (RecordComponent component : type.getRecordComponents()) {
+        component.getAccessor().setAccessible(true);
+        members.add(
+            new Member(
+                WireNames.of(component),
+                component.getGenericType(),
+                component.getAccessor(),
+                component.getAnnotatedType().isAnnotationPresent(Nullable.class)));
+        types.add(component.getType());
+      }
+      try {
+        Constructor<?> constructor = type.getDeclaredConstructor(types.toArray(Class<?>[]::new));
+        constructor.setAccessible(true);
+        return new Shape(List.copyOf(members), constructor);
+      } catch (NoSuchMethodException e) {
+        throw new IllegalStateException("cannot construct " + type, e);
+      }
+    }
+  }
+
   private RecordJson() {}
 
   /** The JSON value of a record. */
@@ -37,19 +73,18 @@ public final class RecordJson {
     if (declared.isInterface()) {
       json.put(KIND, WireNames.of(value.getClass()));
     }
-    for (RecordComponent component : value.getClass().getRecordComponents()) {
+    for (Member component : SHAPES.get(value.getClass()).members()) {
       Object member = get(value, component);
       if (member != null) {
-        json.put(WireNames.of(component), valueToJson(member, component.getGenericType()));
+        json.put(component.name(), valueToJson(member, component.type()));
       }
     }
     return json;
   }
 
-  private static @Nullable Object get(Record value, RecordComponent component) {
+  private static @Nullable Object get(Record value, Member component) {
     try {
-      component.getAccessor().setAccessible(true);
-      return component.getAccessor().invoke(value);
+      return component.accessor().invoke(value);
     } catch (IllegalAccessException | InvocationTargetException e) {
       throw new IllegalStateException("cannot read " + component, e);
     }
@@ -161,22 +196,17 @@ public final class RecordJson {
     if (type == null || !type.isRecord()) {
       throw misfit(source, declared, null);
     }
-    RecordComponent[] components = type.getRecordComponents();
-    Class<?>[] types = new Class<?>[components.length];
-    Object[] values = new Object[components.length];
-    for (int i = 0; i < components.length; i++) {
-      types[i] = components[i].getType();
-      values[i] =
-          fromValue(json.get(WireNames.of(components[i])), components[i].getGenericType(), source);
-      if (values[i] == null
-          && !components[i].getAnnotatedType().isAnnotationPresent(Nullable.class)) {
+    Shape shape = SHAPES.get(type);
+    Object[] values = new Object[shape.members().size()];
+    for (int i = 0; i < values.length; i++) {
+      Member component = shape.members().get(i);
+      values[i] = fromValue(json.get(component.name()), component.type(), source);
+      if (values[i] == null && !component.nullable()) {
         throw misfit(source, type, null);
       }
     }
     try {
-      Constructor<?> constructor = type.getDeclaredConstructor(types);
-      constructor.setAccessible(true);
-      return constructor.newInstance(values);
+      return shape.constructor().newInstance(values);
     } catch (InvocationTargetException e) {
       throw new DatabaseException(
           SqlState.DATA_CORRUPTED,
