@@ -1,7 +1,6 @@
 package io.phenixdb.planner;
 
 import com.github.benmanes.caffeine.cache.Cache;
-import com.github.benmanes.caffeine.cache.Caffeine;
 import io.phenixdb.parser.PhenixParser;
 import io.phenixdb.parser.expression.BitwiseAnd;
 import io.phenixdb.parser.graph.EntityStatement;
@@ -70,6 +69,7 @@ import io.phenixdb.storage.catalog.Dialect;
 import io.phenixdb.storage.catalog.TableDefinition;
 import io.phenixdb.storage.catalog.access.TokenLimits;
 import io.phenixdb.storage.engine.RowRules;
+import io.phenixdb.storage.runtime.memory.Caches;
 import io.phenixdb.storage.runtime.schedule.Turns;
 import java.lang.invoke.MethodHandles;
 import java.util.ArrayList;
@@ -98,12 +98,12 @@ public final class CalcitePlanner implements StatementPlanner {
   private static final int PLANS_A_TEMPLATE = 8;
   private static final int CACHED_TEXT_CHARACTERS = 20_000;
 
-  private final Cache<Key, Cached> cache = Caffeine.newBuilder().maximumSize(CACHED_PLANS).build();
+  private final Cache<Key, Cached> cache = Caches.builder().maximumSize(CACHED_PLANS).build();
   private final Cache<Key, List<CachedTemplate>> templatePlans =
-      Caffeine.newBuilder().maximumSize(CACHED_PLANS).build();
+      Caches.builder().maximumSize(CACHED_PLANS).build();
   private final TemplatePlanner templates = new TemplatePlanner();
   private final Cache<String, Map<Integer, ParameterUse>> uses =
-      Caffeine.newBuilder().maximumSize(CACHED_PLANS).build();
+      Caches.builder().maximumSize(CACHED_PLANS).build();
   private final Verification verification = new Verification();
   private final CommandPlanner commands = new CommandPlanner();
   private final PlannerServices services;

@@ -6,9 +6,14 @@ import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAnyP
 import static com.tngtech.archunit.core.domain.properties.HasName.Predicates.nameMatching;
 import static com.tngtech.archunit.core.domain.properties.HasOwner.Predicates.With.owner;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
+import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import com.github.benmanes.caffeine.cache.Caffeine;
 import com.tngtech.archunit.core.domain.JavaClasses;
+import com.tngtech.archunit.core.domain.JavaField;
+import io.phenixdb.storage.runtime.memory.Caches;
 import io.phenixdb.storage.runtime.memory.HeapLimit;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /** The embedded database leaves to its host what belongs to the whole JVM. */
@@ -30,6 +35,33 @@ abstract class HostRules {
             target(nameMatching("parallel(Stream|Sort|Prefix|SetAll)?|commonPool"))
                 .and(target(owner(resideInAPackage("java..")))))
         .check(engine);
+  }
+
+  @Test
+  void noCacheEvictsInTheCommonPool() {
+    noClasses()
+        .that()
+        .doNotBelongToAnyOf(Caches.class)
+        .should()
+        .callMethod(Caffeine.class, "newBuilder")
+        .check(engine);
+  }
+
+  /** Such a value would keep the engine's class loader as long as a thread of the host lives. */
+  @Test
+  void noThreadLocalHoldsAnObjectOfTheEngine() {
+    List<String> fields =
+        engine.stream()
+            .flatMap(type -> type.getFields().stream())
+            .filter(field -> field.getRawType().isAssignableTo(ThreadLocal.class))
+            .filter(field ->
+                field.getType().getAllInvolvedRawTypes().stream()
+                    .anyMatch(
+                        type -> !type.isPrimitive() && !type.getPackageName().startsWith("java")))
+            .map(JavaField::getFullName)
+            .toList();
+
+    assertEquals(List.of(), fields);
   }
 
   @Test

@@ -2,7 +2,6 @@ package io.phenixdb.storage.database;
 
 import static java.util.Objects.requireNonNull;
 
-import com.github.benmanes.caffeine.cache.Caffeine;
 import com.github.benmanes.caffeine.cache.LoadingCache;
 import io.phenixdb.storage.engine.MovableSegments;
 import io.phenixdb.storage.engine.ShardControl;
@@ -10,6 +9,7 @@ import io.phenixdb.storage.engine.report.BackupProgress;
 import io.phenixdb.storage.engine.report.BackupReport;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
+import io.phenixdb.storage.runtime.memory.Caches;
 import io.phenixdb.storage.runtime.protocol.MethodId;
 import io.phenixdb.storage.runtime.protocol.WireName;
 import io.phenixdb.storage.shard.ShardCoordinator;
@@ -36,7 +36,7 @@ final class ClusterShardSet implements ShardSet, LocalReplica.Source {
   private final ClusterNode node;
   private final RowMoves moves;
   private final LoadingCache<Long, Long> rowCounts =
-      Caffeine.newBuilder()
+      Caches.builder()
           .maximumSize(CACHED_ROW_COUNTS)
           .refreshAfterWrite(ROW_COUNT_REFRESH)
           .expireAfterWrite(ROW_COUNT_REFRESH.multipliedBy(5))

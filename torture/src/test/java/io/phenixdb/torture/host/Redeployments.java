@@ -58,6 +58,7 @@ public final class Redeployments implements Consumer<String> {
         statement.execute(
             "CREATE TABLE IF NOT EXISTS t (id SERIAL PRIMARY KEY, s VARCHAR, j JSONB)");
         statement.execute("INSERT INTO t (s, j) VALUES ('a', '{\"k\": 1}')");
+        statement.execute("ALTER TABLE t SET TIER COLD");
         statement.execute("SELECT count(*) FROM t a JOIN t b ON a.s = b.s WHERE a.j ->> 'k' = '1'");
       }
       for (Driver driver : DriverManager.drivers().toList()) {

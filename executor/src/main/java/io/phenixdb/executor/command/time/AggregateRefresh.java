@@ -1,7 +1,6 @@
 package io.phenixdb.executor.command.time;
 
 import com.github.benmanes.caffeine.cache.Cache;
-import com.github.benmanes.caffeine.cache.Caffeine;
 import io.phenixdb.executor.operator.ExecutionContext;
 import io.phenixdb.executor.operator.PlanRunner;
 import io.phenixdb.executor.session.CommandContext;
@@ -27,6 +26,7 @@ import io.phenixdb.storage.engine.read.Staleness;
 import io.phenixdb.storage.engine.read.TableReader;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
+import io.phenixdb.storage.runtime.memory.Caches;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -54,7 +54,7 @@ public final class AggregateRefresh {
 
   private final PlanRunner runner;
   private final Cache<Version, Plans> plans =
-      Caffeine.newBuilder().maximumSize(KEPT_PLANS).expireAfterWrite(PLAN_LIFE).build();
+      Caches.builder().maximumSize(KEPT_PLANS).expireAfterWrite(PLAN_LIFE).build();
 
   private record Version(long viewId, long catalogVersion) {}
 

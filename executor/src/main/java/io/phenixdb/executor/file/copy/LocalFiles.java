@@ -1,7 +1,6 @@
 package io.phenixdb.executor.file.copy;
 
 import com.github.benmanes.caffeine.cache.Cache;
-import com.github.benmanes.caffeine.cache.Caffeine;
 import io.phenixdb.executor.file.FileFormat;
 import io.phenixdb.executor.file.FileNames;
 import io.phenixdb.executor.file.ReadableFile;
@@ -12,6 +11,7 @@ import io.phenixdb.planner.catalog.file.FileTable;
 import io.phenixdb.planner.catalog.file.FileTables;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
+import io.phenixdb.storage.runtime.memory.Caches;
 import java.nio.file.Path;
 import java.nio.file.attribute.BasicFileAttributes;
 import java.nio.file.attribute.FileTime;
@@ -24,7 +24,7 @@ import java.util.List;
 public final class LocalFiles implements FileTables {
   private static final int KEPT = 50;
 
-  private final Cache<Key, ReadableFile> known = Caffeine.newBuilder().maximumSize(KEPT).build();
+  private final Cache<Key, ReadableFile> known = Caches.builder().maximumSize(KEPT).build();
 
   private record Key(FileRequest request, List<Version> versions) {}
 

@@ -1,7 +1,6 @@
 package io.phenixdb.executor.function.text;
 
 import com.github.benmanes.caffeine.cache.Cache;
-import com.github.benmanes.caffeine.cache.Caffeine;
 import com.ibm.icu.text.Collator;
 import com.ibm.icu.text.RawCollationKey;
 import io.phenixdb.executor.expression.EvaluationContext;
@@ -11,6 +10,7 @@ import io.phenixdb.planner.catalog.builtin.CollationFunction;
 import io.phenixdb.storage.column.type.ExtendedValues;
 import io.phenixdb.storage.engine.SortKeys;
 import io.phenixdb.storage.runtime.library.OptionalLibrary;
+import io.phenixdb.storage.runtime.memory.Caches;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
@@ -86,8 +86,7 @@ public final class CollationKeys {
   }
 
   private static Cache<LongText, byte[]> newCache() {
-    return Caffeine.newBuilder()
-        .executor(Runnable::run)
+    return Caches.builder()
         .maximumWeight(CACHED_BYTES)
         .weigher((LongText entry, byte[] sortKey) ->
             Math.clamp(2L * entry.text().length() + sortKey.length, 0, Integer.MAX_VALUE))

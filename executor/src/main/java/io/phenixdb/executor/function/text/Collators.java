@@ -1,19 +1,16 @@
 package io.phenixdb.executor.function.text;
 
-import com.github.benmanes.caffeine.cache.Caffeine;
 import com.github.benmanes.caffeine.cache.LoadingCache;
 import com.ibm.icu.text.Collator;
 import com.ibm.icu.util.ULocale;
 import io.phenixdb.executor.value.Errors;
+import io.phenixdb.storage.runtime.memory.Caches;
 
 /** ICU's collators by locale. This class cannot be initialized without ICU. Thread-safe. */
 final class Collators {
   private static final int CACHED_LOCALES = 64;
   private static final LoadingCache<String, Collator> CACHE =
-      Caffeine.newBuilder()
-          .executor(Runnable::run)
-          .maximumSize(CACHED_LOCALES)
-          .build(Collators::create);
+      Caches.builder().maximumSize(CACHED_LOCALES).build(Collators::create);
 
   private Collators() {}
 

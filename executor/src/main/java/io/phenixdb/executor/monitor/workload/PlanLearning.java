@@ -1,7 +1,6 @@
 package io.phenixdb.executor.monitor.workload;
 
 import com.github.benmanes.caffeine.cache.Cache;
-import com.github.benmanes.caffeine.cache.Caffeine;
 import io.phenixdb.executor.setting.SystemSetting;
 import io.phenixdb.parser.text.NormalizedText;
 import io.phenixdb.parser.text.SqlTokens;
@@ -12,6 +11,7 @@ import io.phenixdb.planner.optimizer.cost.PlanCost;
 import io.phenixdb.planner.plan.command.Command;
 import io.phenixdb.planner.plan.command.PlannedStatement;
 import io.phenixdb.planner.plan.physical.PhysicalPlan;
+import io.phenixdb.storage.runtime.memory.Caches;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BiConsumer;
@@ -31,10 +31,9 @@ public final class PlanLearning {
 
   /** Sessions ask about each of their statements once a second. */
   private final Cache<String, NormalizedText> texts =
-      Caffeine.newBuilder()
+      Caches.builder()
           .maximumWeight(CACHED_CHARACTERS)
           .<String, NormalizedText>weigher((sql, text) -> sql.length() + text.text().length())
-          .executor(Runnable::run)
           .build();
 
   private volatile boolean enabled = true;

@@ -1,7 +1,6 @@
 package io.phenixdb.executor.operator.modify;
 
 import com.github.benmanes.caffeine.cache.Cache;
-import com.github.benmanes.caffeine.cache.Caffeine;
 import io.phenixdb.executor.operator.ExecutionContext;
 import io.phenixdb.executor.operator.PlanRunner;
 import io.phenixdb.planner.StatementPlanner;
@@ -11,6 +10,7 @@ import io.phenixdb.storage.catalog.access.AccessControl;
 import io.phenixdb.storage.column.batch.Batch;
 import io.phenixdb.storage.engine.RowRules;
 import io.phenixdb.storage.engine.Transaction;
+import io.phenixdb.storage.runtime.memory.Caches;
 import java.util.List;
 import java.util.function.BiFunction;
 
@@ -21,7 +21,7 @@ public final class ReferentialUpdates {
   private final StatementPlanner planner;
   private final PlanRunner runner;
   private final Cache<Key, BiFunction<Batch, ExecutionContext, Batch>> plans =
-      Caffeine.newBuilder().maximumSize(KEPT_PLANS).build();
+      Caches.builder().maximumSize(KEPT_PLANS).build();
 
   /** A transaction that has changed the catalog has a version that no other one has. */
   private record Key(

@@ -1,9 +1,9 @@
 package io.phenixdb.executor.operator.search;
 
 import com.github.benmanes.caffeine.cache.Cache;
-import com.github.benmanes.caffeine.cache.Caffeine;
 import io.phenixdb.executor.operator.search.FilterIdentity.Asked;
 import io.phenixdb.storage.engine.read.RowIdSet;
+import io.phenixdb.storage.runtime.memory.Caches;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -29,10 +29,9 @@ public final class RecentFilters {
   private static final int ROWS_FOR_A_SEARCH = 50_000;
 
   private final Cache<Record, Entry> entries =
-      Caffeine.newBuilder()
+      Caches.builder()
           .maximumWeight(MOST_BYTES)
           .weigher((Record key, Entry entry) -> entry.bytes())
-          .executor(Runnable::run)
           .build();
 
   private final SearchRoutes routes = new SearchRoutes();

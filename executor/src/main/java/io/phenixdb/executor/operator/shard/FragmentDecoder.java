@@ -1,7 +1,6 @@
 package io.phenixdb.executor.operator.shard;
 
 import com.github.benmanes.caffeine.cache.Cache;
-import com.github.benmanes.caffeine.cache.Caffeine;
 import io.phenixdb.executor.operator.Cancellation;
 import io.phenixdb.executor.operator.Cursors;
 import io.phenixdb.executor.operator.ExecutionContext;
@@ -20,6 +19,7 @@ import io.phenixdb.storage.engine.ShardTask;
 import io.phenixdb.storage.engine.Transaction;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
+import io.phenixdb.storage.runtime.memory.Caches;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.function.Supplier;
@@ -41,7 +41,7 @@ public final class FragmentDecoder implements ShardTask.Decoder {
   private final TemporaryFolder temporaryFolder;
   private final WorkerPool workers;
   private final Cache<Key, Fragment> fragments =
-      Caffeine.newBuilder()
+      Caches.builder()
           .maximumWeight(CACHED_PLAN_BYTES)
           .weigher((Key key, Fragment _) -> key.plan().capacity())
           .build();

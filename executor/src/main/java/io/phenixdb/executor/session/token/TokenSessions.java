@@ -1,10 +1,10 @@
 package io.phenixdb.executor.session.token;
 
 import com.github.benmanes.caffeine.cache.Cache;
-import com.github.benmanes.caffeine.cache.Caffeine;
 import io.phenixdb.storage.catalog.access.TokenDefinition;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
+import io.phenixdb.storage.runtime.memory.Caches;
 import io.phenixdb.storage.runtime.schedule.Scheduler;
 import java.time.Duration;
 import java.util.Set;
@@ -25,7 +25,7 @@ public final class TokenSessions {
    * By the public key of a token. An unused bucket is full after a second, so it may be dropped.
    */
   private final Cache<String, Bucket> buckets =
-      Caffeine.newBuilder().expireAfterAccess(Duration.ofMinutes(1)).build();
+      Caches.builder().expireAfterAccess(Duration.ofMinutes(1)).build();
 
   private boolean watching;
 

@@ -1,13 +1,13 @@
 package io.phenixdb.planner.cache.literal;
 
 import com.github.benmanes.caffeine.cache.Cache;
-import com.github.benmanes.caffeine.cache.Caffeine;
 import io.phenixdb.parser.grammar.Literal;
 import io.phenixdb.parser.grammar.LiteralScanner;
 import io.phenixdb.storage.catalog.Catalog;
 import io.phenixdb.storage.catalog.ColumnDefinition;
 import io.phenixdb.storage.catalog.Dialect;
 import io.phenixdb.storage.catalog.TableDefinition;
+import io.phenixdb.storage.runtime.memory.Caches;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -28,7 +28,7 @@ public final class StatementShapes {
   private static final int MAX_CHARACTERS = 20_000;
   private static final int MAX_LITERALS = 256;
 
-  private final Cache<String, Shape> shapes = Caffeine.newBuilder().maximumSize(MAX_SHAPES).build();
+  private final Cache<String, Shape> shapes = Caches.builder().maximumSize(MAX_SHAPES).build();
   private volatile IndexLiterals indexLiterals = new IndexLiterals(List.of(), Set.of());
 
   /** The texts of the literals in partial indexes and generated columns of a catalog version. */

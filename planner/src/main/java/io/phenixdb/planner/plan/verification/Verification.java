@@ -1,13 +1,13 @@
 package io.phenixdb.planner.plan.verification;
 
 import com.github.benmanes.caffeine.cache.Cache;
-import com.github.benmanes.caffeine.cache.Caffeine;
 import io.phenixdb.planner.catalog.context.OptimizerSettings;
 import io.phenixdb.planner.plan.physical.PhysicalPlan;
 import io.phenixdb.planner.plan.physical.RowFacts;
 import io.phenixdb.planner.plan.physical.SubqueryPlans;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
+import io.phenixdb.storage.runtime.memory.Caches;
 import java.util.Collections;
 import java.util.IdentityHashMap;
 import java.util.List;
@@ -29,8 +29,7 @@ public final class Verification {
   private final PlanCoverage coverage = new PlanCoverage();
 
   /** Keyed by identity. They are no part of the plans, which travel between nodes. */
-  private final Cache<PhysicalPlan, List<RowFacts>> claims =
-      Caffeine.newBuilder().weakKeys().executor(Runnable::run).build();
+  private final Cache<PhysicalPlan, List<RowFacts>> claims = Caches.builder().weakKeys().build();
 
   private record Planning(Verification verification, OptimizerSettings settings) {}
 

@@ -1,10 +1,10 @@
 package io.phenixdb.storage.index.rpi;
 
 import com.github.benmanes.caffeine.cache.Cache;
-import com.github.benmanes.caffeine.cache.Caffeine;
 import io.phenixdb.storage.index.vector.RowFilter;
 import io.phenixdb.storage.index.vector.RowSubset;
 import io.phenixdb.storage.kernel.VectorKernels;
+import io.phenixdb.storage.runtime.memory.Caches;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -26,11 +26,10 @@ final class FilteredTrees {
   private static final double MOST_ACCEPTED = 0.6;
 
   private final Cache<RowFilter, Entry> entries =
-      Caffeine.newBuilder()
+      Caches.builder()
           .weakKeys()
           .maximumWeight(MOST_BYTES)
           .weigher((RowFilter filter, Entry entry) -> ENTRY_BYTES + entry.bytes())
-          .executor(Runnable::run)
           .build();
 
   private record Entry(TreeState state, int bytes) {}

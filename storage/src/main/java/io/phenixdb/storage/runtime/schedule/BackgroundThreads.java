@@ -45,6 +45,7 @@ final class BackgroundThreads {
       if (cancelled.incrementAndGet() > timers.size() / 2) {
         cancelled.set(0);
         timers.removeIf(timer -> timer.action == null);
+        wakeOneIfIdle();
       }
     }
 
@@ -88,6 +89,13 @@ final class BackgroundThreads {
     return timer;
   }
 
+  /** After the last database has closed, each worker ends at once and wakes the next. */
+  private synchronized void wakeOneIfIdle() {
+    if (waiting > 0 && timers.isEmpty()) {
+      timers.add(new Timer(System.nanoTime(), () -> {}));
+    }
+  }
+
   private synchronized void ensureOneWaits() {
     if (waiting == 0 && !timers.isEmpty()) {
       try {
@@ -115,8 +123,9 @@ final class BackgroundThreads {
       action.run();
     }
     synchronized (this) {
-      boolean needed = timer == null ? waiting == 0 && !timers.isEmpty() : waiting < MAX_WAITING;
+      boolean needed = !timers.isEmpty() && waiting < (timer == null ? 1 : MAX_WAITING);
       waiting += needed ? 1 : 0;
+      wakeOneIfIdle();
       return needed;
     }
   }

@@ -53,7 +53,11 @@ final class RemoteReader implements AutoCloseable {
   private final DiskCache cache;
   private final Semaphore permits = new Semaphore(REQUESTS, true);
   private final ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
-  private final ThreadLocal<RemoteUse> uses = ThreadLocal.withInitial(() -> RemoteUse.NONE);
+
+  /**
+   * The components of a {@link RemoteUse}, which would keep our class loader on a host's thread.
+   */
+  private final ThreadLocal<long[]> uses = new ThreadLocal<>();
 
   private final Map<String, NavigableMap<Long, Fetch>> fetches = new HashMap<>();
   private final ArrayDeque<Fetch> order = new ArrayDeque<>();
@@ -67,7 +71,14 @@ final class RemoteReader implements AutoCloseable {
 
   /** What the calling thread has asked for, and how long it has waited. */
   RemoteUse use() {
-    return uses.get();
+    return uses.get() instanceof long[] use
+        ? new RemoteUse(use[0], use[1], use[2])
+        : RemoteUse.NONE;
+  }
+
+  private void count(RemoteUse more) {
+    RemoteUse sum = use().plus(more);
+    uses.set(new long[] {sum.requests(), sum.bytes(), sum.nanos()});
   }
 
   /**
@@ -111,7 +122,7 @@ final class RemoteReader implements AutoCloseable {
       if (interrupted) {
         Thread.currentThread().interrupt();
       }
-      uses.set(uses.get().plus(new RemoteUse(0, 0, System.nanoTime() - begin)));
+      count(new RemoteUse(0, 0, System.nanoTime() - begin));
     }
   }
 
@@ -191,7 +202,7 @@ final class RemoteReader implements AutoCloseable {
       order.add(fetch);
       heldBytes += span.lengthBytes();
     }
-    uses.set(uses.get().plus(new RemoteUse(1, span.lengthBytes(), 0)));
+    count(new RemoteUse(1, span.lengthBytes(), 0));
     threads.execute(() -> run(store, name, fetch));
     return fetch;
   }
