@@ -1,5 +1,7 @@
 package io.phenixdb.planner;
 
+import static java.util.Objects.requireNonNull;
+
 import com.github.benmanes.caffeine.cache.Cache;
 import io.phenixdb.parser.PhenixParser;
 import io.phenixdb.parser.expression.BitwiseAnd;
@@ -82,6 +84,7 @@ import java.util.function.Supplier;
 import org.apache.calcite.rel.metadata.DefaultRelMetadataProvider;
 import org.apache.calcite.rel.metadata.RelMetadataQuery;
 import org.apache.calcite.rel.rules.CoreRules;
+import org.apache.calcite.rex.RexSimplify;
 import org.apache.calcite.sql.SqlNode;
 import org.jspecify.annotations.Nullable;
 
@@ -97,6 +100,14 @@ public final class CalcitePlanner implements StatementPlanner {
   private static final int CACHED_PLANS = 2_000;
   private static final int PLANS_A_TEMPLATE = 8;
   private static final int CACHED_TEXT_CHARACTERS = 20_000;
+
+  static {
+    // It asserts that a call's type is nullable only if an operand's is, which Calcite's own
+    // merging
+    // of projections does not preserve. Only the converse matters, and verification mode checks it.
+    requireNonNull(RexSimplify.class.getClassLoader())
+        .setClassAssertionStatus(RexSimplify.class.getName(), false);
+  }
 
   private final Cache<Key, Cached> cache = Caches.builder().maximumSize(CACHED_PLANS).build();
   private final Cache<Key, List<CachedTemplate>> templatePlans =

@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import org.apache.calcite.plan.Strong;
 import org.apache.calcite.rel.RelNode;
 import org.apache.calcite.rel.core.CorrelationId;
 import org.apache.calcite.rel.core.Filter;
@@ -14,11 +15,13 @@ import org.apache.calcite.rel.core.Join;
 import org.apache.calcite.rel.core.Project;
 import org.apache.calcite.rel.type.RelDataType;
 import org.apache.calcite.rel.type.RelDataTypeField;
+import org.apache.calcite.rex.RexCall;
 import org.apache.calcite.rex.RexCorrelVariable;
 import org.apache.calcite.rex.RexInputRef;
 import org.apache.calcite.rex.RexNode;
 import org.apache.calcite.rex.RexShuttle;
 import org.apache.calcite.rex.RexSubQuery;
+import org.apache.calcite.sql.SqlKind;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -97,6 +100,18 @@ record LogicalPlanCheck(String culprit) {
         }
       }
       return reference;
+    }
+
+    @Override
+    public RexNode visitCall(RexCall call) {
+      // A cast states its type.
+      if (!call.isA(SqlKind.CAST)
+          && Strong.policy(call) == Strong.Policy.ANY
+          && !call.getType().isNullable()
+          && call.getOperands().stream().anyMatch(each -> each.getType().isNullable())) {
+        throw Verification.violation(culprit, "takes " + call + " as never NULL, which it may be");
+      }
+      return super.visitCall(call);
     }
 
     @Override
