@@ -67,6 +67,18 @@ class HostProgramTest {
             "SELECT count(*) FROM t"));
   }
 
+  /** So little work memory is left that the sort has hundreds of runs. */
+  @Test
+  void manyNarrowRowsAreSortedBesideWhatTheHostHolds() throws Exception {
+    assertLinesMatch(
+        List.of("4000000|53200"),
+        run(
+            "-Xmx256m -XX:+UseG1GC -XX:+ExitOnOutOfMemoryError",
+            url(),
+            75,
+            "SELECT max(r) FROM (SELECT row_number() OVER (ORDER BY md5(n::text)) AS r FROM generate_series(1, 4000000) AS g (n)) x"));
+  }
+
   @Test
   void theSharesFollowTheMemoryLimit() throws Exception {
     List<String> lines =

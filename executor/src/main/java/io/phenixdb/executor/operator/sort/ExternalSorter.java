@@ -78,6 +78,7 @@ public final class ExternalSorter implements AutoCloseable {
     SpillFile run = context.newSpillFile(operator, types);
     runs.add(run);
     run.write(sorted());
+    run.suspend();
     heldBytes = 0;
     buffer.resize(0);
   }
@@ -123,6 +124,7 @@ public final class ExternalSorter implements AutoCloseable {
       for (Batch batch = cursor.next(); batch != null; batch = cursor.next()) {
         longer.write(batch);
       }
+      longer.suspend();
       group.forEach(SpillFile::close);
     }
     runs = merged;

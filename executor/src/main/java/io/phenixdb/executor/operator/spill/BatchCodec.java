@@ -1,5 +1,6 @@
 package io.phenixdb.executor.operator.spill;
 
+import io.phenixdb.executor.value.Columns;
 import io.phenixdb.storage.column.batch.ArrayColumn;
 import io.phenixdb.storage.column.batch.Batch;
 import io.phenixdb.storage.column.batch.BytesColumn;
@@ -23,7 +24,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class BatchCodec {
   private final List<DataType> types;
-  private ByteBuffer out = allocate(64 * 1024);
+  private ByteBuffer out = allocate(0);
 
   /** A codec of batches with columns of the given types. */
   BatchCodec(List<DataType> types) {
@@ -34,15 +35,19 @@ final class BatchCodec {
     return ByteBuffer.allocate(bytes).order(ByteOrder.nativeOrder());
   }
 
-  /** The bytes of a batch, from 0 to the position; valid until the next call. */
+  /**
+   * The bytes of a batch, from 0 to the position. No buffer is kept, because a statement can have
+   * thousands of files.
+   */
   ByteBuffer encode(Batch batch) {
-    out.clear();
-    ensure(4);
+    ensure(Columns.sizeBytes(batch) + 16L * (1 + types.size()));
     out.putInt(batch.size());
     for (int i = 0; i < types.size(); i++) {
       write(batch.column(i));
     }
-    return out;
+    ByteBuffer encoded = out;
+    out = allocate(0);
+    return encoded;
   }
 
   private void write(ColumnVector column) {

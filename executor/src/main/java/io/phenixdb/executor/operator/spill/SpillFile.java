@@ -102,12 +102,20 @@ public final class SpillFile implements AutoCloseable {
     }
     RandomAccessFile current = file;
     if (current == null) {
-      Path created = folder.newFile();
-      path = created;
-      current = new RandomAccessFile(created.toFile(), "rw");
+      path = path == null ? folder.newFile() : path;
+      current = new RandomAccessFile(path.toFile(), "rw");
       file = current;
     }
     return current;
+  }
+
+  /** Closes the file descriptor until the next read or write. */
+  public void suspend() {
+    try (RandomAccessFile _ = file) {
+      file = null;
+    } catch (IOException e) {
+      throw DiskFailure.of("cannot write the temporary file " + path, e);
+    }
   }
 
   /** The rows from the first on; closing the cursor does not close the file. */
