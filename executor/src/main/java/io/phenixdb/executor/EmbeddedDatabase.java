@@ -24,6 +24,7 @@ import io.phenixdb.executor.connection.WriterTurns;
 import io.phenixdb.executor.connection.forwarding.ForwardedSession;
 import io.phenixdb.executor.file.copy.LocalFiles;
 import io.phenixdb.executor.file.mirror.TierMirrors;
+import io.phenixdb.executor.function.registered.DatabaseFunctions;
 import io.phenixdb.executor.monitor.Monitor;
 import io.phenixdb.executor.monitor.cost.Accounting;
 import io.phenixdb.executor.monitor.cost.PowerSampler;
@@ -59,8 +60,10 @@ import io.phenixdb.executor.setting.SystemSettings;
 import io.phenixdb.executor.system.SystemTableProvider;
 import io.phenixdb.executor.system.TuningRows;
 import io.phenixdb.executor.system.directory.ViewColumns;
+import io.phenixdb.executor.udf.FunctionRegistry;
 import io.phenixdb.planner.CalcitePlanner;
 import io.phenixdb.planner.PlannerPreload;
+import io.phenixdb.planner.ReservedFunctionNames;
 import io.phenixdb.planner.StatementPlanner;
 import io.phenixdb.planner.catalog.context.GeneratedKeys;
 import io.phenixdb.planner.catalog.context.PlanningContext;
@@ -113,6 +116,7 @@ public final class EmbeddedDatabase implements Database {
   private final Monitor monitor;
   private final EmbeddingBacklog embeddings;
   private final SessionServices services;
+  private final DatabaseFunctions functions;
   private final AtomicBoolean closed = new AtomicBoolean();
 
   /** What the databases of a server have from the main one. */
@@ -149,12 +153,19 @@ public final class EmbeddedDatabase implements Database {
       @Nullable String name,
       @Nullable Shared shared) {
     try {
-      StatementPlanner planner = new CalcitePlanner(new LocalFiles(), new ConstantFolding());
+      LocalFiles files = new LocalFiles();
+      StatementPlanner planner = new CalcitePlanner(files, new ConstantFolding());
+      DatabaseFunctions functions =
+          new DatabaseFunctions(
+              planner.functions(),
+              new ReservedFunctionNames(files)::contains,
+              options.storage().shared() != null);
+      functions.loadProviders();
       if (options.storage().shared() == null && !options.storage().readOnly()) {
         TemporaryTables.dropAll(engine, planner, engine.catalog());
         UnboundDefinitions.tryToBind(engine, planner);
       }
-      return new EmbeddedDatabase(options, engine, planner, name, shared);
+      return new EmbeddedDatabase(options, engine, planner, functions, name, shared);
     } catch (RuntimeException | Error failure) {
       engine.close();
       throw failure;
@@ -165,8 +176,10 @@ public final class EmbeddedDatabase implements Database {
       DatabaseOptions options,
       StorageEngine engine,
       StatementPlanner planner,
+      DatabaseFunctions functions,
       @Nullable String ownName,
       @Nullable Shared ofMain) {
+    this.functions = functions;
     this.foreignServers = new ForeignServers(engine::catalog);
     PlanRunner runner = new PlanCompiler(foreignServers, planner.verification());
     this.engine = engine;
@@ -264,6 +277,7 @@ public final class EmbeddedDatabase implements Database {
                 mirrors,
                 refreshes,
                 embeddings::statuses,
+                planner.functions(),
                 viewColumns(planner)),
             new Commands(runner, statistics, mirrors),
             values,
@@ -435,6 +449,11 @@ public final class EmbeddedDatabase implements Database {
   }
 
   @Override
+  public FunctionRegistry functions() {
+    return functions;
+  }
+
+  @Override
   public ValueConversion values() {
     return services.values();
   }
@@ -472,6 +491,7 @@ public final class EmbeddedDatabase implements Database {
     monitor.close();
     services.writerTurns().close();
     mirrors.close();
+    functions.close();
     foreignServers.close();
     if (group != null) {
       workers.close();

@@ -563,12 +563,18 @@ public final class PhenixConnection extends AvaticaConnection {
 
   @Override
   public <T> T unwrap(Class<T> wanted) throws SQLException {
+    T service = database().service(wanted);
+    if (service != null) {
+      return service;
+    }
     return extensions.offers(wanted) ? extensions.as(wanted) : Wrapping.unwrap(this, wanted);
   }
 
   @Override
   public boolean isWrapperFor(Class<?> wanted) {
-    return wanted.isInstance(this) || extensions.offers(wanted);
+    return wanted.isInstance(this)
+        || extensions.offers(wanted)
+        || database().service(wanted) != null;
   }
 
   /** Opens the connection in its database: called once by the driver. */

@@ -21,6 +21,7 @@ import io.phenixdb.planner.catalog.context.OptimizerSettings;
 import io.phenixdb.planner.catalog.context.PlanningContext;
 import io.phenixdb.planner.catalog.context.Warnings;
 import io.phenixdb.planner.catalog.file.FileTables;
+import io.phenixdb.planner.catalog.registered.RegisteredFunctions;
 import io.phenixdb.planner.catalog.statistics.Corrections;
 import io.phenixdb.planner.logical.lookup.BuiltInCalls;
 import io.phenixdb.planner.logical.lookup.NameSuggestions;
@@ -92,9 +93,10 @@ import org.jspecify.annotations.Nullable;
  * The planner: parse, bind, rewrite by a fixed program, lower. Thread-safe.
  *
  * <p>Plans of queries and modifications are kept, keyed by text, user, search path, the settings
- * that planning reads, and the statistics version. A cached plan is invalidated when one of its
- * catalog lookups has another result, or when the size of a table that it reads changes by an order
- * of magnitude. Statements that differ only in literals share the plans of their template.
+ * that planning reads, and the versions of the statistics and the Java functions. A cached plan is
+ * invalidated when one of its catalog lookups has another result, or when the size of a table that
+ * it reads changes by an order of magnitude. Statements that differ only in literals share the
+ * plans of their template.
  */
 public final class CalcitePlanner implements StatementPlanner {
   private static final int CACHED_PLANS = 2_000;
@@ -126,18 +128,26 @@ public final class CalcitePlanner implements StatementPlanner {
    * @param constants computes constant expressions
    */
   public CalcitePlanner(FileTables files, ConstantEvaluation constants) {
-    this(files, constants, null);
+    this(files, constants, new RegisteredFunctions(), null);
   }
 
   /** A planner that hands bound queries to a substitute for the optimizer, unless that is null. */
   public CalcitePlanner(
-      FileTables files, ConstantEvaluation constants, @Nullable QuerySubstitute substitute) {
-    this.services = new PlannerServices(new PropertyGraphSupport(files), constants, substitute);
+      FileTables files,
+      ConstantEvaluation constants,
+      RegisteredFunctions functions,
+      @Nullable QuerySubstitute substitute) {
+    this.services =
+        new PlannerServices(
+            new PropertyGraphSupport(files, functions), constants, functions, substitute);
+    functions.onChange(cache::invalidateAll);
+    functions.onChange(templatePlans::invalidateAll);
   }
 
   /** What a plan depends on; {@code statement} is a text with its casts, or a template. */
   private record Key(
       Object statement,
+      long functionsVersion,
       String user,
       List<String> searchPath,
       long statisticsVersion,
@@ -150,9 +160,10 @@ public final class CalcitePlanner implements StatementPlanner {
       boolean styledDates,
       List<Object> token,
       GeneratedKeys generatedKeys) {
-    Key(Object statement, PlanningContext context) {
+    Key(Object statement, long functionsVersion, PlanningContext context) {
       this(
           statement,
+          functionsVersion,
           context.user(),
           context.searchPath(),
           context.statistics().version(),
@@ -214,6 +225,11 @@ public final class CalcitePlanner implements StatementPlanner {
           return parameter;
         });
     return indexes.length();
+  }
+
+  @Override
+  public RegisteredFunctions functions() {
+    return services.functions();
   }
 
   @Override
@@ -284,7 +300,7 @@ public final class CalcitePlanner implements StatementPlanner {
             && context.resolution().binding() == null
             && context.catalog().isCommitted()
             && sql.length() <= CACHED_TEXT_CHARACTERS;
-    Key key = new Key(source, context);
+    Key key = new Key(source, functions().version(), context);
     Cached cached = cacheable ? cache.getIfPresent(key) : null;
     if (cached == null) {
       return planAndKeep(context, planning, cacheable ? key : null);
@@ -352,7 +368,7 @@ public final class CalcitePlanner implements StatementPlanner {
 
   @Override
   public @Nullable TemplatePlan plan(LiteralTemplate template, PlanningContext context) {
-    Key key = new Key(template.key(), context);
+    Key key = new Key(template.key(), functions().version(), context);
     List<CachedTemplate> kept = new ArrayList<>();
     for (CachedTemplate cached : templatePlans.get(key, unused -> List.of())) {
       TemplatePlan plan = cached.plan();

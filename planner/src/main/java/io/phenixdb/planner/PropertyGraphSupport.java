@@ -2,6 +2,7 @@ package io.phenixdb.planner;
 
 import io.phenixdb.planner.catalog.context.PlanningContext;
 import io.phenixdb.planner.catalog.file.FileTables;
+import io.phenixdb.planner.catalog.registered.RegisteredFunctions;
 import io.phenixdb.planner.optimizer.adapter.file.FileColumnsRule;
 import io.phenixdb.planner.optimizer.adapter.file.FileRewriter;
 import io.phenixdb.planner.optimizer.adapter.pgm.PgmRules;
@@ -16,7 +17,8 @@ import java.util.stream.Stream;
 import org.apache.calcite.sql.SqlNode;
 
 /** Wires the graph packages, changes and files into planning. */
-record PropertyGraphSupport(FileTables files) implements GraphSupport {
+record PropertyGraphSupport(FileTables files, RegisteredFunctions functions)
+    implements GraphSupport {
   private static final List<Rewrite> TABLE_FUNCTION_RULES =
       Stream.concat(
               Stream.of(new Rewrite(Rule.TABLE_FUNCTION, ChangesRewriter.rule())),
@@ -25,7 +27,7 @@ record PropertyGraphSupport(FileTables files) implements GraphSupport {
 
   @Override
   public SqlNode rewrite(SqlNode statement, PlanningContext context, QueryPlanning queries) {
-    SqlNode withFiles = FileRewriter.rewrite(statement, context, files, queries::type);
+    SqlNode withFiles = FileRewriter.rewrite(statement, context, files, functions, queries::type);
     return ChangesRewriter.rewrite(withFiles, context);
   }
 

@@ -5,6 +5,7 @@ import io.phenixdb.planner.cache.literal.TemplatePlan;
 import io.phenixdb.planner.cache.parameter.ParameterCasts;
 import io.phenixdb.planner.cache.parameter.ParameterUse;
 import io.phenixdb.planner.catalog.context.PlanningContext;
+import io.phenixdb.planner.catalog.registered.RegisteredFunctions;
 import io.phenixdb.planner.plan.command.Command;
 import io.phenixdb.planner.plan.command.NamedExecution;
 import io.phenixdb.planner.plan.command.NamedStatement;
@@ -26,6 +27,9 @@ import org.jspecify.annotations.Nullable;
 
 /** Plans SQL statements; keeps a cache of plans. Thread-safe. */
 public interface StatementPlanner {
+
+  /** The Java functions that statements may call. */
+  RegisteredFunctions functions();
 
   /**
    * Plans one statement.

@@ -5,6 +5,7 @@ import io.phenixdb.parser.PhenixParser;
 import io.phenixdb.planner.catalog.context.GeneratedKeys;
 import io.phenixdb.planner.catalog.context.PlanningContext;
 import io.phenixdb.planner.catalog.file.FileTables;
+import io.phenixdb.planner.catalog.registered.RegisteredFunctions;
 import io.phenixdb.planner.plan.command.Command;
 import io.phenixdb.planner.plan.command.PlannedStatement;
 import io.phenixdb.planner.plan.physical.ConstantEvaluation;
@@ -77,10 +78,14 @@ public final class CatalogFixture {
   }
 
   public StatementScope scope() {
+    RegisteredFunctions functions = new RegisteredFunctions();
     return new StatementScope(
         context(),
         new PlannerServices(
-            new PropertyGraphSupport(FileTables.NONE), ConstantEvaluation.NONE, null));
+            new PropertyGraphSupport(FileTables.NONE, functions),
+            ConstantEvaluation.NONE,
+            functions,
+            null));
   }
 
   /** Plans a statement. */

@@ -34,6 +34,8 @@ import io.phenixdb.executor.function.number.IntegerArithmetic;
 import io.phenixdb.executor.function.number.NegateEvaluator;
 import io.phenixdb.executor.function.number.NumberFunctions;
 import io.phenixdb.executor.function.numeric.NumericFunctions;
+import io.phenixdb.executor.function.registered.JavaEvaluators;
+import io.phenixdb.executor.function.registered.LinkedFunction;
 import io.phenixdb.executor.function.row.RowValueFunctions;
 import io.phenixdb.executor.function.search.SearchFunctions;
 import io.phenixdb.executor.function.standard.StandardFunctions;
@@ -66,6 +68,7 @@ import io.phenixdb.planner.catalog.builtin.MathFunction;
 import io.phenixdb.planner.catalog.builtin.NumberFunction;
 import io.phenixdb.planner.catalog.builtin.NumericFunction;
 import io.phenixdb.planner.catalog.builtin.PatternFunction;
+import io.phenixdb.planner.catalog.builtin.RegisteredFunction;
 import io.phenixdb.planner.catalog.builtin.RowValueFunction;
 import io.phenixdb.planner.catalog.builtin.ScalarFunction;
 import io.phenixdb.planner.catalog.builtin.SearchFunction;
@@ -78,6 +81,7 @@ import io.phenixdb.planner.catalog.builtin.StandardFunction;
 import io.phenixdb.planner.catalog.builtin.TextFunction;
 import io.phenixdb.planner.catalog.builtin.TimeSeriesFunction;
 import io.phenixdb.planner.catalog.builtin.TrigramFunction;
+import io.phenixdb.planner.catalog.builtin.UnavailableFunction;
 import io.phenixdb.planner.catalog.builtin.ValueFunction;
 import io.phenixdb.planner.catalog.builtin.VectorFunction;
 import io.phenixdb.planner.catalog.builtin.ZonedTimeFunction;
@@ -144,6 +148,9 @@ final class FunctionCompiler {
       case ShardFunction shard -> FragmentParameters.evaluator(shard, arguments, type);
       case InterpretedFunction routine ->
           call(routine, interpreted(routine, type), arguments, type);
+      case RegisteredFunction registered ->
+          JavaEvaluators.of(LinkedFunction.of(registered), arguments, type);
+      case UnavailableFunction unavailable -> throw unavailable.failure();
       case LockFunction lock -> call(lock, LockFunctions.of(lock), arguments, type);
       case CatalogFunction catalog -> call(catalog, CatalogFunctions.of(catalog), arguments, type);
     };

@@ -293,8 +293,7 @@ public final class PlanCompiler implements PlanRunner {
       case PhysicalPlan.TableFunction function ->
           new TableFunctionOperator(
               operator(function.input()),
-              function.function(),
-              expressions.compileAll(function.arguments()),
+              TableFunctionCalls.compile(function, expressions),
               function.withOrdinality(),
               function.outer(),
               types(function));

@@ -16,6 +16,7 @@ import io.phenixdb.executor.session.transaction.TransactionMachine;
 import io.phenixdb.executor.session.transaction.TransactionalSession;
 import io.phenixdb.executor.setting.SettingDefinition;
 import io.phenixdb.planner.catalog.context.PlanningContext;
+import io.phenixdb.planner.catalog.registered.RegisteredFunctions;
 import io.phenixdb.storage.catalog.Dialect;
 import io.phenixdb.storage.engine.IsolationLevel;
 import io.phenixdb.storage.engine.Transaction;
@@ -213,6 +214,11 @@ public final class EmbeddedSession implements TransactionalSession {
     return gate.locked(() -> executor.inspect(inspection));
   }
 
+  /** The Java functions that an inspection may bind. */
+  public RegisteredFunctions functions() {
+    return services.planner().functions();
+  }
+
   @Override
   public boolean autoCommit() {
     return transactions.autoCommit();
@@ -370,6 +376,11 @@ public final class EmbeddedSession implements TransactionalSession {
     for (StatementActivity statement : gate.running().list()) {
       statement.cancellation().cancel();
     }
+  }
+
+  @Override
+  public boolean isCallingBack() {
+    return gate.isHeld();
   }
 
   @Override

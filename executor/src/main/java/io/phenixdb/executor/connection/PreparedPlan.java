@@ -8,6 +8,7 @@ import io.phenixdb.executor.operator.CompiledPlan;
 import io.phenixdb.executor.session.CommandRunner;
 import io.phenixdb.planner.cache.parameter.ParameterCasts;
 import io.phenixdb.planner.catalog.context.GeneratedKeys;
+import io.phenixdb.planner.catalog.registered.RegisteredFunctions;
 import io.phenixdb.planner.catalog.statistics.Corrections;
 import io.phenixdb.planner.plan.command.Command;
 import io.phenixdb.planner.plan.command.PlannedStatement;
@@ -71,7 +72,7 @@ record PreparedPlan(
     }
 
     boolean recent() {
-      return !epoch.ended
+      return epoch.lasts()
           && learned == epoch.learning.version()
           && System.nanoTime() - nanos < VALID_NANOS;
     }
@@ -83,13 +84,24 @@ record PreparedPlan(
     }
   }
 
-  /** A time in which the session's settings for planning stay the same. Confined to the session. */
+  /**
+   * A time in which the session's settings for planning and the Java functions stay the same.
+   * Confined to the session.
+   */
   static final class Epoch {
     private final PlanLearning learning;
+    private final RegisteredFunctions functions;
+    private final long functionsVersion;
     private boolean ended;
 
-    Epoch(PlanLearning learning) {
-      this.learning = learning;
+    Epoch(SessionServices services) {
+      this.learning = services.learning();
+      this.functions = services.planner().functions();
+      this.functionsVersion = functions.version();
+    }
+
+    boolean lasts() {
+      return !ended && functionsVersion == functions.version();
     }
 
     void end() {

@@ -60,6 +60,11 @@ final class SessionGate {
     return lock.getHoldCount() > 1;
   }
 
+  /** Whether the current thread is in a call. */
+  boolean isHeld() {
+    return lock.isHeldByCurrentThread();
+  }
+
   boolean isOpen() {
     return !closed && !leader.isBroken();
   }

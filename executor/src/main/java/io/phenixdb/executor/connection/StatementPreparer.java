@@ -102,7 +102,7 @@ final class StatementPreparer {
   StatementPreparer(
       SessionServices services, PlanningWatch watch, Identity identity, String temporarySchema) {
     this.watch = watch;
-    this.epoch = new PreparedPlan.Epoch(services.learning());
+    this.epoch = new PreparedPlan.Epoch(services);
     this.statistics = new SessionStatistics(services.statements());
     this.services = services;
     this.user = identity.user();
@@ -135,6 +135,7 @@ final class StatementPreparer {
   }
 
   private @Nullable PreparedPlan prepare(LiteralTemplate template, Catalog catalog, String schema) {
+    forgetOutdatedPlans();
     PreparedPlan cached = templates.find(template);
     if (cached != null && cached.fits(catalog, user, schema)) {
       return cached;
@@ -257,6 +258,7 @@ final class StatementPreparer {
       String schema,
       @Nullable Transaction transaction,
       @Nullable PreparedPlan own) {
+    forgetOutdatedPlans();
     PreparedPlan cached = plans.getOrDefault(key, own);
     if (cached != null && cached.fits(catalog, user, schema)) {
       return cached;
@@ -469,10 +471,16 @@ final class StatementPreparer {
     clear();
   }
 
+  private void forgetOutdatedPlans() {
+    if (!epoch.lasts()) {
+      clear();
+    }
+  }
+
   /** Forgets all plans. */
   void clear() {
     epoch.end();
-    epoch = new PreparedPlan.Epoch(services.learning());
+    epoch = new PreparedPlan.Epoch(services);
     plans.clear();
     templates.clear();
   }

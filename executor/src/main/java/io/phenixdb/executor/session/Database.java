@@ -2,6 +2,7 @@ package io.phenixdb.executor.session;
 
 import io.micrometer.core.instrument.MeterRegistry;
 import io.phenixdb.executor.setting.SystemSettings;
+import io.phenixdb.executor.udf.FunctionRegistry;
 import io.phenixdb.storage.engine.StorageEngine;
 import java.nio.file.Path;
 import java.time.InstantSource;
@@ -55,6 +56,9 @@ public interface Database extends AutoCloseable {
 
   /** What is set for all sessions; a server adds its own. */
   SystemSettings settings();
+
+  /** Its Java functions. */
+  FunctionRegistry functions();
 
   /** The conversions between Java values and layouts. */
   ValueConversion values();

@@ -160,6 +160,11 @@ public interface Session extends AutoCloseable {
    */
   default void beginRequest() {}
 
+  /** Whether the current thread is inside one of its calls, as a Java function is. */
+  default boolean isCallingBack() {
+    return false;
+  }
+
   /**
    * Cancels the request that has begun, also where its statement is still being planned; callable
    * from any thread.

@@ -2,6 +2,7 @@ package io.phenixdb.executor.system;
 
 import io.phenixdb.executor.operator.ExecutionContext;
 import io.phenixdb.executor.system.directory.ViewColumns;
+import io.phenixdb.planner.catalog.registered.RegisteredFunctions;
 import io.phenixdb.planner.plan.command.PlannedStatement.ResultColumn;
 import io.phenixdb.storage.catalog.Catalog;
 import io.phenixdb.storage.catalog.CatalogReads;
@@ -16,12 +17,17 @@ import java.util.concurrent.ConcurrentHashMap;
  */
 final class KeptViewColumns {
   private final ViewColumns source;
+  private final RegisteredFunctions functions;
   private final Map<Long, Known> views = new ConcurrentHashMap<>();
 
-  private record Known(ViewDefinition view, CatalogReads.Computed<List<ResultColumn>> columns) {}
+  private record Known(
+      ViewDefinition view,
+      long functionsVersion,
+      CatalogReads.Computed<List<ResultColumn>> columns) {}
 
   /** Columns that a source finds out, for whichever user asks. */
-  KeptViewColumns(ViewColumns source) {
+  KeptViewColumns(ViewColumns source, RegisteredFunctions functions) {
+    this.functions = functions;
     this.source = source;
   }
 
@@ -31,10 +37,16 @@ final class KeptViewColumns {
 
   List<ResultColumn> of(ViewDefinition view, Catalog catalog, ExecutionContext execution) {
     Known known = views.get(view.id());
-    if (known == null || !known.view().equals(view) || !known.columns().reads().holdIn(catalog)) {
+    long functionsVersion = functions.version();
+    if (known == null
+        || known.functionsVersion() != functionsVersion
+        || !known.view().equals(view)
+        || !known.columns().reads().holdIn(catalog)) {
       known =
           new Known(
-              view, CatalogReads.during(catalog, recorded -> source.of(view, recorded, execution)));
+              view,
+              functionsVersion,
+              CatalogReads.during(catalog, recorded -> source.of(view, recorded, execution)));
       if (views.size() > 2 * catalog.views().size()) {
         views.keySet().removeIf(id -> catalog.view(id) == null);
       }

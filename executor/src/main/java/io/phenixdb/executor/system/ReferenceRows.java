@@ -16,6 +16,7 @@ import io.phenixdb.planner.catalog.builtin.MathFunction;
 import io.phenixdb.planner.catalog.builtin.NumberFunction;
 import io.phenixdb.planner.catalog.builtin.NumericFunction;
 import io.phenixdb.planner.catalog.builtin.PatternFunction;
+import io.phenixdb.planner.catalog.builtin.RegisteredFunction;
 import io.phenixdb.planner.catalog.builtin.ScalarFunction;
 import io.phenixdb.planner.catalog.builtin.SearchFunction;
 import io.phenixdb.planner.catalog.builtin.SessionFunction;
@@ -23,6 +24,7 @@ import io.phenixdb.planner.catalog.builtin.ShardFunction;
 import io.phenixdb.planner.catalog.builtin.SpanFunction;
 import io.phenixdb.planner.catalog.builtin.TextFunction;
 import io.phenixdb.planner.catalog.builtin.TimeSeriesFunction;
+import io.phenixdb.planner.catalog.builtin.UnavailableFunction;
 import io.phenixdb.planner.catalog.builtin.ValueFunction;
 import io.phenixdb.planner.catalog.builtin.VectorFunction;
 import io.phenixdb.planner.plan.physical.AggregateFunction;
@@ -36,6 +38,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.UUID;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -65,13 +68,29 @@ final class ReferenceRows {
       }
     }
     for (AggregateFunction function : AggregateFunction.values()) {
-      if (function != AggregateFunction.PARTIAL_SUM && function != AggregateFunction.MERGE_AVG) {
+      if (function != AggregateFunction.PARTIAL_SUM
+          && function != AggregateFunction.MERGE_AVG
+          && function != AggregateFunction.REGISTERED) {
         sink.add(function.name().toLowerCase(Locale.ROOT), "AGGREGATE", "AGGREGATE", null);
       }
     }
     for (String function : TABLE_FUNCTIONS) {
       sink.add(function, "TABLE", "TABLE", null);
     }
+  }
+
+  /** The rows that a database's Java functions add to {@link #functions}: one for each name. */
+  static void javaFunctions(List<RegisteredFunction> functions, RowSink sink) {
+    functions.stream()
+        .collect(Collectors.groupingBy(RegisteredFunction::name, TreeMap::new, Collectors.toList()))
+        .forEach((name, overloads) ->
+            sink.add(
+                name,
+                overloads.getFirst().kind().name(),
+                "JAVA",
+                overloads.stream()
+                    .map(RegisteredFunction::signature)
+                    .collect(Collectors.joining("; "))));
   }
 
   /** One of the four groups that JDBC's metadata lists apart, or VECTOR or OTHER. */
@@ -91,6 +110,8 @@ final class ReferenceRows {
           ArrayFunction _,
           JsonFunction _,
           InterpretedFunction _,
+          RegisteredFunction _,
+          UnavailableFunction _,
           TimeSeriesFunction _ ->
           "OTHER";
     };

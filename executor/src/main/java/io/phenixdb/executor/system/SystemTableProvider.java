@@ -16,6 +16,7 @@ import io.phenixdb.executor.system.SystemRows.Reading;
 import io.phenixdb.executor.system.directory.ViewColumns;
 import io.phenixdb.executor.system.postgres.DatabaseCounters;
 import io.phenixdb.executor.system.postgres.PostgresCatalog;
+import io.phenixdb.planner.catalog.registered.RegisteredFunctions;
 import io.phenixdb.planner.catalog.statistics.TableStatistics;
 import io.phenixdb.planner.catalog.system.SystemTable;
 import io.phenixdb.planner.catalog.system.SystemTableDefinitions;
@@ -56,12 +57,14 @@ public final class SystemTableProvider implements SystemTables {
       TierMirrors mirrors,
       BackgroundRefresh refreshes,
       Supplier<List<FillStatus>> embeddings,
+      RegisteredFunctions functions,
       ViewColumns columnsOfViews) {
-    KeptViewColumns viewColumns = new KeptViewColumns(columnsOfViews);
+    KeptViewColumns viewColumns = new KeptViewColumns(columnsOfViews, functions);
     this.engine = engine;
     this.counters = new DatabaseCounters(engine, meters, statements.resetMillis());
     this.postgres =
-        new PostgresCatalog(engine, sessions, statements, counters, samples, viewColumns::of);
+        new PostgresCatalog(
+            engine, sessions, statements, counters, samples, functions, viewColumns::of);
     informationSchema(new InformationSchemaRows(viewColumns));
     graphs(new GraphPropertyRows(columnsOfViews));
     objects(new ObjectRows(viewColumns), new IndexRows(engine));
@@ -78,6 +81,12 @@ public final class SystemTableProvider implements SystemTables {
     own("decisions", tuning::decisions);
     own("plan_coverage", (reading, sink) -> tuning.planCoverage(sink));
     health(new HealthRows(engine), new CostRows(monitor));
+    own(
+        "functions",
+        (reading, sink) -> {
+          ReferenceRows.functions(reading, sink);
+          ReferenceRows.javaFunctions(functions.all(), sink);
+        });
     own("dump", DumpRows::steps);
     own("settings", new SettingRows(settings)::settings);
   }
@@ -150,7 +159,6 @@ public final class SystemTableProvider implements SystemTables {
     own("vector_indexes", indexes::vectorIndexes);
     own("primary_keys", ConstraintRows::primaryKeys);
     own("foreign_keys", ConstraintRows::foreignKeys);
-    own("functions", ReferenceRows::functions);
     own("type_info", ReferenceRows::types);
     own("enum_labels", ReferenceRows::labels);
     own("roles", RoleRows::roles);

@@ -9,6 +9,7 @@ import io.phenixdb.executor.monitor.tuning.DecisionLog;
 import io.phenixdb.executor.monitor.workload.StatementStatistics;
 import io.phenixdb.executor.session.SessionRegistry;
 import io.phenixdb.executor.setting.SystemSettings;
+import io.phenixdb.planner.catalog.registered.RegisteredFunctions;
 import io.phenixdb.planner.catalog.system.SystemTable;
 import io.phenixdb.planner.catalog.system.SystemTableDefinitions;
 import io.phenixdb.planner.plan.verification.Verification;
@@ -41,6 +42,7 @@ class SystemTableProviderTest {
               new TierMirrors(engine, Clock.systemUTC(), false),
               new BackgroundRefresh(engine, Clock.systemUTC()),
               List::of,
+              new RegisteredFunctions(),
               (view, catalog, run) -> List.of());
       Set<QualifiedName> defined =
           SystemTableDefinitions.all().stream()

@@ -69,6 +69,11 @@ public interface DatabaseMeta extends Meta {
     return false;
   }
 
+  /** What a database in this process offers through {@code Connection.unwrap}, or null. */
+  default <T> @Nullable T service(Class<T> wanted) {
+    return null;
+  }
+
   /** Whether the database still knows the connection; asks it, for this many seconds at most. */
   boolean isAlive(ConnectionHandle connection, int timeoutSeconds);
 

@@ -31,7 +31,8 @@ final class PublicApi {
                   "executor",
                   List.of(
                       "io.phenixdb.executor.EmbeddedDatabase",
-                      "io.phenixdb.executor.session.DatabaseOptions")),
+                      "io.phenixdb.executor.session.DatabaseOptions",
+                      "io.phenixdb.executor.udf")),
               Map.entry("integrations/flyway", List.of("io.phenixdb.flyway")),
               Map.entry("integrations/hibernate", List.of("io.phenixdb.hibernate")),
               Map.entry("integrations/hibernate-6", List.of("io.phenixdb.hibernate")),

@@ -17,6 +17,7 @@ final class AggregateLowering {
         call.filterArg,
         RowOrder.keys(call.getCollation()),
         TypeMapping.dataType(call.getType()),
-        name);
+        name,
+        AggregateOperator.registeredOf(call.getAggregation()));
   }
 }

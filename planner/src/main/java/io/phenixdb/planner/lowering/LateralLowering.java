@@ -7,6 +7,7 @@ import io.phenixdb.planner.logical.convention.PlanLowering;
 import io.phenixdb.planner.logical.convention.Rewrites;
 import io.phenixdb.planner.logical.operator.BuiltinOperator;
 import io.phenixdb.planner.logical.operator.ConversionOperator;
+import io.phenixdb.planner.logical.rel.StreamedRows;
 import io.phenixdb.planner.optimizer.adapter.segment.SegmentScans;
 import io.phenixdb.planner.plan.physical.Expression;
 import io.phenixdb.planner.plan.physical.JoinKind;
@@ -131,7 +132,8 @@ final class LateralLowering {
 
   /** The expressions of the arrays if they read no input; else null. */
   private static @Nullable List<RexNode> arraysOf(Uncollect function) {
-    return function.getInput() instanceof Project arrays
+    return Objects.requireNonNullElse(StreamedRows.callOf(function), function.getInput())
+                instanceof Project arrays
             && arrays.getInput() instanceof Values one
             && one.getTuples().size() == 1
             && RelOptUtil.InputFinder.bits(arrays.getProjects(), null).isEmpty()

@@ -150,7 +150,8 @@ final class WindowLowering {
                 -1,
                 List.of(),
                 type,
-                "")
+                "",
+                AggregateOperator.registeredOf(over.getAggOperator()))
             : null;
     WindowCall call =
         new WindowCall(

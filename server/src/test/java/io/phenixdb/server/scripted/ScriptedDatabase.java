@@ -9,6 +9,7 @@ import io.phenixdb.executor.session.PastStatement;
 import io.phenixdb.executor.session.Session;
 import io.phenixdb.executor.session.ValueConversion;
 import io.phenixdb.executor.setting.SystemSettings;
+import io.phenixdb.executor.udf.FunctionRegistry;
 import io.phenixdb.executor.value.codec.DatetimeInput;
 import io.phenixdb.storage.catalog.CatalogVersion;
 import io.phenixdb.storage.column.batch.ColumnVector;
@@ -88,6 +89,11 @@ public final class ScriptedDatabase implements Database {
               }
               throw new UnsupportedOperationException(method.getName());
             });
+  }
+
+  @Override
+  public FunctionRegistry functions() {
+    throw new UnsupportedOperationException("a scripted database has no functions");
   }
 
   @Override

@@ -4,6 +4,7 @@ import io.phenixdb.executor.compiler.ConstantFolding;
 import io.phenixdb.planner.CalcitePlanner;
 import io.phenixdb.planner.catalog.context.PlanningContext;
 import io.phenixdb.planner.catalog.file.FileTables;
+import io.phenixdb.planner.catalog.registered.RegisteredFunctions;
 import io.phenixdb.planner.plan.command.PlannedStatement;
 import io.phenixdb.planner.plan.physical.Expression;
 import io.phenixdb.planner.plan.physical.PhysicalPlan;
@@ -31,7 +32,7 @@ record BoundStatement(PhysicalPlan plan, Map<String, Query> queries) {
    */
   record Query(RelNode rel, Function<RexNode, Expression> functions) {}
 
-  static BoundStatement of(String sql, PlanningContext context) {
+  static BoundStatement of(String sql, PlanningContext context, RegisteredFunctions functions) {
     Map<String, Query> queries = new HashMap<>();
     QuerySubstitute placeholders =
         (rel, lowering) -> {
@@ -41,7 +42,8 @@ record BoundStatement(PhysicalPlan plan, Map<String, Query> queries) {
               name, lowering.columns(rel.getRowType()), new PlanNotes(1, 1, List.of()));
         };
     PlannedStatement planned =
-        new CalcitePlanner(FileTables.NONE, new ConstantFolding(), placeholders).plan(sql, context);
+        new CalcitePlanner(FileTables.NONE, new ConstantFolding(), functions, placeholders)
+            .plan(sql, context);
     if (!planned.parameters().isEmpty()) {
       throw new NotEvaluated("parameters");
     }

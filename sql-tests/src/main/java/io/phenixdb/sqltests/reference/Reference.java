@@ -38,7 +38,7 @@ public final class Reference {
     return session.inspect((planning, execution) -> {
       List<Possibility> found = new ArrayList<>();
       try {
-        BoundStatement statement = BoundStatement.of(sql, planning);
+        BoundStatement statement = BoundStatement.of(sql, planning, session.functions());
         if (statement.plan() instanceof ModifyPlan
             && execution.setting("session_replication_role").equals("replica")) {
           throw new NotEvaluated("a session that ignores foreign keys");

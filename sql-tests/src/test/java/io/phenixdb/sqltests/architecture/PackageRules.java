@@ -37,6 +37,7 @@ abstract class PackageRules {
               "advisor"),
           "executor",
           List.of(
+              "udf",
               "value",
               "setting",
               "expression",

@@ -110,6 +110,17 @@ public final class CatalogDifference {
     return renamed.getOrDefault(column, column.name());
   }
 
+  /** Whether an object or a column is dropped, or gets another name or type. */
+  public boolean affects(Reference used) {
+    long id = used.objectId();
+    return changed.contains(id)
+        && (retyped.contains(id)
+            || !nameOf(used).equals(used.name())
+            || !(SchemaMember.of(before, id) instanceof SchemaMember old
+                && SchemaMember.of(after, id) instanceof SchemaMember now
+                && old.name().equals(now.name())));
+  }
+
   /** Whether any relation gets a column of a name. */
   public boolean isNewColumn(String name) {
     return newColumns.contains(name);

@@ -149,6 +149,8 @@ public enum SqlState {
   FUNCTION_EXECUTED_NO_RETURN_STATEMENT("2F005"),
   /** COMMIT or ROLLBACK where a routine may not end the transaction. */
   INVALID_TRANSACTION_TERMINATION("2D000"),
+  /** A Java function has thrown an exception. */
+  EXTERNAL_ROUTINE_EXCEPTION("38000"),
   /** A database of that name exists. */
   DUPLICATE_DATABASE("42P04"),
   DATA_CORRUPTED("XX001"),
@@ -166,10 +168,13 @@ public enum SqlState {
   }
 
   /**
-   * Whether the values that an expression has met cause it: a data exception, or a subquery with
-   * too many rows. A plan that computes an expression before it is needed must not raise these.
+   * Whether the values that an expression has met cause it: a data exception, a subquery with too
+   * many rows, or an exception of a Java function. A plan that computes an expression before it is
+   * needed must not raise these.
    */
   public boolean isCausedByValues() {
-    return code().startsWith("22") || this == CARDINALITY_VIOLATION;
+    return code().startsWith("22")
+        || this == CARDINALITY_VIOLATION
+        || this == EXTERNAL_ROUTINE_EXCEPTION;
   }
 }

@@ -46,6 +46,7 @@ public final class RoutineCache {
   private final Map<Key, Computed<Boolean>> domains = recent();
   private final Map<FunctionDefinition, Body> bodies = recent();
   private long lastAnonymous;
+  private long functionsVersion;
 
   /**
    * What a plan or a type depends on besides the variables.
@@ -198,8 +199,17 @@ public final class RoutineCache {
     return known.value();
   }
 
+  private void forgetPlansOfOtherFunctions() {
+    long version = planner.functions().version();
+    if (version != functionsVersion) {
+      plans.clear();
+      functionsVersion = version;
+    }
+  }
+
   /** The plan that was made last for a statement, if it is recent; else null. */
   @Nullable Prepared find(Frame frame, Sql sql, PlanningContext context) {
+    forgetPlansOfOtherFunctions();
     Computed<Prepared> found = plans.get(Key.of(frame, sql, context));
     return found != null
             && System.nanoTime() - found.value().plannedNanos() < VALID_NANOS
@@ -213,6 +223,7 @@ public final class RoutineCache {
    * once.
    */
   Prepared prepare(Frame frame, Sql sql, PlanningContext context, Scope scope) {
+    forgetPlansOfOtherFunctions();
     Computed<EmbeddedPlan> computed =
         context.recording(recorded -> planner.plan(sql.text(), recorded, scope));
     EmbeddedPlan plan = computed.value();

@@ -56,7 +56,7 @@ public final class AggregateRefresh {
   private final Cache<Version, Plans> plans =
       Caches.builder().maximumSize(KEPT_PLANS).expireAfterWrite(PLAN_LIFE).build();
 
-  private record Version(long viewId, long catalogVersion) {}
+  private record Version(long viewId, long catalogVersion, long functionsVersion) {}
 
   private record Plans(PhysicalPlan stale, ModifyPlan insert, PhysicalPlan progress) {}
 
@@ -126,7 +126,11 @@ public final class AggregateRefresh {
   }
 
   private Plans plans(Command.RefreshContinuous refresh, CommandContext context) {
-    Version version = new Version(refresh.view().id(), context.transaction().catalog().version());
+    Version version =
+        new Version(
+            refresh.view().id(),
+            context.transaction().catalog().version(),
+            context.planner().functions().version());
     Plans known = plans.getIfPresent(version);
     if (known == null) {
       UnaryOperator<PlanningContext> scope =

@@ -130,6 +130,11 @@ final class MetaConnection {
 
   /** Takes the session for a statement; {@link #unlock} must follow. */
   void lock(int statementId) {
+    if (lock.isHeldByCurrentThread() && session.isCallingBack()) {
+      throw new DatabaseException(
+          SqlState.FEATURE_NOT_SUPPORTED,
+          "a Java function cannot use the connection that calls it; open another one");
+    }
     lock.lock();
     if (lock.getHoldCount() == 1) {
       session.beginRequest();

@@ -5,6 +5,7 @@ import io.phenixdb.executor.session.Identity;
 import io.phenixdb.executor.session.Login;
 import io.phenixdb.executor.session.LoginRule;
 import io.phenixdb.executor.session.Session;
+import io.phenixdb.executor.udf.FunctionRegistry;
 import io.phenixdb.jdbc.error.SqlErrors;
 import io.phenixdb.jdbc.spi.DatabaseMeta;
 import io.phenixdb.jdbc.spi.Execution;
@@ -76,6 +77,11 @@ public final class PhenixMeta extends StandardMeta implements DatabaseMeta {
     this.onConnectionClosed = onConnectionClosed;
     this.nanoClock = nanoClock;
     this.login = new Login(database, rule);
+  }
+
+  @Override
+  public <T> @Nullable T service(Class<T> wanted) {
+    return wanted == FunctionRegistry.class ? wanted.cast(database.functions()) : null;
   }
 
   /** Connections that are open. */

@@ -8,6 +8,7 @@ import io.phenixdb.executor.session.PastStatement;
 import io.phenixdb.executor.session.Session;
 import io.phenixdb.executor.session.ValueConversion;
 import io.phenixdb.executor.setting.SystemSettings;
+import io.phenixdb.executor.udf.FunctionRegistry;
 import io.phenixdb.storage.engine.StorageEngine;
 import java.time.InstantSource;
 import java.util.function.Consumer;
@@ -42,6 +43,11 @@ public record ForwardingDatabase(Database node) implements Database {
   @Override
   public StorageEngine engine() {
     return node.engine();
+  }
+
+  @Override
+  public FunctionRegistry functions() {
+    return node.functions();
   }
 
   @Override

@@ -36,6 +36,11 @@ public final class FileFormats {
 
   private FileFormats() {}
 
+  /** Whether a format has this name in lower case. */
+  public static boolean has(String name) {
+    return ALL.stream().anyMatch(format -> format.name().equals(name));
+  }
+
   /** The format of a name; 0A000 when there is none. */
   public static FileFormat named(String name) {
     String lower = name.toLowerCase(Locale.ROOT);

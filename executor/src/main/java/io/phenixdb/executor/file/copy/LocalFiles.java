@@ -31,6 +31,11 @@ public final class LocalFiles implements FileTables {
   private record Version(Path path, long sizeBytes, FileTime changed) {}
 
   @Override
+  public boolean hasFormat(String name) {
+    return FileFormats.has(name);
+  }
+
+  @Override
   public FileTable find(FileRequest request) {
     if (!request.options().has(FileOption.FILE_NAME)) {
       return read(request);

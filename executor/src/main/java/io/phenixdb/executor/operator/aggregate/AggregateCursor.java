@@ -69,7 +69,7 @@ final class AggregateCursor implements BatchCursor {
   }
 
   private void aggregate(BatchCursor rows, List<List<Integer>> groupingSets, int level) {
-    GroupingSets sets = new GroupingSets(operator, groupingSets);
+    GroupingSets sets = new GroupingSets(operator, groupingSets, context);
     boolean frozen = false;
     for (Batch batch = rows.next(); batch != null; batch = rows.next()) {
       context.checkCancelled();

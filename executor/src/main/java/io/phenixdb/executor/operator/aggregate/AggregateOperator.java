@@ -105,9 +105,9 @@ public record AggregateOperator(
     if (context.parallelism() == 1 || !input.splits(context)) {
       return false;
     }
-    boolean candidate = PartitionedAggregation.isCandidate(this);
+    boolean candidate = PartitionedAggregation.isCandidate(this, context);
     Morsels morsels =
-        candidate || newSets().merges()
+        candidate || newSets(context).merges()
             ? input.split(context, ParallelAggregation.parts(this, context))
             : null;
     if (morsels == null) {
@@ -151,7 +151,7 @@ public record AggregateOperator(
   }
 
   /** The grouping sets without groups. */
-  GroupingSets newSets() {
-    return new GroupingSets(this, groupingSets);
+  GroupingSets newSets(ExecutionContext context) {
+    return new GroupingSets(this, groupingSets, context);
   }
 }

@@ -1,6 +1,8 @@
 package io.phenixdb.executor.operator.aggregate;
 
+import io.phenixdb.executor.expression.EvaluationContext;
 import io.phenixdb.executor.expression.Selection;
+import io.phenixdb.executor.function.registered.LinkedFunction;
 import io.phenixdb.executor.operator.ExecutionContext;
 import io.phenixdb.executor.value.Columns;
 import io.phenixdb.planner.plan.physical.AggregateCall;
@@ -34,14 +36,15 @@ public final class AggregateRun {
   private long distinctRowBytes;
 
   /** No groups yet. */
-  public AggregateRun(AggregateCall call, List<DataType> inputTypes) {
-    this(call, inputTypes, true);
+  public AggregateRun(AggregateCall call, List<DataType> inputTypes, EvaluationContext context) {
+    this(call, inputTypes, true, context);
   }
 
   /** The same; unless it is {@code grouped}, all rows are in group 0. */
-  AggregateRun(AggregateCall call, List<DataType> inputTypes, boolean grouped) {
+  AggregateRun(
+      AggregateCall call, List<DataType> inputTypes, boolean grouped, EvaluationContext context) {
     this.call = call;
-    this.accumulator = accumulator(call, inputTypes);
+    this.accumulator = accumulator(call, inputTypes, context);
     this.kept = keptColumns(call);
     this.width = inputTypes.size();
     this.distinct =
@@ -70,7 +73,8 @@ public final class AggregateRun {
     return new DistinctRows(types, firstKey, 1 + call.arguments().size() - firstKey, 0);
   }
 
-  private static Accumulator accumulator(AggregateCall call, List<DataType> types) {
+  private static Accumulator accumulator(
+      AggregateCall call, List<DataType> types, EvaluationContext context) {
     AggregateFunction function = call.function();
     if (function == AggregateFunction.COUNT_ROWS || function == AggregateFunction.COUNT) {
       return new CountAccumulator(
@@ -141,6 +145,13 @@ public final class AggregateRun {
           ROLLUP ->
           new SummaryAccumulator(call);
       case PAILLIER_SUM -> new PaillierAccumulator(argument);
+      case REGISTERED -> {
+        LinkedFunction own = LinkedFunction.of(Objects.requireNonNull(call.registered()));
+        yield call.ordering().isEmpty()
+            ? new JavaAccumulator(own, call.arguments(), context)
+            : new SortingAccumulator(
+                call, types, sorted -> new JavaAccumulator(own, sorted, context));
+      }
       case VECTOR_SUM -> new VectorAccumulator(argument, call.type(), false);
       case VECTOR_AVG -> new VectorAccumulator(argument, call.type(), true);
       case COUNT_ROWS, COUNT, GROUPING -> throw new IllegalStateException("handled above");

@@ -62,7 +62,8 @@ final class GroupingSet {
       List<Integer> groupBy,
       List<Integer> kept,
       List<AggregateCall> calls,
-      List<DataType> inputTypes) {
+      List<DataType> inputTypes,
+      ExecutionContext context) {
     this.groupBy = groupBy;
     this.kept = kept;
     this.inputTypes = inputTypes;
@@ -74,7 +75,7 @@ final class GroupingSet {
     for (AggregateCall call : calls) {
       counting += COUNTING.contains(call.function()) ? 1 : 0;
       boolean constant = call.function() == AggregateFunction.GROUPING;
-      runs.add(constant ? null : new AggregateRun(call, inputTypes, !kept.isEmpty()));
+      runs.add(constant ? null : new AggregateRun(call, inputTypes, !kept.isEmpty(), context));
     }
   }
 

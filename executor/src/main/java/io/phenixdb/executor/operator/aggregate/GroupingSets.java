@@ -1,6 +1,7 @@
 package io.phenixdb.executor.operator.aggregate;
 
 import io.phenixdb.executor.operator.Buffer;
+import io.phenixdb.executor.operator.ExecutionContext;
 import io.phenixdb.storage.column.batch.Batch;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -21,10 +22,12 @@ final class GroupingSets {
   private @Nullable GroupingSet finest;
 
   /** Sets without groups; {@code kept} has positions within the operator's grouping columns. */
-  GroupingSets(AggregateOperator operator, List<List<Integer>> kept) {
+  GroupingSets(AggregateOperator operator, List<List<Integer>> kept, ExecutionContext context) {
     this.sets = new ArrayList<>(kept.size());
     for (List<Integer> each : kept) {
-      sets.add(new GroupingSet(operator.groupBy(), each, operator.calls(), operator.inputTypes()));
+      sets.add(
+          new GroupingSet(
+              operator.groupBy(), each, operator.calls(), operator.inputTypes(), context));
     }
     for (int i = 0; i < kept.size() && kept.size() > 1 && finest == null; i++) {
       if (kept.get(i).size() == operator.groupBy().size() && sets.get(i).isDecomposable()) {

@@ -80,7 +80,7 @@ final class ParallelAggregation {
 
   private @Nullable GroupingSets read(
       BatchCursor rows, ExecutionContext own, long limitBytes, boolean mergedLater) {
-    GroupingSets sets = operator.newSets();
+    GroupingSets sets = operator.newSets(own);
     if (mergedLater) {
       sets.keepForMerge();
     }

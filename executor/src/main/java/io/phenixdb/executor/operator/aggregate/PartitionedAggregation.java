@@ -71,7 +71,7 @@ final class PartitionedAggregation {
             .toList();
     // Several numbers spread the groups well enough, and cost less to hash than texts.
     this.hashed = numbers.size() > 1 ? numbers : keys;
-    Arrays.setAll(partitions, i -> new Partition(operator.newSets().all().getFirst()));
+    Arrays.setAll(partitions, i -> new Partition(operator.newSets(context).all().getFirst()));
   }
 
   /** The rows of a batch that belong to one partition, and their positions in the batch. */
@@ -99,7 +99,7 @@ final class PartitionedAggregation {
   }
 
   /** Whether it may be quicker than {@link ParallelAggregation}, going by the plan. */
-  static boolean isCandidate(AggregateOperator operator) {
+  static boolean isCandidate(AggregateOperator operator, ExecutionContext context) {
     if (operator.groupingSets().size() != 1 || operator.groupingSets().getFirst().isEmpty()) {
       return false;
     }
@@ -109,18 +109,18 @@ final class PartitionedAggregation {
             ? operator.expectedGroups() >= MANY_GROUPS
             : operator.expectedGroups() >= MANY_TEXTS
                 && operator.inputTypes().get(operator.groupBy().getFirst()).isText();
-    return many || (operator.expectedGroups() >= SOME_GROUPS && mergesBadly(operator));
+    return many || (operator.expectedGroups() >= SOME_GROUPS && mergesBadly(operator, context));
   }
 
-  private static boolean mergesBadly(AggregateOperator operator) {
-    return operator.hasDistinctCall() || !operator.newSets().merges();
+  private static boolean mergesBadly(AggregateOperator operator, ExecutionContext context) {
+    return operator.hasDistinctCall() || !operator.newSets(context).merges();
   }
 
   /**
    * Whether the first rows confirm it: estimates of groups by several columns are often far off.
    */
   boolean suits(SampledMorsels input) {
-    if (mergesBadly(operator)) {
+    if (mergesBadly(operator, context)) {
       return true;
     }
     GroupingSet groups =
@@ -128,7 +128,8 @@ final class PartitionedAggregation {
             operator.groupBy(),
             operator.groupingSets().getFirst(),
             List.of(),
-            operator.inputTypes());
+            operator.inputTypes(),
+            context);
     long rows = 0;
     for (Batch batch : input.sample(SAMPLE_ROWS, context.workMemoryBytes() / 8)) {
       groups.add(batch);

@@ -1,5 +1,6 @@
 package io.phenixdb.executor.operator.aggregate;
 
+import io.phenixdb.executor.expression.EvaluationContext;
 import io.phenixdb.planner.plan.physical.AggregateCall;
 import io.phenixdb.storage.column.batch.Batch;
 import io.phenixdb.storage.column.batch.ColumnVector;
@@ -20,13 +21,16 @@ public final class SegmentTree {
   private final AggregateCall call;
   private final List<DataType> types;
   private final Batch rows;
+  private final EvaluationContext context;
 
   /** Level 1 and above. */
   private final List<AggregateRun> levels = new ArrayList<>();
 
   /** Builds the tree in O(rows) for a call that it {@link #supports}. */
-  public SegmentTree(AggregateCall call, List<DataType> types, Batch rows) {
+  public SegmentTree(
+      AggregateCall call, List<DataType> types, Batch rows, EvaluationContext context) {
     this.call = call;
+    this.context = context;
     this.types = types;
     this.rows = rows;
     int[] parents = new int[rows.size()];
@@ -34,7 +38,7 @@ public final class SegmentTree {
       parents[node] = node / FANOUT;
     }
     for (int below = rows.size(); below > 1; below = Math.ceilDiv(below, FANOUT)) {
-      AggregateRun level = new AggregateRun(call, types);
+      AggregateRun level = new AggregateRun(call, types, context);
       if (levels.isEmpty()) {
         level.add(rows, parents, Math.ceilDiv(below, FANOUT));
       } else {
@@ -45,8 +49,9 @@ public final class SegmentTree {
   }
 
   /** Whether an aggregate can be computed from partial results. */
-  public static boolean supports(AggregateCall call, List<DataType> types) {
-    return new AggregateRun(call, types).isDecomposable();
+  public static boolean supports(
+      AggregateCall call, List<DataType> types, EvaluationContext context) {
+    return new AggregateRun(call, types, context).isDecomposable();
   }
 
   /**
@@ -55,7 +60,7 @@ public final class SegmentTree {
    * dense.
    */
   public ColumnVector aggregate(int[] starts, int[] ends) {
-    AggregateRun result = new AggregateRun(call, types);
+    AggregateRun result = new AggregateRun(call, types, context);
     Nodes nodes = new Nodes(starts.length);
     boolean open = nodes.takeEdges(starts, ends);
     result.add(rows.select(nodes.positions, nodes.count), nodes.ranges, starts.length);

@@ -49,7 +49,7 @@ public final class ExpressionText {
             ? "*"
             : call.arguments().stream().map(text::name).collect(Collectors.joining(", "));
     String function =
-        call.function() == AggregateFunction.COUNT_ROWS ? "COUNT" : call.function().name();
+        call.function() == AggregateFunction.COUNT_ROWS ? "COUNT" : call.functionName();
     StringBuilder out = new StringBuilder(function).append('(');
     out.append(call.distinct() ? "DISTINCT " : "").append(arguments).append(')');
     if (!call.ordering().isEmpty()) {

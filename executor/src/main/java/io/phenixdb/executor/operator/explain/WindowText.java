@@ -15,7 +15,7 @@ final class WindowText {
     List<String> calls = new ArrayList<>();
     for (WindowCall call : window.calls()) {
       String function =
-          call.aggregate() == null ? call.function().name() : call.aggregate().function().name();
+          call.aggregate() == null ? call.function().name() : call.aggregate().functionName();
       calls.add(
           function
               + "("

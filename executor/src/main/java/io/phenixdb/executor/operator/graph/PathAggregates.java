@@ -19,6 +19,7 @@ import java.util.List;
 
 /** Aggregates over the elements of paths, in the order of the paths. */
 final class PathAggregates {
+  private final ExecutionContext context;
   private final PhysicalPlan.PathExpand plan;
   private final PathProgram program;
   private final GraphReader graph;
@@ -52,6 +53,7 @@ final class PathAggregates {
     this.plan = plan;
     this.program = program;
     this.graph = graph;
+    this.context = context;
     this.vertexValues = ElementValues.ofVertices(plan, context);
     this.edgeValues = ElementValues.ofEdges(plan, context);
   }
@@ -87,7 +89,7 @@ final class PathAggregates {
             List.of(),
             aggregate.type(),
             "aggregate");
-    AggregateRun run = new AggregateRun(call, types);
+    AggregateRun run = new AggregateRun(call, types, context);
     if (elements.count > 0) {
       Batch rows = Batch.of(elements.count, columns.toArray(ColumnVector[]::new));
       run.add(rows, groups, found.count());

@@ -25,7 +25,11 @@ public final class ReferentialUpdates {
 
   /** A transaction that has changed the catalog has a version that no other one has. */
   private record Key(
-      long catalogVersion, long tableId, List<Integer> columns, boolean toDefaults) {}
+      long catalogVersion,
+      long functionsVersion,
+      long tableId,
+      List<Integer> columns,
+      boolean toDefaults) {}
 
   /** Rules that a planner plans and a runner compiles. */
   public ReferentialUpdates(StatementPlanner planner, PlanRunner runner) {
@@ -39,6 +43,7 @@ public final class ReferentialUpdates {
       Key key =
           new Key(
               transaction.catalog().version(),
+              planner.functions().version(),
               change.table().id(),
               change.columns(),
               change.toDefaults());

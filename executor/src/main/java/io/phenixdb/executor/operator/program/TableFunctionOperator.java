@@ -3,6 +3,9 @@ package io.phenixdb.executor.operator.program;
 import io.phenixdb.executor.expression.Evaluator;
 import io.phenixdb.executor.function.RowsOfFunction;
 import io.phenixdb.executor.function.array.SeriesRows;
+import io.phenixdb.executor.function.registered.ColumnArguments;
+import io.phenixdb.executor.function.registered.LinkedFunction;
+import io.phenixdb.executor.function.registered.StreamRows;
 import io.phenixdb.executor.operator.BoundedBatches;
 import io.phenixdb.executor.operator.ExecutionContext;
 import io.phenixdb.executor.operator.JoinFilter;
@@ -19,55 +22,78 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * GENERATE_SERIES and UNNEST: lazily produces the function's rows for each input row. Output: input
- * columns, the function's columns, and the ordinality when wanted.
+ * GENERATE_SERIES, UNNEST and Java table functions: lazily produces the function's rows for each
+ * input row. Output: input columns, the function's columns, and the ordinality when wanted.
  */
 public final class TableFunctionOperator implements Operator {
   private final Operator input;
-  private final boolean unnest;
-  private final List<Evaluator> arguments;
+  private final Call call;
   private final boolean withOrdinality;
   private final boolean outer;
   private final List<DataType> types;
   private final int inputWidth;
 
+  /** Makes the rows of a function for a batch of its arguments. */
+  private interface Source {
+    RowsOfFunction open(ColumnVector[] arguments, int size, ExecutionContext context);
+  }
+
+  /** A function with its arguments over the input, and the number of its columns. */
+  public static final class Call {
+    private final Source source;
+    private final List<Evaluator> arguments;
+    private final int width;
+
+    private Call(Source source, List<Evaluator> arguments, int width) {
+      this.source = source;
+      this.arguments = List.copyOf(arguments);
+      this.width = width;
+    }
+
+    /** UNNEST, or GENERATE_SERIES with arguments of one type but for its step. */
+    public static Call builtIn(String function, List<Evaluator> arguments) {
+      return switch (function) {
+        case "UNNEST" ->
+            new Call((values, _, _) -> new UnnestRows(values), arguments, arguments.size());
+        case "GENERATE_SERIES" ->
+            new Call((values, _, context) -> SeriesRows.of(values, context.zone()), arguments, 1);
+        default ->
+            throw Errors.notSupported("the table function " + function + " is not supported yet");
+      };
+    }
+
+    /** A Java function, whose one column has its rows. */
+    public static Call of(LinkedFunction function, List<Evaluator> arguments) {
+      return new Call(
+          (values, size, context) ->
+              new StreamRows(
+                  function, new ColumnArguments(function, values, size, context), context),
+          arguments,
+          1);
+    }
+  }
+
   /**
    * A table function.
    *
-   * @param arguments over the input; all of one type for GENERATE_SERIES but for its step
    * @param outer whether an input row without a row of the function is kept
    * @param types of the output columns
    */
   public TableFunctionOperator(
-      Operator input,
-      String function,
-      List<Evaluator> arguments,
-      boolean withOrdinality,
-      boolean outer,
-      List<DataType> types) {
+      Operator input, Call call, boolean withOrdinality, boolean outer, List<DataType> types) {
     this.input = input;
-    this.unnest = function.equals("UNNEST");
-    if (!unnest && !function.equals("GENERATE_SERIES")) {
-      throw Errors.notSupported("the table function " + function + " is not supported yet");
-    }
-    this.arguments = List.copyOf(arguments);
+    this.call = call;
     this.withOrdinality = withOrdinality;
     this.outer = outer;
     this.types = List.copyOf(types);
-    int own = (unnest ? arguments.size() : 1) + (withOrdinality ? 1 : 0);
-    this.inputWidth = types.size() - own;
+    this.inputWidth = types.size() - call.width - (withOrdinality ? 1 : 0);
   }
 
   @Override
   public Operator within(int column, JoinFilter filter) {
     return filter.few() != null && column < inputWidth
         ? new TableFunctionOperator(
-            input.within(column, filter),
-            unnest ? "UNNEST" : "GENERATE_SERIES",
-            arguments,
-            withOrdinality,
-            outer,
-            types)
+            input.within(column, filter), call, withOrdinality, outer, types)
         : this;
   }
 
@@ -100,11 +126,11 @@ public final class TableFunctionOperator implements Operator {
             return null;
           }
           batch = current;
-          ColumnVector[] values = new ColumnVector[arguments.size()];
+          ColumnVector[] values = new ColumnVector[call.arguments.size()];
           for (int i = 0; i < values.length; i++) {
-            values[i] = arguments.get(i).evaluate(current, context);
+            values[i] = call.arguments.get(i).evaluate(current, context);
           }
-          rows = unnest ? new UnnestRows(values) : SeriesRows.of(values, context.zone());
+          rows = call.source.open(values, current.size(), context);
           row = 0;
           ordinal = 0;
           rows.start(0);
@@ -182,7 +208,9 @@ public final class TableFunctionOperator implements Operator {
 
     @Override
     public void close() {
-      cursor.close();
+      try (cursor) {
+        rows.close();
+      }
     }
   }
 }

@@ -59,7 +59,7 @@ final class FrameAggregate {
     if (frames.running()) {
       boolean extreme =
           call.function() == AggregateFunction.MIN || call.function() == AggregateFunction.MAX;
-      return SegmentTree.supports(call, types)
+      return SegmentTree.supports(call, types, context)
           ? prefixes()
           : extreme && call.filter() < 0 ? extremes() : running();
     }
@@ -67,7 +67,8 @@ final class FrameAggregate {
   }
 
   private boolean isWorthATree() {
-    if (frames.exclusion() != WindowFrame.Exclusion.NONE || !SegmentTree.supports(call, types)) {
+    if (frames.exclusion() != WindowFrame.Exclusion.NONE
+        || !SegmentTree.supports(call, types, context)) {
       return false;
     }
     int size = partitions.rows().size();
@@ -79,7 +80,7 @@ final class FrameAggregate {
   }
 
   private ColumnVector fromTree() {
-    SegmentTree tree = new SegmentTree(call, types, Columns.dense(partitions.rows()));
+    SegmentTree tree = new SegmentTree(call, types, Columns.dense(partitions.rows()), context);
     int size = partitions.rows().size();
     ColumnVector[] parts = new ColumnVector[Math.ceilDiv(size, Batch.TARGET_ROWS)];
     context.inParallel(
@@ -102,7 +103,7 @@ final class FrameAggregate {
     for (int p = 0; p < partitions.count(); p++) {
       Arrays.fill(groups, partitions.starts()[p], partitions.starts()[p + 1], p);
     }
-    AggregateRun run = new AggregateRun(call, types);
+    AggregateRun run = new AggregateRun(call, types, context);
     run.add(partitions.rows(), groups, partitions.count());
     return run.finish(partitions.count()).gather(groups, size);
   }
@@ -122,7 +123,7 @@ final class FrameAggregate {
         count += row == first ? 0 : 1;
       }
     }
-    AggregateRun run = new AggregateRun(call, types);
+    AggregateRun run = new AggregateRun(call, types, context);
     run.add(partitions.rows(), steps, step);
     run.carry(continuing, count);
     ColumnVector results = run.finish(step);
@@ -153,7 +154,7 @@ final class FrameAggregate {
     ColumnBuilder out = new ColumnBuilder(call.type());
     for (int p = 0; p < partitions.count(); p++) {
       int to = partitions.starts()[p + 1];
-      AggregateRun run = new AggregateRun(call, types);
+      AggregateRun run = new AggregateRun(call, types, context);
       int row = partitions.starts()[p];
       while (row < to) {
         int next = frames.end(row);
@@ -203,7 +204,7 @@ final class FrameAggregate {
       Arrays.fill(groups, count, count + added, row - from);
       count += added;
     }
-    AggregateRun run = new AggregateRun(call, types);
+    AggregateRun run = new AggregateRun(call, types, context);
     run.add(partitions.rows().select(positions, count), Arrays.copyOf(groups, count), to - from);
     return run.finish(to - from);
   }

@@ -19,13 +19,9 @@ import io.phenixdb.storage.column.type.TypeKind;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
-import java.time.LocalDate;
-import java.time.LocalDateTime;
 import java.time.LocalTime;
-import java.time.OffsetDateTime;
 import java.time.Period;
 import java.time.ZoneId;
-import java.time.ZoneOffset;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Objects;
@@ -93,20 +89,10 @@ public final class JavaValues implements ValueConversion {
       case INTEGER -> (int) value;
       case BIGINT -> value;
       case DECIMAL -> Decimals.of(value, type);
-      case DATE ->
-          DateTimes.isInfiniteDate(value)
-              ? (value > 0 ? LocalDate.MAX : LocalDate.MIN)
-              : LocalDate.ofEpochDay(value);
-      case TIME ->
-          value == DateTimes.MICROS_PER_DAY ? LocalTime.MAX : LocalTime.ofNanoOfDay(value * 1000);
-      case TIMESTAMP ->
-          DateTimes.isInfinite(value)
-              ? (value > 0 ? LocalDateTime.MAX : LocalDateTime.MIN)
-              : DateTimes.local(value);
-      case TIMESTAMP_TZ ->
-          DateTimes.isInfinite(value)
-              ? (value > 0 ? OffsetDateTime.MAX : OffsetDateTime.MIN)
-              : DateTimes.instant(value).atOffset(ZoneOffset.UTC);
+      case DATE -> DateTimes.javaDate(value);
+      case TIME -> DateTimes.javaTime(value);
+      case TIMESTAMP -> DateTimes.javaTimestamp(value);
+      case TIMESTAMP_TZ -> DateTimes.javaMoment(value);
       case INTERVAL_MONTH -> Period.of(Math.toIntExact(value / 12), (int) (value % 12), 0);
       case INTERVAL_MICROS -> Duration.of(value, ChronoUnit.MICROS);
       case ENUM -> Objects.requireNonNull(type.enumeration()).text(value);

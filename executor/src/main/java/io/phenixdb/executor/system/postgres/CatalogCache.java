@@ -12,6 +12,9 @@ import org.jspecify.annotations.Nullable;
 final class CatalogCache {
   private static final int MAX_PARTIAL_TABLES = 256;
 
+  /** The columns of views depend on the Java functions. */
+  final long functionsVersion;
+
   final ObjectDirectory directory;
   final Principals principals;
 
@@ -30,7 +33,8 @@ final class CatalogCache {
   private record Key(String table, SchemaNames schemas, Coverage coverage) {}
 
   /** The cache of a version, which shares its directory and its roles with that of another one. */
-  CatalogCache(CatalogVersion catalog, @Nullable CatalogCache other) {
+  CatalogCache(CatalogVersion catalog, long functionsVersion, @Nullable CatalogCache other) {
+    this.functionsVersion = functionsVersion;
     this.directory = (other == null ? ObjectDirectory.empty() : other.directory).at(catalog);
     this.principals = new Principals(catalog.access(), other == null ? null : other.principals);
   }

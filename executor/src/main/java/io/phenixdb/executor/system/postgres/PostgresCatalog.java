@@ -7,6 +7,7 @@ import io.phenixdb.executor.operator.ScanKeys;
 import io.phenixdb.executor.session.SessionRegistry;
 import io.phenixdb.executor.system.directory.ObjectDirectory;
 import io.phenixdb.executor.system.directory.ViewColumns;
+import io.phenixdb.planner.catalog.registered.RegisteredFunctions;
 import io.phenixdb.planner.catalog.statistics.TableStatistics;
 import io.phenixdb.planner.catalog.system.SystemTable;
 import io.phenixdb.storage.catalog.Catalog;
@@ -96,6 +97,7 @@ public final class PostgresCatalog {
   private final StatementStatistics statements;
   private final DatabaseCounters counters;
   private final TableStatistics samples;
+  private final RegisteredFunctions functions;
   private final ViewColumns viewColumns;
 
   /** Most recently used first; guarded by itself. */
@@ -115,7 +117,9 @@ public final class PostgresCatalog {
       StatementStatistics statements,
       DatabaseCounters counters,
       TableStatistics samples,
+      RegisteredFunctions functions,
       ViewColumns viewColumns) {
+    this.functions = functions;
     this.samples = samples;
     this.counters = counters;
     this.engine = engine;
@@ -127,12 +131,15 @@ public final class PostgresCatalog {
   @SuppressWarnings("ReferenceEquality")
   private CatalogCache cache(ExecutionContext context) {
     Catalog catalog = context.transaction().catalog();
+    long version = functions.version();
     synchronized (recent) {
       CatalogCache cache =
           recent.stream()
-              .filter(each -> each.directory.catalog() == catalog)
+              .filter(
+                  each -> each.directory.catalog() == catalog && each.functionsVersion == version)
               .findFirst()
-              .orElseGet(() -> new CatalogCache((CatalogVersion) catalog, recent.peekFirst()));
+              .orElseGet(
+                  () -> new CatalogCache((CatalogVersion) catalog, version, recent.peekFirst()));
       recent.remove(cache);
       recent.addFirst(cache);
       if (recent.size() > KEPT_VERSIONS) {
@@ -189,6 +196,10 @@ public final class PostgresCatalog {
     }
     found.addAll(
         cache.rows(table.name(), schemas, coverage, () -> produce.apply(coverage)).select(keys));
+    if (table.name().equals("pg_proc")) {
+      Consumer<CatalogRows> java = rows -> JavaFunctionRows.addTo(rows, functions.all());
+      found.addAll(rows(table, new Listing(objects, coverage), java).select(keys));
+    }
     return found;
   }
 

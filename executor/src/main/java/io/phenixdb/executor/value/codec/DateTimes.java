@@ -7,6 +7,8 @@ import java.time.DateTimeException;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.time.LocalDateTime;
+import java.time.LocalTime;
+import java.time.OffsetDateTime;
 import java.time.ZoneId;
 import java.time.ZoneOffset;
 
@@ -195,5 +197,31 @@ public final class DateTimes {
     }
     long unit = Decimals.power(6 - precision);
     return Math.floorDiv(micros + unit / 2, unit) * unit;
+  }
+
+  /** A date in Java, where MIN and MAX stand for the infinities. */
+  public static LocalDate javaDate(long days) {
+    return isInfiniteDate(days)
+        ? (days > 0 ? LocalDate.MAX : LocalDate.MIN)
+        : LocalDate.ofEpochDay(days);
+  }
+
+  /** A time in Java, where MAX stands for 24:00. */
+  public static LocalTime javaTime(long micros) {
+    return micros == MICROS_PER_DAY ? LocalTime.MAX : LocalTime.ofNanoOfDay(micros * 1000);
+  }
+
+  /** A timestamp in Java, where MIN and MAX stand for the infinities. */
+  public static LocalDateTime javaTimestamp(long micros) {
+    return isInfinite(micros)
+        ? (micros > 0 ? LocalDateTime.MAX : LocalDateTime.MIN)
+        : local(micros);
+  }
+
+  /** The same for a timestamp with time zone, in UTC. */
+  public static OffsetDateTime javaMoment(long micros) {
+    return isInfinite(micros)
+        ? (micros > 0 ? OffsetDateTime.MAX : OffsetDateTime.MIN)
+        : instant(micros).atOffset(ZoneOffset.UTC);
   }
 }

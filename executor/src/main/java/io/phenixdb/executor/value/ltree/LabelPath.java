@@ -23,7 +23,11 @@ public record LabelPath(List<String> labels) {
 
   /** The path of a text; 42601 if it is none, as in PostgreSQL. */
   public static LabelPath parse(String text) {
-    List<String> labels = split(text, "\\.");
+    return of(split(text, "\\."));
+  }
+
+  /** The path of some labels; 42601 if one is invalid. */
+  public static LabelPath of(List<String> labels) {
     labels.forEach(LabelPath::requireLabel);
     return new LabelPath(labels);
   }

@@ -12,6 +12,7 @@ import io.phenixdb.planner.binder.value.FixedScales;
 import io.phenixdb.planner.binder.value.Functions;
 import io.phenixdb.planner.binder.value.OverloadResolver;
 import io.phenixdb.planner.binder.value.Rows;
+import io.phenixdb.planner.catalog.builtin.RegisteredFunction;
 import io.phenixdb.planner.logical.operator.Registry;
 import io.phenixdb.planner.logical.scalar.ConstantFolder;
 import io.phenixdb.planner.logical.type.Casts;
@@ -92,6 +93,10 @@ final class AggregateBinder {
     this.syntax = syntax;
     this.scope = scope;
     this.overWindow = overWindow;
+    if (binder.javaCalls().kindOf(syntax.call()) != null
+        && !binder.userFunctions().isAggregate(syntax.call())) {
+      JavaCalls.requirePositional(syntax.call());
+    }
     Scope inner = overWindow == null ? scope.in(Clause.AGGREGATE) : scope;
     this.arguments =
         syntax.isOfAllRows()
@@ -150,7 +155,8 @@ final class AggregateBinder {
         use.distinct(),
         use.filter() == null ? null : own.apply(use.filter()),
         use.order().stream().map(key -> key.with(own.apply(key.value()))).toList(),
-        use.type());
+        use.type(),
+        use.registered());
   }
 
   RexNode bind() {
@@ -158,12 +164,16 @@ final class AggregateBinder {
     if (binder.userFunctions().isAggregate(syntax.call())) {
       return ofUser();
     }
+    RegisteredFunction.Kind registered = binder.javaCalls().kindOf(syntax.call());
+    if (registered == RegisteredFunction.Kind.AGGREGATE) {
+      return ofJava();
+    }
     if (syntax.within() && HYPOTHETICAL.contains(name)) {
       return hypotheticalRank();
     }
     if (!AggregateSyntax.isAggregate(syntax.call())) {
       boolean window = Registry.WINDOWS.has(name);
-      if (!window && !Functions.has(name)) {
+      if (!window && registered == null && !Functions.has(name)) {
         throw OverloadResolver.undefined(name, arguments, syntax.call(), null);
       }
       throw error(
@@ -278,12 +288,31 @@ final class AggregateBinder {
     return sorts ? List.of(new OrderKey(input, false, false)) : order;
   }
 
-  private RexNode ofUser() {
+  private void refuseWithinGroup() {
     if (syntax.within()) {
       throw error(
           SqlState.UNDEFINED_FUNCTION,
           "%s is no ordered-set aggregate, so it cannot have WITHIN GROUP");
     }
+  }
+
+  private RexNode ofJava() {
+    refuseWithinGroup();
+    OverloadResolver.Resolved<RegisteredFunction> resolved =
+        binder.javaCalls().resolve(syntax.call(), arguments);
+    return computed(
+        new AggregateUse(
+            AggregateFunction.REGISTERED,
+            guarded(resolved.arguments()),
+            syntax.isDistinct(),
+            syntax.ignoreNulls() ? and(filter, isKnown(resolved.arguments().getFirst())) : filter,
+            order,
+            resolved.type(),
+            resolved.overload().function()));
+  }
+
+  private RexNode ofUser() {
+    refuseWithinGroup();
     UserAggregates aggregate =
         new UserAggregates(
             binder, binder.userFunctions().aggregate(syntax.bare(), scope), syntax.call());

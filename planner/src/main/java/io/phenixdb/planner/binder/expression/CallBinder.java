@@ -9,6 +9,7 @@ import io.phenixdb.planner.binder.value.Expressions;
 import io.phenixdb.planner.binder.value.Functions;
 import io.phenixdb.planner.binder.value.OverloadResolver;
 import io.phenixdb.planner.binder.value.Rows;
+import io.phenixdb.planner.catalog.builtin.RegisteredFunction;
 import io.phenixdb.planner.catalog.context.PlanningContext;
 import io.phenixdb.planner.catalog.system.SystemTableDefinitions;
 import io.phenixdb.planner.logical.lookup.NameSuggestions;
@@ -79,7 +80,10 @@ final class CallBinder {
     if (own != null) {
       return binder.userFunctions().value(own, call, scope);
     }
-    if (AggregateSyntax.isAggregate(call) || Registry.WINDOWS.has(nameOf(call))) {
+    RegisteredFunction.Kind registered = binder.javaCalls().kindOf(call);
+    if (AggregateSyntax.isAggregate(call)
+        || Registry.WINDOWS.has(nameOf(call))
+        || registered == RegisteredFunction.Kind.AGGREGATE) {
       return aggregate(call, scope);
     }
     RexNode special = new SpecialCalls(binder, scope).bind(call);
@@ -88,9 +92,10 @@ final class CallBinder {
     }
     String name = OPERATORS.getOrDefault(nameOf(call), nameOf(call));
     if (SetFunctions.has(name)) {
-      return inSelectList(call, scope);
+      scope.clause().requireSetFunctions(call);
+      return inSelectList(new SetFunctions(binder).bind(call, scope), scope);
     }
-    boolean known = Functions.has(name);
+    boolean known = registered != null || Functions.has(name);
     if (call.getFunctionQuantifier() != null
         || call.getOperandList().stream().anyMatch(SqlNodeList.class::isInstance)) {
       if (!known) {
@@ -103,10 +108,16 @@ final class CallBinder {
               + name.toLowerCase(Locale.ROOT)
               + " is not an aggregate function");
     }
+    if (registered == RegisteredFunction.Kind.TABLE) {
+      scope.clause().requireSetFunctions(call);
+      return inSelectList(binder.javaCalls().rows(call, scope), scope);
+    } else if (registered != null) {
+      return binder.javaCalls().value(call, scope);
+    }
     if (call.operandCount() > 0 && Variadic.is(call.getOperandList().getLast())) {
       return new VariadicCalls(binder).bind(name, call, scope);
     }
-    if (!known || !isBuiltInSchema(call)) {
+    if (!known || !isBuiltInSchema(call, binder.relations().context())) {
       return notBuiltIn(call, binder.bind(argumentValues(call), scope));
     }
     SqlCall arranged =
@@ -152,13 +163,12 @@ final class CallBinder {
   }
 
   /** Extensions live in any schema, so a built-in function may be qualified by each. */
-  private boolean isBuiltInSchema(SqlCall call) {
+  static boolean isBuiltInSchema(SqlCall call, PlanningContext context) {
     SqlIdentifier name =
         call.getOperator() instanceof SqlFunction function ? function.getSqlIdentifier() : null;
     if (name == null || name.isSimple()) {
       return true;
     }
-    PlanningContext context = binder.relations().context();
     String schema = context.schemaNamed(name.names.get(name.names.size() - 2));
     return SystemTableDefinitions.SCHEMAS.contains(schema) || context.catalog().hasSchema(schema);
   }
@@ -223,9 +233,7 @@ final class CallBinder {
   }
 
   /** A set-returning function in an expression: the query repeats its row for each element. */
-  private RexNode inSelectList(SqlCall call, Scope scope) {
-    scope.clause().requireSetFunctions(call);
-    SetFunctions.Result result = new SetFunctions(binder).bind(call, scope);
+  private RexNode inSelectList(SetFunctions.Result result, Scope scope) {
     RelDataType type =
         make.type(Objects.requireNonNull(result.array().getType().getComponentType()), true);
     RexNode element =

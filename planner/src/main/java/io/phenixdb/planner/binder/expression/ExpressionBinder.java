@@ -15,6 +15,7 @@ import io.phenixdb.planner.binder.value.Comparisons;
 import io.phenixdb.planner.binder.value.Expressions;
 import io.phenixdb.planner.binder.value.Functions;
 import io.phenixdb.planner.binder.value.Rows;
+import io.phenixdb.planner.catalog.builtin.RegisteredFunction;
 import io.phenixdb.planner.catalog.context.Warnings;
 import io.phenixdb.planner.catalog.system.BuiltInCollations;
 import io.phenixdb.planner.logical.lookup.CatalogNames;
@@ -343,6 +344,18 @@ public final class ExpressionBinder {
   /** Binds the calls of user-defined functions. */
   public UserFunctions userFunctions() {
     return userFunctions;
+  }
+
+  /** Whether a call without clauses is one of a built-in, user-defined or Java aggregate. */
+  public boolean isAggregate(SqlCall call) {
+    return AggregateSyntax.isAggregate(call)
+        || userFunctions.isAggregate(call)
+        || javaCalls().kindOf(call) == RegisteredFunction.Kind.AGGREGATE;
+  }
+
+  /** Binds the calls of registered Java functions. */
+  public JavaCalls javaCalls() {
+    return new JavaCalls(this);
   }
 
   /** Makes rows and takes them apart. */

@@ -8,6 +8,7 @@ import io.phenixdb.planner.binder.scope.Scope;
 import io.phenixdb.planner.binder.value.Comparisons;
 import io.phenixdb.planner.binder.value.Expressions;
 import io.phenixdb.planner.catalog.builtin.ArrayFunction;
+import io.phenixdb.planner.logical.operator.AggregateOperator;
 import io.phenixdb.planner.plan.physical.AggregateFunction;
 import io.phenixdb.planner.syntax.error.StatementErrors;
 import io.phenixdb.storage.column.type.DataType;
@@ -85,7 +86,12 @@ final class Subqueries {
     RelDataType type = make.arrayOf(rows.getRowType().getFieldList().get(element).getType());
     AggregateCall elements =
         Algebra.aggregateCall(
-            AggregateFunction.ARRAY_AGG, make.type(type, true), List.of(element), false, -1, order);
+            AggregateOperator.of(AggregateFunction.ARRAY_AGG, make.type(type, true)),
+            make.type(type, true),
+            List.of(element),
+            false,
+            -1,
+            order);
     RelNode array =
         LogicalAggregate.create(rows, List.of(), ImmutableBitSet.of(), null, List.of(elements));
     return make.call(ArrayFunction.ARRAY_OR_EMPTY, type, List.of(RexSubQuery.scalar(array)));

@@ -9,6 +9,7 @@ import io.phenixdb.planner.binder.scope.Relation;
 import io.phenixdb.planner.binder.scope.Scope;
 import io.phenixdb.planner.binder.value.Expressions;
 import io.phenixdb.planner.binder.value.Rows;
+import io.phenixdb.planner.catalog.builtin.RegisteredFunction;
 import io.phenixdb.planner.catalog.context.PlanningContext;
 import io.phenixdb.planner.logical.lookup.UserFunctionNames;
 import io.phenixdb.planner.logical.type.TypeMapping;
@@ -349,7 +350,7 @@ public final class UserFunctions {
   }
 
   /** The item of a body that is {@code SELECT item}, if it needs no query around it. */
-  private static @Nullable SqlNode onlyExpression(SqlNode body) {
+  private @Nullable SqlNode onlyExpression(SqlNode body) {
     if (!(body instanceof SqlSelect select)
         || select.getFrom() != null
         || select.getWhere() != null
@@ -362,7 +363,9 @@ public final class UserFunctions {
             call ->
                 call.getKind() == SqlKind.OVER
                     || AggregateSyntax.isAggregate(call)
-                    || SetFunctions.has(CallBinder.nameOf(call)))
+                    || SetFunctions.has(CallBinder.nameOf(call))
+                    || (binder.javaCalls().kindOf(call) instanceof RegisteredFunction.Kind kind
+                        && kind != RegisteredFunction.Kind.SCALAR))
         ? null
         : item;
   }

@@ -10,6 +10,7 @@ import io.phenixdb.planner.binder.value.CommonTypes;
 import io.phenixdb.planner.binder.value.Expressions;
 import io.phenixdb.planner.binder.value.OverloadResolver;
 import io.phenixdb.planner.catalog.builtin.ArrayFunction;
+import io.phenixdb.planner.catalog.builtin.RegisteredFunction;
 import io.phenixdb.planner.logical.operator.AggregateOperator;
 import io.phenixdb.planner.logical.operator.GroupsOffset;
 import io.phenixdb.planner.logical.operator.Registry;
@@ -145,6 +146,12 @@ public final class WindowBinder {
     if (filter != null && use.function() == AggregateFunction.ARRAY_AGG) {
       return filteredArray(use, filter);
     }
+    if (filter != null && use.registered() instanceof RegisteredFunction own && !own.isStrict()) {
+      throw StatementErrors.unsupported(
+          syntax.call(),
+          "FILTER with OVER is not supported for a Java aggregate that is called on NULL input",
+          null);
+    }
     List<RexNode> arguments = new ArrayList<>(use.arguments());
     if (filter != null && arguments.isEmpty()) {
       arguments.add(make.when(filter, make.truth(true)));
@@ -153,12 +160,7 @@ public final class WindowBinder {
           use.function() == AggregateFunction.MIN_BY || use.function() == AggregateFunction.MAX_BY;
       arguments.set(byKey ? 1 : 0, make.when(filter, arguments.get(byKey ? 1 : 0)));
     }
-    return over(
-        AggregateOperator.of(use.function(), use.type()),
-        use.type(),
-        arguments,
-        use.distinct(),
-        true);
+    return over(use.operator(), use.type(), arguments, use.distinct(), true);
   }
 
   /**

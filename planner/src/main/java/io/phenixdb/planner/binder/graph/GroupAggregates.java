@@ -5,6 +5,7 @@ import static java.util.Objects.requireNonNull;
 import io.phenixdb.planner.binder.expression.AggregateSyntax;
 import io.phenixdb.planner.binder.scope.Relation;
 import io.phenixdb.planner.binder.scope.Scope;
+import io.phenixdb.planner.catalog.builtin.RegisteredFunction;
 import io.phenixdb.planner.plan.physical.AggregateFunction;
 import io.phenixdb.planner.plan.physical.PathOutput;
 import io.phenixdb.planner.plan.physical.PathOutput.Place;
@@ -49,7 +50,10 @@ record GroupAggregates(PatternContext context, PatternScope match) {
 
   /** The value of a call, or null if it is no aggregate over a group variable. */
   @Nullable RexNode bind(SqlCall call, Scope scope) {
-    List<ElementVariable> groups = isAggregate(call) ? groups(call, scope) : List.of();
+    boolean aggregate =
+        isAggregate(call)
+            || context.binder().javaCalls().kindOf(call) == RegisteredFunction.Kind.AGGREGATE;
+    List<ElementVariable> groups = aggregate ? groups(call, scope) : List.of();
     if (groups.isEmpty()) {
       return null;
     }

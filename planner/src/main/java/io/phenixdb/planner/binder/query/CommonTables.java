@@ -88,6 +88,7 @@ final class CommonTables {
 
   private boolean isVolatile(SqlCall call) {
     return call.getKind() == SqlKind.TABLESAMPLE
+        || queries.expressions().javaCalls().mayBeVolatile(call)
         || UserFunctionNames.candidates(call, queries.expressions().relations().context()).stream()
             .anyMatch(FunctionDefinition::isVolatile)
         || Registry.SCALARS.named(call.getOperator().getName().toUpperCase(Locale.ROOT)).stream()

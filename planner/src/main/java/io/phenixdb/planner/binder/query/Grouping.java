@@ -368,7 +368,7 @@ final class Grouping {
     List<RelFieldCollation> order =
         use.order().stream().map(key -> key.at(position(key.value(), inputs))).toList();
     return Algebra.aggregateCall(
-        use.function(),
+        use.operator(),
         use.type(),
         arguments,
         use.distinct(),

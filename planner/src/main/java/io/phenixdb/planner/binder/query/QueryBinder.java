@@ -109,7 +109,10 @@ public final class QueryBinder {
    */
   BoundQuery bind(SqlNode written, Scope scope, boolean open) {
     CancelPoint.check();
-    SqlNode query = written instanceof SqlCall call ? GapFilling.resolved(call) : written;
+    SqlNode query =
+        written instanceof SqlCall call
+            ? GapFilling.resolved(call, expressions::isAggregate)
+            : written;
     return switch (query) {
       case SqlWith with -> commonTables.bind(with, scope, inner -> bind(with.body, inner, open));
       case SqlOrderBy ordered -> ordered(ordered, scope, open);

@@ -23,6 +23,7 @@ import io.phenixdb.planner.binder.time.Forecasts;
 import io.phenixdb.planner.binder.time.TimeWindows;
 import io.phenixdb.planner.binder.value.Expressions;
 import io.phenixdb.planner.binder.value.Rows;
+import io.phenixdb.planner.catalog.builtin.RegisteredFunction;
 import io.phenixdb.planner.logical.type.TypeMapping;
 import io.phenixdb.planner.plan.physical.WindowFunction;
 import io.phenixdb.planner.rewrite.graph.TableOperator;
@@ -225,6 +226,9 @@ final class TableFunctions {
     }
     if (SetFunctions.has(name.toUpperCase(Locale.ROOT))) {
       return elements(name, List.of(new SetFunctions(binder).bind(call, scope)), ordinality);
+    }
+    if (binder.javaCalls().kindOf(call) == RegisteredFunction.Kind.TABLE) {
+      return elements(name, List.of(binder.javaCalls().rows(call, scope)), ordinality);
     }
     SqlNode expansion = expansion(name, call);
     return expansion != null

@@ -3,7 +3,6 @@ package io.phenixdb.planner.binder.scope;
 import com.google.common.collect.ImmutableList;
 import io.phenixdb.planner.logical.operator.AggregateOperator;
 import io.phenixdb.planner.logical.operator.ConversionOperator;
-import io.phenixdb.planner.plan.physical.AggregateFunction;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -33,6 +32,7 @@ import org.apache.calcite.rex.RexNode;
 import org.apache.calcite.rex.RexShuttle;
 import org.apache.calcite.rex.RexSubQuery;
 import org.apache.calcite.rex.RexUtil;
+import org.apache.calcite.sql.SqlAggFunction;
 import org.apache.calcite.sql.SqlOperator;
 import org.apache.calcite.sql.type.SqlTypeName;
 import org.apache.calcite.util.ImmutableBitSet;
@@ -257,7 +257,7 @@ public final class Algebra {
    * @param filter the field of its condition, or -1
    */
   public static AggregateCall aggregateCall(
-      AggregateFunction function,
+      SqlAggFunction function,
       RelDataType type,
       List<Integer> arguments,
       boolean distinct,

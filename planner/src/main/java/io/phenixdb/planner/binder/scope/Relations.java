@@ -1,6 +1,7 @@
 package io.phenixdb.planner.binder.scope;
 
 import io.phenixdb.planner.catalog.context.PlanningContext;
+import io.phenixdb.planner.catalog.registered.RegisteredFunctions;
 import io.phenixdb.planner.rewrite.routine.InterpretedCalls;
 import io.phenixdb.planner.rewrite.spi.QueryPlanning;
 import io.phenixdb.storage.catalog.FunctionDefinition;
@@ -63,6 +64,9 @@ public interface Relations {
 
   /** How often the text bound so far reads a table that the statement changes. */
   int readsOfChangedTables();
+
+  /** The Java functions of the database. */
+  RegisteredFunctions registered();
 
   /** Makes the calls of functions that the executor interprets. */
   InterpretedCalls interpreted();

@@ -15,7 +15,6 @@ import static io.phenixdb.planner.syntax.Trees.when;
 import static io.phenixdb.planner.syntax.Trees.with;
 
 import io.phenixdb.parser.tree.CopyingShuttle;
-import io.phenixdb.planner.binder.expression.AggregateSyntax;
 import io.phenixdb.planner.binder.macro.ItemNames;
 import io.phenixdb.planner.binder.macro.NamedArguments;
 import io.phenixdb.planner.syntax.SelectBuilder;
@@ -25,6 +24,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
+import java.util.function.Predicate;
 import org.apache.calcite.sql.SqlCall;
 import org.apache.calcite.sql.SqlIdentifier;
 import org.apache.calcite.sql.SqlKind;
@@ -67,17 +67,19 @@ public final class GapFilling {
 
   private final SqlSelect select;
   private final BucketRange range;
+  private final Predicate<SqlCall> isAggregate;
   private final List<SqlNode> keys = new ArrayList<>();
   private final List<SqlNode> values = new ArrayList<>();
   private final List<SqlNode> filledValues = new ArrayList<>();
 
-  private GapFilling(SqlSelect select, SqlCall bucket) {
+  private GapFilling(SqlSelect select, SqlCall bucket, Predicate<SqlCall> isAggregate) {
+    this.isAggregate = isAggregate;
     this.select = select;
     this.range = new BucketRange(bucket, select.getWhere());
   }
 
   /** The query without the call; any other node as it is. */
-  public static SqlCall resolved(SqlCall written) {
+  public static SqlCall resolved(SqlCall written, Predicate<SqlCall> isAggregate) {
     SqlNode query = written instanceof SqlOrderBy ordered ? ordered.query : written;
     if (!(query instanceof SqlSelect select) || select.getGroup() == null) {
       return written;
@@ -87,7 +89,7 @@ public final class GapFilling {
     if (bucket == null) {
       return written;
     }
-    SqlCall filled = new GapFilling(select, (SqlCall) bucket).query(groups);
+    SqlCall filled = new GapFilling(select, (SqlCall) bucket, isAggregate).query(groups);
     return written instanceof SqlOrderBy ordered
         ? new SqlOrderBy(
             ordered.getParserPosition(), filled, ordered.orderList, ordered.offset, ordered.fetch)
@@ -156,7 +158,7 @@ public final class GapFilling {
             new SqlShuttle() {
               @Override
               public @Nullable SqlNode visit(SqlCall call) {
-                return AggregateSyntax.isAggregate(call) ? call : super.visit(call);
+                return isAggregate.test(call) ? call : super.visit(call);
               }
 
               @Override
@@ -263,7 +265,7 @@ public final class GapFilling {
             call, "a window or query beside " + NAME, "put the query into FROM (...)");
       }
       boolean whole = call.getKind() == SqlKind.FILTER || call.getKind() == SqlKind.WITHIN_GROUP;
-      return whole || AggregateSyntax.isAggregate(call) ? value(call) : super.visit(call);
+      return whole || isAggregate.test(call) ? value(call) : super.visit(call);
     }
 
     /** {@code LOCF(value [, prev] [, treat_null_as_missing])}. */

@@ -29,7 +29,9 @@ public sealed interface ScalarFunction
         ShardFunction,
         CatalogFunction,
         ExtendedFunction,
-        InterpretedFunction {
+        InterpretedFunction,
+        RegisteredFunction,
+        UnavailableFunction {
 
   /** Its name in plans. */
   String name();

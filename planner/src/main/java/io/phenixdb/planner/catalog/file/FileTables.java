@@ -25,4 +25,9 @@ public interface FileTables {
    *     corruption, 22023 for an invalid option, 22000 for ambiguous data
    */
   FileTable find(FileRequest request);
+
+  /** Whether it reads a format of this name. */
+  default boolean hasFormat(String name) {
+    return false;
+  }
 }

@@ -1,5 +1,6 @@
 package io.phenixdb.planner.logical.operator;
 
+import io.phenixdb.planner.catalog.builtin.RegisteredFunction;
 import io.phenixdb.planner.plan.physical.AggregateFunction;
 import java.util.List;
 import org.apache.calcite.rel.RelCollations;
@@ -12,14 +13,18 @@ import org.apache.calcite.sql.fun.SqlStdOperatorTable;
 import org.apache.calcite.sql.type.OperandTypes;
 import org.apache.calcite.sql.type.ReturnTypes;
 import org.apache.calcite.util.Optionality;
+import org.jspecify.annotations.Nullable;
 
 /** An aggregate function with the result type that the binder has decided. Immutable. */
 public final class AggregateOperator extends SqlAggFunction {
   private final AggregateFunction function;
+  private final @Nullable RegisteredFunction registered;
 
-  private AggregateOperator(AggregateFunction function, RelDataType type) {
+  private AggregateOperator(
+      AggregateFunction function, @Nullable RegisteredFunction registered, RelDataType type) {
     super(
-        function.name(),
+        // Operators are equal if their names are.
+        registered == null ? function.name() : registered.signature(),
         null,
         function == AggregateFunction.MIN
             ? SqlKind.MIN
@@ -32,6 +37,7 @@ public final class AggregateOperator extends SqlAggFunction {
         false,
         Optionality.OPTIONAL);
     this.function = function;
+    this.registered = registered;
   }
 
   /**
@@ -41,8 +47,18 @@ public final class AggregateOperator extends SqlAggFunction {
   public static SqlAggFunction of(AggregateFunction function, RelDataType type) {
     return switch (function) {
       case COUNT, COUNT_ROWS -> SqlStdOperatorTable.COUNT;
-      default -> new AggregateOperator(function, type);
+      default -> new AggregateOperator(function, null, type);
     };
+  }
+
+  /** The operator of a Java aggregate. */
+  public static SqlAggFunction of(RegisteredFunction function, RelDataType type) {
+    return new AggregateOperator(AggregateFunction.REGISTERED, function, type);
+  }
+
+  /** The Java aggregate of an operator, or null. */
+  public static @Nullable RegisteredFunction registeredOf(SqlAggFunction operator) {
+    return operator instanceof AggregateOperator own ? own.registered : null;
   }
 
   /** The function of an operator, including those that Calcite's rules put into plans. */
@@ -69,8 +85,14 @@ public final class AggregateOperator extends SqlAggFunction {
   /** A call over some input columns, without DISTINCT, FILTER or ORDER BY. */
   public static AggregateCall call(
       AggregateFunction function, RelDataType type, List<Integer> arguments) {
+    return call(of(function, type), type, arguments);
+  }
+
+  /** The same by an operator. */
+  public static AggregateCall call(
+      SqlAggFunction operator, RelDataType type, List<Integer> arguments) {
     return AggregateCall.create(
-        of(function, type),
+        operator,
         false,
         false,
         false,

@@ -4,6 +4,7 @@ import io.phenixdb.planner.catalog.builtin.ArrayFunction;
 import io.phenixdb.planner.catalog.builtin.CatalogFunction;
 import io.phenixdb.planner.catalog.builtin.InterpretedFunction;
 import io.phenixdb.planner.catalog.builtin.LockFunction;
+import io.phenixdb.planner.catalog.builtin.RegisteredFunction;
 import io.phenixdb.planner.catalog.builtin.ScalarFunction;
 import io.phenixdb.planner.catalog.builtin.SearchFunction;
 import io.phenixdb.planner.catalog.builtin.SessionFunction;
@@ -56,7 +57,20 @@ public final class ShardSafety {
   /** Whether an operator, without its inputs, may be in a fragment. */
   static boolean allows(PhysicalPlan plan) {
     return allowsKind(plan)
+        && !callsJavaAggregate(plan)
         && OperatorCopy.expressions(plan).stream().allMatch(ShardSafety::allows);
+  }
+
+  /** Only the coordinator is sure to have a Java function. */
+  private static boolean callsJavaAggregate(PhysicalPlan plan) {
+    return switch (plan) {
+      case PhysicalPlan.Aggregate aggregate ->
+          aggregate.calls().stream().anyMatch(call -> call.registered() != null);
+      case PhysicalPlan.Window window ->
+          window.calls().stream()
+              .anyMatch(call -> call.aggregate() != null && call.aggregate().registered() != null);
+      default -> false;
+    };
   }
 
   /** Whether a shard can evaluate an expression, given the values that the coordinator computes. */
@@ -96,7 +110,8 @@ public final class ShardSafety {
           case Expression.Column _, Expression.NextValue _ -> false;
           case Expression.Call call ->
               call.function().isSteadyFor(Stability.STATEMENT)
-                  && !(call.function() instanceof InterpretedFunction);
+                  && !(call.function() instanceof InterpretedFunction)
+                  && !(call.function() instanceof RegisteredFunction);
           case Expression.ScalarSubquery subquery -> hasNoEffect(subquery.plan());
           case Expression.ExistsSubquery subquery -> hasNoEffect(subquery.plan());
           case Expression.Constant _,

@@ -3,6 +3,7 @@ package io.phenixdb.planner.lowering.distribute;
 import io.phenixdb.planner.catalog.builtin.CatalogFunction;
 import io.phenixdb.planner.catalog.builtin.InterpretedFunction;
 import io.phenixdb.planner.catalog.builtin.LockFunction;
+import io.phenixdb.planner.catalog.builtin.RegisteredFunction;
 import io.phenixdb.planner.catalog.builtin.ScalarFunction;
 import io.phenixdb.planner.catalog.builtin.SearchFunction;
 import io.phenixdb.planner.catalog.builtin.SessionFunction;
@@ -63,7 +64,7 @@ public record StatementKey(List<DataType> types, List<Expression> values) {
   private static boolean dependsOnNode(ScalarFunction function) {
     return switch (function) {
       case SessionFunction session -> !PORTABLE.contains(session);
-      case CatalogFunction _, LockFunction _, InterpretedFunction _ -> true;
+      case CatalogFunction _, LockFunction _, InterpretedFunction _, RegisteredFunction _ -> true;
       case SearchFunction.EMBED, SearchFunction.EMBED_LATER -> true;
       default -> function.hasEffect();
     };

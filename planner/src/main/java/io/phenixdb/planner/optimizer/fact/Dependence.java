@@ -113,7 +113,7 @@ public final class Dependence {
   private static boolean dependsOnOrder(AggregateCall call) {
     return call.getAggregation() instanceof AggregateOperator operator
         && switch (operator.function()) {
-          case ANY_VALUE, MIN_BY, MAX_BY, LISTAGG, ARRAY_AGG -> true;
+          case ANY_VALUE, MIN_BY, MAX_BY, LISTAGG, ARRAY_AGG, REGISTERED -> true;
           case MIN, MAX -> false;
           default -> SqlTypeUtil.isApproximateNumeric(call.getType());
         };

@@ -10,6 +10,7 @@ import io.phenixdb.planner.catalog.builtin.LogicOperator;
 import io.phenixdb.planner.catalog.builtin.NumberFunction;
 import io.phenixdb.planner.catalog.builtin.NumericFunction;
 import io.phenixdb.planner.catalog.builtin.PatternFunction;
+import io.phenixdb.planner.catalog.builtin.RegisteredFunction;
 import io.phenixdb.planner.catalog.builtin.RowValueFunction;
 import io.phenixdb.planner.catalog.builtin.ScalarFunction;
 import io.phenixdb.planner.catalog.builtin.SearchFunction;
@@ -161,7 +162,7 @@ public enum Failure {
           VectorFunction.COSINE_DISTANCE,
           VectorFunction.DOT_DISTANCE ->
           possibleUnless(operands.stream().allMatch(each -> TypeMapping.isVector(each.getType())));
-      case InterpretedFunction _ -> POSSIBLE;
+      case InterpretedFunction _, RegisteredFunction _ -> POSSIBLE;
       default -> possibleUnless(operands.isEmpty() || acceptsAll(function));
     };
   }

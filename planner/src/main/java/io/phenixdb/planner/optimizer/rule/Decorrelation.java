@@ -1,5 +1,6 @@
 package io.phenixdb.planner.optimizer.rule;
 
+import io.phenixdb.planner.logical.rel.StreamedRows;
 import io.phenixdb.planner.optimizer.adapter.pgm.PathSource;
 import io.phenixdb.planner.optimizer.fact.Dependence;
 import io.phenixdb.planner.optimizer.fact.RowOrder;
@@ -33,7 +34,11 @@ final class Decorrelation {
     return !Dependence.isVolatile(join)
         && !isFunction(join.getRight())
         && !anyDependent(
-            join.getRight(), rel -> RowOrder.consumesSort(rel) || !Unnesting.supports(rel))
+            join.getRight(),
+            rel ->
+                RowOrder.consumesSort(rel)
+                    || !Unnesting.supports(rel)
+                    || StreamedRows.callOf(rel) != null)
         && !needsStoredLeft(join);
   }
 

@@ -86,12 +86,14 @@ public enum AggregateFunction {
   VECTOR_SUM,
   /** The sum of the Paillier ciphertexts of an encrypted column. */
   PAILLIER_SUM,
-  VECTOR_AVG;
+  VECTOR_AVG,
+  /** A Java aggregate, which the call names. It honours the call's ordering. */
+  REGISTERED;
 
   /** Whether the result shows the order of the rows. */
   public boolean isOrderSensitive() {
     return switch (this) {
-      case LISTAGG, ARRAY_AGG -> true;
+      case LISTAGG, ARRAY_AGG, REGISTERED -> true;
       case COUNT_ROWS,
           COUNT,
           SUM,

@@ -7,6 +7,7 @@ import io.phenixdb.planner.catalog.builtin.DatetimeFunction;
 import io.phenixdb.planner.catalog.builtin.InterpretedFunction;
 import io.phenixdb.planner.catalog.builtin.LibraryFunction;
 import io.phenixdb.planner.catalog.builtin.LogicOperator;
+import io.phenixdb.planner.catalog.builtin.RegisteredFunction;
 import io.phenixdb.planner.catalog.builtin.Stability;
 import io.phenixdb.planner.catalog.builtin.ValueFunction;
 import io.phenixdb.storage.catalog.FunctionDefinition;
@@ -101,6 +102,7 @@ public final class Immutability {
       // These compare moments, or choose among them.
       case LogicOperator operator -> true;
       case InterpretedFunction routine -> isImmutable(routine.definition());
+      case RegisteredFunction function -> function.isSteadyFor(Stability.IMMUTABLE);
       case ValueFunction.GREATEST, ValueFunction.LEAST, DatetimeFunction.TIMEZONE -> true;
       // Its zone is an argument, or UTC.
       case DatetimeFunction.TIME_BUCKET, DatetimeFunction.DATE_TRUNC_IN_ZONE -> true;

@@ -2,6 +2,7 @@ package io.phenixdb.planner.statement.ddl;
 
 import static java.util.Objects.requireNonNull;
 
+import io.phenixdb.planner.catalog.registered.StoredCalls;
 import io.phenixdb.planner.plan.command.Command;
 import io.phenixdb.planner.rewrite.time.PartitionConditions;
 import io.phenixdb.planner.statement.ddl.scope.DdlScope;
@@ -255,6 +256,7 @@ public final class ChangeBinder {
 
   private void follow(StoredText old, StoredText text, CatalogDifference difference) {
     if (!(stored(old) instanceof ResolvedText resolved)) {
+      refuseIfFunctionIsMissing(old, difference);
       return;
     }
     String sql = Definitions.renamed(resolved, difference, constants);
@@ -271,6 +273,24 @@ public final class ChangeBinder {
             : null;
     bindings.put(text, resolved.binding(dialect).of(text.ownerId(), sql));
     followers.put(text, resolved);
+  }
+
+  /**
+   * A text whose Java function is missing cannot be rewritten, and would have another meaning when
+   * the function is back.
+   */
+  private void refuseIfFunctionIsMissing(StoredText text, CatalogDifference difference) {
+    if (before.binding(text.ownerId(), text.sql()) instanceof Binding binding
+        && binding.references().stream().anyMatch(difference::affects)) {
+      try {
+        var _ = definitions.resolve(text, binding);
+      } catch (RuntimeException e) {
+        DatabaseException fault = Definitions.fault(e);
+        if (StoredCalls.isMissingFunction(fault)) {
+          throw refusal(text, "cannot follow it, because " + fault.getMessage());
+        }
+      }
+    }
   }
 
   /** Some changes with the new texts, followed by those of the other owners of such texts. */

@@ -1,6 +1,7 @@
 package io.phenixdb.planner.statement.definition;
 
 import io.phenixdb.planner.catalog.context.PlanningContext;
+import io.phenixdb.planner.catalog.registered.StoredCalls;
 import io.phenixdb.planner.catalog.system.SystemTableDefinitions;
 import io.phenixdb.planner.logical.lookup.UserFunctionNames;
 import io.phenixdb.planner.rewrite.spi.QueryPlanning;
@@ -35,6 +36,8 @@ import org.jspecify.annotations.Nullable;
 
 /** The stored definitions of a catalog, as the binder sees them. Confined to one statement. */
 public record Definitions(PlanningContext context, QueryPlanning queries) {
+  private static final String REMEDY = "; drop it and create it again";
+
   /** The same for another catalog. */
   public Definitions in(Catalog other) {
     return new Definitions(context.unrestrictedIn(other), queries);
@@ -224,8 +227,7 @@ public record Definitions(PlanningContext context, QueryPlanning queries) {
         .flatMap(id -> StoredTexts.of(catalog(), id).stream())
         .flatMap(text ->
             Stream.ofNullable(problem(text, constants))
-                .map(problem ->
-                    text.title(catalog()) + " " + problem + "; drop it and create it again"))
+                .map(problem -> text.title(catalog()) + " " + problem))
         .distinct()
         .toList();
   }
@@ -240,7 +242,7 @@ public record Definitions(PlanningContext context, QueryPlanning queries) {
       if (!new ExplicitText(now, constants, false)
           .write()
           .equals(new ExplicitText(now, ConstantTexts.UNCHANGED, false).write())) {
-        return "is ambiguous: the value of a constant depends on the session";
+        return "is ambiguous: the value of a constant depends on the session" + REMEDY;
       }
       SqlNode query = ResolvedText.asQuery(text, now.tree(), now.context(), queries);
       return (text.kind() == Kind.POLICY || text.kind() == Kind.VIEW)
@@ -249,10 +251,13 @@ public record Definitions(PlanningContext context, QueryPlanning queries) {
                       .distinct()
                       .count()
                   > 1
-          ? "is ambiguous: its meaning depends on the setting catalog_names"
+          ? "is ambiguous: its meaning depends on the setting catalog_names" + REMEDY
           : null;
     } catch (RuntimeException e) {
-      return "is invalid (" + fault(e).getMessage() + ")";
+      DatabaseException fault = fault(e);
+      return StoredCalls.isMissingFunction(fault)
+          ? "cannot be used, because " + fault.getMessage()
+          : "is invalid (" + fault.getMessage() + ")" + REMEDY;
     }
   }
 }

@@ -2,6 +2,8 @@ package io.phenixdb.planner.statement.dml;
 
 import io.phenixdb.planner.binder.expression.AggregateSyntax;
 import io.phenixdb.planner.binder.expression.SetFunctions;
+import io.phenixdb.planner.catalog.builtin.RegisteredFunction;
+import io.phenixdb.planner.catalog.registered.RegisteredFunctions;
 import io.phenixdb.planner.syntax.Calls;
 import io.phenixdb.planner.syntax.stored.StoredSql;
 import io.phenixdb.storage.catalog.ViewDefinition;
@@ -35,6 +37,19 @@ public final class ChangeableQueries {
       case SqlSelect select -> obstacle(select);
       default -> query.isA(SqlKind.SET_QUERY) ? "it has UNION, INTERSECT or EXCEPT" : NO_TABLE;
     };
+  }
+
+  /** The same for a query that may call Java aggregates and table functions. */
+  static @Nullable String obstacle(SqlNode query, RegisteredFunctions functions) {
+    boolean changesRows =
+        (query instanceof SqlOrderBy ordered ? ordered.query : query) instanceof SqlSelect select
+            && select.getSelectList().stream()
+                .flatMap(item -> Calls.outsideQueries(item, SqlCall.class).stream())
+                .flatMap(call -> functions.named(call.getOperator().getName()).stream())
+                .anyMatch(function -> function.kind() != RegisteredFunction.Kind.SCALAR);
+    return changesRows
+        ? "its select list has an aggregate or a function that returns rows"
+        : obstacle(query);
   }
 
   private static @Nullable String obstacle(SqlSelect select) {

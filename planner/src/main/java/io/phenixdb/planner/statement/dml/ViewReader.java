@@ -79,7 +79,7 @@ final class ViewReader {
       return TriggeredViews.rows(view, user, scope);
     }
     SqlNode query = StoredSql.query(PartitionConditions.queryOf(view, user.catalog()));
-    String obstacle = ChangeableQueries.obstacle(query);
+    String obstacle = ChangeableQueries.obstacle(query, scope.functions());
     if (obstacle != null) {
       throw StatementErrors.at(
           place,

@@ -7,6 +7,7 @@ import io.phenixdb.planner.binder.scope.BoundQuery;
 import io.phenixdb.planner.binder.scope.Origin;
 import io.phenixdb.planner.binder.scope.Relations;
 import io.phenixdb.planner.catalog.context.PlanningContext;
+import io.phenixdb.planner.catalog.registered.RegisteredFunctions;
 import io.phenixdb.planner.catalog.system.SystemTable;
 import io.phenixdb.planner.catalog.system.SystemTableDefinitions;
 import io.phenixdb.planner.logical.convention.Plans;
@@ -72,6 +73,7 @@ final class CatalogRelations implements Relations {
   private final ActingUser user;
   private final Function<SqlNode, BoundQuery> queries;
   private final GraphSupport graphs;
+  private final RegisteredFunctions registered;
   private final QueryPlanning planning;
   private final ContinuousViews continuous;
   private final Map<String, Supplier<BoundQuery>> ownTables = new HashMap<>();
@@ -91,19 +93,19 @@ final class CatalogRelations implements Relations {
    * The relations of a statement.
    *
    * @param queries binds a query that sees nothing of the one around it
-   * @param graphs expands the graph algorithms, files and change feeds of a query
    */
   @SuppressWarnings("NullAway") // the part keeps this and calls it later
   CatalogRelations(
       RelOptCluster cluster,
       ActingUser user,
       Function<SqlNode, BoundQuery> queries,
-      GraphSupport graphs,
+      PlannerServices services,
       QueryPlanning planning) {
     this.cluster = cluster;
     this.user = user;
     this.queries = queries;
-    this.graphs = graphs;
+    this.graphs = services.graphs();
+    this.registered = services.functions();
     this.planning = planning;
     this.continuous = new ContinuousViews(user, this);
   }
@@ -120,6 +122,11 @@ final class CatalogRelations implements Relations {
   @Override
   public int readsOfChangedTables() {
     return readsOfChangedTables;
+  }
+
+  @Override
+  public RegisteredFunctions registered() {
+    return registered;
   }
 
   @Override

@@ -1,24 +1,36 @@
 package io.phenixdb.planner.statement.query;
 
 import io.phenixdb.planner.catalog.builtin.JsonFunction;
+import io.phenixdb.planner.catalog.builtin.RegisteredFunction;
 import io.phenixdb.planner.catalog.builtin.SparseFunction;
+import io.phenixdb.planner.catalog.builtin.Stability;
 import io.phenixdb.planner.catalog.builtin.TrigramFunction;
+import io.phenixdb.planner.catalog.builtin.UnavailableFunction;
 import io.phenixdb.planner.logical.type.Casts;
 import io.phenixdb.planner.plan.physical.Expression;
+import io.phenixdb.planner.plan.physical.Operands;
 import io.phenixdb.planner.rewrite.spi.QueryPlanning;
 import io.phenixdb.planner.syntax.Assigned;
 import io.phenixdb.planner.syntax.stored.StoredExpression;
+import io.phenixdb.storage.catalog.Binding;
+import io.phenixdb.storage.catalog.Catalog;
 import io.phenixdb.storage.catalog.ColumnDefinition;
+import io.phenixdb.storage.catalog.Reference;
 import io.phenixdb.storage.catalog.SystemVersioning;
 import io.phenixdb.storage.catalog.TableDefinition;
 import io.phenixdb.storage.column.type.DataType;
 import io.phenixdb.storage.column.type.ExtendedKind;
 import io.phenixdb.storage.column.type.TypeKind;
+import io.phenixdb.storage.error.DatabaseException;
+import io.phenixdb.storage.error.SqlState;
+import java.util.ArrayList;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import org.apache.calcite.sql.SqlNode;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The definitions of generated columns: expressions over their columns, in the columns' types.
@@ -26,9 +38,11 @@ import org.apache.calcite.sql.SqlNode;
  */
 final class GeneratedValues {
   private final QueryPlanning planning;
+  private final Supplier<Catalog> catalog;
   private final Map<TableDefinition, Map<Integer, Expression>> known = new IdentityHashMap<>();
 
-  GeneratedValues(QueryPlanning planning) {
+  GeneratedValues(QueryPlanning planning, Supplier<Catalog> catalog) {
+    this.catalog = catalog;
     this.planning = planning;
   }
 
@@ -41,20 +55,73 @@ final class GeneratedValues {
     Map<Integer, Expression> expressions = new TreeMap<>();
     for (int ordinal = 0; ordinal < table.columns().size(); ordinal++) {
       ColumnDefinition column = table.columns().get(ordinal);
-      String sql = column.generationSql();
       // The times of versions are defaults: storage gives them their values.
-      if (sql != null && column.isIndexTerms()) {
-        expressions.put(
-            ordinal,
-            terms(planning.storedExpression(StoredExpression.of(table.id(), sql), table), column));
-      } else if (sql != null && SystemVersioning.words(table, column) == null) {
-        SqlNode converted =
-            StoredExpression.of(table.id(), sql, tree -> Assigned.to(column.type(), tree));
-        Expression value = planning.storedExpression(converted, table);
+      if (column.generationSql() instanceof String sql
+          && (column.isIndexTerms() || SystemVersioning.words(table, column) == null)) {
+        Expression value = orUnavailable(table, column, sql);
         expressions.put(ordinal, column.isIndexCondition() ? trueOrNull(value) : value);
       }
     }
     return expressions;
+  }
+
+  /** A Java function that is missing fails only the statements that compute the column. */
+  private Expression orUnavailable(TableDefinition table, ColumnDefinition column, String sql) {
+    try {
+      Expression value = value(table, column, sql);
+      return mutableCall(value) instanceof RegisteredFunction function
+          ? new Expression.Call(
+              new UnavailableFunction(
+                  SqlState.INVALID_OBJECT_DEFINITION,
+                  "table %s stores results of the Java function %s, which is no longer immutable"
+                      .formatted(table.name(), function),
+                  "register it as immutable, or drop the index or column that calls it"),
+              readColumns(table, sql),
+              column.type())
+          : value;
+    } catch (DatabaseException failure) {
+      // The body of a SQL function may call it too, and has no binding that tells.
+      if (failure.state() != SqlState.UNDEFINED_FUNCTION) {
+        throw failure;
+      }
+      return new Expression.Call(
+          new UnavailableFunction(
+              failure.state(), String.valueOf(failure.getMessage()), failure.hint()),
+          readColumns(table, sql),
+          column.type());
+    }
+  }
+
+  private Expression value(TableDefinition table, ColumnDefinition column, String sql) {
+    return column.isIndexTerms()
+        ? terms(planning.storedExpression(StoredExpression.of(table.id(), sql), table), column)
+        : planning.storedExpression(
+            StoredExpression.of(table.id(), sql, tree -> Assigned.to(column.type(), tree)), table);
+  }
+
+  private static @Nullable RegisteredFunction mutableCall(Expression value) {
+    return value instanceof Expression.Call call
+            && call.function() instanceof RegisteredFunction function
+            && !function.isSteadyFor(Stability.IMMUTABLE)
+        ? function
+        : Operands.of(value).stream()
+            .flatMap(operand -> Stream.ofNullable(mutableCall(operand)))
+            .findFirst()
+            .orElse(null);
+  }
+
+  /** The columns that a text reads according to its binding; without one, all that it could. */
+  private List<Expression> readColumns(TableDefinition table, String sql) {
+    Binding binding = catalog.get().binding(table.id(), sql);
+    List<Expression> read = new ArrayList<>();
+    for (int ordinal = 0; ordinal < table.columns().size(); ordinal++) {
+      ColumnDefinition column = table.columns().get(ordinal);
+      if (!column.isGenerated()
+          && (binding == null || binding.uses(new Reference(table.id(), column.name())))) {
+        read.add(new Expression.Column(ordinal, column.type()));
+      }
+    }
+    return read;
   }
 
   /** The terms of an array are its elements. */

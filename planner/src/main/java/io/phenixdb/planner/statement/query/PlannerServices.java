@@ -1,5 +1,6 @@
 package io.phenixdb.planner.statement.query;
 
+import io.phenixdb.planner.catalog.registered.RegisteredFunctions;
 import io.phenixdb.planner.plan.physical.ConstantEvaluation;
 import org.jspecify.annotations.Nullable;
 
@@ -10,4 +11,7 @@ import org.jspecify.annotations.Nullable;
  * @param substitute takes the place of the optimizer, or null
  */
 public record PlannerServices(
-    GraphSupport graphs, ConstantEvaluation constants, @Nullable QuerySubstitute substitute) {}
+    GraphSupport graphs,
+    ConstantEvaluation constants,
+    RegisteredFunctions functions,
+    @Nullable QuerySubstitute substitute) {}

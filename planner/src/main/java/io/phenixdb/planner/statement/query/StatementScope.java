@@ -14,6 +14,7 @@ import io.phenixdb.planner.binder.value.ObjectNames;
 import io.phenixdb.planner.binder.value.ParameterTypes;
 import io.phenixdb.planner.catalog.context.PlanningContext;
 import io.phenixdb.planner.catalog.context.ResolvedNames;
+import io.phenixdb.planner.catalog.registered.RegisteredFunctions;
 import io.phenixdb.planner.logical.collation.CollationRewriter;
 import io.phenixdb.planner.logical.convention.PlanLowering;
 import io.phenixdb.planner.logical.operator.ExpressionBuilder;
@@ -79,7 +80,7 @@ public final class StatementScope implements QueryPlanning {
   private final QueryBinder binder;
   private final CollationRewriter collations;
   private final ParameterTypes parameterTypes = new ParameterTypes();
-  private final GeneratedValues generated = new GeneratedValues(this);
+  private final GeneratedValues generated = new GeneratedValues(this, () -> context().catalog());
   private final Set<ModifyPlan> authorized = Collections.newSetFromMap(new IdentityHashMap<>());
 
   /** What a WITH before the whole statement names; null without one. */
@@ -96,8 +97,7 @@ public final class StatementScope implements QueryPlanning {
     this.cluster = Clusters.of(builder);
     this.collations = new CollationRewriter(builder);
     this.user = new ActingUser(context, query -> bind(query).rel());
-    this.relations =
-        new CatalogRelations(cluster, user, this::bindPrepared, services.graphs(), this);
+    this.relations = new CatalogRelations(cluster, user, this::bindPrepared, services, this);
     this.coercion =
         new Coercion(new Expressions(builder, services.constants()), parameterTypes, user::context);
     this.binder = new QueryBinder(coercion, new Algebra(cluster), relations);
@@ -109,6 +109,11 @@ public final class StatementScope implements QueryPlanning {
 
   private BoundQuery bindPrepared(SqlNode query) {
     return binder.bind(query, Scope.root());
+  }
+
+  /** The Java functions of the database. */
+  public RegisteredFunctions functions() {
+    return services.functions();
   }
 
   /** What planning depends on. */

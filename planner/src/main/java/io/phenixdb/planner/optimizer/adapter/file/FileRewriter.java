@@ -9,6 +9,8 @@ import io.phenixdb.planner.catalog.file.FileOptions;
 import io.phenixdb.planner.catalog.file.FileRequest;
 import io.phenixdb.planner.catalog.file.FileTable;
 import io.phenixdb.planner.catalog.file.FileTables;
+import io.phenixdb.planner.catalog.registered.RegisteredFunctions;
+import io.phenixdb.planner.catalog.registered.StoredCalls;
 import io.phenixdb.planner.logical.lookup.UserFunctionNames;
 import io.phenixdb.planner.security.access.AccessCheck;
 import io.phenixdb.planner.syntax.Calls;
@@ -52,20 +54,33 @@ public final class FileRewriter {
       SqlNode root,
       PlanningContext context,
       FileTables files,
+      RegisteredFunctions registered,
       Function<SqlDataTypeSpec, DataType> types) {
     return Calls.withFunctions(
-        root, call -> function(call, context), call -> resolve(call, context, files, types));
+        root,
+        call -> function(call, context, registered),
+        call -> resolve(call, context, files, types));
   }
 
   /** The call in {@code TABLE(read_csv(...))} unless it means a user's function; else null. */
-  private static @Nullable SqlCall function(SqlCall call, PlanningContext context) {
+  private static @Nullable SqlCall function(
+      SqlCall call, PlanningContext context, RegisteredFunctions registered) {
     return call.getKind() == SqlKind.COLLECTION_TABLE
             && call.operand(0) instanceof SqlCall function
             && !(function.getOperator() instanceof FileFunction)
             && namesFormat(function.getOperator().getName().toLowerCase(Locale.ROOT))
             && UserFunctionNames.find(function, context) == null
+            && StoredCalls.visible(
+                    registered, function.getOperator().getName(), context.resolution().binding())
+                .isEmpty()
         ? function
         : null;
+  }
+
+  /** Whether a name in lower case is that of a function that reads files. */
+  public static boolean readsFiles(String function, FileTables files) {
+    return namesFormat(function)
+        && (format(function).isEmpty() || files.hasFormat(format(function)));
   }
 
   private static boolean namesFormat(String function) {

@@ -1,6 +1,7 @@
 package io.phenixdb.planner.optimizer.adapter.segment;
 
 import io.phenixdb.planner.catalog.builtin.LogicOperator;
+import io.phenixdb.planner.catalog.builtin.UnavailableFunction;
 import io.phenixdb.planner.logical.convention.PlanLowering;
 import io.phenixdb.planner.plan.physical.ColumnPositions;
 import io.phenixdb.planner.plan.physical.Expression;
@@ -98,6 +99,8 @@ public record PartialSearchIndexes(AccessPath path, PlanLowering lowering) {
     // A hash of columns that the filter fixes. Each general predicate would cost an evaluation.
     Map<Integer, Expression> fixed = fixedColumns(conjuncts);
     if (!definition.isIndexCondition()
+        && !(generated instanceof Expression.Call call
+            && call.function() instanceof UnavailableFunction)
         && fixed.keySet().containsAll(ColumnPositions.of(generated))) {
       Expression value =
           ColumnPositions.replaced(
