@@ -11,6 +11,7 @@ import io.phenixdb.executor.function.network.NetworkFunction;
 import io.phenixdb.executor.function.numeric.MoneyFunction;
 import io.phenixdb.executor.function.range.MultirangeFunction;
 import io.phenixdb.executor.function.range.RangeFunction;
+import io.phenixdb.executor.function.registered.BundledFunction;
 import io.phenixdb.executor.function.row.RowImageFunction;
 import io.phenixdb.executor.function.standard.AdministrationFunction;
 import io.phenixdb.executor.function.standard.BitsFunction;
@@ -26,12 +27,12 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** Hands the enums of {@link ComputedFunction}s to the planner. */
+/** Hands the enums of {@link ComputedFunction}s and {@link BundledFunction}s to the planner. */
 public final class BuiltInLibrary implements FunctionLibrary {
 
   @Override
   public List<LibraryFunction> functions() {
-    return Stream.<ComputedFunction[]>of(
+    return Stream.<LibraryFunction[]>of(
             OpenVectorFunction.values(),
             MarginalRelevance.values(),
             BitStringFunction.values(),
@@ -51,7 +52,7 @@ public final class BuiltInLibrary implements FunctionLibrary {
             ArrayOrderFunction.values(),
             BitsFunction.values(),
             AdministrationFunction.values())
-        .<LibraryFunction>flatMap(Arrays::stream)
+        .flatMap(Arrays::stream)
         .toList();
   }
 }

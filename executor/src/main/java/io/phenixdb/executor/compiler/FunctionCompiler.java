@@ -34,6 +34,7 @@ import io.phenixdb.executor.function.number.IntegerArithmetic;
 import io.phenixdb.executor.function.number.NegateEvaluator;
 import io.phenixdb.executor.function.number.NumberFunctions;
 import io.phenixdb.executor.function.numeric.NumericFunctions;
+import io.phenixdb.executor.function.registered.BundledFunction;
 import io.phenixdb.executor.function.registered.JavaEvaluators;
 import io.phenixdb.executor.function.registered.LinkedFunction;
 import io.phenixdb.executor.function.row.RowValueFunctions;
@@ -143,6 +144,7 @@ final class FunctionCompiler {
           BoxedArrayCall.of(
               array, arguments, call(array, ArrayFunctions.of(array), arguments, type));
       case JsonFunction json -> call(json, JsonFunctions.of(json), arguments, type);
+      case BundledFunction bundled -> bundled.bundle().evaluator(arguments, type);
       case ExtendedFunction extended -> call(extended, extended(extended, type), arguments, type);
       case SessionFunction session -> call(session, SessionFunctions.of(session), arguments, type);
       case ShardFunction shard -> FragmentParameters.evaluator(shard, arguments, type);

@@ -1,192 +1,224 @@
 package io.phenixdb.executor.function.contrib;
 
-import static io.phenixdb.planner.catalog.builtin.Parameters.takes;
-import static io.phenixdb.storage.column.type.DataType.BOOLEAN;
-import static io.phenixdb.storage.column.type.DataType.INTEGER;
-import static io.phenixdb.storage.column.type.DataType.LQUERY;
-import static io.phenixdb.storage.column.type.DataType.LTREE;
-import static io.phenixdb.storage.column.type.DataType.LTXTQUERY;
-import static io.phenixdb.storage.column.type.DataType.VARCHAR;
-import static io.phenixdb.storage.column.type.DataType.array;
+import static io.phenixdb.executor.udf.JavaFunction.scalar;
+import static io.phenixdb.executor.udf.JavaFunction.vectorized;
+import static io.phenixdb.executor.udf.SqlType.BOOLEAN;
+import static io.phenixdb.executor.udf.SqlType.INTEGER;
+import static io.phenixdb.executor.udf.SqlType.LTREE;
+import static io.phenixdb.executor.udf.SqlType.VARCHAR;
 
-import io.phenixdb.executor.expression.EvaluationContext;
-import io.phenixdb.executor.function.Arguments;
-import io.phenixdb.executor.function.BoxedFunction;
-import io.phenixdb.executor.function.ComputedFunction;
-import io.phenixdb.executor.function.RowFunction;
+import io.phenixdb.executor.function.registered.Bundle;
+import io.phenixdb.executor.function.registered.BundledFunction;
+import io.phenixdb.executor.udf.Arguments;
+import io.phenixdb.executor.udf.CallContext;
+import io.phenixdb.executor.udf.JavaFunction;
+import io.phenixdb.executor.udf.SqlType;
 import io.phenixdb.executor.value.ltree.LabelPath;
 import io.phenixdb.executor.value.ltree.LabelQuery;
 import io.phenixdb.executor.value.ltree.PathQuery;
-import io.phenixdb.planner.catalog.builtin.Declaration;
-import io.phenixdb.storage.column.type.DataType;
-import io.phenixdb.storage.column.type.ExtendedValues;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
-import java.nio.charset.StandardCharsets;
+import java.sql.SQLException;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
-import java.util.function.BiPredicate;
 import java.util.function.Function;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Functions and operators of LTREE. A condition on an array holds if it does for any element. */
-public enum LtreeFunction implements ComputedFunction {
-  LTREE_CONTAINS(condition(LTREE).or(takes(LTREE, array(LTREE)).gives(BOOLEAN)).named("@>")),
-  LTREE_CONTAINED(condition(LTREE).or(takes(LTREE, array(LTREE)).gives(BOOLEAN)).named("<@")),
+public enum LtreeFunction implements BundledFunction {
+  LTREE_CONTAINS(ofPaths("@>", (path, other, _) -> path.contains(other))),
+  LTREE_CONTAINED(ofPaths("<@", (path, other, _) -> other.contains(path))),
   /** The operator {@code ~}. */
-  LTQ_REGEX(condition(LQUERY)),
-  LTREE_MATCHES_ANY(condition(array(LQUERY)).named("?", "LT_Q_REGEX")),
+  LTQ_REGEX(
+      ofQueries("ltq_regex", SqlType.asText("lquery"), PathQuery::new, LtreeFunction::matches)),
+  LTREE_MATCHES_ANY(
+      ofQueries("?", SqlType.asText("lquery").array(), PathQuery::new, LtreeFunction::matches)
+          .alsoNamed("lt_q_regex")),
   /** The operator {@code @}. */
-  LTXTQ_EXEC(condition(LTXTQUERY)),
+  LTXTQ_EXEC(
+      ofQueries(
+          "ltxtq_exec",
+          SqlType.asText("ltxtquery"),
+          LabelQuery::parse,
+          (path, query, _) -> query.matches(path))),
   /** The operator {@code ||}. */
-  LTREE_ADDLTREE(takes(LTREE, LTREE).gives(LTREE)),
-  NLEVEL(takes(LTREE).gives(INTEGER)),
+  LTREE_ADDLTREE(
+      immutable(
+          scalar(
+              "ltree_addltree",
+              LTREE,
+              LTREE,
+              LTREE,
+              (a, b) -> Stream.concat(a.stream(), b.stream()).toList()))),
+  NLEVEL(immutable(scalar("nlevel", LTREE, INTEGER, List::size))),
   /** Arguments: path, start, end; from 0. */
-  SUBLTREE(takes(LTREE, INTEGER, INTEGER).gives(LTREE)),
+  SUBLTREE(
+      immutable(
+          scalar(
+              "subltree",
+              List.of(LTREE, INTEGER, INTEGER),
+              LTREE,
+              row -> part(row.get(0, LTREE), row.get(1, INTEGER), row.get(2, INTEGER))))),
   /** Arguments: path, offset [, length]; negative ones count from the end. */
-  SUBPATH(takes(LTREE, INTEGER, INTEGER).requiring(2).gives(LTREE)),
-  LTREE_INDEX(takes(LTREE, LTREE, INTEGER).requiring(2).gives(INTEGER).named("INDEX")),
+  SUBPATH(
+      immutable(
+          scalar("subpath", List.of(LTREE, INTEGER), LTREE, LtreeFunction::subpath),
+          scalar("subpath", List.of(LTREE, INTEGER, INTEGER), LTREE, LtreeFunction::subpath))),
+  LTREE_INDEX(
+      immutable(
+          scalar("index", List.of(LTREE, LTREE), INTEGER, LtreeFunction::index),
+          scalar("index", List.of(LTREE, LTREE, INTEGER), INTEGER, LtreeFunction::index))),
   /** The longest common proper ancestor. */
   LCA(
-      takes(LTREE, LTREE, LTREE)
-          .repeating()
-          .gives(LTREE)
-          .or(takes(array(LTREE)).gives(LTREE))
+      immutable(
+              scalar(
+                      "lca",
+                      List.of(LTREE, LTREE),
+                      LTREE,
+                      row ->
+                          commonAncestor(
+                              IntStream.range(0, row.count())
+                                  .mapToObj(i -> new LabelPath(row.get(i, LTREE)))
+                                  .toList()))
+                  .variadic(),
+              scalar(
+                  "lca",
+                  List.of(LTREE.array()),
+                  LTREE,
+                  row -> commonAncestor(paths(row, true).toList())))
           .nullable()),
-  TEXT2LTREE(takes(VARCHAR).gives(LTREE)),
-  LTREE2TEXT(takes(LTREE).gives(VARCHAR));
+  TEXT2LTREE(
+      immutable(scalar("text2ltree", VARCHAR, LTREE, text -> LabelPath.parse(text).labels()))),
+  LTREE2TEXT(immutable(scalar("ltree2text", LTREE, VARCHAR, labels -> String.join(".", labels))));
 
-  private final Declaration declaration;
+  private final Bundle bundle;
 
-  LtreeFunction(Declaration declaration) {
-    this.declaration = declaration.of(name());
-  }
-
-  private static Declaration condition(DataType right) {
-    return takes(LTREE, right).gives(BOOLEAN).or(takes(array(LTREE), right).gives(BOOLEAN));
+  LtreeFunction(Bundle bundle) {
+    this.bundle = bundle;
   }
 
   @Override
-  public Declaration declaration() {
-    return declaration;
+  public Bundle bundle() {
+    return bundle;
   }
 
-  @Override
-  public RowFunction.Factory rows(DataType type) {
-    return args -> boxed(args.context()).appending().open(args);
+  /** A condition on a path and an element of the right operand. */
+  private interface Test<T> {
+    boolean holds(LabelPath path, T right, CallContext context);
   }
 
-  /** The function for one batch. */
-  private BoxedFunction boxed(EvaluationContext context) {
-    return switch (this) {
-      case LTREE_CONTAINS -> anyPair(LabelPath::decode, LabelPath::contains);
-      case LTREE_CONTAINED -> anyPair(LabelPath::decode, (path, other) -> other.contains(path));
-      case LTQ_REGEX, LTREE_MATCHES_ANY ->
-          anyPair(
-              value -> new PathQuery(text(value)),
-              (path, query) -> query.matches(path, context::checkCancelled));
-      case LTXTQ_EXEC ->
-          anyPair(value -> LabelQuery.parse(text(value)), (path, query) -> query.matches(path));
-      case LTREE_ADDLTREE ->
-          (args, row) ->
-              new LabelPath(
-                      paths(args, row).stream().flatMap(path -> path.labels().stream()).toList())
-                  .encode();
-      case NLEVEL -> (args, row) -> path(args, row).size();
-      case SUBLTREE ->
-          (args, row) -> part(path(args, row), args.longAt(1, row), args.longAt(2, row));
-      case SUBPATH -> LtreeFunction::subpath;
-      case LTREE_INDEX -> LtreeFunction::index;
-      case LCA -> (args, row) -> commonAncestor(paths(args, row));
-      case TEXT2LTREE -> (args, row) -> LabelPath.parse(args.string(0, row)).encode();
-      case LTREE2TEXT -> (args, row) -> path(args, row).toString();
-    };
+  private static Bundle immutable(JavaFunction... overloads) {
+    return Bundle.of(
+        Stream.of(overloads).map(JavaFunction::immutable).toArray(JavaFunction[]::new));
   }
 
-  private static String text(byte[] query) {
-    return new String(ExtendedValues.key(query), StandardCharsets.UTF_8);
+  private static Bundle ofPaths(String name, Test<LabelPath> test) {
+    Function<List<String>, List<LabelPath>> one = labels -> List.of(new LabelPath(labels));
+    return immutable(
+        anyPair(name, false, LTREE, one, test),
+        anyPair(name, true, LTREE, one, test),
+        anyPair(name, false, LTREE.array(), array -> elements(array, LabelPath::new), test));
   }
 
-  private static LabelPath path(Arguments args, int row) {
-    return LabelPath.decode(args.value(0, row));
+  /** The right operand is the text of a query, or an array of such. */
+  private static <R, T> Bundle ofQueries(
+      String name, SqlType<R> right, Function<String, T> parse, Test<T> test) {
+    Function<R, List<T>> queries =
+        value ->
+            elements(
+                value instanceof List<?> array ? array : List.of(value),
+                text -> parse.apply((String) text));
+    return immutable(
+        anyPair(name, false, right, queries, test), anyPair(name, true, right, queries, test));
   }
 
-  private static List<LabelPath> paths(Arguments args, int row) {
-    return IntStream.range(0, args.count())
-        .boxed()
-        .flatMap(i -> values(args.boxed(i, row)))
-        .map(LabelPath::decode)
-        .toList();
+  /** The right operand is mostly a constant, so it is decoded only where it changes. */
+  private static <R, T> JavaFunction anyPair(
+      String name, boolean ofArray, SqlType<R> right, Function<R, List<T>> decode, Test<T> test) {
+    return vectorized(
+        name,
+        List.of(ofArray ? LTREE.array() : LTREE, right),
+        BOOLEAN,
+        (in, out) -> {
+          R previous = null;
+          List<T> decoded = List.of();
+          for (int row = 0; row < in.size(); row++) {
+            in.checkCancelled();
+            R value = in.row(row).get(1, right);
+            List<T> others = value.equals(previous) ? decoded : decode.apply(value);
+            previous = value;
+            decoded = others;
+            out.set(
+                row,
+                paths(in.row(row), ofArray)
+                    .anyMatch(
+                        path -> others.stream().anyMatch(other -> test.holds(path, other, in))));
+          }
+        });
   }
 
-  /** A value, or the elements of an array. */
-  private static Stream<byte[]> values(@Nullable Object value) {
+  private static boolean matches(LabelPath path, PathQuery query, CallContext context) {
+    return query.matches(path, context::checkCancelled);
+  }
+
+  /** The first argument, or its elements. */
+  private static Stream<LabelPath> paths(Arguments row, boolean ofArray) {
+    return ofArray
+        ? row.get(0, LTREE.array()).stream().map(labels -> new LabelPath(element(labels)))
+        : Stream.of(new LabelPath(row.get(0, LTREE)));
+  }
+
+  private static <E, T> List<T> elements(List<? extends @Nullable E> array, Function<E, T> decode) {
+    List<T> decoded = new ArrayList<>();
+    for (E each : array) {
+      decoded.add(decode.apply(element(each)));
+    }
+    return decoded;
+  }
+
+  private static <E> E element(@Nullable E value) {
     if (value == null) {
       throw new DatabaseException(
           SqlState.NULL_VALUE_NOT_ALLOWED, "the array must not contain NULL");
     }
-    return value instanceof Object[] array
-        ? Arrays.stream(array).flatMap(LtreeFunction::values)
-        : Stream.of((byte[]) value);
+    return value;
   }
 
-  private static <T> BoxedFunction anyPair(
-      Function<byte[], T> decode, BiPredicate<LabelPath, T> test) {
-    List<T> right = new ArrayList<>();
-    return (args, row) -> {
-      if (right.isEmpty() || !args.constant(1)) {
-        right.clear();
-        values(args.boxed(1, row)).map(decode).forEach(right::add);
-      }
-      return values(args.boxed(0, row))
-          .map(LabelPath::decode)
-          .anyMatch(path -> right.stream().anyMatch(other -> test.test(path, other)));
-    };
-  }
-
-  private static byte[] subpath(Arguments args, int row) {
-    LabelPath path = path(args, row);
-    long offset = args.longAt(1, row);
+  private static List<String> subpath(Arguments row) throws SQLException {
+    List<String> path = row.get(0, LTREE);
+    long offset = row.get(1, INTEGER);
     long start = offset < 0 ? path.size() + offset : offset;
-    long length = args.count() > 2 ? args.longAt(2, row) : path.size();
+    long length = row.count() > 2 ? row.get(2, INTEGER) : path.size();
     return part(path, start, (length < 0 ? path.size() : start) + length);
   }
 
-  private static byte[] part(LabelPath path, long start, long end) {
+  private static List<String> part(List<String> path, long start, long end) throws SQLException {
     if (start < 0 || start >= path.size() || start > end) {
-      throw new DatabaseException(
-          SqlState.INVALID_ARGUMENT,
-          "invalid positions "
-              + start
-              + " and "
-              + end
-              + " in a path of "
-              + path.size()
-              + " labels");
+      throw new SQLException(
+          "invalid positions " + start + " and " + end + " in a path of " + path.size() + " labels",
+          SqlState.INVALID_ARGUMENT.code());
     }
-    return new LabelPath(path.labels().subList((int) start, (int) Math.min(end, path.size())))
-        .encode();
+    return path.subList((int) start, (int) Math.min(end, path.size()));
   }
 
-  private static int index(Arguments args, int row) {
-    List<String> labels = path(args, row).labels();
-    List<String> wanted = LabelPath.decode(args.value(1, row)).labels();
-    long offset = args.count() > 2 ? args.longAt(2, row) : 0;
+  private static int index(Arguments row) {
+    List<String> labels = row.get(0, LTREE);
+    List<String> wanted = row.get(1, LTREE);
+    long offset = row.count() > 2 ? row.get(2, INTEGER) : 0;
     int start = Math.clamp(offset < 0 ? labels.size() + offset : offset, 0, labels.size());
     int found = Collections.indexOfSubList(labels.subList(start, labels.size()), wanted);
     return found < 0 || wanted.isEmpty() ? -1 : start + found;
   }
 
-  private static byte @Nullable [] commonAncestor(List<LabelPath> paths) {
+  private static @Nullable List<String> commonAncestor(List<LabelPath> paths) {
     int length =
         paths.stream()
             .mapToInt(path -> Math.min(path.size() - 1, path.commonPrefix(paths.getFirst())))
             .min()
             .orElse(-1);
-    return length < 0 ? null : part(paths.getFirst(), 0, length);
+    return length < 0 ? null : paths.getFirst().labels().subList(0, length);
   }
 }

@@ -1,52 +1,60 @@
 package io.phenixdb.executor.function.contrib;
 
-import static io.phenixdb.planner.catalog.builtin.Parameters.takes;
-import static io.phenixdb.storage.column.type.DataType.VARBINARY;
-import static io.phenixdb.storage.column.type.DataType.VARCHAR;
-
-import io.phenixdb.executor.function.Arguments;
-import io.phenixdb.executor.function.BoxedFunction;
-import io.phenixdb.executor.function.ComputedFunction;
-import io.phenixdb.executor.function.RowFunction;
+import io.phenixdb.executor.function.registered.Bundle;
+import io.phenixdb.executor.function.registered.BundledFunction;
+import io.phenixdb.executor.udf.JavaFunction;
+import io.phenixdb.executor.udf.SqlType;
 import io.phenixdb.jdbc.encryption.PaillierCiphertext;
-import io.phenixdb.planner.catalog.builtin.Declaration;
-import io.phenixdb.storage.column.type.DataType;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
+import java.util.function.BiFunction;
 import java.util.function.Supplier;
 
 /** Arithmetic on the ciphertexts of additive columns. The driver writes the calls. */
-public enum PaillierFunction implements ComputedFunction {
-  PAILLIER_ADD(takes(VARBINARY, VARBINARY).gives(VARBINARY)),
+public enum PaillierFunction implements BundledFunction {
+  PAILLIER_ADD(
+      of(
+          "paillier_add",
+          SqlType.VARBINARY,
+          (first, other) -> first.plus(PaillierCiphertext.decode(other)))),
   /** Arguments: a ciphertext, a plain number as text. */
-  PAILLIER_SCALE(takes(VARBINARY, VARCHAR).gives(VARBINARY)),
+  PAILLIER_SCALE(
+      of(
+          "paillier_scale",
+          SqlType.VARCHAR,
+          (first, text) -> first.times(PaillierCiphertext.number(text)))),
   /** Arguments: the ciphertext of a vector, a plain vector as text. */
-  PAILLIER_DOT(takes(VARBINARY, VARCHAR).gives(VARBINARY));
+  PAILLIER_DOT(
+      of(
+          "paillier_dot",
+          SqlType.VARCHAR,
+          (first, text) -> first.dot(PaillierCiphertext.vector(text))));
 
-  private final Declaration declaration;
+  private final Bundle bundle;
 
-  PaillierFunction(Declaration declaration) {
-    this.declaration = declaration.of(name());
+  PaillierFunction(Bundle bundle) {
+    this.bundle = bundle;
   }
 
   @Override
-  public Declaration declaration() {
-    return declaration;
+  public Bundle bundle() {
+    return bundle;
   }
 
-  @Override
-  public RowFunction.Factory rows(DataType type) {
-    BoxedFunction function = (args, row) -> checked(() -> compute(args, row)).encode();
-    return function.appending();
-  }
-
-  private PaillierCiphertext compute(Arguments args, int row) {
-    PaillierCiphertext first = PaillierCiphertext.decode(args.value(0, row));
-    return switch (this) {
-      case PAILLIER_ADD -> first.plus(PaillierCiphertext.decode(args.value(1, row)));
-      case PAILLIER_SCALE -> first.times(PaillierCiphertext.number(args.string(1, row)));
-      case PAILLIER_DOT -> first.dot(PaillierCiphertext.vector(args.string(1, row)));
-    };
+  private static <B> Bundle of(
+      String name,
+      SqlType<B> second,
+      BiFunction<PaillierCiphertext, B, PaillierCiphertext> operation) {
+    return Bundle.of(
+        JavaFunction.scalar(
+                name,
+                SqlType.VARBINARY,
+                second,
+                SqlType.VARBINARY,
+                (first, other) ->
+                    checked(() -> operation.apply(PaillierCiphertext.decode(first), other))
+                        .encode())
+            .immutable());
   }
 
   /** The result of a computation; 22023 if its operands do not fit. */

@@ -28,7 +28,7 @@ public final class TrigramTerms {
       case TRIGRAM_PATTERN_TERMS -> (args, row) -> ofPattern(args.string(0, row));
       case TRIGRAM_SIMILAR_TERMS ->
           (args, row) ->
-              ContribFunction.threshold(args, "", 1) <= 0
+              TrigramMeasure.WHOLE.threshold(args.context()) <= 0
                   ? List.of(OF_ALL)
                   : terms(trigrams(args.string(0, row))).toList();
     };

@@ -168,7 +168,7 @@ final class JsonBuilding {
     if (type.row() != null) {
       JsonRecords.append(out, type, value, ",", zone);
     } else if (type.is(ExtendedKind.HSTORE)) {
-      out.append(HstoreCodec.json(value));
+      out.append(HstoreCodec.json(HstoreCodec.pairs(value)));
     } else if (type.isNumeric() && Numerics.decode(value) instanceof BigDecimal finite) {
       out.append(finite.toPlainString());
     } else {

@@ -2,7 +2,7 @@ package io.phenixdb.executor.function.standard;
 
 import io.phenixdb.executor.function.Arguments;
 import io.phenixdb.executor.function.BoxedFunction;
-import io.phenixdb.executor.function.contrib.ContribFunction;
+import io.phenixdb.executor.function.contrib.Cryptography;
 import io.phenixdb.executor.function.datetime.Truncation;
 import io.phenixdb.executor.function.json.JsonClauses;
 import io.phenixdb.executor.function.json.JsonDocuments;
@@ -39,8 +39,7 @@ public final class StandardFunctions {
       case DIFFERENCE ->
           (args, row) -> agreement(soundex(args.string(0, row)), soundex(args.string(1, row)));
       case SHA1, SHA1_OF_BYTES ->
-          (args, row) ->
-              HexFormat.of().formatHex(ContribFunction.digest("sha1", args.value(0, row)));
+          (args, row) -> HexFormat.of().formatHex(Cryptography.digest("sha1", args.value(0, row)));
       case BITCOUNT -> (args, row) -> Long.bitCount(args.longAt(0, row));
       case BITCOUNT_OF_BYTES -> (args, row) -> new BigInteger(1, args.value(0, row)).bitCount();
       case SPACE -> (args, row) -> spaces(args.intAt(0, row));

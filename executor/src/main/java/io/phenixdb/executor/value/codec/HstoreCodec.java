@@ -101,17 +101,16 @@ public final class HstoreCodec implements TypeCodec {
   }
 
   /** The JSON object of a value, whose members are strings and nulls. */
-  public static String json(byte[] value) {
+  public static String json(Map<String, @Nullable String> pairs) {
     StringBuilder json = new StringBuilder("{");
-    pairs(value)
-        .forEach((name, text) -> {
-          JsonText.quote(json.append(json.length() == 1 ? "" : ", "), name);
-          if (text == null) {
-            json.append(": null");
-          } else {
-            JsonText.quote(json.append(": "), text);
-          }
-        });
+    pairs.forEach((name, text) -> {
+      JsonText.quote(json.append(json.length() == 1 ? "" : ", "), name);
+      if (text == null) {
+        json.append(": null");
+      } else {
+        JsonText.quote(json.append(": "), text);
+      }
+    });
     return json.append('}').toString();
   }
 
@@ -139,6 +138,6 @@ public final class HstoreCodec implements TypeCodec {
 
   @Override
   public @Nullable String castText(byte[] value, DataType to) {
-    return to.kind() == TypeKind.JSON ? json(value) : null;
+    return to.kind() == TypeKind.JSON ? json(pairs(value)) : null;
   }
 }
