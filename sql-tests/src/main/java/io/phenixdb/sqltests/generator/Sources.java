@@ -190,8 +190,12 @@ record Sources(Grammar grammar, Draw draw) {
       return elements(scope);
     }
     if (kind == 4) {
+      Sql builtIn = Sql.of("generate_series");
       Sql series =
-          Sql.of("generate_series(1, LEAST({}, 4))", grammar.values().leaf(Type.INT, scope));
+          Sql.of(
+              "{}(1, LEAST({}, 4))",
+              draw.chance(50) ? builtIn : Sql.of("java_series").meaning(builtIn),
+              grammar.values().leaf(Type.INT, scope));
       return aliased(new Relation(series, List.of(Type.INT)));
     }
     Relation query =

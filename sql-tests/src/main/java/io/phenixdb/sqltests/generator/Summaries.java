@@ -82,6 +82,9 @@ record Summaries(Grammar grammar, Draw draw) {
             case REAL, DOUBLE -> type;
             default -> Type.NUMERIC;
           };
+      if (kind == 1 && sum == Type.BIGINT) {
+        return Column.computed(call.apply("java_sum").meaning(sum.cast(call.apply("sum"))), sum);
+      }
       boolean average = kind == 0 && sum == Type.NUMERIC && draw.isPostgresDialect();
       return Column.computed(sum.cast(call.apply(average ? "avg" : "sum")), sum);
     }

@@ -51,6 +51,7 @@ final class Engine implements AutoCloseable {
               options.memoryBytes());
     }
     database = EmbeddedDatabase.open(options);
+    JavaFunctions.register(database.functions());
     session = database.connect("tester");
     if (setup.postgresDialect()) {
       session.setClientDialect(Dialect.POSTGRESQL);

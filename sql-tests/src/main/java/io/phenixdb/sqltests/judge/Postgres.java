@@ -35,6 +35,7 @@ final class Postgres implements AutoCloseable {
       throw new IllegalStateException("cannot connect to PostgreSQL", e);
     }
     require(RESET);
+    require(JavaFunctions.IN_POSTGRES);
   }
 
   private Outcome require(String sql) {
