@@ -2,6 +2,7 @@ package io.phenixdb.benchmarks;
 
 import io.phenixdb.benchmarks.analytics.ColumnScanBenchmark;
 import io.phenixdb.benchmarks.analytics.CsvCopyBenchmark;
+import io.phenixdb.benchmarks.analytics.JavaFunctionBenchmark;
 import io.phenixdb.benchmarks.analytics.OperatorBenchmark;
 import io.phenixdb.benchmarks.analytics.PlanLearningBenchmark;
 import io.phenixdb.benchmarks.analytics.PlanningBenchmark;
@@ -154,6 +155,7 @@ public final class BenchmarkSuites {
                 QuerySetBenchmark.dashboard(),
                 new ColumnScanBenchmark(),
                 new OperatorBenchmark(),
+                new JavaFunctionBenchmark(),
                 new CsvCopyBenchmark(),
                 new PlanningBenchmark())),
         new BenchmarkSuite(

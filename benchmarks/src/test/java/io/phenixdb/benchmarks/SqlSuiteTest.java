@@ -16,7 +16,7 @@ class SqlSuiteTest {
 
   @Test
   void everyBenchmarkRunsWithItsPeersAndItsAnswersAreRight() throws IOException {
-    String others = "tpch,tpch-warm,column-scan,operators,csv-copy,planning";
+    String others = "tpch,tpch-warm,column-scan,operators,java-functions,csv-copy,planning";
     SuiteRun run = SuiteRun.of("sql", folder, "--query-limit", "1", "--only", others);
     run.assertPositive();
     Set<String> engines = run.engines();
@@ -33,6 +33,7 @@ class SqlSuiteTest {
                 "TPC-H, times faster than SQLite",
                 "scan, filter and sum, share of the bandwidth",
                 "hash join, a tenth of the rows",
+                "SQRT on batches, times the built-in time",
                 "COPY of a CSV file",
                 "planning, TPC-H query 8, p50")),
         names::toString);
