@@ -24,6 +24,7 @@
     <module>server</module>
     <module>packaging/maven/jdbc</module>
     <module>packaging/maven/embedded</module>
+    <module>packaging/maven/lean</module>
     <module>sql-tests</module>
     <module>integrations</module>
     <module>packaging/api</module>

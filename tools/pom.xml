@@ -8,7 +8,7 @@
   </parent>
   <artifactId>phenix-tools</artifactId>
   <name>PhenixDB test tools</name>
-  <description>The incremental compiler and the test runner behind ./phenix try and ./phenix test; not shipped.</description>
+  <description>The incremental compiler and the test runner behind ./phenix try and ./phenix test, and the shrinker of phenix-lean; not shipped.</description>
 
   <dependencies>
     <dependency><groupId>org.junit.platform</groupId><artifactId>junit-platform-launcher</artifactId></dependency>

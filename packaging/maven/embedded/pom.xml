@@ -14,6 +14,26 @@
     <dependency><groupId>io.phenixdb</groupId><artifactId>phenix-executor</artifactId></dependency>
     <!-- For programs that have chosen no logging: see DefaultLogging. -->
     <dependency><groupId>org.slf4j</groupId><artifactId>slf4j-jdk14</artifactId></dependency>
+    <!--
+      Chronicle's library that reports use must not come along. Gradle leaves it out only if each
+      path to it excludes it. The versions are those that chronicle-queue selects.
+    -->
+    <dependency>
+      <groupId>net.openhft</groupId><artifactId>chronicle-queue</artifactId>
+      <exclusions><exclusion><groupId>net.openhft</groupId><artifactId>chronicle-analytics</artifactId></exclusion></exclusions>
+    </dependency>
+    <dependency>
+      <groupId>net.openhft</groupId><artifactId>chronicle-bytes</artifactId><version>2026.4</version>
+      <exclusions><exclusion><groupId>net.openhft</groupId><artifactId>chronicle-analytics</artifactId></exclusion></exclusions>
+    </dependency>
+    <dependency>
+      <groupId>net.openhft</groupId><artifactId>chronicle-threads</artifactId><version>2026.3</version>
+      <exclusions><exclusion><groupId>net.openhft</groupId><artifactId>chronicle-analytics</artifactId></exclusion></exclusions>
+    </dependency>
+    <dependency>
+      <groupId>net.openhft</groupId><artifactId>chronicle-wire</artifactId><version>2026.6</version>
+      <exclusions><exclusion><groupId>net.openhft</groupId><artifactId>chronicle-analytics</artifactId></exclusion></exclusions>
+    </dependency>
   </dependencies>
   <build>
     <plugins>
@@ -65,6 +85,17 @@
                 <relocation><pattern>org.slf4j.jul</pattern><shadedPattern>io.phenixdb.shaded.org.slf4j.jul</shadedPattern></relocation>
               </relocations>
               <filters combine.children="append">
+                <filter>
+                  <!-- Unused, and a program's own libraries or build tools would find them. -->
+                  <artifact>*:*</artifact>
+                  <excludes>
+                    <exclude>**/*.proto</exclude>
+                    <exclude>assets/**</exclude>
+                    <exclude>codegen/**</exclude>
+                    <exclude>templates/**</exclude>
+                    <exclude>META-INF/proguard/**</exclude>
+                  </excludes>
+                </filter>
                 <filter>
                   <artifact>com.google.protobuf:protobuf-java</artifact>
                   <excludes><exclude>com/google/protobuf/UnsafeUtil*.class</exclude></excludes>

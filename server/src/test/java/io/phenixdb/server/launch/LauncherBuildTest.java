@@ -191,9 +191,20 @@ class LauncherBuildTest {
   void onlyTheMavenArtifactsGetJavadocAndJarsKeepTheirReleasedPaths() throws Exception {
     output(launcher("classpath"));
     assertEquals("first", Files.readString(root.resolve("server/target/phenix-server-0.1.0.jar")));
-    assertTrue(output(launcher("install")).contains("phenix-embedded:7.8.9"));
+    assertTrue(
+        output(launcher("install"))
+            .contains("phenix-embedded:7.8.9\nio.phenixdb:phenix-lean:7.8.9"));
     assertTrue(notes("maven").get(0).contains("-Dphenix.jars.only"));
     assertFalse(notes("maven").get(1).contains("-Dphenix.jars.only"));
+  }
+
+  @Test
+  void theArtifactsArePackagedForTestsOnceForEachStateOfTheSources() throws Exception {
+    for (String source : List.of("second", "second", "third", "third")) {
+      Files.writeString(root.resolve("storage/source"), source);
+      output(launcher("--package"));
+    }
+    assertEquals(2, notes("maven").stream().filter(call -> call.endsWith(" verify")).count());
   }
 
   @Test

@@ -34,7 +34,7 @@ final class Artifacts {
     return ROOT.resolve(module).resolve("target").resolve(name + "-" + version() + ".jar");
   }
 
-  /** Also runs the Maven projects in {@code packaging/maven/embedded/src/it}. */
+  /** Also runs the Maven projects in {@code src/it} of the modules in {@code packaging/maven}. */
   static void build() throws IOException, InterruptedException {
     assumeTrue(Files.isExecutable(Path.of("/bin/sh")), "there is no POSIX shell");
     if (!built) {

@@ -20,6 +20,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The jars that hold other libraries must not get in the way of a program's own. */
 @Tag("long")
@@ -27,10 +28,6 @@ import org.junit.jupiter.params.provider.CsvSource;
 class ShadedJarsTest {
   private static final String VERSIONED = "^META-INF/versions/\\d+/";
   private static final String SERVICES = "META-INF/services/";
-
-  private static Path embedded() throws Exception {
-    return Artifacts.jar("packaging/maven/embedded", "phenix-embedded");
-  }
 
   private static byte[] read(ZipFile jar, ZipEntry entry) throws IOException {
     return jar.getInputStream(entry).readAllBytes();
@@ -40,7 +37,8 @@ class ShadedJarsTest {
   @CsvSource({
     "server,phenix",
     "jdbc-driver,phenix-jdbc",
-    "packaging/maven/embedded,phenix-embedded"
+    "packaging/maven/embedded,phenix-embedded",
+    "packaging/maven/lean,phenix-lean"
   })
   void eachClassLiesUnderItsNameAndEachServiceProviderExists(String module, String name)
       throws Exception {
@@ -78,22 +76,43 @@ class ShadedJarsTest {
     assertTrue(Files.isSameFile(jar, jar.resolveSibling(name + "-" + Artifacts.ALIAS + ".jar")));
   }
 
-  /** Chronicle Queue keeps its packages, because its files name its classes. */
-  @Test
-  void theEmbeddedEngineHoldsNoClassOrSettingUnderAnotherLibrarysName() throws Exception {
-    try (ZipFile jar = new ZipFile(embedded().toFile())) {
+  /** The names of Zstandard's native libraries have its version, so they hide no other one. */
+  @ParameterizedTest
+  @ValueSource(strings = {"embedded", "lean"})
+  void anEngineHoldsNoClassOrResourceUnderAnotherLibrarysName(String artifact) throws Exception {
+    try (ZipFile jar = new ZipFile(engine(artifact).toFile())) {
       assertEquals(
           List.of(),
           jar.stream()
+              .filter(entry -> !entry.isDirectory())
               .map(entry -> entry.getName().replaceFirst(VERSIONED, ""))
-              .filter(path -> path.endsWith(".class") || path.matches("[^/]+\\.properties"))
-              .filter(path -> !path.matches("(io/phenixdb|net/openhft|software/chronicle)/.*"))
+              .filter(path -> !path.matches("(" + SERVICES + ")?io.phenixdb\\b.*"))
+              .filter(path -> !path.matches("META-INF/(maven/.*|[^/]+|services/java.sql.Driver)"))
+              .filter(path -> !path.matches("(win|darwin)/\\w+/libzstd-jni-[\\d.-]+(dll|dylib)"))
               .toList());
     }
   }
 
+  @ParameterizedTest
+  @ValueSource(strings = {"embedded", "lean"})
+  void anEngineIsAValidAutomaticModule(String artifact) throws Exception {
+    assertTrue(ModuleFinder.of(engine(artifact)).find("io.phenixdb.embedded").isPresent());
+  }
+
+  /** Maven's own choice of versions is that of a program which adds chronicle-queue alone. */
   @Test
-  void theEmbeddedEngineIsAValidAutomaticModule() throws Exception {
-    assertTrue(ModuleFinder.of(embedded()).find("io.phenixdb.embedded").isPresent());
+  void theEmbeddedEngineBringsTheJarsOfChronicleQueueButItsAnalytics() throws Exception {
+    assertEquals(chronicleJars("lean-with-libraries"), chronicleJars("embedded"));
+  }
+
+  private static List<Path> chronicleJars(String host) throws Exception {
+    return Host.libraries(host).stream()
+        .filter(jar -> jar.getFileName().toString().startsWith("chronicle-"))
+        .sorted()
+        .toList();
+  }
+
+  private static Path engine(String artifact) throws Exception {
+    return Artifacts.jar("packaging/maven/" + artifact, "phenix-" + artifact);
   }
 }

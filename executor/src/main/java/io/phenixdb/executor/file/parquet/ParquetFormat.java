@@ -20,6 +20,7 @@ import io.phenixdb.storage.error.SqlState;
 import io.phenixdb.storage.kernel.VectorModule;
 import io.phenixdb.storage.runtime.file.FileMapping;
 import io.phenixdb.storage.runtime.file.LocalDisk;
+import io.phenixdb.storage.runtime.memory.JdkModules;
 import java.io.Closeable;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -136,6 +137,11 @@ public final class ParquetFormat implements FileFormat {
 
   /** Opens a file whose pages fit together; 22P04 for one whose pages do not. */
   public static ParquetFileReader open(SourceFile file) throws IOException {
+    if (!JdkModules.HAS_FLIGHT_RECORDER) { // The library's events extend its classes.
+      throw new DatabaseException(
+          SqlState.FEATURE_NOT_SUPPORTED,
+          "reading a Parquet file needs the module jdk.jfr; add it to this Java runtime");
+    }
     boolean unusedSimd = VectorModule.load(); // the library uses it if it is there by now
     InputFile input = new CopyingInputFile(file);
     Closeable opened = input;

@@ -6,5 +6,9 @@ public final class JdkModules {
   public static final boolean HAS_MANAGEMENT =
       ModuleLayer.boot().findModule("jdk.management").isPresent();
 
+  /** Whether the classes of {@code jdk.jfr} can be loaded. */
+  public static final boolean HAS_FLIGHT_RECORDER =
+      ModuleLayer.boot().findModule("jdk.jfr").isPresent();
+
   private JdkModules() {}
 }
