@@ -180,6 +180,12 @@ final class Checkpointer {
             completed.count() + 1, completed.nanos() + System.nanoTime() - start);
   }
 
+  /** The same, but it fails if the log files that it covers cannot be deleted. */
+  synchronized void checkpointAndDeleteLog() {
+    checkpoint();
+    retention.requireDeleted();
+  }
+
   EngineMetrics.Checkpoints completed() {
     return completed;
   }

@@ -28,6 +28,7 @@ final class LogRetention {
   private final @Nullable Path wal;
   private final @Nullable Path archive;
   private final Set<Hold> holds = new HashSet<>();
+  private @Nullable DatabaseException failedDeletion;
 
   /** Keeps all records after a position until it is closed. */
   final class Hold implements AutoCloseable {
@@ -87,8 +88,17 @@ final class LogRetention {
     }
     try {
       log.truncateBefore(limit);
+      failedDeletion = null;
     } catch (DatabaseException e) {
+      failedDeletion = e;
       LOGGER.warn("the next checkpoint tries again: {}", e.getMessage());
+    }
+  }
+
+  /** Throws the failure of the last deletion, if there was one. */
+  synchronized void requireDeleted() {
+    if (failedDeletion != null) {
+      throw failedDeletion;
     }
   }
 

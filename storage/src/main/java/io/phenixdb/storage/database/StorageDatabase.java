@@ -390,10 +390,10 @@ final class StorageDatabase implements StorageEngine, ShardEngine {
         parts.encryption(), path, cold == null ? path.resolve("cold") : cold, releaseLogs);
   }
 
-  /** Has all log files deleted that were written so far. */
+  /** Deletes all log files that were written so far, or throws. */
   void releaseLog() {
     parts.log().endFile();
-    checkpointer.checkpoint();
+    checkpointer.checkpointAndDeleteLog();
   }
 
   /** Loads the blocks that were cached at the last closing, for use without background threads. */

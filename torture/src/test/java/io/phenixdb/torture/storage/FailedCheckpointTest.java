@@ -23,10 +23,12 @@ import io.phenixdb.torture.disk.SimulatedDisk;
 import io.phenixdb.torture.workload.Rows;
 import io.phenixdb.torture.workload.Verification;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Random;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -92,6 +94,31 @@ class FailedCheckpointTest {
     }
     Engines.open(disk, Durability.ON).close();
     assertEquals(2, segmentFiles());
+  }
+
+  @Test
+  void encryptionIsIncompleteWhileAPlaintextLogCannotBeDeleted(@TempDir Path folder)
+      throws IOException {
+    String key = Engines.newKey(folder);
+    try (StorageEngine engine = Engines.open(disk, Durability.ON)) {
+      insert(engine, create(engine, "t"), 0);
+    }
+    FaultPlan noDeletions =
+        (call, path) -> {
+          if (call == FaultPlan.Call.DELETE && path.toString().endsWith(".log")) {
+            throw new IOException("injected fault");
+          }
+        };
+
+    for (boolean deletable : List.of(false, true)) {
+      disk.setFaults(deletable ? FaultPlan.NONE : noDeletions);
+      try (StorageEngine engine = Engines.open(disk, Durability.ON, key)) {
+        while (engine.encryptNext()) {
+          // One file at a time.
+        }
+        assertEquals(deletable, engine.encryption().complete());
+      }
+    }
   }
 
   private long segmentFiles() {
