@@ -7,6 +7,7 @@ import io.phenixdb.storage.column.batch.ColumnVector;
 import io.phenixdb.storage.column.batch.DoubleColumn;
 import io.phenixdb.storage.column.batch.LongColumn;
 import io.phenixdb.storage.column.type.DataType;
+import java.lang.ref.WeakReference;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
@@ -21,7 +22,9 @@ public final class ConstantEvaluator implements Evaluator {
   private final DataType type;
   private final @Nullable Object value;
   private final ColumnVector single;
-  private volatile @Nullable Object repeated;
+
+  /** Weak, because no budget counts it, and a cached plan can have thousands of constants. */
+  private volatile @Nullable WeakReference<Object> repeated;
 
   /** A constant in the layout of its type. */
   public ConstantEvaluator(@Nullable Object value, DataType type) {
@@ -69,10 +72,10 @@ public final class ConstantEvaluator implements Evaluator {
       return Columns.nulls(type, size);
     }
     if (size <= REPEATED_ROWS) {
-      Object all = repeated;
-      if (all == null) {
-        all = repeat(value);
-        repeated = all;
+      Object all = repeated instanceof WeakReference<Object> kept ? kept.get() : null;
+      if (all == null && repeat(value) instanceof Object values) {
+        all = values;
+        repeated = new WeakReference<>(values);
       }
       if (all instanceof long[] values) {
         return LongColumn.bounded(type, values, null, size, LongColumn.magnitudeBits(values[0]));
