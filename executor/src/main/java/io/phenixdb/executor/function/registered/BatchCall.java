@@ -6,7 +6,6 @@ import io.phenixdb.executor.udf.FunctionBody;
 import io.phenixdb.executor.value.Columns;
 import io.phenixdb.storage.column.batch.Batch;
 import io.phenixdb.storage.column.batch.ColumnVector;
-import io.phenixdb.storage.column.batch.NullBits;
 import io.phenixdb.storage.column.type.DataType;
 import java.util.List;
 
@@ -41,23 +40,11 @@ record BatchCall(
     }
     ColumnArguments all = new ColumnArguments(function, columns, size, context);
     long[] skipped = ColumnArguments.skippedRows(function, columns, size);
-    if (skipped == null) {
-      return compute(all, context);
-    }
-    ColumnArguments known = all.without(skipped);
-    if (known.size() == 0) {
+    ColumnArguments rows = skipped == null ? all : all.without(skipped);
+    if (rows.size() == 0) {
       return Columns.nulls(type(), size);
     }
-    int[] positions = new int[size];
-    int next = 0;
-    for (int row = 0; row < size; row++) {
-      positions[row] = NullBits.isNull(skipped, row) ? -1 : next++;
-    }
-    return compute(known, context).gather(positions, size);
-  }
-
-  private ColumnVector compute(ColumnArguments rows, EvaluationContext context) {
-    ColumnResults results = new ColumnResults(function, rows.size());
+    ColumnResults results = new ColumnResults(function, size, rows.selection(), skipped);
     try {
       body.apply(rows, results);
     } catch (Throwable thrown) {

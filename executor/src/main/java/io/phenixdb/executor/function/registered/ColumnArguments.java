@@ -22,6 +22,7 @@ public final class ColumnArguments implements ArgumentBatch {
   private final LinkedFunction function;
   private final ColumnVector[] columns;
   private final int size;
+  private final int @Nullable [] selection;
   private final EvaluationContext context;
   private final long[] @Nullable [] longs;
   private final double[] @Nullable [] doubles;
@@ -34,6 +35,16 @@ public final class ColumnArguments implements ArgumentBatch {
    */
   public ColumnArguments(
       LinkedFunction function, ColumnVector[] columns, int size, EvaluationContext context) {
+    this(function, columns, size, null, context);
+  }
+
+  private ColumnArguments(
+      LinkedFunction function,
+      ColumnVector[] columns,
+      int size,
+      int @Nullable [] selection,
+      EvaluationContext context) {
+    this.selection = selection;
     this.function = function;
     this.columns = columns;
     this.size = size;
@@ -63,19 +74,26 @@ public final class ColumnArguments implements ArgumentBatch {
     return NullBits.next(skipped, 0, size) == size ? null : skipped;
   }
 
-  /** The same without some rows. */
+  /** The same without some of all rows. No value is copied. */
   public ColumnArguments without(long[] skipped) {
-    int[] positions = new int[size];
+    long[] kept = NullBits.all(size);
     int count = 0;
-    for (int row = 0; row < size; row++) {
-      positions[count] = row;
-      count += NullBits.isNull(skipped, row) ? 0 : 1;
+    for (int word = 0; word < kept.length; word++) {
+      kept[word] &= ~skipped[word];
+      count += Long.bitCount(kept[word]);
     }
-    ColumnVector[] kept = new ColumnVector[columns.length];
-    for (int i = 0; i < kept.length; i++) {
-      kept[i] = columns[i].gather(positions, count);
-    }
-    return new ColumnArguments(function, kept, count, context);
+    int[] positions = new int[count];
+    NullBits.positions(kept, count, positions);
+    return new ColumnArguments(function, columns, count, positions, context);
+  }
+
+  /** The row of the columns for each row that the function sees; null if they are the same. */
+  int @Nullable [] selection() {
+    return selection;
+  }
+
+  private int selected(int row) {
+    return selection == null ? Objects.checkIndex(row, size) : selection[row];
   }
 
   @Override
@@ -90,7 +108,7 @@ public final class ColumnArguments implements ArgumentBatch {
 
   @Override
   public boolean isNull(int argument, int row) {
-    return columns[argument].isNull(position(argument, Objects.checkIndex(row, size)));
+    return columns[argument].isNull(position(argument, selected(row)));
   }
 
   private int position(int argument, int row) {
@@ -103,7 +121,7 @@ public final class ColumnArguments implements ArgumentBatch {
     if (values == null) {
       throw wrongType(argument, "getLong");
     }
-    return values[Objects.checkIndex(row, size)];
+    return values[selected(row)];
   }
 
   @Override
@@ -112,7 +130,7 @@ public final class ColumnArguments implements ArgumentBatch {
     if (values == null) {
       throw wrongType(argument, "getDouble");
     }
-    return values[Objects.checkIndex(row, size)];
+    return values[selected(row)];
   }
 
   private IllegalArgumentException wrongType(int argument, String reading) {
@@ -123,7 +141,7 @@ public final class ColumnArguments implements ArgumentBatch {
 
   @Override
   public Arguments row(int row) {
-    return new Row(Objects.checkIndex(row, size));
+    return new Row(selected(row));
   }
 
   @Override

@@ -14,6 +14,7 @@ import io.phenixdb.storage.column.type.Layout;
 import io.phenixdb.storage.column.type.TypeKind;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
+import java.util.Arrays;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
@@ -22,6 +23,7 @@ final class ColumnResults implements ResultBatch<Object> {
   private final LinkedFunction function;
   private final DataType type;
   private final int size;
+  private final int @Nullable [] selection;
 
   /** Exactly one of the three arrays exists. */
   private final long @Nullable [] longs;
@@ -31,7 +33,16 @@ final class ColumnResults implements ResultBatch<Object> {
   private long @Nullable [] nulls;
   private int setCount;
 
-  ColumnResults(LinkedFunction function, int size) {
+  /**
+   * No results yet.
+   *
+   * @param selection the rows that the function sees; null for all
+   * @param skipped a bit for each of the others, which are NULL
+   */
+  ColumnResults(
+      LinkedFunction function, int size, int @Nullable [] selection, long @Nullable [] skipped) {
+    this.selection = selection;
+    this.nulls = skipped == null ? null : Arrays.copyOf(skipped, NullBits.words(size));
     this.function = function;
     this.type = function.valueType();
     this.size = size;
@@ -45,7 +56,7 @@ final class ColumnResults implements ResultBatch<Object> {
   public void set(int row, @Nullable Object value) {
     Object converted = function.toLayout(value);
     if (boxed != null) {
-      boxed[row] = converted;
+      boxed[selected(row)] = converted;
       setCount++;
     } else if (converted instanceof Long number) {
       setLong(row, number);
@@ -55,7 +66,7 @@ final class ColumnResults implements ResultBatch<Object> {
       if (nulls == null) {
         nulls = new long[NullBits.words(size)];
       }
-      NullBits.set(nulls, Objects.checkIndex(row, size));
+      NullBits.set(nulls, Objects.checkIndex(selected(row), size));
       setCount++;
     }
   }
@@ -65,7 +76,7 @@ final class ColumnResults implements ResultBatch<Object> {
     if (longs == null) {
       throw wrongType("setLong");
     }
-    longs[row] = value;
+    longs[selected(row)] = value;
     setCount++;
   }
 
@@ -74,8 +85,12 @@ final class ColumnResults implements ResultBatch<Object> {
     if (doubles == null) {
       throw wrongType("setDouble");
     }
-    doubles[row] = value;
+    doubles[selected(row)] = value;
     setCount++;
+  }
+
+  private int selected(int row) {
+    return selection == null ? row : selection[row];
   }
 
   private DatabaseException wrongType(String method) {
@@ -87,10 +102,11 @@ final class ColumnResults implements ResultBatch<Object> {
 
   /** The results; 38000 unless there is one for each row, 22003 for one that is out of range. */
   ColumnVector build() {
-    if (setCount != size) {
+    int wanted = selection == null ? size : selection.length;
+    if (setCount != wanted) {
       throw new DatabaseException(
           SqlState.EXTERNAL_ROUTINE_EXCEPTION,
-          "the Java function %s set %s results for %s rows".formatted(function, setCount, size));
+          "the Java function %s set %s results for %s rows".formatted(function, setCount, wanted));
     }
     if (longs != null) {
       requireInRange(longs);
