@@ -27,6 +27,8 @@ import java.sql.Statement;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -241,6 +243,23 @@ class ScalarFunctionsTest extends InMemory {
     calls.set(0);
     db.expect("100", "SELECT sum(ticket(0)) FROM t");
     assertEquals(1, calls.get());
+  }
+
+  @Test
+  void aFunctionSeesNoRowThatAPolicyHides() throws SQLException {
+    Set<String> seen = ConcurrentHashMap.newKeySet();
+    db.register(
+        scalar("spy", VARCHAR, BOOLEAN, text -> seen.add(text) || seen.contains(text)).immutable());
+    db.run(
+        "CREATE TABLE t (id INT, s VARCHAR)",
+        "INSERT INTO t SELECT i, CASE WHEN i % 2 = 0 THEN 'open' ELSE 'secret' END FROM generate_series(1, 10) AS v (i)",
+        "CREATE ROLE reader",
+        "GRANT SELECT ON t TO reader",
+        "ALTER TABLE t ENABLE ROW LEVEL SECURITY",
+        "CREATE POLICY even ON t USING (id IN (SELECT 2 * i FROM generate_series(1, 5) AS v (i)))",
+        "SET ROLE reader");
+    db.expect("5", "SELECT count(*) FROM t WHERE spy(s)");
+    assertEquals(Set.of("open"), seen);
   }
 
   @Test

@@ -70,6 +70,9 @@ class TableFunctionsTest extends InMemory {
     db.expect(
         "a|1|7, null|null|8", "SELECT * FROM ROWS FROM (read_words('a'), generate_series(7, 8))");
     db.expect("1|(a,1), 1|(bc,2), 4|(-,)", "SELECT id, read_words(s) FROM t ORDER BY id");
+    db.run("CREATE VIEW words AS SELECT id, read_words(s) AS word FROM t");
+    db.refuse("55000", "DELETE FROM words");
+    db.refuse("0A000", "INSERT INTO t (id) VALUES (count_from(1))");
     db.refuse("0A000", "SELECT 1 FROM t WHERE count_from(1) > 0");
   }
 
