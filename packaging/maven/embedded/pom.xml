@@ -10,30 +10,34 @@
   <artifactId>phenix-embedded</artifactId>
   <name>PhenixDB embedded</name>
   <description>The database for a program's own JVM, with its JDBC driver.</description>
+  <!--
+    Gradle leaves out Chronicle's analytics only if each path to it excludes it. Shading drops the
+    exclusions of dependencies, but keeps these. The parent has the one of chronicle-queue.
+  -->
+  <dependencyManagement>
+    <dependencies>
+      <dependency>
+        <groupId>net.openhft</groupId><artifactId>chronicle-core</artifactId>
+        <exclusions><exclusion><groupId>net.openhft</groupId><artifactId>chronicle-analytics</artifactId></exclusion></exclusions>
+      </dependency>
+      <dependency>
+        <groupId>net.openhft</groupId><artifactId>chronicle-bytes</artifactId>
+        <exclusions><exclusion><groupId>net.openhft</groupId><artifactId>chronicle-analytics</artifactId></exclusion></exclusions>
+      </dependency>
+      <dependency>
+        <groupId>net.openhft</groupId><artifactId>chronicle-threads</artifactId>
+        <exclusions><exclusion><groupId>net.openhft</groupId><artifactId>chronicle-analytics</artifactId></exclusion></exclusions>
+      </dependency>
+      <dependency>
+        <groupId>net.openhft</groupId><artifactId>chronicle-wire</artifactId>
+        <exclusions><exclusion><groupId>net.openhft</groupId><artifactId>chronicle-analytics</artifactId></exclusion></exclusions>
+      </dependency>
+    </dependencies>
+  </dependencyManagement>
   <dependencies>
     <dependency><groupId>io.phenixdb</groupId><artifactId>phenix-executor</artifactId></dependency>
     <!-- For programs that have chosen no logging: see DefaultLogging. -->
     <dependency><groupId>org.slf4j</groupId><artifactId>slf4j-jdk14</artifactId></dependency>
-    <!--
-      Chronicle's library that reports use must not come along. Gradle leaves it out only if each
-      path to it excludes it. The versions are those that chronicle-queue selects.
-    -->
-    <dependency>
-      <groupId>net.openhft</groupId><artifactId>chronicle-queue</artifactId>
-      <exclusions><exclusion><groupId>net.openhft</groupId><artifactId>chronicle-analytics</artifactId></exclusion></exclusions>
-    </dependency>
-    <dependency>
-      <groupId>net.openhft</groupId><artifactId>chronicle-bytes</artifactId><version>2026.4</version>
-      <exclusions><exclusion><groupId>net.openhft</groupId><artifactId>chronicle-analytics</artifactId></exclusion></exclusions>
-    </dependency>
-    <dependency>
-      <groupId>net.openhft</groupId><artifactId>chronicle-threads</artifactId><version>2026.3</version>
-      <exclusions><exclusion><groupId>net.openhft</groupId><artifactId>chronicle-analytics</artifactId></exclusion></exclusions>
-    </dependency>
-    <dependency>
-      <groupId>net.openhft</groupId><artifactId>chronicle-wire</artifactId><version>2026.6</version>
-      <exclusions><exclusion><groupId>net.openhft</groupId><artifactId>chronicle-analytics</artifactId></exclusion></exclusions>
-    </dependency>
   </dependencies>
   <build>
     <plugins>

@@ -1,6 +1,7 @@
 package io.phenixdb.sqltests.packaging;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -13,6 +14,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.stream.Stream;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipFile;
 import org.junit.jupiter.api.Tag;
@@ -99,17 +101,25 @@ class ShadedJarsTest {
     assertTrue(ModuleFinder.of(engine(artifact)).find("io.phenixdb.embedded").isPresent());
   }
 
-  /** Maven's own choice of versions is that of a program which adds chronicle-queue alone. */
+  /** Gradle leaves a library out only if each path to it excludes it. */
   @Test
-  void theEmbeddedEngineBringsTheJarsOfChronicleQueueButItsAnalytics() throws Exception {
-    assertEquals(chronicleJars("lean-with-libraries"), chronicleJars("embedded"));
-  }
-
-  private static List<Path> chronicleJars(String host) throws Exception {
-    return Host.libraries(host).stream()
-        .filter(jar -> jar.getFileName().toString().startsWith("chronicle-"))
-        .sorted()
-        .toList();
+  void thePublishedPomsExcludeTheAnalyticsFromEachPartOfChronicle() throws Exception {
+    String poms =
+        Files.readString(engine("embedded").resolveSibling(".flattened-pom.xml"))
+            + Files.readString(Artifacts.ROOT.resolve("target/.flattened-pom.xml"));
+    List<String> parts =
+        Host.libraries("embedded").stream()
+            .map(jar -> jar.getFileName().toString().replaceFirst("-\\d.*", ""))
+            .filter(name -> name.startsWith("chronicle-"))
+            .toList();
+    assertTrue(parts.contains("chronicle-queue"), parts.toString());
+    assertFalse(parts.contains("chronicle-analytics"));
+    for (String part : parts) {
+      assertTrue(
+          Stream.of(poms.split("<dependency>"))
+              .anyMatch(each -> each.contains(">" + part + "<") && each.contains("-analytics<")),
+          part);
+    }
   }
 
   private static Path engine(String artifact) throws Exception {
