@@ -22,7 +22,9 @@ import java.util.regex.Pattern;
 /** {@code ts_headline}. */
 final class Headlines {
   private static final Pattern OPTION =
-      Pattern.compile("\\s*(\\w+)\\s*=\\s*(?:\"([^\"]*)\"|([^,]*?))\\s*(?:,|$)");
+      Pattern.compile(
+          "\\s*(\\w+)\\s*=\\s*(?:([\"'])((?:(?!\\2).|\\2\\2)*+)\\2|([^,]*?))\\s*(?:,|$)",
+          Pattern.DOTALL);
 
   /**
    * In the standard dialect MinWords and ShortWord have no effect: an excerpt is as long as it may
@@ -95,7 +97,9 @@ final class Headlines {
       }
       given.put(
           option.group(1).toLowerCase(Locale.ROOT),
-          option.group(2) == null ? option.group(3) : option.group(2));
+          option.group(2) instanceof String quote
+              ? option.group(3).replace(quote + quote, quote)
+              : option.group(4));
     }
     boolean all = given.getOrDefault("highlightall", "").matches("(?i)true|on|1|yes");
     Snippet usual = Snippet.DEFAULT;
