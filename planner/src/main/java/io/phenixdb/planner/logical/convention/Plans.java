@@ -121,7 +121,7 @@ public final class Plans {
     return conditions.isEmpty()
         ? input
         : LogicalFilter.create(
-            input, Rewrites.flattened(builder, RexUtil.composeConjunction(builder, conditions)));
+            input, Rewrites.forFilter(builder, RexUtil.composeConjunction(builder, conditions)));
   }
 
   /** The estimated number of rows. */

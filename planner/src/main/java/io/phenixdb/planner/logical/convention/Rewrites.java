@@ -59,8 +59,12 @@ public final class Rewrites {
     };
   }
 
-  /** A condition without AND directly in AND, or OR in OR, which Calcite's filters forbid. */
-  public static RexNode flattened(RexBuilder builder, RexNode condition) {
+  /**
+   * A condition as Calcite's filters demand it: without AND directly in AND or OR in OR, and not
+   * within a cast that only changes its nullability.
+   */
+  public static RexNode forFilter(RexBuilder builder, RexNode original) {
+    RexNode condition = RexUtil.removeNullabilityCast(builder.getTypeFactory(), original);
     return RexUtil.isFlat(condition)
         ? condition
         : condition.accept(

@@ -33,7 +33,7 @@ final class FilterBelowProject extends FilterProjectTransposeRule {
             instanceof RexNode restated) {
       RexBuilder builder = filter.getCluster().getRexBuilder();
       RexNode condition =
-          Rewrites.flattened(
+          Rewrites.forFilter(
               builder, RexUtil.removeNullabilityCast(builder.getTypeFactory(), restated));
       call.transformTo(
           Plans.withInput(

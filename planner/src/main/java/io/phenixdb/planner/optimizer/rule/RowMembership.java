@@ -74,7 +74,7 @@ final class RowMembership extends RelHomogeneousShuttle {
     return outer.used
         ? LogicalFilter.create(
             filter.getInput(),
-            Rewrites.flattened(outer.builder, RexUtil.composeConjunction(outer.builder, conjuncts)),
+            Rewrites.forFilter(outer.builder, RexUtil.composeConjunction(outer.builder, conjuncts)),
             outer.variables())
         : filter;
   }

@@ -3,6 +3,7 @@ package io.phenixdb.planner.optimizer.rule;
 import static java.util.Objects.requireNonNull;
 
 import io.phenixdb.planner.logical.convention.Plans;
+import io.phenixdb.planner.logical.convention.Retyping;
 import io.phenixdb.planner.logical.convention.Rewrites;
 import java.math.BigDecimal;
 import java.util.ArrayList;
@@ -99,6 +100,7 @@ final class Unnesting {
         Rewrites.everywhere(
             right,
             accesses(
+                builder,
                 outerRow,
                 access -> {
                   counts[outerColumns.indexOf(access.getField().getIndex())]++;
@@ -133,8 +135,8 @@ final class Unnesting {
   }
 
   private static RexShuttle accesses(
-      CorrelationId row, Function<RexFieldAccess, RexNode> replacement) {
-    return new RexShuttle() {
+      RexBuilder builder, CorrelationId row, Function<RexFieldAccess, RexNode> replacement) {
+    return new Retyping(builder.getTypeFactory()) {
       @Override
       public RexNode visitFieldAccess(RexFieldAccess access) {
         return access.getReferenceExpr() instanceof RexCorrelVariable variable
@@ -148,7 +150,7 @@ final class Unnesting {
   /** Replaces each outer value by an expression for its key. */
   RexShuttle outerValues(IntFunction<RexNode> key) {
     return accesses(
-        outerRow, access -> key.apply(outerColumns.indexOf(access.getField().getIndex())));
+        builder, outerRow, access -> key.apply(outerColumns.indexOf(access.getField().getIndex())));
   }
 
   private List<RexNode> keys(RelNode keyed) {
@@ -493,6 +495,7 @@ final class Unnesting {
           Rewrites.everywhere(
               reading,
               accesses(
+                  builder,
                   replaced.getCorrelationId(),
                   access -> builder.makeFieldAccess(row, access.getField().getIndex())));
     }
