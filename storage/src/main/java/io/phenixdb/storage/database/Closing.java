@@ -45,6 +45,7 @@ final class Closing {
         KeyFiles keyFiles = parts.keyFiles();
         if (keyFiles != null) {
           keyFiles.save(parts.state().tables(), parts.log()::sync);
+          parts.checkpointer().releaseUnused();
         }
       }
     } catch (DatabaseException e) {

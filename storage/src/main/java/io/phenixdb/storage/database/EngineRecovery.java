@@ -70,7 +70,12 @@ final class EngineRecovery {
     if (ownsKeys) {
       encryption.owners(new ObjectSchemas(() -> catalog));
     }
-    KeyFiles keyFiles = new KeyFiles(encryption, directory.path(), directory.mappings(), manifest);
+    KeyFiles keyFiles =
+        new KeyFiles(
+            encryption,
+            directory.path(),
+            new KeyMappings(directory.mappings(), shard.snapshots()),
+            manifest);
     ScratchFiles scratch = scratchFiles(encryption, directory, writable);
     KeySpill spill = new KeySpill(hotBudget, scratch, keyFiles);
     DerivedIndexFactory indexes = factory.spillingTo(scratch);

@@ -10,7 +10,6 @@ import io.phenixdb.storage.log.manifest.Manifest.TableFiles;
 import io.phenixdb.storage.runtime.file.Disk;
 import io.phenixdb.storage.runtime.file.Disk.DiskFile;
 import io.phenixdb.storage.runtime.file.FileMapping;
-import io.phenixdb.storage.runtime.file.OpenMappings;
 import io.phenixdb.storage.runtime.file.ScratchFiles;
 import io.phenixdb.storage.runtime.json.JsonText;
 import io.phenixdb.storage.runtime.json.RecordJson;
@@ -52,7 +51,7 @@ final class KeyFiles implements SavedKeys {
   private final Encryption encryption;
   private final Disk disk;
   private final Path folder;
-  private final OpenMappings mappings;
+  private final KeyMappings mappings;
   private final Manifest manifest;
   private final SavedIndexes saved;
 
@@ -94,7 +93,7 @@ final class KeyFiles implements SavedKeys {
    *
    * @param manifest of the opening
    */
-  KeyFiles(Encryption encryption, Path directory, OpenMappings mappings, Manifest manifest) {
+  KeyFiles(Encryption encryption, Path directory, KeyMappings mappings, Manifest manifest) {
     this.mappings = mappings;
     this.encryption = encryption;
     this.disk = encryption.disk();
@@ -148,7 +147,7 @@ final class KeyFiles implements SavedKeys {
           && candidate.columnIds.equals(columnIds(index))
           && candidate.types.equals(types(index))
           && candidate.below <= frozenBelow(tableId)) {
-        return open(candidate);
+        return open(candidate, index);
       }
     }
     return KeyRuns.NONE;
@@ -174,19 +173,19 @@ final class KeyFiles implements SavedKeys {
         .orElse(0);
   }
 
-  private KeyRuns open(SavedIndex index) {
+  private KeyRuns open(SavedIndex index, StoredIndex user) {
     List<MappedRun> runs = new ArrayList<>();
     for (RunFile file : index.runs) {
       try {
         FileMapping mapping = disk.map(folder.resolve(file.file));
-        MemorySegment content = mapping.content().asSlice(0); // Only its runs refer to this view.
+        MemorySegment content = mapping.content();
         if (content.byteSize() != file.sizeBytes || crc(content) != file.crc32c) {
           mapping.close();
           LOGGER.warn("keys are sorted again, {} is damaged", folder.resolve(file.file));
           return KeyRuns.NONE;
         }
         MappedRun run = new MappedRun(content, file.entries);
-        mappings.addShared(mapping, List.of(content));
+        mappings.add(file.file, mapping, run, user);
         runs.add(run);
         files.put(run, file);
       } catch (IOException | DatabaseException e) {
@@ -266,6 +265,7 @@ final class KeyFiles implements SavedKeys {
       DurableFiles.replace(disk, folder.resolve(LIST), text.getBytes(StandardCharsets.UTF_8));
       files = kept;
       deleteOthers();
+      mappings.releaseUnused(this::deleteOthers);
     } catch (IOException e) {
       LOGGER.warn("keys will be sorted again at the next opening: {}", e.toString());
     }
@@ -304,20 +304,19 @@ final class KeyFiles implements SavedKeys {
     return new RunFile(name, run.entries(), run.fileBytes(), crc.getValue());
   }
 
-  /**
-   * Deletes files that the list does not name. Where a mapping prevents that, a later call does.
-   */
-  private void deleteOthers() throws IOException {
+  /** Deletes the files that are neither listed nor mapped. After a failure, a later call does. */
+  private synchronized void deleteOthers() {
     Set<String> named = new HashSet<>(Set.of(LIST));
     files.values().forEach(file -> named.add(file.file));
-    for (Path entry : disk.entries(folder)) {
-      if (!named.contains(entry.getFileName().toString())) {
-        try {
+    try {
+      for (Path entry : disk.entries(folder)) {
+        String name = entry.getFileName().toString();
+        if (!named.contains(name) && !mappings.isMapped(name)) {
           disk.delete(entry);
-        } catch (IOException e) {
-          LOGGER.debug("{} is not deleted yet: {}", entry, e.toString());
         }
       }
+    } catch (IOException e) {
+      LOGGER.debug("a key file is not deleted yet: {}", e.toString());
     }
   }
 }

@@ -156,6 +156,11 @@ public final class StoredIndex {
     return wasAdopted;
   }
 
+  /** Whether its table had it, and has it no more. */
+  public synchronized boolean isDropped() {
+    return wasAdopted && !adopted;
+  }
+
   /** Starts or stops counting the index against the memory budget. */
   synchronized void setAdopted(boolean counted) {
     adopted = counted;

@@ -218,7 +218,7 @@ class KeyFilesTest {
           new KeyFiles(
               Encryption.none(new LocalDisk()),
               path,
-              new OpenMappings(),
+              new KeyMappings(new OpenMappings(), engine.state().snapshots()),
               ManifestFile.read(new LocalDisk(), path));
       long below = below(engine);
       files.save(engine.state().tables(), () -> insert(engine, 3 * ROWS));
