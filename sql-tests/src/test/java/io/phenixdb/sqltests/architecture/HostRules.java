@@ -1,6 +1,7 @@
 package io.phenixdb.sqltests.architecture;
 
 import static com.tngtech.archunit.core.domain.JavaCall.Predicates.target;
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.equivalentTo;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAPackage;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAnyPackage;
 import static com.tngtech.archunit.core.domain.properties.HasName.Predicates.nameMatching;
@@ -13,6 +14,7 @@ import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.domain.JavaField;
 import io.phenixdb.storage.runtime.memory.Caches;
 import io.phenixdb.storage.runtime.memory.HeapLimit;
+import java.lang.foreign.MemorySegment;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -62,6 +64,23 @@ abstract class HostRules {
             .toList();
 
     assertEquals(List.of(), fields);
+  }
+
+  /** A temporary file is unmapped when only such slices of it are left. */
+  @Test
+  void indexesTakeNoPlainSlicesOfTheirMemory() {
+    noClasses()
+        .that()
+        .resideInAnyPackage(
+            "..storage.index.pgm..", "..storage.index.text..", "..storage.index.key..")
+        // The slices of IndexSegment belong to cursors, which end with their snapshot.
+        .and()
+        .haveNameNotMatching(".*\\.(GraphMemory|IndexSegment)")
+        .should()
+        .callMethodWhere(
+            target(nameMatching("asSlice|asReadOnly"))
+                .and(target(owner(equivalentTo(MemorySegment.class)))))
+        .check(engine);
   }
 
   @Test

@@ -14,7 +14,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Tag("long")
 class CursorCampaignTest {
   @ParameterizedTest
-  @ValueSource(longs = {1, 279_664_555_306_918L})
+  @ValueSource(longs = {229_376_307_206_433L, 279_664_555_306_918L})
   void cursorsOutliveTheirFiles(long seed, @TempDir Path work) throws Exception {
     Tally tally = new Tally();
 

@@ -16,21 +16,34 @@ public interface GraphMemory {
   GraphMemory HEAP =
       bytes -> MemorySegment.ofArray(new long[Math.toIntExact(Math.ceilDiv(bytes, Long.BYTES))]);
 
-  /** Zeros in the machine's byte order; the memory lives as long as it is referenced. */
+  /** Zeros in the machine's byte order; the memory lives as long as this segment is referenced. */
   MemorySegment allocate(long bytes);
+
+  /** The first bytes of allocated memory. Unlike a plain slice, this keeps the memory alive. */
+  default MemorySegment prefix(MemorySegment memory, long bytes) {
+    return memory.asSlice(0, bytes);
+  }
 
   /** In files, but for what is smaller than {@code fileBytes}. */
   static GraphMemory in(ScratchFiles files, long fileBytes) {
     Logger logger = LoggerFactory.getLogger(GraphMemory.class);
-    return bytes -> {
-      if (bytes >= fileBytes) {
-        try {
-          return files.zeros(bytes);
-        } catch (IOException e) { // A commit that needs it cannot be refused.
-          logger.warn("a part of a graph stays on the heap: {} bytes", bytes, e);
+    return new GraphMemory() {
+      @Override
+      public MemorySegment allocate(long bytes) {
+        if (bytes >= fileBytes) {
+          try {
+            return files.zeros(bytes);
+          } catch (IOException e) { // A commit that needs it cannot be refused.
+            logger.warn("a part of a graph stays on the heap: {} bytes", bytes, e);
+          }
         }
+        return HEAP.allocate(bytes);
       }
-      return HEAP.allocate(bytes);
+
+      @Override
+      public MemorySegment prefix(MemorySegment memory, long bytes) {
+        return files.prefix(memory, bytes);
+      }
     };
   }
 

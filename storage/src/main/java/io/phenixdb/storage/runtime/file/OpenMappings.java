@@ -45,7 +45,19 @@ public final class OpenMappings implements AutoCloseable {
    * @param holders every user of the mapping refers to one of these, or reads under a snapshot
    */
   public synchronized void addShared(FileContent content, List<?> holders) {
-    held.add(new Held(holders.stream().map(WeakReference<Object>::new).toList(), add(content)));
+    held.add(
+        new Held(
+            new ArrayList<>(holders.stream().map(WeakReference<Object>::new).toList()),
+            add(content)));
+  }
+
+  /** Gives one more holder to the shared mapping that has a holder, if there is such a mapping. */
+  public synchronized void addHolder(Object holder, Object another) {
+    for (Held each : held) {
+      if (each.holders().stream().anyMatch(known -> known.refersTo(holder))) {
+        each.holders().add(new WeakReference<>(another));
+      }
+    }
   }
 
   /** Removes and returns the shared mappings whose holders are gone, for {@link #release}. */

@@ -185,6 +185,15 @@ public final class ScratchFiles {
         .getFirst();
   }
 
+  /** The first bytes of a segment from here, as a slice that counts as a reference to its file. */
+  public MemorySegment prefix(MemorySegment whole, long bytes) {
+    MemorySegment prefix = whole.asSlice(0, bytes);
+    if (place != null && whole.isMapped()) {
+      place.mappings().addHolder(whole, prefix);
+    }
+    return prefix;
+  }
+
   /**
    * Memory outside of the heap that lives as long as it is referenced, aligned as mapped files are:
    * a vector register is read twice as slowly across the border of a cache line.

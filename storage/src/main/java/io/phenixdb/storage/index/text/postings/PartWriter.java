@@ -17,6 +17,7 @@ final class PartWriter {
   /** Words from one that is found by binary search to the next. */
   static final int BLOCK = 16;
 
+  private final GraphMemory memory;
   private final MemorySegment documents;
   private final MemorySegment positions;
   private final ByteList dictionary = new ByteList(1 << 10);
@@ -36,6 +37,7 @@ final class PartWriter {
    * @param positionBytes at least what all lists of positions take
    */
   PartWriter(GraphMemory memory, long documentBytes, long positionBytes) {
+    this.memory = memory;
     documents = memory.allocate(documentBytes);
     positions = memory.allocate(positionBytes);
   }
@@ -89,8 +91,8 @@ final class PartWriter {
             Arrays.copyOf(blocks, count),
             Arrays.copyOf(blockDocuments, count),
             Arrays.copyOf(blockPositions, count)),
-        documents.asSlice(0, documentsAt),
-        positions.asSlice(0, positionsAt),
+        memory.prefix(documents, documentsAt),
+        memory.prefix(positions, positionsAt),
         rows,
         lengths,
         texts,

@@ -131,7 +131,7 @@ public final class TextIndexFile {
     if (size < 0 || size > in.sizeBytes()) {
       throw in.damaged("lists of " + size + " bytes");
     }
-    MemorySegment bytes = memory.allocate(size).asSlice(0, size);
+    MemorySegment bytes = memory.prefix(memory.allocate(size), size);
     byte[] piece = new byte[PIECE_BYTES];
     for (long at = 0; at < size; at += PIECE_BYTES) {
       int count = (int) Math.min(PIECE_BYTES, size - at);
