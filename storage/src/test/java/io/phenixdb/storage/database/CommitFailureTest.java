@@ -88,7 +88,11 @@ class CommitFailureTest {
             new Class<?>[] {DerivedIndexFactory.class},
             (proxy, method, arguments) -> {
               Object result = call(method, real, arguments);
-              return result instanceof DerivedIndex index ? failing(index) : result;
+              return switch (result) {
+                case DerivedIndex index -> failing(index);
+                case DerivedIndexFactory _ -> proxy;
+                case null, default -> result;
+              };
             });
   }
 

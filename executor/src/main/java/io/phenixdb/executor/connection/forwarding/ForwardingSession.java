@@ -323,6 +323,11 @@ final class ForwardingSession implements TransactionalSession {
   }
 
   @Override
+  public boolean isCallingBack() {
+    return local.isCallingBack();
+  }
+
+  @Override
   public Inbox inbox() {
     route.takeNotifications();
     return local.inbox();
