@@ -312,11 +312,19 @@ final class KeyFiles implements SavedKeys {
       for (Path entry : disk.entries(folder)) {
         String name = entry.getFileName().toString();
         if (!named.contains(name) && !mappings.isMapped(name)) {
-          disk.delete(entry);
+          tryDelete(entry);
         }
       }
     } catch (IOException e) {
-      LOGGER.debug("a key file is not deleted yet: {}", e.toString());
+      LOGGER.debug("{} cannot be listed: {}", folder, e.toString());
+    }
+  }
+
+  private void tryDelete(Path file) {
+    try {
+      disk.delete(file);
+    } catch (IOException e) {
+      LOGGER.debug("{} is not deleted yet: {}", file, e.toString());
     }
   }
 }
