@@ -5,8 +5,9 @@ import java.lang.foreign.ValueLayout;
 import java.lang.invoke.VarHandle;
 
 /**
- * {@link LongIds} in the memory of a graph, for tables that may outgrow the heap: the same promises
- * to its readers.
+ * A hash table from longs to ids that are not negative, in the memory of a graph, so it may outgrow
+ * the heap. Entries are never removed. One writer, any number of readers without locks: a reader
+ * sees every entry whose {@link #put} happened before.
  */
 final class StoredIds {
   private static final VarHandle INT = ValueLayout.JAVA_INT.varHandle();
@@ -34,13 +35,15 @@ final class StoredIds {
       return (long) capacity * Long.BYTES + (long) at * Integer.BYTES;
     }
 
-    /** Where a key is, or the free place where it belongs. */
-    int place(long key) {
+    /** Where a key is, or the complement of the free slot where it belongs. */
+    int find(long key) {
       int at = (int) ((key * 0x9E3779B97F4A7C15L) >>> 32) & capacity - 1;
-      while (value(at) != 0 && key(at) != key) {
-        at = at + 1 & capacity - 1;
+      for (; value(at) != 0; at = at + 1 & capacity - 1) {
+        if (key(at) == key) {
+          return at;
+        }
       }
-      return at;
+      return ~at;
     }
 
     void set(int at, long key, int value) {
@@ -57,7 +60,9 @@ final class StoredIds {
   /** The id of a key, or -1. */
   int get(long key) {
     Table current = table;
-    return current.value(current.place(key)) - 1;
+    int at = current.find(key);
+    // A free slot is not read again: the writer may have given it to another key by now.
+    return at < 0 ? -1 : current.value(at) - 1;
   }
 
   /** Sets the id of a key. Writer only. */
@@ -65,9 +70,9 @@ final class StoredIds {
     if ((size + 1) * 5L > table.capacity * 3L) {
       grow();
     }
-    int at = table.place(key);
-    size += table.value(at) == 0 ? 1 : 0;
-    table.set(at, key, id + 1);
+    int at = table.find(key);
+    size += at < 0 ? 1 : 0;
+    table.set(at < 0 ? ~at : at, key, id + 1);
   }
 
   private void grow() {
@@ -76,7 +81,7 @@ final class StoredIds {
     for (int i = 0; i < old.capacity; i++) {
       int value = old.value(i);
       if (value != 0) {
-        grown.set(grown.place(old.key(i)), old.key(i), value);
+        grown.set(~grown.find(old.key(i)), old.key(i), value);
       }
     }
     table = grown;

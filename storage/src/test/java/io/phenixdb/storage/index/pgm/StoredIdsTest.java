@@ -8,6 +8,8 @@ import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Random;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -33,6 +35,25 @@ class StoredIdsTest {
       }
       model.forEach((key, id) -> assertEquals(id, ids.get(key)));
     }
+  }
+
+  @Test
+  void anAbsentKeyIsNotFoundWhileAnotherTakesItsSlot() {
+    AtomicReference<StoredIds> shared = new AtomicReference<>(new StoredIds(GraphMemory.HEAP));
+    CompletableFuture<Void> writer =
+        CompletableFuture.runAsync(() -> {
+          for (int table = 0; table < 200_000; table++) {
+            StoredIds ids = new StoredIds(GraphMemory.HEAP);
+            shared.set(ids);
+            for (int id = 0; id < 9; id++) {
+              ids.put(9L * table + id, id);
+            }
+          }
+        });
+    while (!writer.isDone()) {
+      assertEquals(-1, shared.get().get(-1));
+    }
+    writer.join();
   }
 
   @Test
