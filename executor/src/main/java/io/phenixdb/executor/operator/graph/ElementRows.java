@@ -195,9 +195,7 @@ final class ElementRows implements AutoCloseable {
       context.checkCancelled();
       note(accepted(table.peek(part, part.length, columns, statistics)));
       for (long row : part) {
-        if (states.get(row) == UNKNOWN) {
-          states.put(row, REJECTED);
-        }
+        states.putIfAbsent(row, REJECTED);
       }
     }
   }
@@ -244,10 +242,10 @@ final class ElementRows implements AutoCloseable {
             : null;
     LongColumn ids = ids(rows);
     for (int i = 0; i < rows.size(); i++) {
-      if (states.get(ids.get(i)) == UNKNOWN) {
-        states.put(
-            ids.get(i),
-            values == null || values.isNull(i) ? NO_COST : add(((DoubleColumn) values).get(i)));
+      if (values == null || values.isNull(i)) {
+        states.putIfAbsent(ids.get(i), NO_COST);
+      } else if (states.putIfAbsent(ids.get(i), costCount) == UNKNOWN) {
+        addCost(((DoubleColumn) values).get(i));
       }
     }
   }
@@ -260,12 +258,11 @@ final class ElementRows implements AutoCloseable {
     return Batch.of(rows.size(), all);
   }
 
-  private int add(double cost) {
+  private void addCost(double cost) {
     if (costCount == costs.length) {
       costs = Arrays.copyOf(costs, Math.multiplyExact(costCount, 2));
     }
-    costs[costCount] = cost;
-    return costCount++;
+    costs[costCount++] = cost;
   }
 
   private void addIds(Batch rows, RowIdSet set) {

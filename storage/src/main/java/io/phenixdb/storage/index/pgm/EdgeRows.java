@@ -70,6 +70,15 @@ public final class EdgeRows {
     return vertex < vertices ? getInt(offsets, vertex + 1) : 0;
   }
 
+  /** The number of edges at the vertices in a range of an array. */
+  public long edgesAt(int[] some, int from, int to) {
+    long edges = 0;
+    for (int i = from; i < to; i++) {
+      edges += end(some[i]) - start(some[i]);
+    }
+    return edges;
+  }
+
   /** The vertex at the other end of an edge. */
   public int neighbor(int edge) {
     return getInt(neighbors, edge);

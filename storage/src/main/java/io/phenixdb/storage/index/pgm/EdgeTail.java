@@ -44,7 +44,7 @@ public final class EdgeTail {
 
   /** The newest edge of a vertex, or -1. */
   public int last(int vertex, boolean forward) {
-    return (forward ? lastBySource : lastByDestination).get(vertex);
+    return size == 0 ? -1 : (forward ? lastBySource : lastByDestination).get(vertex);
   }
 
   /** The edge of the same vertex before an edge, or -1. */

@@ -47,15 +47,20 @@ public final class Expansion {
     count = size;
   }
 
-  /** Appends one edge. */
-  public void add(int origin, int neighbor, int edgeTable, long edgeRow) {
-    if (count == origins.length) {
-      int capacity = count * 2;
+  /** Makes room for more edges. */
+  public void reserve(int more) {
+    if (more > origins.length - count) {
+      int capacity = Math.max(Math.addExact(count, more), count * 2);
       origins = Arrays.copyOf(origins, capacity);
       neighbors = Arrays.copyOf(neighbors, capacity);
       edgeTables = Arrays.copyOf(edgeTables, capacity);
       edgeRows = Arrays.copyOf(edgeRows, capacity);
     }
+  }
+
+  /** Appends one edge. */
+  public void add(int origin, int neighbor, int edgeTable, long edgeRow) {
+    reserve(1);
     origins[count] = origin;
     neighbors[count] = neighbor;
     edgeTables[count] = edgeTable;

@@ -1,80 +1,68 @@
 package io.phenixdb.storage.index.pgm;
 
-import java.lang.invoke.MethodHandles;
-import java.lang.invoke.VarHandle;
-
 /**
- * A hash table from longs to ids that are not negative; entries are added and changed, never taken
- * out. One writer, any number of readers without locks: a reader sees every entry whose {@link
- * #put} happened before.
+ * A hash table from longs to ids that are not negative. Entries are added and changed, never
+ * removed. Confined to one thread.
  */
 public final class LongIds {
-  private static final VarHandle VALUE = MethodHandles.arrayElementVarHandle(int[].class);
-
-  private record Table(long[] keys, int[] values) {}
-
-  /** Values are id + 1, 0 where there is no entry; a key is written before its value. */
-  private volatile Table table = new Table(new long[16], new int[16]);
+  /** Pairs of a key and its id + 1, which share a cache line; 0 where there is no entry. */
+  private long[] slots = new long[32];
 
   private int size;
 
   /** The id of a key, or -1. */
   public int get(long key) {
-    Table current = table;
-    long[] keys = current.keys;
-    int[] values = current.values;
-    int mask = keys.length - 1;
-    for (int at = hash(key) & mask; ; at = (at + 1) & mask) {
-      int value = (int) VALUE.getAcquire(values, at);
-      if (value == 0) {
-        return -1;
-      }
-      if (keys[at] == key) {
-        return value - 1;
-      }
-    }
+    return (int) slots[place(key) + 1] - 1;
   }
 
-  /** Sets the id of a key. Writer only. */
+  /** Sets the id of a key. */
   public void put(long key, int id) {
-    if ((size + 1) * 5L > table.keys.length * 3L) {
-      grow();
+    set(place(key), key, id);
+  }
+
+  /** Sets the id of a key that has none, and returns the id that it had, or -1. */
+  public int putIfAbsent(long key, int id) {
+    int at = place(key);
+    int known = (int) slots[at + 1] - 1;
+    if (known < 0) {
+      set(at, key, id);
     }
-    if (insert(table, key, id)) {
-      size++;
-    }
+    return known;
   }
 
   /** Bytes of memory. */
   public long memoryBytes() {
-    return table.keys.length * 12L;
+    return 8L * slots.length;
   }
 
-  private static boolean insert(Table target, long key, int id) {
-    int mask = target.keys.length - 1;
-    int at = hash(key) & mask;
-    while (target.values[at] != 0 && target.keys[at] != key) {
-      at = (at + 1) & mask;
+  /** The hash is the upper bits of a product, so growing writes the new table in order. */
+  private int place(long key) {
+    int mask = slots.length - 1;
+    int at = (int) (key * 0x9E3779B97F4A7C15L >>> Long.numberOfLeadingZeros(mask)) & ~1;
+    while (slots[at + 1] != 0 && slots[at] != key) {
+      at = at + 2 & mask;
     }
-    boolean added = target.values[at] == 0;
-    target.keys[at] = key;
-    VALUE.setRelease(target.values, at, id + 1);
-    return added;
+    return at;
+  }
+
+  private void set(int at, long key, int id) {
+    size += slots[at + 1] == 0 ? 1 : 0;
+    slots[at] = key;
+    slots[at + 1] = id + 1L;
+    if (size * 10L > slots.length * 3L) {
+      grow();
+    }
   }
 
   private void grow() {
-    Table old = table;
-    int capacity = Math.multiplyExact(old.keys.length, 2);
-    Table grown = new Table(new long[capacity], new int[capacity]);
-    for (int i = 0; i < old.keys.length; i++) {
-      if (old.values[i] != 0) {
-        insert(grown, old.keys[i], old.values[i] - 1);
+    long[] old = slots;
+    slots = new long[Math.multiplyExact(old.length, 2)];
+    for (int from = 0; from < old.length; from += 2) {
+      if (old[from + 1] != 0) {
+        int to = place(old[from]);
+        slots[to] = old[from];
+        slots[to + 1] = old[from + 1];
       }
     }
-    table = grown;
-  }
-
-  private static int hash(long key) {
-    return (int) ((key * 0x9E3779B97F4A7C15L) >>> 32);
   }
 }

@@ -143,7 +143,7 @@ public final class VertexDirectory {
 
   /** The position of the vertex table that a vertex belongs to. */
   public int table(int vertex) {
-    return vertices.getInt(vertex, TABLE);
+    return longIds.length == 1 ? 0 : vertices.getInt(vertex, TABLE);
   }
 
   /** The key of a vertex whose table has long keys. */

@@ -22,7 +22,6 @@ import io.phenixdb.storage.index.pgm.VertexKey;
 import io.phenixdb.storage.index.pgm.dense.DenseGraph;
 import io.phenixdb.storage.index.vector.RowFilter;
 import io.phenixdb.storage.index.vector.SearchCancellation;
-import io.phenixdb.storage.table.search.GraphMaintainer.EdgeSide;
 import io.phenixdb.storage.table.search.UncommittedGraph.OwnEdge;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
@@ -47,6 +46,8 @@ final class GraphView implements GraphReader, GraphTopology {
   private static final int FEW_EDGES = 64;
 
   private static final int COST_OF_FEW_EDGES = 8;
+
+  private static final int GROUP_VERTICES = 256;
 
   private final GraphMaintainer graph;
   private final RowSource source;
@@ -104,18 +105,25 @@ final class GraphView implements GraphReader, GraphTopology {
 
   @Override
   public void vertexRows(int[] vertices, int count, long[] rowIds) {
+    // Two loops, so that the cache misses of the first overlap.
     for (int i = 0; i < count; i++) {
-      rowIds[i] = vertexRow(vertices[i]);
+      rowIds[i] = latestRow(vertices[i]);
+    }
+    for (int i = 0; i < count; i++) {
+      rowIds[i] = vertexRow(vertices[i], rowIds[i]);
     }
   }
 
-  private long vertexRow(int vertex) {
+  private long latestRow(int vertex) {
+    return vertex < own.committedLimit() ? directory.latestRow(vertex) : VertexDirectory.NO_ROW;
+  }
+
+  private long vertexRow(int vertex, long latest) {
     long ownRow = own.row(vertex);
     if (ownRow != TableReader.NO_ROW || vertex >= own.committedLimit()) {
       return ownRow;
     }
     TableReader table = vertexReaders[directory.table(vertex)];
-    long latest = directory.latestRow(vertex);
     if (latest != VertexDirectory.NO_ROW && table.visible(latest)) {
       return latest;
     }
@@ -148,7 +156,7 @@ final class GraphView implements GraphReader, GraphTopology {
 
   /** Asks for the vertex's row and remembers the answer. */
   private byte look(int vertex) {
-    byte found = vertexRow(vertex) == TableReader.NO_ROW ? INVISIBLE : VISIBLE;
+    byte found = vertexRow(vertex, latestRow(vertex)) == TableReader.NO_ROW ? INVISIBLE : VISIBLE;
     keepToItself(vertexTable(vertex));
     byte[] page = visibility[vertex >> PAGE_SHIFT];
     if (page == null) {
@@ -188,41 +196,110 @@ final class GraphView implements GraphReader, GraphTopology {
     return KeyColumns.build(builders, count);
   }
 
+  /**
+   * Works on a group of vertices in several short loops. In a large graph nearly every read misses
+   * the cache, and the processor overlaps the misses of a short loop.
+   */
   @Override
   public void expand(int[] vertices, int count, EdgeFilter filter, Expansion out) {
-    for (int position = 0; position < count; position++) {
-      if ((position & 0xff) == 0) {
-        SearchCancellation.check();
-      }
-      if (!isVisible(vertices[position])) {
-        continue;
-      }
-      for (int edgeTable : filter.edgeTables()) {
-        RowFilter rows = filter.rows().getOrDefault(edgeTable, RowFilter.ALL);
-        if (filter.direction() != Direction.IN) {
-          expandOne(vertices[position], position, edgeTable, true, false, rows, out);
+    for (int from = 0; from < count; from += GROUP_VERTICES) {
+      SearchCancellation.check();
+      int to = Math.min(count, from + GROUP_VERTICES);
+      int first = out.count();
+      out.reserve(Math.toIntExact(mergedEdges(vertices, from, to, filter)));
+      for (int position = from; position < to; position++) {
+        if (isVisible(vertices[position])) {
+          addEdges(vertices[position], position, filter, out);
         }
-        if (filter.direction() != Direction.OUT) {
-          boolean skipLoops = filter.direction() == Direction.ANY;
-          expandOne(vertices[position], position, edgeTable, false, skipLoops, rows, out);
-        }
+      }
+      retainVisible(filter, out, first);
+    }
+  }
+
+  /** The edges of some vertices, visible or not, without the recent and the uncommitted ones. */
+  private long mergedEdges(int[] vertices, int from, int to, EdgeFilter filter) {
+    long edges = 0;
+    for (int edgeTable : filter.edgeTables()) {
+      Adjacency.Snapshot snapshot = graph.edgeSides().get(edgeTable).adjacency().snapshot();
+      if (filter.direction() != Direction.IN) {
+        edges += snapshot.out().edgesAt(vertices, from, to);
+      }
+      if (filter.direction() != Direction.OUT) {
+        edges += snapshot.in().edgesAt(vertices, from, to);
+      }
+    }
+    return edges;
+  }
+
+  /** Appends the edges of a vertex, visible or not. */
+  private void addEdges(int vertex, int position, EdgeFilter filter, Expansion out) {
+    for (int edgeTable : filter.edgeTables()) {
+      if (filter.direction() != Direction.IN) {
+        addEdges(vertex, position, edgeTable, true, out);
+      }
+      int incoming = out.count();
+      if (filter.direction() != Direction.OUT) {
+        addEdges(vertex, position, edgeTable, false, out);
+      }
+      if (filter.direction() == Direction.ANY) { // A loop is among the outgoing edges.
+        out.retain(incoming, edge -> out.neighbors()[edge] != vertex);
       }
     }
   }
 
-  @Override
-  public int edgesAt(int vertex, EdgeFilter filter) {
-    int edges = 1;
-    for (int edgeTable : filter.edgeTables()) {
+  private void addEdges(int vertex, int position, int edgeTable, boolean forward, Expansion out) {
+    if (vertex < own.committedLimit()) {
       Adjacency.Snapshot snapshot = graph.edgeSides().get(edgeTable).adjacency().snapshot();
-      if (filter.direction() != Direction.IN) {
-        edges += snapshot.out().end(vertex) - snapshot.out().start(vertex);
+      EdgeRows base = forward ? snapshot.out() : snapshot.in();
+      for (int edge = base.start(vertex), end = base.end(vertex); edge < end; edge++) {
+        out.add(position, base.neighbor(edge), edgeTable, base.rowId(edge));
       }
-      if (filter.direction() != Direction.OUT) {
-        edges += snapshot.in().end(vertex) - snapshot.in().start(vertex);
+      EdgeTail tail = snapshot.tail();
+      for (int recent = findRecent(tail, vertex, forward); recent > 0; recent--) {
+        int edge = tailEdges[recent - 1];
+        int neighbor = forward ? tail.destination(edge) : tail.source(edge);
+        out.add(position, neighbor, edgeTable, tail.rowId(edge));
       }
     }
-    return edges;
+    for (OwnEdge edge : own.edges(edgeTable, vertex, forward)) {
+      out.add(position, edge.neighbor(), edgeTable, edge.rowId());
+    }
+  }
+
+  /** Puts the recent edges of a vertex into {@link #tailEdges}, newest first, and counts them. */
+  private int findRecent(EdgeTail tail, int vertex, boolean forward) {
+    int recent = 0;
+    for (int edge = tail.last(vertex, forward); edge >= 0; edge = tail.previous(edge, forward)) {
+      if (recent == tailEdges.length) {
+        tailEdges = Arrays.copyOf(tailEdges, recent * 2);
+      }
+      tailEdges[recent++] = edge;
+    }
+    return recent;
+  }
+
+  /** Removes the edges that are invisible or that a filter rejects, from a position on. */
+  private void retainVisible(EdgeFilter filter, Expansion out, int from) {
+    int[] tables = out.edgeTables();
+    long[] rows = out.edgeRows();
+    int[] neighbors = out.neighbors();
+    // An uncommitted edge has a negative row id, and was added only if it is visible.
+    out.retain(
+        from,
+        edge ->
+            rows[edge] < 0
+                || (neighbors[edge] < own.committedLimit()
+                    && edgeReaders[tables[edge]].visible(rows[edge])));
+    out.retain(from, edge -> isVisible(neighbors[edge]));
+    filter
+        .rows()
+        .forEach((table, accepted) ->
+            out.retain(from, edge -> tables[edge] != table || accepted.accepts(rows[edge])));
+  }
+
+  @Override
+  public int edgesAt(int vertex, EdgeFilter filter) {
+    return 1 + (int) mergedEdges(new int[] {vertex}, 0, 1, filter);
   }
 
   @Override
@@ -256,10 +333,13 @@ final class GraphView implements GraphReader, GraphTopology {
     }
     Adjacency.Snapshot snapshot = graph.edgeSides().get(table).adjacency().snapshot();
     EdgeRows base = forward ? snapshot.out() : snapshot.in();
-    for (int edge = base.start(vertex), end = base.end(vertex);
-        edge < end && edges <= most;
-        edge++) {
-      edges += counted.equals(RowFilter.ALL) || counted.accepts(base.rowId(edge)) ? 1 : 0;
+    int end = base.end(vertex);
+    if (counted.equals(RowFilter.ALL)) {
+      edges += end - base.start(vertex);
+    } else {
+      for (int edge = base.start(vertex); edge < end && edges <= most; edge++) {
+        edges += counted.accepts(base.rowId(edge)) ? 1 : 0;
+      }
     }
     EdgeTail tail = snapshot.tail();
     for (int edge = tail.last(vertex, forward);
@@ -268,77 +348,6 @@ final class GraphView implements GraphReader, GraphTopology {
       edges += counted.accepts(tail.rowId(edge)) ? 1 : 0;
     }
     return edges;
-  }
-
-  private void expandOne(
-      int vertex,
-      int position,
-      int edgeTable,
-      boolean forward,
-      boolean skipLoops,
-      RowFilter rows,
-      Expansion out) {
-    if (vertex < own.committedLimit()) {
-      expandCommitted(vertex, position, edgeTable, forward, skipLoops, rows, out);
-    }
-    for (OwnEdge edge : own.edges(edgeTable, vertex, forward)) {
-      if (!(skipLoops && edge.neighbor() == vertex)
-          && rows.accepts(edge.rowId())
-          && isVisible(edge.neighbor())) {
-        out.add(position, edge.neighbor(), edgeTable, edge.rowId());
-      }
-    }
-  }
-
-  private void expandCommitted(
-      int vertex,
-      int position,
-      int edgeTable,
-      boolean forward,
-      boolean skipLoops,
-      RowFilter rows,
-      Expansion out) {
-    EdgeSide side = graph.edgeSides().get(edgeTable);
-    TableReader table = edgeReaders[edgeTable];
-    Adjacency.Snapshot snapshot = side.adjacency().snapshot();
-    EdgeRows base = forward ? snapshot.out() : snapshot.in();
-    for (int edge = base.start(vertex); edge < base.end(vertex); edge++) {
-      int neighbor = base.neighbor(edge);
-      if (!(skipLoops && neighbor == vertex)) {
-        show(position, neighbor, edgeTable, base.rowId(edge), table, rows, out);
-      }
-    }
-    EdgeTail tail = snapshot.tail();
-    int recent = 0;
-    for (int edge = tail.last(vertex, forward); edge >= 0; edge = tail.previous(edge, forward)) {
-      if (recent == tailEdges.length) {
-        tailEdges = Arrays.copyOf(tailEdges, recent * 2);
-      }
-      tailEdges[recent++] = edge;
-    }
-    while (recent > 0) {
-      int edge = tailEdges[--recent];
-      int neighbor = forward ? tail.destination(edge) : tail.source(edge);
-      if (!(skipLoops && neighbor == vertex)) {
-        show(position, neighbor, edgeTable, tail.rowId(edge), table, rows, out);
-      }
-    }
-  }
-
-  private void show(
-      int position,
-      int neighbor,
-      int edgeTable,
-      long rowId,
-      TableReader table,
-      RowFilter rows,
-      Expansion out) {
-    if (table.visible(rowId)
-        && neighbor < own.committedLimit()
-        && isVisible(neighbor)
-        && rows.accepts(rowId)) {
-      out.add(position, neighbor, edgeTable, rowId);
-    }
   }
 
   @Override

@@ -128,8 +128,7 @@ final class ExploredGraph implements GraphTopology {
       int edge = out.count();
       side.expand(vertices, count, filter, out);
       for (int i = 0; i < count; i++) {
-        boolean isNew = expanded.get(vertices[i]) < 0;
-        expanded.put(vertices[i], 0);
+        boolean isNew = expanded.putIfAbsent(vertices[i], 0) < 0;
         for (; edge < out.count() && out.origins()[edge] == i; edge++) {
           if (isNew) {
             add(vertices[i], out, edge);

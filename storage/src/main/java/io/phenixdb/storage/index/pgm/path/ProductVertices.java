@@ -26,7 +26,7 @@ final class ProductVertices {
 
   int number(int vertex, int state, int memory) {
     long key = (long) situation(state, memory) << 32 | vertex;
-    int known = numbers.get(key);
+    int known = numbers.putIfAbsent(key, size);
     if (known >= 0) {
       return known;
     }
@@ -38,7 +38,6 @@ final class ProductVertices {
     vertices[size] = vertex;
     states[size] = state;
     memories[size] = memory;
-    numbers.put(key, size);
     return size++;
   }
 
