@@ -1,11 +1,13 @@
 package io.phenixdb.planner.logical.convention;
 
 import com.google.common.collect.ImmutableList;
+import io.phenixdb.planner.logical.operator.AggregateOperator;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.function.UnaryOperator;
 import org.apache.calcite.rel.RelNode;
+import org.apache.calcite.rel.core.Aggregate;
 import org.apache.calcite.rel.core.Filter;
 import org.apache.calcite.rel.core.Join;
 import org.apache.calcite.rel.core.JoinRelType;
@@ -29,13 +31,27 @@ public final class Plans {
 
   /** A copy of an operator over equivalent inputs. Its fields keep their names. */
   public static RelNode replaced(RelNode rel, List<RelNode> inputs) {
-    RelNode copy = rel.copy(rel.getTraitSet(), rel.getInputs());
+    RelNode copy =
+        rel instanceof Aggregate groups
+                && !groups.getInput().getRowType().equals(inputs.getFirst().getRowType())
+            ? withFixedTypes(groups)
+            : rel.copy(rel.getTraitSet(), rel.getInputs());
     // An operator derives its row type once, from the inputs that it has at that time.
     var unused = copy.getRowType();
     for (int i = 0; i < inputs.size(); i++) {
       copy.replaceInput(i, inputs.get(i));
     }
     return copy;
+  }
+
+  /** A copy whose calls keep their types when a rule finds that an argument is never NULL. */
+  private static Aggregate withFixedTypes(Aggregate groups) {
+    return groups.copy(
+        groups.getTraitSet(),
+        groups.getInput(),
+        groups.getGroupSet(),
+        groups.getGroupSets(),
+        groups.getAggCallList().stream().map(AggregateOperator::withFixedType).toList());
   }
 
   /** A projection; without names, its columns get generated ones. */

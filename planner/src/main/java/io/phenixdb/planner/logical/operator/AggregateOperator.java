@@ -26,9 +26,12 @@ public final class AggregateOperator extends SqlAggFunction {
         // Operators are equal if their names are.
         registered == null ? function.name() : registered.signature(),
         null,
-        function == AggregateFunction.MIN
-            ? SqlKind.MIN
-            : function == AggregateFunction.MAX ? SqlKind.MAX : SqlKind.OTHER_FUNCTION,
+        switch (function) {
+          case MIN -> SqlKind.MIN;
+          case MAX -> SqlKind.MAX;
+          case SINGLE_VALUE -> SqlKind.SINGLE_VALUE;
+          default -> SqlKind.OTHER_FUNCTION;
+        },
         ReturnTypes.explicit(type).andThen((binding, _) -> type),
         null,
         OperandTypes.VARIADIC,
@@ -75,6 +78,25 @@ public final class AggregateOperator extends SqlAggFunction {
       case ANY_VALUE -> AggregateFunction.ANY_VALUE;
       default -> throw new IllegalArgumentException("unexpected aggregate " + operator);
     };
+  }
+
+  /** A call whose operator does not infer its type from the arguments, as Calcite's do. */
+  public static AggregateCall withFixedType(AggregateCall call) {
+    if (call.getAggregation() instanceof AggregateOperator || call.getArgList().isEmpty()) {
+      return call;
+    }
+    return AggregateCall.create(
+        of(functionOf(call.getAggregation(), call.getArgList().size()), call.getType()),
+        call.isDistinct(),
+        call.isApproximate(),
+        call.ignoreNulls(),
+        call.rexList,
+        call.getArgList(),
+        call.filterArg,
+        call.distinctKeys,
+        call.collation,
+        call.getType(),
+        call.getName());
   }
 
   /** The function. */
