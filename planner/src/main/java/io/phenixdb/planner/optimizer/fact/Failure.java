@@ -23,6 +23,7 @@ import io.phenixdb.planner.logical.operator.AggregateOperator;
 import io.phenixdb.planner.logical.operator.BuiltinOperator;
 import io.phenixdb.planner.logical.operator.ConstantOperator;
 import io.phenixdb.planner.logical.operator.ConversionOperator;
+import io.phenixdb.planner.logical.operator.WindowOperator;
 import io.phenixdb.planner.logical.type.TypeMapping;
 import io.phenixdb.planner.logical.type.WiderTypes;
 import io.phenixdb.planner.plan.physical.AggregateFunction;
@@ -39,7 +40,9 @@ import org.apache.calcite.rex.RexCall;
 import org.apache.calcite.rex.RexInputRef;
 import org.apache.calcite.rex.RexLiteral;
 import org.apache.calcite.rex.RexNode;
+import org.apache.calcite.rex.RexOver;
 import org.apache.calcite.rex.RexUtil;
+import org.apache.calcite.sql.SqlAggFunction;
 import org.apache.calcite.sql.SqlKind;
 import org.apache.calcite.sql.type.SqlTypeName;
 import org.apache.calcite.sql.type.SqlTypeUtil;
@@ -131,11 +134,43 @@ public enum Failure {
     if (fitsDecimal(call)) {
       return NEVER;
     }
+    if (call instanceof RexOver over) {
+      return ofWindow(over);
+    }
     return switch (call.getOperator()) {
       case BuiltinOperator operator -> ofFunction(operator.function(), call);
       case ConversionOperator conversion -> possibleUnless(conversion.safe() || convertsAll(call));
       // A nested value may have several rows.
       default -> possibleUnless(!call.isA(SqlKind.SCALAR_QUERY));
+    };
+  }
+
+  /** The failure of an aggregate function whose arguments have values. */
+  public static Failure ofAggregate(SqlAggFunction aggregate) {
+    if (!(aggregate instanceof AggregateOperator operator)) {
+      return possibleUnless(aggregate.getKind() != SqlKind.SINGLE_VALUE);
+    }
+    return switch (operator.function()) {
+      case SINGLE_VALUE,
+          REGISTERED,
+          PERCENTILE_CONT,
+          PERCENTILE_DISC,
+          APPROX_QUANTILE,
+          ROLLUP,
+          TIME_WEIGHT,
+          VECTOR_SUM,
+          VECTOR_AVG,
+          PAILLIER_SUM ->
+          POSSIBLE;
+      default -> AT_LIMITS;
+    };
+  }
+
+  private static Failure ofWindow(RexOver over) {
+    return switch (WindowOperator.functionOf(over)) {
+      case NTILE, NTH_VALUE -> possibleUnless(isAtLeastOne(over.getOperands().getLast()));
+      case AGGREGATE -> ofAggregate(over.getAggOperator());
+      default -> AT_LIMITS;
     };
   }
 

@@ -27,7 +27,6 @@ import org.apache.calcite.rel.logical.LogicalAggregate;
 import org.apache.calcite.rel.type.RelDataType;
 import org.apache.calcite.rex.RexBuilder;
 import org.apache.calcite.rex.RexNode;
-import org.apache.calcite.sql.SqlKind;
 import org.apache.calcite.util.ImmutableBitSet;
 import org.jspecify.annotations.Nullable;
 
@@ -115,7 +114,7 @@ final class OuterDomain {
                   join.getRight(), call -> Failure.ofCall(call) == Failure.POSSIBLE);
       case Aggregate aggregate ->
           aggregate.getAggCallList().stream()
-              .anyMatch(call -> call.getAggregation().getKind() == SqlKind.SINGLE_VALUE);
+              .anyMatch(call -> Failure.ofAggregate(call.getAggregation()) == Failure.POSSIBLE);
       default -> false;
     };
   }
