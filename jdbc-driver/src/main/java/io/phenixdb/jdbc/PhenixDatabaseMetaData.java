@@ -9,6 +9,7 @@ import io.phenixdb.jdbc.metadata.RoutineCatalog;
 import io.phenixdb.jdbc.metadata.SystemCatalog;
 import io.phenixdb.jdbc.metadata.TypeCatalog;
 import io.phenixdb.jdbc.url.ConnectionProperty;
+import io.phenixdb.jdbc.url.ConnectionUrl;
 import io.phenixdb.jdbc.value.MemoryCursor;
 import java.sql.Connection;
 import java.sql.ResultSet;
@@ -33,6 +34,18 @@ final class PhenixDatabaseMetaData extends CapabilityMetaData {
   PhenixDatabaseMetaData(PhenixConnection connection) {
     super(connection);
     this.connection = connection;
+  }
+
+  @Override
+  public String getURL() throws SQLException {
+    return connection.product().postgresDriver()
+        ? ConnectionUrl.asPostgres(super.getURL())
+        : super.getURL();
+  }
+
+  @Override
+  public String getDriverName() throws SQLException {
+    return connection.product().postgresDriver() ? "PostgreSQL JDBC Driver" : super.getDriverName();
   }
 
   @Override

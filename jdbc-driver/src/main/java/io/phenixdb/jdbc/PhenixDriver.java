@@ -194,8 +194,7 @@ public final class PhenixDriver extends UnregisteredDriver {
     if (url == null) {
       throw SqlErrors.of("08001", "the URL is null");
     }
-    return url.regionMatches(true, 0, ConnectionUrl.PREFIX, 0, ConnectionUrl.PREFIX.length())
-        || Rollout.accepts(url);
+    return ConnectionUrl.accepts(url) || Rollout.accepts(url);
   }
 
   @Override

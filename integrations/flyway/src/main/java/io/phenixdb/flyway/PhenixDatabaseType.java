@@ -25,7 +25,7 @@ public final class PhenixDatabaseType extends BaseDatabaseType {
 
   @Override
   public boolean handlesJDBCUrl(String url) {
-    return url.startsWith("jdbc:phenix:");
+    return url.startsWith("jdbc:phenix:") || url.startsWith("jdbc:postgresql:/phenix:");
   }
 
   @Override

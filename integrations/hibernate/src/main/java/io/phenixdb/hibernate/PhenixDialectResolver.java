@@ -14,6 +14,9 @@ public final class PhenixDialectResolver implements DialectResolver {
 
   @Override
   public @Nullable Dialect resolveDialect(DialectResolutionInfo info) {
-    return info.getDriverName().startsWith("PhenixDB") ? new PhenixDialect(info) : null;
+    return info.getDriverName().startsWith("PhenixDB")
+            || String.valueOf(info.getDatabaseVersion()).contains("PhenixDB")
+        ? new PhenixDialect(info)
+        : null;
   }
 }

@@ -55,7 +55,9 @@ public final class PhenixDatabase extends AbstractJdbcDatabase {
 
   @Override
   public @Nullable String getDefaultDriver(String url) {
-    return url.startsWith("jdbc:phenix:") ? "io.phenixdb.jdbc.PhenixDriver" : null;
+    return url.startsWith("jdbc:phenix:") || url.startsWith("jdbc:postgresql:/phenix:")
+        ? "io.phenixdb.jdbc.PhenixDriver"
+        : null;
   }
 
   @Override

@@ -1,6 +1,7 @@
 package io.phenixdb.jdbc.spring;
 
 import io.phenixdb.jdbc.PhenixDriver;
+import io.phenixdb.jdbc.url.ConnectionUrl;
 import java.util.Map;
 import org.springframework.context.ApplicationContextInitializer;
 import org.springframework.context.ConfigurableApplicationContext;
@@ -17,7 +18,7 @@ public final class DriverClassDefault
   public void initialize(ConfigurableApplicationContext context) {
     ConfigurableEnvironment environment = context.getEnvironment();
     // A placeholder that cannot be resolved yet is no error here.
-    if (environment.resolvePlaceholders("${spring.datasource.url:}").startsWith("jdbc:phenix:")) {
+    if (ConnectionUrl.accepts(environment.resolvePlaceholders("${spring.datasource.url:}"))) {
       environment
           .getPropertySources()
           .addLast(

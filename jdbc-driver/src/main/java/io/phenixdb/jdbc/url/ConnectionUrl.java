@@ -24,6 +24,12 @@ public sealed interface ConnectionUrl {
   /** How our URLs begin. */
   String PREFIX = "jdbc:phenix:";
 
+  /**
+   * Stands for {@link #PREFIX} and {@code compatibility=postgresql}, for programs that know a
+   * database by its URL. PostgreSQL's driver does not accept a URL with a single slash there.
+   */
+  String POSTGRES_PREFIX = "jdbc:postgresql:/phenix:";
+
   /** The port of a server unless told otherwise. */
   int DEFAULT_PORT = 8765;
 
@@ -91,11 +97,31 @@ public sealed interface ConnectionUrl {
    * @throws SQLException 08001 when it is ours but names nothing
    */
   static Optional<ConnectionUrl> parse(@Nullable String url) throws SQLException {
-    if (url == null || !url.regionMatches(true, 0, PREFIX, 0, PREFIX.length())) {
+    if (url == null || !accepts(url)) {
       return Optional.empty();
     }
-    String rest = url.substring(PREFIX.length());
+    boolean postgres = hasPrefix(url, POSTGRES_PREFIX);
+    String rest = url.substring((postgres ? POSTGRES_PREFIX : PREFIX).length());
+    if (postgres) {
+      rest +=
+          (!rest.startsWith("//") ? ";" : rest.contains("?") ? "&" : "?")
+              + "compatibility=postgresql";
+    }
     return Optional.of(rest.startsWith("//") ? servers(url, rest) : embedded(url, rest));
+  }
+
+  /** Whether a URL begins as ours do. */
+  static boolean accepts(String url) {
+    return hasPrefix(url, PREFIX) || hasPrefix(url, POSTGRES_PREFIX);
+  }
+
+  /** One of our URLs with {@link #POSTGRES_PREFIX}. */
+  static String asPostgres(String url) {
+    return hasPrefix(url, PREFIX) ? POSTGRES_PREFIX + url.substring(PREFIX.length()) : url;
+  }
+
+  private static boolean hasPrefix(String url, String prefix) {
+    return url.regionMatches(true, 0, prefix, 0, prefix.length());
   }
 
   private static ConnectionUrl embedded(String url, String rest) throws SQLException {

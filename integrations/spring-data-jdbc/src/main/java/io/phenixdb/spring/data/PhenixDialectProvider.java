@@ -12,7 +12,9 @@ public final class PhenixDialectProvider implements JdbcDialectProvider {
   @Override
   public Optional<Dialect> getDialect(JdbcOperations operations) {
     ConnectionCallback<Boolean> ours =
-        (Connection connection) -> connection.getMetaData().getDriverName().startsWith("PhenixDB");
+        (Connection connection) ->
+            connection.getMetaData().getDriverName().startsWith("PhenixDB")
+                || connection.getMetaData().getDatabaseProductVersion().contains("PhenixDB");
     return Boolean.TRUE.equals(operations.execute(ours))
         ? Optional.of(new PhenixDialect())
         : Optional.empty();
