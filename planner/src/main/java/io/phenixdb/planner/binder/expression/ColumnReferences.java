@@ -152,7 +152,9 @@ public final class ColumnReferences {
     }
     Source source = scope.source(name.names, name);
     if (source != null) {
-      return source.scalar() ? source.columns().getFirst() : new Column(text, rowValue(source));
+      return source.scalar()
+          ? source.columns().getFirst().named(text)
+          : new Column(text, rowValue(source));
     }
     if (text.equals(XMIN)
         && Namespace.find(scope.names().columns(), HiddenColumns.ROW_ID, name)

@@ -70,6 +70,7 @@ public final class UserFunctions {
   private final Expressions make;
   private final Algebra algebra;
   private boolean inlining = true;
+  private boolean inliningImmutable = true;
   private int depth;
   private int expansions;
 
@@ -97,6 +98,11 @@ public final class UserFunctions {
     } finally {
       inlining = before;
     }
+  }
+
+  /** From now on, functions that are declared IMMUTABLE are not inlined. */
+  public void keepImmutableCalls() {
+    inliningImmutable = false;
   }
 
   /** The user-defined function that a call means, or null. */
@@ -140,6 +146,8 @@ public final class UserFunctions {
     if (function.rows()
         || result == null
         || !inlining
+        || (!inliningImmutable
+            && function.traits().volatility() == FunctionDefinition.Volatility.IMMUTABLE)
         || !InterpretedCalls.isInlined(function)
         || hasColumnsOfQuery(result)
         || isComposite(result)) {

@@ -104,7 +104,7 @@ final class TableFunctions {
     FromBinder.Bound function = records(item);
     List<Column> given = function.names().columns();
     List<RecordColumns.Column> declared = RecordColumns.columns(item);
-    if (function.names().sources().getFirst().scalar()) {
+    if (function.names().sources().getFirst().scalar() && !returnsNamedColumn(item)) {
       throw StatementErrors.at(
           item,
           SqlState.SYNTAX_ERROR,
@@ -124,6 +124,12 @@ final class TableFunctions {
             .mapToObj(i -> binder.cast(given.get(i).value(), declared.get(i).type()))
             .toList();
     return rows(RecordColumns.alias(item).getSimple(), function.rows(), values, names);
+  }
+
+  private boolean returnsNamedColumn(SqlCall item) {
+    return binder.userFunctions().find(item.<SqlCall>operand(0).operand(0), scope)
+            instanceof FunctionDefinition own
+        && !own.outputs().isEmpty();
   }
 
   /**
@@ -204,7 +210,10 @@ final class TableFunctions {
     FunctionDefinition own =
         AlgorithmBinder.namesGraph(call) ? null : binder.userFunctions().find(call, scope);
     if (own != null) {
-      return rows(name, binder.userFunctions().rows(own, call, scope), ordinality);
+      BoundQuery rows = binder.userFunctions().rows(own, call, scope);
+      // A single OUT or TABLE column is the function's value, whatever its name is.
+      boolean oneOutput = own.outputs().size() == 1 && rows.columns().size() == 1;
+      return rows(name, rows, ordinality, oneOutput || isNamed(rows, name));
     }
     if (AlgorithmBinder.isAlgorithm(call)) {
       return rows("", AlgorithmBinder.bind(call, scope, binder, queries::selectList), ordinality);
@@ -259,10 +268,19 @@ final class TableFunctions {
     };
   }
 
+  private static boolean isNamed(BoundQuery query, String function) {
+    return query.names().equals(List.of(function));
+  }
+
   private FromBinder.Bound rows(String alias, BoundQuery query, boolean ordinality) {
+    return rows(alias, query, ordinality, isNamed(query, alias));
+  }
+
+  private FromBinder.Bound rows(
+      String alias, BoundQuery query, boolean ordinality, boolean scalar) {
     Relation rows = algebra.relation(query.rel());
     List<Column> columns = new ArrayList<>(FromBinder.columns(queries, query, rows));
-    boolean scalar = columns.size() == 1 && columns.getFirst().name().equals(alias);
+
     if (ordinality) {
       RexNode number =
           WindowBinder.ranking(binder.make(), WindowFunction.ROW_NUMBER, List.of(), List.of());

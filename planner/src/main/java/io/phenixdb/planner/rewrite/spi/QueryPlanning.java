@@ -42,6 +42,12 @@ public interface QueryPlanning {
   Expression expression(SqlNode expression, TableDefinition table, String alias);
 
   /**
+   * Whether an expression over a table is immutable. The declaration of a function as IMMUTABLE
+   * counts, whatever its body does.
+   */
+  boolean isImmutable(SqlNode expression, TableDefinition table);
+
+  /**
    * Plans an expression that the catalog keeps for a table: a policy, a check or a generated
    * column. Its names do not depend on the session.
    */

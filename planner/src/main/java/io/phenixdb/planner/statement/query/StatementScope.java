@@ -23,6 +23,7 @@ import io.phenixdb.planner.logical.type.PhenixTypeFactory;
 import io.phenixdb.planner.logical.type.TypeMapping;
 import io.phenixdb.planner.plan.command.PlannedStatement;
 import io.phenixdb.planner.plan.physical.Expression;
+import io.phenixdb.planner.plan.physical.Immutability;
 import io.phenixdb.planner.plan.physical.ModifyPlan;
 import io.phenixdb.planner.plan.physical.PhysicalPlan;
 import io.phenixdb.planner.rewrite.spi.QueryPlanning;
@@ -408,6 +409,17 @@ public final class StatementScope implements QueryPlanning {
   @Override
   public Expression expression(SqlNode expression, TableDefinition table, String alias) {
     return scalar(expression, table, alias, false).expressions().getFirst();
+  }
+
+  @Override
+  public boolean isImmutable(SqlNode expression, TableDefinition table) {
+    StatementScope scope = new StatementScope(user.context().withTable(table), services);
+    scope.binder.expressions().userFunctions().keepImmutableCalls();
+    return Immutability.isImmutable(
+        scope
+            .scalarsOf(List.of(expression), source(table, table.name().name()), table)
+            .expressions()
+            .getFirst());
   }
 
   @Override

@@ -1,5 +1,7 @@
 package io.phenixdb.planner.statement.ddl.table;
 
+import static java.util.Objects.requireNonNull;
+
 import io.phenixdb.parser.CanonicalText;
 import io.phenixdb.planner.catalog.builtin.SearchFunction;
 import io.phenixdb.planner.catalog.embedding.LaterEmbedding;
@@ -59,7 +61,7 @@ public record GenerationPlanner(DdlScope scope) {
           "write a CAST");
     }
     refuseSystemColumns(place, table, expression, what(column));
-    if (!Immutability.isImmutable(expression)) {
+    if (!isImmutable(table, requireNonNull(column.generationSql()), expression)) {
       throw invalid(
           place,
           column,
@@ -107,6 +109,15 @@ public record GenerationPlanner(DdlScope scope) {
     return column.isHidden()
         ? "an index over " + column.title()
         : "the generated column " + column.name();
+  }
+
+  /**
+   * Whether the expression of a text is immutable by what it computes, or by the declarations of
+   * its functions.
+   */
+  boolean isImmutable(TableDefinition table, String sql, Expression expression) {
+    return Immutability.isImmutable(expression)
+        || scope.queries().isImmutable(StoredExpression.of(table.id(), sql), table);
   }
 
   /** An expression over a table's columns, in its own type. */

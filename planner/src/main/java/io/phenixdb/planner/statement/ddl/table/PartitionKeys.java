@@ -6,7 +6,6 @@ import io.phenixdb.parser.time.PartitionClause;
 import io.phenixdb.planner.logical.lookup.CatalogNames;
 import io.phenixdb.planner.plan.physical.ColumnPositions;
 import io.phenixdb.planner.plan.physical.Expression;
-import io.phenixdb.planner.plan.physical.Immutability;
 import io.phenixdb.planner.statement.ddl.scope.DdlScope;
 import io.phenixdb.planner.syntax.error.StatementErrors;
 import io.phenixdb.planner.syntax.stored.StoredExpression;
@@ -97,7 +96,8 @@ public final class PartitionKeys {
   private static String text(SqlNode part, TableDefinition table, DdlScope scope) {
     String text = GenerationPlanner.text(part, table.name().name());
     Expression expression = new GenerationPlanner(scope).expression(table, text);
-    if (!Immutability.isImmutable(expression) || ColumnPositions.of(expression).isEmpty()) {
+    if (!new GenerationPlanner(scope).isImmutable(table, text, expression)
+        || ColumnPositions.of(expression).isEmpty()) {
       throw StatementErrors.at(
           part,
           SqlState.INVALID_OBJECT_DEFINITION,
