@@ -8,7 +8,6 @@ import io.phenixdb.planner.catalog.builtin.CatalogFunction;
 import io.phenixdb.planner.catalog.system.ObjectIds;
 import io.phenixdb.planner.catalog.system.PostgresType;
 import io.phenixdb.planner.printer.dump.PostgresGraphText;
-import io.phenixdb.planner.printer.dump.RoutineText;
 import io.phenixdb.planner.printer.postgres.PostgresText;
 import io.phenixdb.planner.syntax.stored.DialectComment;
 import io.phenixdb.storage.catalog.Catalog;
@@ -77,7 +76,7 @@ final class FunctionCalls implements CatalogCalls {
     this.schemas = SchemaNames.of(context, objects.catalog());
     this.types = new TypeNames(objects, schemas);
     this.names = new ObjectNames(objects, schemas, types);
-    this.functions = new FunctionTexts(schemas, types);
+    this.functions = new FunctionTexts(objects, schemas, types);
     this.dialects = new DumpDialects(objects.catalog(), schemas.forDump());
     this.naming = new SessionNaming(objects, schemas);
     this.privileges = new PrivilegeCalls(objects, names, context.user(), context.sessions());
@@ -376,7 +375,7 @@ final class FunctionCalls implements CatalogCalls {
     return switch (wanted) {
       case PG_GET_FUNCTIONDEF -> functions.definition(function);
       case PG_GET_FUNCTION_SQLBODY ->
-          function.traits().standardBody() ? RoutineText.standardBody(function) : null;
+          function.traits().standardBody() ? functions.body(function) : null;
       case PG_GET_FUNCTION_RESULT -> functions.result(function);
       case PG_GET_FUNCTION_ARGUMENTS ->
           dialects.of(oid, text -> text.kind() != StoredText.Kind.SIGNATURE)

@@ -2,6 +2,8 @@ package io.phenixdb.executor.system.postgres;
 
 import io.phenixdb.planner.catalog.system.PostgresType;
 import io.phenixdb.planner.printer.dump.RoutineText;
+import io.phenixdb.planner.printer.postgres.ObjectNaming;
+import io.phenixdb.planner.printer.postgres.PostgresText;
 import io.phenixdb.planner.rewrite.routine.TriggerFunctions;
 import io.phenixdb.storage.catalog.FunctionDefinition;
 import io.phenixdb.storage.catalog.FunctionDefinition.Parameter;
@@ -15,8 +17,10 @@ import java.util.stream.Collectors;
 final class FunctionTexts {
   private final SchemaNames schemas;
   private final TypeNames types;
+  private final ObjectNaming naming;
 
-  FunctionTexts(SchemaNames schemas, TypeNames types) {
+  FunctionTexts(CatalogObjects objects, SchemaNames schemas, TypeNames types) {
+    this.naming = new SessionNaming(objects, schemas);
     this.schemas = schemas;
     this.types = types;
   }
@@ -45,7 +49,7 @@ final class FunctionTexts {
             (parameter.mode() == null ? "" : parameter.mode() + " ")
                 + named(parameter)
                 + (defaults && parameter.defaultSql() != null
-                    ? " DEFAULT " + parameter.defaultSql()
+                    ? " DEFAULT " + PostgresText.expression(parameter.defaultSql(), naming)
                     : ""))
         .collect(Collectors.joining(", "));
   }
@@ -68,6 +72,12 @@ final class FunctionTexts {
     return (function.rows() ? "SETOF " : "") + type(Objects.requireNonNull(function.result()));
   }
 
+  /** The body of a function that is bound once. */
+  String body(FunctionDefinition function) {
+    return PostgresText.body(
+        function.body(), !function.rows() && !function.traits().procedure(), naming);
+  }
+
   /** The statement that makes a function. */
   String definition(FunctionDefinition function) {
     boolean procedure = function.traits().procedure();
@@ -83,7 +93,7 @@ final class FunctionTexts {
         + function.language().name().toLowerCase(Locale.ROOT)
         + (traits.isEmpty() ? "" : "\n" + traits)
         + (function.traits().standardBody()
-            ? "\n" + RoutineText.standardBody(function)
+            ? "\n" + body(function)
             : "\nAS " + quote + function.body() + quote)
         + "\n";
   }
@@ -116,7 +126,9 @@ final class FunctionTexts {
         + schemas.full(objects.catalog().relationOf(trigger))
         + RoutineText.traits(trigger)
         + (trigger.eachRow() ? " FOR EACH ROW" : " FOR EACH STATEMENT")
-        + (trigger.condition() == null ? "" : " WHEN (" + trigger.condition() + ")")
+        + (trigger.condition() == null
+            ? ""
+            : " WHEN (" + PostgresText.expression(trigger.condition(), naming) + ")")
         + " EXECUTE FUNCTION "
         + schemas.text(function.name(), objects.catalog()::hasFunction)
         + "("

@@ -225,7 +225,7 @@ final class ObjectNames {
     return withArguments
         ? name
             + "("
-            + new FunctionTexts(schemas, types).argumentTypes(function).replace(", ", ",")
+            + new FunctionTexts(objects, schemas, types).argumentTypes(function).replace(", ", ",")
             + ")"
         : name;
   }

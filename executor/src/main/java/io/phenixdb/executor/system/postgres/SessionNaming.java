@@ -5,11 +5,13 @@ import io.phenixdb.planner.catalog.system.PostgresType;
 import io.phenixdb.planner.logical.operator.BuiltInNames;
 import io.phenixdb.planner.printer.postgres.ObjectNaming;
 import io.phenixdb.storage.catalog.Catalog;
+import io.phenixdb.storage.catalog.Collation;
 import io.phenixdb.storage.catalog.ColumnDefinition;
 import io.phenixdb.storage.catalog.FunctionDefinition;
 import io.phenixdb.storage.catalog.QualifiedName;
 import io.phenixdb.storage.catalog.TableDefinition;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
@@ -67,6 +69,21 @@ record SessionNaming(CatalogObjects objects, SchemaNames schemas) implements Obj
             ? written
             : new QualifiedName(Catalog.DEFAULT_SCHEMA, written.name());
     return !catalog.hasFunction(name) || schemas.isVisible(name, catalog::hasFunction)
+        ? List.of(name.name())
+        : List.of(schemas.shown(name.schema()), name.name());
+  }
+
+  @Override
+  public List<String> collationParts(QualifiedName written) {
+    Map<QualifiedName, Collation> all = objects.catalog().collations();
+    QualifiedName name =
+        written.schema().isEmpty()
+            ? new QualifiedName(Catalog.DEFAULT_SCHEMA, written.name())
+            : written;
+    if (!all.containsKey(name)) {
+      return ObjectNaming.super.collationParts(written);
+    }
+    return schemas.isVisible(name, all::containsKey)
         ? List.of(name.name())
         : List.of(schemas.shown(name.schema()), name.name());
   }

@@ -25,6 +25,11 @@ record TableNaming(ObjectNaming objects, TableDefinition table) implements Objec
   }
 
   @Override
+  public List<String> collationParts(QualifiedName name) {
+    return objects.collationParts(name);
+  }
+
+  @Override
   public String quoted(String name) {
     return objects.quoted(name);
   }

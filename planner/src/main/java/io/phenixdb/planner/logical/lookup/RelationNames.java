@@ -10,14 +10,17 @@ import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import org.apache.calcite.sql.SqlCall;
+import org.apache.calcite.sql.SqlCollectionTypeNameSpec;
 import org.apache.calcite.sql.SqlDataTypeSpec;
 import org.apache.calcite.sql.SqlIdentifier;
 import org.apache.calcite.sql.SqlJoin;
 import org.apache.calcite.sql.SqlKind;
 import org.apache.calcite.sql.SqlNode;
 import org.apache.calcite.sql.SqlSelect;
+import org.apache.calcite.sql.SqlTypeNameSpec;
 import org.apache.calcite.sql.SqlUserDefinedTypeNameSpec;
 import org.apache.calcite.sql.parser.SqlParserPos;
+import org.apache.calcite.sql.type.SqlTypeName;
 import org.jspecify.annotations.Nullable;
 
 /** The relations that stored texts name, in which each has its schema before it. Stateless. */
@@ -85,13 +88,21 @@ public final class RelationNames {
 
     @Override
     public @Nullable SqlNode visit(SqlDataTypeSpec type) {
-      if (!(type.getTypeNameSpec() instanceof SqlUserDefinedTypeNameSpec)) {
-        return type;
-      }
-      SqlIdentifier name = type.getTypeName();
-      SqlParserPos position = type.getParserPosition();
-      return new SqlDataTypeSpec(
-          new SqlUserDefinedTypeNameSpec(other(name, names), position), position);
+      return renamed(type.getTypeNameSpec()) instanceof SqlTypeNameSpec name
+          ? new SqlDataTypeSpec(name, type.getParserPosition())
+          : type;
+    }
+
+    /** Null for a built-in type. */
+    private @Nullable SqlTypeNameSpec renamed(SqlTypeNameSpec type) {
+      return switch (type) {
+        case SqlUserDefinedTypeNameSpec user ->
+            new SqlUserDefinedTypeNameSpec(other(user.getTypeName(), names), type.getParserPos());
+        case SqlCollectionTypeNameSpec array
+            when renamed(array.getElementTypeName()) instanceof SqlTypeNameSpec element ->
+            new SqlCollectionTypeNameSpec(element, SqlTypeName.ARRAY, type.getParserPos());
+        default -> null;
+      };
     }
   }
 }

@@ -55,7 +55,7 @@ public final class RoutineText {
   }
 
   /** The body of a function that is bound once. */
-  public static String standardBody(FunctionDefinition function) {
+  private static String standardBody(FunctionDefinition function) {
     return "BEGIN ATOMIC " + function.body() + "; END";
   }
 

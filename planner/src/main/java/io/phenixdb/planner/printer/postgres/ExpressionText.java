@@ -61,6 +61,8 @@ record ExpressionText(ObjectNaming naming, QueryText queries, boolean pretty) {
   private static final Set<String> WORDS =
       Set.of("coalesce", "nullif", "greatest", "least", "grouping");
 
+  private static final Set<String> OF_SEQUENCES = Set.of("nextval", "currval", "setval");
+
   String of(SqlNode node) {
     return switch (node) {
       case SqlIdentifier name -> queries.name(name);
@@ -71,7 +73,7 @@ record ExpressionText(ObjectNaming naming, QueryText queries, boolean pretty) {
       case SqlWindow window -> "(" + window(window) + ")";
       case SqlCall call when call.isA(SqlKind.QUERY) -> queries.nested(call);
       case SqlCall call -> call(call);
-      default -> CanonicalText.of(node);
+      default -> queries.canonical(node);
     };
   }
 
@@ -170,17 +172,26 @@ record ExpressionText(ObjectNaming naming, QueryText queries, boolean pretty) {
               + ")";
       case SqlQuantifyOperator quantified ->
           group(operand(call, 0) + quantifier(quantified) + enclosed(operands.get(1)));
-      case CollateOperator collate ->
-          group(operand(call, 0) + " COLLATE " + CollateOperator.text(call));
+      case CollateOperator collate -> group(operand(call, 0) + " COLLATE " + collation(call));
       case SqlBinaryOperator binary when operands.size() == 2 -> binary(call, name);
       case SqlPostfixOperator postfix when operands.size() == 1 ->
           group(operand(call, 0) + " " + name);
       case SqlPrefixOperator prefix when operands.size() == 1 ->
           group(name + " " + operand(call, 0));
-      case MatchFunction ownSyntax -> CanonicalText.of(call);
+      case MatchFunction ownSyntax -> queries.canonical(call);
       case SqlFunction function when isPlain(function, call) -> function(call, name);
-      default -> CanonicalText.of(call);
+      default -> queries.canonical(call);
     };
+  }
+
+  private String collation(SqlCall call) {
+    List<String> written = Objects.requireNonNull(CollateOperator.nameOf(call)).names;
+    return naming
+        .collationParts(
+            new QualifiedName(written.size() == 1 ? "" : written.getFirst(), written.getLast()))
+        .stream()
+        .map(naming::quoted)
+        .collect(Collectors.joining("."));
   }
 
   private static String quantifier(SqlQuantifyOperator quantified) {
@@ -208,10 +219,14 @@ record ExpressionText(ObjectNaming naming, QueryText queries, boolean pretty) {
   private String function(SqlCall call, String name) {
     List<SqlNode> operands = call.getOperandList();
     String folded = name.toLowerCase(Locale.ROOT);
-    if (folded.equals("nextval")
-        && operands.size() == 1
+    if (OF_SEQUENCES.contains(folded)
+        && !operands.isEmpty()
         && operands.getFirst() instanceof SqlCharStringLiteral sequence) {
-      return "nextval(" + relation(sequence.getValueAs(String.class)) + ")";
+      return folded
+          + "("
+          + relation(sequence.getValueAs(String.class))
+          + (operands.size() == 1 ? "" : ", " + list(operands.subList(1, operands.size())))
+          + ")";
     }
     if (symbol(call) instanceof String symbol) {
       return binary(call, symbol);
@@ -334,7 +349,7 @@ record ExpressionText(ObjectNaming naming, QueryText queries, boolean pretty) {
   private String between(SqlCall call) {
     SqlBetweenOperator operator = (SqlBetweenOperator) call.getOperator();
     if (operator.flag == SqlBetweenOperator.Flag.SYMMETRIC) {
-      return CanonicalText.of(call);
+      return queries.canonical(call);
     }
     String value = operand(call, 0);
     String from = operand(call, 1);
@@ -348,7 +363,7 @@ record ExpressionText(ObjectNaming naming, QueryText queries, boolean pretty) {
   private String like(SqlCall call) {
     SqlLikeOperator operator = (SqlLikeOperator) call.getOperator();
     if (call.operandCount() != 2) {
-      return CanonicalText.of(call);
+      return queries.canonical(call);
     }
     String symbol = (operator.isNegated() ? "!~~" : "~~") + (operator.isCaseSensitive() ? "" : "*");
     return binary(call, symbol);

@@ -15,6 +15,11 @@ public interface ObjectNaming {
   /** The parts of the name of a function, as above. */
   List<String> functionParts(QualifiedName name);
 
+  /** The parts of the name of a collation, as above. */
+  default List<String> collationParts(QualifiedName name) {
+    return name.schema().isEmpty() ? List.of(name.name()) : List.of(name.schema(), name.name());
+  }
+
   /** The names of the columns of a user-defined function in FROM; none if they are not known. */
   default List<String> functionColumns(QualifiedName name) {
     return List.of();

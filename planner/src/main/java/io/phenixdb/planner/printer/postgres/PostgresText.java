@@ -1,5 +1,6 @@
 package io.phenixdb.planner.printer.postgres;
 
+import io.phenixdb.parser.CanonicalText;
 import io.phenixdb.parser.expression.BitwiseAnd;
 import io.phenixdb.planner.binder.macro.ItemNames;
 import io.phenixdb.planner.logical.lookup.RelationNames;
@@ -54,6 +55,28 @@ public final class PostgresText {
       query = named(query, columns);
     }
     return new QueryText(naming, pretty).top(query) + ";";
+  }
+
+  /**
+   * The body of a function that is bound once: RETURN and an expression, or a query between BEGIN
+   * ATOMIC and END.
+   */
+  public static String body(String canonical, boolean returnsValue, ObjectNaming naming) {
+    SqlNode query = prepared(StoredSql.statement(canonical), naming);
+    QueryText text = new QueryText(naming, false);
+    if (returnsValue
+        && query instanceof SqlSelect select
+        && select.getSelectList().size() == 1
+        && CanonicalText.of(select)
+            .equals(
+                CanonicalText.of(
+                    Selects.of(
+                        List.of(SqlUtil.stripAs(select.getSelectList().getFirst())),
+                        null,
+                        null)))) {
+      return "RETURN " + text.expression(select.getSelectList().getFirst()).stripLeading();
+    }
+    return "BEGIN ATOMIC\n" + text.top(query) + ";\nEND";
   }
 
   private static SqlNode prepared(SqlNode stored, ObjectNaming naming) {

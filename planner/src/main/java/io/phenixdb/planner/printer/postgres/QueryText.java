@@ -5,13 +5,16 @@ import io.phenixdb.parser.expression.MergedAlias;
 import io.phenixdb.parser.expression.RecordColumns;
 import io.phenixdb.parser.expression.RowsFrom;
 import io.phenixdb.parser.query.MaterializedWithItem;
+import io.phenixdb.parser.tree.CopyingShuttle;
 import io.phenixdb.parser.tree.OnlyName;
 import io.phenixdb.planner.binder.macro.ItemNames;
 import io.phenixdb.planner.syntax.JoinsAfterComma;
 import io.phenixdb.storage.catalog.QualifiedName;
 import java.util.List;
 import java.util.Locale;
+import java.util.Objects;
 import java.util.Set;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.apache.calcite.sql.JoinConditionType;
 import org.apache.calcite.sql.JoinType;
@@ -25,10 +28,14 @@ import org.apache.calcite.sql.SqlNode;
 import org.apache.calcite.sql.SqlNodeList;
 import org.apache.calcite.sql.SqlOrderBy;
 import org.apache.calcite.sql.SqlSelect;
+import org.apache.calcite.sql.SqlUnresolvedFunction;
 import org.apache.calcite.sql.SqlUtil;
 import org.apache.calcite.sql.SqlWith;
 import org.apache.calcite.sql.SqlWithItem;
+import org.apache.calcite.sql.SqlWriter;
 import org.apache.calcite.sql.fun.SqlStdOperatorTable;
+import org.apache.calcite.sql.parser.SqlParserPos;
+import org.apache.calcite.sql.util.SqlShuttle;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -37,6 +44,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class QueryText {
   private static final int STEP = 8;
+  private static final Pattern PARAMETER = Pattern.compile("\\$\\d+");
 
   /** Functions that are called without parentheses. */
   private static final Set<String> VALUES =
@@ -76,6 +84,39 @@ final class QueryText {
     return expressions.of(expression);
   }
 
+  /**
+   * Syntax that is written as it is stored, except for the calls and casts in it, whose names
+   * depend on the session.
+   */
+  String canonical(SqlNode node) {
+    SqlShuttle parts =
+        new CopyingShuttle() {
+          @Override
+          @SuppressWarnings("ReferenceEquality")
+          public @Nullable SqlNode visit(SqlCall call) {
+            boolean named =
+                call.getKind() == SqlKind.CAST
+                    || call.getOperator() instanceof SqlUnresolvedFunction;
+            return named && call != node
+                ? new Printed(new ExpressionText(naming, QueryText.this, false).of(call))
+                : super.visit(call);
+          }
+        };
+    return CanonicalText.of(Objects.requireNonNull(node.accept(parts)));
+  }
+
+  /** An expression that has its text already. */
+  private static final class Printed extends SqlIdentifier {
+    Printed(String text) {
+      super(text, SqlParserPos.ZERO);
+    }
+
+    @Override
+    public void unparse(SqlWriter writer, int leftPrecedence, int rightPrecedence) {
+      writer.literal(getSimple());
+    }
+  }
+
   /** A line break and blanks, from where the present query stands. */
   String line(int blanks) {
     return "\n" + " ".repeat(indent + blanks);
@@ -96,7 +137,7 @@ final class QueryText {
       case SqlSelect select when isPlain(select) -> select(select);
       case SqlCall call when isSet(call) -> set(call);
       case SqlCall call when call.getKind() == SqlKind.VALUES -> values(call);
-      default -> CanonicalText.of(query);
+      default -> canonical(query);
     };
   }
 
@@ -126,7 +167,7 @@ final class QueryText {
 
   private String ordered(SqlOrderBy ordered) {
     if (ordered.fetch instanceof SqlCall) {
-      return CanonicalText.of(ordered);
+      return canonical(ordered);
     }
     return query(ordered.query)
         + list("  ORDER BY ", ordered.orderList)
@@ -259,7 +300,7 @@ final class QueryText {
       case SqlCall function when function.getOperator() == RecordColumns.INSTANCE ->
           withColumns(function, name(RecordColumns.alias(function)));
       case SqlCall query when query.isA(SqlKind.QUERY) -> nested(query);
-      default -> CanonicalText.of(source);
+      default -> canonical(source);
     };
   }
 
@@ -365,7 +406,12 @@ final class QueryText {
       return word;
     }
     return name.names.stream()
-        .map(part -> part.isEmpty() ? "*" : naming.quoted(part))
+        .map(part ->
+            part.isEmpty()
+                ? "*"
+                : name.isSimple() && PARAMETER.matcher(part).matches() && !name.isComponentQuoted(0)
+                    ? part
+                    : naming.quoted(part))
         .collect(Collectors.joining("."));
   }
 }
