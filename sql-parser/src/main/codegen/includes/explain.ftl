@@ -46,7 +46,7 @@ ExplainOptions ExplainPlanOptions() :
         (
             <JSON> { options = options.withFormat(ExplainOptions.Format.JSON); }
         |
-            <XML> { throw ParseError.unsupported(getPos(), "plans are not written as XML", "use AS JSON"); }
+            <XML> { options = options.withFormat(ExplainOptions.Format.XML); }
         |
             <DOT_FORMAT> { throw ParseError.unsupported(getPos(), "plans are not written as DOT", "use AS JSON"); }
         |
@@ -75,6 +75,9 @@ ExplainOptions ExplainOption(ExplainOptions options) :
 {
     <ANALYZE> on = OnOff() { return options.withAnalyze(on); }
 |
+    LOOKAHEAD({ wordAhead("ANALYSE") }) SimpleIdentifier() on = OnOff()
+    { return options.withAnalyze(on); }
+|
     <VERBOSE> on = OnOff() { return options.withVerbose(on); }
 |
     LOOKAHEAD({ isExplainDetail(1) }) SimpleIdentifier() on = OnOff() { return options; }
@@ -83,12 +86,17 @@ ExplainOptions ExplainOption(ExplainOptions options) :
     (
         <JSON> { return options.withFormat(ExplainOptions.Format.JSON); }
     |
+        <XML> { return options.withFormat(ExplainOptions.Format.XML); }
+    |
+        LOOKAHEAD({ wordAhead("YAML") }) SimpleIdentifier()
+        { return options.withFormat(ExplainOptions.Format.YAML); }
+    |
         LOOKAHEAD({ wordAhead("TEXT") })
         SimpleIdentifier() { return options.withFormat(ExplainOptions.Format.TEXT); }
     |
         SimpleIdentifier()
         { throw ParseError.unsupported(getPos(), "plans are not written as " + getToken(0).image,
-            "use FORMAT TEXT or FORMAT JSON"); }
+            "use FORMAT TEXT, JSON, XML or YAML"); }
     )
 }
 

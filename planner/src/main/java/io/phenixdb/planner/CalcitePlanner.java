@@ -6,7 +6,6 @@ import com.github.benmanes.caffeine.cache.Cache;
 import io.phenixdb.parser.PhenixParser;
 import io.phenixdb.parser.expression.BitwiseAnd;
 import io.phenixdb.parser.graph.EntityStatement;
-import io.phenixdb.parser.statement.ExplainOptions;
 import io.phenixdb.parser.statement.ExplainStatement;
 import io.phenixdb.parser.tree.Statement;
 import io.phenixdb.planner.binder.value.TypingTrace;
@@ -557,7 +556,15 @@ public final class CalcitePlanner implements StatementPlanner {
           : new PlannedStatement.Explain(
               ShownResults.of(explained),
               explain.options().analyze(),
-              explain.options().format() == ExplainOptions.Format.JSON,
+              switch (explain.options().format()) {
+                case TEXT -> PlannedStatement.Explain.Form.TEXT;
+                case JSON ->
+                    context.dialect().isPostgres()
+                        ? PlannedStatement.Explain.Form.POSTGRES_JSON
+                        : PlannedStatement.Explain.Form.JSON;
+                case XML -> PlannedStatement.Explain.Form.POSTGRES_XML;
+                case YAML -> PlannedStatement.Explain.Form.POSTGRES_YAML;
+              },
               explain.options().verbose());
     }
     if (statement instanceof EntityStatement entity) {

@@ -4,6 +4,8 @@ import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.ErrorSubject;
 import io.phenixdb.storage.error.InternalErrors;
 import io.phenixdb.storage.error.SqlState;
+import io.phenixdb.storage.error.Violation;
+import java.time.ZoneOffset;
 import java.util.concurrent.CompletionException;
 import org.jspecify.annotations.Nullable;
 
@@ -27,7 +29,14 @@ record RemoteError(
 
   private static RemoteError copyOf(DatabaseException e) {
     return new RemoteError(
-        e.state(), e.code(), String.valueOf(e.getMessage()), e.detail(), e.hint(), e.subject());
+        e.state(),
+        e.code(),
+        String.valueOf(e.getMessage()),
+        e.violation() instanceof Violation words && e.subject() != null
+            ? words.encoded(ZoneOffset.UTC)
+            : e.detail(),
+        e.hint(),
+        e.subject());
   }
 
   /** Another node's shutdown is a lost connection, and must not end a session of this one. */
@@ -35,8 +44,11 @@ record RemoteError(
     if (state == SqlState.SHUTTING_DOWN) {
       return Link.lost("another node is shutting down");
     }
-    DatabaseException exception =
-        new DatabaseException(state, message, 0, 0, hint, null).raised(code, detail);
+    DatabaseException exception = new DatabaseException(state, message, 0, 0, hint, null);
+    exception =
+        Violation.decoded(detail, subject) instanceof Violation words
+            ? exception.raised(code, null).worded(words)
+            : exception.raised(code, detail);
     return subject == null ? exception : exception.about(subject);
   }
 }

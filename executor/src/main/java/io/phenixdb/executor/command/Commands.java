@@ -45,7 +45,7 @@ public final class Commands implements CommandRunner {
   @Override
   public List<ResultColumn> columns(PlannedStatement statement) {
     return switch (statement) {
-      case PlannedStatement.Explain ignored -> Explanations.COLUMNS;
+      case PlannedStatement.Explain explain -> Explanations.columns(explain);
       case Command.ShowOption show -> SettingCommands.columns(show);
       case Command.CheckDatabase ignored -> MaintenanceCommands.CHECK_COLUMNS;
       case Command.AnalyzeCompression ignored -> CompressionRows.COLUMNS;

@@ -1,7 +1,9 @@
 package io.phenixdb.executor.command;
 
 import io.phenixdb.executor.operator.PlanRunner;
+import io.phenixdb.executor.operator.explain.PlanDocuments;
 import io.phenixdb.executor.operator.explain.PlanText;
+import io.phenixdb.executor.operator.explain.PostgresPlan;
 import io.phenixdb.executor.operator.explain.QueryProfile;
 import io.phenixdb.executor.operator.explain.ShardRemarks;
 import io.phenixdb.executor.session.CommandContext;
@@ -14,6 +16,7 @@ import io.phenixdb.planner.plan.physical.PhysicalPlan;
 import io.phenixdb.storage.column.batch.Batch;
 import io.phenixdb.storage.column.batch.BatchCursor;
 import io.phenixdb.storage.column.type.DataType;
+import io.phenixdb.storage.column.type.ExtendedKind;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
 import java.util.ArrayList;
@@ -23,7 +26,7 @@ import org.jspecify.annotations.Nullable;
 
 /** EXPLAIN: the plan of a statement and, with ANALYZE, what running it measured. */
 final class Explanations {
-  static final List<ResultColumn> COLUMNS = List.of(ResultRows.column("plan", DataType.VARCHAR));
+  private static final String POSTGRES_LABEL = "QUERY PLAN";
 
   /** PostgreSQL's default of cpu_tuple_cost. */
   private static final double POSTGRES_ROW_COST = 0.01;
@@ -49,34 +52,52 @@ final class Explanations {
                   SqlState.FEATURE_NOT_SUPPORTED,
                   "EXPLAIN explains queries, INSERT, UPDATE, DELETE, MERGE and COPY TO");
         };
-    List<String> lines = new ArrayList<>();
-    QueryProfile profile = null;
-    String summary = "";
-    if (explain.analyze()) {
-      profile = new QueryProfile();
-      long start = System.nanoTime();
-      long rows = execute(explain.statement(), parameters, profile, context);
-      summary =
-          String.format(
-              Locale.ROOT, "rows: %d, time: %.3f ms", rows, (System.nanoTime() - start) / 1e6);
+    QueryProfile profile = explain.analyze() ? new QueryProfile() : null;
+    long start = System.nanoTime();
+    long rows = profile == null ? 0 : execute(explain.statement(), parameters, profile, context);
+    long nanos = System.nanoTime() - start;
+    PostgresPlan postgres = new PostgresPlan(profile, explain.verbose());
+    List<String> lines =
+        new ArrayList<>(
+            switch (explain.form()) {
+              case TEXT -> lines(plan, profile, explain.verbose(), context);
+              case JSON -> List.of(PlanText.json(plan, profile, explain.verbose()));
+              case POSTGRES_JSON -> List.of(PlanDocuments.json(postgres.of(plan, nanos)));
+              case POSTGRES_XML -> List.of(PlanDocuments.xml(postgres.of(plan, nanos)));
+              case POSTGRES_YAML -> List.of(PlanDocuments.yaml(postgres.of(plan, nanos)));
+            });
+    if (explain.analyze() && explain.form() == PlannedStatement.Explain.Form.TEXT) {
+      lines.add(String.format(Locale.ROOT, "rows: %d, time: %.3f ms", rows, nanos / 1e6));
     }
-    if (explain.json()) {
-      lines.add(PlanText.json(plan, profile, explain.verbose()));
-    } else {
-      lines.addAll(
-          PlanText.lines(
-              plan,
-              profile,
-              explain.verbose(),
-              new ShardRemarks(context.transaction().catalog().sharding())));
-      if (explain.analyze()) {
-        lines.add(summary);
-      }
-      if (context.session().option(SettingDefinition.APPLICATION_NAME).equals("postgres_fdw")) {
-        lines.set(0, lines.getFirst() + " " + estimates(plan));
-      }
+    return Outcome.rows(
+        ResultRows.of(
+            columns(explain), lines.stream().<List<@Nullable Object>>map(List::of).toList()));
+  }
+
+  private static List<String> lines(
+      PhysicalPlan plan, @Nullable QueryProfile profile, boolean verbose, CommandContext context) {
+    List<String> lines =
+        new ArrayList<>(
+            PlanText.lines(
+                plan,
+                profile,
+                verbose,
+                new ShardRemarks(context.transaction().catalog().sharding())));
+    if (context.session().option(SettingDefinition.APPLICATION_NAME).equals("postgres_fdw")) {
+      lines.set(0, lines.getFirst() + " " + estimates(plan));
     }
-    return Outcome.rows(ResultRows.ofText(1, lines.stream().map(List::of).toList()));
+    return lines;
+  }
+
+  /** Consoles recognize a plan by the name and the type of its column. */
+  static List<ResultColumn> columns(PlannedStatement.Explain explain) {
+    return List.of(
+        switch (explain.form()) {
+          case TEXT, JSON -> ResultRows.column("plan", DataType.VARCHAR);
+          case POSTGRES_JSON -> ResultRows.column(POSTGRES_LABEL, DataType.JSON);
+          case POSTGRES_XML -> ResultRows.column(POSTGRES_LABEL, DataType.of(ExtendedKind.XML));
+          case POSTGRES_YAML -> ResultRows.column(POSTGRES_LABEL, DataType.VARCHAR);
+        });
   }
 
   /**

@@ -226,15 +226,26 @@ public final class EmbeddedSession implements TransactionalSession {
 
   @Override
   public void setAutoCommit(boolean autoCommit) {
-    modes.setAutoCommit(autoCommit);
+    committing(() -> modes.setAutoCommit(autoCommit));
   }
 
   @Override
   public void commit() {
-    gate.locked(() -> {
-      fireDeferredTriggers();
-      transactions.commit();
-    });
+    committing(() ->
+        gate.locked(() -> {
+          fireDeferredTriggers();
+          transactions.commit();
+        }));
+  }
+
+  /** A commit checks the deferred constraints. */
+  private void committing(Runnable work) {
+    String role = role();
+    try {
+      work.run();
+    } catch (DatabaseException failure) {
+      throw environment.reported(failure, role, false);
+    }
   }
 
   @Override

@@ -19,6 +19,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
 import java.util.function.Function;
+import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
@@ -38,6 +39,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class ParameterBinder {
   private static final int KEPT_VARIANTS = 16;
+  private static final Pattern INTEGER = Pattern.compile("\\s*[-+]?\\d+\\s*");
 
   private final SessionEnvironment environment;
   private final StatementPreparer preparer;
@@ -96,11 +98,16 @@ final class ParameterBinder {
     return typed.casts().equals(plan.casts()) ? typed : withDeclaredTypes(typed);
   }
 
-  /** Clients declare text for strings of any type. Any other declared type replaces text. */
+  /**
+   * Clients declare text for strings of any type, so it counts only where it chooses an overload.
+   * Any other declared type replaces text.
+   */
   private boolean needsCast(PreparedPlan plan, int index, DataType type) {
     DataType inferred = plan.parameters().get(index);
-    return !Casts.isText(type)
-        && !inferred.equals(type)
+    if (Casts.isText(type)) {
+      return inferred.isNumeric() && use(plan, index) == ParameterUse.NUMBER_OR_STRING;
+    }
+    return !inferred.equals(type)
         && ((inferred.isCharacter() && !type.isCharacter())
             || (Casts.isText(inferred) && type.equals(DataType.JSONB))
             || OwnTypes.replaces(type, inferred, use(plan, index)));
@@ -122,11 +129,24 @@ final class ParameterBinder {
           && (OwnTypes.replaces(own, inferred, use(plan, i))
               || (use(plan, i) == ParameterUse.ASSIGNED && isCastOnAssignment(value, inferred)))) {
         types.put(i, own);
-      } else if (isElement(value, inferred) && use(plan, i) != ParameterUse.ASSIGNED) {
+      } else if ((isElement(value, inferred) && use(plan, i) != ParameterUse.ASSIGNED)
+          || isPattern(value, plan, i)) {
         types.put(i, DataType.VARCHAR);
       }
     }
     return types;
+  }
+
+  /**
+   * Whether a string chooses the overload for strings. In the standard dialect the text of an
+   * integer does not.
+   */
+  private boolean isPattern(@Nullable Object value, PreparedPlan plan, int index) {
+    return value instanceof String text
+        && plan.parameters().get(index).isNumeric()
+        && !declared.containsKey(index)
+        && use(plan, index) == ParameterUse.NUMBER_OR_STRING
+        && (environment.options().isPostgresClient() || !INTEGER.matcher(text).matches());
   }
 
   /** Whether a string cannot be the array of texts that was inferred, as in {@code tags || ?}. */

@@ -42,6 +42,7 @@ final class RunningStatement {
   private List<String> warnings = List.of();
   private final StatementHost owner;
   private final PreparedPlan plan;
+  private final String role;
   private final StatementRecorder recorder;
   private final Instant start;
   private final WorkingTime time = new WorkingTime(System::nanoTime);
@@ -69,6 +70,7 @@ final class RunningStatement {
     this.activity = activity;
     this.owner = session;
     this.plan = plan;
+    this.role = session.environment().role();
     this.recorder = session.resources().recorder();
     this.start = start;
     this.resources = session.resources().limits().newResources();
@@ -289,7 +291,12 @@ final class RunningStatement {
   }
 
   private DatabaseException failed(Throwable failure, boolean keepSteps) {
-    DatabaseException translated = Failures.translate(failure);
+    boolean defining =
+        plan.planned() instanceof Command.ChangeCatalog
+            || plan.planned() instanceof Command.ChangeAndFill
+            || plan.planned() instanceof Command.Stages;
+    DatabaseException translated =
+        owner.environment().reported(Failures.translate(failure), role, defining);
     if (!ended) {
       try {
         unit.fail(translated.state() == SqlState.SERIALIZATION_FAILURE, keepSteps);

@@ -7,8 +7,11 @@ import io.phenixdb.executor.session.transaction.TransactionEffects;
 import io.phenixdb.executor.setting.SearchEffort;
 import io.phenixdb.executor.setting.SettingDefinition;
 import io.phenixdb.planner.cache.parameter.ParameterCasts;
+import io.phenixdb.planner.catalog.context.PlanningContext;
 import io.phenixdb.storage.catalog.Catalog;
 import io.phenixdb.storage.engine.Transaction;
+import io.phenixdb.storage.error.DatabaseException;
+import io.phenixdb.storage.error.Violation;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -144,5 +147,21 @@ final class SessionEnvironment {
         SearchEffort.rows(name -> settings.own(SettingDefinition.of(name))),
         sequences,
         control);
+  }
+
+  /**
+   * An error as the client gets it; see {@link ConstraintErrors}.
+   *
+   * @param earlierRole the role in which the statement began
+   */
+  DatabaseException reported(DatabaseException error, String earlierRole, boolean defining) {
+    if (!(error.violation() instanceof Violation violation)) {
+      return error;
+    }
+    PlanningContext context = preparer.privileges(schema(), catalog());
+    return context.dialect().isPostgres()
+        ? new ConstraintErrors(context, roles().rightsOf(earlierRole), settings.zone())
+            .worded(error, violation, defining)
+        : error;
   }
 }

@@ -57,6 +57,11 @@ final class SessionRoutineHost implements RoutineHost {
   }
 
   @Override
+  public DatabaseException reported(DatabaseException error) {
+    return session.environment().reported(error, session.role(), false);
+  }
+
+  @Override
   public PlanningContext planning() {
     return preparer.context(session.schema(), transaction());
   }

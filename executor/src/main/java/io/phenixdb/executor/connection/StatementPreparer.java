@@ -348,6 +348,11 @@ final class StatementPreparer {
         GeneratedKeys.NONE, transaction.catalog(), schema, transaction::newObjectId, false);
   }
 
+  /** What decides about the privileges of the session in a catalog. Nothing is planned with it. */
+  PlanningContext privileges(String schema, Catalog catalog) {
+    return context(GeneratedKeys.NONE, catalog, schema, () -> 0, false);
+  }
+
   /** Plans in the name of another user. A cached plan fits only the user that it was made for. */
   void actAs(String name) {
     user = name;

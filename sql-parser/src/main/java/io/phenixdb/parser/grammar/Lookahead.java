@@ -482,7 +482,11 @@ abstract class Lookahead extends SqlAbstractParserImpl implements GeneratedParse
   /** Returns whether a list of EXPLAIN's options, not a query in parentheses, begins here. */
   boolean explainOptionsAhead() {
     return kind(1) == LPAREN
-        && (kind(2) == ANALYZE || kind(2) == VERBOSE || kind(2) == FORMAT || isExplainDetail(2));
+        && (kind(2) == ANALYZE
+            || kind(2) == VERBOSE
+            || kind(2) == FORMAT
+            || getToken(2).image.equalsIgnoreCase("ANALYSE")
+            || isExplainDetail(2));
   }
 
   /**
@@ -490,7 +494,7 @@ abstract class Lookahead extends SqlAbstractParserImpl implements GeneratedParse
    */
   boolean isExplainDetail(int position) {
     return switch (getToken(position).image.toUpperCase(Locale.ROOT)) {
-      case "COSTS", "BUFFERS", "TIMING", "SUMMARY", "SETTINGS", "WAL" -> true;
+      case "COSTS", "BUFFERS", "TIMING", "SUMMARY", "SETTINGS", "WAL", "MEMORY" -> true;
       default -> false;
     };
   }

@@ -16,7 +16,11 @@ public record ExplainOptions(boolean analyze, boolean verbose, Format format, St
     /** An indented tree. */
     TEXT,
     /** One JSON document. */
-    JSON
+    JSON,
+    /** One XML document. */
+    XML,
+    /** One YAML document. */
+    YAML
   }
 
   /** How far a statement is planned. */

@@ -22,6 +22,9 @@ public final class DatabaseException extends RuntimeException {
   private @Nullable ErrorSubject subject;
   private @Nullable String raisedCode;
   private @Nullable String detail;
+  private @Nullable String dataType;
+  private @Nullable String context;
+  private transient @Nullable Violation violation;
   private boolean logged;
 
   /** An error without a position in the statement. */
@@ -69,6 +72,45 @@ public final class DatabaseException extends RuntimeException {
   public DatabaseException about(ErrorSubject names) {
     subject = names;
     return this;
+  }
+
+  /** The same error, with its words for PostgreSQL's clients. */
+  public DatabaseException worded(Violation words) {
+    violation = words;
+    return this;
+  }
+
+  /** The words for PostgreSQL's clients that this error or its cause has, or null. */
+  public @Nullable Violation violation() {
+    return violation == null
+            && getCause() instanceof DatabaseException cause
+            && cause.state == state
+        ? cause.violation()
+        : violation;
+  }
+
+  /** The same error, which tells programs the data type that it is about. */
+  public DatabaseException ofType(@Nullable String name) {
+    dataType = name;
+    return this;
+  }
+
+  /** The data type that this error or its cause concerns, or null. */
+  public @Nullable String dataType() {
+    return dataType == null && getCause() instanceof DatabaseException cause
+        ? cause.dataType()
+        : dataType;
+  }
+
+  /** The same error, which tells where it has happened, such as the line of a file. */
+  public DatabaseException within(@Nullable String place) {
+    context = place;
+    return this;
+  }
+
+  /** Where it has happened, or null. */
+  public @Nullable String context() {
+    return context;
   }
 
   /** The object that this error or its cause concerns, or null. */

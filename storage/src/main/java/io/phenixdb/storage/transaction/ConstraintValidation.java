@@ -11,6 +11,7 @@ import io.phenixdb.storage.column.batch.Batch;
 import io.phenixdb.storage.column.batch.BatchCursor;
 import io.phenixdb.storage.column.batch.ColumnVector;
 import io.phenixdb.storage.column.batch.LongColumn;
+import io.phenixdb.storage.engine.Violations;
 import io.phenixdb.storage.engine.read.RowIdSet;
 import io.phenixdb.storage.engine.read.ScanRequest;
 import io.phenixdb.storage.engine.read.ScanStatistics;
@@ -137,7 +138,8 @@ record ConstraintValidation(
                     SqlState.NOT_NULL_VIOLATION,
                     "column %s of table %s holds NULLs; give them a value first"
                         .formatted(column, table.name()))
-                .about(new ErrorSubject(table.name().schema(), table.name().name(), column, ""));
+                .about(new ErrorSubject(table.name().schema(), table.name().name(), column, ""))
+                .worded(Violations.storedNull(table, column));
           }
         });
   }

@@ -9,6 +9,8 @@ import io.phenixdb.storage.column.batch.BytesColumn;
 import io.phenixdb.storage.column.batch.ColumnVector;
 import io.phenixdb.storage.column.type.FigureKey;
 import io.phenixdb.storage.column.type.RangeKey;
+import io.phenixdb.storage.engine.KeyText;
+import io.phenixdb.storage.engine.Violations;
 import io.phenixdb.storage.engine.read.ScanStatistics;
 import io.phenixdb.storage.engine.read.TableReader;
 import io.phenixdb.storage.error.DatabaseException;
@@ -199,7 +201,7 @@ final class ExclusionCheck {
         }
         if (first.conflictsWith(second) && rows.stays(first.rowId) && rows.stays(second.rowId)) {
           // An own row has a negative id, and its values are no secret of another user.
-          throw violation(Math.min(first.rowId, second.rowId));
+          throw violation(Math.min(first.rowId, second.rowId), Math.max(first.rowId, second.rowId));
         }
       }
     }
@@ -256,7 +258,7 @@ final class ExclusionCheck {
     return keys;
   }
 
-  private DatabaseException violation(long rowId) {
+  private DatabaseException violation(long rowId, long otherId) {
     List<Integer> columns = index.columns().subList(0, constraint.operators().size());
     ColumnVector[] values = fetch(new long[] {rowId}, columns);
     String name = index.name().name();
@@ -272,6 +274,11 @@ final class ExclusionCheck {
                 + " (exclusion constraint "
                 + name
                 + ")")
-        .about(new ErrorSubject(table.name().schema(), table.name().name(), "", name));
+        .about(new ErrorSubject(table.name().schema(), table.name().name(), "", name))
+        .worded(
+            Violations.conflict(
+                name,
+                Violations.Key.of(table, columns, values, 0),
+                Violations.Key.of(table, columns, fetch(new long[] {otherId}, columns), 0)));
   }
 }

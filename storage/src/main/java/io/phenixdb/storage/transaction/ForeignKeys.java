@@ -13,7 +13,9 @@ import io.phenixdb.storage.column.batch.NullColumns;
 import io.phenixdb.storage.column.batch.PaddedTexts;
 import io.phenixdb.storage.column.batch.SameValues;
 import io.phenixdb.storage.column.type.DataType;
+import io.phenixdb.storage.engine.KeyText;
 import io.phenixdb.storage.engine.RowRules;
+import io.phenixdb.storage.engine.Violations;
 import io.phenixdb.storage.engine.read.ScanStatistics;
 import io.phenixdb.storage.engine.read.TableReader;
 import io.phenixdb.storage.error.DatabaseException;
@@ -176,7 +178,10 @@ final class ForeignKeys {
                   + " refers to (foreign key "
                   + key.name()
                   + ")")
-          .about(subject());
+          .about(subject())
+          .worded(
+              Violations.missingParent(
+                  key, Violations.Key.of(child, key.columns(), columns, row), parent));
     }
 
     /** Whether a row must have a parent; 23503 where MATCH FULL finds only some columns NULL. */
@@ -192,7 +197,8 @@ final class ForeignKeys {
                     + " of "
                     + child.name()
                     + ")")
-            .about(subject());
+            .about(subject())
+            .worded(Violations.mixedNulls(key, child));
       }
       return !anyNull;
     }
@@ -213,7 +219,10 @@ final class ForeignKeys {
                   + " (foreign key "
                   + key.name()
                   + "); delete those rows first")
-          .about(subject());
+          .about(subject())
+          .worded(
+              Violations.stillReferenced(
+                  key, Violations.Key.of(parent, key.referencedColumns(), columns, row), child));
     }
   }
 

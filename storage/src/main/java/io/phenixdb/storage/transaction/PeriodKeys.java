@@ -5,11 +5,13 @@ import io.phenixdb.storage.catalog.ValidTime;
 import io.phenixdb.storage.column.batch.Batch;
 import io.phenixdb.storage.column.batch.ColumnVector;
 import io.phenixdb.storage.column.batch.LongColumn;
+import io.phenixdb.storage.engine.KeyText;
 import io.phenixdb.storage.engine.read.ScanStatistics;
 import io.phenixdb.storage.engine.read.TableReader;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.ErrorSubject;
 import io.phenixdb.storage.error.SqlState;
+import io.phenixdb.storage.error.Violation;
 import io.phenixdb.storage.index.key.KeyCursor;
 import io.phenixdb.storage.index.key.KeyRange;
 import io.phenixdb.storage.table.ColumnSelection;
@@ -307,6 +309,9 @@ final class PeriodKeys {
                 + " would hold at the same time (key "
                 + key.name()
                 + " WITHOUT OVERLAPS)")
-        .about(new ErrorSubject(table.name().schema(), table.name().name(), "", key.name()));
+        .about(new ErrorSubject(table.name().schema(), table.name().name(), "", key.name()))
+        .worded(
+            Violation.of(
+                "conflicting key value violates exclusion constraint \"" + key.name() + '"'));
   }
 }

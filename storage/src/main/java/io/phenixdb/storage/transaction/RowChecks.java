@@ -15,6 +15,7 @@ import io.phenixdb.storage.column.type.TypeKind;
 import io.phenixdb.storage.engine.NotNullCheck;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
+import org.jspecify.annotations.Nullable;
 
 /** Checks of rows on their own: columns, NULLs, lengths, vectors, size. Stateless. */
 final class RowChecks {
@@ -42,7 +43,7 @@ final class RowChecks {
     ColumnVector[] columns = new ColumnVector[rows.width()];
     for (int i = 0; i < columns.length; i++) {
       columns[i] = rows.column(i);
-      check(table, table.columns().get(i), columns[i]);
+      check(table, table.columns().get(i), columns[i], rows);
     }
     if (RowSizes.bytes(columns, 0, rows.size()) > MAX_ROW_BYTES) {
       for (int row = 0; row < rows.size(); row++) {
@@ -58,6 +59,14 @@ final class RowChecks {
 
   /** Checks the values of one column. */
   static void check(TableDefinition table, ColumnDefinition definition, ColumnVector column) {
+    check(table, definition, column, null);
+  }
+
+  private static void check(
+      TableDefinition table,
+      ColumnDefinition definition,
+      ColumnVector column,
+      @Nullable Batch rows) {
     DataType type = definition.type();
     if (isPlainNumber(column, type.layout())) {
       return;
@@ -67,7 +76,7 @@ final class RowChecks {
           SqlState.DATATYPE_MISMATCH,
           "column " + definition.name() + " is " + type + ", but the value is " + column.type());
     }
-    NotNullCheck.check(table, definition, column);
+    NotNullCheck.check(table, definition, column, rows);
     if (column instanceof VectorColumn vectors) {
       checkVectors(definition, vectors);
     } else if (column instanceof BytesColumn bytes && type.precision() != DataType.UNBOUNDED) {

@@ -5,6 +5,8 @@ import io.phenixdb.storage.catalog.KeyDefinition;
 import io.phenixdb.storage.catalog.PartialIndexKeys;
 import io.phenixdb.storage.catalog.TableDefinition;
 import io.phenixdb.storage.column.batch.ColumnVector;
+import io.phenixdb.storage.engine.KeyText;
+import io.phenixdb.storage.engine.Violations;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.ErrorSubject;
 import io.phenixdb.storage.error.SqlState;
@@ -118,6 +120,9 @@ final class UniqueKeys {
                 + " (unique key "
                 + key.name()
                 + ")")
-        .about(new ErrorSubject(table.name().schema(), table.name().name(), "", key.name()));
+        .about(new ErrorSubject(table.name().schema(), table.name().name(), "", key.name()))
+        .worded(
+            Violations.duplicate(
+                key.name(), Violations.Key.of(table, key.columns(), columns, row)));
   }
 }

@@ -166,13 +166,14 @@ final class Interpreter {
                   each.conditions().stream().anyMatch(name -> Conditions.matches(name, error)))
               .findFirst()
               .orElseThrow(() -> error);
+      DatabaseException reported = host.reported(error);
       undo.run();
       statements.invalidate();
       Scope inner = scope.inner("");
-      inner.declare("sqlstate", Value.of(error.code()));
-      inner.declare("sqlerrm", Value.of(error.getMessage()));
+      inner.declare("sqlstate", Value.of(reported.code()));
+      inner.declare("sqlerrm", Value.of(reported.getMessage()));
       DatabaseException before = handled;
-      handled = error;
+      handled = reported;
       try {
         return steps(handler.steps(), inner);
       } finally {

@@ -64,7 +64,8 @@ final class Raising {
                   option.apply("schema"),
                   option.apply("table"),
                   option.apply("column"),
-                  option.apply("constraint")));
+                  option.apply("constraint")))
+          .ofType(options.get("datatype"));
     }
     host.notice(
         new Notice(raise.level(), code, message, option.apply("detail"), option.apply("hint")));
@@ -101,6 +102,7 @@ final class Raising {
       case "pg_exception_detail" -> Objects.toString(handled.detail(), "");
       case "pg_exception_hint" -> Objects.toString(handled.hint(), "");
       case "pg_exception_context" -> context;
+      case "pg_datatype_name" -> Objects.toString(handled.dataType(), "");
       case "schema_name" -> subject.schema();
       case "table_name" -> subject.table();
       case "column_name" -> subject.column();

@@ -9,6 +9,7 @@ import io.phenixdb.planner.plan.command.PlannedStatement;
 import io.phenixdb.storage.column.batch.BatchCursor;
 import io.phenixdb.storage.engine.RowRules;
 import io.phenixdb.storage.engine.Transaction;
+import io.phenixdb.storage.error.DatabaseException;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Supplier;
@@ -36,6 +37,12 @@ public interface RoutineHost {
 
   /** Whether {@code session_replication_role} is {@code replica}. */
   boolean isReplica();
+
+  /**
+   * An error as a handler sees it: in the session's dialect, without values that the role may not
+   * read.
+   */
+  DatabaseException reported(DatabaseException error);
 
   /** Tells the client something. */
   void notice(Notice notice);

@@ -272,6 +272,8 @@ public final class PhenixMeta extends StandardMeta implements DatabaseMeta {
       connection.lock(0);
       try {
         return SessionProperties.sync(connection, change);
+      } catch (DatabaseException e) {
+        throw SqlFailures.sql(e, connection.postgres() != null);
       } finally {
         connection.unlock();
       }
@@ -305,6 +307,8 @@ public final class PhenixMeta extends StandardMeta implements DatabaseMeta {
       connection.lock(0);
       try {
         action.accept(connection);
+      } catch (DatabaseException e) {
+        throw SqlFailures.sql(e, connection.postgres() != null);
       } finally {
         connection.unlock();
       }

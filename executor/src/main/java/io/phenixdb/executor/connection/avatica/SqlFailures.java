@@ -9,6 +9,7 @@ import java.sql.BatchUpdateException;
 import java.sql.SQLException;
 import org.apache.calcite.avatica.AvaticaSeverity;
 import org.apache.calcite.avatica.remote.AvaticaRuntimeException;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Turns the engine's exceptions into those of JDBC and of Avatica; SQLSTATE and position are kept.
@@ -20,6 +21,20 @@ final class SqlFailures {
   private static String text(DatabaseException failure) {
     return ErrorPosition.decorate(
         String.valueOf(failure.getMessage()), failure.line(), failure.column(), failure.hint());
+  }
+
+  /** The message in the form of PostgreSQL's driver, which frameworks search. */
+  private static String postgresText(DatabaseException failure) {
+    return "ERROR: "
+        + ErrorPosition.decorate(
+            String.valueOf(failure.getMessage()), failure.line(), failure.column(), null)
+        + field("Detail", failure.detail())
+        + field("Hint", failure.hint())
+        + field("Where", failure.context());
+  }
+
+  private static String field(String name, @Nullable String text) {
+    return text == null ? "" : "\n  " + name + ": " + text;
   }
 
   /** For JDBC. */
@@ -42,8 +57,7 @@ final class SqlFailures {
           known.getMessage(), known.getSQLState(), 0, batch.counts(), known);
     }
     DatabaseException error = InternalErrors.reported(failure);
-    return SqlErrors.of(
-        error.code(), postgres ? PostgresMessages.of(error, text(error)) : text(error), error);
+    return SqlErrors.of(error.code(), postgres ? postgresText(error) : text(error), error);
   }
 
   /** For methods of {@code Meta}, which report errors unchecked. */

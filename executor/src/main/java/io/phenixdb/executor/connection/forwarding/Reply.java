@@ -80,7 +80,9 @@ record Reply(Answer answer, @Nullable Status status, @Nullable SessionState stat
       @Nullable String hint,
       @Nullable ErrorSubject subject,
       @Nullable String code,
-      @Nullable String detail)
+      @Nullable String detail,
+      @Nullable String dataType,
+      @Nullable String context)
       implements Answer {
     static Failed of(DatabaseException e) {
       return new Failed(
@@ -91,13 +93,17 @@ record Reply(Answer answer, @Nullable Status status, @Nullable SessionState stat
           e.hint(),
           e.subject(),
           e.code(),
-          e.detail());
+          e.detail(),
+          e.dataType(),
+          e.context());
     }
 
     DatabaseException exception() {
       DatabaseException e =
           new DatabaseException(state, message, line, column, hint, null)
-              .raised(code == null ? state.code() : code, detail);
+              .raised(code == null ? state.code() : code, detail)
+              .ofType(dataType)
+              .within(context);
       return subject == null ? e : e.about(subject);
     }
   }

@@ -3,7 +3,9 @@ package io.phenixdb.executor.function.comparison;
 import io.phenixdb.executor.function.Arguments;
 import io.phenixdb.executor.function.RowFunction;
 import io.phenixdb.storage.error.DatabaseException;
+import io.phenixdb.storage.error.ErrorSubject;
 import io.phenixdb.storage.error.SqlState;
+import io.phenixdb.storage.error.Violation;
 
 /** Values that are cast to a domain: refused where one of its conditions is false. */
 public final class DomainValues {
@@ -28,11 +30,18 @@ public final class DomainValues {
   }
 
   private static DatabaseException violated(String domain, String check) {
-    return check.isEmpty()
-        ? new DatabaseException(
-            SqlState.NOT_NULL_VIOLATION, "domain " + domain + " does not allow NULL")
-        : new DatabaseException(
-            SqlState.CHECK_VIOLATION,
-            "a value for domain " + domain + " violates the check constraint " + check);
+    DatabaseException error =
+        check.isEmpty()
+            ? new DatabaseException(
+                    SqlState.NOT_NULL_VIOLATION, "domain " + domain + " does not allow NULL")
+                .worded(Violation.of("domain " + domain + " does not allow null values"))
+            : new DatabaseException(
+                    SqlState.CHECK_VIOLATION,
+                    "a value for domain " + domain + " violates the check constraint " + check)
+                .worded(
+                    Violation.of(
+                        "value for domain %s violates check constraint \"%s\""
+                            .formatted(domain, check)));
+    return error.about(new ErrorSubject("", "", "", check)).ofType(domain);
   }
 }

@@ -60,7 +60,7 @@ final class DeferredWriter implements RowWriter, AutoCloseable {
   /** Later parts read the rows before they are written, and rely on NOT NULL. */
   private static void checkNotNull(TableDefinition table, Batch rows) {
     for (int i = 0; i < rows.width(); i++) {
-      NotNullCheck.check(table, table.columns().get(i), rows.column(i));
+      NotNullCheck.check(table, table.columns().get(i), rows.column(i), rows);
     }
   }
 

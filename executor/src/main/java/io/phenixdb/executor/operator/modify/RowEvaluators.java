@@ -14,8 +14,8 @@ import io.phenixdb.storage.column.type.DataType;
 import io.phenixdb.storage.engine.NotNullCheck;
 import io.phenixdb.storage.engine.read.ScanStatistics;
 import io.phenixdb.storage.error.DatabaseException;
-import io.phenixdb.storage.error.ErrorSubject;
 import io.phenixdb.storage.error.SqlState;
+import io.phenixdb.storage.error.Violation;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
@@ -47,48 +47,22 @@ public record RowEvaluators(
   void check(Batch rows, Rule policies, ExecutionContext context) {
     checkPolicies(rows, policies, context);
     for (Check check : checks) {
-      boolean ofView = check.rule() == Rule.CHECK_OPTION;
-      if (check.rule() == Rule.DOMAIN) {
-        var unused = check.condition().evaluate(rows, context);
-      }
-      boolean ofPartition = check.rule() == Rule.PARTITION;
-      if (!ofView
-          && !ofPartition
-          && check.rule() != Rule.NOT_NULL
-          && check.rule() != Rule.CONSTRAINT) {
-        continue;
-      }
-      LongColumn result = (LongColumn) check.condition().evaluate(rows, context);
-      for (int i = 0; i < result.size(); i++) {
-        if (ofView && (result.isNull(i) || result.get(i) == 0)) {
-          throw new DatabaseException(
-              SqlState.CHECK_OPTION_VIOLATION,
-              "a new row violates the CHECK OPTION of view "
-                  + check.name()
-                  + " or of one that it reads");
+      switch (check.rule()) {
+        case DOMAIN -> {
+          var _ = check.condition().evaluate(rows, context);
         }
-        if (ofPartition && (result.isNull(i) || result.get(i) == 0)) {
-          throw new DatabaseException(
-              SqlState.CHECK_VIOLATION,
-              "a row of %s is not within the bound of %s; create a partition for it"
-                  .formatted(table.name(), check.name()));
-        }
+        case CHECK_OPTION, PARTITION -> check(check, rows, false, context);
+        case NOT_NULL, CONSTRAINT -> check(check, rows, true, context);
+        default -> {}
+      }
+    }
+  }
 
-        if (check.rule() == Rule.NOT_NULL && !result.isNull(i) && result.get(i) == 0) {
-          throw new DatabaseException(
-              SqlState.NOT_NULL_VIOLATION,
-              "column "
-                  + check.name()
-                  + " does not allow NULL in that partition of "
-                  + table.name());
-        }
-        if (!result.isNull(i) && result.get(i) == 0) {
-          throw new DatabaseException(
-                  SqlState.CHECK_VIOLATION,
-                  "a row of " + table.name() + " violates the check constraint " + check.name())
-              .about(
-                  new ErrorSubject(table.name().schema(), table.name().name(), "", check.name()));
-        }
+  private void check(Check check, Batch rows, boolean nullPasses, ExecutionContext context) {
+    LongColumn result = (LongColumn) check.condition().evaluate(rows, context);
+    for (int i = 0; i < result.size(); i++) {
+      if (result.isNull(i) ? !nullPasses : result.get(i) == 0) {
+        throw CheckErrors.of(table, check, rows, i);
       }
     }
   }
@@ -106,7 +80,7 @@ public record RowEvaluators(
       if (check.rule() == policies) {
         // The plan of a query over the row relies on the columns that are NOT NULL.
         for (int i = 0; check.runsQuery() && i < table.columns().size(); i++) {
-          NotNullCheck.check(table, table.columns().get(i), rows.column(i));
+          NotNullCheck.check(table, table.columns().get(i), rows.column(i), rows);
         }
         require(check.condition(), rows, context);
       }
@@ -125,9 +99,14 @@ public record RowEvaluators(
 
   DatabaseException refused() {
     return new DatabaseException(
-        SqlState.INSUFFICIENT_PRIVILEGE,
-        "permission denied: a row violates the row level security policies of table "
-            + table.name().name());
+            SqlState.INSUFFICIENT_PRIVILEGE,
+            "permission denied: a row violates the row level security policies of table "
+                + table.name().name())
+        .worded(
+            Violation.of(
+                "new row violates row-level security policy for table \""
+                    + table.name().name()
+                    + '"'));
   }
 
   /** The RETURNING rows of a statement. */

@@ -54,6 +54,10 @@ public final class InformationSchemaTexts {
     return sql == null ? null : PostgresText.expression(sql, new Written());
   }
 
+  static String expression(String sql) {
+    return PostgresText.expression(sql, new Written());
+  }
+
   /** The query of a view in PostgreSQL's words. */
   public static String text(ViewDefinition view) {
     return PostgresText.view(view.sql(), view.columnNames(), false, new Written());

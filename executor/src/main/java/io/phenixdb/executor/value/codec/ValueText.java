@@ -9,11 +9,9 @@ import io.phenixdb.storage.column.type.DataType;
 import io.phenixdb.storage.column.type.ExtendedKind;
 import io.phenixdb.storage.column.type.Layout;
 import io.phenixdb.storage.column.type.VectorElement;
-import io.phenixdb.storage.engine.ValuePrinter;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.time.ZoneId;
-import java.time.ZoneOffset;
 import java.util.Objects;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
@@ -28,14 +26,6 @@ import org.jspecify.annotations.Nullable;
  */
 public final class ValueText {
   private ValueText() {}
-
-  /** Gives the storage engine the texts for its messages. */
-  public static final class Printer implements ValuePrinter {
-    @Override
-    public String text(ColumnVector column, int row) {
-      return requireNonNull(standard(column, row, ZoneOffset.UTC));
-    }
-  }
 
   /** The text of a value in layout form. */
   public static String of(DataType type, Object value, TextOutput output) {

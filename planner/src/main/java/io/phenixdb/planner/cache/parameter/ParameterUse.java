@@ -11,6 +11,8 @@ public enum ParameterUse {
   /** It is an argument of a function whose result has a type of its own. */
   ARGUMENT,
 
+  /** An argument that is a position if it is a number, and a pattern or flags if it is a string. */
+  NUMBER_OR_STRING,
   /** The type of a result follows from its type: {@code 7 / 2} is not {@code 7 / 2.0}. */
   OPERAND,
 

@@ -31,6 +31,10 @@ public final class ParameterUses {
   private static final Set<String> OF_FIRST_ARGUMENT =
       Set.of("ABS", "SIGN", "FLOOR", "CEIL", "CEILING", "ROUND", "TRUNC", "TRUNCATE");
 
+  /** Functions that have overloads for a number and for a string, from an argument on. */
+  private static final Map<String, Integer> FIRST_NUMBER_OR_STRING =
+      Map.of("SUBSTRING", 1, "REGEXP_REPLACE", 3);
+
   private final Map<Integer, ParameterUse> uses = new HashMap<>();
 
   private ParameterUses() {}
@@ -152,6 +156,9 @@ public final class ParameterUses {
       case CAST, SAFE_CAST -> ParameterUse.ASSIGNED;
       default -> {
         String name = call.getOperator().getName().toUpperCase(Locale.ROOT);
+        if (FIRST_NUMBER_OR_STRING.get(name) instanceof Integer first && operand >= first) {
+          yield ParameterUse.NUMBER_OR_STRING;
+        }
         yield OF_ALL_ARGUMENTS.contains(name) || (operand == 0 && OF_FIRST_ARGUMENT.contains(name))
             ? ParameterUse.OPERAND
             : ParameterUse.ARGUMENT;

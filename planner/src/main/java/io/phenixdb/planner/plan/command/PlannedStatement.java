@@ -79,13 +79,22 @@ public sealed interface PlannedStatement
   }
 
   /**
-   * EXPLAIN: one VARCHAR column {@code plan}, a row a line (one row for JSON).
+   * EXPLAIN: one column, with a row for each line of text or one row for a document.
    *
    * @param analyze whether the statement is executed and measured (its writes are rolled back to
    *     the statement's start, as in PostgreSQL only when the user does so)
    */
-  record Explain(PlannedStatement statement, boolean analyze, boolean json, boolean verbose)
+  record Explain(PlannedStatement statement, boolean analyze, Form form, boolean verbose)
       implements PlannedStatement {
+    /** How the plan is written. */
+    public enum Form {
+      TEXT,
+      JSON,
+      POSTGRES_JSON,
+      POSTGRES_XML,
+      POSTGRES_YAML
+    }
+
     @Override
     public List<DataType> parameters() {
       return statement.parameters();

@@ -99,6 +99,9 @@ public sealed interface ModifyPlan extends PhysicalPlan {
    * @param name of the constraint; unused for policies
    */
   record Check(String name, Expression condition, Rule rule) {
+    /** Precedes the name of a partition in that of the check of its bound. */
+    public static final String OF_PARTITION = "partition ";
+
     /** What a row must satisfy. */
     public enum Rule {
       /** A CHECK constraint, which must not be false (23514). */

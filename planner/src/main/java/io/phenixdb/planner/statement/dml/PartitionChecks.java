@@ -62,7 +62,7 @@ record PartitionChecks(TableDefinition table, StatementScope scope) {
   /** That a row is within the bound of a partition. */
   ModifyPlan.Check within(ViewDefinition partition) {
     return check(
-        "partition " + partition.name().name(),
+        ModifyPlan.Check.OF_PARTITION + partition.name().name(),
         overKeys(new PartitionConditions(table).within(partition.id())),
         ModifyPlan.Check.Rule.PARTITION);
   }

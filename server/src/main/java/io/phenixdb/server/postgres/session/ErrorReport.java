@@ -40,6 +40,7 @@ public final class ErrorReport {
     if (at > 0) {
       out.int8('P').string(Integer.toString(at));
     }
+    named(out, 'W', Objects.toString(error.context(), ""));
     if (RESULT_TYPE_CHANGED.equals(error.getMessage())) {
       // Drivers know this error by PostgreSQL's routine, and then prepare the statement again.
       out.int8('R').string("RevalidateCachedQuery");
@@ -50,6 +51,7 @@ public final class ErrorReport {
       named(out, 's', usual ? PlanningContext.POSTGRES_DEFAULT_SCHEMA : subject.schema());
       named(out, 't', subject.table());
       named(out, 'c', subject.column());
+      named(out, 'd', Objects.toString(error.dataType(), ""));
       named(out, 'n', subject.constraint());
     }
     out.int8(0).end();

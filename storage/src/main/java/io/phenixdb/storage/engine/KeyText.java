@@ -1,4 +1,4 @@
-package io.phenixdb.storage.transaction;
+package io.phenixdb.storage.engine;
 
 import io.phenixdb.storage.column.batch.ArrayColumn;
 import io.phenixdb.storage.column.batch.BytesColumn;
@@ -6,12 +6,13 @@ import io.phenixdb.storage.column.batch.ColumnVector;
 import io.phenixdb.storage.column.batch.LongColumn;
 import io.phenixdb.storage.column.type.ExtendedKind;
 import io.phenixdb.storage.column.type.Interval;
-import io.phenixdb.storage.engine.ValuePrinter;
 import io.phenixdb.storage.error.DatabaseException;
 import java.math.BigDecimal;
 import java.time.DateTimeException;
+import java.time.ZoneId;
 import java.util.ServiceLoader;
 import java.util.StringJoiner;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
@@ -19,9 +20,9 @@ import java.util.stream.IntStream;
  * Lists the values of a key for messages. Their texts come from the {@link ValuePrinter}; intervals
  * are given in words. Stateless.
  */
-final class KeyText {
+public final class KeyText {
   private static final int MAX_CHARACTERS = 80;
-  private static final ValuePrinter PRINTER =
+  static final ValuePrinter PRINTER =
       ServiceLoader.load(ValuePrinter.class, KeyText.class.getClassLoader())
           .findFirst()
           .orElse(KeyText::unformatted);
@@ -29,7 +30,7 @@ final class KeyText {
   private KeyText() {}
 
   /** The values of a row in parentheses. */
-  static String of(ColumnVector[] columns, int row) {
+  public static String of(ColumnVector[] columns, int row) {
     StringJoiner values = new StringJoiner(", ", "(", ")");
     for (ColumnVector column : columns) {
       String text = of(column, row);
@@ -71,8 +72,19 @@ final class KeyText {
   }
 
   private static String printed(ColumnVector column, int row) {
+    return printed(column, row, () -> PRINTER.text(column, row));
+  }
+
+  /** The text of a value as PostgreSQL's messages have it. */
+  static String postgres(ColumnVector column, int row, ZoneId zone) {
+    return column.isNull(row)
+        ? "null"
+        : printed(column, row, () -> PRINTER.postgresText(column, row, zone));
+  }
+
+  private static String printed(ColumnVector column, int row, Supplier<String> text) {
     try {
-      return PRINTER.text(column, row);
+      return text.get();
     } catch (DateTimeException | DatabaseException unknown) {
       // Out of range, or a label that is newer than the rows: the violation is reported anyway.
       return unformatted(column, row);
