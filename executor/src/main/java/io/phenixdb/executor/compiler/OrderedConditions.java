@@ -5,6 +5,7 @@ import static java.util.Objects.requireNonNull;
 import io.phenixdb.planner.catalog.builtin.LogicOperator;
 import io.phenixdb.planner.plan.physical.CallOrder;
 import io.phenixdb.planner.plan.physical.Expression;
+import io.phenixdb.planner.plan.physical.IndexOrder;
 import io.phenixdb.planner.plan.physical.JoinKind;
 import io.phenixdb.planner.plan.physical.KeyCondition;
 import io.phenixdb.planner.plan.physical.Operands;
@@ -36,7 +37,7 @@ final class OrderedConditions {
                           .filter(union ->
                               !(union.getFirst().condition() instanceof KeyCondition.Nearest))
                           .toList(),
-                      index.order(),
+                      index.order() instanceof IndexOrder order ? order.withoutLimit() : null,
                       index.notes()));
       case PhysicalPlan.NestedLoopJoin join when join.kind() == JoinKind.INNER ->
           split(plan, join.condition(), rest -> with(join, rest));

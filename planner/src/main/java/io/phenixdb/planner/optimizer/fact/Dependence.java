@@ -36,6 +36,11 @@ public final class Dependence {
     return NestedQueries.anyCall(plan, call -> !call.getOperator().isDeterministic());
   }
 
+  /** The same for an expression. */
+  public static boolean isVolatile(RexNode expression) {
+    return NestedQueries.anyCall(expression, call -> !call.getOperator().isDeterministic());
+  }
+
   /**
    * Whether an expression depends on nothing but the columns of its row: it is not volatile, and
    * has no window, subquery or outer value.

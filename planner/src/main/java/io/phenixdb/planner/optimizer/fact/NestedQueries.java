@@ -37,22 +37,31 @@ public record NestedQueries(UnaryOperator<RelNode> rewrite) {
   public static boolean anyCall(RelNode operator, Predicate<RexCall> test) {
     RelNode rel = operator.stripped();
     boolean[] found = {false};
-    var unused =
-        rel.accept(
-            new RexShuttle() {
-              @Override
-              public RexNode visitCall(RexCall call) {
-                found[0] = found[0] || test.test(call);
-                return super.visitCall(call);
-              }
-
-              @Override
-              public RexNode visitSubQuery(RexSubQuery subquery) {
-                found[0] = found[0] || test.test(subquery) || anyCall(subquery.rel, test);
-                return super.visitSubQuery(subquery);
-              }
-            });
+    var unused = rel.accept(finder(test, found));
     return found[0] || rel.getInputs().stream().anyMatch(input -> anyCall(input, test));
+  }
+
+  /** The same for an expression. */
+  static boolean anyCall(RexNode expression, Predicate<RexCall> test) {
+    boolean[] found = {false};
+    var unused = expression.accept(finder(test, found));
+    return found[0];
+  }
+
+  private static RexShuttle finder(Predicate<RexCall> test, boolean[] found) {
+    return new RexShuttle() {
+      @Override
+      public RexNode visitCall(RexCall call) {
+        found[0] = found[0] || test.test(call);
+        return super.visitCall(call);
+      }
+
+      @Override
+      public RexNode visitSubQuery(RexSubQuery subquery) {
+        found[0] = found[0] || test.test(subquery) || anyCall(subquery.rel, test);
+        return super.visitSubQuery(subquery);
+      }
+    };
   }
 
   public RelNode rewritten(RelNode plan) {

@@ -67,10 +67,15 @@ final class ExplicitOrders {
 
   /** The plan and the plans of its subqueries with explicit orders. */
   static RelNode of(RelNode plan) {
-    RelNode rel =
-        withPositions(
-            new NestedQueries(query -> Rewrites.bottomUp(query, ExplicitOrders::consumer))
-                .rewritten(plan));
+    return inOrder(
+        new NestedQueries(
+                query -> Rewrites.bottomUp(query, rel -> consumer(VolatileOrders.of(rel))))
+            .rewritten(plan));
+  }
+
+  /** A plan that ends with a sort, if its joins would lose its order; else the plan itself. */
+  static RelNode inOrder(RelNode plan) {
+    RelNode rel = withPositions(plan);
     return RowOrder.isSorted(rel) && isAtRisk(rel) && keyed(rel) instanceof Keyed result
         ? result.sortedAs(rel, null, null)
         : rel;
@@ -114,7 +119,7 @@ final class ExplicitOrders {
     };
   }
 
-  /** Volatile calls must see the rows in order, so their sort stays below them. */
+  /** Volatile calls must see the rows in order, so {@link VolatileOrders} sorts below them. */
   private static boolean isAtRisk(RelNode rel) {
     return (Dependence.readsOuterRow(rel) || joinsAboveSort(rel)) && !Dependence.isVolatile(rel);
   }

@@ -11,6 +11,7 @@ import io.phenixdb.planner.optimizer.adapter.segment.AccessPath;
 import io.phenixdb.planner.optimizer.adapter.segment.SegmentScans;
 import io.phenixdb.planner.optimizer.cost.PlanCost;
 import io.phenixdb.planner.optimizer.fact.Dependence;
+import io.phenixdb.planner.optimizer.fact.RowOrder;
 import io.phenixdb.planner.plan.physical.PhysicalPlan;
 import io.phenixdb.planner.plan.physical.SubqueryPlans;
 import io.phenixdb.planner.plan.verification.Rule;
@@ -112,6 +113,10 @@ public final class PerRowJoin extends SingleRel implements LateralRel {
         || arguments.isEmpty()
         || Dependence.readsOuterRow(join)
         || Dependence.isVolatile(join.getRight())) {
+      return null;
+    }
+    // No later sort restores the order of volatile rows, and the joins of a fallback would lose it.
+    if (RowOrder.isSorted(join.getLeft()) && Dependence.isVolatile(join.getLeft())) {
       return null;
     }
     PerRowJoin candidate = new PerRowJoin(join.getLeft(), join, arguments);

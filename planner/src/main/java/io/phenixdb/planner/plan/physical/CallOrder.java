@@ -12,13 +12,17 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds the calls whose results depend on their order: those of sequences and of volatile routines.
- * Operators compute one expression for a batch of rows before the next one. Where such calls can
- * affect each other, the rows must go through all of them one at a time instead. Stateless.
+ * Finds the calls whose results depend on their order: those of sequences, locks, settings and
+ * volatile routines. Operators compute one expression for a batch of rows before the next one.
+ * Where such calls can affect each other, or a limit leaves rows unread, the rows must go through
+ * them one at a time instead. Stateless.
  */
 public final class CallOrder {
   /** Stands for the sequence of a call that may use any. No object has this id. */
   private static final long ANY = -1;
+
+  /** Stands in the place of a sequence for the locks and settings of the session. */
+  private static final long SESSION = -2;
 
   private CallOrder() {}
 
@@ -30,8 +34,27 @@ public final class CallOrder {
     }
   }
 
-  /** Whether a call in a plan can affect another one. */
+  /** Whether a call in a plan can affect another one, or must not be made for surplus rows. */
   public static boolean matters(PhysicalPlan plan) {
+    return interact(plan) || hasLimitedEffect(plan, false);
+  }
+
+  /** Whether a call with an effect is in a plan whose reader may stop early, as EXISTS does. */
+  private static boolean hasLimitedEffect(PhysicalPlan plan, boolean limited) {
+    if (limited && expressions(plan).flatMap(CallOrder::uses).anyMatch(Use::changes)) {
+      return true;
+    }
+    boolean inputsLimited =
+        switch (plan) {
+          case PhysicalPlan.Limit _ -> true;
+          case PhysicalPlan.Sort _, PhysicalPlan.Aggregate _, PhysicalPlan.Window _ -> false;
+          default -> limited;
+        };
+    return plan.inputs().stream().anyMatch(input -> hasLimitedEffect(input, inputsLimited))
+        || SubqueryPlans.of(plan).stream().anyMatch(subquery -> hasLimitedEffect(subquery, true));
+  }
+
+  private static boolean interact(PhysicalPlan plan) {
     List<Use> all = new ArrayList<>();
     collect(plan, all);
     for (int i = 0; i < all.size(); i++) {
@@ -130,6 +153,6 @@ public final class CallOrder {
             || (function instanceof InterpretedFunction routine
                 && routine.definition().isVolatile())
         ? new Use(ANY, function.hasEffect())
-        : null;
+        : function.hasEffect() ? new Use(SESSION, true) : null;
   }
 }

@@ -22,4 +22,9 @@ public record IndexOrder(
   public IndexOrder {
     keys = List.copyOf(keys);
   }
+
+  /** The same order for a reader that may need all rows. */
+  public IndexOrder withoutLimit() {
+    return new IndexOrder(access, position, keys, null, null, withTies);
+  }
 }
