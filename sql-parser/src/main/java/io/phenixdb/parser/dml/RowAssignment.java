@@ -3,6 +3,8 @@ package io.phenixdb.parser.dml;
 import io.phenixdb.parser.error.ParseError;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.IntStream;
+import org.apache.calcite.sql.SqlCall;
 import org.apache.calcite.sql.SqlIdentifier;
 import org.apache.calcite.sql.SqlKind;
 import org.apache.calcite.sql.SqlNode;
@@ -10,6 +12,8 @@ import org.apache.calcite.sql.SqlNodeList;
 import org.apache.calcite.sql.SqlSelect;
 import org.apache.calcite.sql.fun.SqlStdOperatorTable;
 import org.apache.calcite.sql.parser.SqlParserPos;
+import org.apache.calcite.util.Litmus;
+import org.jspecify.annotations.Nullable;
 
 /** {@code (a, b) = (1, 2)} and {@code (a, b) = (SELECT ...)} of SET as an assignment a column. */
 public final class RowAssignment {
@@ -51,7 +55,7 @@ public final class RowAssignment {
     List<Assignment> assignments = new ArrayList<>();
     for (int i = 0; i < columns.size(); i++) {
       SqlIdentifier column = (SqlIdentifier) columns.get(i);
-      SqlNode value = query ? column(values.get(0), i, columns) : values.get(i);
+      SqlNode value = query ? column(values.get(0), i, columns.size()) : values.get(i);
       assignments.add(
           new Assignment(
               column.getParserPosition().plus(value.getParserPosition()), column, value));
@@ -59,13 +63,42 @@ public final class RowAssignment {
     return assignments;
   }
 
+  /**
+   * A column of the query that is assigned to several columns.
+   *
+   * @param source the query, with names for its columns
+   * @param index of the column among these
+   */
+  public record Part(SqlCall source, int index) {
+    /** The names of the columns. */
+    public List<SqlNode> columns() {
+      return source.getOperandList().subList(2, source.operandCount());
+    }
+  }
+
+  /** The part that the value of an assignment stands for; null if it is assigned alone. */
+  public static @Nullable Part partOf(SqlNode value) {
+    if (!(value instanceof SqlSelect select
+        && select.getFrom() instanceof SqlCall source
+        && source.getKind() == SqlKind.AS
+        && source.operandCount() > 3)) {
+      return null;
+    }
+    int width = source.operandCount() - 2;
+    return IntStream.range(0, width)
+        .filter(i -> column(source.operand(0), i, width).equalsDeep(value, Litmus.IGNORE))
+        .mapToObj(i -> new Part(source, i))
+        .findFirst()
+        .orElse(null);
+  }
+
   /** A query of one column of a query. */
-  private static SqlNode column(SqlNode query, int index, SqlNodeList columns) {
+  private static SqlNode column(SqlNode query, int index, int width) {
     SqlParserPos position = query.getParserPosition();
     List<SqlNode> names = new ArrayList<>();
     names.add(query);
     names.add(new SqlIdentifier("source", position));
-    for (int i = 0; i < columns.size(); i++) {
+    for (int i = 0; i < width; i++) {
       names.add(new SqlIdentifier("value" + i, position));
     }
     return new SqlSelect(

@@ -47,6 +47,7 @@ public final class CallOrder {
     boolean inputsLimited =
         switch (plan) {
           case PhysicalPlan.Limit _ -> true;
+          case ModifyPlan.Lock lock -> lock.limit() != null;
           case PhysicalPlan.Sort _, PhysicalPlan.Aggregate _, PhysicalPlan.Window _ -> false;
           default -> limited;
         };

@@ -50,6 +50,7 @@ record ChangePlanner(StatementScope scope) {
   private PlannedStatement.Modification update(UpdateStatement statement, TargetTable target) {
     Map<Integer, SqlNode> values = new HashMap<>();
     Map<Integer, Expression> defaults = new HashMap<>();
+    AssignedRows assignedRows = new AssignedRows(target);
     for (int i = 0; i < statement.getTargetColumnList().size(); i++) {
       SqlIdentifier name = (SqlIdentifier) statement.getTargetColumnList().get(i);
       SqlNode value = statement.getSourceExpressionList().get(i);
@@ -73,6 +74,7 @@ record ChangePlanner(StatementScope scope) {
         defaults.put(ordinal, target.defaultValue(ordinal, scope));
       }
       values.put(ordinal, value);
+      assignedRows.add(ordinal, value);
     }
     List<SqlNode> items = new ArrayList<>();
     items.add(target.rowId());
@@ -97,7 +99,7 @@ record ChangePlanner(StatementScope scope) {
     if (joined != null) {
       items.addAll(joined.carried());
     }
-    Query rows = select(items, target, from, statement.getCondition());
+    Query rows = select(assignedRows.select(items, from, statement.getCondition(), scope), target);
     PhysicalPlan input = rows.plan();
     if (!defaults.isEmpty()) {
       input = withDefaults(input, defaults);
@@ -170,7 +172,7 @@ record ChangePlanner(StatementScope scope) {
     if (joined != null) {
       items.addAll(joined.carried());
     }
-    Query rows = select(items, target, from, statement.getCondition());
+    Query rows = select(Selects.of(items, from, statement.getCondition()), target);
     PhysicalPlan input = rows.plan();
     ReturningClause returning =
         statement.returning() == null
@@ -202,9 +204,8 @@ record ChangePlanner(StatementScope scope) {
     return others == null ? rows : SelectBuilder.joined(rows, JoinType.COMMA, others, null);
   }
 
-  private Query select(
-      List<SqlNode> items, TargetTable target, SqlNode from, @Nullable SqlNode condition) {
-    Query rows = scope.query(Selects.of(items, from, condition));
+  private Query select(SqlNode query, TargetTable target) {
+    Query rows = scope.query(query);
     return new Query(typed(rows.plan(), 1, target), rows.columns(), rows.parameters());
   }
 
