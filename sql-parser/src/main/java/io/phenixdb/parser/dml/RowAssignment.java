@@ -76,8 +76,19 @@ public final class RowAssignment {
     }
   }
 
-  /** The part that the value of an assignment stands for; null if it is assigned alone. */
-  public static @Nullable Part partOf(SqlNode value) {
+  /** The part that one of the values of a SET clause stands for; null if it is assigned alone. */
+  public static @Nullable Part partOf(List<SqlNode> values, int position) {
+    Part part = partOf(values.get(position));
+    return part != null
+            && part.index() <= position
+            && partOf(values.get(position - part.index())) instanceof Part first
+            && first.index() == 0
+            && first.source().equalsDeep(part.source(), Litmus.IGNORE)
+        ? part
+        : null;
+  }
+
+  private static @Nullable Part partOf(SqlNode value) {
     if (!(value instanceof SqlSelect select
         && select.getFrom() instanceof SqlCall source
         && source.getKind() == SqlKind.AS

@@ -189,6 +189,13 @@ record Sources(Grammar grammar, Draw draw) {
     if (kind == 3 || (kind == 19 && !scope.outer().isEmpty())) {
       return elements(scope);
     }
+    if (kind == 18 && !scope.outer().isEmpty()) {
+      Scope none = scope.with(List.of());
+      List<Sql> values =
+          List.of(grammar.values().of(Type.INT, none), grammar.values().leaf(Type.INT, none));
+      return aliased(
+          new Relation(Sql.of("(SELECT {})", Relation.items(values)), List.of(Type.INT, Type.INT)));
+    }
     if (kind == 4) {
       Sql builtIn = Sql.of("generate_series");
       Sql series =

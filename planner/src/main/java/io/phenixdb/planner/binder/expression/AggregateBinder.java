@@ -367,10 +367,12 @@ final class AggregateBinder {
     boolean exact =
         Casts.isInteger(type)
             || (type.kind() == TypeKind.DECIMAL && type.precision() <= MAX_SUMMED_DIGITS);
-    if (!exact
-        || !binder.coercion().dialect().isPostgres()
-        || !RexUtil.isDeterministic(arguments.getFirst())) {
+    if (!exact || !binder.coercion().dialect().isPostgres()) {
       return plain("AVG", durations());
+    }
+    if (!RexUtil.isDeterministic(arguments.getFirst())) {
+      return plain(
+          "AVG", List.of(binder.coercion().convert(arguments.getFirst(), DataType.NUMERIC)));
     }
     return binder.call(
         "/",

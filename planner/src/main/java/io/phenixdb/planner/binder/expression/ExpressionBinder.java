@@ -123,12 +123,12 @@ public final class ExpressionBinder {
 
   /** Binds an expression of a MERGE action for a row without a match. */
   private RexNode ofOneSide(SqlNode value, Preferring side, Scope scope) {
-    Scope both = scope.with(scope.names().preferring(side.preferred()));
+    Scope both = scope.withInnermost(names -> names.preferring(side.preferred()));
     if (!coercion.dialect().isPostgres()) {
       return bind(value, both);
     }
     try {
-      return bind(value, scope.with(scope.names().only(side.preferred())));
+      return bind(value, scope.withInnermost(names -> names.only(side.preferred())));
     } catch (DatabaseException error) {
       if (error.state() != SqlState.UNDEFINED_COLUMN && error.state() != SqlState.UNDEFINED_TABLE) {
         throw error;

@@ -207,7 +207,11 @@ public final class QueryOptimizer {
   }
 
   private RelNode withoutSubqueries(RelNode plan, RelBuilder builder) {
-    RelNode rel = Passes.run(Rule.EXPLICIT_ORDER, plan, ExplicitOrders::of);
+    RelNode rel =
+        Plans.has(plan, Correlate.class)
+            ? Passes.run(Rule.LATERAL_VALUES, plan, LateralValues::of)
+            : plan;
+    rel = Passes.run(Rule.EXPLICIT_ORDER, rel, ExplicitOrders::of);
     if (!context.catalog().graphs().isEmpty()) {
       rel = Passes.run(Rule.DISTINCT_PATH_ENDS, rel, DistinctPathEnds::rewriteSubqueries);
     }

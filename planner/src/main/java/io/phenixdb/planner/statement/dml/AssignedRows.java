@@ -3,6 +3,7 @@ package io.phenixdb.planner.statement.dml;
 import static java.util.Objects.requireNonNull;
 
 import io.phenixdb.parser.dml.RowAssignment;
+import io.phenixdb.parser.dml.UpdateStatement;
 import io.phenixdb.planner.plan.command.PlannedStatement.ResultColumn;
 import io.phenixdb.planner.statement.query.StatementScope;
 import io.phenixdb.planner.syntax.Selects;
@@ -12,11 +13,11 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
+import org.apache.calcite.sql.SqlIdentifier;
 import org.apache.calcite.sql.SqlNode;
 import org.apache.calcite.sql.SqlSelect;
 import org.apache.calcite.sql.fun.SqlStdOperatorTable;
 import org.apache.calcite.sql.parser.SqlParserPos;
-import org.apache.calcite.util.Litmus;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -34,29 +35,20 @@ final class AssignedRows {
 
   private final Map<Integer, RowAssignment.Part> parts = new HashMap<>();
 
-  /** The ordinal that was assigned last, or -1 if no further part can follow it. */
-  private int last = -1;
-
-  AssignedRows(TargetTable target) {
+  /** The assignments of a statement. */
+  AssignedRows(UpdateStatement statement, TargetTable target) {
     this.target = target;
-  }
-
-  /** Notes the next assignment of the statement. */
-  void add(int ordinal, SqlNode value) {
-    RowAssignment.Part part = RowAssignment.partOf(value);
-    if (part == null || (part.index() > 0 && !continues(part))) {
-      last = -1;
-      return;
+    List<Integer> ordinals =
+        statement.getTargetColumnList().stream()
+            .map(name -> target.ordinal((SqlIdentifier) name))
+            .toList();
+    for (int i = 0; i < ordinals.size(); i++) {
+      if (RowAssignment.partOf(statement.getSourceExpressionList(), i)
+          instanceof RowAssignment.Part part) {
+        parts.put(ordinals.get(i), part);
+        holders.put(ordinals.get(i), ordinals.get(i - part.index()));
+      }
     }
-    parts.put(ordinal, part);
-    holders.put(ordinal, part.index() == 0 ? ordinal : requireNonNull(holders.get(last)));
-    last = ordinal;
-  }
-
-  private boolean continues(RowAssignment.Part part) {
-    return parts.get(last) instanceof RowAssignment.Part before
-        && before.index() + 1 == part.index()
-        && before.source().equalsDeep(part.source(), Litmus.IGNORE);
   }
 
   /**
@@ -85,18 +77,20 @@ final class AssignedRows {
                     ? ChangePlanner.assigned(
                         target,
                         i - 1,
-                        field(names.get(1 + requireNonNull(holders.get(i - 1))), part))
+                        field(Trees.name(names.get(1 + requireNonNull(holders.get(i - 1)))), part))
                     : ChangePlanner.named(Trees.name(names.get(i)), columns.get(i).label()))
             .toList();
     return Selects.of(outer, Trees.as(inner, "$set", names), null);
   }
 
-  private static SqlNode rowOf(RowAssignment.Part part) {
+  /** The query of a part with its columns as one row. */
+  static SqlNode rowOf(RowAssignment.Part part) {
     return Selects.of(List.of(Trees.row(part.columns())), part.source(), null);
   }
 
-  private static SqlNode field(String row, RowAssignment.Part part) {
+  /** The value of a part in that row. */
+  static SqlNode field(SqlNode row, RowAssignment.Part part) {
     return SqlStdOperatorTable.DOT.createCall(
-        SqlParserPos.ZERO, Trees.name(row), Trees.name("f" + (part.index() + 1)));
+        SqlParserPos.ZERO, row, Trees.name("f" + (part.index() + 1)));
   }
 }

@@ -50,7 +50,7 @@ record ChangePlanner(StatementScope scope) {
   private PlannedStatement.Modification update(UpdateStatement statement, TargetTable target) {
     Map<Integer, SqlNode> values = new HashMap<>();
     Map<Integer, Expression> defaults = new HashMap<>();
-    AssignedRows assignedRows = new AssignedRows(target);
+
     for (int i = 0; i < statement.getTargetColumnList().size(); i++) {
       SqlIdentifier name = (SqlIdentifier) statement.getTargetColumnList().get(i);
       SqlNode value = statement.getSourceExpressionList().get(i);
@@ -74,7 +74,6 @@ record ChangePlanner(StatementScope scope) {
         defaults.put(ordinal, target.defaultValue(ordinal, scope));
       }
       values.put(ordinal, value);
-      assignedRows.add(ordinal, value);
     }
     List<SqlNode> items = new ArrayList<>();
     items.add(target.rowId());
@@ -99,7 +98,11 @@ record ChangePlanner(StatementScope scope) {
     if (joined != null) {
       items.addAll(joined.carried());
     }
-    Query rows = select(assignedRows.select(items, from, statement.getCondition(), scope), target);
+    Query rows =
+        select(
+            new AssignedRows(statement, target)
+                .select(items, from, statement.getCondition(), scope),
+            target);
     PhysicalPlan input = rows.plan();
     if (!defaults.isEmpty()) {
       input = withDefaults(input, defaults);

@@ -3,6 +3,7 @@ package io.phenixdb.planner.statement.dml;
 import io.phenixdb.parser.dml.Assignment;
 import io.phenixdb.parser.dml.MergeAction;
 import io.phenixdb.parser.dml.MergeStatement;
+import io.phenixdb.parser.dml.RowAssignment;
 import io.phenixdb.planner.catalog.builtin.LogicOperator;
 import io.phenixdb.planner.logical.table.HiddenColumns;
 import io.phenixdb.planner.plan.command.PlannedStatement;
@@ -26,9 +27,11 @@ import io.phenixdb.storage.error.SqlState;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.HashMap;
+import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.apache.calcite.sql.JoinType;
 import org.apache.calcite.sql.SqlIdentifier;
@@ -59,6 +62,7 @@ final class MergePlanner {
   private static final String IN_SOURCE = "$in_source";
   private static final String MAY_UPDATE = "$may_update";
   private static final String MAY_DELETE = "$may_delete";
+  private static final String SHARED = "$shared";
 
   private final StatementScope scope;
   private final MergeStatement.Clauses clauses;
@@ -67,6 +71,12 @@ final class MergePlanner {
 
   /** Tells that no table which inherits the target has a match either; null without such tables. */
   private final @Nullable SqlNode unmatched;
+
+  /** The values that several columns read. */
+  private final List<SqlNode> shared = new ArrayList<>();
+
+  /** The names of the rows of {@code SET (a, b) = (SELECT ...)}, by their first assignment. */
+  private final Map<SqlNode, SqlNode> assignedRows = new IdentityHashMap<>();
 
   MergePlanner(MergeStatement statement, StatementScope scope) {
     this(
@@ -156,6 +166,9 @@ final class MergePlanner {
       conditions.add(condition(action));
       numbers.add(number(action));
     }
+    if (actions.stream().anyMatch(action -> action.condition() != null)) {
+      conditions = testedOnce(conditions);
+    }
     List<SqlNode> items = new ArrayList<>();
     items.add(ChangePlanner.named(choose(conditions, numbers, integer(NONE)), "$action"));
     items.add(target.rowId());
@@ -171,7 +184,7 @@ final class MergePlanner {
     if (joined != null) {
       items.addAll(joined.carried());
     }
-    PlannedStatement.Query rows = scope.query(Selects.of(items, from, null));
+    PlannedStatement.Query rows = scope.query(Selects.of(items, withShared(from), null));
     PhysicalPlan input = ChangePlanner.typed(rows.plan(), 2, target);
     input = target.generated(scope).computed(withDefaults(input, actions, defaults), 2);
     ReturningClause returning =
@@ -192,6 +205,34 @@ final class MergePlanner {
             input.notes(),
             target.partitionId());
     return returning.modification(plan, target, scope);
+  }
+
+  /** Conditions that share one evaluation of the given ones, which may be volatile. */
+  private List<SqlNode> testedOnce(List<SqlNode> conditions) {
+    List<SqlNode> positions =
+        IntStream.rangeClosed(1, conditions.size()).mapToObj(MergePlanner::integer).toList();
+    SqlNode chosen = share(choose(conditions, positions, integer(0)));
+    return positions.stream().map(position -> Trees.equal(chosen, position)).toList();
+  }
+
+  /** A name for a value that is computed once for each row of the join. */
+  private SqlNode share(SqlNode value) {
+    shared.add(value);
+    return Trees.name(SHARED + shared.size(), SHARED + shared.size());
+  }
+
+  private SqlNode withShared(SqlNode join) {
+    SqlNode from = join;
+    for (int i = 1; i <= shared.size(); i++) {
+      SqlNode query = Selects.of(List.of(Trees.as(shared.get(i - 1), SHARED + i)), null, null);
+      from =
+          SelectBuilder.joined(
+              from,
+              JoinType.CROSS,
+              Trees.as(Trees.apply(SqlStdOperatorTable.LATERAL, query), SHARED + i),
+              null);
+    }
+    return from;
   }
 
   private static Set<TriggerDefinition.Event> changes(List<MergeAction> actions) {
@@ -359,7 +400,7 @@ final class MergePlanner {
     for (MergeAction action : actions) {
       SqlNode value =
           switch (action.kind()) {
-            case UPDATE -> updateValue(action, ordinal);
+            case UPDATE -> updateValue(action, ordinal, conditions.get(results.size()));
             case INSERT, REMAINDER -> insertValue(action, ordinal);
             case DELETE, NOTHING -> null;
           };
@@ -372,8 +413,11 @@ final class MergePlanner {
     return ChangePlanner.named(choose(conditions, results, old), "c" + ordinal);
   }
 
-  private @Nullable SqlNode updateValue(MergeAction action, int ordinal) {
-    for (SqlNode node : action.assignments()) {
+  private @Nullable SqlNode updateValue(MergeAction action, int ordinal, SqlNode condition) {
+    List<SqlNode> values =
+        action.assignments().stream().map(node -> ((Assignment) node).value()).toList();
+    for (int i = 0; i < values.size(); i++) {
+      SqlNode node = action.assignments().get(i);
       Assignment assignment = (Assignment) node;
       if (target.ordinal(assignment.column()) == ordinal) {
         if (assignment.value().getKind() == SqlKind.DEFAULT) {
@@ -383,7 +427,14 @@ final class MergePlanner {
               "SET column = DEFAULT is not supported in MERGE");
         }
         target.requireWritable(ordinal, node);
-        return assignment.value();
+        if (!(RowAssignment.partOf(values, i) instanceof RowAssignment.Part part)) {
+          return assignment.value();
+        }
+        return AssignedRows.field(
+            assignedRows.computeIfAbsent(
+                values.get(i - part.index()),
+                _ -> share(Trees.when(condition, in(action, AssignedRows.rowOf(part)), null))),
+            part);
       }
     }
     return null;
