@@ -1,6 +1,7 @@
 package io.phenixdb.planner.optimizer.topn;
 
 import io.phenixdb.planner.logical.convention.Plans;
+import io.phenixdb.planner.logical.convention.Retyping;
 import io.phenixdb.planner.logical.convention.Rewrites;
 import io.phenixdb.planner.logical.rel.LateralRel;
 import io.phenixdb.planner.logical.rel.OptimizerBarrier;
@@ -150,7 +151,14 @@ record Lineage(int input, RexNode value) {
 
   /** An expression over the same columns of another operator, where more or fewer may be NULL. */
   static RexNode retyped(RexNode value, RelNode input) {
-    return value.accept(Rewrites.substituted(Plans.columns(input)::get));
+    List<RexNode> columns = Plans.columns(input);
+    return value.accept(
+        new Retyping(input.getCluster().getTypeFactory()) {
+          @Override
+          public RexNode visitInputRef(RexInputRef column) {
+            return columns.get(column.getIndex());
+          }
+        });
   }
 
   static <T> List<T> plus(List<T> list, T last) {
