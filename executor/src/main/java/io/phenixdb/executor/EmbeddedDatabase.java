@@ -68,6 +68,7 @@ import io.phenixdb.planner.StatementPlanner;
 import io.phenixdb.planner.catalog.context.GeneratedKeys;
 import io.phenixdb.planner.catalog.context.PlanningContext;
 import io.phenixdb.planner.catalog.embedding.TextEmbedder;
+import io.phenixdb.planner.catalog.statistics.TableStatistics;
 import io.phenixdb.planner.plan.command.PlannedStatement;
 import io.phenixdb.planner.plan.command.PlannedStatement.ResultColumn;
 import io.phenixdb.planner.statement.ddl.scope.ObjectText;
@@ -278,7 +279,8 @@ public final class EmbeddedDatabase implements Database {
                 refreshes,
                 embeddings::statuses,
                 planner.functions(),
-                viewColumns(planner)),
+                viewColumns(planner),
+                (query, execution) -> estimatedRows(planner, statistics, query, execution)),
             new Commands(runner, statistics, mirrors),
             values,
             registry,
@@ -352,6 +354,26 @@ public final class EmbeddedDatabase implements Database {
   private static String version() {
     String version = EmbeddedDatabase.class.getPackage().getImplementationVersion();
     return version == null ? "development" : version;
+  }
+
+  private static double estimatedRows(
+      StatementPlanner planner,
+      TableStatistics statistics,
+      String query,
+      ExecutionContext execution) {
+    PlanningContext context =
+        new PlanningContext(
+            execution.transaction().catalog(),
+            Catalog.DEFAULT_SCHEMA,
+            AccessControl.NO_USER,
+            statistics,
+            execution.transaction()::newObjectId,
+            GeneratedKeys.NONE);
+    try {
+      return ((PlannedStatement.Query) planner.plan(query, context)).plan().notes().estimatedRows();
+    } catch (DatabaseException e) {
+      return 0; // A function that it calls is not registered.
+    }
   }
 
   private static ViewColumns viewColumns(StatementPlanner planner) {

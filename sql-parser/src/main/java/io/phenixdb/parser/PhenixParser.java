@@ -83,7 +83,7 @@ public final class PhenixParser {
     StatementScanner.Piece only = pieces.getFirst();
     // Leading blanks and comments stay, so that positions count from the beginning of the text.
     String statement = sql.substring(0, only.offset() + only.text().length());
-    return DumpCursor.resolved(statement, parse(statement, Goal.STATEMENT, leaves));
+    return parse(statement, Goal.STATEMENT, leaves);
   }
 
   /**

@@ -11,7 +11,6 @@ import io.phenixdb.storage.column.type.DataType;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
@@ -26,7 +25,7 @@ public final class SettingCommands {
             ResultRows.column("name", DataType.VARCHAR),
             ResultRows.column("setting", DataType.VARCHAR),
             ResultRows.column("description", DataType.VARCHAR))
-        : List.of(ResultRows.column(name.toLowerCase(Locale.ROOT), DataType.VARCHAR));
+        : List.of(ResultRows.column(name, DataType.VARCHAR));
   }
 
   /** Runs SetOption, SetSchema or SetRole; a local change ends with the transaction. */

@@ -148,6 +148,11 @@ final class OtherSessions implements SessionControl {
   }
 
   @Override
+  public boolean hasServerSetting(String name) {
+    return services.systemSetting(name) != null;
+  }
+
+  @Override
   public List<String> databases() {
     return services.databases().names();
   }

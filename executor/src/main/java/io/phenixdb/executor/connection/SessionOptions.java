@@ -265,7 +265,7 @@ final class SessionOptions {
 
   /** A setting that no session has of its own, or null. */
   private @Nullable SystemSetting systemOnly(String name) {
-    return SettingDefinition.exists(name) ? null : services.settings().find(name);
+    return SettingDefinition.exists(name) ? null : services.systemSetting(name);
   }
 
   private SettingDefinition own(String name) {

@@ -15,11 +15,13 @@ import io.phenixdb.executor.session.Databases;
 import io.phenixdb.executor.session.SessionRegistry;
 import io.phenixdb.executor.session.ValueConversion;
 import io.phenixdb.executor.setting.SessionDefaults;
+import io.phenixdb.executor.setting.SystemSetting;
 import io.phenixdb.executor.setting.SystemSettings;
 import io.phenixdb.planner.StatementPlanner;
 import io.phenixdb.storage.engine.Durability;
 import io.phenixdb.storage.engine.StorageEngine;
 import java.time.Clock;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The services that all sessions of a database share; wired by the composition root.
@@ -61,4 +63,11 @@ public record SessionServices(
     WorkerPool workers,
     Clock clock,
     SystemSettings settings,
-    SessionDefaults defaults) {}
+    SessionDefaults defaults) {
+  /** A setting of this database, or else one that the server keeps with its main database. */
+  @Nullable SystemSetting systemSetting(String name) {
+    return settings.find(name) instanceof SystemSetting own
+        ? own
+        : databases.get(databases.names().getFirst()).settings().find(name);
+  }
+}

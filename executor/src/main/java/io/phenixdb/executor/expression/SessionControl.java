@@ -39,6 +39,11 @@ public interface SessionControl {
    */
   String change(String setting, @Nullable String value, boolean local);
 
+  /** Whether a server runs that has a setting. */
+  default boolean hasServerSetting(String name) {
+    return false;
+  }
+
   /** The names of the databases of the server. */
   List<String> databases();
 

@@ -151,7 +151,8 @@ public record SettingDefinition(
   }
 
   private static Stream<SettingDefinition> definitions() {
-    return Stream.concat(ownSettings(), Stream.concat(acceptedSettings(), IgnoredSettings.all()));
+    return Stream.of(ownSettings(), acceptedSettings(), IgnoredSettings.all(), FixedSettings.all())
+        .flatMap(settings -> settings);
   }
 
   private static Stream<SettingDefinition> ownSettings() {
@@ -374,7 +375,7 @@ public record SettingDefinition(
         accepted("password_encryption", "scram-sha-256", "Always scram-sha-256.", "scram-sha-256"));
   }
 
-  private static SettingDefinition accepted(
+  static SettingDefinition accepted(
       String name, String value, String description, String... spellings) {
     List<String> allowed = List.of(spellings);
     return new SettingDefinition(

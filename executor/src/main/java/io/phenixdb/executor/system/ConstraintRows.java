@@ -1,23 +1,26 @@
 package io.phenixdb.executor.system;
 
 import io.phenixdb.executor.system.SystemRows.Reading;
+import io.phenixdb.executor.system.postgres.CatalogObjects;
+import io.phenixdb.executor.system.postgres.InformationSchemaTexts;
 import io.phenixdb.executor.system.postgres.MentionedColumns;
-import io.phenixdb.storage.catalog.Catalog;
+import io.phenixdb.executor.system.postgres.TableConstraint;
+import io.phenixdb.executor.system.postgres.TableIndex;
 import io.phenixdb.storage.catalog.CheckDefinition;
+import io.phenixdb.storage.catalog.ColumnDefinition;
 import io.phenixdb.storage.catalog.ForeignKeyDefinition;
 import io.phenixdb.storage.catalog.ForeignKeyDefinition.ReferentialAction;
-import io.phenixdb.storage.catalog.IndexConstraint;
-import io.phenixdb.storage.catalog.IndexDefinition;
-import io.phenixdb.storage.catalog.KeyDefinition;
 import io.phenixdb.storage.catalog.QualifiedName;
+import io.phenixdb.storage.catalog.SchemaMember;
 import io.phenixdb.storage.catalog.TableDefinition;
 import io.phenixdb.storage.catalog.TypeDefinition;
 import java.sql.DatabaseMetaData;
-import java.util.ArrayList;
-import java.util.Collection;
+import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
+import java.util.Set;
+import java.util.function.BiConsumer;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -25,129 +28,129 @@ import org.jspecify.annotations.Nullable;
 final class ConstraintRows {
   private ConstraintRows() {}
 
+  /**
+   * The constraints of a table, without exclusion constraints. In the standard dialect, a unique
+   * index over the plain columns of all rows is one too.
+   */
+  private static List<TableConstraint> constraints(Reading reading, TableDefinition table) {
+    CatalogObjects objects = reading.shown().get();
+    Stream<TableConstraint> indexes =
+        objects.indexesOf(table.id()).stream()
+            .filter(index ->
+                !reading.execution().dialect().isPostgres()
+                    && index.kind() == TableIndex.PLAIN
+                    && index.unique()
+                    && index.condition() == null)
+            .map(index ->
+                new TableConstraint(
+                    0,
+                    index.name().name(),
+                    table.name().schema(),
+                    TableConstraint.UNIQUE,
+                    table,
+                    0,
+                    index.keys().stream().map(key -> table.ordinalOf(key.id())).toList(),
+                    index,
+                    null,
+                    null,
+                    null,
+                    0));
+    return Stream.concat(objects.constraintsOf(table.id()).stream(), indexes)
+        .filter(each -> each.kind() != TableConstraint.EXCLUSION)
+        .filter(each ->
+            each.columns().stream().noneMatch(at -> at < 0 || table.columns().get(at).isHidden()))
+        .sorted(Comparator.comparing(each -> "pufc".indexOf(each.kind())))
+        .toList();
+  }
+
+  private static String yesOrNo(boolean value) {
+    return value ? "YES" : "NO";
+  }
+
   static void tableConstraints(Reading reading, RowSink sink) {
-    for (TableDefinition table : reading.wanted(reading.catalog().tables())) {
-      for (KeyDefinition key : constraints(reading, table)) {
-        String kind = key.equals(primaryKey(reading, table)) ? "PRIMARY KEY" : "UNIQUE";
-        addConstraint(reading, sink, table, key.name(), kind)
-            .set(
-                "nulls_distinct",
-                !kind.equals("UNIQUE") ? null : key.nullsNotDistinct() ? "NO" : "YES")
-            .add();
-      }
-      for (ForeignKeyDefinition key : table.foreignKeys()) {
-        addConstraint(reading, sink, table, key.name(), "FOREIGN KEY").add();
-      }
-      for (CheckDefinition check : table.checks()) {
-        addConstraint(reading, sink, table, check.name(), "CHECK").add();
+    for (TableDefinition table : reading.tables()) {
+      String schema = reading.schema(table.name().schema());
+      for (TableConstraint constraint : constraints(reading, table)) {
+        sink.add(
+            reading.database(),
+            schema,
+            constraint.name(),
+            reading.database(),
+            schema,
+            table.name().name(),
+            switch (constraint.kind()) {
+              case TableConstraint.PRIMARY_KEY -> "PRIMARY KEY";
+              case TableConstraint.UNIQUE -> "UNIQUE";
+              case TableConstraint.FOREIGN_KEY -> "FOREIGN KEY";
+              default -> "CHECK";
+            },
+            yesOrNo(constraint.isDeferrable()),
+            yesOrNo(constraint.isDeferred()),
+            "YES",
+            constraint.kind() == TableConstraint.UNIQUE
+                    && constraint.index() instanceof TableIndex index
+                ? yesOrNo(!index.nullsNotDistinct())
+                : null);
       }
     }
   }
 
-  /** The keys, the deferrable ones too, but not those over expressions or of some rows. */
-  private static List<KeyDefinition> constraints(Reading reading, TableDefinition table) {
-    Stream<KeyDefinition> deferrable =
-        reading.catalog().indexesOf(table.id()).stream()
-            .filter(index ->
-                index.constraint() != null
-                    && index.constraint().kind() != IndexConstraint.Kind.EXCLUDE)
-            .map(index -> new KeyDefinition(index.name().name(), index.columns()));
-    return Stream.concat(table.keys().stream(), deferrable)
-        .filter(key ->
-            key.columns().stream().noneMatch(column -> table.columns().get(column).isHidden()))
-        .toList();
-  }
-
-  /** The primary key, deferrable or not; null without one. */
-  private static @Nullable KeyDefinition primaryKey(Reading reading, TableDefinition table) {
-    return table.primaryKey() != null
-        ? table.primaryKey()
-        : reading.catalog().indexesOf(table.id()).stream()
-            .filter(IndexDefinition::isPrimaryKey)
-            .map(index -> new KeyDefinition(index.name().name(), index.columns()))
-            .findFirst()
-            .orElse(null);
-  }
-
-  private static RowSink.Row addConstraint(
-      Reading reading, RowSink sink, TableDefinition table, String name, String kind) {
-    IndexDefinition index = reading.catalog().index(new QualifiedName(table.name().schema(), name));
-    IndexConstraint own = index == null ? null : index.constraint();
-    List<ForeignKeyDefinition> foreign =
-        table.foreignKeys().stream().filter(key -> key.name().equals(name)).toList();
-    boolean deferrable =
-        own != null
-            ? own.deferrable()
-            : foreign.stream().anyMatch(ForeignKeyDefinition::deferrable);
-    boolean deferred =
-        own != null ? own.deferred() : foreign.stream().anyMatch(ForeignKeyDefinition::deferred);
-    String schema = reading.schema(table.name().schema());
-    return sink.row(
-        reading.database(),
-        schema,
-        name,
-        reading.database(),
-        schema,
-        table.name().name(),
-        kind,
-        deferrable ? "YES" : "NO",
-        deferred ? "YES" : "NO",
-        "YES");
-  }
-
   static void keyColumnUsage(Reading reading, RowSink sink) {
-    for (TableDefinition table : reading.wanted(reading.catalog().tables())) {
-      for (KeyDefinition key : constraints(reading, table)) {
-        addUsage(reading, sink, table, key.name(), key.columns(), null);
-      }
-      for (ForeignKeyDefinition key : table.foreignKeys()) {
-        TableDefinition referenced = reading.catalog().table(key.referencedTableId());
-        if (referenced != null) {
-          KeyDefinition unique = uniqueKey(referenced, key);
-          List<Integer> positions = new ArrayList<>();
-          for (int ordinal : key.referencedColumns()) {
-            positions.add(unique == null ? 0 : unique.columns().indexOf(ordinal) + 1);
-          }
-          addUsage(reading, sink, table, key.name(), key.columns(), positions);
+    for (TableDefinition table : reading.tables()) {
+      String schema = reading.schema(table.name().schema());
+      for (TableConstraint key : constraints(reading, table)) {
+        for (int i = 0; i < key.columns().size(); i++) {
+          sink.add(
+              reading.database(),
+              schema,
+              key.name(),
+              reading.database(),
+              schema,
+              table.name().name(),
+              table.columns().get(key.columns().get(i)).name(),
+              i + 1,
+              positionInReferencedKey(key, i));
         }
       }
     }
   }
 
-  private static void addUsage(
-      Reading reading,
-      RowSink sink,
-      TableDefinition table,
-      String constraint,
-      List<Integer> columns,
-      @Nullable List<Integer> positionsInUnique) {
-    for (int i = 0; i < columns.size(); i++) {
-      sink.add(
-          reading.database(),
-          reading.schema(table.name().schema()),
-          constraint,
-          reading.database(),
-          reading.schema(table.name().schema()),
-          table.name().name(),
-          table.columns().get(columns.get(i)).name(),
-          i + 1,
-          positionsInUnique == null ? null : positionsInUnique.get(i));
+  private static @Nullable Integer positionInReferencedKey(TableConstraint key, int position) {
+    if (key.foreign() == null) {
+      return null;
     }
+    return key.index() == null
+        ? 0
+        : 1
+            + key.index().keys().stream()
+                .map(ColumnDefinition::name)
+                .toList()
+                .indexOf(referencedColumns(key).get(position));
+  }
+
+  private static List<String> referencedColumns(TableConstraint key) {
+    List<ColumnDefinition> all = Objects.requireNonNull(key.referenced()).columns();
+    return Objects.requireNonNull(key.foreign()).referencedColumns().stream()
+        .map(at -> all.get(at).name())
+        .toList();
+  }
+
+  private static @Nullable String referencedKey(TableConstraint key) {
+    return key.index() == null ? null : key.index().name().name();
   }
 
   static void referentialConstraints(Reading reading, RowSink sink) {
     for (TableDefinition table : reading.constraintOwners()) {
-      for (ForeignKeyDefinition key : table.foreignKeys()) {
-        TableDefinition referenced = reading.catalog().table(key.referencedTableId());
-        if (referenced != null) {
-          KeyDefinition unique = uniqueKey(referenced, key);
+      for (TableConstraint constraint : constraints(reading, table)) {
+        if (constraint.foreign() instanceof ForeignKeyDefinition key
+            && constraint.referenced() instanceof TableDefinition referenced) {
           sink.add(
               reading.database(),
               reading.schema(table.name().schema()),
               key.name(),
               reading.database(),
               reading.schema(referenced.name().schema()),
-              unique == null ? null : unique.name(),
+              referencedKey(constraint),
               key.matchFull() ? "FULL" : "NONE",
               words(key.onUpdate()),
               words(key.onDelete()));
@@ -159,80 +162,72 @@ final class ConstraintRows {
   /** The columns that constraints are about: those referred to, for a foreign key. */
   static void columnUsage(Reading reading, RowSink sink) {
     for (TableDefinition table : reading.constraintOwners()) {
-      for (KeyDefinition key : constraints(reading, table)) {
-        key.columns().forEach(column -> used(reading, sink, table, column, key.name(), table));
-      }
-      for (ForeignKeyDefinition key : table.foreignKeys()) {
-        TableDefinition referenced =
-            Objects.requireNonNull(reading.catalog().table(key.referencedTableId()));
-        key.referencedColumns()
-            .forEach(column -> used(reading, sink, referenced, column, key.name(), table));
-      }
-      for (CheckDefinition check : table.checks()) {
-        for (String column : MentionedColumns.of(check.sql(), table)) {
-          used(reading, sink, table, table.columnOrdinal(column), check.name(), table);
+      for (TableConstraint constraint : constraints(reading, table)) {
+        QualifiedName used = Objects.requireNonNullElse(constraint.referenced(), table).name();
+        List<String> columns =
+            constraint.foreign() != null
+                ? referencedColumns(constraint)
+                : constraint.condition() instanceof String sql
+                    ? MentionedColumns.of(sql, table)
+                    : constraint.columns().stream()
+                        .map(at -> table.columns().get(at).name())
+                        .toList();
+        for (String column : columns) {
+          sink.add(
+              reading.database(),
+              reading.schema(used.schema()),
+              used.name(),
+              column,
+              reading.database(),
+              reading.schema(table.name().schema()),
+              constraint.name());
         }
       }
     }
   }
 
-  private static void used(
-      Reading reading,
-      RowSink sink,
-      TableDefinition table,
-      int column,
-      String constraint,
-      TableDefinition owner) {
-    sink.add(
-        reading.database(),
-        reading.schema(table.name().schema()),
-        table.name().name(),
-        table.columns().get(column).name(),
-        reading.database(),
-        reading.schema(owner.name().schema()),
-        constraint);
-  }
-
   /** The tables that keys and foreign keys are about: those referred to. */
   static void tableUsage(Reading reading, RowSink sink) {
     for (TableDefinition table : reading.constraintOwners()) {
-      String schema = reading.schema(table.name().schema());
-      for (KeyDefinition key : constraints(reading, table)) {
-        sink.add(
-            reading.database(),
-            schema,
-            table.name().name(),
-            reading.database(),
-            schema,
-            key.name());
-      }
-      for (ForeignKeyDefinition key : table.foreignKeys()) {
-        TableDefinition referenced =
-            Objects.requireNonNull(reading.catalog().table(key.referencedTableId()));
-        sink.add(
-            reading.database(),
-            reading.schema(referenced.name().schema()),
-            referenced.name().name(),
-            reading.database(),
-            schema,
-            key.name());
+      for (TableConstraint key : constraints(reading, table)) {
+        if (key.kind() != TableConstraint.CHECK) {
+          QualifiedName used = Objects.requireNonNullElse(key.referenced(), table).name();
+          sink.add(
+              reading.database(),
+              reading.schema(used.schema()),
+              used.name(),
+              reading.database(),
+              reading.schema(table.name().schema()),
+              key.name());
+        }
       }
     }
   }
 
+  /** A check that several tables of a schema inherit is listed once. */
   static void checkConstraints(Reading reading, RowSink sink) {
-    for (TableDefinition table : reading.constraintOwners()) {
-      for (CheckDefinition check : table.checks()) {
-        sink.add(
-            reading.database(), reading.schema(table.name().schema()), check.name(), check.sql());
-      }
-    }
-    for (TypeDefinition type : reading.catalog().types().values()) {
-      for (CheckDefinition check : type.checks()) {
-        sink.add(
-            reading.database(), reading.schema(type.name().schema()), check.name(), check.sql());
-      }
-    }
+    Set<List<String>> listed = new HashSet<>();
+    BiConsumer<SchemaMember, CheckDefinition> add =
+        (owner, check) -> {
+          String schema = reading.schema(owner.name().schema());
+          if (listed.add(List.of(schema, check.name(), check.sql()))) {
+            sink.add(
+                reading.database(),
+                schema,
+                check.name(),
+                reading.execution().postgresOutput() == null
+                    ? check.sql()
+                    : "(" + InformationSchemaTexts.expression(check.sql()) + ")");
+          }
+        };
+    reading
+        .constraintOwners()
+        .forEach(table -> table.checks().forEach(check -> add.accept(table, check)));
+    reading
+        .catalog()
+        .types()
+        .values()
+        .forEach(type -> type.checks().forEach(check -> add.accept(type, check)));
   }
 
   static void domainConstraints(Reading reading, RowSink sink) {
@@ -252,10 +247,11 @@ final class ConstraintRows {
   }
 
   static void primaryKeys(Reading reading, RowSink sink) {
-    for (TableDefinition table : reading.wanted(reading.catalog().tables())) {
-      KeyDefinition key = primaryKey(reading, table);
-      if (key != null) {
-        for (int i = 0; i < key.columns().size(); i++) {
+    for (TableDefinition table : reading.tables()) {
+      for (TableConstraint key : constraints(reading, table)) {
+        for (int i = 0;
+            key.kind() == TableConstraint.PRIMARY_KEY && i < key.columns().size();
+            i++) {
           sink.add(
               table.name().schema(),
               table.name().name(),
@@ -268,32 +264,30 @@ final class ConstraintRows {
   }
 
   static void foreignKeys(Reading reading, RowSink sink) {
-    Catalog catalog = reading.catalog();
-    Collection<TableDefinition> children =
+    List<TableDefinition> children =
         reading.keys().containsKey("pk_table_name")
-            ? reading.wanted(catalog.tables(), "pk_schema_name", "pk_table_name").stream()
-                .flatMap(parent -> catalog.childrenOf(parent.id()).stream())
+            ? reading.tables("pk_schema_name", "pk_table_name").stream()
+                .flatMap(reading::referring)
                 .distinct()
                 .toList()
-            : reading.wanted(catalog.tables(), "fk_schema_name", "fk_table_name");
+            : reading.tables("fk_schema_name", "fk_table_name");
     for (TableDefinition table : children) {
-      for (ForeignKeyDefinition key : table.foreignKeys()) {
-        TableDefinition referenced = reading.catalog().table(key.referencedTableId());
-        if (referenced != null) {
-          addForeignKey(sink, table, key, referenced);
+      for (TableConstraint constraint : reading.shown().get().constraintsOf(table.id())) {
+        if (constraint.foreign() instanceof ForeignKeyDefinition key) {
+          addForeignKey(sink, table, constraint, key);
         }
       }
     }
   }
 
   private static void addForeignKey(
-      RowSink sink, TableDefinition table, ForeignKeyDefinition key, TableDefinition referenced) {
-    KeyDefinition unique = uniqueKey(referenced, key);
+      RowSink sink, TableDefinition table, TableConstraint constraint, ForeignKeyDefinition key) {
+    QualifiedName referenced = Objects.requireNonNull(constraint.referenced()).name();
     for (int i = 0; i < key.columns().size(); i++) {
       sink.add(
-          referenced.name().schema(),
-          referenced.name().name(),
-          referenced.columns().get(key.referencedColumns().get(i)).name(),
+          referenced.schema(),
+          referenced.name(),
+          referencedColumns(constraint).get(i),
           table.name().schema(),
           table.name().name(),
           table.columns().get(key.columns().get(i)).name(),
@@ -301,7 +295,7 @@ final class ConstraintRows {
           rule(key.onUpdate()),
           rule(key.onDelete()),
           key.name(),
-          unique == null ? null : unique.name(),
+          referencedKey(constraint),
           key.deferred()
               ? DatabaseMetaData.importedKeyInitiallyDeferred
               : key.deferrable()
@@ -323,16 +317,5 @@ final class ConstraintRows {
       case SET_DEFAULT -> DatabaseMetaData.importedKeySetDefault;
       case RESTRICT -> DatabaseMetaData.importedKeyRestrict;
     };
-  }
-
-  /** The key of the referenced table that a foreign key points at, in whatever order. */
-  private static @Nullable KeyDefinition uniqueKey(
-      TableDefinition referenced, ForeignKeyDefinition key) {
-    for (KeyDefinition candidate : referenced.keys()) {
-      if (new HashSet<>(candidate.columns()).equals(new HashSet<>(key.referencedColumns()))) {
-        return candidate;
-      }
-    }
-    return null;
   }
 }

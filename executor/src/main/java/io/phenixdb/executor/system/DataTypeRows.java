@@ -55,8 +55,7 @@ final class DataTypeRows {
 
   /** The elements of the array columns of tables. */
   static void elementTypes(Reading reading, RowSink sink) {
-    for (TableDefinition table :
-        reading.wanted(reading.catalog().tables(), "object_schema", "object_name")) {
+    for (TableDefinition table : reading.tables("object_schema", "object_name")) {
       int position = 0;
       for (ColumnDefinition column : table.visibleColumns()) {
         position++;

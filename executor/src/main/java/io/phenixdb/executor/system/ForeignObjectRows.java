@@ -2,6 +2,7 @@ package io.phenixdb.executor.system;
 
 import io.phenixdb.executor.system.SystemRows.Reading;
 import io.phenixdb.planner.security.access.AccessCheck;
+import io.phenixdb.storage.catalog.ColumnDefinition;
 import io.phenixdb.storage.catalog.ForeignServer;
 import io.phenixdb.storage.catalog.ForeignTable;
 import io.phenixdb.storage.catalog.TableDefinition;
@@ -10,6 +11,32 @@ import io.phenixdb.storage.catalog.access.AccessControl;
 /** Rows of information_schema about foreign servers and tables. None of them has a password. */
 final class ForeignObjectRows {
   private ForeignObjectRows() {}
+
+  /** As in pg_catalog, the wrapper is listed beside a server. */
+  static void wrappers(Reading reading, RowSink sink) {
+    if (!reading.catalog().servers().isEmpty()) {
+      sink.add(reading.database(), ForeignServer.WRAPPER, AccessCheck.FOUNDER, null, "c");
+    }
+  }
+
+  static void columnOptions(Reading reading, RowSink sink) {
+    for (TableDefinition table : reading.tables()) {
+      if (table.foreign() instanceof ForeignTable foreign) {
+        for (ColumnDefinition column : table.visibleColumns()) {
+          foreign
+              .optionsOf(column)
+              .forEach((name, value) ->
+                  sink.add(
+                      reading.database(),
+                      reading.schema(table.name().schema()),
+                      table.name().name(),
+                      column.name(),
+                      name,
+                      value));
+        }
+      }
+    }
+  }
 
   static void servers(Reading reading, RowSink sink) {
     for (ForeignServer server : reading.catalog().servers()) {

@@ -1,8 +1,8 @@
 package io.phenixdb.executor.system;
 
 import io.phenixdb.executor.system.SystemRows.Reading;
+import io.phenixdb.executor.system.postgres.TableIndex;
 import io.phenixdb.storage.catalog.ColumnDefinition;
-import io.phenixdb.storage.catalog.IndexClauses;
 import io.phenixdb.storage.catalog.IndexDefinition;
 import io.phenixdb.storage.catalog.KeyDefinition;
 import io.phenixdb.storage.catalog.PartialIndexKeys;
@@ -48,77 +48,34 @@ final class IndexRows {
   }
 
   void indexColumns(Reading reading, RowSink sink) {
-    for (TableDefinition table : reading.wanted(reading.catalog().tables())) {
-      for (KeyDefinition key : keysWithoutIndex(reading, table)) {
-        addColumns(
-            reading,
-            sink,
-            table,
-            new Listed(key.name(), true, names(table, key.columns()), null, IndexClauses.DEFAULT));
-      }
-      for (IndexDefinition index : reading.catalog().indexesOf(table.id())) {
-        List<String> columns =
-            index.keyColumns(table).stream().map(ColumnDefinition::title).toList();
-        addColumns(
-            reading,
-            sink,
-            table,
-            new Listed(
-                index.name().name(),
-                index.unique(),
-                columns,
-                index.condition(table),
-                index.isInverted(table) ? null : index.traits()));
-      }
-      for (VectorIndexDefinition index : reading.catalog().vectorIndexesOf(table.id())) {
-        List<String> column = names(table, List.of(index.column()));
-        addColumns(reading, sink, table, new Listed(index.name().name(), false, column));
-      }
-      for (TextIndexDefinition index : reading.catalog().textIndexesOf(table.id())) {
-        List<String> columns = names(table, index.columns());
-        addColumns(reading, sink, table, new Listed(index.name().name(), false, columns));
+    for (TableDefinition table : reading.tables()) {
+      for (TableIndex index : reading.shown().get().indexesOf(table.id())) {
+        addColumns(reading, sink, index);
       }
     }
   }
 
-  private static List<String> names(TableDefinition table, List<Integer> ordinals) {
-    return ordinals.stream().map(ordinal -> PartialIndexKeys.title(table, ordinal)).toList();
-  }
-
-  /**
-   * An index.
-   *
-   * @param columns names or expressions
-   * @param condition of a partial index, or null
-   * @param order the directions of its keys, or null if it has no order
-   */
-  private record Listed(
-      String name,
-      boolean unique,
-      List<String> columns,
-      @Nullable String condition,
-      @Nullable IndexClauses order) {
-    Listed(String name, boolean unique, List<String> columns) {
-      this(name, unique, columns, null, null);
-    }
-  }
-
-  private static void addColumns(
-      Reading reading, RowSink sink, TableDefinition table, Listed index) {
+  private static void addColumns(Reading reading, RowSink sink, TableIndex index) {
+    TableDefinition table = index.table();
+    boolean search = index.vector() != null || index.text() != null;
     @Nullable Long cardinality =
-        index.unique() ? reading.execution().transaction().read(table).estimatedRows() : null;
-    for (int i = 0; i < index.columns().size(); i++) {
+        index.unique() && reading.catalog().table(table.id()) != null
+            ? reading.execution().transaction().read(table).estimatedRows()
+            : null;
+    for (int i = 0; i < index.keys().size(); i++) {
+      ColumnDefinition key = index.keys().get(i);
+      int ordinal = table.ordinalOf(key.id());
       sink.add(
           table.name().schema(),
           table.name().name(),
-          index.name(),
+          index.name().name(),
           !index.unique(),
           (int) DatabaseMetaData.tableIndexOther,
           i + 1,
-          index.columns().get(i),
-          index.order() == null ? null : index.order().key(i).descending() ? "D" : "A",
+          search && ordinal >= 0 ? PartialIndexKeys.title(table, ordinal) : key.title(),
+          search || index.inverted() ? null : index.options().key(i).descending() ? "D" : "A",
           cardinality,
-          index.condition());
+          search ? null : index.condition());
     }
   }
 

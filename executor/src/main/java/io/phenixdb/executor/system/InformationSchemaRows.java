@@ -10,18 +10,20 @@ import io.phenixdb.planner.plan.command.PlannedStatement.ResultColumn;
 import io.phenixdb.planner.statement.ddl.table.PartitionViews;
 import io.phenixdb.storage.catalog.ColumnDefinition;
 import io.phenixdb.storage.catalog.IdentityKind;
+import io.phenixdb.storage.catalog.Lineage;
+import io.phenixdb.storage.catalog.SchemaMember;
 import io.phenixdb.storage.catalog.SequenceDefinition;
 import io.phenixdb.storage.catalog.SystemVersioning;
 import io.phenixdb.storage.catalog.TableDefinition;
 import io.phenixdb.storage.catalog.TriggerDefinition;
 import io.phenixdb.storage.catalog.TypeDefinition;
 import io.phenixdb.storage.catalog.ViewDefinition;
+import io.phenixdb.storage.catalog.access.SecuredObject;
 import io.phenixdb.storage.column.type.DataType;
 import io.phenixdb.storage.column.type.TypeKind;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
-import org.jspecify.annotations.Nullable;
 
 /** Rows of the tables of information_schema that describe schemas, tables and sequences. */
 final class InformationSchemaRows {
@@ -37,12 +39,20 @@ final class InformationSchemaRows {
     schemas.add(SystemTableDefinitions.PG_CATALOG);
     schemas.add(SystemTableDefinitions.SYS);
     for (String schema : schemas) {
-      sink.row(reading.database(), reading.schema(schema), "phenix", "UTF8").add();
+      SecuredObject object = SecuredObject.schema(schema);
+      if (!reading.filtered()
+          || (reading.catalog().hasSchema(schema)
+              ? reading.sees(object)
+              : !schema.equals(SystemTableDefinitions.SYS))) {
+        sink.row(reading.database(), reading.schema(schema), reading.owner(object), "UTF8").add();
+      }
     }
   }
 
   void tables(Reading reading, RowSink sink) {
-    for (TableDefinition table : reading.wanted(reading.catalog().tables())) {
+    for (TableDefinition table : reading.tables()) {
+
+      SchemaMember type = SchemaMember.of(reading.catalog(), Lineage.of(table).typeId());
       sink.row(
               reading.database(),
               reading.schema(table.name().schema()),
@@ -50,10 +60,15 @@ final class InformationSchemaRows {
               table.isForeign() ? "FOREIGN" : kind(table, "BASE TABLE"),
               table.query() == null ? "YES" : "NO",
               table.comment())
-          .set("is_typed", table.lineage() != null && table.lineage().typeId() != 0 ? "YES" : "NO")
+          .set("is_typed", type == null ? "NO" : "YES")
+          .set("user_defined_type_catalog", type == null ? null : reading.database())
+          .set(
+              "user_defined_type_schema",
+              type == null ? null : reading.schema(type.name().schema()))
+          .set("user_defined_type_name", type == null ? null : type.name().name())
           .add();
     }
-    for (ViewDefinition view : reading.wanted(reading.catalog().views())) {
+    for (ViewDefinition view : reading.views()) {
       sink.row(
               reading.database(),
               reading.schema(view.name().schema()),
@@ -90,7 +105,7 @@ final class InformationSchemaRows {
   }
 
   void columns(Reading reading, RowSink sink) {
-    for (TableDefinition table : reading.wanted(reading.catalog().tables())) {
+    for (TableDefinition table : reading.tables()) {
       int position = 1;
       for (ColumnDefinition column : table.columns()) {
         if (column.isHidden()) {
@@ -103,7 +118,7 @@ final class InformationSchemaRows {
         addColumn(reading, sink, described, time == null ? column : column.generatedAs(time));
       }
     }
-    for (ViewDefinition view : reading.wanted(reading.catalog().views())) {
+    for (ViewDefinition view : reading.views()) {
       int position = 1;
       boolean updatable = ViewTraits.isUpdatable(view, reading.catalog());
       for (ResultColumn column : viewColumns.of(view, reading.execution())) {
@@ -162,7 +177,7 @@ final class InformationSchemaRows {
             reading.execution().postgresOutput() == null
                 ? column.defaultSql()
                 : InformationSchemaTexts.text(column, reading.catalog()),
-            column.nullable() ? "YES" : "NO",
+            column.nullable() && (domain == null || domain.nullable()) ? "YES" : "NO",
             words.name(),
             words.length(),
             words.precision(),
@@ -173,7 +188,11 @@ final class InformationSchemaRows {
             identity ? "YES" : "NO",
             identity ? column.identity().words() : null,
             column.isGenerated() ? "ALWAYS" : "NEVER",
-            column.generationSql(),
+            column.generationSql() instanceof String sql
+                    && reading.execution().postgresOutput() != null
+                    && !sql.startsWith("ROW ")
+                ? InformationSchemaTexts.expression(sql)
+                : column.generationSql(),
             described.updatable() ? "YES" : "NO",
             column.comment(),
             domain == null ? null : reading.schema(domain.name().schema()),
@@ -182,7 +201,7 @@ final class InformationSchemaRows {
             words.udtName(),
             domain == null ? null : reading.database(),
             words.udtName() == null ? null : reading.database(),
-            octets(words.length()),
+            words.octets(),
             sequence == null ? null : Long.toString(sequence.start()),
             sequence == null ? null : Long.toString(sequence.increment()),
             sequence == null ? null : Long.toString(sequence.maxValue()),
@@ -191,6 +210,7 @@ final class InformationSchemaRows {
             "NO",
             column.collation() == null ? null : reading.schema(column.collation().name().schema()),
             column.collation() == null ? null : column.collation().name().name())
+        .set("interval_type", type.kind() == TypeKind.INTERVAL_MONTH ? "YEAR TO MONTH" : null)
         .set("dtd_identifier", Integer.toString(described.position()))
         .set("collation_catalog", column.collation() == null ? null : reading.database())
         .add();
@@ -214,13 +234,8 @@ final class InformationSchemaRows {
     }
   }
 
-  /** Most bytes of a text of this many characters. */
-  private static @Nullable Integer octets(@Nullable Integer characters) {
-    return characters == null ? null : (int) Math.min(4L * characters, 1 << 30);
-  }
-
   void views(Reading reading, RowSink sink) {
-    for (ViewDefinition view : reading.wanted(reading.catalog().views())) {
+    for (ViewDefinition view : reading.views()) {
       ViewDefinition current = PartitionViews.current(view, reading.catalog());
       sink.add(
           reading.database(),
@@ -261,18 +276,23 @@ final class InformationSchemaRows {
                   column.sequenceId() == sequence.id() && column.identity().isDeclared())) {
         continue; // PostgreSQL lists the sequences of serial columns, but not of identity columns.
       }
+      if (!reading.sees(SecuredObject.of(SecuredObject.Kind.SEQUENCE, sequence.id()))) {
+        continue;
+      }
+      TypeWords words =
+          TypeWords.of(postgres ? DataType.of(sequence.kind()) : DataType.BIGINT, reading);
       sink.add(
           reading.database(),
           reading.schema(sequence.name().schema()),
           sequence.name().name(),
-          TypeWords.of(DataType.BIGINT, reading).name(),
+          words.name(),
           sequence.start(),
           sequence.minValue(),
           sequence.maxValue(),
           sequence.increment(),
           sequence.cycle() ? "YES" : "NO",
           owner == null ? null : owner.name().toString(),
-          64,
+          postgres ? words.precision() : Integer.valueOf(64),
           2,
           0);
     }

@@ -21,16 +21,18 @@ final class ObjectRows {
   }
 
   void tables(Reading reading, RowSink sink) {
-    for (TableDefinition table : reading.wanted(reading.catalog().tables())) {
+    for (TableDefinition table : reading.tables()) {
       sink.add(
           table.name().schema(),
           table.name().name(),
           InformationSchemaRows.kind(table, "TABLE"),
           table.comment(),
           table.id(),
-          reading.execution().transaction().read(table).estimatedRows());
+          reading.catalog().table(table.id()) == null
+              ? null
+              : reading.execution().transaction().read(table).estimatedRows());
     }
-    for (ViewDefinition view : reading.wanted(reading.catalog().views())) {
+    for (ViewDefinition view : reading.views()) {
       sink.add(view.name().schema(), view.name().name(), "VIEW", null, view.id(), null);
     }
     for (PropertyGraphDefinition graph : reading.wanted(reading.catalog().graphs())) {
@@ -43,7 +45,7 @@ final class ObjectRows {
   }
 
   void columns(Reading reading, RowSink sink) {
-    for (TableDefinition table : reading.wanted(reading.catalog().tables())) {
+    for (TableDefinition table : reading.tables()) {
       int position = 1;
       for (ColumnDefinition column : table.columns()) {
         if (column.isHidden()) {
@@ -58,7 +60,7 @@ final class ObjectRows {
             new Details(column.comment(), column.defaultSql(), identity, column.isGenerated()));
       }
     }
-    for (ViewDefinition view : reading.wanted(reading.catalog().views())) {
+    for (ViewDefinition view : reading.views()) {
       int position = 1;
       for (ResultColumn column : viewColumns.of(view, reading.execution())) {
         addColumn(

@@ -1,20 +1,23 @@
 package io.phenixdb.executor.system;
 
 import io.phenixdb.executor.system.SystemRows.Reading;
+import io.phenixdb.executor.system.postgres.CatalogObjects;
+import io.phenixdb.executor.system.postgres.InformationSchemaTexts;
+import io.phenixdb.executor.system.postgres.TableTrigger;
+import io.phenixdb.planner.catalog.system.ObjectIds;
 import io.phenixdb.planner.rewrite.routine.TriggerFunctions;
-import io.phenixdb.storage.catalog.Catalog;
+import io.phenixdb.planner.statement.ddl.scope.ObjectText;
 import io.phenixdb.storage.catalog.FunctionDefinition;
-import io.phenixdb.storage.catalog.QualifiedName;
-import io.phenixdb.storage.catalog.SecuredObjects;
+import io.phenixdb.storage.catalog.SchemaMember;
 import io.phenixdb.storage.catalog.TriggerDefinition;
 import io.phenixdb.storage.catalog.access.AccessControl;
-import io.phenixdb.storage.catalog.access.PrivilegeGrant;
 import io.phenixdb.storage.catalog.access.RoleDefinition;
-import io.phenixdb.storage.catalog.access.SecuredObject;
+import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.TreeMap;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Rows of information_schema about functions, triggers, roles and what they may do. */
@@ -32,12 +35,14 @@ final class RoutineRows {
       sink.row(
               reading.database(),
               schema,
-              specificName(function),
+              specificName(function, reading),
               reading.database(),
               schema,
               function.name().name(),
               function.traits().procedure() ? "PROCEDURE" : "FUNCTION",
-              reading.execution().dialect().isPostgres() ? type.name() : result,
+              !reading.execution().dialect().isPostgres()
+                  ? result
+                  : function.traits().procedure() ? null : type.name(),
               function.language() == FunctionDefinition.Language.SQL ? "SQL" : "EXTERNAL",
               function.body(),
               function.language().name(),
@@ -54,13 +59,21 @@ final class RoutineRows {
                   : "NO")
           .set("sql_data_access", "MODIFIES")
           .set("schema_level_routine", "YES")
+          .set("max_dynamic_result_sets", 0)
+          .set("as_locator", "NO")
+          .set("is_udt_dependent", "NO")
           .set("security_type", function.traits().definer() ? "DEFINER" : "INVOKER")
           .add();
     }
   }
 
-  static String specificName(FunctionDefinition function) {
-    return function.name().name() + "_" + function.id();
+  /** PostgreSQL's clients join it with the OID in pg_proc. */
+  static String specificName(FunctionDefinition function, Reading reading) {
+    return function.name().name()
+        + "_"
+        + (reading.execution().dialect().isPostgres()
+            ? ObjectIds.of(function.id())
+            : function.id());
   }
 
   static void parameters(Reading reading, RowSink sink) {
@@ -76,7 +89,7 @@ final class RoutineRows {
             sink.row(
                 reading.database(),
                 reading.schema(function.name().schema()),
-                specificName(function),
+                specificName(function, reading),
                 position,
                 mode,
                 "NO",
@@ -85,6 +98,7 @@ final class RoutineRows {
         TypeWords.ofSignature(parameter.type(), reading)
             .describe(row, "udt", reading)
             .set("dtd_identifier", Integer.toString(position))
+            .set("character_octet_length", null)
             .set("parameter_default", parameter.defaultSql())
             .add();
       }
@@ -92,67 +106,51 @@ final class RoutineRows {
   }
 
   static void triggers(Reading reading, RowSink sink) {
-    Map<QualifiedName, Long> relations = new TreeMap<>();
-    reading
-        .wanted(reading.catalog().tables(), "event_object_schema", "event_object_table")
-        .forEach(table -> relations.put(table.name(), table.id()));
-    reading
-        .wanted(reading.catalog().views(), "event_object_schema", "event_object_table")
-        .forEach(view -> relations.put(view.name(), view.id()));
-    for (Map.Entry<QualifiedName, Long> relation : relations.entrySet()) {
-      QualifiedName name = relation.getKey();
-      int order = 1;
-      for (TriggerDefinition trigger : reading.catalog().triggersOf(relation.getValue())) {
-        for (TriggerDefinition.Event event : trigger.events()) {
-          sink.row(
-                  reading.database(),
-                  reading.schema(name.schema()),
-                  trigger.name(),
-                  event.name(),
-                  reading.database(),
-                  reading.schema(name.schema()),
-                  name.name(),
-                  order,
-                  trigger.condition(),
-                  "EXECUTE FUNCTION "
-                      + TriggerFunctions.of(trigger, reading.catalog()).name().name()
-                      + "()",
-                  trigger.eachRow() ? "ROW" : "STATEMENT",
-                  reading.catalog().timingOf(trigger))
-              .set("action_reference_old_table", trigger.traits().oldTable())
-              .set("action_reference_new_table", trigger.traits().newTable())
-              .add();
-        }
-        order++;
-      }
-    }
+    Stream.<SchemaMember>concat(
+            reading.tables("event_object_schema", "event_object_table").stream(),
+            reading
+                .wanted(reading.catalog().views(), "event_object_schema", "event_object_table")
+                .stream()
+                .filter(view -> !CatalogObjects.isTable(view, reading.catalog())))
+        .sorted(Comparator.comparing(SchemaMember::name))
+        .forEach(relation -> triggers(relation, reading, sink));
   }
 
-  /** What was granted on tables and views; their owners may do everything. */
-  static void tablePrivileges(Reading reading, RowSink sink) {
-    Catalog catalog = reading.catalog();
-    List<PrivilegeGrant> grants =
-        Stream.concat(
-                reading.wanted(catalog.tables()).stream()
-                    .map(table -> SecuredObject.of(SecuredObject.Kind.TABLE, table.id())),
-                reading.wanted(catalog.views()).stream()
-                    .map(view -> SecuredObject.of(SecuredObject.Kind.VIEW, view.id())))
-            .sorted()
-            .flatMap(object -> catalog.access().on(object).grants().stream())
-            .toList();
-    for (PrivilegeGrant grant : grants) {
-      QualifiedName name = new SecuredObjects(catalog).name(grant.object());
-      if (name != null) {
-        boolean everybody = grant.grantee().equals(AccessControl.PUBLIC);
-        sink.add(
-            grant.grantor(),
-            everybody ? "PUBLIC" : grant.grantee(),
-            reading.database(),
-            reading.schema(name.schema()),
-            name.name(),
-            grant.privilege().name(),
-            grant.grantable() ? "YES" : "NO",
-            "NO");
+  /** PostgreSQL numbers the triggers of each event, level and timing by themselves. */
+  private static void triggers(SchemaMember relation, Reading reading, RowSink sink) {
+    boolean postgres = reading.execution().dialect().isPostgres();
+    String schema = reading.schema(relation.name().schema());
+    Map<List<Object>, Integer> orders = new HashMap<>();
+    int order = 0;
+    for (TableTrigger listed : reading.shown().get().triggersOf(relation.id())) {
+      TriggerDefinition trigger = listed.definition();
+      order++;
+      for (TriggerDefinition.Event event : trigger.events()) {
+        sink.row(
+                reading.database(),
+                schema,
+                trigger.name(),
+                event.name(),
+                reading.database(),
+                schema,
+                relation.name().name(),
+                postgres
+                    ? orders.merge(
+                        List.of(event, trigger.eachRow(), trigger.before()), 1, Integer::sum)
+                    : Integer.valueOf(order),
+                trigger.condition() instanceof String sql && postgres
+                    ? InformationSchemaTexts.expression(sql)
+                    : trigger.condition(),
+                "EXECUTE FUNCTION "
+                    + TriggerFunctions.of(trigger, reading.catalog()).name().name()
+                    + trigger.arguments().stream()
+                        .map(ObjectText::literal)
+                        .collect(Collectors.joining(", ", "(", ")")),
+                trigger.eachRow() ? "ROW" : "STATEMENT",
+                reading.catalog().timingOf(trigger))
+            .set("action_reference_old_table", trigger.traits().oldTable())
+            .set("action_reference_new_table", trigger.traits().newTable())
+            .add();
       }
     }
   }

@@ -2,13 +2,17 @@ package io.phenixdb.executor.system;
 
 import io.phenixdb.executor.operator.ExecutionContext;
 import io.phenixdb.executor.operator.ScanKeys;
-import io.phenixdb.executor.system.directory.ObjectDirectory;
+import io.phenixdb.executor.system.postgres.CatalogObjects;
 import io.phenixdb.planner.catalog.system.SystemTable;
 import io.phenixdb.planner.catalog.system.SystemTableDefinitions;
+import io.phenixdb.planner.security.access.AccessCheck;
 import io.phenixdb.storage.catalog.Catalog;
 import io.phenixdb.storage.catalog.QualifiedName;
 import io.phenixdb.storage.catalog.SchemaMember;
 import io.phenixdb.storage.catalog.TableDefinition;
+import io.phenixdb.storage.catalog.ViewDefinition;
+import io.phenixdb.storage.catalog.access.AccessControl;
+import io.phenixdb.storage.catalog.access.SecuredObject;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -28,9 +32,13 @@ interface SystemRows {
    * What a producer reads from: the running statement.
    *
    * @param keys the values that the query wants, by the names of their columns
+   * @param filtered whether objects on which the user has no privilege are left out
    */
   record Reading(
-      ExecutionContext execution, Map<String, ScanKeys> keys, Supplier<ObjectDirectory> directory) {
+      ExecutionContext execution,
+      Map<String, ScanKeys> keys,
+      Supplier<CatalogObjects> shown,
+      boolean filtered) {
     /** Up to this many schemas are searched for a name one by one. */
     private static final int FEW_SCHEMAS = 4;
 
@@ -40,6 +48,91 @@ interface SystemRows {
           relations,
           keys.containsKey("table_schema") ? "table_schema" : "schema_name",
           "table_name");
+    }
+
+    /** The wanted tables and partitions, for rows that name them in table_name. */
+    List<TableDefinition> tables() {
+      return tables(
+          keys.containsKey("table_schema") ? "table_schema" : "schema_name", "table_name");
+    }
+
+    /** The same for rows that name them in two other columns. */
+    List<TableDefinition> tables(String schemaColumn, String nameColumn) {
+      Stream<Long> partitions =
+          wanted(catalog().views(), schemaColumn, nameColumn).stream()
+              .filter(view -> CatalogObjects.isTable(view, catalog()))
+              .map(ViewDefinition::id);
+      if (!keys.containsKey(nameColumn)
+          && keys.get("constraint_name") instanceof ScanKeys.Names names) {
+        // Partitions share the names of constraints with their table.
+        partitions =
+            Stream.concat(
+                partitions,
+                shown
+                    .get()
+                    .directory()
+                    .named(names)
+                    .flatMap(each -> shown.get().partitionsOf(each.id())));
+      }
+      return Stream.concat(
+              wanted(catalog().tables(), schemaColumn, nameColumn).stream(),
+              shown(partitions.distinct()))
+          .filter(this::sees)
+          .toList();
+    }
+
+    private Stream<TableDefinition> shown(Stream<Long> ids) {
+      return ids.flatMap(id -> Stream.ofNullable(shown.get().table(id)));
+    }
+
+    /** The wanted views, without the partitions that are {@link #tables}. */
+    List<ViewDefinition> views() {
+      return views(keys.containsKey("table_schema") ? "table_schema" : "schema_name", "table_name");
+    }
+
+    /** The same for rows that name them in two other columns. */
+    List<ViewDefinition> views(String schemaColumn, String nameColumn) {
+      return wanted(catalog().views(), schemaColumn, nameColumn).stream()
+          .filter(view -> !CatalogObjects.isTable(view, catalog()) && sees(view))
+          .toList();
+    }
+
+    /** What privileges on a table, a partition or a view are granted on. */
+    SecuredObject secured(SchemaMember relation) {
+      return SecuredObject.of(
+          catalog().view(relation.id()) == null
+              ? SecuredObject.Kind.TABLE
+              : SecuredObject.Kind.VIEW,
+          relation.id());
+    }
+
+    private boolean sees(SchemaMember relation) {
+      return !filtered || sees(secured(relation));
+    }
+
+    /** Whether an object is listed for the user. */
+    boolean sees(SecuredObject object) {
+      return !filtered
+          || object.kind().privileges().stream()
+              .anyMatch(privilege -> catalog().access().has(user(), privilege, object));
+    }
+
+    /** The user whose privileges count. */
+    String user() {
+      return execution.sessions().rightsOf(execution.user());
+    }
+
+    /** The owner of an object as clients know it. */
+    String owner(SecuredObject object) {
+      String owner = catalog().access().owner(object);
+      return owner.equals(AccessControl.NO_USER) ? AccessCheck.FOUNDER : owner;
+    }
+
+    /** The tables and partitions with a foreign key to a table. */
+    Stream<TableDefinition> referring(TableDefinition table) {
+      return catalog().childrenOf(table.id()).stream()
+          .flatMap(child ->
+              Stream.concat(Stream.of(child), shown(shown.get().partitionsOf(child.id()))));
     }
 
     /** The objects that the query wants, for rows that name them in two columns. */
@@ -90,12 +183,13 @@ interface SystemRows {
       if (schemas.size() == 1) {
         // With a schema for each tenant, a schema has fewer objects than a name has.
         Collection<T> members = Catalog.inSchema(objects, schemas.getFirst()).values();
-        if (directory.get().named(names).limit(members.size()).count() == members.size()) {
+        if (shown.get().directory().named(names).limit(members.size()).count() == members.size()) {
           return List.copyOf(members);
         }
       }
-      return directory
+      return shown
           .get()
+          .directory()
           .named(names)
           .map(SchemaMember::name)
           .filter(name -> wantsSchema(schemaColumn, name.schema()))
@@ -111,14 +205,14 @@ interface SystemRows {
      */
     Collection<TableDefinition> constraintOwners() {
       if (!keys.containsKey("table_name")) {
-        return wanted(catalog().tables(), "constraint_schema", "table_name");
+        return tables("constraint_schema", "table_name");
       }
       SortedMap<QualifiedName, TableDefinition> found = new TreeMap<>();
-      for (TableDefinition table : wanted(catalog().tables())) {
+      for (TableDefinition table : new Reading(execution, keys, shown, false).tables()) {
         found.put(table.name(), table);
-        catalog().childrenOf(table.id()).forEach(child -> found.put(child.name(), child));
+        referring(table).forEach(child -> found.put(child.name(), child));
       }
-      return found.values();
+      return found.values().stream().filter(this::sees).toList();
     }
 
     private boolean wantsSchema(String column, String schema) {

@@ -13,6 +13,7 @@ import io.phenixdb.executor.operator.SystemTables;
 import io.phenixdb.executor.session.SessionRegistry;
 import io.phenixdb.executor.setting.SystemSettings;
 import io.phenixdb.executor.system.SystemRows.Reading;
+import io.phenixdb.executor.system.directory.RowEstimates;
 import io.phenixdb.executor.system.directory.ViewColumns;
 import io.phenixdb.executor.system.postgres.DatabaseCounters;
 import io.phenixdb.executor.system.postgres.PostgresCatalog;
@@ -58,14 +59,18 @@ public final class SystemTableProvider implements SystemTables {
       BackgroundRefresh refreshes,
       Supplier<List<FillStatus>> embeddings,
       RegisteredFunctions functions,
-      ViewColumns columnsOfViews) {
+      ViewColumns columnsOfViews,
+      RowEstimates estimates) {
     KeptViewColumns viewColumns = new KeptViewColumns(columnsOfViews, functions);
     this.engine = engine;
     this.counters = new DatabaseCounters(engine, meters, statements.resetMillis());
     this.postgres =
         new PostgresCatalog(
-            engine, sessions, statements, counters, samples, functions, viewColumns::of);
+            engine, sessions, statements, counters, samples, functions, viewColumns::of, estimates);
     informationSchema(new InformationSchemaRows(viewColumns));
+    for (String table : List.of("column_privileges", "role_column_grants")) {
+      standard(table, (reading, sink) -> GrantRows.columns(reading, sink, viewColumns));
+    }
     graphs(new GraphPropertyRows(columnsOfViews));
     objects(new ObjectRows(viewColumns), new IndexRows(engine));
     engine(new EngineRows(engine, sessions, meters, mirrors));
@@ -130,16 +135,17 @@ public final class SystemTableProvider implements SystemTables {
     standard("column_column_usage", UsageRows::generatingColumns);
     standard("view_column_usage", UsageRows::viewColumns);
     standard("view_routine_usage", UsageRows::viewRoutines);
-    standard("column_privileges", GrantRows::columns);
-    standard("role_column_grants", GrantRows::columns);
+    standard("column_udt_usage", UsageRows::columnTypes);
     standard("routine_privileges", GrantRows::routines);
     standard("role_routine_grants", GrantRows::routines);
     standard("usage_privileges", GrantRows::sequences);
     standard("role_usage_grants", GrantRows::sequences);
     standard("information_schema_catalog_name", (reading, sink) -> sink.add(reading.database()));
     standard("triggers", RoutineRows::triggers);
-    standard("table_privileges", RoutineRows::tablePrivileges);
-    standard("role_table_grants", RoutineRows::tablePrivileges);
+    standard("table_privileges", GrantRows::tables);
+    standard("role_table_grants", GrantRows::tables);
+    standard("foreign_data_wrappers", ForeignObjectRows::wrappers);
+    standard("column_options", ForeignObjectRows::columnOptions);
     standard("foreign_servers", ForeignObjectRows::servers);
     standard("foreign_server_options", ForeignObjectRows::serverOptions);
     standard("user_mappings", ForeignObjectRows::mappings);
@@ -246,8 +252,7 @@ public final class SystemTableProvider implements SystemTables {
       ExecutionContext context) {
     SystemTable definition = SystemTableDefinitions.find(schema, table);
     if (definition != null && schema.equals(SystemTableDefinitions.PG_CATALOG)) {
-      List<Batch> all = postgres.read(definition, keys, context);
-      return cursor(all.stream().map(batch -> batch.project(columns)).iterator());
+      return cursor(postgres.read(definition, columns, keys, context).iterator());
     }
     SystemRows rows = producers.get(new QualifiedName(schema, table));
     if (rows == null || definition == null) {
@@ -257,7 +262,9 @@ public final class SystemTableProvider implements SystemTables {
     RowSink sink = new RowSink(definition);
     Map<String, ScanKeys> named = new HashMap<>();
     keys.forEach((column, wanted) -> named.put(definition.columns().get(column).name(), wanted));
-    rows.produce(new Reading(context, named, () -> postgres.directory(context)), sink);
+    boolean filtered =
+        schema.equals(SystemTableDefinitions.INFORMATION_SCHEMA) && context.dialect().isPostgres();
+    rows.produce(new Reading(context, named, () -> postgres.objects(context), filtered), sink);
 
     return cursor(sink.batches(columns).iterator());
   }

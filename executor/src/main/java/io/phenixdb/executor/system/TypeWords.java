@@ -29,6 +29,8 @@ record TypeWords(
     @Nullable String udtSchema,
     @Nullable String udtName) {
 
+  private static final int MAX_OCTETS = 1 << 30;
+
   static TypeWords of(DataType type, Reading reading) {
     SchemaMember own =
         type.definedId() == 0 ? null : SchemaMember.of(reading.catalog(), type.definedId());
@@ -61,6 +63,7 @@ record TypeWords(
   RowSink.Row describe(RowSink.Row row, String udt, Reading reading) {
     return row.set("data_type", name)
         .set("character_maximum_length", length)
+        .set("character_octet_length", octets())
         .set("numeric_precision", precision)
         .set("numeric_precision_radix", radix)
         .set("numeric_scale", scale)
@@ -68,6 +71,17 @@ record TypeWords(
         .set(udt + "_catalog", udtName == null ? null : reading.database())
         .set(udt + "_schema", udtSchema)
         .set(udt + "_name", udtName);
+  }
+
+  /** Most bytes of a text; null for other types. */
+  @Nullable Integer octets() {
+    if (name.startsWith("bit")) {
+      return null;
+    }
+    if (length != null) {
+      return (int) Math.min(4L * length, MAX_OCTETS);
+    }
+    return name.equals("text") || name.equals("character varying") ? MAX_OCTETS : null;
   }
 
   /** A type in the signature of a routine, which has no length or precision. */
@@ -153,13 +167,17 @@ record TypeWords(
         known == PostgresType.INT2 || known == PostgresType.INT4 || known == PostgresType.INT8;
     return new TypeWords(
         ofExtension ? "USER-DEFINED" : known.sqlName(),
-        type.isCharacter() && limited ? type.precision() : null,
+        type.isCharacter()
+            ? (limited ? type.precision() : null)
+            : known.maxLength(PostgresType.modifier(type)),
         bits != null ? bits : decimal ? Integer.valueOf(type.precision()) : null,
         bits != null
             ? Integer.valueOf(2)
             : known == PostgresType.NUMERIC ? Integer.valueOf(10) : null,
         whole ? Integer.valueOf(0) : decimal ? Integer.valueOf(type.scale()) : null,
-        datetimePrecision(type),
+        known == PostgresType.INTERVAL || known == PostgresType.TIMETZ
+            ? Integer.valueOf(6)
+            : datetimePrecision(type),
         SystemTableDefinitions.PG_CATALOG,
         known.typeName());
   }

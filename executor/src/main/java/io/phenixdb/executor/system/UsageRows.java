@@ -31,8 +31,7 @@ final class UsageRows {
   }
 
   static void viewTables(Reading reading, RowSink sink) {
-    for (ViewDefinition view :
-        reading.wanted(reading.catalog().views(), "view_schema", "view_name")) {
+    for (ViewDefinition view : reading.views("view_schema", "view_name")) {
       for (long id : references(view, reading).map(Reference::objectId).distinct().toList()) {
         if (relation(id, reading) instanceof SchemaMember table) {
           sink.add(
@@ -48,8 +47,7 @@ final class UsageRows {
   }
 
   static void viewColumns(Reading reading, RowSink sink) {
-    for (ViewDefinition view :
-        reading.wanted(reading.catalog().views(), "view_schema", "view_name")) {
+    for (ViewDefinition view : reading.views("view_schema", "view_name")) {
       for (Reference used : references(view, reading).toList()) {
         if (!used.name().isEmpty()
             && !used.name().startsWith("$")
@@ -68,7 +66,7 @@ final class UsageRows {
   }
 
   static void viewRoutines(Reading reading, RowSink sink) {
-    for (ViewDefinition view : reading.wanted(reading.catalog().views())) {
+    for (ViewDefinition view : reading.views()) {
       for (Reference used : references(view, reading).toList()) {
         if (reading.catalog().function(used.objectId()) instanceof FunctionDefinition function) {
           sink.add(
@@ -77,14 +75,14 @@ final class UsageRows {
               view.name().name(),
               reading.database(),
               reading.schema(function.name().schema()),
-              RoutineRows.specificName(function));
+              RoutineRows.specificName(function, reading));
         }
       }
     }
   }
 
   static void columnDomains(Reading reading, RowSink sink) {
-    for (TableDefinition table : reading.wanted(reading.catalog().tables())) {
+    for (TableDefinition table : reading.tables()) {
       for (ColumnDefinition column : table.visibleColumns()) {
         if (reading.catalog().type(column.domainId()) instanceof TypeDefinition domain
             && domain.dimensionsAbove(column.type()) == 0) {
@@ -101,8 +99,26 @@ final class UsageRows {
     }
   }
 
+  static void columnTypes(Reading reading, RowSink sink) {
+    for (TableDefinition table : reading.tables()) {
+      for (ColumnDefinition column : table.visibleColumns()) {
+        TypeWords type = TypeWords.of(column.type(), reading).declaredAs(column.declaredType());
+        if (type.udtName() != null) {
+          sink.add(
+              reading.database(),
+              type.udtSchema(),
+              type.udtName(),
+              reading.database(),
+              reading.schema(table.name().schema()),
+              table.name().name(),
+              column.name());
+        }
+      }
+    }
+  }
+
   static void generatingColumns(Reading reading, RowSink sink) {
-    for (TableDefinition table : reading.wanted(reading.catalog().tables())) {
+    for (TableDefinition table : reading.tables()) {
       for (ColumnDefinition generated : table.visibleColumns()) {
         if (generated.generationSql() instanceof String sql
             && reading.catalog().binding(table.id(), sql) instanceof Binding binding) {

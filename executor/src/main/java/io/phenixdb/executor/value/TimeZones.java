@@ -82,6 +82,11 @@ public final class TimeZones {
     return Map.copyOf(offsets);
   }
 
+  /** The abbreviations in lower case that mean one offset. */
+  public static Map<String, ZoneOffset> abbreviations() {
+    return ABBREVIATIONS;
+  }
+
   private static String folded(String name) {
     return name.toLowerCase(Locale.ROOT);
   }

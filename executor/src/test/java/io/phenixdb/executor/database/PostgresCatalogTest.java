@@ -166,7 +166,7 @@ final class PostgresCatalogTest {
           List.of(List.of(false, false, false)),
           rows(owner, may, "stranger", "stranger", "stranger"));
       assertEquals(
-          "phenix=arwdDx/phenix reader=r/phenix",
+          "phenix=arwdDxt/phenix reader=r/phenix",
           value(owner, "SELECT array_to_string(relacl, ' ') FROM pg_class WHERE relname = 'item'"));
       assertState(SqlState.UNDEFINED_OBJECT, () -> rows(owner, may, "nobody", "nobody", "nobody"));
       // Whoever asks first, the columns of views are there for all.

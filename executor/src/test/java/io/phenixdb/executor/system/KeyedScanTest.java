@@ -37,8 +37,11 @@ class KeyedScanTest {
       CREATE INDEX nearest ON shop.item USING hnsw (v vector_l2_ops)
       CREATE TABLE vehicle (n positive)
       CREATE TABLE bus () INHERITS (vehicle)
-      CREATE TABLE event (n INT) PARTITION BY RANGE (n)
+      CREATE TABLE event (n INT PRIMARY KEY REFERENCES item, k INT CHECK (k > 0)) PARTITION BY RANGE (n)
       CREATE TABLE early PARTITION OF event FOR VALUES FROM (0) TO (9)
+      CREATE TABLE shop.late PARTITION OF event (CHECK (k < 5)) FOR VALUES FROM (9) TO (99) PARTITION BY HASH (n)
+      CREATE TABLE late_0 PARTITION OF shop.late FOR VALUES WITH (MODULUS 1, REMAINDER 0)
+      CREATE INDEX of_late ON shop.late (k)
       CREATE TABLE audited (n INT PRIMARY KEY) WITH SYSTEM VERSIONING
       CREATE VIEW items AS SELECT id FROM item
       CREATE MATERIALIZED VIEW shop.kept AS SELECT id FROM items
@@ -62,6 +65,7 @@ class KeyedScanTest {
       ALTER TYPE mood RENAME TO state
       DROP INDEX lowered
       DROP TABLE bus
+      ALTER TABLE early RENAME TO first
       CREATE TABLE item (k INT UNIQUE)
       """;
 

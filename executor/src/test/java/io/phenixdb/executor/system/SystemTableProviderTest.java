@@ -43,7 +43,8 @@ class SystemTableProviderTest {
               new BackgroundRefresh(engine, Clock.systemUTC()),
               List::of,
               new RegisteredFunctions(),
-              (view, catalog, run) -> List.of());
+              (view, catalog, run) -> List.of(),
+              (query, run) -> 0);
       Set<QualifiedName> defined =
           SystemTableDefinitions.all().stream()
               .filter(table -> !table.schema().equals(SystemTableDefinitions.PG_CATALOG))

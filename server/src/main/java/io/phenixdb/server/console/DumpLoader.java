@@ -20,7 +20,7 @@ final class DumpLoader {
 
   private final Console console;
   private final PrintWriter err;
-  private final Partitions partitions = new Partitions();
+
   private final List<Postponed> foreignKeys = new ArrayList<>();
   private final Map<String, List<String>> changes = new LinkedHashMap<>();
   private final Map<String, List<String>> leftOut = new LinkedHashMap<>();
@@ -63,16 +63,13 @@ final class DumpLoader {
     DumpStatement what = DumpStatement.of(statement.text());
     String sql = statement.text();
     try {
-      for (String part : partitions.adapted(what, sql)) {
-        long changed =
-            console.runQuietly(
-                new ScriptReader.Statement(part, statement.line(), statement.kind()));
-        rows += Set.of("COPY", "INSERT").contains(what.verb()) ? changed : 0;
-      }
+      long changed = console.runQuietly(statement);
+      rows += Set.of("COPY", "INSERT").contains(what.verb()) ? changed : 0;
       tables += what.is("CREATE", "TABLE") ? 1 : 0;
       return true;
     } catch (SQLException e) {
-      if (what.holdsRows(statement.text())) {
+      if (what.holdsRows(sql)
+          || (what.is("ALTER", "TABLE") && what.rest(sql).sees("ATTACH", "PARTITION"))) {
         ErrorReport.print(err, e, sql, source, statement.line());
         return false;
       }

@@ -113,8 +113,21 @@ class DumpClientTest {
         "CREATE TABLE event (kind INT) PARTITION BY LIST (kind)",
         "CREATE TABLE event_7 PARTITION OF event FOR VALUES IN (7)",
         "INSERT INTO event VALUES (7)");
-    String data = dump(source, "--data-only", "--inserts", "--table=event");
-    assertTrue(data.contains("INSERT INTO public.event VALUES (7);"), data);
+    String data = dump(source, "--data-only", "--inserts", "--table=event*");
+    assertTrue(data.contains("INSERT INTO public.event_7 VALUES (7);"), data);
+  }
+
+  @Test
+  void aTableWithAnIntervalKeepsTheRowsOutsideOfItsPartitions() throws Exception {
+    source.run(
+        "CREATE TABLE tick (at DATE) PARTITION BY RANGE (at) INTERVAL '1' MONTH",
+        "CREATE TABLE tick_1 PARTITION OF tick FOR VALUES FROM ('2024-01-01') TO ('2024-02-01')",
+        "INSERT INTO tick VALUES ('2024-01-05'), ('2025-01-05')");
+    String dump = dump(source, "--inserts");
+    assertTrue(dump.contains("-- WARNING: pg_dump leaves out the PARTITION BY of main.tick"), dump);
+    assertEquals("", psql(target, dump));
+    String counts = "SELECT COUNT(*), (SELECT COUNT(*) FROM tick_1) FROM tick";
+    assertEquals("2|1", programs(target).run(counts, "psql", "-XAt").strip());
   }
 
   @Test
@@ -142,7 +155,7 @@ class DumpClientTest {
         programs(target).run(questions, "psql", "-X"));
     assertTrue(
         dump.contains("-- WARNING: pg_dump leaves out the old row versions of main.pay"), dump);
-    assertTrue(dump.contains("-- WARNING: pg_dump leaves out the PARTITION BY of main.log"), dump);
+    assertTrue(dump.contains("ATTACH PARTITION public.log_rest DEFAULT"), dump);
     assertTrue(dump.contains("GROUPS BETWEEN 1 PRECEDING"), dump);
     assertFalse(programs(source).run("\\d reading", "psql", "-X").contains("Rules"));
   }

@@ -149,6 +149,11 @@ public record Partitioning(
     return with(changed);
   }
 
+  /** Whether every row is in a partition without partitions: no level has an interval. */
+  public boolean isComplete() {
+    return levels().allMatch(level -> level.widthSql == null);
+  }
+
   /** Whether this level has a default partition. */
   public boolean hasDefault() {
     return special().stream().anyMatch(Partition::isDefault);

@@ -52,7 +52,16 @@ public enum AdministrationFunction implements ComputedFunction {
   CHAR_MAX_LENGTH(takes(BIGINT, INTEGER).gives(INTEGER).nullable().named("_PG_CHAR_MAX_LENGTH")),
   PG_SIZE_BYTES(takes(VARCHAR).gives(BIGINT)),
   PG_WAL_LSN_DIFF(takes(PG_LSN, PG_LSN).gives(NUMERIC)),
-  PG_POSTMASTER_START_TIME(takes().gives(TIMESTAMP_TZ).varying(Stability.STATEMENT)),
+  /** The configuration is read once. */
+  PG_POSTMASTER_START_TIME(
+      takes()
+          .gives(TIMESTAMP_TZ)
+          .varying(Stability.STATEMENT)
+          .named("PG_POSTMASTER_START_TIME", "PG_CONF_LOAD_TIME")),
+  /** A session does not know its socket. These are NULL, as over a Unix socket of PostgreSQL. */
+  INET_SERVER_ADDR(
+      takes().gives(DataType.INET).nullable().named("INET_SERVER_ADDR", "INET_CLIENT_ADDR")),
+  INET_SERVER_PORT(takes().gives(INTEGER).nullable().named("INET_SERVER_PORT", "INET_CLIENT_PORT")),
   PG_CLIENT_ENCODING(takes().gives(VARCHAR).varying(Stability.SESSION)),
   /** Only the statement's own thread knows the depth. */
   PG_TRIGGER_DEPTH(takes().gives(INTEGER).varying(Stability.EFFECT)),
@@ -99,6 +108,7 @@ public enum AdministrationFunction implements ComputedFunction {
               (args, row) -> 1000 * ManagementFactory.getRuntimeMXBean().getStartTime();
           case PG_CLIENT_ENCODING -> (args, row) -> args.context().setting("client_encoding");
           case PG_TRIGGER_DEPTH -> (args, row) -> args.context().triggerDepth();
+          case INET_SERVER_ADDR, INET_SERVER_PORT -> (args, row) -> null;
           case PG_JIT_AVAILABLE -> (args, row) -> false;
         };
     return function.appending();

@@ -1,6 +1,5 @@
 package io.phenixdb.executor.session.transaction;
 
-import io.phenixdb.parser.DumpCursor;
 import io.phenixdb.parser.text.TokenCursor;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
@@ -81,7 +80,7 @@ public sealed interface CursorCommand {
     }
     String query =
         sql.substring(0, cursor.offset()).replaceAll("\\S", " ") + sql.substring(cursor.offset());
-    return new Declare(name, DumpCursor.marked(name, query), hold, scroll);
+    return new Declare(name, query, hold, scroll);
   }
 
   private static Fetch fetch(TokenCursor cursor) {

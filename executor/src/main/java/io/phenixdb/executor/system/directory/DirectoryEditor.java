@@ -5,6 +5,7 @@ import io.phenixdb.storage.catalog.Catalog;
 import io.phenixdb.storage.catalog.Collation;
 import io.phenixdb.storage.catalog.ColumnDefinition;
 import io.phenixdb.storage.catalog.KeyDefinition;
+import io.phenixdb.storage.catalog.Partitioning;
 import io.phenixdb.storage.catalog.QualifiedName;
 import io.phenixdb.storage.catalog.SchemaMember;
 import io.phenixdb.storage.catalog.TableDefinition;
@@ -15,6 +16,7 @@ import io.phenixdb.storage.runtime.collection.PersistentMap;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.BiConsumer;
+import java.util.stream.Stream;
 
 /**
  * Updates the indexes of an {@link ObjectDirectory} for the objects that have changed. Used once.
@@ -84,6 +86,10 @@ final class DirectoryEditor {
         .forEach(index -> part.accept(Kind.KEY, index.name().name()));
     table.foreignKeys().forEach(key -> part.accept(Kind.FOREIGN_KEY, key.name()));
     table.checks().forEach(check -> part.accept(Kind.CHECK, check.name()));
+    Stream.ofNullable(table.partitioning())
+        .flatMap(Partitioning::allSpecial)
+        .flatMap(partition -> partition.checks().stream())
+        .forEach(check -> part.accept(Kind.CHECK, check.name()));
     catalog.rowPolicies().of(table.id()).forEach(policy -> part.accept(Kind.POLICY, policy.name()));
   }
 }

@@ -3,6 +3,7 @@ package io.phenixdb.executor.system.directory;
 import io.phenixdb.executor.operator.ScanKeys;
 import io.phenixdb.executor.operator.ScanKeys.NameFilter;
 import io.phenixdb.planner.catalog.system.ObjectIds;
+import io.phenixdb.planner.statement.ddl.table.InheritedIndexes;
 import io.phenixdb.storage.catalog.Catalog;
 import io.phenixdb.storage.catalog.CatalogVersion;
 import io.phenixdb.storage.catalog.Collation;
@@ -14,6 +15,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.SortedMap;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -102,7 +104,24 @@ public final class ObjectDirectory {
         patterns.add(new NameFilter(name.substring(1), pattern.whole()));
       }
     }
-    return members(byName.select(new ScanKeys.Names(patterns)));
+    return Stream.concat(members(byName.select(new ScanKeys.Names(patterns))), heirs(names));
+  }
+
+  /** The partitions whose inherited indexes may have some names, which begin with theirs. */
+  public Stream<SchemaMember> heirs(ScanKeys.Names names) {
+    List<NameFilter> heirs = new ArrayList<>();
+    for (NameFilter pattern : names.patterns()) {
+      String text = pattern.text();
+      if (text.length() >= InheritedIndexes.MAX_NAME_LENGTH) {
+        heirs.add(new NameFilter(text.substring(0, text.length() / 3), false));
+      } else if (!pattern.whole() || InheritedIndexes.hasSuffix(text.replace('\0', '_'))) {
+        IntStream.range(1, text.length())
+            .filter(end -> text.charAt(end) == '_' || text.charAt(end) == '\0')
+            .forEach(end -> heirs.add(NameFilter.exactly(text.substring(0, end))));
+      }
+    }
+    return members(byName.select(new ScanKeys.Names(heirs)))
+        .filter(member -> catalog.partitioned(member.id()) != null);
   }
 
   /** The members of a schema. */
@@ -119,7 +138,12 @@ public final class ObjectDirectory {
     } else if (catalog.trigger(id) instanceof TriggerDefinition trigger) {
       id = trigger.tableId();
     }
-    return members(Stream.concat(Stream.of(id), oids.find(oid).map(NamedObject::ownerId)));
+    return members(
+        Stream.of(
+                Stream.of(id),
+                oids.find(oid).map(NamedObject::ownerId),
+                ObjectIds.heirsOf(oid).boxed().filter(each -> catalog.partitioned(each) != null))
+            .flatMap(ids -> ids));
   }
 
   /** The collations that columns declare. */

@@ -83,7 +83,13 @@ final class AccessLists {
     (kind == SecuredObject.Kind.VIEW ? SecuredObject.Kind.TABLE : kind)
         .privileges()
         .forEach(privilege -> all.put(privilege, false));
-    return item(new Parties(owner, owner), all);
+    String item = item(new Parties(owner, owner), all);
+    // Nobody else can have TRIGGER, or SELECT and UPDATE on a sequence.
+    return switch (kind) {
+      case TABLE, VIEW -> item.replace("=arwdDx/", "=arwdDxt/");
+      case SEQUENCE -> item.replace("=U/", "=rwU/");
+      default -> item;
+    };
   }
 
   /**
@@ -123,6 +129,7 @@ final class AccessLists {
       }
       Map<Character, String> words = new LinkedHashMap<>();
       ORDER.forEach(privilege -> words.put(letter(privilege), privilege.name()));
+      words.put('t', "TRIGGER");
       words.put('T', "TEMPORARY");
       words.put('c', "CONNECT");
       words.forEach((letter, word) -> {

@@ -3,11 +3,15 @@ package io.phenixdb.executor.system.postgres;
 import io.phenixdb.planner.catalog.system.ObjectIds;
 import io.phenixdb.planner.catalog.system.PostgresType;
 import io.phenixdb.storage.catalog.VectorIndexDefinition;
+import io.phenixdb.storage.column.type.DataType;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.TreeMap;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** Kinds of tables and indexes, and how the latter compare values, with their OIDs. Stateless. */
 final class AccessMethods {
@@ -88,6 +92,25 @@ final class AccessMethods {
     }
   }
 
+  /** Whether the indexes of a method can do something; null for an unknown method or property. */
+  static @Nullable Boolean has(long method, String property) {
+    String able =
+        switch (property.toLowerCase(Locale.ROOT)) {
+          case "can_order", "can_unique" -> "btree";
+          case "can_multi_col" -> "btree gist gin brin bloom";
+          case "can_exclude" -> "btree hash gist spgist";
+          case "can_include" -> "btree gist spgist";
+          default -> null;
+        };
+    boolean known =
+        STANDARD.containsValue(method)
+            || Arrays.stream(VectorIndexDefinition.Method.values())
+                .anyMatch(each -> oid(each) == method);
+    return able == null || !known
+        ? null
+        : Stream.of(able.split(" ")).anyMatch(name -> Objects.equals(STANDARD.get(name), method));
+  }
+
   static void classes(CatalogRows rows) {
     CLASSES.forEach((name, type) -> {
       boolean vector =
@@ -125,10 +148,14 @@ final class AccessMethods {
         && CLASSES.containsKey(written)) {
       return classOid(written);
     }
-    PostgresType type = PostgresType.of(index.keys().get(key).type());
+    return defaultClass(index.keys().get(key).type());
+  }
+
+  static long defaultClass(DataType values) {
+    PostgresType type = PostgresType.of(values);
     return classOid(
         switch (type) {
-          case null -> index.keys().get(key).type().component() == null ? "enum_ops" : "array_ops";
+          case null -> values.component() == null ? "enum_ops" : "array_ops";
           case VARCHAR -> "text_ops";
           default -> type.typeName() + "_ops";
         });

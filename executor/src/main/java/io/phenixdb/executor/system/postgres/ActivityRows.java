@@ -65,6 +65,13 @@ final class ActivityRows {
     }
   }
 
+  /** No session logs in through GSSAPI. */
+  void gssapi(CatalogRows rows) {
+    sessions.ofDatabases().values().stream()
+        .flatMap(registry -> registry.sessions().stream())
+        .forEach(session -> rows.add("pid", session.id()));
+  }
+
   /** The indexes that sessions of this database are building. */
   void indexBuilds(CatalogRows rows) {
     for (SessionInfo session : sessions.sessions()) {

@@ -10,9 +10,13 @@ import io.phenixdb.storage.catalog.IdentityKind;
 import io.phenixdb.storage.catalog.SequenceDefinition;
 import io.phenixdb.storage.catalog.TypeDefinition;
 import io.phenixdb.storage.column.type.DataType;
+import io.phenixdb.storage.column.type.ExtendedKind;
+import io.phenixdb.storage.column.type.TypeKind;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.UUID;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -40,6 +44,12 @@ record Attribute(
     String generated,
     @Nullable String comment,
     @Nullable Collation collation) {
+
+  /** The modifier of INTERVAL YEAR TO MONTH. */
+  private static final int YEAR_TO_MONTH = 0x6ffff;
+
+  private static final Pattern TEXT_CAST =
+      Pattern.compile("CAST\\((?:NULL|'(?:[^']++|'')*+') AS VARCHAR(?: ARRAY)?\\)");
 
   /** A column of a view or system table. */
   static Attribute plain(int number, String name, long typeOid, DataType type) {
@@ -89,7 +99,11 @@ record Attribute(
             : column.type().component() == null
                 ? PostgresType.VARCHAR.oid()
                 : PostgresType.VARCHAR.arrayOid(),
-        domain ? PostgresType.NO_MODIFIER : PostgresType.modifier(column.type()),
+        domain
+            ? PostgresType.NO_MODIFIER
+            : column.type().kind() == TypeKind.INTERVAL_MONTH
+                ? YEAR_TO_MONTH
+                : PostgresType.modifier(column.type()),
         length(column.type()),
         column.type().component() == null ? 0 : 1,
         !column.nullable(),
@@ -117,9 +131,28 @@ record Attribute(
         varchar
             ? "\"varchar\"" + (own.component() == null ? "" : " ARRAY")
             : switch (own.kind()) {
-              case ENUM, JSON, ARRAY, UUID, VARCHAR -> own.toString();
+              case ENUM,
+                  JSON,
+                  ARRAY,
+                  UUID,
+                  VARCHAR,
+                  DATE,
+                  TIME,
+                  TIMESTAMP,
+                  TIMESTAMP_TZ,
+                  VARBINARY ->
+                  own.toString();
+              case CHAR -> "bpchar";
+              case EXTENDED ->
+                  own.isNumeric() || own.is(ExtendedKind.VARBIT)
+                      ? ""
+                      : Objects.requireNonNull(own.extension()).typeName();
               default -> "";
             };
+    // A cast to character varying is stored as one to text.
+    if (varchar && sql != null && TEXT_CAST.matcher(sql).matches()) {
+      return sql.substring(0, sql.lastIndexOf(" AS ")) + " AS " + type + ")";
+    }
     return sql == null || type.isEmpty() || !sql.startsWith("'")
         ? sql
         : "CAST(" + sql + " AS " + type + ")";

@@ -2,6 +2,7 @@ package io.phenixdb.executor.system.postgres;
 
 import io.phenixdb.executor.system.directory.ObjectDirectory;
 import io.phenixdb.storage.catalog.CatalogVersion;
+import io.phenixdb.storage.catalog.TableDefinition;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
@@ -21,11 +22,20 @@ final class CatalogCache {
   /** By OID. */
   final Map<Long, Relation> relations = new ConcurrentHashMap<>();
 
-  /** By the id of their table. */
+  /** By the id of their partition. */
   final Map<Long, List<TableIndex>> indexes = new ConcurrentHashMap<>();
+
+  /** By the id of the table that stores them, and then by that of the relation that has them. */
+  final Map<Long, Map<Long, List<TableIndex>>> storedIndexes = new ConcurrentHashMap<>();
+
+  /** By id. */
+  final Map<Long, TableDefinition> partitions = new ConcurrentHashMap<>();
 
   /** By the id of their table or domain. */
   final Map<Long, List<TableConstraint>> constraints = new ConcurrentHashMap<>();
+
+  /** Null until it is first needed. */
+  volatile @Nullable ExtensionUse extensions;
 
   private final Map<Key, IndexedRows> wholeTables = new ConcurrentHashMap<>();
   private final Map<Key, IndexedRows> partialTables = new ConcurrentHashMap<>();

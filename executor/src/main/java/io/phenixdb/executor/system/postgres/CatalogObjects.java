@@ -1,5 +1,6 @@
 package io.phenixdb.executor.system.postgres;
 
+import io.phenixdb.executor.operator.ScanKeys;
 import io.phenixdb.executor.system.directory.NamedObject;
 import io.phenixdb.executor.system.directory.ObjectDirectory;
 import io.phenixdb.planner.catalog.system.ObjectIds;
@@ -8,15 +9,19 @@ import io.phenixdb.planner.catalog.system.SystemTableDefinitions;
 import io.phenixdb.planner.plan.command.PlannedStatement.ResultColumn;
 import io.phenixdb.storage.catalog.Catalog;
 import io.phenixdb.storage.catalog.FunctionDefinition;
+import io.phenixdb.storage.catalog.Partitioning;
 import io.phenixdb.storage.catalog.QualifiedName;
 import io.phenixdb.storage.catalog.SchemaMember;
 import io.phenixdb.storage.catalog.TableDefinition;
+import io.phenixdb.storage.catalog.TriggerDefinition;
 import io.phenixdb.storage.catalog.TypeDefinition;
 import io.phenixdb.storage.catalog.ViewDefinition;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -25,7 +30,7 @@ import org.jspecify.annotations.Nullable;
  * Looks up the objects of one version of the catalog by name and by OID. Each is read when it is
  * first asked for. Thread-safe.
  */
-final class CatalogObjects {
+public final class CatalogObjects {
   /** The schemas of every database, with their OIDs. */
   static final Map<String, Long> FIXED_SCHEMAS =
       Map.of(
@@ -53,6 +58,52 @@ final class CatalogObjects {
     this.relations = new RelationReader(catalog, columns);
   }
 
+  /** Whether clients take a view for a table: whether it is a {@link PartitionTable}. */
+  public static boolean isTable(ViewDefinition view, Catalog catalog) {
+    return PartitionTable.of(catalog, view.id()) != null;
+  }
+
+  @Nullable PartitionTable partition(long id) {
+    return PartitionTable.of(catalog, id);
+  }
+
+  /** A stored table or a partition, or null. */
+  public @Nullable TableDefinition table(long id) {
+    return partition(id) instanceof PartitionTable partition
+        ? cache.partitions.computeIfAbsent(id, _ -> partition.definition(catalog))
+        : catalog.table(id);
+  }
+
+  /** The ids of all partitions of a stored table. */
+  public Stream<Long> partitionsOf(long tableId) {
+    return catalog.table(tableId) instanceof TableDefinition table
+            && PartitionTable.level(table) instanceof Partitioning top
+        ? top.all().map(Partitioning.Partition::viewId)
+        : Stream.empty();
+  }
+
+  /** A member, and those of its partitions whose own indexes and triggers are stored with it. */
+  Stream<SchemaMember> withOwners(SchemaMember member) {
+    return member instanceof TableDefinition table && table.partitioning() != null
+        ? directory()
+            .members(
+                Stream.of(
+                        Stream.of(table.id()),
+                        storedIndexes(table).keySet().stream(),
+                        catalog.triggersOf(table.id()).stream().map(TriggerDefinition::relationId))
+                    .flatMap(ids -> ids)
+                    .distinct())
+        : Stream.of(member);
+  }
+
+  /** The members that have an OID or a part with it, and perhaps others. */
+  Stream<SchemaMember> withOid(long oid) {
+    return directory()
+        .withOid(oid)
+        .flatMap(
+            member -> ObjectIds.of(member.id()) == oid ? Stream.of(member) : withOwners(member));
+  }
+
   List<ResultColumn> columnsOf(ViewDefinition view) {
     return columns.of(view);
   }
@@ -61,8 +112,17 @@ final class CatalogObjects {
     return catalog;
   }
 
-  ObjectDirectory directory() {
+  public ObjectDirectory directory() {
     return cache.directory;
+  }
+
+  ExtensionUse extensions() {
+    ExtensionUse use = cache.extensions;
+    if (use == null) {
+      use = ExtensionUse.of(this);
+      cache.extensions = use;
+    }
+    return use;
   }
 
   Principals principals() {
@@ -75,7 +135,7 @@ final class CatalogObjects {
         new Listing(
             this,
             new Coverage.Some(
-                directory().withOid(oid).map(SchemaMember::id).collect(Collectors.toSet()),
+                withOid(oid).map(SchemaMember::id).collect(Collectors.toSet()),
                 Stream.ofNullable(schema(oid)).collect(Collectors.toSet()))));
   }
 
@@ -110,7 +170,7 @@ final class CatalogObjects {
       SchemaMember member = ObjectDirectory.listed(catalog, oid - ObjectIds.FIRST_OWN);
       relation =
           member != null
-              ? relations.read(member)
+              ? relations.read(table(member.id()) instanceof TableDefinition table ? table : member)
               : index(oid) instanceof TableIndex index ? RelationReader.index(index) : null;
       if (relation != null) {
         cache.relations.put(oid, relation);
@@ -126,37 +186,93 @@ final class CatalogObjects {
     if (SchemaMember.relation(catalog, name) instanceof SchemaMember member) {
       return relation(ObjectIds.of(member.id()));
     }
-    if (catalog.tableOfIndex(name) instanceof TableDefinition table) {
-      for (TableIndex index : indexesOf(table.id())) {
-        if (index.name().equals(name)) {
-          return relation(index.oid());
-        }
-      }
+    if (catalog.type(name) instanceof TypeDefinition type
+        && relation(ObjectIds.of(type.id())) instanceof Relation composite) {
+      return composite;
     }
-    return catalog.type(name) instanceof TypeDefinition type
-        ? relation(ObjectIds.of(type.id()))
-        : null;
+    Stream<SchemaMember> owners =
+        catalog.tableOfIndex(name) instanceof TableDefinition table
+            ? withOwners(table)
+            : directory()
+                .heirs(new ScanKeys.Names(List.of(ScanKeys.NameFilter.exactly(name.name()))));
+    return owners
+        .flatMap(owner -> indexesOf(owner.id()).stream())
+        .filter(index -> index.name().equals(name))
+        .findFirst()
+        .map(index -> relation(index.oid()))
+        .orElse(null);
   }
 
   @Nullable TableIndex index(long oid) {
-    return directory()
-        .withOid(oid)
+    return withOid(oid)
         .flatMap(owner -> indexesOf(owner.id()).stream())
         .filter(index -> index.oid() == oid)
         .findFirst()
         .orElse(null);
   }
 
-  /** The indexes of a table. */
-  List<TableIndex> indexesOf(long tableId) {
+  /** The indexes of a table or a partition. */
+  public List<TableIndex> indexesOf(long tableId) {
+    if (partition(tableId) instanceof PartitionTable partition) {
+      return cached(
+          cache.indexes,
+          tableId,
+          () ->
+              PartitionIndexes.of(
+                  partition,
+                  Objects.requireNonNull(table(tableId)),
+                  indexesOf(partition.parentId()),
+                  storedIndexes(partition.whole()).getOrDefault(tableId, List.of())));
+    }
     return catalog.table(tableId) instanceof TableDefinition table
-        ? cache.indexes.computeIfAbsent(tableId, _ -> new IndexReader(directory()).read(table))
+        ? storedIndexes(table).getOrDefault(tableId, List.of())
         : List.of();
   }
 
+  private Map<Long, List<TableIndex>> storedIndexes(TableDefinition table) {
+    return cache.storedIndexes.computeIfAbsent(
+        table.id(), _ -> PartitionIndexes.byOwner(table, new IndexReader(directory()).read(table)));
+  }
+
+  /** The indexes that are stored with a table: its own, and those of single partitions. */
+  Stream<TableIndex> indexesStoredWith(long tableId) {
+    return catalog.table(tableId) instanceof TableDefinition table
+        ? storedIndexes(table).values().stream().flatMap(List::stream)
+        : Stream.empty();
+  }
+
+  /** The stored index that has the entries of one. */
+  TableIndex storedIndex(TableIndex index) {
+    return ObjectIds.heirsOf(index.oid()).findAny().isPresent()
+        ? storedIndex(Objects.requireNonNull(index(index.parentOid())))
+        : index;
+  }
+
+  /** As {@code computeIfAbsent}, for a computation that uses the same map. */
+  private static <T> T cached(Map<Long, T> known, long id, Supplier<T> compute) {
+    T value = known.get(id);
+    if (value == null) {
+      value = compute.get();
+      known.put(id, value);
+    }
+    return value;
+  }
+
+  /** The triggers of a table, a partition or a view. */
+  public List<TableTrigger> triggersOf(long id) {
+    return TableTrigger.of(this, id);
+  }
+
+  @Nullable TableTrigger trigger(long oid) {
+    return withOid(oid)
+        .flatMap(owner -> triggersOf(owner.id()).stream())
+        .filter(trigger -> trigger.oid() == oid)
+        .findFirst()
+        .orElse(null);
+  }
+
   @Nullable TableConstraint constraint(long oid) {
-    return directory()
-        .withOid(oid)
+    return withOid(oid)
         .flatMap(owner -> constraintsOf(owner.id()).stream())
         .filter(constraint -> constraint.oid() == oid)
         .findFirst()
@@ -164,9 +280,8 @@ final class CatalogObjects {
   }
 
   /** The constraints of a table or a domain. */
-  List<TableConstraint> constraintsOf(long ownerId) {
-    return cache.constraints.computeIfAbsent(
-        ownerId, _ -> new ConstraintReader(this).read(ownerId));
+  public List<TableConstraint> constraintsOf(long ownerId) {
+    return cached(cache.constraints, ownerId, () -> new ConstraintReader(this).read(ownerId));
   }
 
   long policyOid(long tableId, String name) {

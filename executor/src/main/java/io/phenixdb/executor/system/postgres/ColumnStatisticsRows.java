@@ -27,7 +27,7 @@ record ColumnStatisticsRows(
   private static final double GROWING_SHARE = 0.1;
 
   void columns(CatalogRows rows) {
-    for (TableDefinition table : rows.wanted().tables()) {
+    for (TableDefinition table : rows.wanted().storedTables()) {
       context.checkCancelled();
       if (!table.isForeign()
           && isReadable(table)

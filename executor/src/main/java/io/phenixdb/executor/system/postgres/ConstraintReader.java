@@ -5,13 +5,14 @@ import io.phenixdb.planner.catalog.system.ObjectIds;
 import io.phenixdb.storage.catalog.Catalog;
 import io.phenixdb.storage.catalog.CheckDefinition;
 import io.phenixdb.storage.catalog.ForeignKeyDefinition;
-import io.phenixdb.storage.catalog.KeyDefinition;
 import io.phenixdb.storage.catalog.TableDefinition;
 import io.phenixdb.storage.catalog.TypeDefinition;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
+import java.util.function.ToLongFunction;
 import org.jspecify.annotations.Nullable;
 
 /** Lists the constraints of a table or a domain. Used once. */
@@ -20,17 +21,37 @@ final class ConstraintReader {
   private final CatalogObjects objects;
   private final List<TableConstraint> constraints = new ArrayList<>();
 
+  // For a partition: the constraints of the relation above it, and the source of its own OIDs.
+  private List<TableConstraint> above = List.of();
+  private @Nullable ToLongFunction<String> partitionOids;
+
   ConstraintReader(CatalogObjects objects) {
     this.catalog = objects.catalog();
     this.objects = objects;
   }
 
   List<TableConstraint> read(long ownerId) {
-    if (catalog.table(ownerId) instanceof TableDefinition table) {
-      table.declaredKeys().forEach(key -> key(table, key));
-      objects.indexesOf(table.id()).forEach(this::ofIndex);
-      table.foreignKeys().forEach(key -> foreignKey(table, key));
-      table.checks().forEach(check -> check(table, check));
+    if (objects.table(ownerId) instanceof TableDefinition table) {
+      PartitionTable partition = objects.partition(ownerId);
+      if (partition != null) {
+        above = objects.constraintsOf(partition.parentId());
+        partitionOids = partition.oids();
+      }
+      objects.indexesOf(ownerId).stream()
+          .filter(index -> index.kind() != TableIndex.PLAIN)
+          .sorted(Comparator.comparing(index -> index.constraint() != null))
+          .forEach(index -> ofIndex(table, index));
+      for (ForeignKeyDefinition key : table.foreignKeys()) {
+        TableIndex index =
+            index(
+                Objects.requireNonNull(catalog.table(key.referencedTableId())),
+                key.referencedColumns());
+        add(table, key.name(), TableConstraint.FOREIGN_KEY, key.columns(), index, key, null);
+      }
+      table
+          .checks()
+          .forEach(check ->
+              add(table, check.name(), TableConstraint.CHECK, List.of(), null, null, check));
     }
     if (catalog.type(ownerId) instanceof TypeDefinition domain) {
       domain.checks().forEach(check -> check(domain, check));
@@ -38,44 +59,9 @@ final class ConstraintReader {
     return constraints;
   }
 
-  /** A key that only a unique index defines is not a constraint. */
-  private void key(TableDefinition table, KeyDefinition key) {
-    boolean ofIndex =
-        catalog.indexesOf(table.id()).stream()
-            .anyMatch(index -> index.name().name().equals(key.name()));
-    if (!ofIndex) {
-      char kind =
-          key.equals(table.primaryKey()) ? TableConstraint.PRIMARY_KEY : TableConstraint.UNIQUE;
-      TableIndex index =
-          objects.indexesOf(table.id()).stream()
-              .filter(each -> each.name().name().equals(key.name()))
-              .findFirst()
-              .orElseThrow();
-      add(table, key.name(), kind, key.columns(), index, null, null);
-    }
-  }
-
-  private void ofIndex(TableIndex index) {
-    if (index.constraint() != null) {
-      char kind =
-          switch (index.constraint().kind()) {
-            case PRIMARY_KEY -> TableConstraint.PRIMARY_KEY;
-            case UNIQUE -> TableConstraint.UNIQUE;
-            case EXCLUDE -> TableConstraint.EXCLUSION;
-          };
-      List<Integer> columns = index.keys().stream().map(index.table().columns()::indexOf).toList();
-      add(index.table(), index.name().name(), kind, columns, index, null, null);
-    }
-  }
-
-  private void foreignKey(TableDefinition table, ForeignKeyDefinition key) {
-    TableDefinition referenced = Objects.requireNonNull(catalog.table(key.referencedTableId()));
-    TableIndex index = index(referenced, key.referencedColumns());
-    add(table, key.name(), TableConstraint.FOREIGN_KEY, key.columns(), index, key, null);
-  }
-
-  private void check(TableDefinition table, CheckDefinition check) {
-    add(table, check.name(), TableConstraint.CHECK, List.of(), null, null, check);
+  private void ofIndex(TableDefinition table, TableIndex index) {
+    List<Integer> columns = index.keys().stream().map(key -> table.ordinalOf(key.id())).toList();
+    add(table, index.name().name(), index.kind(), columns, index, null, null);
   }
 
   private void add(
@@ -90,9 +76,21 @@ final class ConstraintReader {
         foreign != null
             ? NamedObject.Kind.FOREIGN_KEY
             : check != null ? NamedObject.Kind.CHECK : NamedObject.Kind.KEY;
+    long parentOid =
+        above.stream()
+            .filter(each -> each.kind() == kind)
+            .filter(each ->
+                foreign == null && index != null
+                    ? each.index() != null && each.index().oid() == index.parentOid()
+                    : each.name().equals(name))
+            .mapToLong(TableConstraint::oid)
+            .findFirst()
+            .orElse(0);
     constraints.add(
         new TableConstraint(
-            objects.directory().oid(named, table.id(), name),
+            partitionOids == null
+                ? objects.directory().oid(named, table.id(), name)
+                : partitionOids.applyAsLong(name),
             name,
             table.name().schema(),
             kind,
@@ -102,7 +100,8 @@ final class ConstraintReader {
             index,
             foreign,
             foreign == null ? null : catalog.table(foreign.referencedTableId()),
-            check));
+            check,
+            parentOid));
   }
 
   private void check(TypeDefinition domain, CheckDefinition check) {
@@ -118,7 +117,8 @@ final class ConstraintReader {
             null,
             null,
             null,
-            check));
+            check,
+            0));
   }
 
   /** The unique index over some columns of a table, in whatever order. */

@@ -27,8 +27,7 @@ final class ConstraintRows {
   void indexes(CatalogRows rows) {
     for (TableIndex index : rows.wanted().indexes()) {
       Relation table = relation(index.table());
-      List<ColumnDefinition> all = new ArrayList<>(index.keys());
-      all.addAll(index.included());
+      List<ColumnDefinition> all = index.columns();
       String expressions =
           index.keys().stream()
               .filter(ColumnDefinition::isHidden)
@@ -39,11 +38,7 @@ final class ConstraintRows {
       List<Integer> orders = new ArrayList<>();
       for (int i = 0; i < index.keys().size(); i++) {
         classes.add(AccessMethods.operatorClass(index, i));
-        ColumnDefinition key = index.keys().get(i);
-        collations.add(
-            key.collation() != null
-                ? BuiltInCollations.oid(key.collation())
-                : key.type().isCharacter() ? TypeRows.DEFAULT_COLLATION : 0);
+        collations.add(collation(index.keys().get(i)));
         orders.add(
             (index.options().key(i).descending() ? 1 : 0)
                 | (index.options().key(i).nullsFirst() ? 2 : 0));
@@ -88,6 +83,12 @@ final class ConstraintRows {
     }
   }
 
+  static long collation(ColumnDefinition key) {
+    return key.collation() != null
+        ? BuiltInCollations.oid(key.collation())
+        : key.type().isCharacter() ? TypeRows.DEFAULT_COLLATION : 0;
+  }
+
   private Relation relation(TableDefinition table) {
     return Objects.requireNonNull(objects.relation(ObjectIds.of(table.id())));
   }
@@ -98,6 +99,7 @@ final class ConstraintRows {
       ForeignKeyDefinition foreign = constraint.foreign();
       TableDefinition referenced = constraint.referenced();
       TableIndex index = constraint.index();
+      boolean inherited = constraint.parentOid() != 0;
       rows.add(
           "oid",
           constraint.oid(),
@@ -128,13 +130,19 @@ final class ConstraintRows {
           "confmatchtype",
           foreign == null ? " " : foreign.matchFull() ? "f" : "s",
           "conislocal",
-          table == null || !Lineage.of(table).inheritedChecks().contains(constraint.name()),
+          !inherited
+              && (table == null
+                  || !Lineage.of(table).inheritedChecks().contains(constraint.name())),
+          "conparentid",
+          constraint.check() == null ? constraint.parentOid() : 0,
           "coninhcount",
-          table == null
-              ? 0
+          table == null || inherited
+              ? (inherited ? 1 : 0)
               : new Inheritance(objects.catalog()).givingCheck(table, constraint.name()).size(),
           "connoinherit",
           table != null
+              && !inherited
+              && (foreign == null || PartitionTable.level(table) == null)
               && (!(table.check(constraint.name()) instanceof CheckDefinition check)
                   || check.noInherit()),
           "conkey",
@@ -143,6 +151,10 @@ final class ConstraintRows {
           foreign == null || referenced == null
               ? null
               : numbers(referenced, foreign.referencedColumns()),
+          "confdelsetcols",
+          table == null || foreign == null || foreign.setOnDelete() == null
+              ? null
+              : numbers(table, foreign.columnsSetOnDelete()),
           "conbin",
           constraint.condition());
     }
@@ -169,7 +181,7 @@ final class ConstraintRows {
   private List<Integer> numbers(TableDefinition table, List<Integer> ordinals) {
     Relation relation = relation(table);
     return ordinals.stream()
-        .map(ordinal -> relation.numberOf(table.columns().get(ordinal).name()))
+        .map(ordinal -> ordinal < 0 ? 0 : relation.numberOf(table.columns().get(ordinal).name()))
         .toList();
   }
 

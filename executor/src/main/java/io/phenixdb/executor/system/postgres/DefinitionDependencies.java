@@ -10,7 +10,6 @@ import io.phenixdb.storage.catalog.SchemaMember;
 import io.phenixdb.storage.catalog.StoredText;
 import io.phenixdb.storage.catalog.StoredTexts;
 import io.phenixdb.storage.catalog.TableDefinition;
-import io.phenixdb.storage.catalog.TriggerDefinition;
 import io.phenixdb.storage.catalog.TypeDefinition;
 import io.phenixdb.storage.column.type.DataType;
 import java.util.LinkedHashMap;
@@ -73,11 +72,11 @@ final class DefinitionDependencies {
           .typesUsing(type.id())
           .forEach(user -> add(address(Reference.to(user.id())), Reference.to(type.id())));
     }
-    for (TriggerDefinition trigger : rows.wanted().triggers()) {
-      if (trigger.traits().builtIn() == null) {
+    for (TableTrigger trigger : rows.wanted().triggers()) {
+      if (trigger.definition().traits().builtIn() == null) {
         add(
-            new Address("pg_trigger", ObjectIds.of(trigger.id())),
-            Reference.to(trigger.functionId()));
+            new Address("pg_trigger", trigger.oid()),
+            Reference.to(trigger.definition().functionId()));
       }
     }
   }
@@ -112,11 +111,13 @@ final class DefinitionDependencies {
       case DEFAULT, GENERATED ->
           Stream.of(new Address("pg_attrdef", ObjectIds.named(oid, text.part(), 0)));
       case CHECK, DOMAIN_CHECK ->
-          objects.constraintsOf(text.ownerId()).stream()
-              .filter(each -> each.name().equals(text.part()))
+          Stream.concat(Stream.of(text.ownerId()), objects.partitionsOf(text.ownerId()))
+              .flatMap(id -> objects.constraintsOf(id).stream())
+              .filter(each -> each.parentOid() == 0 && each.name().equals(text.part()))
               .map(each -> new Address("pg_constraint", each.oid()));
       case INDEX ->
-          objects.indexesOf(text.ownerId()).stream()
+          objects
+              .indexesStoredWith(text.ownerId())
               .filter(index ->
                   text.sql().equals(index.condition())
                       || index.keys().stream().anyMatch(key -> key.id() == text.partId()))

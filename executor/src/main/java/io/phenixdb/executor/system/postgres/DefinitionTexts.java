@@ -1,5 +1,6 @@
 package io.phenixdb.executor.system.postgres;
 
+import io.phenixdb.parser.text.SqlTokens;
 import io.phenixdb.planner.printer.postgres.ObjectNaming;
 import io.phenixdb.planner.printer.postgres.PostgresText;
 import io.phenixdb.planner.statement.ddl.scope.ObjectText;
@@ -8,6 +9,7 @@ import io.phenixdb.storage.catalog.CheckDefinition;
 import io.phenixdb.storage.catalog.ColumnDefinition;
 import io.phenixdb.storage.catalog.ForeignKeyDefinition;
 import io.phenixdb.storage.catalog.ForeignKeyDefinition.ReferentialAction;
+import io.phenixdb.storage.catalog.IndexClauses;
 import io.phenixdb.storage.catalog.IndexConstraint;
 import io.phenixdb.storage.catalog.QualifiedName;
 import io.phenixdb.storage.catalog.TableDefinition;
@@ -61,10 +63,21 @@ final class DefinitionTexts {
                 PostgresText.expression(
                     check.sql(), table == null ? naming : new TableNaming(naming, table)));
     return "CHECK ("
-        + condition
+        + (table == null ? withKeyword(condition) : condition)
         + ")"
         + (check.noInherit() ? " NO INHERIT" : "")
         + (check.notValid() ? " NOT VALID" : "");
+  }
+
+  /** The check of a domain has VALUE in upper case. */
+  private static String withKeyword(String condition) {
+    StringBuilder text = new StringBuilder(condition);
+    for (SqlTokens token = new SqlTokens(condition); token.next(); ) {
+      if (token.kind() == SqlTokens.Kind.WORD && token.text().equals("value")) {
+        text.replace(token.start(), token.end(), "VALUE");
+      }
+    }
+    return text.toString();
   }
 
   private static String ofIndex(TableIndex index, char kind, ObjectNaming naming) {
@@ -91,7 +104,19 @@ final class DefinitionTexts {
   }
 
   private static String key(TableIndex index, int position, ObjectNaming naming) {
-    return key(index.keys().get(position), naming) + index.options().key(position).sql();
+    IndexClauses.Key key = index.options().key(position);
+    String operators =
+        key.operatorClass() == null ? null : operatorClass(key.operatorClass(), naming);
+    return key(index.keys().get(position), naming)
+        + new IndexClauses.Key(key.collation(), operators, key.descending(), key.nullsFirst())
+            .sql();
+  }
+
+  private static String operatorClass(String name, ObjectNaming naming) {
+    return (naming instanceof SessionNaming session
+            ? session.schemas().prefix(Extension.ofClass(name))
+            : "")
+        + name;
   }
 
   private static String foreignKey(
@@ -136,13 +161,13 @@ final class DefinitionTexts {
     VectorIndexDefinition vector = index.vector();
     return (index.unique() ? "CREATE UNIQUE INDEX " : "CREATE INDEX ")
         + SchemaNames.quoted(index.name().name())
-        + " ON "
+        + (index.isPartitioned() ? " ON ONLY " : " ON ")
         + relationName.apply(index.table().name())
         + " USING "
         + method(index)
         + " ("
         + keys
-        + (vector == null ? "" : " " + operatorClass(index))
+        + (vector == null ? "" : " " + operatorClass(operatorClass(index), naming))
         + ")"
         + included(index, naming)
         + (index.nullsNotDistinct() ? " NULLS NOT DISTINCT" : "")
@@ -223,8 +248,13 @@ final class DefinitionTexts {
     if (!column.isHidden()) {
       return SchemaNames.quoted(column.name());
     }
-    String text = PostgresText.expression(Objects.requireNonNull(column.generationSql()), naming);
-    return CALL.matcher(text).lookingAt() ? text : "(" + text + ")";
+    return key(Objects.requireNonNull(column.generationSql()), naming);
+  }
+
+  /** An expression in the key of an index or of partitions. */
+  static String key(String sql, ObjectNaming naming) {
+    String text = PostgresText.expression(sql, naming);
+    return CALL.matcher(text).lookingAt() && text.endsWith(")") ? text : "(" + text + ")";
   }
 
   /** The access method of an index, by its name in pg_am. */

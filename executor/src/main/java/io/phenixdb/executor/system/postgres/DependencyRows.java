@@ -1,7 +1,6 @@
 package io.phenixdb.executor.system.postgres;
 
 import io.phenixdb.planner.catalog.system.ObjectIds;
-import io.phenixdb.planner.catalog.system.PostgresType;
 import io.phenixdb.planner.plan.command.PlannedStatement.ResultColumn;
 import io.phenixdb.storage.catalog.Binding;
 import io.phenixdb.storage.catalog.Catalog;
@@ -68,13 +67,11 @@ final class DependencyRows {
     new DefinitionDependencies(objects, schemas, rows).addAll();
     if (!schemas.forDump()) {
       GraphPartRows.dependencies(rows);
+      new OwnerDependencies(objects, rows).addAll();
     }
     rows.wanted().constraints().forEach(constraint -> ofConstraint(rows, constraint));
-    for (PostgresType type : PostgresType.values()) {
-      if (rows.wanted().hasBuiltIns() && TypeRows.isOfExtension(type)) {
-        ofPgvector(rows, type.oid());
-        ofPgvector(rows, type.arrayOid());
-      }
+    if (rows.wanted().coverage() instanceof Coverage.All) {
+      new ExtensionRows(objects, schemas).members(rows);
     }
     for (Relation relation : rows.wanted().relations()) {
       if (isView(relation)) {
@@ -82,7 +79,13 @@ final class DependencyRows {
       }
       TableDefinition table = relation.table();
       if (table != null) {
-        table.columns().forEach(column -> ownSequence(rows, relation, column));
+        if (objects.partition(table.id()) instanceof PartitionTable partition) {
+          dependency(
+              rows, "pg_class", relation.oid(), ObjectIds.of(partition.parentId()), AUTOMATIC);
+          ofPartition(rows, table.id());
+        } else {
+          table.columns().forEach(column -> ownSequence(rows, relation, column));
+        }
         relation.columns().forEach(column -> defaultValue(rows, relation, column));
       }
     }
@@ -107,6 +110,36 @@ final class DependencyRows {
           INTERNAL);
     } else if (constraint.index() instanceof TableIndex referenced) {
       dependency(rows, "pg_constraint", constraint.oid(), referenced.oid(), NORMAL);
+    }
+  }
+
+  /** What a partition inherits depends on its origin, so dumps create that first. */
+  private void ofPartition(CatalogRows rows, long id) {
+    objects
+        .indexesOf(id)
+        .forEach(index -> inherited(rows, "pg_class", index.oid(), index.parentOid()));
+    objects.constraintsOf(id).stream()
+        .filter(constraint -> constraint.check() == null)
+        .forEach(key -> inherited(rows, "pg_constraint", key.oid(), key.parentOid()));
+    objects
+        .triggersOf(id)
+        .forEach(trigger -> inherited(rows, "pg_trigger", trigger.oid(), trigger.parentOid()));
+  }
+
+  private static void inherited(CatalogRows rows, String table, long oid, long parentOid) {
+    if (parentOid != 0) {
+      long tableOid = RelationRows.tableOid(table);
+      rows.add(
+          "classid",
+          tableOid,
+          "objid",
+          oid,
+          "refclassid",
+          tableOid,
+          "refobjid",
+          parentOid,
+          "deptype",
+          'P');
     }
   }
 
@@ -170,21 +203,6 @@ final class DependencyRows {
         "refclassid", RelationRows.tableOid("pg_class"),
         "refobjid", relation,
         "deptype", kind);
-  }
-
-  /** Dumps leave out the types of an extension. */
-  private static void ofPgvector(CatalogRows rows, long type) {
-    rows.add(
-        "classid",
-        RelationRows.tableOid("pg_type"),
-        "objid",
-        type,
-        "refclassid",
-        RelationRows.tableOid("pg_extension"),
-        "refobjid",
-        PostgresCatalog.PGVECTOR_OID,
-        "deptype",
-        'e');
   }
 
   /**

@@ -44,7 +44,7 @@ final class Descriptions {
     wanted.types().forEach((oid, type) -> put(oid, "pg_type", 0, type.comment()));
     wanted.functions().forEach((oid, function) -> put(oid, "pg_proc", 0, function.comment()));
     Set<Long> owners = new TreeSet<>(wanted.ids());
-    wanted.triggers().forEach(trigger -> owners.add(trigger.id()));
+    wanted.triggers().forEach(trigger -> owners.add(trigger.definition().id()));
     if (!(wanted.coverage() instanceof Coverage.BuiltIn)) {
       catalog.servers().forEach(server -> owners.add(server.id()));
       if (!schemas.isEmpty() || !catalog.collations().isEmpty()) {
@@ -83,7 +83,8 @@ final class Descriptions {
         put(oid, "pg_class", column, column == 0 ? null : text);
       }
       case INDEX ->
-          objects.indexesOf(comment.ownerId()).stream()
+          objects
+              .indexesStoredWith(comment.ownerId())
               .filter(index -> index.name().name().equals(comment.name()))
               .forEach(index -> put(index.oid(), "pg_class", 0, text));
       case CONSTRAINT ->

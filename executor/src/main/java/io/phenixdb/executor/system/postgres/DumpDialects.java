@@ -19,11 +19,25 @@ import java.util.stream.Stream;
 record DumpDialects(Catalog catalog, boolean forDump) {
   /** The texts that pg_dump writes into one CREATE TABLE or CREATE DOMAIN. */
   private static final Set<Kind> INLINE =
-      Set.of(Kind.DEFAULT, Kind.GENERATED, Kind.CHECK, Kind.DOMAIN_DEFAULT, Kind.DOMAIN_CHECK);
+      Set.of(
+          Kind.PARTITION_KEY,
+          Kind.DEFAULT,
+          Kind.GENERATED,
+          Kind.CHECK,
+          Kind.DOMAIN_DEFAULT,
+          Kind.DOMAIN_CHECK);
 
   /** For some texts of the object with an OID. */
   String of(long oid, Predicate<StoredText> inStatement) {
-    return forDump ? DialectComment.of(catalog, oid - ObjectIds.FIRST_OWN, inStatement) : "";
+    return forDump ? DialectComment.of(catalog, ownerId(oid), inStatement) : "";
+  }
+
+  /** The texts of a partition are stored with its table. */
+  private long ownerId(long oid) {
+    long id = oid - ObjectIds.FIRST_OWN;
+    return PartitionTable.of(catalog, id) instanceof PartitionTable partition
+        ? partition.whole().id()
+        : id;
   }
 
   /** For an expression of a table or domain. An OID of the catalog stands for any domain. */
@@ -34,7 +48,7 @@ record DumpDialects(Catalog catalog, boolean forDump) {
     Stream<Long> owners =
         oid < ObjectIds.FIRST_OWN
             ? catalog.types().values().stream().map(TypeDefinition::id)
-            : Stream.of(oid - ObjectIds.FIRST_OWN);
+            : Stream.of(ownerId(oid));
     return owners
         .flatMap(id -> StoredTexts.of(catalog, id).stream())
         .filter(text -> text.sql().equals(sql))

@@ -28,8 +28,10 @@ record DumpRules(CatalogObjects objects, SchemaNames schemas) {
   }
 
   /** A trigger as the client is shown it. */
-  TriggerDefinition shown(TriggerDefinition trigger) {
-    return schemas.forDump() ? FlattenedTriggers.of(trigger, objects.catalog()) : trigger;
+  TriggerDefinition shown(TableTrigger trigger) {
+    return schemas.forDump()
+        ? FlattenedTriggers.of(trigger.definition(), objects.catalog())
+        : trigger.definition();
   }
 
   private PostgresSupplement supplement(TableDefinition table) {
@@ -44,7 +46,7 @@ record DumpRules(CatalogObjects objects, SchemaNames schemas) {
     if (!schemas.forDump()) {
       return;
     }
-    for (TableDefinition table : rows.wanted().tables()) {
+    for (TableDefinition table : rows.wanted().storedTables()) {
       if (supplement(table).exists()) {
         addRule(rows, table.id(), "phenixdb", table.id());
       }
@@ -93,8 +95,8 @@ record DumpRules(CatalogObjects objects, SchemaNames schemas) {
   }
 
   /**
-   * Aggregates follow those that they read, and partitions their table; views follow the graphs and
-   * text indexes they use, and graphs their element tables.
+   * Aggregates follow those that they read, and the views of partitions their table; views follow
+   * the graphs and text indexes they use, and graphs their element tables.
    */
   void dependencies(CatalogRows rows) {
     if (!schemas.forDump()) {

@@ -5,20 +5,23 @@ import io.phenixdb.executor.function.text.EncodingFunctions;
 import io.phenixdb.executor.operator.ExecutionContext;
 import io.phenixdb.executor.value.codec.LogPositionCodec;
 import io.phenixdb.planner.catalog.builtin.CatalogFunction;
+import io.phenixdb.planner.catalog.context.PlanningContext;
 import io.phenixdb.planner.catalog.system.ObjectIds;
 import io.phenixdb.planner.catalog.system.PostgresType;
 import io.phenixdb.planner.printer.dump.PostgresGraphText;
 import io.phenixdb.planner.printer.postgres.PostgresText;
+import io.phenixdb.planner.security.policy.RowConditions;
 import io.phenixdb.planner.syntax.stored.DialectComment;
 import io.phenixdb.storage.catalog.Catalog;
 import io.phenixdb.storage.catalog.ColumnDefinition;
 import io.phenixdb.storage.catalog.FunctionDefinition;
+import io.phenixdb.storage.catalog.Partitioning;
 import io.phenixdb.storage.catalog.PropertyGraphDefinition;
 import io.phenixdb.storage.catalog.SequenceDefinition;
 import io.phenixdb.storage.catalog.StoredText;
 import io.phenixdb.storage.catalog.TableDefinition;
-import io.phenixdb.storage.catalog.TriggerDefinition;
 import io.phenixdb.storage.catalog.access.RoleDefinition;
+import io.phenixdb.storage.engine.SequencePlace;
 import io.phenixdb.storage.engine.SharedLog;
 import io.phenixdb.storage.engine.StorageEngine;
 import io.phenixdb.storage.engine.Transaction;
@@ -29,7 +32,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
-import java.util.stream.Stream;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /** Computes the functions about the catalog for one statement. */
@@ -51,6 +54,8 @@ final class FunctionCalls implements CatalogCalls {
   private final @Nullable Long followedMicros;
   private final StorageEngine engine;
   private final StatementRows statements;
+  private final StatisticValues statistics;
+  private final ExecutionContext context;
 
   /**
    * Functions over the objects of a version of the catalog.
@@ -64,8 +69,11 @@ final class FunctionCalls implements CatalogCalls {
       ExecutionContext context,
       @Nullable Long followedMicros,
       StorageEngine engine,
-      StatementRows statements) {
+      StatementRows statements,
+      StatisticValues statistics) {
     this.statements = statements;
+    this.statistics = statistics;
+    this.context = context;
     this.followedMicros = followedMicros;
     this.engine = engine;
     this.user = context.user();
@@ -115,10 +123,12 @@ final class FunctionCalls implements CatalogCalls {
       case PG_GET_RULEDEF -> rule((Long) present(first));
 
       case PG_GET_EXPR ->
-          (arguments[1] instanceof Long oid
-                  ? dialects.ofExpression(oid, (String) present(first))
-                  : "")
-              + PostgresText.expression((String) present(first), naming);
+          PartitionTexts.isBound((String) present(first))
+              ? first
+              : (arguments[1] instanceof Long oid
+                      ? dialects.ofExpression(oid, (String) present(first))
+                      : "")
+                  + PostgresText.expression((String) present(first), naming);
       case PG_GET_TRIGGERDEF -> trigger((Long) first);
       case PG_GET_FUNCTIONDEF,
           PG_GET_FUNCTION_SQLBODY,
@@ -181,14 +191,11 @@ final class FunctionCalls implements CatalogCalls {
         @Nullable Object[] all = privileges.withRole(arguments, 3);
         yield privileges.isMember(all[0], present(all[1]));
       }
-      case PG_RELATION_SIZE, PG_TABLE_SIZE -> sizes.rows(names.relation(present(first)));
-      case PG_INDEXES_SIZE -> sizes.indexes(names.relation(present(first)), objects);
-      case PG_TOTAL_RELATION_SIZE -> {
-        Relation relation = names.relation(present(first));
-        Long rows = sizes.rows(relation);
-        yield rows == null ? null : Long.valueOf(rows + sizes.indexes(relation, objects));
-      }
-      case PG_DATABASE_SIZE -> sizes.all(objects);
+      case PG_RELATION_SIZE, PG_TABLE_SIZE -> ofRelation(first, sizes::bytes);
+      case PG_INDEXES_SIZE -> ofRelation(first, sizes::indexBytes);
+      case PG_TOTAL_RELATION_SIZE ->
+          ofRelation(first, relation -> sizes.bytes(relation) + sizes.indexBytes(relation));
+      case PG_DATABASE_SIZE -> sizes.all();
       case CURRENT_SCHEMAS -> schemas((Boolean) present(first));
       case PG_ENCODING_TO_CHAR -> (Long) present(first) == UTF8 ? "UTF8" : "";
       case PG_TABLESPACE_LOCATION -> "";
@@ -215,7 +222,33 @@ final class FunctionCalls implements CatalogCalls {
       }
       case PG_CURRENT_WAL_LSN -> logPosition();
       case PG_LAST_WAL_RECEIVE_LSN -> followedMicros == null ? null : logPosition();
-      case PG_GET_STATISTICSOBJDEF_COLUMNS, PG_GET_PARTKEYDEF -> null;
+      case PG_GET_STATISTICSOBJDEF_COLUMNS -> null;
+      case STATISTIC ->
+          statistics.value(
+              (String) present(first),
+              (String) present(arguments[1]),
+              (String) present(arguments[2]),
+              (Long) present(arguments[3]));
+      case PG_GET_FUNCTION_ARG_DEFAULT ->
+          parameterDefault(number(first), (Long) present(arguments[1]));
+      case PG_INDEXAM_HAS_PROPERTY ->
+          AccessMethods.has((Long) present(first), (String) present(arguments[1]));
+      case PG_COLUMN_IS_UPDATABLE ->
+          relation(first).isUpdatable((Long) present(arguments[1]), isTrue(arguments, 2));
+      case PG_SEQUENCE_LAST_VALUE ->
+          context.sequencePlace(privileges.usableSequence(present(first)))
+                      instanceof SequencePlace place
+                  && place.taken()
+              ? Long.valueOf(place.value())
+              : null;
+      case ROW_SECURITY_ACTIVE -> ofRelation(first, this::isFiltered);
+      case PG_CHAR_TO_ENCODING ->
+          ((String) present(first)).matches("(?i)utf-?8|unicode") ? (long) UTF8 : -1L;
+      case PG_GET_PARTKEYDEF -> partitionKey(names.relation(present(first)));
+      case PG_GET_PARTITION_CONSTRAINTDEF ->
+          relation(first).partitionCondition() instanceof String sql
+              ? PostgresText.expression(sql, naming)
+              : null;
       case KEYWORDS -> EncodingFunctions.keywords();
       case PG_CURRENT_XACT_ID -> transaction.name();
       case PG_XACT_STATUS -> status(engine.outcome((Long) present(first)));
@@ -234,6 +267,11 @@ final class FunctionCalls implements CatalogCalls {
     return argument instanceof String text
         ? Objects.requireNonNull(oid(new Object[] {"regclass", text}))
         : (Long) present(argument);
+  }
+
+  private @Nullable Object ofRelation(
+      @Nullable Object name, Function<Relation, @Nullable Object> property) {
+    return names.relation(present(name)) instanceof Relation found ? property.apply(found) : null;
   }
 
   private RelationCalls relation(@Nullable Object name) {
@@ -325,8 +363,7 @@ final class FunctionCalls implements CatalogCalls {
     }
     int column = arguments.length < 2 ? 0 : Math.toIntExact((Long) present(arguments[1]));
     if (column != 0) {
-      List<ColumnDefinition> keys =
-          Stream.concat(index.keys().stream(), index.included().stream()).toList();
+      List<ColumnDefinition> keys = index.columns();
       return column < 1 || column > keys.size()
           ? ""
           : DefinitionTexts.key(keys.get(column - 1), naming);
@@ -334,6 +371,36 @@ final class FunctionCalls implements CatalogCalls {
     return DialectComment.insert(
         dialects.of(index),
         DefinitionTexts.index(index, isTrue(arguments, 2) ? names::text : schemas::full, naming));
+  }
+
+  private boolean isFiltered(Relation relation) {
+    Catalog catalog = objects.catalog();
+    TableDefinition table =
+        catalog.partitioned(relation.id()) instanceof TableDefinition whole
+            ? whole
+            : relation.table();
+    return table != null && RowConditions.bind(user, table, catalog);
+  }
+
+  private @Nullable String parameterDefault(long oid, long position) {
+    return objects.function(oid) instanceof FunctionDefinition function
+            && position >= 1
+            && position <= function.parameters().size()
+            && function.parameters().get((int) position - 1).defaultSql() instanceof String sql
+        ? PostgresText.expression(sql, naming)
+        : null;
+  }
+
+  private @Nullable String partitionKey(@Nullable Relation relation) {
+    if (relation != null
+        && relation.table() instanceof TableDefinition table
+        && PartitionTable.level(table) instanceof Partitioning level) {
+      return (level.expressions().isEmpty()
+              ? ""
+              : dialects.ofExpression(relation.oid(), level.expressions().getFirst()))
+          + PartitionTexts.key(table, level, naming);
+    }
+    return null;
   }
 
   private @Nullable String rule(long oid) {
@@ -356,13 +423,13 @@ final class FunctionCalls implements CatalogCalls {
   }
 
   private @Nullable String trigger(@Nullable Long oid) {
-    return oid != null
-            && objects.catalog().trigger(oid - ObjectIds.FIRST_OWN)
-                instanceof TriggerDefinition trigger
+    return oid != null && objects.trigger(oid) instanceof TableTrigger trigger
         ? DialectComment.insert(
             dialects.of(
-                ObjectIds.of(trigger.tableId()),
-                text -> text.kind() == StoredText.Kind.TRIGGER && text.partId() == trigger.id()),
+                ObjectIds.of(trigger.definition().tableId()),
+                text ->
+                    text.kind() == StoredText.Kind.TRIGGER
+                        && text.partId() == trigger.definition().id()),
             functions.definition(new DumpRules(objects, schemas).shown(trigger), objects))
         : null;
   }
@@ -376,7 +443,8 @@ final class FunctionCalls implements CatalogCalls {
       case PG_GET_FUNCTIONDEF -> functions.definition(function);
       case PG_GET_FUNCTION_SQLBODY ->
           function.traits().standardBody() ? functions.body(function) : null;
-      case PG_GET_FUNCTION_RESULT -> functions.result(function);
+      case PG_GET_FUNCTION_RESULT ->
+          function.traits().procedure() ? null : functions.result(function);
       case PG_GET_FUNCTION_ARGUMENTS ->
           dialects.of(oid, text -> text.kind() != StoredText.Kind.SIGNATURE)
               + functions.arguments(function, true);
@@ -391,7 +459,7 @@ final class FunctionCalls implements CatalogCalls {
     if (relation == null) {
       throw ObjectNames.undefined(PostgresType.REGCLASS, tableName);
     }
-    if (table == null) {
+    if (table == null || objects.partition(table.id()) != null) {
       return null;
     }
     if (ordinal < 0) {
@@ -433,7 +501,11 @@ final class FunctionCalls implements CatalogCalls {
         : objects.descriptions(oid).of(oid, "pg_class", (int) number);
   }
 
+  /** pg_dump writes the answer into its script as the search path of the restore. */
   private List<String> schemas(boolean withSystem) {
+    if (schemas.forDump() && !withSystem && objects.extensions().inExpressions()) {
+      return List.of(PlanningContext.POSTGRES_DEFAULT_SCHEMA);
+    }
     return schemas.searchPath().stream()
         .map(schemas::shown)
         .filter(name -> withSystem || !name.startsWith("pg_"))

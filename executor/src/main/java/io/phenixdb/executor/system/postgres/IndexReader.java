@@ -65,14 +65,21 @@ final class IndexReader {
         index.unique()
             || (index.constraint() != null
                 && index.constraint().kind() != IndexConstraint.Kind.EXCLUDE),
-        index.isPrimaryKey(),
+        index.constraint() == null
+            ? TableIndex.PLAIN
+            : switch (index.constraint().kind()) {
+              case PRIMARY_KEY -> TableConstraint.PRIMARY_KEY;
+              case UNIQUE -> TableConstraint.UNIQUE;
+              case EXCLUDE -> TableConstraint.EXCLUSION;
+            },
         index.condition(table),
         null,
         null,
         index.isInverted(table),
         index.hasEqualNulls(table),
         index.traits(),
-        index.constraint());
+        index.constraint(),
+        0);
   }
 
   private TableIndex ofKey(TableDefinition table, KeyDefinition key) {
@@ -83,14 +90,15 @@ final class IndexReader {
         columns(table, key.columns()),
         List.of(),
         true,
-        key.equals(table.primaryKey()),
+        key.equals(table.primaryKey()) ? TableConstraint.PRIMARY_KEY : TableConstraint.UNIQUE,
         null,
         null,
         null,
         false,
         key.nullsNotDistinct(),
         IndexClauses.DEFAULT,
-        null);
+        null,
+        0);
   }
 
   private static TableIndex ofVectors(TableDefinition table, VectorIndexDefinition index) {
@@ -101,14 +109,15 @@ final class IndexReader {
         columns(table, List.of(index.column())),
         columns(table, index.includedColumns()),
         false,
-        false,
+        TableIndex.PLAIN,
         condition(table, index),
         index,
         null,
         false,
         false,
         IndexClauses.DEFAULT,
-        null);
+        null,
+        0);
   }
 
   private static TableIndex ofTexts(TableDefinition table, TextIndexDefinition index) {
@@ -119,14 +128,15 @@ final class IndexReader {
         columns(table, index.columns()),
         List.of(),
         false,
-        false,
+        TableIndex.PLAIN,
         condition(table, index),
         null,
         index,
         true,
         false,
         IndexClauses.DEFAULT,
-        null);
+        null,
+        0);
   }
 
   private static @Nullable String condition(TableDefinition table, SearchIndexDefinition index) {

@@ -54,7 +54,8 @@ public final class InformationSchemaTexts {
     return sql == null ? null : PostgresText.expression(sql, new Written());
   }
 
-  static String expression(String sql) {
+  /** An expression in PostgreSQL's words. */
+  public static String expression(String sql) {
     return PostgresText.expression(sql, new Written());
   }
 

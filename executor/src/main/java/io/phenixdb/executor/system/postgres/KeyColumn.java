@@ -13,7 +13,7 @@ enum KeyColumn {
       """
       pg_class.oid pg_attribute.attrelid pg_attrdef.adrelid pg_index.indrelid pg_index.indexrelid
       pg_constraint.oid pg_policy.oid pg_policy.polrelid pg_trigger.oid pg_rewrite.ev_class
-      pg_sequence.seqrelid pg_inherits.inhrelid pg_foreign_table.ftrelid pg_description.objoid
+      pg_sequence.seqrelid pg_inherits.inhrelid pg_foreign_table.ftrelid pg_partitioned_table.partrelid pg_description.objoid
       pg_type.oid pg_proc.oid pg_namespace.oid pg_stat_user_tables.relid pg_stat_all_tables.relid
       pg_statio_user_tables.relid pg_statio_all_tables.relid pg_stat_user_indexes.relid
       pg_stat_user_indexes.indexrelid
@@ -26,7 +26,7 @@ enum KeyColumn {
       """),
   /** The OID of the table or of one that its foreign keys refer to, of an index of these, or 0. */
   REFERENCED("pg_constraint.confrelid pg_constraint.conindid"),
-  /** The OID of a table that the member inherits. */
+  /** The OID of a table that the member inherits or is a partition of, or of an index of that. */
   PARENT("pg_inherits.inhparent"),
   /** The OID of the member or of one of its partitions. */
   TRIGGERED("pg_trigger.tgrelid"),
@@ -35,12 +35,15 @@ enum KeyColumn {
   /** The name of the member or of one of its parts. */
   NAME(
       """
-      pg_class.relname pg_type.typname pg_constraint.conname pg_proc.proname pg_tables.tablename
+      pg_class.relname pg_type.typname pg_proc.proname pg_tables.tablename
       pg_views.viewname pg_matviews.matviewname pg_indexes.tablename pg_indexes.indexname
       pg_sequences.sequencename pg_policies.tablename pg_stat_user_tables.relname
       pg_stat_all_tables.relname pg_statio_user_tables.relname pg_statio_all_tables.relname
       pg_stat_user_indexes.relname pg_stats.tablename
       """),
+  /** The name of a constraint, which partitions share with their table. */
+  CONSTRAINT_NAME("pg_constraint.conname"),
+
   /** The OID or the name of the member's schema. */
   SCHEMA(
       """

@@ -5,6 +5,7 @@ import io.phenixdb.executor.system.directory.ObjectDirectory;
 import io.phenixdb.planner.catalog.system.ObjectIds;
 import io.phenixdb.planner.catalog.system.SystemTable;
 import io.phenixdb.storage.catalog.Catalog;
+import io.phenixdb.storage.catalog.Partitioning;
 import io.phenixdb.storage.catalog.SchemaMember;
 import io.phenixdb.storage.catalog.SequenceDefinition;
 import io.phenixdb.storage.catalog.TableDefinition;
@@ -57,23 +58,33 @@ record KeyResolver(CatalogObjects objects, SchemaNames schemas) {
     Catalog catalog = objects.catalog();
     ObjectDirectory directory = objects.directory();
     Set<Long> oids = keys instanceof ScanKeys.Numbers numbers ? numbers.values() : Set.of();
-    Stream<SchemaMember> owners = oids.stream().flatMap(directory::withOid);
+    Stream<SchemaMember> owners = oids.stream().flatMap(objects::withOid);
     return switch (column) {
       case OID -> owners;
       case OPTIONAL_OID -> oids.contains(0L) ? null : owners;
       case REFERENCED ->
           oids.contains(0L)
               ? null
-              : owners.flatMap(
-                  each -> Stream.concat(Stream.of(each), catalog.childrenOf(each.id()).stream()));
-      case PARENT -> owners.flatMap(each -> catalog.heirsOf(each.id()).stream());
+              : owners.flatMap(each ->
+                  Stream.concat(
+                      Stream.of(each),
+                      catalog.childrenOf(each.id()).stream().flatMap(this::withPartitions)));
+      case PARENT ->
+          owners.flatMap(each ->
+              Stream.concat(
+                  catalog.heirsOf(each.id()).stream(), directory.members(below(each.id()))));
       case TRIGGERED ->
           owners.flatMap(each ->
-              Stream.concat(Stream.of(each), Stream.ofNullable(catalog.partitioned(each.id()))));
+              Stream.concat(
+                  Stream.of(each),
+                  catalog.partitioned(each.id()) instanceof TableDefinition whole
+                      ? Stream.of(whole)
+                      : objects.withOwners(each)));
       case DEPENDENCY ->
           oids.stream().allMatch(this::isStoredRelation) ? owners.flatMap(this::neighbours) : null;
-      case NAME -> directory.named((ScanKeys.Names) keys);
-      case SCHEMA -> schemasOf(keys).flatMap(directory::inSchema);
+      case NAME -> directory.named((ScanKeys.Names) keys).flatMap(objects::withOwners);
+      case CONSTRAINT_NAME -> directory.named((ScanKeys.Names) keys).flatMap(this::withPartitions);
+      case SCHEMA -> schemasOf(keys).flatMap(directory::inSchema).flatMap(objects::withOwners);
       case SCHEMA_NAME -> Stream.empty();
       case TYPE_KIND ->
           // A relation has a composite type, and an array type, which counts as a base type.
@@ -81,6 +92,18 @@ record KeyResolver(CatalogObjects objects, SchemaNames schemas) {
               ? null
               : catalog.types().values().stream();
     };
+  }
+
+  private Stream<SchemaMember> withPartitions(SchemaMember member) {
+    return Stream.concat(
+        Stream.of(member), objects.directory().members(objects.partitionsOf(member.id())));
+  }
+
+  /** The ids of the partitions directly below a table or a partition. */
+  private Stream<Long> below(long id) {
+    return objects.table(id) instanceof TableDefinition table && table.partitioning() != null
+        ? table.partitioning().partitions().stream().map(Partitioning.Partition::viewId)
+        : Stream.empty();
   }
 
   private boolean isStoredRelation(long oid) {
@@ -106,11 +129,14 @@ record KeyResolver(CatalogObjects objects, SchemaNames schemas) {
                     catalog.dependencies().unboundOwners().stream(),
                     Stream.of(
                             catalog.heirsOf(id),
+                            catalog.childrenOf(id),
                             catalog.tablesDrawingFrom(id),
                             catalog.tablesUsing(id))
                         .flatMap(List::stream)
-                        .map(TableDefinition::id))
-                .flatMap(ids -> ids));
+                        .map(TableDefinition::id),
+                    Stream.ofNullable(catalog.partitioned(id)).map(TableDefinition::id))
+                .flatMap(ids -> ids))
+        .flatMap(this::withPartitions);
   }
 
   private Stream<String> schemasOf(ScanKeys keys) {

@@ -2,6 +2,7 @@ package io.phenixdb.executor.system.postgres;
 
 import io.phenixdb.executor.operator.ExecutionContext;
 import io.phenixdb.planner.catalog.system.PostgresType;
+import io.phenixdb.planner.printer.postgres.PostgresText;
 import io.phenixdb.storage.catalog.Catalog;
 import io.phenixdb.storage.catalog.SequenceDefinition;
 import io.phenixdb.storage.catalog.TableDefinition;
@@ -32,7 +33,7 @@ final class ListedRows {
 
   void tables(CatalogRows rows) {
     for (Relation relation : rows.wanted().relations()) {
-      if (relation.kind() == Relation.TABLE) {
+      if (relation.isTable()) {
         TableDefinition table = relation.table();
         rows.add(
             "schemaname",
@@ -44,7 +45,7 @@ final class ListedRows {
             "hasindexes",
             table != null && !objects.indexesOf(table.id()).isEmpty(),
             "hastriggers",
-            table != null && !objects.catalog().triggersOf(table.id()).isEmpty(),
+            new RelationRows(objects, schemas).hasTriggers(relation),
             "rowsecurity",
             table != null && objects.catalog().rowPolicies().security(table.id()).enabled());
       }
@@ -141,14 +142,26 @@ final class ListedRows {
     for (RowPolicy policy : rows.wanted().policies()) {
       TableDefinition table = Objects.requireNonNull(objects.catalog().table(policy.tableId()));
       rows.add(
-          "schemaname", schemas.shown(table.name().schema()),
-          "tablename", table.name().name(),
-          "policyname", policy.name(),
-          "permissive", policy.permissive() ? "PERMISSIVE" : "RESTRICTIVE",
-          "roles", policy.roles(),
-          "cmd", policy.command().name(),
-          "qual", policy.using(),
-          "with_check", policy.check());
+          "schemaname",
+          schemas.shown(table.name().schema()),
+          "tablename",
+          table.name().name(),
+          "policyname",
+          policy.name(),
+          "permissive",
+          policy.permissive() ? "PERMISSIVE" : "RESTRICTIVE",
+          "roles",
+          policy.roles(),
+          "cmd",
+          policy.command().name(),
+          "qual",
+          text(policy.using()),
+          "with_check",
+          text(policy.check()));
     }
+  }
+
+  private @Nullable String text(@Nullable String sql) {
+    return sql == null ? null : PostgresText.expression(sql, naming);
   }
 }

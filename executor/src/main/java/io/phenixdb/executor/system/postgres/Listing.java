@@ -8,7 +8,6 @@ import io.phenixdb.storage.catalog.PropertyGraphDefinition;
 import io.phenixdb.storage.catalog.SchemaMember;
 import io.phenixdb.storage.catalog.SequenceDefinition;
 import io.phenixdb.storage.catalog.TableDefinition;
-import io.phenixdb.storage.catalog.TriggerDefinition;
 import io.phenixdb.storage.catalog.TypeDefinition;
 import io.phenixdb.storage.catalog.ViewDefinition;
 import io.phenixdb.storage.catalog.access.RowPolicy;
@@ -54,12 +53,24 @@ record Listing(CatalogObjects objects, Coverage coverage) {
     };
   }
 
-  List<TableDefinition> tables() {
+  List<TableDefinition> storedTables() {
     return members(TableDefinition.class, catalog -> catalog.tables().values());
   }
 
+  /** The stored tables, and then the partitions. */
+  List<TableDefinition> tables() {
+    return Stream.concat(
+            storedTables().stream(),
+            storedViews().flatMap(view -> Stream.ofNullable(objects.table(view.id()))))
+        .toList();
+  }
+
+  private Stream<ViewDefinition> storedViews() {
+    return members(ViewDefinition.class, catalog -> catalog.views().values()).stream();
+  }
+
   private List<ViewDefinition> views() {
-    return members(ViewDefinition.class, catalog -> catalog.views().values());
+    return storedViews().filter(view -> objects.partition(view.id()) == null).toList();
   }
 
   List<SequenceDefinition> sequences() {
@@ -123,15 +134,15 @@ record Listing(CatalogObjects objects, Coverage coverage) {
         .toList();
   }
 
-  List<TriggerDefinition> triggers() {
+  List<TableTrigger> triggers() {
     return Stream.<SchemaMember>concat(tables().stream(), views().stream())
-        .flatMap(owner -> objects.catalog().triggersOf(owner.id()).stream())
-        .sorted(Comparator.comparingLong(TriggerDefinition::id))
+        .flatMap(owner -> objects.triggersOf(owner.id()).stream())
+        .sorted(Comparator.comparingLong(TableTrigger::oid))
         .toList();
   }
 
   List<RowPolicy> policies() {
-    return tables().stream()
+    return storedTables().stream()
         .map(TableDefinition::id)
         .sorted()
         .flatMap(id -> objects.catalog().rowPolicies().of(id).stream())

@@ -39,13 +39,15 @@ record ObjectAddresses(CatalogObjects objects, SchemaNames schemas) {
       case "pg_namespace" ->
           objects.schema(oid) instanceof String name ? global("schema", schemas.shown(name)) : null;
       case "pg_extension" ->
-          oid == PostgresCatalog.PGVECTOR_OID ? global("extension", "vector") : null;
+          new ExtensionRows(objects, schemas).name(oid) instanceof String name
+              ? global("extension", name)
+              : null;
       case "pg_constraint" ->
           objects.constraint(oid) instanceof TableConstraint found ? of(found) : null;
       case "pg_rewrite" -> member("rule", "_RETURN", ObjectIds.viewOf(oid));
       case "pg_trigger" ->
-          objects.catalog().trigger(oid - ObjectIds.FIRST_OWN) instanceof TriggerDefinition trigger
-              ? member("trigger", trigger.name(), ObjectIds.of(trigger.tableId()))
+          objects.trigger(oid) instanceof TableTrigger(_, _, TriggerDefinition trigger)
+              ? member("trigger", trigger.name(), ObjectIds.of(trigger.relationId()))
               : null;
       case "pg_policy" -> policy(oid);
       case "pg_attrdef" -> defaultValue(oid);
@@ -94,7 +96,7 @@ record ObjectAddresses(CatalogObjects objects, SchemaNames schemas) {
         switch (relation.kind()) {
           case Relation.VIEW -> "view";
           case Relation.MATERIALIZED_VIEW -> "materialized view";
-          case Relation.INDEX -> "index";
+          case Relation.INDEX, Relation.PARTITIONED_INDEX -> "index";
           case Relation.SEQUENCE -> "sequence";
           case Relation.GRAPH -> "property graph";
           case Relation.COMPOSITE -> "composite type";

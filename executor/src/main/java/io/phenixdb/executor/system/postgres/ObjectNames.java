@@ -26,6 +26,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class ObjectNames {
   private static final Pattern PART = Pattern.compile("\"((?:[^\"]|\"\")*+)\"|[^.\"]+");
+  private static final Pattern MODIFIER = Pattern.compile("\\([\\d\\s,]+\\)");
   private static final Pattern NUMBER = Pattern.compile("\\d{1,18}");
 
   /** What stands for no object. */
@@ -121,7 +122,8 @@ final class ObjectNames {
 
   /** The OID of a function, by its name and, among overloads, the types in parentheses; or null. */
   @Nullable Long signature(String text) {
-    List<String> pieces = List.of(text.strip().split("\\s*[(,)]\\s*", -1));
+    List<String> pieces =
+        List.of(MODIFIER.matcher(text.strip()).replaceAll("").split("\\s*[(,)]\\s*", -1));
     List<String> parts = parts(pieces.getFirst());
     FunctionDefinition first =
         find(
@@ -132,14 +134,14 @@ final class ObjectNames {
       return TypeFunctions.oid(parts.getLast());
     }
     List<@Nullable Long> wanted = typeOids(pieces.stream().skip(1).filter(type -> !type.isEmpty()));
-    return ObjectIds.of(
-        objects.catalog().overloads(first.name()).stream()
-            .filter(each ->
-                wanted.equals(
+    return objects.catalog().overloads(first.name()).stream()
+        .filter(each ->
+            pieces.size() == 1
+                || wanted.equals(
                     typeOids(each.inputs().stream().map(FunctionDefinition.Parameter::type))))
-            .findFirst()
-            .orElse(first)
-            .id());
+        .findFirst()
+        .map(each -> ObjectIds.of(each.id()))
+        .orElse(null);
   }
 
   private List<@Nullable Long> typeOids(Stream<String> names) {

@@ -5,7 +5,7 @@ import io.phenixdb.executor.monitor.workload.StatementStatistics;
 import io.phenixdb.executor.operator.ExecutionContext;
 import io.phenixdb.executor.operator.ScanKeys;
 import io.phenixdb.executor.session.SessionRegistry;
-import io.phenixdb.executor.system.directory.ObjectDirectory;
+import io.phenixdb.executor.system.directory.RowEstimates;
 import io.phenixdb.executor.system.directory.ViewColumns;
 import io.phenixdb.planner.catalog.registered.RegisteredFunctions;
 import io.phenixdb.planner.catalog.statistics.TableStatistics;
@@ -24,6 +24,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -47,7 +48,6 @@ public final class PostgresCatalog {
           "pg_largeobject_metadata",
           "pg_opfamily",
           "pg_parameter_acl",
-          "pg_partitioned_table",
           "pg_publication",
           "pg_publication_namespace",
           "pg_publication_rel",
@@ -71,7 +71,13 @@ public final class PostgresCatalog {
           "pg_replication_origin_status",
           "pg_replication_slots",
           "pg_stat_progress_analyze",
+          "pg_stat_progress_cluster",
           "pg_stat_progress_vacuum",
+          "pg_statio_sys_indexes",
+          "pg_statio_sys_sequences",
+          "pg_statio_sys_tables",
+          "pg_statistic_ext_data",
+          "pg_stats_ext",
           "pg_stat_replication_slots",
           "pg_stat_slru",
           "pg_stat_subscription",
@@ -82,14 +88,6 @@ public final class PostgresCatalog {
           "pg_stat_wal_receiver",
           "pg_subscription_rel");
 
-  /** The OID of the extension that the vector types belong to. */
-  static final long PGVECTOR_OID = 16_000;
-
-  private static final String PLPGSQL_VERSION = "1.0";
-
-  /** The release of pgvector whose types and operators are understood. */
-  private static final String PGVECTOR_VERSION = "0.7.0";
-
   private static final int KEPT_VERSIONS = 4;
 
   private final StorageEngine engine;
@@ -99,6 +97,7 @@ public final class PostgresCatalog {
   private final TableStatistics samples;
   private final RegisteredFunctions functions;
   private final ViewColumns viewColumns;
+  private final PartitionShares shares;
 
   /** Most recently used first; guarded by itself. */
   private final Deque<CatalogCache> recent = new ArrayDeque<>();
@@ -118,7 +117,9 @@ public final class PostgresCatalog {
       DatabaseCounters counters,
       TableStatistics samples,
       RegisteredFunctions functions,
-      ViewColumns viewColumns) {
+      ViewColumns viewColumns,
+      RowEstimates estimates) {
+    this.shares = new PartitionShares(samples, estimates);
     this.functions = functions;
     this.samples = samples;
     this.counters = counters;
@@ -154,9 +155,13 @@ public final class PostgresCatalog {
         cache, view -> viewColumns.of(view, cache.directory.catalog(), context));
   }
 
-  /** The directory of the catalog that a statement sees. */
-  public ObjectDirectory directory(ExecutionContext context) {
-    return cache(context).directory;
+  /** The objects of the catalog that a statement sees. */
+  public CatalogObjects objects(ExecutionContext context) {
+    return objects(cache(context), context);
+  }
+
+  private Sizes sizes(CatalogObjects objects, ExecutionContext context) {
+    return new Sizes(engine, objects, shares, context);
   }
 
   /** The functions for one statement. */
@@ -164,18 +169,29 @@ public final class PostgresCatalog {
     CatalogObjects objects = objects(cache(context), context);
     return new FunctionCalls(
         objects,
-        new Sizes(engine, context.transaction()),
+        sizes(objects, context),
         context,
         engine.members().isEmpty() || engine.mayWrite()
             ? null
             : Long.valueOf(
                 1000 * CommitTimestamp.millis(context.transaction().snapshotTimestamp())),
         engine,
-        new StatementRows(objects, statements, context));
+        new StatementRows(objects, statements, context),
+        new StatisticValues((view, keys) -> read(view, keys, context)));
   }
 
-  /** At least the rows of a table that have some keys, with all columns. */
+  /** Some columns of at least the rows of a table that have some keys. */
   public List<Batch> read(
+      SystemTable table, int[] columns, Map<Integer, ScanKeys> keys, ExecutionContext context) {
+    Stream<Batch> rows = read(table, keys, context).stream();
+    CatalogObjects objects = objects(context);
+    if (table.name().equals("pg_class") && !SchemaNames.of(context, objects.catalog()).forDump()) {
+      rows = rows.map(batch -> sizes(objects, context).fill(table, batch, columns));
+    }
+    return rows.map(batch -> batch.project(columns)).toList();
+  }
+
+  private List<Batch> read(
       SystemTable table, Map<Integer, ScanKeys> keys, ExecutionContext context) {
     CatalogCache cache = cache(context);
     CatalogObjects objects = objects(cache, context);
@@ -214,7 +230,8 @@ public final class PostgresCatalog {
       String table, CatalogObjects objects, SchemaNames schemas, ExecutionContext context) {
     ServerRows rows = new ServerRows(context);
     StatisticsRows statistics =
-        new StatisticsRows(engine, sessions, statements, counters, schemas, context);
+        new StatisticsRows(
+            engine, sessions, statements, counters, schemas, sizes(objects, context), context);
     return switch (table) {
       case "pg_database" -> rows::databases;
       case "pg_settings" -> rows::settings;
@@ -231,6 +248,7 @@ public final class PostgresCatalog {
       case "pg_statio_user_tables", "pg_statio_all_tables" -> statistics::tableInput;
       case "pg_stat_user_indexes", "pg_stat_all_indexes" -> statistics::indexes;
       case "pg_statio_user_indexes", "pg_statio_all_indexes" -> statistics::indexInput;
+      case "pg_statio_user_sequences", "pg_statio_all_sequences" -> statistics::sequenceInput;
       case "pg_stats" ->
           new ColumnStatisticsRows(samples, engine.catalog(), schemas, context)::columns;
       case "pg_stat_database" -> statistics::database;
@@ -239,6 +257,8 @@ public final class PostgresCatalog {
       case "pg_stat_bgwriter" -> statistics::backgroundWriter;
       case "pg_stat_archiver" -> statistics::archiver;
       case "pg_timezone_names" -> rows::timeZones;
+      case "pg_timezone_abbrevs" -> ServerRows::zoneAbbreviations;
+      case "pg_stat_gssapi" -> new ActivityRows(objects, sessions, context)::gssapi;
       case "pg_user_mapping", "pg_user_mappings" ->
           mappings ->
               new ForeignRows(objects)
@@ -259,6 +279,7 @@ public final class PostgresCatalog {
       case "pg_class" -> relations::classes;
       case "pg_attribute" -> relations::attributes;
       case "pg_inherits" -> relations::inherits;
+      case "pg_partitioned_table" -> relations::partitionedTables;
       case "pg_attrdef" -> relations::defaults;
       case "pg_description" -> rows -> new Descriptions(rows.wanted()).rows(rows);
       case "pg_sequence" -> relations::sequences;
@@ -298,9 +319,9 @@ public final class PostgresCatalog {
       case "pg_foreign_server" -> new ForeignRows(objects)::servers;
       case "pg_foreign_table" -> new ForeignRows(objects)::tables;
       case "pg_tablespace" -> PostgresCatalog::tablespaces;
-      case "pg_extension" -> PostgresCatalog::extensions;
-      case "pg_available_extension_versions" -> PostgresCatalog::extensionVersions;
-      case "pg_available_extensions" -> PostgresCatalog::availableExtensions;
+      case "pg_extension" -> new ExtensionRows(objects, schemas)::installed;
+      case "pg_available_extension_versions" -> new ExtensionRows(objects, schemas)::versions;
+      case "pg_available_extensions" -> new ExtensionRows(objects, schemas)::available;
       default -> {
         if (!WITHOUT_ROWS.contains(table)) {
           throw new IllegalStateException("nothing produces the rows of " + table);
@@ -308,53 +329,6 @@ public final class PostgresCatalog {
         yield rows -> {};
       }
     };
-  }
-
-  /** What CREATE EXTENSION accepts since it is built in, and clients look for. */
-  private static void extensions(CatalogRows rows) {
-    rows.add(
-        "oid", 13_501,
-        "extname", "plpgsql",
-        "extowner", 10,
-        "extnamespace", 11,
-        "extversion", PLPGSQL_VERSION);
-    rows.add(
-        "oid",
-        PGVECTOR_OID,
-        "extname",
-        "vector",
-        "extowner",
-        10,
-        "extnamespace",
-        11,
-        "extversion",
-        PGVECTOR_VERSION);
-  }
-
-  private static void availableExtensions(CatalogRows rows) {
-    rows.add(
-        "name",
-        "plpgsql",
-        "default_version",
-        PLPGSQL_VERSION,
-        "installed_version",
-        PLPGSQL_VERSION,
-        "comment",
-        "PL/pgSQL procedural language");
-    rows.add(
-        "name",
-        "vector",
-        "default_version",
-        PGVECTOR_VERSION,
-        "installed_version",
-        PGVECTOR_VERSION,
-        "comment",
-        "vector data type with indexes for the nearest neighbours");
-  }
-
-  private static void extensionVersions(CatalogRows rows) {
-    rows.add("name", "plpgsql", "version", PLPGSQL_VERSION, "installed", true);
-    rows.add("name", "vector", "version", PGVECTOR_VERSION, "installed", true);
   }
 
   private static void tablespaces(CatalogRows rows) {

@@ -2,6 +2,8 @@ package io.phenixdb.executor.system.postgres;
 
 import io.phenixdb.executor.expression.SessionControl;
 import io.phenixdb.planner.catalog.system.ObjectIds;
+import io.phenixdb.planner.catalog.system.PostgresType;
+import io.phenixdb.planner.logical.operator.BuiltInNames;
 import io.phenixdb.storage.catalog.Catalog;
 import io.phenixdb.storage.catalog.FunctionDefinition;
 import io.phenixdb.storage.catalog.TypeDefinition;
@@ -94,6 +96,11 @@ final class PrivilegeCalls {
   /** Whether a role has a privilege on a function. Everybody may call the built-in ones. */
   boolean onFunction(@Nullable Object role, Object function, String privileges) {
     Long oid = function instanceof Long number ? number : names.signature((String) function);
+    if (oid == null
+        && !BuiltInNames.contains(
+            ObjectNames.parts(((String) function).split("\\(", 2)[0]).getLast())) {
+      throw ObjectNames.undefined(PostgresType.REGPROCEDURE, (String) function);
+    }
     FunctionDefinition found = oid == null ? null : objects.function(oid);
     return found == null
         || any(role(role), SecuredObject.of(SecuredObject.Kind.FUNCTION, found.id()), privileges);

@@ -1,5 +1,6 @@
 package io.phenixdb.executor.system.postgres;
 
+import io.phenixdb.planner.catalog.system.ObjectIds;
 import io.phenixdb.storage.catalog.QualifiedName;
 import io.phenixdb.storage.catalog.TableDefinition;
 import io.phenixdb.storage.catalog.access.SecuredObject;
@@ -13,7 +14,7 @@ import org.jspecify.annotations.Nullable;
  * @param kind the letter of {@code relkind}
  * @param secured what privileges are granted on, or null
  * @param columns in order; empty for what has none
- * @param table the base table that it is, or null
+ * @param table the table or partition that it is, or null
  * @param sql the query of a view, or null
  */
 record Relation(
@@ -26,6 +27,8 @@ record Relation(
     @Nullable String sql,
     @Nullable String comment) {
   static final char TABLE = 'r';
+  static final char PARTITIONED_TABLE = 'p';
+  static final char PARTITIONED_INDEX = 'I';
   static final char VIEW = 'v';
   static final char MATERIALIZED_VIEW = 'm';
   static final char INDEX = 'i';
@@ -48,6 +51,19 @@ record Relation(
     return 0;
   }
 
+  /** The id of its object in the catalog, if it has one. */
+  long id() {
+    return oid - ObjectIds.FIRST_OWN;
+  }
+
+  boolean isTable() {
+    return kind == TABLE || kind == PARTITIONED_TABLE;
+  }
+
+  boolean isIndex() {
+    return kind == INDEX || kind == PARTITIONED_INDEX;
+  }
+
   /** The type of its rows, or 0. A row type and its relation have the same OID. */
   long typeOid() {
     return hasRows() || kind == COMPOSITE ? oid : 0;
@@ -55,7 +71,7 @@ record Relation(
 
   /** Whether it has rows of columns, so that there is a type of them. */
   boolean hasRows() {
-    return kind == TABLE || kind == VIEW || kind == MATERIALIZED_VIEW || kind == FOREIGN_TABLE;
+    return isTable() || kind == VIEW || kind == MATERIALIZED_VIEW || kind == FOREIGN_TABLE;
   }
 
   /** Whether it has a {@code relfilenode}, which equals its OID. */

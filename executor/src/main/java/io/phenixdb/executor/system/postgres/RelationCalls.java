@@ -2,7 +2,9 @@ package io.phenixdb.executor.system.postgres;
 
 import io.phenixdb.planner.ViewTraits;
 import io.phenixdb.planner.catalog.system.ObjectIds;
+import io.phenixdb.planner.rewrite.time.PartitionConditions;
 import io.phenixdb.storage.catalog.Catalog;
+import io.phenixdb.storage.catalog.ColumnDefinition;
 import io.phenixdb.storage.catalog.IndexClauses;
 import io.phenixdb.storage.catalog.Partitioning;
 import io.phenixdb.storage.catalog.TableDefinition;
@@ -39,6 +41,17 @@ record RelationCalls(CatalogObjects objects, long oid) {
 
   /** From the partitioned table down to the relation; empty if it is in no partition tree. */
   private List<Node> path() {
+    if (objects.index(oid) instanceof TableIndex index) {
+      List<Node> path =
+          new ArrayList<>(
+              index.parentOid() == 0
+                  ? List.of()
+                  : new RelationCalls(objects, index.parentOid()).path());
+      if (!path.isEmpty() || index.isPartitioned()) {
+        path.add(new Node(oid, index.table().partitioning()));
+      }
+      return path;
+    }
     TableDefinition table =
         objects.catalog().table(id()) instanceof TableDefinition own
             ? own
@@ -82,10 +95,28 @@ record RelationCalls(CatalogObjects objects, long oid) {
       if (below != null) {
         below
             .partitions()
-            .forEach(child -> pending.add(new Visit(new Node(child), own, next.level() + 1)));
+            .forEach(
+                child -> pending.add(new Visit(child(next.node(), child), own, next.level() + 1)));
       }
     }
     return rows;
+  }
+
+  /** A partition, or its part of a partitioned index. */
+  private Node child(Node parent, Partitioning.Partition partition) {
+    return objects.index(parent.oid()) == null
+        ? new Node(partition)
+        : objects.indexesOf(partition.viewId()).stream()
+            .filter(index -> index.parentOid() == parent.oid())
+            .map(index -> new Node(index.oid(), partition.partitioning()))
+            .findFirst()
+            .orElseThrow();
+  }
+
+  @Nullable String partitionCondition() {
+    return objects.partition(id()) instanceof PartitionTable partition
+        ? new PartitionConditions(partition.whole()).canonical(id())
+        : null;
   }
 
   long updatableEvents(boolean withTriggers) {
@@ -105,6 +136,20 @@ record RelationCalls(CatalogObjects objects, long oid) {
         .sum();
   }
 
+  /** A column of a view must come from one of a table, unless triggers take the changes. */
+  boolean isUpdatable(long columnNumber, boolean withTriggers) {
+    long wanted = 4 | 16;
+    if (columnNumber < 1 || (updatableEvents(withTriggers) & wanted) != wanted) {
+      return false;
+    }
+    return !(objects.catalog().view(id()) instanceof ViewDefinition view)
+        || updatableEvents(false) == 0
+        || objects.columnsOf(view).stream()
+            .skip(columnNumber - 1)
+            .limit(1)
+            .anyMatch(column -> !column.column().isEmpty());
+  }
+
   @Nullable Long indexPosition(long columnNumber) {
     if (!(objects.index(oid) instanceof TableIndex index)
         || columnNumber < 1
@@ -112,9 +157,10 @@ record RelationCalls(CatalogObjects objects, long oid) {
       return null;
     }
     int position =
-        Stream.concat(index.keys().stream(), index.included().stream())
+        index.columns().stream()
+            .map(ColumnDefinition::id)
             .toList()
-            .indexOf(index.table().visibleColumns().get((int) columnNumber - 1));
+            .indexOf(index.table().visibleColumns().get((int) columnNumber - 1).id());
     return position < 0 ? null : Long.valueOf(position + 1);
   }
 

@@ -7,7 +7,9 @@ import io.phenixdb.planner.catalog.system.SystemTableDefinitions;
 import io.phenixdb.planner.plan.command.PlannedStatement.ResultColumn;
 import io.phenixdb.planner.rewrite.time.PartitionConditions;
 import io.phenixdb.planner.statement.ddl.graph.GraphText;
+import io.phenixdb.planner.statement.ddl.table.InheritedIndexes;
 import io.phenixdb.storage.catalog.Catalog;
+import io.phenixdb.storage.catalog.CatalogVersion;
 import io.phenixdb.storage.catalog.ColumnDefinition;
 import io.phenixdb.storage.catalog.PropertyGraphDefinition;
 import io.phenixdb.storage.catalog.QualifiedName;
@@ -23,13 +25,20 @@ import io.phenixdb.storage.column.type.RowType;
 import io.phenixdb.storage.column.type.TypeKind;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Describes objects as pg_class lists them. */
 final class RelationReader {
   static final List<Relation> SYSTEM_TABLES =
       SystemTableDefinitions.all().stream().map(RelationReader::systemTable).toList();
+
+  private static final List<Attribute> SEQUENCE_COLUMNS =
+      Attribute.of(
+          List.of(
+              new ColumnDefinition(1, "last_value", DataType.BIGINT, false),
+              new ColumnDefinition(2, "log_cnt", DataType.BIGINT, false),
+              new ColumnDefinition(3, "is_called", DataType.BOOLEAN, false)),
+          CatalogVersion.empty());
 
   private final Catalog catalog;
   private final ColumnsOfView columnsOfView;
@@ -52,7 +61,12 @@ final class RelationReader {
       case ViewDefinition view -> view(view);
       case SequenceDefinition sequence ->
           relation(
-              sequence.id(), sequence.name(), Relation.SEQUENCE, Kind.SEQUENCE, List.of(), null);
+              sequence.id(),
+              sequence.name(),
+              Relation.SEQUENCE,
+              Kind.SEQUENCE,
+              SEQUENCE_COLUMNS,
+              null);
       case PropertyGraphDefinition graph ->
           relation(
               graph.id(),
@@ -84,8 +98,10 @@ final class RelationReader {
         table.name(),
         table.isForeign()
             ? Relation.FOREIGN_TABLE
-            : table.query() == null ? Relation.TABLE : Relation.MATERIALIZED_VIEW,
-        SecuredObject.of(Kind.TABLE, table.id()),
+            : table.query() != null
+                ? Relation.MATERIALIZED_VIEW
+                : PartitionTable.level(table) == null ? Relation.TABLE : Relation.PARTITIONED_TABLE,
+        SecuredObject.of(catalog.view(table.id()) == null ? Kind.TABLE : Kind.VIEW, table.id()),
         Attribute.of(table.columns(), catalog),
         table,
         table.query(),
@@ -147,13 +163,24 @@ final class RelationReader {
 
   static Relation index(TableIndex index) {
     List<Attribute> columns = new ArrayList<>();
-    for (ColumnDefinition key :
-        Stream.concat(index.keys().stream(), index.included().stream()).toList()) {
-      String name = key.isHidden() ? "expr" : key.name();
+    List<String> names = InheritedIndexes.words(index.columns(), null);
+    for (ColumnDefinition key : index.columns()) {
       columns.add(
-          Attribute.plain(columns.size() + 1, name, PostgresType.oid(key.type()), key.type()));
+          Attribute.plain(
+              columns.size() + 1,
+              names.get(columns.size()),
+              PostgresType.oid(key.type()),
+              key.type()));
     }
-    return new Relation(index.oid(), index.name(), Relation.INDEX, null, columns, null, null, null);
+    return new Relation(
+        index.oid(),
+        index.name(),
+        index.isPartitioned() ? Relation.PARTITIONED_INDEX : Relation.INDEX,
+        null,
+        columns,
+        null,
+        null,
+        null);
   }
 
   private static Relation systemTable(SystemTable table) {

@@ -4,10 +4,12 @@ import io.phenixdb.planner.catalog.system.BuiltInCollations;
 import io.phenixdb.planner.catalog.system.ObjectIds;
 import io.phenixdb.planner.catalog.system.PostgresType;
 import io.phenixdb.planner.catalog.system.SystemTableDefinitions;
-import io.phenixdb.storage.catalog.Catalog;
+import io.phenixdb.storage.catalog.ColumnDefinition;
 import io.phenixdb.storage.catalog.ForeignTable;
 import io.phenixdb.storage.catalog.Inheritance;
 import io.phenixdb.storage.catalog.Lineage;
+import io.phenixdb.storage.catalog.Partitioning;
+import io.phenixdb.storage.catalog.SchemaMember;
 import io.phenixdb.storage.catalog.SequenceDefinition;
 import io.phenixdb.storage.catalog.TableDefinition;
 import io.phenixdb.storage.catalog.TriggerDefinition;
@@ -20,6 +22,8 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Rows about tables, views and sequences and their columns. */
@@ -39,7 +43,14 @@ final class RelationRows {
       TableDefinition table = relation.table();
       long id = table == null ? 0 : table.id();
       RowSecurity security = objects.catalog().rowPolicies().security(id);
-      TableIndex index = relation.kind() == Relation.INDEX ? objects.index(relation.oid()) : null;
+      TableIndex index = relation.isIndex() ? objects.index(relation.oid()) : null;
+      PartitionTable partition = objects.partition(id);
+      Relation owner =
+          index == null
+              ? relation
+              : Objects.requireNonNull(objects.relation(ObjectIds.of(index.table().id())));
+      char kind =
+          new DumpRules(objects, schemas).showsAsTable(relation) ? Relation.TABLE : relation.kind();
       boolean stored = (table != null && !table.isForeign()) || relation.kind() == Relation.TABLE;
       rows.add(
           "oid",
@@ -51,9 +62,9 @@ final class RelationRows {
           "reltype",
           relation.typeOid(),
           "relowner",
-          objects.principals().ownerOid(relation.secured()),
+          objects.principals().ownerOid(owner.secured()),
           "relam",
-          index != null ? AccessMethods.oid(index) : stored ? HEAP : 0,
+          index != null ? AccessMethods.oid(index) : stored && relation.hasStorage() ? HEAP : 0,
           "relfilenode",
           relation.hasStorage() ? relation.oid() : 0,
           "reltuples",
@@ -63,7 +74,13 @@ final class RelationRows {
           "relpersistence",
           schemas.shown(relation.name().schema()).startsWith("pg_temp") ? 't' : 'p',
           "relkind",
-          new DumpRules(objects, schemas).showsAsTable(relation) ? Relation.TABLE : relation.kind(),
+          kind,
+          "relispartition",
+          partition != null || (index != null && index.parentOid() != 0),
+          "relpartbound",
+          partition == null ? null : PartitionTexts.bound(partition),
+          "relhasrules",
+          kind == Relation.VIEW || kind == Relation.MATERIALIZED_VIEW,
           "reloptions",
           options(relation, index),
           "relnatts",
@@ -71,7 +88,10 @@ final class RelationRows {
           "relchecks",
           table == null ? 0 : table.checks().size(),
           "relhassubclass",
-          !objects.catalog().heirsOf(id).isEmpty(),
+          !objects.catalog().heirsOf(id).isEmpty()
+              || (owner.table() instanceof TableDefinition whole
+                  && PartitionTable.level(whole) instanceof Partitioning level
+                  && !level.partitions().isEmpty()),
           "reloftype",
           table == null || Lineage.of(table).typeId() == 0
               ? 0
@@ -97,7 +117,8 @@ final class RelationRows {
    * The options of a view. A partition passes its reader's rights on, as an invoker's view does.
    */
   private @Nullable List<String> options(Relation relation, @Nullable TableIndex index) {
-    ViewDefinition view = objects.catalog().view(relation.name());
+    ViewDefinition view =
+        relation.kind() == Relation.VIEW ? objects.catalog().view(relation.name()) : null;
     List<String> options = new ArrayList<>();
     if (index != null) {
       new TreeMap<>(index.parameters()).forEach((name, value) -> options.add(name + "=" + value));
@@ -118,19 +139,73 @@ final class RelationRows {
    * PostgreSQL enforces foreign keys with triggers, so psql looks for them only in tables that have
    * triggers.
    */
-  private boolean hasTriggers(Relation relation) {
-    Catalog catalog = objects.catalog();
-    long id = relation.oid() - ObjectIds.FIRST_OWN;
-    long ownerId = catalog.partitioned(id) instanceof TableDefinition parent ? parent.id() : id;
-    return catalog.triggersOf(ownerId).stream()
+  boolean hasTriggers(Relation relation) {
+    long id = relation.id();
+    return Stream.ofNullable(SchemaMember.of(objects.catalog(), id))
+            .flatMap(objects::withOwners)
+            .flatMap(owner -> objects.triggersOf(owner.id()).stream())
             .map(new DumpRules(objects, schemas)::shown)
             .anyMatch(trigger -> trigger.relationId() == id)
         || (relation.table() instanceof TableDefinition table
-            && !(table.foreignKeys().isEmpty() && catalog.childrenOf(id).isEmpty()));
+            && !(table.foreignKeys().isEmpty() && objects.catalog().childrenOf(id).isEmpty()))
+        || objects.constraintsOf(id).stream().anyMatch(TableConstraint::isDeferrable);
+  }
+
+  void partitionedTables(CatalogRows rows) {
+    for (TableDefinition table : rows.wanted().tables()) {
+      if (PartitionTable.level(table) instanceof Partitioning level) {
+        Relation relation = Objects.requireNonNull(objects.relation(ObjectIds.of(table.id())));
+        List<Integer> numbers = new ArrayList<>();
+        List<Long> classes = new ArrayList<>();
+        List<Long> collations = new ArrayList<>();
+        for (int id : level.columnIds()) {
+          ColumnDefinition column =
+              id == Partitioning.EXPRESSION ? null : table.columns().get(table.ordinalOf(id));
+          numbers.add(column == null ? 0 : relation.numberOf(column.name()));
+          classes.add(column == null ? 0 : AccessMethods.defaultClass(column.type()));
+          collations.add(column == null ? 0 : ConstraintRows.collation(column));
+        }
+        rows.add(
+            "partrelid",
+            relation.oid(),
+            "partstrat",
+            level.byList() ? 'l' : level.byHash() ? 'h' : 'r',
+            "partnatts",
+            numbers.size(),
+            "partdefid",
+            level.special().stream()
+                .filter(Partitioning.Partition::isDefault)
+                .mapToLong(each -> ObjectIds.of(each.viewId()))
+                .findAny()
+                .orElse(0),
+            "partattrs",
+            numbers,
+            "partclass",
+            classes,
+            "partcollation",
+            collations,
+            "partexprs",
+            level.expressions().isEmpty() ? null : String.join(", ", level.expressions()));
+      }
+    }
   }
 
   void inherits(CatalogRows rows) {
+    for (TableIndex index : rows.wanted().indexes()) {
+      if (index.parentOid() != 0) {
+        rows.add("inhrelid", index.oid(), "inhparent", index.parentOid(), "inhseqno", 1);
+      }
+    }
     for (TableDefinition table : rows.wanted().tables()) {
+      if (objects.partition(table.id()) instanceof PartitionTable partition) {
+        rows.add(
+            "inhrelid",
+            ObjectIds.of(table.id()),
+            "inhparent",
+            ObjectIds.of(partition.parentId()),
+            "inhseqno",
+            1);
+      }
       List<TableDefinition> parents = new Inheritance(objects.catalog()).parents(table);
       for (int i = 0; i < parents.size(); i++) {
         rows.add(
@@ -146,8 +221,7 @@ final class RelationRows {
 
   void attributes(CatalogRows rows) {
     for (Relation relation : rows.wanted().relations()) {
-      boolean partition =
-          objects.catalog().partitioned(relation.oid() - ObjectIds.FIRST_OWN) != null;
+      boolean partition = objects.catalog().partitioned(relation.id()) != null;
       TableDefinition table = relation.table();
       for (Attribute column : relation.columns()) {
         PostgresType type = PostgresType.of(column.typeOid());
@@ -187,11 +261,11 @@ final class RelationRows {
             "attgenerated",
             column.generated(),
             "attislocal",
-            table == null
+            table == null || partition
                 ? !partition
                 : !Lineage.of(table).inheritedColumns().contains(column.name()),
             "attinhcount",
-            table == null
+            table == null || partition
                 ? (partition ? 1 : 0)
                 : new Inheritance(objects.catalog()).givingColumn(table, column.name()).size(),
             "attfdwoptions",
@@ -214,7 +288,9 @@ final class RelationRows {
     TypeDefinition own = objects.type(column.typeOid());
     PostgresType type =
         PostgresType.of(own == null ? column.typeOid() : PostgresType.oid(own.type()));
-    return type != null ? TypeRows.storage(type) : own != null && !own.isDomain() ? 'p' : 'x';
+    return type != null
+        ? TypeRows.storage(type)
+        : own != null && own.type().enumeration() != null ? 'p' : 'x';
   }
 
   void defaults(CatalogRows rows) {
@@ -252,8 +328,8 @@ final class RelationRows {
   }
 
   void triggers(CatalogRows rows) {
-    for (TriggerDefinition stored : rows.wanted().triggers()) {
-      TriggerDefinition trigger = new DumpRules(objects, schemas).shown(stored);
+    for (TableTrigger listed : rows.wanted().triggers()) {
+      TriggerDefinition trigger = new DumpRules(objects, schemas).shown(listed);
       int kind =
           (trigger.eachRow() ? 1 : 0)
               | switch (objects.catalog().timingOf(trigger)) {
@@ -274,7 +350,9 @@ final class RelationRows {
       List<Integer> columns = trigger.columns().stream().map(table::numberOf).toList();
       rows.add(
           "oid",
-          ObjectIds.of(trigger.id()),
+          listed.oid(),
+          "tgparentid",
+          listed.parentOid(),
           "tgrelid",
           table.oid(),
           "tgname",
@@ -284,7 +362,7 @@ final class RelationRows {
           "tgtype",
           kind,
           "tgenabled",
-          trigger.traits().disabled()
+          listed.isDisabled()
               ? 'D'
               : trigger.traits().firing() instanceof TriggerDefinition.Firing firing
                   ? firing.name().charAt(0)
@@ -299,6 +377,8 @@ final class RelationRows {
           trigger.traits().newTable(),
           "tgnargs",
           trigger.arguments().size(),
+          "tgargs",
+          trigger.arguments().stream().map(each -> each + "\0").collect(Collectors.joining()),
           "tgattr",
           columns,
           "tgqual",

@@ -10,6 +10,7 @@ import io.phenixdb.storage.catalog.QualifiedName;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The schema names and the search path of a session. Immutable.
@@ -71,6 +72,13 @@ record SchemaNames(String defaultName, List<String> searchPath, boolean forDump)
   /** A name in SQL, with its schema where the session needs it. */
   String text(QualifiedName name, Predicate<QualifiedName> exists) {
     return isVisible(name, exists) ? quoted(name.name()) : full(name);
+  }
+
+  /**
+   * What precedes the name of a type or an operator class: in a dump, the schema of its extension.
+   */
+  String prefix(@Nullable Extension extension) {
+    return forDump && extension != null ? PlanningContext.POSTGRES_DEFAULT_SCHEMA + "." : "";
   }
 
   /** A name in SQL with its schema. */

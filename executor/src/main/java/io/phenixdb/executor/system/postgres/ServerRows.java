@@ -2,8 +2,11 @@ package io.phenixdb.executor.system.postgres;
 
 import io.phenixdb.executor.expression.SessionControl;
 import io.phenixdb.executor.operator.ExecutionContext;
+import io.phenixdb.executor.setting.ByteSizes;
 import io.phenixdb.executor.setting.SettingDefinition;
 import io.phenixdb.executor.setting.Timeouts;
+import io.phenixdb.executor.value.TimeZones;
+import io.phenixdb.planner.catalog.system.SettingNames;
 import io.phenixdb.storage.column.type.Interval;
 import java.time.Instant;
 import java.time.ZoneId;
@@ -14,11 +17,31 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.regex.Pattern;
 
 /** Rows about the running database: what they say may change from one statement to the next. */
 final class ServerRows {
   private static final int UTF8 = 6;
+  private static final String MAX_CONNECTIONS = "max_connections";
   static final long DATABASE_OID = 5;
+
+  private static final Pattern SUMMER_TIME = Pattern.compile(".*dt|[cemw]es[tz]|br?st");
+  private static final Map<String, String> SIZE_UNITS =
+      Map.of(
+          "work_mem",
+          "kB",
+          "maintenance_work_mem",
+          "kB",
+          "temp_file_limit",
+          "kB",
+          "effective_cache_size",
+          "8kB",
+          "temp_buffers",
+          "8kB",
+          "min_parallel_index_scan_size",
+          "8kB",
+          "min_parallel_table_scan_size",
+          "8kB");
 
   private final ExecutionContext context;
 
@@ -79,32 +102,71 @@ final class ServerRows {
     settings.forEach((name, definition) -> {
       String shown = context.setting(name);
       String value = Timeouts.includes(name) ? definition.canonical().apply(shown) : shown;
+      String unit = Timeouts.includes(name) ? "ms" : SIZE_UNITS.get(name);
       rows.add(
           "name",
-          name,
+          context.dialect().isPostgres() ? SettingNames.ofPostgres(name) : name,
           "setting",
-          value,
+          inUnit(name, value),
           "unit",
-          Timeouts.includes(name) ? "ms" : null,
+          unit,
+          "sourceline",
+          null,
           "short_desc",
           definition.description(),
           "context",
           "user",
           "vartype",
-          type(value),
+          type(inUnit(name, value)),
           "source",
           value.equals(definition.defaultValue()) ? "default" : "session",
           "boot_val",
-          definition.defaultValue(),
+          inUnit(name, definition.defaultValue()),
           "reset_val",
-          definition.defaultValue());
+          inUnit(name, definition.defaultValue()));
     });
+    if (context.sessions().hasServerSetting(MAX_CONNECTIONS)) {
+      String limit = context.setting(MAX_CONNECTIONS);
+      rows.add(
+          "name",
+          MAX_CONNECTIONS,
+          "setting",
+          limit,
+          "short_desc",
+          "Connections open at a time.",
+          "context",
+          "sighup",
+          "vartype",
+          "integer",
+          "source",
+          "default",
+          "sourceline",
+          null,
+          "reset_val",
+          limit);
+    }
+  }
+
+  /** A size is a number of its units, so that clients can compute with it. */
+  private static String inUnit(String name, String value) {
+    return SIZE_UNITS.get(name) instanceof String unit && value.matches("\\d{1,6}[kMGT]B")
+        ? Long.toString(ByteSizes.parse(value) / (unit.equals("kB") ? 1024 : 8192))
+        : value;
   }
 
   private static String type(String value) {
     return value.equals("on") || value.equals("off")
         ? "bool"
         : value.matches("-?\\d+") ? "integer" : "string";
+  }
+
+  static void zoneAbbreviations(CatalogRows rows) {
+    new TreeMap<>(TimeZones.abbreviations())
+        .forEach((name, offset) ->
+            rows.add(
+                "abbrev", name.toUpperCase(Locale.ROOT),
+                "utc_offset", Interval.ofMicros(offset.getTotalSeconds() * 1_000_000L),
+                "is_dst", SUMMER_TIME.matcher(name).matches()));
   }
 
   void timeZones(CatalogRows rows) {
@@ -116,7 +178,7 @@ final class ServerRows {
           "name",
           name,
           "abbrev",
-          DateTimeFormatter.ofPattern("zzz", Locale.ROOT).format(now.atZone(ZoneId.of(name))),
+          DateTimeFormatter.ofPattern("zzz", Locale.US).format(now.atZone(ZoneId.of(name))),
           "utc_offset",
           Interval.ofMicros(offset.getTotalSeconds() * 1_000_000L),
           "is_dst",

@@ -6,11 +6,13 @@ import io.phenixdb.executor.operator.ExecutionContext;
 import io.phenixdb.executor.session.SessionRegistry;
 import io.phenixdb.planner.advisor.Footprint;
 import io.phenixdb.planner.catalog.system.ObjectIds;
+import io.phenixdb.storage.catalog.SchemaMember;
 import io.phenixdb.storage.catalog.TableDefinition;
 import io.phenixdb.storage.catalog.TriggerDefinition.Event;
 import io.phenixdb.storage.engine.StorageEngine;
 import io.phenixdb.storage.engine.report.EngineMetrics;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
 import java.util.stream.Stream;
@@ -22,6 +24,7 @@ record StatisticsRows(
     StatementStatistics statements,
     DatabaseCounters counters,
     SchemaNames schemas,
+    Sizes sizes,
     ExecutionContext context) {
   void database(CatalogRows rows) {
     EngineMetrics metrics = engine.metrics();
@@ -115,7 +118,7 @@ record StatisticsRows(
     Map<Long, Long> lookups =
         calls(footprint -> footprint.indexes().stream().map(Footprint.UsedIndex::tableId));
     for (Relation relation : rows.wanted().relations()) {
-      if (relation.table() instanceof TableDefinition table) {
+      if (relation.table() instanceof TableDefinition table && !table.isForeign()) {
         long id = table.id();
         addTable(
             rows,
@@ -131,23 +134,28 @@ record StatisticsRows(
             "n_tup_del",
             counters.rows(id, Event.DELETE),
             "n_live_tup",
-            context.transaction().read(table).estimatedRows());
+            relation.kind() == Relation.PARTITIONED_TABLE ? 0 : sizes.rowCount(table));
       }
     }
   }
 
   void tableInput(CatalogRows rows) {
     for (Relation relation : rows.wanted().relations()) {
-      if (relation.table() instanceof TableDefinition table) {
-        EngineMetrics.CacheUse use = engine.cacheUse(table.id());
-        addTable(rows, table, "heap_blks_read", use.misses(), "heap_blks_hit", use.hits());
+      if (relation.table() instanceof TableDefinition table && relation.hasStorage()) {
+        addTable(
+            rows,
+            table,
+            "heap_blks_read",
+            sizes.share(table, stored -> engine.cacheUse(stored.id()).misses()),
+            "heap_blks_hit",
+            sizes.share(table, stored -> engine.cacheUse(stored.id()).hits()));
       }
     }
   }
 
   void indexes(CatalogRows rows) {
     Map<Footprint.UsedIndex, Long> uses = calls(footprint -> footprint.indexes().stream());
-    for (TableIndex index : rows.wanted().indexes()) {
+    for (TableIndex index : leaves(rows)) {
       addTable(
           rows,
           index.table(),
@@ -156,15 +164,34 @@ record StatisticsRows(
           "indexrelname",
           index.name().name(),
           "idx_scan",
-          uses.getOrDefault(
-              Footprint.UsedIndex.named(index.table().id(), index.name().name()), 0L));
+          uses.getOrDefault(use(index), 0L));
     }
   }
 
+  /** The indexes of all partitions count each use of the one that is stored. */
+  private Footprint.UsedIndex use(TableIndex index) {
+    TableIndex stored = sizes.objects().storedIndex(index);
+    long id = stored.table().id();
+    return Footprint.UsedIndex.named(
+        sizes.objects().partition(id) instanceof PartitionTable partition
+            ? partition.whole().id()
+            : id,
+        stored.name().name());
+  }
+
+  private static List<TableIndex> leaves(CatalogRows rows) {
+    return rows.wanted().indexes().stream().filter(index -> !index.isPartitioned()).toList();
+  }
+
   void indexInput(CatalogRows rows) {
-    for (TableIndex index : rows.wanted().indexes()) {
+    for (TableIndex index : leaves(rows)) {
       addTable(rows, index.table(), "indexrelid", index.oid(), "indexrelname", index.name().name());
     }
+  }
+
+  /** Sequences are kept in memory, so no block is read for them. */
+  void sequenceInput(CatalogRows rows) {
+    rows.wanted().sequences().forEach(each -> addTable(rows, each, "blks_read", 0, "blks_hit", 0));
   }
 
   /** The executions of the tracked statements, summed by what their plans touch. */
@@ -188,7 +215,7 @@ record StatisticsRows(
             .toArray());
   }
 
-  private void addTable(CatalogRows rows, TableDefinition table, Object... figures) {
+  private void addTable(CatalogRows rows, SchemaMember table, Object... figures) {
     rows.add(
         Stream.concat(
                 Stream.of(

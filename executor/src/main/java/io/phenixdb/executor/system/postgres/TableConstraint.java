@@ -19,8 +19,9 @@ import org.jspecify.annotations.Nullable;
  * @param foreign the foreign key that it is, or null
  * @param referenced the table that a foreign key refers to, or null
  * @param check the check that it is, or null
+ * @param parentOid the constraint of a partitioned table that a partition has it from, or 0
  */
-record TableConstraint(
+public record TableConstraint(
     long oid,
     String name,
     String schema,
@@ -31,14 +32,15 @@ record TableConstraint(
     @Nullable TableIndex index,
     @Nullable ForeignKeyDefinition foreign,
     @Nullable TableDefinition referenced,
-    @Nullable CheckDefinition check) {
-  static final char PRIMARY_KEY = 'p';
-  static final char UNIQUE = 'u';
-  static final char FOREIGN_KEY = 'f';
-  static final char CHECK = 'c';
-  static final char EXCLUSION = 'x';
+    @Nullable CheckDefinition check,
+    long parentOid) {
+  public static final char PRIMARY_KEY = 'p';
+  public static final char UNIQUE = 'u';
+  public static final char FOREIGN_KEY = 'f';
+  public static final char CHECK = 'c';
+  public static final char EXCLUSION = 'x';
 
-  TableConstraint {
+  public TableConstraint {
     columns = List.copyOf(columns);
   }
 
@@ -48,7 +50,7 @@ record TableConstraint(
   }
 
   /** The condition of a check, else null. */
-  @Nullable String condition() {
+  public @Nullable String condition() {
     return check == null ? null : check.sql();
   }
 
@@ -57,13 +59,13 @@ record TableConstraint(
     return index == null ? null : index.constraint();
   }
 
-  boolean isDeferrable() {
+  public boolean isDeferrable() {
     return foreign != null
         ? foreign.deferrable()
         : ofIndex() instanceof IndexConstraint own && own.deferrable();
   }
 
-  boolean isDeferred() {
+  public boolean isDeferred() {
     return foreign != null
         ? foreign.deferred()
         : ofIndex() instanceof IndexConstraint own && own.deferred();

@@ -61,14 +61,14 @@ final class TypeNames {
   @Nullable String text(long oid, int modifier) {
     PostgresType known = PostgresType.of(oid);
     if (known != null) {
-      return known.text(modifier);
+      return schemas.prefix(Extension.of(known)) + known.text(modifier);
     }
     if (PseudoType.of(oid) instanceof PseudoType pseudo) {
       return pseudo.sqlName();
     }
     PostgresType element = BY_ARRAY.get(oid);
     if (element != null) {
-      return element.text(modifier) + "[]";
+      return text(element.oid(), modifier) + "[]";
     }
     TypeDefinition type = objects.type(oid);
     if (type != null) {

@@ -286,7 +286,12 @@ final class TypeRows {
         "typowner",
         objects
             .principals()
-            .ownerOid(objects.type(element) instanceof TypeDefinition own ? own.secured() : null),
+            .ownerOid(
+                objects.type(element) instanceof TypeDefinition own
+                    ? own.secured()
+                    : objects.relation(element) instanceof Relation relation
+                        ? relation.secured()
+                        : null),
         "typlen",
         -1,
         "typtype",
@@ -538,6 +543,10 @@ final class TypeRows {
       allTypes.add(typeOid(parameter));
       parameters.add(parameter.name());
     }
+    List<String> defaults =
+        function.parameters().stream()
+            .flatMap(each -> Stream.ofNullable(each.defaultSql()))
+            .toList();
     boolean plain = modes.stream().allMatch("i"::equals);
     FunctionDefinition.Options options = function.traits();
     boolean named = parameters.stream().anyMatch(name -> !name.isEmpty());
@@ -588,11 +597,19 @@ final class TypeRows {
         "pronargs",
         types.size(),
         "pronargdefaults",
-        function.parameters().stream().filter(each -> each.defaultSql() != null).count(),
+        defaults.size(),
         "prorettype",
         function.traits().procedure() && !function.outputs().isEmpty()
             ? PostgresType.RECORD.oid()
             : result(function),
+        "proargdefaults",
+        defaults.isEmpty() ? null : String.join(", ", defaults),
+        "provariadic",
+        function.parameters().stream()
+            .filter(each -> each.mode() == FunctionDefinition.Mode.VARIADIC)
+            .mapToLong(each -> elementOid(typeOid(each)))
+            .findAny()
+            .orElse(0),
         "proargtypes",
         types,
         "proargnames",
@@ -612,17 +629,18 @@ final class TypeRows {
         : Objects.requireNonNullElse(names.find(type), 0L);
   }
 
+  private static long elementOid(long array) {
+    return PostgresType.elementOf(array) instanceof PostgresType element
+        ? element.oid()
+        : ObjectIds.elementOf(array);
+  }
+
   private long typeOid(FunctionDefinition.Parameter parameter) {
     return Objects.requireNonNullElse(names.find(parameter.type()), 0L);
   }
 
-  /** Whether PostgreSQL has a type from an extension. */
-  static boolean isOfExtension(PostgresType type) {
-    return type.oid() > PostgresCatalog.PGVECTOR_OID;
-  }
-
   /** Clients look for the types of an extension where its installation puts them. */
   private long schemaOf(PostgresType type) {
-    return objects.schemaOid(isOfExtension(type) ? Catalog.DEFAULT_SCHEMA : "pg_catalog");
+    return objects.schemaOid(Extension.of(type) != null ? Catalog.DEFAULT_SCHEMA : "pg_catalog");
   }
 }

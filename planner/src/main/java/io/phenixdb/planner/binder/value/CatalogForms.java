@@ -5,6 +5,7 @@ import io.phenixdb.planner.catalog.builtin.CatalogFunction;
 import io.phenixdb.planner.catalog.builtin.SessionFunction;
 import io.phenixdb.planner.catalog.context.PlanningContext;
 import io.phenixdb.planner.catalog.system.PostgresType;
+import io.phenixdb.planner.catalog.system.StatisticsFunctions;
 import io.phenixdb.planner.logical.lookup.CatalogNames;
 import io.phenixdb.planner.logical.operator.BuiltinOperator;
 import io.phenixdb.planner.logical.operator.NextValueOperator;
@@ -66,6 +67,8 @@ public final class CatalogForms {
                     .convert(
                         functions.call(call.to("PG_RELATION_FILENODE", call.get(1))),
                         functions.make().types().of(PostgresType.REGCLASS, true))));
+    StatisticsFunctions.all()
+        .forEach((name, sources) -> forms.put(name.toUpperCase(Locale.ROOT), statistic(sources)));
     forms.put("_PG_TRUETYPID", belowDomain("atttypid", "typbasetype"));
     forms.put("_PG_TRUETYPMOD", belowDomain("atttypmod", "typtypmod"));
     forms.put(
@@ -135,6 +138,26 @@ public final class CatalogForms {
                   "COALESCE",
                   make.when(isDomain, rows.field(call.get(1), ofDomain, call.place())),
                   rows.field(call.get(0), ofColumn, call.place())));
+        });
+  }
+
+  private static Form statistic(List<StatisticsFunctions.Source> sources) {
+    return Form.of(
+        1,
+        (functions, call) -> {
+          Expressions make = functions.make();
+          RexNode oid = functions.coercion().convert(call.get(0), DataType.BIGINT);
+          return sources.stream()
+              .map(source ->
+                  functions.call(
+                      call.to(
+                          "$STATISTIC",
+                          make.text(source.view()),
+                          make.text(source.key()),
+                          make.text(source.column()),
+                          oid)))
+              .reduce((first, second) -> functions.call(call.to("+", first, second)))
+              .orElseThrow();
         });
   }
 

@@ -86,7 +86,13 @@ public enum CatalogFunction implements ScalarFunction {
   PG_OPERATOR_IS_VISIBLE(about(takes(ANY), BOOLEAN)),
   PG_OPFAMILY_IS_VISIBLE(about(takes(ANY), BOOLEAN)),
   PG_STATISTICS_OBJ_IS_VISIBLE(about(takes(ANY), BOOLEAN)),
-  PG_TS_CONFIG_IS_VISIBLE(about(takes(ANY), BOOLEAN)),
+  PG_TS_CONFIG_IS_VISIBLE(
+      about(takes(ANY), BOOLEAN)
+          .named(
+              "PG_TS_CONFIG_IS_VISIBLE",
+              "PG_TS_DICT_IS_VISIBLE",
+              "PG_TS_PARSER_IS_VISIBLE",
+              "PG_TS_TEMPLATE_IS_VISIBLE")),
   /** Arguments: an object [, the table of pg_catalog that lists it]. */
   OBJ_DESCRIPTION(about(takes(ANY, VARCHAR).requiring(1), VARCHAR)),
   SHOBJ_DESCRIPTION(about(takes(ANY, VARCHAR), VARCHAR)),
@@ -112,7 +118,7 @@ public enum CatalogFunction implements ScalarFunction {
   PG_TABLE_SIZE(about(takes(ANY), BIGINT)),
   PG_INDEXES_SIZE(about(takes(ANY), BIGINT)),
   PG_TOTAL_RELATION_SIZE(about(takes(ANY), BIGINT)),
-  PG_DATABASE_SIZE(about(takes(ANY), BIGINT)),
+  PG_DATABASE_SIZE(about(takes(ANY), BIGINT).named("PG_DATABASE_SIZE", "PG_TABLESPACE_SIZE")),
   /** Argument: whether system schemas count; where names without a schema are looked up. */
   CURRENT_SCHEMAS(about(takes(BOOLEAN), TEXTS)),
   PG_ENCODING_TO_CHAR(about(takes(INTEGER), VARCHAR)),
@@ -150,9 +156,29 @@ public enum CatalogFunction implements ScalarFunction {
   /** The same on a follower; NULL elsewhere. */
   PG_LAST_WAL_RECEIVE_LSN(
       about(takes(), DataType.PG_LSN).named("PG_LAST_WAL_RECEIVE_LSN", "PG_LAST_WAL_REPLAY_LSN")),
-  PG_GET_STATISTICSOBJDEF_COLUMNS(about(takes(ANY), VARCHAR)),
-  /** What a table is partitioned by: none is. */
+  /** There are no extended statistics, and a relation has no file of its own. */
+  PG_GET_STATISTICSOBJDEF_COLUMNS(
+      about(takes(ANY), VARCHAR)
+          .named(
+              "PG_GET_STATISTICSOBJDEF_COLUMNS",
+              "PG_GET_STATISTICSOBJDEF",
+              "PG_RELATION_FILEPATH")),
+  /** Arguments: a statistics view, its key, one of its columns, the OID in the key. */
+  STATISTIC(about(takes(VARCHAR, VARCHAR, VARCHAR, BIGINT), BIGINT).named("$STATISTIC").hidden()),
+  /** Arguments: a function, the position of a parameter from 1. */
+  PG_GET_FUNCTION_ARG_DEFAULT(about(takes(ANY, INTEGER), VARCHAR)),
+  /** Arguments: an access method, the name of a property. */
+  PG_INDEXAM_HAS_PROPERTY(about(takes(BIGINT, VARCHAR), BOOLEAN)),
+  /** Arguments: a relation, the number of a column, whether triggers count. */
+  PG_COLUMN_IS_UPDATABLE(about(takes(ANY, INTEGER, BOOLEAN), BOOLEAN)),
+  PG_SEQUENCE_LAST_VALUE(about(takes(ANY), BIGINT)),
+  /** Whether policies filter the rows of a table for the user. */
+  ROW_SECURITY_ACTIVE(about(takes(ANY), BOOLEAN)),
+  PG_CHAR_TO_ENCODING(about(takes(VARCHAR), INTEGER)),
+  /** What a table is partitioned by. */
   PG_GET_PARTKEYDEF(about(takes(ANY), VARCHAR)),
+  /** What is true for the rows of a partition. */
+  PG_GET_PARTITION_CONSTRAINTDEF(about(takes(ANY), VARCHAR)),
   /** The words that are no names unless they are quoted. */
   KEYWORDS(about(takes(), TEXTS).hidden()),
   /** The id of this transaction, to ask later what became of it. */

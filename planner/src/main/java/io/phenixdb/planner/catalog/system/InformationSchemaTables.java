@@ -92,7 +92,20 @@ final class InformationSchemaTables {
         parameter_style text, is_deterministic text, sql_data_access text, sql_path text,
         schema_level_routine text, max_dynamic_result_sets int4, is_user_defined_cast text,
         is_implicitly_invocable text, security_type text, as_locator text, created timestamptz,
-        last_altered timestamptz, new_savepoint_level text, is_udt_dependent text
+        last_altered timestamptz, new_savepoint_level text, is_udt_dependent text,
+        to_sql_specific_catalog text, to_sql_specific_schema text, to_sql_specific_name text,
+        result_cast_from_data_type text, result_cast_as_locator text,
+        result_cast_char_max_length int4, result_cast_char_octet_length int4,
+        result_cast_char_set_catalog text, result_cast_char_set_schema text,
+        result_cast_char_set_name text, result_cast_collation_catalog text,
+        result_cast_collation_schema text, result_cast_collation_name text,
+        result_cast_numeric_precision int4, result_cast_numeric_precision_radix int4,
+        result_cast_numeric_scale int4, result_cast_datetime_precision int4,
+        result_cast_interval_type text, result_cast_interval_precision int4,
+        result_cast_type_udt_catalog text, result_cast_type_udt_schema text,
+        result_cast_type_udt_name text, result_cast_scope_catalog text,
+        result_cast_scope_schema text, result_cast_scope_name text,
+        result_cast_maximum_cardinality int4, result_cast_dtd_identifier text
       triggers open: trigger_catalog text, trigger_schema text, trigger_name text,
         event_manipulation text, event_object_catalog text, event_object_schema text,
         event_object_table text, action_order int4, action_condition text, action_statement text,
@@ -169,6 +182,12 @@ final class InformationSchemaTables {
         object_name text, object_type text, privilege_type text, is_grantable text
       role_usage_grants open: grantor text, grantee text, object_catalog text, object_schema text,
         object_name text, object_type text, privilege_type text, is_grantable text
+      column_udt_usage open: udt_catalog text, udt_schema text, udt_name text, table_catalog text,
+        table_schema text, table_name text, column_name text
+      column_options open: table_catalog text, table_schema text, table_name text, column_name text,
+        option_name text, option_value text
+      foreign_data_wrappers open: foreign_data_wrapper_catalog text, foreign_data_wrapper_name text,
+        authorization_identifier text, library_name text, foreign_data_wrapper_language text
       information_schema_catalog_name open: catalog_name text
       property_graphs open: property_graph_catalog text, property_graph_schema text,
         property_graph_name text, definition text

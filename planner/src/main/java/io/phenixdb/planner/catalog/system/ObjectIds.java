@@ -1,5 +1,7 @@
 package io.phenixdb.planner.catalog.system;
 
+import java.util.stream.LongStream;
+
 /**
  * The OIDs of a database's objects for PostgreSQL clients. They have 31 bits and are stable across
  * restarts.
@@ -14,6 +16,7 @@ public final class ObjectIds {
 
   private static final int RANGE_BITS = 29;
   private static final long RANGE = 1L << RANGE_BITS;
+  private static final int SLOT_BITS = 10;
 
   private ObjectIds() {}
 
@@ -30,6 +33,24 @@ public final class ObjectIds {
   /** The type of the elements of {@link #arrayOf} a type; 0 for an OID of anything else. */
   public static long elementOf(long oid) {
     return oid >= RANGE + FIRST_OWN && oid < 2 * RANGE ? oid - RANGE : 0;
+  }
+
+  /**
+   * An OID for an index, a constraint or a trigger that a partition inherits.
+   *
+   * @param attempt 0, or how often the result was taken already
+   */
+  public static long inherited(long partitionId, String name, int attempt) {
+    long slot = Math.floorMod(named(0, name, 0) + attempt, 1 << SLOT_BITS);
+    return 2 * RANGE + ((partitionId << SLOT_BITS) & (RANGE - 1)) + slot;
+  }
+
+  /** The ids that the partition may have if an OID is {@link #inherited}; else none. */
+  public static LongStream heirsOf(long oid) {
+    return oid / RANGE != 2
+        ? LongStream.empty()
+        : LongStream.iterate(
+            (oid % RANGE) >> SLOT_BITS, id -> id < RANGE / 2, id -> id + (RANGE >> SLOT_BITS));
   }
 
   /** The rule that makes a view what it is. */

@@ -80,6 +80,28 @@ final class PostgresMonitoringTables {
         null_frac float4, avg_width int4, n_distinct float4, most_common_vals _text,
         most_common_freqs _float4, histogram_bounds _text, correlation float4,
         most_common_elems _text, most_common_elem_freqs _float4, elem_count_histogram _float4
+      pg_stats_ext 12058 v open: schemaname name, tablename name, statistics_schemaname name,
+        statistics_name name, statistics_owner name, attnames _name, exprs _text, kinds _char,
+        inherited bool, n_distinct text, dependencies text, most_common_vals _text,
+        most_common_val_nulls _bool, most_common_freqs _float8, most_common_base_freqs _float8
+      pg_statistic_ext_data 3429 r open: stxoid oid, stxdinherit bool, stxdndistinct text,
+        stxddependencies text, stxdmcv text, stxdexpr _text
+      pg_stat_progress_cluster 12307 v open: pid int4, datid oid, datname name, relid oid, command
+        text, phase text, cluster_index_relid oid, heap_tuples_scanned int8, heap_tuples_written
+        int8, heap_blks_total int8, heap_blks_scanned int8, index_rebuild_count int8
+      pg_statio_all_sequences 12209 v open: relid oid, schemaname name, relname name, blks_read
+        int8, blks_hit int8
+      pg_statio_user_sequences 12218 v open: relid oid, schemaname name, relname name, blks_read
+        int8, blks_hit int8
+      pg_statio_sys_sequences 12214 v open: relid oid, schemaname name, relname name, blks_read
+        int8, blks_hit int8
+      pg_statio_sys_tables 12175 v open: relid oid, schemaname name, relname name, heap_blks_read
+        int8, heap_blks_hit int8, idx_blks_read int8, idx_blks_hit int8, toast_blks_read int8,
+        toast_blks_hit int8, tidx_blks_read int8, tidx_blks_hit int8
+      pg_statio_sys_indexes 12201 v open: relid oid, indexrelid oid, schemaname name, relname name,
+        indexrelname name, idx_blks_read int8, idx_blks_hit int8
+      pg_stat_gssapi 12253 v open: pid int4, gss_authenticated bool, principal text, encrypted bool
+      pg_timezone_abbrevs 12122 v open: abbrev text, utc_offset interval, is_dst bool
       pg_cursors 12077 v open: name text, statement text, is_holdable bool, is_binary bool,
         is_scrollable bool, creation_time timestamptz
       pg_subscription_rel 6102 r open: srsubid oid, srrelid oid, srsubstate char, srsublsn pg_lsn

@@ -1,6 +1,7 @@
 package io.phenixdb.planner.logical.operator;
 
 import io.phenixdb.planner.catalog.builtin.ScalarFunction;
+import io.phenixdb.planner.catalog.system.StatisticsFunctions;
 import java.util.Arrays;
 import java.util.Collection;
 import java.util.Locale;
@@ -32,6 +33,7 @@ public final class BuiltInNames {
   private static final Set<String> NAMES =
       Stream.of(
               Arrays.asList(OF_BINDER.strip().split("\\s+")),
+              StatisticsFunctions.all().keySet(),
               Registry.SCALARS.names(),
               Registry.AGGREGATES.names(),
               Registry.WINDOWS.names(),

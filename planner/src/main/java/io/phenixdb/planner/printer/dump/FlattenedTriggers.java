@@ -14,8 +14,9 @@ import java.util.List;
 import org.apache.calcite.sql.SqlNode;
 
 /**
- * The triggers of a table with partitions as pg_dump writes them. It writes one plain table, so the
- * partitions that a row trigger fires for become a part of its WHEN condition. Stateless.
+ * The triggers of a table with an INTERVAL and partitions as pg_dump writes them. It writes one
+ * plain table, so the partitions that a row trigger fires for become a part of its WHEN condition.
+ * Stateless.
  */
 public final class FlattenedTriggers {
   private FlattenedTriggers() {}
@@ -25,7 +26,8 @@ public final class FlattenedTriggers {
     TableDefinition table = catalog.table(trigger.tableId());
     if (!trigger.eachRow()
         || table == null
-        || !(table.partitioning() instanceof Partitioning all)) {
+        || !(table.partitioning() instanceof Partitioning all)
+        || all.isComplete()) {
       return trigger;
     }
     List<String> conditions = new ArrayList<>();

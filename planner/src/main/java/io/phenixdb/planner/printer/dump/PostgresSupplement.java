@@ -6,6 +6,7 @@ import io.phenixdb.planner.syntax.stored.DialectComment;
 import io.phenixdb.storage.catalog.Catalog;
 import io.phenixdb.storage.catalog.ColumnDefinition;
 import io.phenixdb.storage.catalog.ContinuousAggregate;
+import io.phenixdb.storage.catalog.Partitioning;
 import io.phenixdb.storage.catalog.SequenceDefinition;
 import io.phenixdb.storage.catalog.StoredText;
 import io.phenixdb.storage.catalog.SystemVersioning;
@@ -125,8 +126,16 @@ public record PostgresSupplement(TableDefinition table, Catalog catalog) {
               + (declaresTimes(versioning) ? " and the SYSTEM VERSIONING of " : " of ")
               + table.name());
     }
-    if (table.partitioning() != null) {
-      omitted.add("the PARTITION BY of " + table.name() + " (its partitions are written as views)");
+    if (table.partitioning() instanceof Partitioning partitioning) {
+      if (!partitioning.isComplete()) {
+        omitted.add(
+            "the PARTITION BY of " + table.name() + " (its partitions are written as views)");
+      } else if (catalog.rowPolicies().security(table.id()).enabled()) {
+        omitted.add(
+            "the row security of the partitions of "
+                + table.name()
+                + " (only PhenixDB applies that of the table)");
+      }
     }
     for (ColumnDefinition column : table.columns()) {
       TypeKind kind = Objects.requireNonNullElse(column.type().component(), column.type()).kind();

@@ -280,7 +280,21 @@ record ExpressionText(ObjectNaming naming, QueryText queries, boolean pretty) {
           ? relation(Objects.requireNonNull(literal.toValue()))
           : (text.startsWith("-") ? "(" + text + ")" : text) + "::" + name;
     }
+    // Both types are stored as one, and PostgreSQL writes no cast from text to text.
+    if (name.equals("text") && asVarchar(value) instanceof String text) {
+      return group(text) + "::text";
+    }
     return group(operand(cast, 0)) + "::" + name;
+  }
+
+  /** A string literal that is cast to text, as one of character varying; null for anything else. */
+  private @Nullable String asVarchar(SqlNode value) {
+    return value instanceof SqlCall cast
+            && cast.getKind() == SqlKind.CAST
+            && cast.operand(0) instanceof SqlCharStringLiteral literal
+            && of(cast.operand(1)).equals("text")
+        ? of(literal) + "::character varying"
+        : null;
   }
 
   private static boolean isArrayOfStrings(SqlNode value) {

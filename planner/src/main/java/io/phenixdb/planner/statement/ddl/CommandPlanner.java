@@ -94,6 +94,7 @@ import io.phenixdb.parser.time.PartitionStatement;
 import io.phenixdb.parser.tree.OnlyName;
 import io.phenixdb.parser.tree.Statement;
 import io.phenixdb.planner.catalog.context.PlanningContext;
+import io.phenixdb.planner.catalog.system.SettingNames;
 import io.phenixdb.planner.logical.lookup.CatalogNames;
 import io.phenixdb.planner.plan.command.Command;
 import io.phenixdb.planner.plan.command.PlannedStatement;
@@ -139,6 +140,7 @@ import io.phenixdb.planner.statement.ddl.session.SessionPlanner;
 import io.phenixdb.planner.statement.ddl.session.ShowPlanner;
 import io.phenixdb.planner.statement.ddl.table.CreateTablePlanner;
 import io.phenixdb.planner.statement.ddl.table.IndexPlanner;
+import io.phenixdb.planner.statement.ddl.table.InheritedIndexes;
 import io.phenixdb.planner.statement.ddl.table.SequencePlanner;
 import io.phenixdb.planner.statement.ddl.table.TextIndexPlanner;
 import io.phenixdb.planner.statement.ddl.table.VectorIndexPlanner;
@@ -183,9 +185,23 @@ public final class CommandPlanner {
       case ClusterTable cluster -> ClusterPlanner.plan(cluster, scope);
       case Reindex reindex -> new IndexRenewal(scope).plan(reindex);
       case DatabaseStatement database -> DatabasePlanner.plan(database, scope);
-      case CreateIndex create -> new IndexPlanner(scope).plan(create);
-      case CreateVectorIndex create -> new VectorIndexPlanner(scope).plan(create);
-      case CreateTextIndex create -> new TextIndexPlanner(scope).plan(create);
+      case CreateIndex create ->
+          InheritedIndexes.plan(
+              scope,
+              create,
+              create.clauses().table(),
+              create.clauses().name(),
+              new IndexPlanner(scope)::plan);
+      case CreateVectorIndex create ->
+          InheritedIndexes.plan(
+              scope,
+              create,
+              create.clauses().table(),
+              create.clauses().name(),
+              new VectorIndexPlanner(scope)::plan);
+      case CreateTextIndex create ->
+          InheritedIndexes.plan(
+              scope, create, create.table(), create.name(), new TextIndexPlanner(scope)::plan);
       case CreateView create -> new ViewPlanner(scope).plan(create);
       case CreateMaterializedView create -> new MaterializedViewPlanner(scope).create(create);
       case RefreshMaterializedView refresh -> new MaterializedViewPlanner(scope).refresh(refresh);
@@ -246,7 +262,11 @@ public final class CommandPlanner {
       case ResetAll reset -> new Command.SetOption("all", null);
       case AlterSystem alter -> SessionPlanner.system(alter);
       case UseSchema use -> new SessionPlanner(scope).use(use);
-      case ShowParameter show -> new Command.ShowOption(SessionPlanner.optionName(show.name()));
+      case ShowParameter show ->
+          new Command.ShowOption(
+              scope.context().dialect().isPostgres()
+                  ? SettingNames.ofPostgres(SessionPlanner.optionName(show.name()))
+                  : SessionPlanner.optionName(show.name()));
       case ShowObjects show -> new ShowPlanner(scope).show(show);
       case ShowCreate show -> new ShowPlanner(scope).showCreate(show);
       case DescribeTable describe -> new ShowPlanner(scope).describe(describe);

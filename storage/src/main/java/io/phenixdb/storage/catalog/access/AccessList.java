@@ -47,7 +47,7 @@ public record AccessList(String owner, List<PrivilegeGrant> grants, boolean rest
         owner, changed, restricted || (isDefault(revoked) && !revoked.grantable()));
   }
 
-  AccessList movedTo(SecuredObject other) {
+  public AccessList movedTo(SecuredObject other) {
     return new AccessList(
         owner,
         grants.stream()

@@ -14,6 +14,7 @@ import io.phenixdb.planner.rewrite.time.PartitionConditions;
 import io.phenixdb.planner.statement.ddl.scope.DdlScope;
 import io.phenixdb.planner.statement.ddl.table.ConstraintPlanner;
 import io.phenixdb.planner.statement.ddl.table.IndexPlanner;
+import io.phenixdb.planner.statement.ddl.table.InheritedIndexes;
 import io.phenixdb.planner.statement.ddl.table.PartitionedRelation;
 import io.phenixdb.planner.statement.ddl.table.TableDraft;
 import io.phenixdb.planner.syntax.Trees;
@@ -28,6 +29,7 @@ import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Function;
@@ -88,11 +90,22 @@ final class AlterPartitionPlanner {
     own.columns.addAll(relation.table().columns());
     own.checks.addAll(relation.checks());
     new ConstraintPlanner(scope).add(own, constraint, null);
+    if (!own.newIndexes.isEmpty() && own.newIndexes.stream().allMatch(this::isInherited)) {
+      return DdlScope.skipped(statement.title(), "the partition has such a constraint");
+    }
     return switch (constraint.constraintKind()) {
       case CHECK -> addCheck(constraint, own.checks.getLast());
-      case PRIMARY_KEY, UNIQUE -> addKey(constraint, own.definition().keys().getFirst());
+      case PRIMARY_KEY, UNIQUE -> addKey(constraint, own);
       default -> throw unsupported();
     };
+  }
+
+  /** Whether the table has a deferrable key or an exclusion constraint already. */
+  private boolean isInherited(IndexDefinition index) {
+    return scope.catalog().indexesOf(relation.table().id()).stream()
+        .anyMatch(other ->
+            other.columns().equals(index.columns())
+                && Objects.equals(other.constraint(), index.constraint()));
   }
 
   private Command addCheck(TableConstraint constraint, CheckDefinition check) {
@@ -107,11 +120,12 @@ final class AlterPartitionPlanner {
   }
 
   /** A unique index of the partition, unless the table has the same key. */
-  private Command addKey(TableConstraint constraint, KeyDefinition key) {
+  private Command addKey(TableConstraint constraint, TableDraft own) {
     if (constraint.timing().deferrable()) {
       throw StatementErrors.unsupported(
           constraint, "a key of a partition cannot be deferrable", null);
     }
+    KeyDefinition key = own.definition().keys().getFirst();
     SqlParserPos position = constraint.getParserPosition();
     List<Function<DdlScope, Command>> stages = new ArrayList<>();
     List<SqlNode> columns = new ArrayList<>();
@@ -139,7 +153,9 @@ final class AlterPartitionPlanner {
                   null,
                   null,
                   false));
-      stages.add(now -> new IndexPlanner(now).plan(index));
+      stages.add(now ->
+          InheritedIndexes.plan(
+              now, index, statement.table(), index.clauses().name(), new IndexPlanner(now)::plan));
     }
     return scope.inStages(statement.title(), stages);
   }

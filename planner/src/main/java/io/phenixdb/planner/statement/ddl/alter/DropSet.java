@@ -62,6 +62,14 @@ import org.jspecify.annotations.Nullable;
  * accepts. Confined to one planning.
  */
 public final class DropSet {
+  /** The definitions that can read a partition in the place of a table. */
+  private static final Set<StoredText.Kind> QUERIES =
+      Set.of(
+          StoredText.Kind.VIEW,
+          StoredText.Kind.MATERIALIZED_VIEW,
+          StoredText.Kind.BODY,
+          StoredText.Kind.POLICY);
+
   private final DdlScope scope;
   private final boolean cascade;
   private final Catalog catalog;
@@ -89,6 +97,7 @@ public final class DropSet {
 
   private final Set<String> schemas = new LinkedHashSet<>();
   private @Nullable SqlNode place;
+  private boolean replacing;
 
   /** An empty set. With {@code cascade} it takes along what needs its members. */
   public DropSet(DdlScope scope, boolean cascade) {
@@ -115,7 +124,16 @@ public final class DropSet {
     }
     catalog.sequencesOf(object.id()).forEach(this::add);
     open.add(() -> addUsers(object));
-    addDependents(Reference.to(object.id()), title(object), _ -> true);
+    addDependents(
+        Reference.to(object.id()),
+        title(object),
+        text -> !replacing || !QUERIES.contains(text.kind()));
+  }
+
+  /** Drops a table whose name a partition takes over, together with the queries that read it. */
+  public void addReplaced(TableDefinition table) {
+    replacing = true;
+    add(table);
   }
 
   /** Drops a collation. The catalog refuses that while a column has it. */

@@ -4,15 +4,22 @@ import io.phenixdb.planner.statement.ddl.scope.DdlScope;
 import io.phenixdb.planner.statement.ddl.table.PartitionedRelation;
 import io.phenixdb.planner.syntax.error.StatementErrors;
 import io.phenixdb.storage.catalog.Catalog;
+import io.phenixdb.storage.catalog.CatalogChange;
 import io.phenixdb.storage.catalog.ColumnDefinition;
+import io.phenixdb.storage.catalog.Comment;
 import io.phenixdb.storage.catalog.Inheritance;
 import io.phenixdb.storage.catalog.PartialIndexKeys;
 import io.phenixdb.storage.catalog.Partitioning;
 import io.phenixdb.storage.catalog.Partitioning.Partition;
 import io.phenixdb.storage.catalog.TableDefinition;
 import io.phenixdb.storage.catalog.TriggerDefinition;
+import io.phenixdb.storage.catalog.access.AccessControl;
+import io.phenixdb.storage.catalog.access.AccessList;
+import io.phenixdb.storage.catalog.access.ObjectOwner;
+import io.phenixdb.storage.catalog.access.SecuredObject;
 import io.phenixdb.storage.column.type.DataType;
 import io.phenixdb.storage.error.SqlState;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -52,6 +59,35 @@ record AttachedTable(DdlScope scope, TableDefinition table, PartitionedRelation 
                     .toList());
     Partitioning alone = new Partitioning(List.of(), true, null, List.of(own), false, List.of());
     return alone.map(this::ordered).moved(table, parent.table()).partitions().getFirst();
+  }
+
+  /** The changes that give the view of the partition its owner, its grants and its comments. */
+  List<CatalogChange> rightsAndComments(long viewId) {
+    SecuredObject view = SecuredObject.of(SecuredObject.Kind.VIEW, viewId);
+    AccessList list =
+        scope
+            .catalog()
+            .access()
+            .on(SecuredObject.of(SecuredObject.Kind.TABLE, table.id()))
+            .movedTo(view);
+    List<CatalogChange> changes = new ArrayList<>();
+    if (!list.owner().equals(AccessControl.NO_USER)) {
+      changes.add(new CatalogChange.SetOwner(new ObjectOwner(view, list.owner())));
+    }
+    list.grants().stream()
+        .filter(grant -> view.kind().privileges().contains(grant.privilege()))
+        .forEach(grant -> changes.add(new CatalogChange.GrantPrivilege(grant)));
+    if (table.comment() instanceof String text) {
+      changes.add(new CatalogChange.PutComment(Comment.on(view, text)));
+    }
+    for (ColumnDefinition column : table.visibleColumns()) {
+      if (column.comment() instanceof String text) {
+        changes.add(
+            new CatalogChange.PutComment(
+                new Comment(Comment.Kind.VIEW_COLUMN, viewId, column.name(), text)));
+      }
+    }
+    return changes;
   }
 
   private Partition ordered(Partition partition) {

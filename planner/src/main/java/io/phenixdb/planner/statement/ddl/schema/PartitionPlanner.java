@@ -174,7 +174,7 @@ public final class PartitionPlanner {
     requireRoom(other.partitioning());
     PartitionBounds bounds = bounds();
     DropSet drops = new DropSet(scope, false);
-    drops.add(other);
+    drops.addReplaced(other);
     // The views of its own partitions stay, and are pointed to the table.
     List<CatalogChange> dropped =
         drops.changes(statement).stream()
@@ -187,12 +187,13 @@ public final class PartitionPlanner {
         computed -> {
           Partition partition = attached.as(computed);
 
-          List<CatalogChange> views =
-              new ArrayList<>(
-                  PartitionViews.changes(with(partition), partition.tree(), scope.catalog()));
+          List<CatalogChange> views = new ArrayList<>(dropped);
+          views.addAll(PartitionViews.changes(with(partition), partition.tree(), scope.catalog()));
           views.add(view(partition, other.name()));
+          List<CatalogChange> kept =
+              new ArrayList<>(attached.rightsAndComments(partition.viewId()));
           for (TriggerDefinition trigger : scope.catalog().triggersOf(other.id())) {
-            views.add(
+            kept.add(
                 new CatalogChange.PutTrigger(
                     trigger.moved(
                         table.id(),
@@ -205,13 +206,13 @@ public final class PartitionPlanner {
           Substatement all = StatementTree.of(rows(other.name(), Trees.truth(true)).build());
           return List.of(
               new Command.CopyRows(
-                  new Command.ChangeAndFill(altered, List.of(), dropped, Map.of()),
+                  new Command.ChangeAndFill(altered, List.of(), views, Map.of()),
                   new Command.SomeRows(other, all),
                   table.name(),
                   strays(other, computed, committed).stream()
                       .map(query -> StatementTree.of(query.build()))
                       .toList()),
-              new Command.ChangeCatalog(statement.title(), views, attached.notice()));
+              new Command.ChangeCatalog(statement.title(), kept, attached.notice()));
         });
   }
 
