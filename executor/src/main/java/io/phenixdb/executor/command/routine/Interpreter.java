@@ -329,7 +329,7 @@ final class Interpreter {
         value -> assignments.assign(loop.target().names(), value, scope));
   }
 
-  private static int dimensions(DataType type) {
+  static int dimensions(DataType type) {
     return type.component() == null ? 0 : 1 + dimensions(type.component());
   }
 

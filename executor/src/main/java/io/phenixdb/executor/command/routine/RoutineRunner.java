@@ -182,7 +182,10 @@ public final class RoutineRunner implements Routines {
       Variable variable =
           RoutineTypes.isRecord(parameter.type())
               ? record(parameter, new Value(types.apply(given), arguments[given]), statements)
-              : variable(parameter, input ? arguments[given] : null, statements);
+              : variable(
+                  parameter,
+                  input ? new Value(types.apply(given), arguments[given]) : null,
+                  statements);
       Consumer<Value> constraints = statements.constraints(parameter.type());
       variable.constrain(constraints);
       if (input && !constraints.equals(Variable.UNCONSTRAINED)) {
@@ -216,8 +219,14 @@ public final class RoutineRunner implements Routines {
   }
 
   private static Variable variable(
-      FunctionDefinition.Parameter parameter, @Nullable Object value, Statements statements) {
+      FunctionDefinition.Parameter parameter, @Nullable Value argument, Statements statements) {
+    Object value = argument == null ? null : argument.boxed();
     return switch (statements.type(parameter.type())) {
+      // As in PostgreSQL, an array parameter takes any number of dimensions.
+      case DeclaredType.Scalar scalar
+          when argument != null
+              && Interpreter.dimensions(argument.type()) > Interpreter.dimensions(scalar.type()) ->
+          new Variable.Scalar(parameter.name(), new DeclaredType.Scalar(argument.type()), value);
       case DeclaredType.Scalar scalar -> new Variable.Scalar(parameter.name(), scalar, value);
       case DeclaredType.Row row -> {
         Variable.Fields fields = new Variable.Fields(parameter.name(), row);

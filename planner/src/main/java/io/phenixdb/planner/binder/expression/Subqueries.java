@@ -25,6 +25,7 @@ import org.apache.calcite.rel.core.Project;
 import org.apache.calcite.rel.core.Sort;
 import org.apache.calcite.rel.logical.LogicalAggregate;
 import org.apache.calcite.rel.type.RelDataType;
+import org.apache.calcite.rex.RexCall;
 import org.apache.calcite.rex.RexInputRef;
 import org.apache.calcite.rex.RexNode;
 import org.apache.calcite.rex.RexSubQuery;
@@ -62,8 +63,14 @@ final class Subqueries {
     return values;
   }
 
+  /** Whether a query has a row. Its select list is not computed. */
   RexNode exists(SqlNode query, Scope scope) {
-    return RexSubQuery.exists(binder.query(query, scope).rel());
+    RelNode rows = binder.query(query, scope).rel();
+    return RexSubQuery.exists(
+        rows instanceof Project items
+                && items.getProjects().stream().anyMatch(RexCall.class::isInstance)
+            ? algebra.project(algebra.relation(items.getInput()), List.of(make.truth(true)), null)
+            : rows);
   }
 
   /**

@@ -9,6 +9,7 @@ import io.phenixdb.planner.syntax.error.StatementErrors;
 import io.phenixdb.storage.catalog.FunctionDefinition;
 import io.phenixdb.storage.catalog.FunctionDefinition.Parameter;
 import io.phenixdb.storage.column.type.DataType;
+import io.phenixdb.storage.column.type.ExtendedKind;
 import io.phenixdb.storage.column.type.TypeKind;
 import io.phenixdb.storage.error.SqlState;
 import java.util.ArrayList;
@@ -32,6 +33,9 @@ public final class Overloads {
 
   /** A polymorphic parameter fits worse than the argument's own type, and better than a cast. */
   private static final int POLYMORPHIC = 1;
+
+  /** Two extended types without an implicit cast fit only if nothing else does. */
+  private static final int UNRELATED = 20;
 
   private Overloads() {}
 
@@ -221,14 +225,19 @@ public final class Overloads {
     if (given.component() != null && wanted.component() != null) {
       return cost(given.component(), wanted.component());
     }
-    if (given.kind() == wanted.kind()) {
+    if (kindOf(given) == kindOf(wanted)
+        && (given.isNumeric() || given.extension() == wanted.extension())) {
       boolean distinct = given.kind() == TypeKind.ENUM || given.kind() == TypeKind.JSON;
-      return distinct && !given.equals(wanted)
-          ? NO_MATCH
-          : given.extension() == wanted.extension() ? 0 : 2;
+      return distinct && !given.equals(wanted) ? NO_MATCH : 0;
+    }
+    if (Casts.isInterval(given) && Casts.isInterval(wanted)) {
+      return 1;
     }
     if (wanted.extension() != null && Casts.context(given, wanted) == CastContext.IMPLICIT) {
       return 3;
+    }
+    if (given.extension() != null && wanted.extension() != null) {
+      return UNRELATED;
     }
     for (List<TypeKind> widening :
         List.of(
@@ -242,11 +251,16 @@ public final class Overloads {
                 TypeKind.DOUBLE),
             List.of(TypeKind.DATE, TypeKind.TIMESTAMP, TypeKind.TIMESTAMP_TZ),
             List.of(TypeKind.CHAR, TypeKind.VARCHAR))) {
-      int from = widening.indexOf(given.kind());
+      int from = widening.indexOf(kindOf(given));
       if (from >= 0 && from < widening.indexOf(wanted.kind())) {
         return wanted.kind() == widening.getLast() ? 1 : 2;
       }
     }
     return NO_MATCH;
+  }
+
+  /** The kind of a type, with one kind for DECIMAL and NUMERIC. */
+  private static TypeKind kindOf(DataType type) {
+    return type.is(ExtendedKind.NUMERIC) ? TypeKind.DECIMAL : type.kind();
   }
 }
