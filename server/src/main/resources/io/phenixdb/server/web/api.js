@@ -91,16 +91,21 @@ export class Connection {
     return this.#call('progress', {statement});
   }
 
-  /** All rows of a query as objects, 10,000 at most; an expired connection is opened again. */
-  async rows(sql) {
+  /** All rows of a query as objects, up to a limit; an expired connection is opened again. */
+  async rows(sql, most = 10000) {
     const statement = 1000 + (this.#queries++ % 1000); // Several may run at a time.
-    const read = () => this.run(sql, 10000, statement);
+    const read = () => this.run(sql, Math.min(most, 10000), statement);
     const answer = await read().catch(e => {
       if (e.state === '08003') {
         return read();
       }
       throw e;
     });
+    while (answer.more && answer.rows.length < most) {
+      const page = await this.fetch(Math.min(most - answer.rows.length, 10000), statement);
+      answer.rows.push(...page.rows);
+      answer.more = page.more;
+    }
     if (answer.more) {
       await this.close(statement);
     }

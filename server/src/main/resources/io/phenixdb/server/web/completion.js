@@ -1,15 +1,9 @@
+import {quoted} from './catalog.js';
 import {h} from './dom.js';
 import {statementAt, tokens, words} from './lexer.js';
 
 const MOST = 50;
 const beforeTables = new Set(['FROM', 'JOIN', 'INTO', 'UPDATE', 'TABLE', 'REFERENCES', 'ON']);
-
-/** Text that can be written as it is; other names need quotes. */
-const plainName = /^[a-z_][a-z0-9_]*$/;
-
-function quoted(name) {
-  return plainName.test(name) ? name : `"${name.replaceAll('"', '""')}"`;
-}
 
 /**
  * What may stand at a position of a text: `{start, items}`, items as `{text, kind, note}`, best

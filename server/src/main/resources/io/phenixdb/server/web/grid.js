@@ -11,6 +11,7 @@ const CELL_CHARACTERS = 300;
  * Rows of a result as a table that draws only those in view. Arrow keys move, with Shift they
  * select, Ctrl-C copies. `onNeedRows` is called when the end comes near, `onCell(column, text)` when
  * another cell is current, `onSort(column)` when a header is pressed; it returns the new order.
+ * `onOpen(column, text)` is called for Enter or a double click on a value.
  */
 export class Grid {
   #columns;
@@ -19,17 +20,19 @@ export class Grid {
   #onNeedRows;
   #onCell;
   #onSort;
+  #onOpen;
   #body = h('div', {class: 'grid-body', role: 'rowgroup'});
   #current = {row: 0, column: 0};
   #anchor = {row: 0, column: 0};
   #frame = 0;
 
-  constructor(columns, rows, {onNeedRows, onCell, onSort}) {
+  constructor(columns, rows, {onNeedRows, onCell, onSort, onOpen}) {
     this.#columns = columns;
     this.#rows = rows;
     this.#onNeedRows = onNeedRows;
     this.#onCell = onCell;
     this.#onSort = onSort;
+    this.#onOpen = onOpen;
     this.#widths = columns.map((column, i) => widthOf(column, rows, i));
     this.element = h('div', {
       class: 'grid',
@@ -135,6 +138,18 @@ export class Grid {
     const cell = event.target.closest('[data-row]');
     if (cell) {
       this.#move(Number(cell.dataset.row), Number(cell.dataset.column), extend);
+      // The first click redraws the cell, so the browser reports no dblclick on it.
+      if (event.type === 'mousedown' && event.detail === 2) {
+        event.preventDefault();
+        this.#open();
+      }
+    }
+  }
+
+  #open() {
+    const text = this.#rows[this.#current.row]?.[this.#current.column];
+    if (typeof text === 'string') {
+      this.#onOpen(this.#columns[this.#current.column], text);
     }
   }
 
@@ -182,6 +197,9 @@ export class Grid {
     if (moves[event.key]) {
       event.preventDefault();
       this.#move(...moves[event.key], event.shiftKey);
+    } else if (event.key === 'Enter' && !far) {
+      event.preventDefault();
+      this.#open();
     } else if (far && event.key === 'a') {
       event.preventDefault();
       this.#anchor = {row: 0, column: 0};

@@ -4,8 +4,10 @@ import {download, exported} from './export.js';
 import {Grid} from './grid.js';
 import {drawNetwork, findEdges} from './network.js';
 import {drawPlan} from './plan.js';
+import {drawProfile} from './profile.js';
 import {Rows} from './rows.js';
 import {drawVectors} from './vectors.js';
+import {openViewer, readable} from './viewer.js';
 
 /** What a statement gave: its rows, and drawings where the columns allow them. */
 export function resultView(answer, connection, statement, sql) {
@@ -20,6 +22,9 @@ export function resultView(answer, connection, statement, sql) {
   }
   const chart = findChart(rows);
   views.push(['Rows', () => rowsView(rows, previewSeries(rows, chart))]);
+  if (rows.rows.length > 1) {
+    views.push(['Profile', () => drawProfile(rows)]);
+  }
   if (rows.rows.length > 1 && rows.columns.some(column => column.kind === 'vector')) {
     views.push(['Vectors', () => drawVectors(rows)]);
   }
@@ -147,19 +152,9 @@ function rowsView(rows, preview) {
     },
     onCell: (column, text) => {
       value.hidden = text === null || text === undefined || (text.length <= 40 && !text.includes('\n'));
-      value.textContent = value.hidden ? '' : shown(column, text);
+      value.textContent = value.hidden ? '' : readable(text, column.kind);
     },
+    onOpen: (column, text) => openViewer(column.name, text, column.kind),
   });
   return h('div', {class: 'rows'}, preview, grid.element, value);
-}
-
-function shown(column, text) {
-  if (column.kind === 'json') {
-    try {
-      return JSON.stringify(JSON.parse(text), null, 2);
-    } catch (e) {
-      return text;
-    }
-  }
-  return text;
 }

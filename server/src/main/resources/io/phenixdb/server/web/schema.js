@@ -1,28 +1,8 @@
+import {readCatalog} from './catalog.js';
 import {button, countText, h} from './dom.js';
+import {openViewer} from './viewer.js';
 
-const queries = {
-  tables: `SELECT schema_name, table_name, table_type, estimated_rows FROM sys.tables
-    WHERE table_type <> 'PROPERTY GRAPH' ORDER BY 1, 2`,
-  columns: `SELECT schema_name, table_name, column_name, type_name, column_size, decimal_digits, nullable
-    FROM sys.columns WHERE schema_name NOT IN ('sys', 'information_schema', 'pg_catalog') ORDER BY 1, 2, ordinal_position`,
-  keys: `SELECT schema_name, table_name, column_name FROM sys.primary_keys`,
-  indexes: `SELECT schema_name, table_name, index_name, index_kind, is_unique FROM sys.indexes ORDER BY 1, 2, 3`,
-  graphs: `SELECT property_graph_schema AS schema_name, property_graph_name AS graph_name
-    FROM information_schema.property_graphs ORDER BY 1, 2`,
-  functions: `SELECT DISTINCT LOWER(function_name) AS function_name FROM sys.functions ORDER BY 1`,
-};
-
-const sized = new Set(['vector', 'char', 'varchar', 'varbinary']);
-
-function typeText({type_name: name, column_size: size, decimal_digits: digits}) {
-  const type = name.toLowerCase();
-  if (type === 'decimal') {
-    return `decimal(${size}, ${digits})`;
-  }
-  return sized.has(type) && Number(size) > 0 && Number(size) < 2 ** 31 - 1 ? `${type}(${size})` : type;
-}
-
-/** What the database holds, for the list at the side and for completion. */
+/** The objects of the database, for the list at the side and for completion. */
 export class Schema {
   tables = [];
   graphs = [];
@@ -30,111 +10,126 @@ export class Schema {
   #connection;
   #onOpen;
   #list = h('div', {class: 'schema-list'});
+  #filter = h('input', {
+    type: 'search',
+    placeholder: 'Find an object',
+    'aria-label': 'Find an object',
+    onInput: () => this.#applyFilter(),
+  });
 
   /** @param onOpen called with a statement that shows a table or graph */
   constructor(connection, onOpen) {
     this.#connection = connection;
     this.#onOpen = onOpen;
-    const filter = h('input', {
-      type: 'search',
-      placeholder: 'Find a table',
-      'aria-label': 'Find a table',
-      onInput: () => this.#filter(filter.value.toLowerCase()),
-    });
-    this.element = h('nav', {class: 'schema', 'aria-label': 'Tables'},
-      h('div', {class: 'schema-head'}, filter,
-        button('↻', () => this.load(), {title: 'Read the tables again', 'aria-label': 'Reload'})),
+    this.element = h('nav', {class: 'schema', 'aria-label': 'Objects'},
+      h('div', {class: 'schema-head'}, this.#filter,
+        button('↻', () => this.load(), {title: 'Read the objects again', 'aria-label': 'Reload'})),
       this.#list);
   }
 
   async load() {
-    const read = {};
+    let catalog;
     try {
-      for (const [name, sql] of Object.entries(queries)) {
-        read[name] = await this.#connection.rows(sql);
-      }
+      catalog = await readCatalog(this.#connection);
     } catch (e) {
       this.#list.replaceChildren(h('p', {class: 'hint'}, e.message));
       return;
     }
-    const of = (rows, table) => rows.filter(row =>
-      row.schema_name === table.schema_name && row.table_name === table.table_name);
-    this.tables = read.tables.map(table => {
-      const keys = new Set(of(read.keys, table).map(key => key.column_name));
-      return {
-        schema: table.schema_name,
-        name: table.table_name,
-        type: table.table_type.toLowerCase(),
-        rows: table.estimated_rows,
-        columns: of(read.columns, table).map(column => ({
-          name: column.column_name,
-          type: typeText(column),
-          key: keys.has(column.column_name),
-          required: column.nullable === '0',
-        })),
-        indexes: of(read.indexes, table),
-      };
-    });
-    this.graphs = read.graphs.map(graph => graph.graph_name);
-    this.functions = read.functions.map(row => row.function_name);
-    this.#draw();
+    this.tables = catalog.tables;
+    this.graphs = catalog.graphs.map(graph => graph.name);
+    this.functions = catalog.functions;
+    this.#draw(catalog);
+    this.#applyFilter();
   }
 
   /** Whether nobody has made a table yet. */
   get isEmpty() {
-    return this.tables.length > 0 && this.tables.every(isOfSystem);
+    return this.tables.length > 0 && this.tables.every(table => table.isOfSystem);
   }
 
-  #draw() {
-    const own = this.tables.filter(table => !isOfSystem(table));
+  #draw({tables, graphs, routines, sequences}) {
+    const own = tables.filter(table => !table.isOfSystem);
+    const listed = new Set(own.map(table => table.qualified));
+    const byParent = Map.groupBy(own, table => listed.has(table.parent) ? table.parent : null);
+    const defined = kind => object => entry(kind, object.label, () => showDefinition(object), 'Show the definition');
     this.#list.replaceChildren(
       own.length === 0 ? h('p', {class: 'hint'}, 'No tables yet: CREATE TABLE makes one.') : '',
-      ...own.map(table => this.#table(table)),
-      ...this.graphs.map(name => this.#entry('graph', name, name,
-        `SELECT * FROM GRAPH_TABLE (${name} MATCH p = (a)-[e]->(b) COLUMNS (VERTICES(p) AS edge)) LIMIT 300`)),
-      h('details', {class: 'system'}, h('summary', {}, 'System tables'),
-        this.tables.filter(isOfSystem).map(table => {
-          const name = `${table.schema}.${table.name}`;
-          return this.#entry('system', name, name, `SELECT * FROM ${name} LIMIT 1000`);
-        })));
+      ...(byParent.get(null) ?? []).map(table => this.#table(table, byParent)),
+      ...graphs.map(graph => this.#query('graph', graph.label,
+        `SELECT * FROM GRAPH_TABLE (${graph.label} MATCH p = (a)-[e]->(b) COLUMNS (VERTICES(p) AS edge)) LIMIT 300`,
+        definitionButton(graph))),
+      group('routine', 'Functions and procedures', routines.map(defined('routine'))),
+      group('sequence', 'Sequences', sequences.map(defined('sequence'))),
+      group('system', 'System tables', tables.filter(table => table.isOfSystem)
+        .map(table => this.#query('system', table.label, `SELECT * FROM ${table.label} LIMIT 1000`))));
   }
 
-  #entry(kind, name, label, sql) {
-    return h('div', {class: `object ${kind}`, 'data-name': name.toLowerCase()},
-      button(label, () => this.#onOpen(sql), {class: 'plain', title: sql}));
+  #query(kind, label, sql, beside = null) {
+    return entry(kind, label, () => this.#onOpen(sql), sql, beside);
   }
 
-  #table(table) {
-    const name = (table.schema === 'main' ? '' : `${quoted(table.schema)}.`) + quoted(table.name);
+  #table(table, byParent) {
     const open = event => {
       event.preventDefault();
-      this.#onOpen(`SELECT * FROM ${name} LIMIT 1000`);
+      this.#onOpen(`SELECT * FROM ${table.label} LIMIT 1000`);
     };
-    return h('details', {class: `object ${table.type}`, 'data-name': name.toLowerCase()},
+    const action = `Show rows of ${table.label}`;
+    return h('details', {class: `object ${table.type}`, 'data-name': table.label.toLowerCase()},
       h('summary', {},
-        h('span', {class: 'name'}, name),
+        h('span', {class: 'name'}, table.label),
         table.rows === null ? null : h('small', {title: 'rows, about'}, countText(table.rows)),
-        button('▸', open, {class: 'plain', title: `Show rows of ${name}`, 'aria-label': `Show rows of ${name}`})),
+        definitionButton(table),
+        button('▸', open, {class: 'plain', title: action, 'aria-label': action})),
       h('ul', {},
-        table.columns.map(column => h('li', {class: column.key ? 'key' : null},
-          h('span', {class: 'name'}, column.name),
-          h('small', {}, column.type + (column.required && !column.key ? ' not null' : '')))),
-        table.indexes.map(index => h('li', {class: 'index', title: `index ${index.index_name}`},
-          h('span', {class: 'name'}, index.index_name),
-          h('small', {}, index.index_kind.toLowerCase() + (index.is_unique === 'true' ? ', unique' : ''))))));
+        table.columns.map(column =>
+          part(column.key ? 'key' : null, column.name, column.type + (column.required && !column.key ? ' not null' : ''))),
+        table.keys.map(key => part('constraint', key.name, key.definition)),
+        table.indexes.map(index =>
+          part('index', index.index_name, index.index_kind.toLowerCase() + (index.is_unique === 'true' ? ', unique' : ''))),
+        table.triggers.map(trigger => part('trigger', trigger.name, 'trigger'))),
+      (byParent.get(table.qualified) ?? []).map(partition => this.#table(partition, byParent)));
   }
 
-  #filter(text) {
-    for (const object of this.#list.querySelectorAll('.object')) {
-      object.hidden = !object.dataset.name.includes(text);
+  /** Shows the objects whose names match, and opens what contains them. */
+  #applyFilter() {
+    const wanted = this.#filter.value.toLowerCase();
+    const matches = object => object.dataset.name?.includes(wanted);
+    for (const object of this.#list.querySelectorAll('.object, .group')) {
+      const holdsMatch = [...object.querySelectorAll('.object')].some(matches);
+      object.hidden = !matches(object) && !holdsMatch;
+      if (wanted !== '' && holdsMatch) {
+        object.open = true;
+      }
     }
   }
 }
 
-function isOfSystem({schema}) {
-  return ['sys', 'information_schema', 'pg_catalog'].includes(schema);
+function group(kind, title, entries) {
+  return entries.length === 0 ? '' : h('details', {class: `group ${kind}`}, h('summary', {}, title), entries);
 }
 
-function quoted(name) {
-  return /^[a-z_][a-z0-9_]*$/.test(name) ? name : `"${name.replaceAll('"', '""')}"`;
+function entry(kind, label, onClick, title, beside = null) {
+  return h('div', {class: `object entry ${kind}`, 'data-name': label.toLowerCase()},
+    button(h('span', {class: 'name'}, label), onClick, {class: 'plain', title}), beside);
+}
+
+function part(kind, name, remark) {
+  return h('li', {class: kind, title: `${name} ${remark}`}, h('span', {class: 'name'}, name), h('small', {}, remark));
+}
+
+function definitionButton(object) {
+  const action = `Show the definition of ${object.label}`;
+  return button('≡', event => {
+    event.preventDefault();
+    showDefinition(object);
+  }, {class: 'plain', title: action, 'aria-label': action});
+}
+
+async function showDefinition(object) {
+  try {
+    const statements = await object.definition();
+    openViewer(object.label, statements.map(sql => `${sql};`).join('\n\n'), 'sql');
+  } catch (e) {
+    openViewer(object.label, e.message, 'text');
+  }
 }
