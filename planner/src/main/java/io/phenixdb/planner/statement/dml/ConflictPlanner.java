@@ -28,8 +28,10 @@ import io.phenixdb.storage.catalog.access.RowPolicy.Command;
 import io.phenixdb.storage.column.type.DataType;
 import io.phenixdb.storage.error.SqlState;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -74,16 +76,21 @@ record ConflictPlanner(StatementScope scope, TargetTable target) {
     int width = target.columnCount();
     List<SqlNode> items = new ArrayList<>();
     List<Integer> ordinals = new ArrayList<>();
+    Map<Integer, Expression> defaults = new HashMap<>();
     for (SqlNode node : clause.assignments()) {
       Assignment assignment = (Assignment) node;
       int ordinal = target.ordinal(assignment.column());
-      if (assignment.value().getKind() == SqlKind.DEFAULT) {
-        throw StatementErrors.at(
-            node, SqlState.FEATURE_NOT_SUPPORTED, "SET column = DEFAULT is not supported here");
-      }
-      target.requireWritable(ordinal, node);
+      ColumnDefinition column = target.definition().columns().get(ordinal);
       ordinals.add(ordinal);
-      items.add(Assigned.to(target.definition().columns().get(ordinal).type(), assignment.value()));
+      if (assignment.value().getKind() == SqlKind.DEFAULT) {
+        items.add(Trees.nullOf(column.type()));
+        if (!column.isGenerated()) {
+          defaults.put(ordinal, target.defaultValue(ordinal, scope));
+        }
+      } else {
+        target.requireWritable(ordinal, node);
+        items.add(Assigned.to(column.type(), assignment.value()));
+      }
     }
     SqlNode where = clause.where();
     if (where != null) {
@@ -95,7 +102,7 @@ record ConflictPlanner(StatementScope scope, TargetTable target) {
       int assigned = ordinals.indexOf(i);
       row.add(
           assigned >= 0
-              ? planned.get(assigned)
+              ? defaults.getOrDefault(i, planned.get(assigned))
               : new Expression.Column(i, target.definition().columns().get(i).type()));
     }
 
