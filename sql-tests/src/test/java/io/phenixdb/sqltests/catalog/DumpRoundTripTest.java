@@ -38,12 +38,33 @@ class DumpRoundTripTest {
 
   @Test
   void partitionsAndExtensionsComeBack() throws Exception {
+    String answers = roundTrip("partitions.sql", QUESTIONS);
+    assertTrue(answers.contains("sale_2026_pkey") && answers.contains("sale_rest|D"), answers);
+  }
+
+  @Test
+  void definitionsKeepTheirMeaning() throws Exception {
+    assertEquals(
+        "6|2|sad|6|1|X!!\n",
+        roundTrip(
+            "definitions.sql",
+            """
+            INSERT INTO item (t) VALUES ('x');
+            SELECT n, g / 2, f9(1), f8(3), f3(1), f7(id) FROM item;
+            """));
+  }
+
+  /**
+   * The answers of PostgreSQL to some questions about a dumped schema, which all copies must give
+   * too.
+   */
+  private String roundTrip(String script, String questions) throws Exception {
     assumeTrue(TestPostgres.isInstalled(), "PostgreSQL is not installed");
     try (TestPostgres postgres = TestPostgres.start();
         Database database = EmbeddedDatabase.open(DatabaseOptions.inMemory());
         PhenixServer server =
             PhenixServer.start(database, ServerOptions.onLoopback(0).withPostgresPort(0));
-        InputStream schema = getClass().getResourceAsStream("/catalog/partitions.sql")) {
+        InputStream schema = getClass().getResourceAsStream("/catalog/" + script)) {
       String ours = "postgresql://tester@127.0.0.1:" + server.postgresPort();
       String theirs = "postgresql://postgres@127.0.0.1:" + postgres.port() + "/postgres";
       psql(ours + "/memory", "CREATE DATABASE back; CREATE DATABASE copy;");
@@ -53,11 +74,11 @@ class DumpRoundTripTest {
       psql(theirs, dump(ours + "/memory"));
       psql(ours + "/copy", dump(ours + "/memory"));
       psql(ours + "/back", dump(theirs));
-      String answers = psql(theirs, QUESTIONS);
-      assertTrue(answers.contains("sale_2026_pkey") && answers.contains("sale_rest|D"), answers);
+      String answers = psql(theirs, questions);
       for (String name : List.of("/memory", "/copy", "/back")) {
-        assertEquals(answers, psql(ours + name, QUESTIONS), name);
+        assertEquals(answers, psql(ours + name, questions), name);
       }
+      return answers;
     }
   }
 

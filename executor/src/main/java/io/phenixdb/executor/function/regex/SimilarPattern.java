@@ -13,6 +13,11 @@ public final class SimilarPattern {
    * @param escape a code point, or -1 for none
    */
   public static Regex compile(String pattern, int escape) {
+    return Regex.compile(expression(pattern, escape), RegexOptions.DEFAULT);
+  }
+
+  /** The text of that expression. */
+  public static String expression(String pattern, int escape) {
     int[] characters = pattern.codePoints().toArray();
     boolean separated = escape >= 0 && pattern.contains(Character.toString(escape) + '"');
     StringBuilder out = new StringBuilder("^(?:");
@@ -42,7 +47,7 @@ public final class SimilarPattern {
         }
       }
     }
-    return Regex.compile(out.append(")$").toString(), RegexOptions.DEFAULT);
+    return out.append(")$").toString();
   }
 
   private static String separator(int number, String pattern) {

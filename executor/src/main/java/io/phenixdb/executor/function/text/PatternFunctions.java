@@ -30,6 +30,15 @@ public final class PatternFunctions {
       case ILIKE -> args -> like(args, true);
       case SIMILAR_TO -> PatternFunctions::similar;
       case SUBSTRING_SIMILAR -> PatternFunctions::similarSubstring;
+      case LIKE_ESCAPE ->
+          args ->
+              (row, out) ->
+                  out.appendString(withBackslashes(args.string(0, row), escape(args, 1, row)));
+      case SIMILAR_TO_ESCAPE ->
+          args ->
+              (row, out) ->
+                  out.appendString(
+                      SimilarPattern.expression(args.string(0, row), escape(args, 1, row)));
       case MATCHES_PATTERNS -> QuantifiedPatterns::of;
       case REGEXP_LIKE -> args -> new RegexpFunctions(args)::like;
       case REGEXP_REPLACE -> args -> new RegexpFunctions(args)::replace;
@@ -95,17 +104,28 @@ public final class PatternFunctions {
   /** The compiled second argument of each row, with the escape character of the third. */
   private static <T> IntFunction<T> patterns(Arguments args, Function<Escaped, T> compiler) {
     if (args.constant(1) && (args.count() < 3 || args.constant(2))) {
-      return args.meaning(1, pattern -> compiler.apply(new Escaped(pattern, escape(args, 0))));
+      return args.meaning(1, pattern -> compiler.apply(new Escaped(pattern, escape(args, 2, 0))));
     }
     LastValue<Escaped, T> last = new LastValue<>(compiler);
-    return row -> last.of(new Escaped(args.string(1, row), escape(args, row)));
+    return row -> last.of(new Escaped(args.string(1, row), escape(args, 2, row)));
   }
 
-  private static int escape(Arguments args, int row) {
-    if (args.count() < 3) {
+  private static String withBackslashes(String pattern, int escape) {
+    StringBuilder out = new StringBuilder();
+    boolean escaped = false;
+    for (int c : pattern.codePoints().toArray()) {
+      boolean escapes = c == escape && !escaped;
+      out.append(escapes ? "\\" : c == '\\' && !escaped ? "\\\\" : Character.toString(c));
+      escaped = escapes;
+    }
+    return out.toString();
+  }
+
+  private static int escape(Arguments args, int index, int row) {
+    if (args.count() <= index) {
       return '\\';
     }
-    String escape = args.string(2, row);
+    String escape = args.string(index, row);
     if (escape.codePointCount(0, escape.length()) > 1) {
       throw Errors.invalidArgument("the escape '" + escape + "' is not one character");
     }

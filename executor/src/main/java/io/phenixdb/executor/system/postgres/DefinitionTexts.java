@@ -1,6 +1,7 @@
 package io.phenixdb.executor.system.postgres;
 
 import io.phenixdb.parser.text.SqlTokens;
+import io.phenixdb.parser.tree.Identifiers;
 import io.phenixdb.planner.printer.postgres.ObjectNaming;
 import io.phenixdb.planner.printer.postgres.PostgresText;
 import io.phenixdb.planner.statement.ddl.scope.ObjectText;
@@ -108,7 +109,11 @@ final class DefinitionTexts {
     String operators =
         key.operatorClass() == null ? null : operatorClass(key.operatorClass(), naming);
     return key(index.keys().get(position), naming)
-        + new IndexClauses.Key(key.collation(), operators, key.descending(), key.nullsFirst())
+        + new IndexClauses.Key(
+                key.collation() == null ? null : collation(key.collation(), naming),
+                operators,
+                key.descending(),
+                key.nullsFirst())
             .sql();
   }
 
@@ -117,6 +122,13 @@ final class DefinitionTexts {
             ? session.schemas().prefix(Extension.ofClass(name))
             : "")
         + name;
+  }
+
+  private static String collation(String written, ObjectNaming naming) {
+    List<String> parts = Identifiers.folded(written);
+    return text(
+        naming.collationParts(
+            new QualifiedName(parts.size() == 1 ? "" : parts.getFirst(), parts.getLast())));
   }
 
   private static String foreignKey(

@@ -17,6 +17,16 @@ public enum PatternFunction implements ScalarFunction {
   /** Arguments: text, pattern of SIMILAR TO, escape; the part that the pattern marks. */
   SUBSTRING_SIMILAR(takes(VARCHAR, VARCHAR, VARCHAR).gives(VARCHAR).nullable().hidden()),
   /**
+   * Arguments: pattern of LIKE, its escape; the pattern with a backslash as its escape. Dumps of
+   * PostgreSQL have it.
+   */
+  LIKE_ESCAPE(takes(VARCHAR, VARCHAR).gives(VARCHAR).hidden()),
+  /**
+   * Arguments: pattern of SIMILAR TO [, escape]; its regular expression. Dumps of PostgreSQL have
+   * it.
+   */
+  SIMILAR_TO_ESCAPE(takes(VARCHAR, VARCHAR).requiring(1).gives(VARCHAR).hidden()),
+  /**
    * Arguments: text, ARRAY of patterns, the operator between them (LIKE, ILIKE, SIMILAR TO, ~ or
    * ~*, perhaps behind NOT), whether all have to hold.
    */

@@ -50,6 +50,10 @@ record ExpressionText(ObjectNaming naming, QueryText queries, boolean pretty) {
           Map.entry("json_path_text", "#>>"),
           Map.entry("json_remove_path", "#-"),
           Map.entry("json_path_matched", "@@"),
+          Map.entry("json_path_found", "@?"),
+          Map.entry("same_figure", "~="),
+          Map.entry("figure_below", "<<|"),
+          Map.entry("figure_above", "|>>"),
           Map.entry("contains_all", "@>"),
           Map.entry("arrays_overlap", "&&"),
           Map.entry("bitand", "&"),
@@ -101,11 +105,15 @@ record ExpressionText(ObjectNaming naming, QueryText queries, boolean pretty) {
 
   /** The operator that the parser has made a function of, or null. */
   static @Nullable String symbol(SqlCall call) {
-    List<String> name = call.getOperator().getNameAsId().names;
-    return call.operandCount() == 2
-            && (name.size() == 1 || SystemTableDefinitions.isSystemSchema(name.getFirst()))
+    return call.operandCount() == 2 && isBuiltIn(call)
         ? OPERATORS.get(call.getOperator().getName().toLowerCase(Locale.ROOT))
         : null;
+  }
+
+  /** A user's function with the name of a built-in one has its schema. */
+  private static boolean isBuiltIn(SqlCall call) {
+    List<String> name = call.getOperator().getNameAsId().names;
+    return name.size() == 1 || SystemTableDefinitions.isSystemSchema(name.getFirst());
   }
 
   private String choice(SqlCase choice) {
@@ -144,6 +152,7 @@ record ExpressionText(ObjectNaming naming, QueryText queries, boolean pretty) {
       case ARRAY_VALUE_CONSTRUCTOR -> "ARRAY[" + list(operands) + "]";
       case ROW -> "ROW(" + list(operands) + ")";
       case DOT -> "(" + of(operands.get(0)) + ")." + of(operands.get(1));
+      case ITEM -> subscripted(operands.get(0)) + "[" + of(operands.get(1)) + "]";
       case ARRAY_QUERY_CONSTRUCTOR -> "ARRAY" + of(operands.get(0));
       case OVER -> of(operands.get(0)) + " OVER " + of(operands.get(1));
       case FILTER -> of(operands.get(0)) + " FILTER (WHERE " + of(operands.get(1)) + ")";
@@ -182,6 +191,13 @@ record ExpressionText(ObjectNaming naming, QueryText queries, boolean pretty) {
       case SqlFunction function when isPlain(function, call) -> function(call, name);
       default -> queries.canonical(call);
     };
+  }
+
+  /** Only a name, a field or another subscript needs no parentheses before a subscript. */
+  private String subscripted(SqlNode array) {
+    return array.isA(Set.of(SqlKind.IDENTIFIER, SqlKind.ITEM, SqlKind.DOT))
+        ? of(array)
+        : "(" + of(array) + ")";
   }
 
   private String collation(SqlCall call) {
@@ -227,6 +243,14 @@ record ExpressionText(ObjectNaming naming, QueryText queries, boolean pretty) {
           + relation(sequence.getValueAs(String.class))
           + (operands.size() == 1 ? "" : ", " + list(operands.subList(1, operands.size())))
           + ")";
+    }
+    if (folded.equals("array_slice") && operands.size() == 3 && isBuiltIn(call)) {
+      return subscripted(operands.get(0))
+          + "["
+          + of(operands.get(1))
+          + ":"
+          + of(operands.get(2))
+          + "]";
     }
     if (symbol(call) instanceof String symbol) {
       return binary(call, symbol);

@@ -2,6 +2,7 @@ package io.phenixdb.planner.printer.postgres;
 
 import io.phenixdb.parser.CanonicalText;
 import io.phenixdb.parser.expression.BitwiseAnd;
+import io.phenixdb.parser.tree.CopyingShuttle;
 import io.phenixdb.planner.binder.macro.ItemNames;
 import io.phenixdb.planner.logical.lookup.RelationNames;
 import io.phenixdb.planner.syntax.Calls;
@@ -14,10 +15,12 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.calcite.sql.SqlCall;
+import org.apache.calcite.sql.SqlIdentifier;
 import org.apache.calcite.sql.SqlNode;
 import org.apache.calcite.sql.SqlNodeList;
 import org.apache.calcite.sql.SqlOrderBy;
@@ -25,6 +28,7 @@ import org.apache.calcite.sql.SqlSelect;
 import org.apache.calcite.sql.SqlSetOperator;
 import org.apache.calcite.sql.SqlUtil;
 import org.apache.calcite.sql.SqlWith;
+import org.apache.calcite.sql.util.SqlShuttle;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -62,7 +66,17 @@ public final class PostgresText {
    * ATOMIC and END.
    */
   public static String body(String canonical, boolean returnsValue, ObjectNaming naming) {
-    SqlNode query = prepared(StoredSql.statement(canonical), naming);
+    SqlShuttle parameters =
+        new CopyingShuttle() {
+          @Override
+          public SqlNode visit(SqlIdentifier name) {
+            return name.names.getLast().matches("\\$\\d+")
+                ? new Printed(name.names.getLast())
+                : name;
+          }
+        };
+    SqlNode query =
+        Objects.requireNonNull(prepared(StoredSql.statement(canonical), naming).accept(parameters));
     QueryText text = new QueryText(naming, false);
     if (returnsValue
         && query instanceof SqlSelect select

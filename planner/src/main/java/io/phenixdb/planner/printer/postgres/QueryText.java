@@ -14,7 +14,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
 import java.util.Set;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.apache.calcite.sql.JoinConditionType;
 import org.apache.calcite.sql.JoinType;
@@ -32,9 +31,7 @@ import org.apache.calcite.sql.SqlUnresolvedFunction;
 import org.apache.calcite.sql.SqlUtil;
 import org.apache.calcite.sql.SqlWith;
 import org.apache.calcite.sql.SqlWithItem;
-import org.apache.calcite.sql.SqlWriter;
 import org.apache.calcite.sql.fun.SqlStdOperatorTable;
-import org.apache.calcite.sql.parser.SqlParserPos;
 import org.apache.calcite.sql.util.SqlShuttle;
 import org.jspecify.annotations.Nullable;
 
@@ -44,7 +41,6 @@ import org.jspecify.annotations.Nullable;
  */
 final class QueryText {
   private static final int STEP = 8;
-  private static final Pattern PARAMETER = Pattern.compile("\\$\\d+");
 
   /** Functions that are called without parentheses. */
   private static final Set<String> VALUES =
@@ -103,18 +99,6 @@ final class QueryText {
           }
         };
     return CanonicalText.of(Objects.requireNonNull(node.accept(parts)));
-  }
-
-  /** An expression that has its text already. */
-  private static final class Printed extends SqlIdentifier {
-    Printed(String text) {
-      super(text, SqlParserPos.ZERO);
-    }
-
-    @Override
-    public void unparse(SqlWriter writer, int leftPrecedence, int rightPrecedence) {
-      writer.literal(getSimple());
-    }
   }
 
   /** A line break and blanks, from where the present query stands. */
@@ -401,17 +385,15 @@ final class QueryText {
 
   /** A name in SQL; a star stands for all columns, and some words for a value. */
   String name(SqlIdentifier name) {
+    if (name instanceof Printed printed) {
+      return printed.getSimple();
+    }
     String word = name.isSimple() ? name.getSimple().toUpperCase(Locale.ROOT) : "";
     if (VALUES.contains(word) && !name.isComponentQuoted(0)) {
       return word;
     }
     return name.names.stream()
-        .map(part ->
-            part.isEmpty()
-                ? "*"
-                : name.isSimple() && PARAMETER.matcher(part).matches() && !name.isComponentQuoted(0)
-                    ? part
-                    : naming.quoted(part))
+        .map(part -> part.isEmpty() ? "*" : naming.quoted(part))
         .collect(Collectors.joining("."));
   }
 }
