@@ -41,7 +41,8 @@ public class PhenixDialect extends PostgreSQLDialect {
   private static final DatabaseVersion AS_POSTGRESQL = DatabaseVersion.make(15);
 
   private static final Pattern CONSTRAINT =
-      Pattern.compile("(?:check constraint|(?:primary|unique|foreign) key) ([^)\\s]+)");
+      Pattern.compile(
+          "(?:constraint|(?:primary|unique|foreign) key(?! constraint \")) \"?([^)\\s\"]+)");
 
   public PhenixDialect() {
     super(AS_POSTGRESQL, PostgreSQLDriverKind.OTHER);

@@ -64,7 +64,8 @@ import org.jspecify.annotations.Nullable;
 public class PhenixDialect extends Dialect {
   private static final DatabaseVersion FIRST = DatabaseVersion.make(0, 1);
   private static final Pattern CONSTRAINT =
-      Pattern.compile("(?:check constraint|(?:primary|unique|foreign) key) ([^)\\s]+)");
+      Pattern.compile(
+          "(?:constraint|(?:primary|unique|foreign) key(?! constraint \")) \"?([^)\\s\"]+)");
 
   private static final LockingSupport LOCKING = new PhenixLocking();
 
