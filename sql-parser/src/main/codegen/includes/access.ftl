@@ -4,24 +4,173 @@ Statement RoleTail(Span s, boolean create, boolean user) :
 {
     final SqlIdentifier name;
     boolean ifNotExists = false;
-    SqlNode password = null;
+    final Statement setting;
+    final Map<RoleClause, SqlNode> values = new EnumMap<RoleClause, SqlNode>(RoleClause.class);
     final Map<RoleOption, Boolean> options = new EnumMap<RoleOption, Boolean>(RoleOption.class);
 }
 {
-    [ LOOKAHEAD({ create && getToken(1).kind == IF && getToken(2).kind == NOT })
-        <IF> <NOT> <EXISTS> { ifNotExists = true; } ]
-    name = SimpleIdentifier()
+    [
+        LOOKAHEAD({ create && getToken(1).kind == IF && getToken(2).kind == NOT })
+        <IF> <NOT> <EXISTS> { ifNotExists = true; }
+    ]
+    [
+        LOOKAHEAD({ !create && getToken(1).kind == ALL })
+        <ALL> { throwUnsupported("ALTER ROLE ALL", "use ALTER SYSTEM or ALTER DATABASE"); }
+    ]
+    name = RoleName()
+    [
+        LOOKAHEAD({ !create && getToken(1).kind == RENAME })
+        <RENAME> { throwUnsupported("renaming a role", "create another one, and use REASSIGN OWNED"); }
+    ]
+    [
+        LOOKAHEAD({ !create && (getToken(1).kind == SET || getToken(1).kind == RESET
+            || getToken(1).kind == IN && getToken(2).kind == DATABASE) })
+        setting = RoleSetting(s, name) { return setting; }
+    ]
     [ <WITH> ]
     (
-        LOOKAHEAD({ wordAhead("PASSWORD") })
-        SimpleIdentifier() password = StringLiteral()
-    |
-        AddRoleOption(options)
+        LOOKAHEAD({ getToken(1).kind != EOF && getToken(1).kind != SEMICOLON })
+        ( LOOKAHEAD({ roleClauseAhead(create) }) AddRoleClause(values) | AddRoleOption(options) )
     )*
     {
         return new RoleStatement(s.end(this),
-            new RoleStatement.Clauses(create, user, ifNotExists, name, password, options));
+            new RoleStatement.Clauses(create, user, ifNotExists, name, values, options));
     }
+}
+
+JAVACODE void throwUnsupported(String what, String hint) {
+    throw ParseError.unsupported(getPos(), what + " is not supported", hint);
+}
+
+/** The name of a role. The words for the session's roles become names in lower case. */
+SqlIdentifier RoleName() :
+{
+    final SqlIdentifier name;
+}
+{
+    ( <CURRENT_USER> | <CURRENT_ROLE> ) { return new SqlIdentifier("current_user", getPos()); }
+|
+    <SESSION_USER> { return new SqlIdentifier("session_user", getPos()); }
+|
+    name = CompoundIdentifier() { return name; }
+}
+
+SqlNodeList RoleNames() :
+{
+    final List<SqlNode> list = new ArrayList<SqlNode>();
+    SqlIdentifier name;
+}
+{
+    [ <GROUP> ] name = RoleName() { list.add(name); }
+    ( LOOKAHEAD(2) <COMMA> [ <GROUP> ] name = RoleName() { list.add(name); } )*
+    { return new SqlNodeList(list, SqlParserPos.sum(list)); }
+}
+
+Statement RoleSetting(Span s, SqlIdentifier role) :
+{
+    SqlIdentifier database = null;
+    final Statement change;
+}
+{
+    [ <IN> <DATABASE> database = SimpleIdentifier() ]
+    ( change = SetStatement() | change = ResetStatement() )
+    {
+        if (!(change instanceof ResetAll) && !(change instanceof SetParameter && !((SetParameter) change).local())) {
+            throw ParseError.syntax(change.getParserPosition(), "a role has no such setting", "write SET name = value");
+        }
+        return new AlterRoleSetting(s.end(this), role, database,
+            change instanceof SetParameter ? (SetParameter) change : null);
+    }
+}
+
+void AddRoleClause(Map<RoleClause, SqlNode> values) :
+{
+    final RoleClause clause;
+    final SqlNode value;
+    final long limit;
+}
+{
+    (
+        LOOKAHEAD({ wordAhead("CONNECTION") })
+        <CONNECTION> <LIMIT> limit = SignedLong()
+        { clause = RoleClause.CONNECTION_LIMIT; value = SqlLiteral.createExactNumeric(Long.toString(limit), getPos()); }
+    |
+        <IN> ( <ROLE> | <GROUP> ) value = RoleNames() { clause = RoleClause.IN_ROLE; }
+    |
+        LOOKAHEAD({ wordAhead("ROLE") || wordAhead("USER") })
+        ( <ROLE> | <USER> ) value = RoleNames() { clause = RoleClause.ROLE; }
+    |
+        LOOKAHEAD({ wordAhead("ADMIN") })
+        <ADMIN> value = RoleNames() { clause = RoleClause.ADMIN; }
+    |
+        LOOKAHEAD({ wordAhead("VALID") })
+        SimpleIdentifier() { getNextToken(); } value = StringLiteral() { clause = RoleClause.VALID_UNTIL; }
+    |
+        SimpleIdentifier() [ LOOKAHEAD({ wordAhead("PASSWORD") }) SimpleIdentifier() ]
+        ( <NULL> { value = SqlLiteral.createNull(getPos()); } | value = StringLiteral() )
+        { clause = RoleClause.PASSWORD; }
+    )
+    {
+        if (values.put(clause, value) != null && clause != RoleClause.PASSWORD) {
+            throw ParseError.syntax(getPos(), clause.words() + " appears twice", null);
+        }
+    }
+}
+
+Statement DefaultPrivilegesTail(Span s) :
+{
+    SqlNodeList owners = SqlNodeList.EMPTY;
+    SqlNodeList schemas = SqlNodeList.EMPTY;
+    final GrantStatement change;
+}
+{
+    <DEFAULT_> <PRIVILEGES>
+    ( <FOR> ( <ROLE> | <USER> ) owners = RoleNames() | <IN> <SCHEMA> schemas = NameList() )*
+    change = GrantStatement(true)
+    { return new AlterDefaultPrivileges(s.end(this), owners, schemas, change); }
+}
+
+GrantTarget DefaultKind() :
+{
+    final SqlIdentifier word;
+}
+{
+    word = SimpleIdentifier()
+    {
+        switch (word.getSimple().toUpperCase(Locale.ROOT)) {
+        case "TABLES": return GrantTarget.RELATION;
+        case "SEQUENCES": return GrantTarget.SEQUENCE;
+        case "FUNCTIONS": case "ROUTINES": return GrantTarget.FUNCTION;
+        case "TYPES": return GrantTarget.TYPE;
+        case "SCHEMAS": return GrantTarget.SCHEMA;
+        default:
+            throw ParseError.syntax(word.getParserPosition(), "\"" + word.getSimple() + "\" has no default privileges",
+                "write TABLES, SEQUENCES, FUNCTIONS, TYPES or SCHEMAS");
+        }
+    }
+}
+
+/** GRANT and ADMIN stand for each other. */
+MemberOption GrantOption() :
+{
+}
+{
+    LOOKAHEAD({ wordAhead("GRANT") || wordAhead("ADMIN") })
+    ( <GRANT> | <ADMIN> ) { return MemberOption.ADMIN; }
+|
+    <SET> { return MemberOption.SET; }
+|
+    LOOKAHEAD({ wordAhead("INHERIT") })
+    SimpleIdentifier() { return MemberOption.INHERIT; }
+}
+
+void AddGrantOption(Map<MemberOption, Boolean> options) :
+{
+    final MemberOption option;
+}
+{
+    option = GrantOption()
+    ( ( <OPTION> | <TRUE> ) { options.put(option, true); } | <FALSE> { options.put(option, false); } )
 }
 
 void AddRoleOption(Map<RoleOption, Boolean> options) :
@@ -34,7 +183,8 @@ void AddRoleOption(Map<RoleOption, Boolean> options) :
         if (!RoleOption.add(word.getSimple(), options)) {
             throw ParseError.syntax(word.getParserPosition(),
                 "\"" + word.getSimple() + "\" is no option of a role, or contradicts one before it",
-                "the options are PASSWORD 'text', [NO]LOGIN, [NO]SUPERUSER, [NO]CREATEROLE");
+                "the options are PASSWORD, CONNECTION LIMIT, VALID UNTIL, IN ROLE, ROLE, ADMIN, and with or without NO "
+                    + "LOGIN, SUPERUSER, CREATEROLE, CREATEDB, INHERIT, REPLICATION and BYPASSRLS");
         }
     }
 }
@@ -79,42 +229,51 @@ void AddTokenSetting(List<SqlNode> settings, List<SqlNode> values) :
     <EQ> AddExpression(values, ExprContext.ACCEPT_SUB_QUERY)
 }
 
-Statement GrantStatement() :
+/** For default privileges, it names a kind of objects. */
+GrantStatement GrantStatement(boolean defaults) :
 {
     final Span s;
     final boolean revoke;
-    boolean optionOnly = false;
+    final MemberOption revoked;
+    final Map<MemberOption, Boolean> options = new EnumMap<MemberOption, Boolean>(MemberOption.class);
     final SqlNodeList items;
     GrantTarget target = null;
     SqlNodeList objects = SqlNodeList.EMPTY;
     final SqlNodeList roles;
-    boolean withOption = false;
     boolean cascade = false;
 }
 {
     ( <GRANT> { s = span(); revoke = false; } | <REVOKE> { s = span(); revoke = true; } )
-    [ LOOKAHEAD({ revoke && (getToken(1).kind == GRANT || wordAhead("ADMIN")) && getToken(2).kind == OPTION })
-        ( <GRANT> | <ADMIN> ) <OPTION> <FOR> { optionOnly = true; } ]
+    [
+        LOOKAHEAD({ revoke && getToken(2).kind == OPTION })
+        revoked = GrantOption() <OPTION> <FOR> { options.put(revoked, false); }
+    ]
     items = GrantItems()
     [ <LPAREN> { throwColumnPrivileges(); } ]
-    [ <ON> target = GrantedKind() 
-        (
-            LOOKAHEAD({ target == GrantTarget.FUNCTION })
-            objects = RoutineNames()
-        |
-            objects = NameList()
-        )
-    ]
     (
-        LOOKAHEAD({ !revoke }) <TO> roles = NameList()
-        [ <WITH> ( <GRANT> | <ADMIN> ) <OPTION> { withOption = true; } ]
+        LOOKAHEAD({ defaults })
+        <ON> target = DefaultKind()
     |
-        <FROM> roles = NameList() cascade = CascadeOption()
+        [
+            <ON> target = GrantedKind()
+            ( LOOKAHEAD({ target == GrantTarget.FUNCTION }) objects = RoutineNames() | objects = NameList() )
+        ]
+    )
+    (
+        LOOKAHEAD({ !revoke })
+        <TO> roles = RoleNames()
+        [ <WITH> AddGrantOption(options) ( <COMMA> AddGrantOption(options) )* ]
+        [ <GRANTED> <BY> RoleName() ]
+    |
+        <FROM> roles = RoleNames() [ <GRANTED> <BY> RoleName() ] cascade = CascadeOption()
     )
     {
-        return new GrantStatement(s.end(this),
-            new GrantStatement.Clauses(
-                revoke, optionOnly || withOption, target, items, objects, roles, cascade));
+        final boolean option = target != null && options.remove(MemberOption.ADMIN, !revoke);
+        if (target != null && !options.isEmpty()) {
+            throw ParseError.syntax(getPos(), "a privilege has no such option", "write GRANT OPTION");
+        }
+        return new GrantStatement(s.end(this), new GrantStatement.Clauses(
+            revoke, option, options, target, items, objects, roles, cascade));
     }
 }
 
@@ -140,7 +299,7 @@ void AddGrantItem(List<SqlNode> items) :
 }
 {
     (
-        ( <SELECT> | <REFERENCES> | <CREATE> )
+        ( <SELECT> | <REFERENCES> | <CREATE> | LOOKAHEAD({ wordAhead("CONNECT") }) <CONNECT> )
         { name = new SqlIdentifier(getToken(0).image.toLowerCase(Locale.ROOT), getPos()); }
     |
         <ALL> { name = new SqlIdentifier("all", getPos()); } [ <PRIVILEGES> ]
@@ -163,6 +322,9 @@ GrantTarget GrantedKind() :
     LOOKAHEAD({ (getToken(1).kind == TYPE || getToken(1).kind == DOMAIN)
         && !getToken(2).image.matches("(?i)to|from|[,.]") })
     ( <TYPE> | <DOMAIN> ) { return GrantTarget.TYPE; }
+|
+    LOOKAHEAD({ getToken(1).kind == DATABASE && !getToken(2).image.matches("(?i)to|from|[,.]") })
+    <DATABASE> { return GrantTarget.DATABASE; }
 |
     LOOKAHEAD(2) <FOREIGN> <SERVER> { return GrantTarget.SERVER; }
 |
@@ -194,7 +356,7 @@ SqlIdentifier OwnerTo() :
                 "write OWNER TO role");
         }
     }
-    <TO> role = SimpleIdentifier() { return role; }
+    <TO> role = RoleName() { return role; }
 }
 
 Statement AlterOtherOwner(Span s) :
@@ -238,7 +400,7 @@ Statement PolicyTail(Span s, boolean create) :
     ]
     [ LOOKAHEAD({ create && getToken(1).kind == AS }) <AS> restrictive = PolicyKind() ]
     [ LOOKAHEAD({ create && getToken(1).kind == FOR }) <FOR> command = PolicyCommand() ]
-    [ <TO> roles = NameList() ]
+    [ <TO> roles = RoleNames() ]
     [ <USING> using = ParenthesizedCondition() ]
     [ <WITH> <CHECK> check = ParenthesizedCondition() ]
     {

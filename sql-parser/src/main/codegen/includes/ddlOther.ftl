@@ -79,6 +79,9 @@ Statement CreateOtherStatement(Span s) :
     |
         statement = CreateTierStatement(s)
     |
+        LOOKAHEAD({ wordAhead("GROUP") })
+        <GROUP> statement = RoleTail(s, true, false)
+    |
         ( <USER> | <ROLE> ) statement = RoleTail(s, true, getToken(0).kind == USER)
     |
         <POLICY> statement = PolicyTail(s, true)
@@ -236,12 +239,7 @@ SqlIdentifier SchemaOwner() :
     final SqlIdentifier role;
 }
 {
-    <AUTHORIZATION>
-    (
-        ( <CURRENT_USER> | <CURRENT_ROLE> ) { return new SqlIdentifier("current_user", getPos()); }
-    |
-        role = SimpleIdentifier() { return role; }
-    )
+    <AUTHORIZATION> role = RoleName() { return role; }
 }
 
 /** The tables, views, sequences and indexes of CREATE SCHEMA. */
@@ -515,7 +513,7 @@ Statement DropObjectStatement() :
         { return new DropPolicy(s.end(this), name, table, ifExists); }
     ]
     [
-        ( <USER> | <ROLE> )
+        ( <USER> | <ROLE> | LOOKAHEAD({ wordAhead("GROUP") }) <GROUP> )
         ifExists = IfExists()
         names = NameList()
         { return new DropRole(s.end(this), names, ifExists); }

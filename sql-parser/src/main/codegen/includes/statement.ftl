@@ -40,6 +40,9 @@ SqlNode SqlStmt() :
         <ALTER> { s = span(); } <POLICY> statement = PolicyTail(s, false)
     |
         LOOKAHEAD(2)
+        <ALTER> { s = span(); } statement = DefaultPrivilegesTail(s)
+    |
+        LOOKAHEAD(2)
         <ALTER> { s = span(); } <SYSTEM> statement = AlterSystemTail(s, null)
     |
         LOOKAHEAD(2)
@@ -70,7 +73,7 @@ SqlNode SqlStmt() :
             statement = AlterPropertyGraphStatement(s)
         )
     |
-        statement = GrantStatement()
+        statement = GrantStatement(false)
     |
         LOOKAHEAD(2)
         statement = DropDatabaseStatement()

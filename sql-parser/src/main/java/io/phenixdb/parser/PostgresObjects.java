@@ -48,8 +48,7 @@ final class PostgresObjects {
     "FOREIGN DATA WRAPPER",
     "STATISTICS",
     "CONSTRAINT",
-    "DATABASE",
-    "DEFAULT PRIVILEGES"
+    "DATABASE"
   };
 
   private static final Set<String> ROUTINES =

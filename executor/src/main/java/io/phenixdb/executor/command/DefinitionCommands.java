@@ -17,6 +17,7 @@ import io.phenixdb.storage.catalog.CatalogChange;
 import io.phenixdb.storage.catalog.CatalogChange.AlterTable;
 import io.phenixdb.storage.catalog.TableDefinition;
 import io.phenixdb.storage.catalog.TriggerDefinition;
+import io.phenixdb.storage.catalog.access.AccessControl;
 import io.phenixdb.storage.catalog.access.SecuredObject;
 import io.phenixdb.storage.column.batch.Batch;
 import io.phenixdb.storage.column.batch.BytesColumn;
@@ -102,7 +103,7 @@ final class DefinitionCommands {
       }
     }
     boolean keepsKey = dropsSchemaWithoutShredding(change, context);
-    boolean open = context.transaction().catalog().access().isOpen();
+    AccessControl before = context.transaction().catalog().access();
     definition.apply(change.changes().stream().map(this::asked).toList());
     List<CatalogChange> ofRoles =
         change.changes().stream()
@@ -112,7 +113,8 @@ final class DefinitionCommands {
     if (!ofRoles.isEmpty()) {
       context.afterCommit(context.databases().share(context.databaseName(), ofRoles));
     }
-    if (open && !context.transaction().catalog().access().isOpen()) {
+    AccessControl after = context.transaction().catalog().access();
+    if ((before.isOpen() && !after.isOpen()) || (!before.needsLogin() && after.needsLogin())) {
       context.createdFirstRole();
     }
     change.restarts().forEach(restart -> restart(restart, context));

@@ -83,6 +83,14 @@ final class TokenCommands {
     String name =
         Objects.requireNonNullElseGet(
             create.name(), () -> "token_" + HexFormat.of().toHexDigits(random.nextLong()));
+    if (!access.needsLogin()) {
+      // A token is a way to log in, so the first one turns authentication on.
+      CatalogChange change =
+          new CatalogChange.PutRole(Objects.requireNonNull(access.role(role)).requiringLogin());
+      context.transaction().change(change);
+      context.afterCommit(context.databases().share(context.databaseName(), List.of(change)));
+      context.createdFirstRole();
+    }
     SignedTokens.Signed signed = SignedTokens.sign(name, role, expires, random);
     context
         .transaction()
@@ -127,9 +135,7 @@ final class TokenCommands {
   private static boolean manages(String user, String role, AccessControl access) {
     return user.equals(role)
         || access.isSuperuser(user)
-        || (access.role(user) instanceof RoleDefinition own
-            && own.createRole()
-            && !access.isSuperuser(role));
+        || (access.role(role) instanceof RoleDefinition managed && access.manages(user, managed));
   }
 
   private List<Object> values(Command.CreateToken create, ExecutionContext execution) {

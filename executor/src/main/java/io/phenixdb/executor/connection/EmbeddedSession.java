@@ -18,9 +18,11 @@ import io.phenixdb.executor.setting.SettingDefinition;
 import io.phenixdb.planner.catalog.context.PlanningContext;
 import io.phenixdb.planner.catalog.registered.RegisteredFunctions;
 import io.phenixdb.storage.catalog.Dialect;
+import io.phenixdb.storage.catalog.access.AccessControl;
 import io.phenixdb.storage.engine.IsolationLevel;
 import io.phenixdb.storage.engine.Transaction;
 import io.phenixdb.storage.error.DatabaseException;
+import io.phenixdb.storage.error.SqlState;
 import java.time.ZoneId;
 import java.util.Collection;
 import java.util.concurrent.locks.ReentrantLock;
@@ -95,6 +97,18 @@ public final class EmbeddedSession implements TransactionalSession {
     environment.options().begin();
     services.registry().add(status);
     token.watch();
+    requirePlace(identity.user());
+  }
+
+  /** The session counts itself, so that two which begin at once cannot both take the last place. */
+  private void requirePlace(String user) {
+    AccessControl access = services.engine().catalog().access();
+    int limit = access.optionsOf(user).connectionLimit();
+    if (limit >= 0 && !access.isSuperuser(user) && services.registry().countOfUser(user) > limit) {
+      close();
+      throw new DatabaseException(
+          SqlState.TOO_MANY_CONNECTIONS, "too many connections for role \"" + user + "\"");
+    }
   }
 
   private SessionResources newResources() {

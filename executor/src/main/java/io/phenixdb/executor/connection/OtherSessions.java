@@ -115,7 +115,7 @@ final class OtherSessions implements SessionControl {
             .orElse(null);
     if (other != null
         && !other.user().equals(identity.user())
-        && !environment.roles().isSuperuser()) {
+        && !environment.roles().maySignal(other.user())) {
       throw new DatabaseException(
           SqlState.INSUFFICIENT_PRIVILEGE,
           "session "

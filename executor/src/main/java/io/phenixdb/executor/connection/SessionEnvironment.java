@@ -55,6 +55,7 @@ final class SessionEnvironment {
     this.changes = new SettingChanges(options, modes, effects);
     this.control = new OtherSessions(this, modes.gate(), resources, services, transactions);
     this.view = newView();
+    preparer.askOf(new PlanningFacts(this, services));
   }
 
   long sessionId() {

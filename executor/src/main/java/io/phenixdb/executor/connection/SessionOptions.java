@@ -1,5 +1,7 @@
 package io.phenixdb.executor.connection;
 
+import static java.util.Objects.requireNonNull;
+
 import io.phenixdb.executor.setting.IsolationNames;
 import io.phenixdb.executor.setting.SearchPath;
 import io.phenixdb.executor.setting.SettingDefinition;
@@ -12,13 +14,27 @@ import io.phenixdb.storage.engine.Durability;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** Implements SET, RESET and SHOW for all settings of a session. Confined to the session. */
 final class SessionOptions {
+  private static final System.Logger LOG = System.getLogger(SessionOptions.class.getName());
+
+  /** The settings that describe one session or transaction, and that a role cannot have. */
+  private static final Set<String> NOT_OF_ROLES =
+      Set.of(
+          SettingDefinition.SESSION_AUTHORIZATION,
+          SettingDefinition.AUTOCOMMIT,
+          SettingDefinition.TRANSACTION_ISOLATION,
+          SettingDefinition.TRANSACTION_READ_ONLY,
+          SettingDefinition.CATALOG_NAMES,
+          SettingDefinition.REPLICATION_ROLE);
+
   private final TransactionModes modes;
   private final SessionRole role;
   private final SessionSchemas schemas;
@@ -27,6 +43,10 @@ final class SessionOptions {
   private final SessionSettings settings;
   private final TransactionScope transactions;
   private final StatementPreparer preparer;
+
+  /** What ALTER ROLE had set for the user when the session began. RESET returns to these. */
+  private final Map<String, String> ofRole = new LinkedHashMap<>();
+
   private boolean ownDurability;
   private Dialect clientDialect = Dialect.STANDARD;
 
@@ -59,6 +79,54 @@ final class SessionOptions {
       }
     }
     takeUp();
+    ofRole.putAll(
+        services
+            .engine()
+            .catalog()
+            .access()
+            .optionsOf(role.user())
+            .settingsIn(services.databaseName()));
+    ofRole.keySet().removeAll(modes.gate().token().identity().limits().settings().keySet());
+    ofRole.keySet().forEach(this::setAsOfRole);
+  }
+
+  /** A value that no longer fits, such as a dropped role, must not keep the user out. */
+  private void setAsOfRole(String name) {
+    String value = requireNonNull(ofRole.get(name));
+    try {
+      if (name.equals(SettingDefinition.SEARCH_PATH)) {
+        modes.gate().locked(() -> schemas.setPath(SearchPath.parse(value), true));
+      } else {
+        change(name, value);
+      }
+    } catch (DatabaseException invalid) {
+      LOG.log(
+          System.Logger.Level.WARNING,
+          "the setting {0} of role {1} is ignored: {2}",
+          name,
+          role.user(),
+          invalid.getMessage());
+    }
+  }
+
+  /** Whether the user's role has a value for a setting. */
+  boolean isOfRole(String name) {
+    return ofRole.containsKey(name);
+  }
+
+  /**
+   * Checks that the sessions of a role can begin with a setting, and with a value unless that is
+   * null.
+   */
+  void requireInitial(String name, @Nullable String value) {
+    if (NOT_OF_ROLES.contains(name)) {
+      throw new DatabaseException(
+          SqlState.FEATURE_NOT_SUPPORTED, "a role cannot have a value for " + name + "; use SET");
+    }
+    if (!name.equals(SettingDefinition.ROLE)) {
+      SettingDefinition setting = own(name);
+      var _ = value == null ? null : canonical(setting, value);
+    }
   }
 
   /** Takes up what has changed for all sessions since the last statement. */
@@ -125,6 +193,10 @@ final class SessionOptions {
 
   private void set(String name, String value) {
     SettingDefinition setting = own(name);
+    apply(setting, canonical(setting, value));
+  }
+
+  private String canonical(SettingDefinition setting, String value) {
     String complete =
         switch (setting.name()) {
           case SettingDefinition.TIME_ZONE ->
@@ -134,7 +206,7 @@ final class SessionOptions {
               DateStyle.DEFAULT.with(settings.get(setting)).with(value).toString();
           default -> value;
         };
-    apply(setting, setting.canonical().apply(complete));
+    return setting.canonical().apply(complete);
   }
 
   /** See {@link EmbeddedSession#setClientDialect}. */
@@ -144,6 +216,9 @@ final class SessionOptions {
     if (dialect.isPostgres()) {
       transactions.usePostgresRules();
       reset(SettingDefinition.DEFAULT_TRANSACTION_ISOLATION);
+      if (isOfRole(SettingDefinition.TIME_ZONE)) {
+        setAsOfRole(SettingDefinition.TIME_ZONE);
+      }
       onChange.run();
     }
   }
@@ -154,7 +229,11 @@ final class SessionOptions {
   }
 
   void reset(String name) {
-    apply(own(name), null);
+    if (isOfRole(name)) {
+      setAsOfRole(name);
+    } else {
+      apply(own(name), null);
+    }
   }
 
   /** The setting whose value may outlast the transaction when a setting is changed. */
@@ -252,7 +331,7 @@ final class SessionOptions {
                 true;
             default -> false;
           };
-      if (!stays && !get(setting.name()).equals(defaultOf(setting))) {
+      if (!stays && (isOfRole(setting.name()) || !get(setting.name()).equals(defaultOf(setting)))) {
         names.add(setting.name());
       }
     }

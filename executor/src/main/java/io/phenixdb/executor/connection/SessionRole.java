@@ -2,6 +2,8 @@ package io.phenixdb.executor.connection;
 
 import io.phenixdb.executor.session.Identity;
 import io.phenixdb.storage.catalog.Catalog;
+import io.phenixdb.storage.catalog.access.AccessControl;
+import io.phenixdb.storage.catalog.access.PredefinedRole;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
 import java.util.function.Supplier;
@@ -48,6 +50,15 @@ final class SessionRole {
   /** Whether the current role passes every check. */
   boolean isSuperuser() {
     return isSuperuser(current);
+  }
+
+  /** Whether the current role may cancel and end the sessions of a user. */
+  boolean maySignal(String other) {
+    AccessControl access = catalog.get().access();
+    return isSuperuser()
+        || (access.actsAs(current, PredefinedRole.SIGNAL_BACKEND)
+            && access.role(other) != null
+            && !access.isSuperuser(other));
   }
 
   private boolean isSuperuser(String name) {
@@ -98,7 +109,7 @@ final class SessionRole {
     String wanted = name == null ? user : name;
     if (name != null
         && !isSuperuser(user)
-        && !catalog.get().access().withMemberships(user).contains(wanted)) {
+        && !catalog.get().access().withSettable(user).contains(wanted)) {
       throw new DatabaseException(
           SqlState.INSUFFICIENT_PRIVILEGE,
           "permission denied: user " + user + " is no member of role " + wanted);

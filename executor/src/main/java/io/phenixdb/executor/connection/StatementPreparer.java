@@ -15,6 +15,7 @@ import io.phenixdb.planner.catalog.context.GeneratedKeys;
 import io.phenixdb.planner.catalog.context.OptimizerSettings;
 import io.phenixdb.planner.catalog.context.PlanningContext;
 import io.phenixdb.planner.catalog.context.Resolution;
+import io.phenixdb.planner.catalog.context.SessionFacts;
 import io.phenixdb.planner.catalog.context.Warnings;
 import io.phenixdb.planner.catalog.statistics.Corrections;
 import io.phenixdb.planner.catalog.statistics.PerturbedStatistics;
@@ -54,6 +55,9 @@ final class StatementPreparer {
 
   /** The session's user if the session created the first role; else null. */
   private @Nullable String founder;
+
+  private final @Nullable String trusted;
+  private SessionFacts session = SessionFacts.NONE;
 
   private final Map<Key, PreparedPlan> plans =
       new LinkedHashMap<>(CAPACITY * 2, 0.75f, true) {
@@ -106,6 +110,7 @@ final class StatementPreparer {
     this.statistics = new SessionStatistics(services.statements());
     this.services = services;
     this.user = identity.user();
+    this.trusted = identity.trusted() ? identity.user() : null;
     this.token = identity.token() == null ? null : identity.limits();
     this.temporarySchema = temporarySchema;
   }
@@ -322,9 +327,20 @@ final class StatementPreparer {
     founder = name;
   }
 
-  /** The user whose privileges a name has in this session. */
+  /** Lets plans ask about the session. */
+  void askOf(SessionFacts facts) {
+    session = facts;
+  }
+
+  /**
+   * The user whose privileges a name has in this session. A user that came in without a login is a
+   * superuser until one is needed.
+   */
   String rightsOf(String name, Catalog catalog) {
-    return name.equals(founder) && catalog.access().role(name) == null
+    AccessControl access = catalog.access();
+    return (name.equals(founder)
+                || (name.equals(trusted) && !access.isOpen() && !access.needsLogin()))
+            && access.role(name) == null
         ? AccessControl.NO_USER
         : name;
   }
@@ -394,7 +410,8 @@ final class StatementPreparer {
         null,
         Resolution.NONE,
         token,
-        styledDates);
+        styledDates,
+        session);
   }
 
   private long newObjectId() {

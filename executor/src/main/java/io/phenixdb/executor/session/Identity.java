@@ -11,8 +11,15 @@ import org.jspecify.annotations.Nullable;
  *
  * @param user empty for none
  * @param token null after a login without a token
+ * @param trusted whether it needed no login. If the user is no role, it is a superuser until
+ *     authentication is turned on.
  */
-public record Identity(String user, @Nullable Token token) {
+public record Identity(String user, @Nullable Token token, boolean trusted) {
+  /** An identity that has only the privileges of its role. */
+  public Identity(String user, @Nullable Token token) {
+    this(user, token, false);
+  }
+
   /**
    * The token of a login.
    *

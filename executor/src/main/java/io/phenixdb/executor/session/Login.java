@@ -112,7 +112,7 @@ public final class Login {
   public Identity authenticate(String user, String password, String database) {
     String secret = password.isEmpty() ? BEARER.orElse("") : password;
     // In this order, a database without roles never loads the signature library.
-    if (!roles().isOpen() && SignedTokens.isJwt(secret)) {
+    if (!roles().isOpen() && !isOpen() && SignedTokens.isJwt(secret)) {
       try {
         return mayLogIn(ofToken(user, secret, accessOf(database)));
       } catch (DatabaseException refused) {
@@ -125,12 +125,33 @@ public final class Login {
     }
     return needsPassword(user)
         ? admit(() -> ofPassword(user, secret), () -> wrongPassword(user))
-        : Identity.of(user);
+        : trusted(user);
+  }
+
+  /** The identity of a user that needs no password; 28000 for a role that may not log in. */
+  private Identity trusted(String user) {
+    return roles().role(user) == null
+        ? new Identity(user, null, true)
+        : mayLogIn(Identity.of(user));
+  }
+
+  /**
+   * Whether sessions begin without a password. Users of an identity provider have none of their
+   * own.
+   */
+  public boolean isOpen() {
+    AccessControl roles = roles();
+    return rule != LoginRule.NETWORK && !roles.needsLogin() && (provider == null || roles.isOpen());
+  }
+
+  private boolean isExpired(String user) {
+    return roles().optionsOf(user).isExpired(main.clock().millis());
   }
 
   private @Nullable Identity ofPassword(String user, String password) {
     RoleDefinition role = roles().role(user);
     return PasswordVerifier.matches(password, role == null ? null : role.password())
+            && !isExpired(user)
         ? Identity.of(user)
         : null;
   }
@@ -191,7 +212,7 @@ public final class Login {
           "the server listens to the network and its database has no user any more; make one on"
               + " the server's machine with CREATE USER");
     }
-    if (roles.isOpen() || (user.isEmpty() && rule == LoginRule.EMBEDDED)) {
+    if (isOpen() || (user.isEmpty() && rule == LoginRule.EMBEDDED)) {
       return false;
     }
     if (user.isEmpty()) {
@@ -232,7 +253,8 @@ public final class Login {
           if (roles().role(user) instanceof RoleDefinition role
               && role.password() instanceof String password
               && PasswordVerifier.scram(password) instanceof ScramVerifier verifier
-              && fits.test(verifier)) {
+              && fits.test(verifier)
+              && !isExpired(user)) {
             return Identity.of(user);
           }
           return accessOf(database).tokensOf(user).stream()

@@ -87,6 +87,14 @@ public final class SessionRegistry {
     return databases.get(database) instanceof SessionRegistry other ? other.size() : 0;
   }
 
+  /** How many sessions a user has in all databases of the server. */
+  public long countOfUser(String user) {
+    return databases.values().stream()
+        .flatMap(each -> each.sessions.values().stream())
+        .filter(session -> session.user().equals(user))
+        .count();
+  }
+
   /** The use of the database by statements. */
   public Activity activity() {
     return activity;

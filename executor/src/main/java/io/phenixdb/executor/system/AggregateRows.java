@@ -27,7 +27,7 @@ final class AggregateRows {
       ContinuousAggregate continuous = view.continuous();
       SecuredObject object = SecuredObject.of(SecuredObject.Kind.TABLE, view.id());
       if (continuous != null
-          && reading.catalog().access().has(reading.execution().user(), Privilege.SELECT, object)) {
+          && reading.catalog().access().has(reading.user(), Privilege.SELECT, object)) {
         add(view, continuous, reading, sink);
       }
     }

@@ -162,7 +162,7 @@ final class GrantRows {
     grants.addAll(
         0, all.stream().map(privilege -> new Grant(owner, owner, privilege, true)).toList());
     if (!access.isSuperuser(reading.user())) {
-      Set<String> roles = access.withMemberships(reading.user());
+      Set<String> roles = access.withInherited(reading.user());
       grants.removeIf(grant ->
           !roles.contains(grant.grantor())
               && !roles.contains(grant.grantee())

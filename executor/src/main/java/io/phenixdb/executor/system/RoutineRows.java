@@ -157,7 +157,7 @@ final class RoutineRows {
 
   static void enabledRoles(Reading reading, RowSink sink) {
     AccessControl access = reading.catalog().access();
-    access.withMemberships(reading.execution().user()).forEach(sink::add);
+    access.withInherited(reading.execution().user()).forEach(sink::add);
   }
 
   static void applicableRoles(Reading reading, RowSink sink) {

@@ -144,7 +144,6 @@ public final class PhenixServer implements AutoCloseable {
             new ConsoleApi(
                 database,
                 meta,
-                rule,
                 () -> settings.options().idleConnection(),
                 PhenixServer::watchBrowser),
             new SqlEndpoint(login, timeoutMillis),
@@ -153,7 +152,8 @@ public final class PhenixServer implements AutoCloseable {
     admission.setHandler(caller);
     HandlerList handlers =
         new HandlerList(
-            new CrossSiteHandler(() -> database.engine().catalog().access().isOpen()),
+            new CrossSiteHandler(
+                () -> meta.login().isOpen() || database.engine().catalog().access().isOpen()),
             new ConsoleFiles(),
             new ApiDescription(),
             new ObservationHandler(prometheus, new HealthChecks(database.engine())),

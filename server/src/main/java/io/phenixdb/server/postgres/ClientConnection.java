@@ -120,7 +120,7 @@ final class ClientConnection implements Runnable {
       int secret = server.keys().add(process, served::cancel);
       try {
         out.begin('K').int32(process).int32(secret).end();
-        served.begin(database.engine().catalog().access().isSuperuser(user));
+        served.begin(identity.trusted() || database.engine().catalog().access().isSuperuser(user));
         converse(served);
       } finally {
         server.keys().remove(process);

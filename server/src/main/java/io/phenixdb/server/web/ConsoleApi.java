@@ -7,7 +7,6 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import io.phenixdb.executor.connection.avatica.PhenixMeta;
 import io.phenixdb.executor.session.Database;
-import io.phenixdb.executor.session.LoginRule;
 import io.phenixdb.jdbc.error.ErrorPosition;
 import io.phenixdb.jdbc.error.SqlErrors;
 import io.phenixdb.server.limit.BoundedJson;
@@ -41,19 +40,15 @@ public final class ConsoleApi extends AbstractHandler {
   /**
    * The calls of a server.
    *
-   * @param rule whose browsers need a login
    * @param idle after which a login that is not used ends
    */
   public ConsoleApi(
-      Database database,
-      PhenixMeta meta,
-      LoginRule rule,
-      Supplier<Duration> idle,
-      BrowserWatch watch) {
+      Database database, PhenixMeta meta, Supplier<Duration> idle, BrowserWatch watch) {
+
     this.watch = watch;
     this.database = database;
     this.access = () -> database.engine().catalog().access();
-    this.logins = new ConsoleLogins(meta, database, rule, idle);
+    this.logins = new ConsoleLogins(meta, database, idle);
   }
 
   @Override

@@ -7,7 +7,6 @@ import com.github.benmanes.caffeine.cache.Scheduler;
 import io.phenixdb.executor.connection.avatica.PhenixMeta;
 import io.phenixdb.executor.session.Database;
 import io.phenixdb.executor.session.Identity;
-import io.phenixdb.executor.session.LoginRule;
 import io.phenixdb.storage.catalog.access.AccessControl;
 import io.phenixdb.storage.catalog.access.RoleDefinition;
 import io.phenixdb.storage.error.DatabaseException;
@@ -35,16 +34,16 @@ final class ConsoleLogins {
 
   private final PhenixMeta meta;
   private final Supplier<AccessControl> access;
-  private final LoginRule rule;
+
   private final InstantSource clock;
   private final SecureRandom random = new SecureRandom();
   private final Cache<String, ConsoleLogin> logins;
 
-  ConsoleLogins(PhenixMeta meta, Database database, LoginRule rule, Supplier<Duration> idle) {
+  ConsoleLogins(PhenixMeta meta, Database database, Supplier<Duration> idle) {
     this.meta = meta;
     this.access = () -> database.engine().catalog().access();
     this.clock = database.clock();
-    this.rule = rule;
+
     this.logins =
         Caffeine.newBuilder()
             .maximumSize(MAX_LOGINS)
@@ -59,9 +58,9 @@ final class ConsoleLogins {
             .build();
   }
 
-  /** Whether everybody on this machine may come in, as the database has no roles. */
+  /** Whether everybody on this machine may come in, as authentication is off. */
   boolean isOpen() {
-    return rule != LoginRule.NETWORK && access.get().isOpen();
+    return meta.login().isOpen();
   }
 
   /** The login of a request, or null when there is none that still holds. */
@@ -86,7 +85,9 @@ final class ConsoleLogins {
     return role != null
         && role.login()
         && login.identity().lapse(access.get(), clock.millis()) == null
-        && Objects.equals(role.password(), login.verifier());
+        && Objects.equals(role.password(), login.verifier())
+        && (login.identity().token() != null
+            || (!role.traits().isExpired(clock.millis()) && (role.password() != null || isOpen())));
   }
 
   /**

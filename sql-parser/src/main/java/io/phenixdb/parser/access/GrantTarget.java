@@ -22,8 +22,15 @@ public enum GrantTarget {
   SERVER,
   /** Types and domains. */
   TYPE,
+  /** Databases. */
+  DATABASE,
   /** Collations, which have an owner but no privileges. */
   COLLATION;
+
+  /** The word for it in ALTER DEFAULT PRIVILEGES. */
+  String plural() {
+    return words() + "S";
+  }
 
   /** The words that announce it. */
   String words() {
@@ -36,7 +43,7 @@ public enum GrantTarget {
       case ALL_SEQUENCES -> "ALL SEQUENCES IN SCHEMA";
       case FUNCTION -> "FUNCTION";
       case SERVER -> "FOREIGN SERVER";
-      case TYPE, COLLATION -> name();
+      case TYPE, DATABASE, COLLATION -> name();
       case ALL_FUNCTIONS -> "ALL FUNCTIONS IN SCHEMA";
     };
   }

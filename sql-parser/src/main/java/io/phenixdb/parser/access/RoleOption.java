@@ -10,7 +10,15 @@ public enum RoleOption {
   /** It passes every check. */
   SUPERUSER,
   /** It may make and change other roles. */
-  CREATEROLE;
+  CREATEROLE,
+  /** It may create databases. */
+  CREATEDB,
+  /** Its new memberships pass on privileges. */
+  INHERIT,
+  /** It may stream changes by PostgreSQL's protocol. */
+  REPLICATION,
+  /** Row security does not apply to it. */
+  BYPASSRLS;
 
   /**
    * Adds what a word such as {@code nologin} says; false when it says nothing or was said before.

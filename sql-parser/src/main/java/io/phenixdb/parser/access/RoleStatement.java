@@ -4,18 +4,20 @@ import io.phenixdb.parser.tree.Children;
 import io.phenixdb.parser.tree.Statement;
 import io.phenixdb.parser.tree.SyntaxNode;
 import io.phenixdb.parser.tree.Texts;
-import java.util.Arrays;
+import java.util.ArrayList;
+import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import org.apache.calcite.sql.SqlIdentifier;
 import org.apache.calcite.sql.SqlNode;
+import org.apache.calcite.sql.SqlNodeList;
 import org.apache.calcite.sql.SqlWriter;
 import org.apache.calcite.sql.parser.SqlParserPos;
 import org.jspecify.annotations.Nullable;
 
 /**
- * {@code CREATE|ALTER USER|ROLE name [WITH] [PASSWORD 'text'] [LOGIN] [SUPERUSER] [CREATEROLE]},
- * each option perhaps with NO before it.
+ * {@code CREATE|ALTER USER|ROLE name [WITH] option ...}; see {@link RoleOption} and {@link
+ * RoleClause}.
  */
 public final class RoleStatement extends Statement {
   private final Clauses clauses;
@@ -25,16 +27,16 @@ public final class RoleStatement extends Statement {
    *
    * @param create CREATE rather than ALTER
    * @param user USER rather than ROLE: a new one may log in
-   * @param password a string literal, or null
    */
   public record Clauses(
       boolean create,
       boolean user,
       boolean ifNotExists,
       SqlIdentifier name,
-      @Nullable SqlNode password,
+      Map<RoleClause, SqlNode> values,
       Map<RoleOption, Boolean> options) {
     public Clauses {
+      values = Map.copyOf(values);
       options = Map.copyOf(options);
     }
   }
@@ -57,11 +59,22 @@ public final class RoleStatement extends Statement {
 
   @Override
   protected List<@Nullable SqlNode> children() {
-    return Arrays.asList(clauses.name, clauses.password);
+    List<@Nullable SqlNode> children = new ArrayList<>(List.of(clauses.name));
+    for (RoleClause clause : RoleClause.values()) {
+      children.add(clauses.values.get(clause));
+    }
+    return children;
   }
 
   @Override
   protected SyntaxNode withChildren(SqlParserPos position, Children children) {
+    Map<RoleClause, SqlNode> values = new EnumMap<>(RoleClause.class);
+    int index = 0;
+    for (RoleClause clause : RoleClause.values()) {
+      if (children.findNode(++index) instanceof SqlNode value) {
+        values.put(clause, value);
+      }
+    }
     return new RoleStatement(
         position,
         new Clauses(
@@ -69,7 +82,7 @@ public final class RoleStatement extends Statement {
             clauses.user,
             clauses.ifNotExists,
             children.name(0),
-            children.findNode(1),
+            values,
             clauses.options));
   }
 
@@ -83,7 +96,14 @@ public final class RoleStatement extends Statement {
     writer.keyword(title());
     Texts.wordsIf(clauses.ifNotExists, writer, "IF NOT EXISTS");
     Texts.write(writer, clauses.name);
-    Texts.clause(writer, "PASSWORD", clauses.password);
+    for (RoleClause clause : RoleClause.values()) {
+      if (clauses.values.get(clause) instanceof SqlNodeList roles) {
+        writer.keyword(clause.words());
+        Texts.commaList(writer, roles);
+      } else {
+        Texts.clause(writer, clause.words(), clauses.values.get(clause));
+      }
+    }
     for (RoleOption option : RoleOption.values()) {
       Boolean value = clauses.options.get(option);
       Texts.wordsIf(value != null, writer, (Boolean.TRUE.equals(value) ? "" : "NO") + option);

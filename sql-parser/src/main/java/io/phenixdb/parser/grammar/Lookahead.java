@@ -498,4 +498,16 @@ abstract class Lookahead extends SqlAbstractParserImpl implements GeneratedParse
       default -> false;
     };
   }
+
+  /**
+   * Returns whether a clause of a role with a value comes next. Only a new role names memberships.
+   */
+  boolean roleClauseAhead(boolean create) {
+    return wordAhead("PASSWORD")
+        || wordAhead("CONNECTION")
+        || (wordAhead("ENCRYPTED") && getToken(2).image.equalsIgnoreCase("PASSWORD"))
+        || (wordAhead("VALID") && getToken(2).image.equalsIgnoreCase("UNTIL"))
+        || (create
+            && (wordAhead("IN") || wordAhead("ROLE") || wordAhead("USER") || wordAhead("ADMIN")));
+  }
 }

@@ -3,6 +3,8 @@ package io.phenixdb.parser.text;
 import java.util.Locale;
 import java.util.Set;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -32,7 +34,10 @@ public final class SecretMasking {
       Pattern.compile("(?<![\\w-])eyJ[\\w-]{8,}+\\.[\\w-]++\\.[\\w-]*+");
   private static final Set<String> ROLE_WORDS = Set.of("user", "role", "group", "server");
   private static final Set<String> ROLE_OPTIONS =
-      Set.of("login", "nologin", "superuser", "nosuperuser", "createrole", "nocreaterole");
+      Stream.of(
+              "login", "superuser", "createrole", "createdb", "inherit", "replication", "bypassrls")
+          .flatMap(option -> Stream.of(option, "no" + option))
+          .collect(Collectors.toUnmodifiableSet());
 
   /** What may stand between a name and its value. */
   private static final Set<String> LINKS = Set.of("=", ">", "<", "!", ":", "(", "to", "like");

@@ -106,6 +106,8 @@ class EncryptedStatementKindsTest {
       DROP ROLE ann
       ALTER SCHEMA s OWNER TO ann
       GRANT SELECT ON payee TO ann
+      ALTER ROLE ann SET work_mem = 1024
+      ALTER DEFAULT PRIVILEGES GRANT SELECT ON TABLES TO ann
       REASSIGN OWNED BY ann TO ben
       CREATE POLICY p ON payee USING (id > 0)
       DROP POLICY p ON payee

@@ -24,7 +24,7 @@ public interface Catalog {
   String DEFAULT_SCHEMA = SecuredObject.DEFAULT_SCHEMA;
 
   /** What the names of schemas for temporary tables begin with; the session's number follows. */
-  String TEMPORARY_SCHEMA_PREFIX = "temp$";
+  String TEMPORARY_SCHEMA_PREFIX = SecuredObject.TEMPORARY_SCHEMA_PREFIX;
 
   /**
    * Grows with every committed change; negative within a transaction that has changed the catalog

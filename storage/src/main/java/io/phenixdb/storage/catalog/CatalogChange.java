@@ -1,5 +1,6 @@
 package io.phenixdb.storage.catalog;
 
+import io.phenixdb.storage.catalog.access.DefaultPrivileges;
 import io.phenixdb.storage.catalog.access.ObjectOwner;
 import io.phenixdb.storage.catalog.access.PrivilegeGrant;
 import io.phenixdb.storage.catalog.access.RoleDefinition;
@@ -97,6 +98,10 @@ public sealed interface CatalogChange {
   /** Makes a role, or replaces the one of that name. */
   @WireName("PutRole")
   record PutRole(RoleDefinition role) implements CatalogChange {}
+
+  /** Replaces the default privileges of one owner, schema and kind. */
+  @WireName("PutDefaultPrivileges")
+  record PutDefaultPrivileges(DefaultPrivileges defaults) implements CatalogChange {}
 
   /** Refused with 2BP01 while the role owns something or privileges hang on it. */
   @WireName("DropRole")

@@ -1,5 +1,6 @@
 package io.phenixdb.storage.catalog;
 
+import io.phenixdb.storage.catalog.access.DefaultPrivileges;
 import io.phenixdb.storage.catalog.access.ObjectOwner;
 import io.phenixdb.storage.catalog.access.PrivilegeGrant;
 import io.phenixdb.storage.catalog.access.RoleDefinition;
@@ -46,7 +47,8 @@ public record CatalogContents(
     @Nullable Sharding sharding,
     List<SecuredObject> restricted,
     boolean allOwners,
-    List<Binding> bindings) {
+    List<Binding> bindings,
+    List<DefaultPrivileges> defaultPrivileges) {
   public CatalogContents {
     schemas = List.copyOf(schemas);
     tables = List.copyOf(tables);
@@ -72,5 +74,6 @@ public record CatalogContents(
     tokens = List.copyOf(tokens);
     bindings = List.copyOf(bindings);
     restricted = List.copyOf(restricted);
+    defaultPrivileges = List.copyOf(defaultPrivileges);
   }
 }

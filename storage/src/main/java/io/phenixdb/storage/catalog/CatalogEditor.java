@@ -156,7 +156,10 @@ final class CatalogEditor {
         schemas = schemas.with(create.name(), create.name());
       }
       case CatalogChange.Bind _ -> {} // See dependenciesIn.
-      case CatalogChange.DropSchema drop -> dropSchema(drop.name());
+      case CatalogChange.DropSchema drop -> {
+        dropSchema(drop.name());
+        access = access.withoutDefaultsIn(drop.name());
+      }
       case CatalogChange.CreateTable create -> {
         requireFreeRelation(create.table().name());
         new TableEdits(this).check(create.table());
@@ -251,6 +254,7 @@ final class CatalogEditor {
         forget(SecuredObject.Kind.GRAPH, drop.graphId());
       }
       case CatalogChange.PutRole put -> access = access.withRole(put.role());
+      case CatalogChange.PutDefaultPrivileges put -> access = access.withDefaults(put.defaults());
       case CatalogChange.PutToken put -> access = access.withToken(put.token());
       case CatalogChange.DropToken drop -> access = access.withoutToken(drop.name());
       case CatalogChange.DropRole drop -> {

@@ -17,6 +17,7 @@ final class CatalogLoader {
             contents.owners(),
             contents.tokens(),
             contents.restricted());
+    contents.defaultPrivileges().forEach(each -> editor.access = editor.access.withDefaults(each));
     contents.schemas().forEach(name -> editor.schemas = editor.schemas.with(name, name));
     editor.views = editor.views.withAll(contents.views());
     editor.sequences = editor.sequences.withAll(contents.sequences());

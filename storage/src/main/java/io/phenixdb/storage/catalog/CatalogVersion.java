@@ -131,7 +131,8 @@ public final class CatalogVersion implements Catalog {
             .filter(each -> each.kind() != SecuredObject.Kind.FUNCTION)
             .toList(),
         true,
-        dependencies.all());
+        dependencies.all(),
+        access.defaults());
   }
 
   /**

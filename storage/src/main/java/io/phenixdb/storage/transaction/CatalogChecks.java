@@ -60,7 +60,7 @@ record CatalogChecks(TransactionSystem system) {
       case CatalogChange.DropTrigger ignored -> {}
       case CatalogChange.DropType ignored -> {}
       case CatalogChange.DropGraph ignored -> {}
-      case CatalogChange.PutRole ignored -> {}
+      case CatalogChange.PutRole _, CatalogChange.PutDefaultPrivileges _ -> {}
       case CatalogChange.DropRole ignored -> {}
       case CatalogChange.PutToken _, CatalogChange.DropToken _ -> {}
       case CatalogChange.GrantPrivilege ignored -> {}

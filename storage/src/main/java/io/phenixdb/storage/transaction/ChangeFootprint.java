@@ -112,7 +112,14 @@ final class ChangeFootprint {
       case CatalogChange.DropGraph drop -> write(drop.graphId());
       case CatalogChange.PutRole put -> {
         writeName("role", put.role().name());
-        put.role().memberOf().forEach(role -> readName("role", role));
+        put.role().memberOf().forEach(role -> readName("role", role.role()));
+      }
+      case CatalogChange.PutDefaultPrivileges(var defaults) -> {
+        writeName("default privileges", defaults.owner());
+        defaults.roles().forEach(role -> readName("role", role));
+        if (!defaults.schema().isEmpty()) {
+          readName("schema", defaults.schema());
+        }
       }
       case CatalogChange.DropRole drop -> writeName("role", drop.name());
       case CatalogChange.PutToken put -> writeName("token", put.token().name());

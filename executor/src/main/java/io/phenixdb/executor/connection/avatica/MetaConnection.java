@@ -82,7 +82,11 @@ final class MetaConnection {
 
   /** Applies {@code compatibility=postgresql}, before the first statement. */
   void actAsPostgres(ZoneId zone) {
-    postgres = new PostgresRules((TransactionalSession) session, zone);
+    postgres =
+        new PostgresRules(
+            (TransactionalSession) session,
+            zone,
+            engine.catalog().access().optionsOf(session.user()).settingsIn(catalog).keySet());
     forms = new PostgresForms(session, engine::catalog);
   }
 

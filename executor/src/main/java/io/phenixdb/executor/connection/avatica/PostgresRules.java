@@ -12,6 +12,7 @@ import io.phenixdb.storage.catalog.Dialect;
 import io.phenixdb.storage.error.DatabaseException;
 import java.time.ZoneId;
 import java.util.List;
+import java.util.Set;
 
 /**
  * Gives a JDBC session the settings and transaction rules of the PostgreSQL port. Confined to the
@@ -22,7 +23,7 @@ final class PostgresRules {
   private final RequestRules requests;
   private final InitialSettings initial;
 
-  PostgresRules(TransactionalSession session, ZoneId zone) {
+  PostgresRules(TransactionalSession session, ZoneId zone, Set<String> settingsOfRole) {
     this.session = session;
     this.requests = new RequestRules(session);
     this.initial = new InitialSettings(session);
@@ -32,7 +33,9 @@ final class PostgresRules {
     if (session.option(SettingDefinition.DATE_STYLE).equals(DateStyle.DEFAULT.toString())) {
       initial.set(SettingDefinition.DATE_STYLE, "ISO, MDY");
     }
-    initial.set(SettingDefinition.SEARCH_PATH, "\"$user\", public");
+    if (!settingsOfRole.contains(SettingDefinition.SEARCH_PATH)) {
+      initial.set(SettingDefinition.SEARCH_PATH, "\"$user\", public");
+    }
   }
 
   boolean isAborted() {

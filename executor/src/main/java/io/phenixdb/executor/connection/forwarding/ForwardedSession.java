@@ -225,7 +225,7 @@ public final class ForwardedSession implements NodeChannel.Receiver {
               + call.version());
     }
     EmbeddedSession opened =
-        (EmbeddedSession) database.connect(new Identity(call.user(), call.token()));
+        (EmbeddedSession) database.connect(new Identity(call.user(), call.token(), call.trusted()));
     session = opened;
     if (call.sendsCopyRows()) {
       opened.setCopySource(new ForwardedCopy(this::askForRows));

@@ -50,7 +50,8 @@ record Request(Call call, @Nullable SessionState state, List<Long> closed) {
       boolean takesNotifications,
       boolean sendsCopyRows,
       boolean posixOffsets,
-      Identity.@Nullable Token token)
+      Identity.@Nullable Token token,
+      boolean trusted)
       implements Call {}
 
   /** Prepares a statement under a number of the follower's choice; see {@link Preparation}. */

@@ -275,7 +275,8 @@ final class Route implements AutoCloseable {
             takesNotifications,
             copySource != null,
             clientDialect.isPostgres(),
-            token);
+            token,
+            local.identity().trusted());
     Reply.Answer answer = opened.call(call, new ByteWriter(0), null, null).head().answer();
     if (answer instanceof Reply.Failed failed) {
       disconnect();

@@ -290,6 +290,17 @@ public final class DatabaseGroup implements Databases {
           }
           return name;
         });
+    // A later database of that name must not get the privileges on this one.
+    List<CatalogChange> changes =
+        main.engine().catalog().access().roles().stream()
+            .filter(role -> !role.traits().without(name).equals(role.traits()))
+            .<CatalogChange>map(
+                role -> new CatalogChange.PutRole(role.with(role.traits().without(name))))
+            .toList();
+    if (!changes.isEmpty()) {
+      SharedRoles.commit(main.engine(), changes);
+      share(mainName, changes).run();
+    }
   }
 
   @Override

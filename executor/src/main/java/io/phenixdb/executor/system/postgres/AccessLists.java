@@ -2,6 +2,7 @@ package io.phenixdb.executor.system.postgres;
 
 import io.phenixdb.storage.catalog.access.AccessControl;
 import io.phenixdb.storage.catalog.access.AccessList;
+import io.phenixdb.storage.catalog.access.DefaultPrivileges;
 import io.phenixdb.storage.catalog.access.Privilege;
 import io.phenixdb.storage.catalog.access.PrivilegeGrant;
 import io.phenixdb.storage.catalog.access.SecuredObject;
@@ -77,6 +78,29 @@ final class AccessLists {
     return items;
   }
 
+  /** The list of default privileges. One for a schema has only what it adds to that for all. */
+  static List<String> of(DefaultPrivileges defaults, String owner) {
+    Map<Parties, Map<Privilege, Boolean>> granted = new LinkedHashMap<>();
+    List<String> items = new ArrayList<>();
+    if (defaults.schema().isEmpty()) {
+      if (!defaults.restricted()
+          && SecuredObject.of(defaults.kind(), 0).publicPrivilege() instanceof Privilege open) {
+        items.add(item(new Parties("", owner), Map.of(open, false)));
+      }
+      items.add(ofOwner(defaults.kind(), owner));
+    }
+    for (DefaultPrivileges.Entry grant : defaults.grants()) {
+      granted
+          .computeIfAbsent(
+              new Parties(
+                  grant.grantee().equals(AccessControl.PUBLIC) ? "" : grant.grantee(), owner),
+              _ -> new EnumMap<>(Privilege.class))
+          .put(grant.privilege(), grant.grantable());
+    }
+    granted.forEach((parties, privileges) -> items.add(item(parties, privileges)));
+    return items;
+  }
+
   /** All that an owner may do; PostgreSQL makes no difference between tables and views. */
   private static String ofOwner(SecuredObject.Kind kind, String owner) {
     Map<Privilege, Boolean> all = new EnumMap<>(Privilege.class);
@@ -84,12 +108,8 @@ final class AccessLists {
         .privileges()
         .forEach(privilege -> all.put(privilege, false));
     String item = item(new Parties(owner, owner), all);
-    // Nobody else can have TRIGGER, or SELECT and UPDATE on a sequence.
-    return switch (kind) {
-      case TABLE, VIEW -> item.replace("=arwdDx/", "=arwdDxt/");
-      case SEQUENCE -> item.replace("=U/", "=rwU/");
-      default -> item;
-    };
+    // Nobody else can have TRIGGER.
+    return item.replace("=arwdDx/", "=arwdDxt/");
   }
 
   /**

@@ -5,6 +5,7 @@ import io.phenixdb.executor.session.SessionRegistry;
 import io.phenixdb.executor.session.SessionRegistry.SessionInfo;
 import io.phenixdb.executor.session.StatementActivity;
 import io.phenixdb.planner.catalog.system.ObjectIds;
+import io.phenixdb.storage.catalog.access.PredefinedRole;
 import io.phenixdb.storage.engine.LockInfo;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -107,7 +108,10 @@ final class ActivityRows {
       return session.id() == context.sessions().ownId();
     }
     return session.user().equals(context.user())
-        || objects.catalog().access().isSuperuser(context.user());
+        || objects
+            .catalog()
+            .access()
+            .actsAs(context.sessions().rightsOf(context.user()), PredefinedRole.READ_ALL_STATS);
   }
 
   private static String state(SessionInfo session, @Nullable StatementActivity running) {

@@ -44,7 +44,7 @@ record ColumnStatisticsRows(
 
   private boolean isReadable(TableDefinition table) {
     Catalog catalog = context.transaction().catalog();
-    String user = context.user();
+    String user = context.sessions().rightsOf(context.user());
     String schema = table.name().schema();
     return !context.sessions().isNarrowed()
         && (!schema.startsWith(Catalog.TEMPORARY_SCHEMA_PREFIX)

@@ -88,7 +88,8 @@ record ForeignRows(CatalogObjects objects) {
                 .orElse(0);
         boolean visible =
             !context.sessions().isNarrowed()
-                && (mapping.role().equals(user) || objects.catalog().access().isSuperuser(user));
+                && (mapping.role().equals(user)
+                    || objects.catalog().access().isSuperuser(context.sessions().rightsOf(user)));
         List<String> options = visible ? listed(mapping.options()) : null;
         if (ofView) {
           rows.add(

@@ -50,6 +50,7 @@ final class FunctionCalls implements CatalogCalls {
   private final PrivilegeCalls privileges;
   private final Sizes sizes;
   private final String user;
+  private final String database;
 
   private final @Nullable Long followedMicros;
   private final StorageEngine engine;
@@ -77,6 +78,7 @@ final class FunctionCalls implements CatalogCalls {
     this.followedMicros = followedMicros;
     this.engine = engine;
     this.user = context.user();
+    this.database = context.catalogName();
 
     this.transaction = context.transaction();
     this.objects = objects;
@@ -175,7 +177,8 @@ final class FunctionCalls implements CatalogCalls {
       }
       case HAS_DATABASE_PRIVILEGE -> {
         @Nullable Object[] all = privileges.withRole(arguments, 3);
-        yield privileges.onDatabase(all[0], (String) present(all[2]));
+        yield privileges.onDatabase(
+            all[0], all[1] instanceof String named ? named : database, (String) present(all[2]));
       }
 
       case HAS_FUNCTION_PRIVILEGE -> {
@@ -189,7 +192,7 @@ final class FunctionCalls implements CatalogCalls {
       case HAS_LANGUAGE_PRIVILEGE -> true;
       case PG_HAS_ROLE -> {
         @Nullable Object[] all = privileges.withRole(arguments, 3);
-        yield privileges.isMember(all[0], present(all[1]));
+        yield privileges.onRole(all[0], present(all[1]), (String) present(all[2]));
       }
       case PG_RELATION_SIZE, PG_TABLE_SIZE -> ofRelation(first, sizes::bytes);
       case PG_INDEXES_SIZE -> ofRelation(first, sizes::indexBytes);

@@ -122,15 +122,15 @@ final class ListedRows {
   private @Nullable Long lastValue(SequenceDefinition sequence, ExecutionContext context) {
     String schema = sequence.name().schema();
     AccessControl access = objects.catalog().access();
+    String user = context.sessions().rightsOf(context.user());
+    SecuredObject object = SecuredObject.of(SecuredObject.Kind.SEQUENCE, sequence.id());
     boolean isReadable =
         !context.sessions().isNarrowed()
             && (!schema.startsWith(Catalog.TEMPORARY_SCHEMA_PREFIX)
                 || schemas.searchPath().contains(schema))
-            && access.has(context.user(), Privilege.USAGE, SecuredObject.schema(schema))
-            && access.has(
-                context.user(),
-                Privilege.USAGE,
-                SecuredObject.of(SecuredObject.Kind.SEQUENCE, sequence.id()));
+            && access.has(user, Privilege.USAGE, SecuredObject.schema(schema))
+            && (access.has(user, Privilege.USAGE, object)
+                || access.has(user, Privilege.SELECT, object));
     return isReadable
             && context.sequencePlace(sequence.id()) instanceof SequencePlace place
             && place.taken()

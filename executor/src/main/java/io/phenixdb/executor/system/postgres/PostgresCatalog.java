@@ -40,8 +40,6 @@ public final class PostgresCatalog {
           "pg_amop",
           "pg_amproc",
           "pg_conversion",
-          "pg_db_role_setting",
-          "pg_default_acl",
           "pg_event_trigger",
           "pg_init_privs",
           "pg_largeobject",
@@ -235,6 +233,8 @@ public final class PostgresCatalog {
     return switch (table) {
       case "pg_database" -> rows::databases;
       case "pg_settings" -> rows::settings;
+      case "pg_db_role_setting" ->
+          listed -> new RoleRows(objects, schemas).settings(listed, context);
       case "pg_cursors" -> rows::cursors;
       case "pg_sequences" -> listed -> new ListedRows(objects, schemas).sequences(listed, context);
       case "pg_stat_activity" -> new ActivityRows(objects, sessions, context)::activity;
@@ -307,7 +307,10 @@ public final class PostgresCatalog {
       case "pg_opclass" -> AccessMethods::classes;
       case "pg_namespace" -> roles::namespaces;
       case "pg_roles" -> roles::roles;
+      case "pg_authid" -> roles::rolesWithSecrets;
       case "pg_user" -> roles::users;
+      case "pg_shadow" -> roles::usersWithSecrets;
+      case "pg_default_acl" -> roles::defaultPrivileges;
       case "pg_group" -> roles::groups;
       case "pg_auth_members" -> roles::memberships;
       case "pg_tables" -> listed::tables;

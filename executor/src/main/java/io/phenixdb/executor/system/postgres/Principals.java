@@ -2,7 +2,9 @@ package io.phenixdb.executor.system.postgres;
 
 import io.phenixdb.planner.security.access.AccessCheck;
 import io.phenixdb.storage.catalog.access.AccessControl;
+import io.phenixdb.storage.catalog.access.PredefinedRole;
 import io.phenixdb.storage.catalog.access.RoleDefinition;
+import io.phenixdb.storage.catalog.access.RoleOptions;
 import io.phenixdb.storage.catalog.access.SecuredObject;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -10,6 +12,7 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /** The roles of a version of the catalog with their OIDs. Immutable. */
@@ -36,7 +39,15 @@ final class Principals {
     this.oids = new HashMap<>();
     this.roles = new LinkedHashMap<>();
     if (access.role(FOUNDER) == null) {
-      add(FOUNDER_OID, new RoleDefinition(FOUNDER, true, true, true, null, List.of()));
+      add(
+          FOUNDER_OID,
+          new RoleDefinition(FOUNDER, true, true, true, null, List.of())
+              .with(new RoleOptions(true, false, true, true, -1, null, List.of(), List.of())));
+    }
+    for (PredefinedRole role : PredefinedRole.values()) {
+      if (access.predefined(role.roleName()) != null) {
+        add(role.oid(), Objects.requireNonNull(access.role(role.roleName())));
+      }
     }
     NamedIds ids = new NamedIds();
     List<RoleDefinition> sorted = new ArrayList<>(access.roles());

@@ -120,15 +120,15 @@ final class PrivilegeCalls {
     return found == null || any(role(role), found.secured(), privileges);
   }
 
-  /** Whether a role has one of some privileges on the database: superusers make schemas. */
-  boolean onDatabase(@Nullable Object role, String privileges) {
+  /** Whether a role has one of some privileges on the current database. */
+  boolean onDatabase(@Nullable Object role, String database, String privileges) {
     String user = role(role);
     return Arrays.stream(privileges.toUpperCase(Locale.ROOT).split(","))
         .map(String::strip)
         .anyMatch(privilege ->
             switch (privilege) {
               case "CONNECT", "TEMP", "TEMPORARY" -> true;
-              case "CREATE" -> objects.catalog().access().isSuperuser(user);
+              case "CREATE" -> objects.catalog().access().mayCreateSchemas(user, database);
               default -> throw unknown(privilege);
             });
   }
@@ -171,11 +171,24 @@ final class PrivilegeCalls {
         SqlState.INVALID_ARGUMENT, "unrecognized privilege type: \"" + privilege + "\"");
   }
 
-  /** Whether a role is another one or a member of it. */
-  boolean isMember(@Nullable Object member, Object group) {
+  /** Whether a role has one of some ways to act for another one. */
+  boolean onRole(@Nullable Object member, Object group, String privileges) {
     String role = role(member);
+    String other = role(group);
     AccessControl access = objects.catalog().access();
-    return access.isSuperuser(role) || access.withMemberships(role).contains(role(group));
+    return Arrays.stream(privileges.toUpperCase(Locale.ROOT).split(","))
+            .map(String::strip)
+            .anyMatch(privilege ->
+                switch (privilege) {
+                  case "MEMBER" -> access.withMemberships(role).contains(other);
+                  case "USAGE" -> access.withInherited(role).contains(other);
+                  case "SET" -> access.withSettable(role).contains(other);
+                  case String option
+                      when option.matches("(MEMBER|USAGE|SET) WITH (ADMIN|GRANT) OPTION") ->
+                      access.administers(role, other);
+                  default -> throw unknown(privilege);
+                })
+        || access.isSuperuser(role);
   }
 
   boolean isSuperuser(@Nullable Object role) {

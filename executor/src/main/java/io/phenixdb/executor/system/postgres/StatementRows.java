@@ -7,6 +7,7 @@ import io.phenixdb.executor.operator.ExecutionContext;
 import io.phenixdb.planner.security.access.AccessCheck;
 import io.phenixdb.storage.catalog.Tier;
 import io.phenixdb.storage.catalog.access.AccessControl;
+import io.phenixdb.storage.catalog.access.PredefinedRole;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
 import java.util.ArrayList;
@@ -62,8 +63,14 @@ final class StatementRows {
 
   private void identity(TrackedStatement statement, BiConsumer<String, @Nullable Object> column) {
     boolean shown =
-        isSuperuser()
-            || (statement.role().equals(context.user()) && !context.sessions().isNarrowed());
+        !context.sessions().isNarrowed()
+            && (statement.role().equals(context.user())
+                || objects
+                    .catalog()
+                    .access()
+                    .actsAs(
+                        context.sessions().rightsOf(context.user()),
+                        PredefinedRole.READ_ALL_STATS));
     column.accept("userid", roleOid(statement));
     column.accept("role_name", roleName(statement));
     column.accept("dbid", ServerRows.databaseOid(context.catalogName(), context));
@@ -129,7 +136,7 @@ final class StatementRows {
   }
 
   private boolean isSuperuser() {
-    return objects.catalog().access().isSuperuser(context.user())
+    return objects.catalog().access().isSuperuser(context.sessions().rightsOf(context.user()))
         && !context.sessions().isNarrowed();
   }
 

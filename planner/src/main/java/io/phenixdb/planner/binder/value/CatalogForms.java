@@ -13,6 +13,7 @@ import io.phenixdb.planner.security.access.AccessCheck;
 import io.phenixdb.planner.syntax.error.StatementErrors;
 import io.phenixdb.storage.catalog.SequenceDefinition;
 import io.phenixdb.storage.catalog.TableDefinition;
+import io.phenixdb.storage.catalog.access.Privilege;
 import io.phenixdb.storage.column.type.DataType;
 import io.phenixdb.storage.error.SqlState;
 import java.util.ArrayList;
@@ -166,7 +167,10 @@ public final class CatalogForms {
     RelDataType type = functions.make().type(DataType.BIGINT, false);
     return functions
         .make()
-        .call(new NextValueOperator(sequence(functions.context(), name), type), type, List.of());
+        .call(
+            new NextValueOperator(sequence(functions.context(), name, Privilege.UPDATE), type),
+            type,
+            List.of());
   }
 
   private static @Nullable RexNode ofSequence(Functions functions, Call call) {
@@ -180,19 +184,27 @@ public final class CatalogForms {
     arguments.set(
         0,
         name(call) instanceof SqlIdentifier name
-            ? functions.make().integer(sequence(functions.context(), name).id())
+            ? functions
+                .make()
+                .integer(
+                    sequence(
+                            functions.context(),
+                            name,
+                            call.name().equals("CURRVAL") ? Privilege.SELECT : Privilege.UPDATE)
+                        .id())
             : computedId(functions, call));
     return functions.declared(new Call(call.name(), arguments, call.place()));
   }
 
   /** The sequence of a name; 42P01 if there is none, 42501 if the user may not use it. */
-  private static SequenceDefinition sequence(PlanningContext context, SqlIdentifier name) {
+  private static SequenceDefinition sequence(
+      PlanningContext context, SqlIdentifier name, Privilege besideUsage) {
     SequenceDefinition sequence = new CatalogNames(context).find(name, context.catalog()::sequence);
     if (sequence == null) {
       throw StatementErrors.at(
           name, SqlState.UNDEFINED_TABLE, "there is no sequence " + String.join(".", name.names));
     }
-    new AccessCheck(context).requireSequence(sequence);
+    new AccessCheck(context).requireSequence(sequence, besideUsage);
     return sequence;
   }
 

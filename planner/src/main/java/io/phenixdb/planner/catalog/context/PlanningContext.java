@@ -71,7 +71,8 @@ public record PlanningContext(
     @Nullable DefinitionScope definition,
     Resolution resolution,
     @Nullable TokenLimits token,
-    boolean styledDates) {
+    boolean styledDates,
+    SessionFacts session) {
 
   /** What PostgreSQL calls the default schema. */
   public static final String POSTGRES_DEFAULT_SCHEMA = "public";
@@ -114,7 +115,8 @@ public record PlanningContext(
         null,
         Resolution.NONE,
         null,
-        false);
+        false,
+        SessionFacts.NONE);
   }
 
   /** The schemas where unqualified names are looked up, in this order. */
@@ -306,7 +308,8 @@ public record PlanningContext(
         definition,
         resolution,
         token,
-        styledDates);
+        styledDates,
+        session);
   }
 
   /** The same for examining definitions: in a catalog, with all privileges and no statistics. */
@@ -440,7 +443,8 @@ public record PlanningContext(
         scope,
         other,
         limits,
-        styledDates);
+        styledDates,
+        session);
   }
 
   private record LocalStatistics(TableStatistics all) implements TableStatistics {

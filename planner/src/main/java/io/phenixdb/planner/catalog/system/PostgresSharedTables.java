@@ -66,6 +66,11 @@ final class PostgresSharedTables {
         oid oid
       pg_user 12014 v open: usename name, usesysid oid, usecreatedb bool, usesuper bool,
         userepl bool, usebypassrls bool, passwd text, valuntil timestamptz, useconfig _text
+      pg_authid 1260 r: oid oid, rolname name, rolsuper bool, rolinherit bool, rolcreaterole bool,
+        rolcreatedb bool, rolcanlogin bool, rolreplication bool, rolbypassrls bool,
+        rolconnlimit int4, rolpassword text, rolvaliduntil timestamptz
+      pg_shadow 12005 v: usename name, usesysid oid, usecreatedb bool, usesuper bool,
+        userepl bool, usebypassrls bool, passwd text, valuntil timestamptz, useconfig _text
       pg_group 12010 v open: groname name, grosysid oid, grolist _oid
       pg_settings 12104 v open: name text, setting text, unit text, category text, short_desc text,
         extra_desc text, context text, vartype text, source text, min_val text, max_val text,

@@ -9,11 +9,15 @@ import io.phenixdb.storage.catalog.QualifiedName;
 import io.phenixdb.storage.catalog.SecuredObjects;
 import io.phenixdb.storage.catalog.TableDefinition;
 import io.phenixdb.storage.catalog.access.AccessControl;
+import io.phenixdb.storage.catalog.access.DefaultPrivileges;
 import io.phenixdb.storage.catalog.access.PrivilegeGrant;
 import io.phenixdb.storage.catalog.access.RoleDefinition;
+import io.phenixdb.storage.catalog.access.RoleOptions;
 import io.phenixdb.storage.catalog.access.RowPolicy;
 import io.phenixdb.storage.catalog.access.RowSecurity;
 import io.phenixdb.storage.catalog.access.SecuredObject;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -77,9 +81,25 @@ final class AccessText {
               + (role.login() ? " LOGIN" : "")
               + (role.superuser() ? " SUPERUSER" : "")
               + (role.createRole() ? " CREATEROLE" : "")
+              + options(role.traits())
               + (role.password() == null
                   ? ""
                   : " PASSWORD " + ObjectText.literal(role.password())));
+      role.traits().settings().stream()
+          .filter(setting -> setting.database().isEmpty())
+          .forEach(setting ->
+              statements.add(
+                  "ALTER ROLE %s SET %s = %s"
+                      .formatted(
+                          Identifiers.text(role.name()),
+                          Stream.of(setting.name().split("\\."))
+                              .map(Identifiers::text)
+                              .collect(Collectors.joining(".")),
+                          setting.name().equals("search_path")
+                                  && !setting.value().isEmpty()
+                                  && !setting.value().contains(",")
+                              ? setting.value()
+                              : ObjectText.literal(setting.value()))));
     }
     for (RoleDefinition role : roles) {
       for (RoleDefinition.Membership member : role.memberOf()) {
@@ -88,10 +108,64 @@ final class AccessText {
                 + Identifiers.text(member.role())
                 + " TO "
                 + Identifiers.text(role.name())
-                + (member.admin() ? " WITH ADMIN OPTION" : ""));
+                + options(member, role));
       }
     }
     return statements;
+  }
+
+  private static String options(RoleOptions options) {
+    return (options.createDb() ? " CREATEDB" : "")
+        + (options.noInherit() ? " NOINHERIT" : "")
+        + (options.replication() ? " REPLICATION" : "")
+        + (options.bypassRls() ? " BYPASSRLS" : "")
+        + (options.connectionLimit() < 0 ? "" : " CONNECTION LIMIT " + options.connectionLimit())
+        + (options.validUntil() instanceof RoleOptions.Moment end
+            ? " VALID UNTIL '" + moment(end.micros()) + "'"
+            : "");
+  }
+
+  private static String moment(long micros) {
+    return micros == Long.MAX_VALUE || micros == Long.MIN_VALUE
+        ? (micros < 0 ? "-infinity" : "infinity")
+        : Instant.EPOCH.plus(micros, ChronoUnit.MICROS).toString();
+  }
+
+  private static String options(RoleDefinition.Membership membership, RoleDefinition member) {
+    String options =
+        (membership.admin() ? ", ADMIN OPTION" : "")
+            + (membership.noInherit() == member.traits().noInherit()
+                ? ""
+                : ", INHERIT " + !membership.noInherit())
+            + (membership.noSet() ? ", SET false" : "");
+    return options.replaceFirst(",", " WITH");
+  }
+
+  /** They follow all objects, which have their own privileges. */
+  List<String> defaults() {
+    List<String> statements = new ArrayList<>();
+    for (DefaultPrivileges each : access.defaults()) {
+      String head =
+          "ALTER DEFAULT PRIVILEGES"
+              + (each.owner().equals(AccessControl.NO_USER)
+                  ? ""
+                  : " FOR ROLE " + Identifiers.text(each.owner()))
+              + (each.schema().isEmpty() ? "" : " IN SCHEMA " + Identifiers.text(each.schema()));
+      if (each.restricted()) {
+        statements.add("%s REVOKE ALL ON %sS FROM PUBLIC".formatted(head, each.kind()));
+      }
+      each.grants()
+          .forEach(grant ->
+              statements.add(
+                  "%s GRANT %s ON %sS TO %s%s"
+                      .formatted(
+                          head,
+                          grant.privilege(),
+                          each.kind(),
+                          Identifiers.text(grant.grantee()),
+                          grant.grantable() ? " WITH GRANT OPTION" : "")));
+    }
+    return statements.stream().sorted().toList();
   }
 
   List<String> rowSecurity(TableDefinition table) {

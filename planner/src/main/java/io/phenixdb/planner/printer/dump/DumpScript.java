@@ -440,6 +440,7 @@ public final class DumpScript {
     tables.forEach(table -> access.rowSecurity(table).forEach(statement -> add(table, statement)));
     access.owners().forEach(this::add);
     access.grants().forEach(this::add);
+    access.defaults().forEach(this::add);
     use(Catalog.DEFAULT_SCHEMA);
   }
 }

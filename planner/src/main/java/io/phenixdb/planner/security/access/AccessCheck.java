@@ -2,6 +2,7 @@ package io.phenixdb.planner.security.access;
 
 import io.phenixdb.planner.catalog.context.DefinitionScope;
 import io.phenixdb.planner.catalog.context.PlanningContext;
+import io.phenixdb.planner.catalog.context.SessionFacts;
 import io.phenixdb.planner.catalog.system.SystemTable;
 import io.phenixdb.storage.catalog.Catalog;
 import io.phenixdb.storage.catalog.ForeignServer;
@@ -14,6 +15,7 @@ import io.phenixdb.storage.catalog.TableDefinition;
 import io.phenixdb.storage.catalog.TypeDefinition;
 import io.phenixdb.storage.catalog.ViewDefinition;
 import io.phenixdb.storage.catalog.access.AccessControl;
+import io.phenixdb.storage.catalog.access.PredefinedRole;
 import io.phenixdb.storage.catalog.access.Privilege;
 import io.phenixdb.storage.catalog.access.SecuredObject;
 import io.phenixdb.storage.catalog.access.SecuredObject.Kind;
@@ -36,6 +38,7 @@ public final class AccessCheck {
   private final boolean externalAccess;
   private final @Nullable DefinitionScope definition;
   private final TokenRules token;
+  private final SessionFacts session;
 
   /** Checks for the user of a context. */
   public AccessCheck(PlanningContext context) {
@@ -46,6 +49,7 @@ public final class AccessCheck {
     this.externalAccess = context.externalAccess();
     this.definition = context.definition();
     this.token = new TokenRules(context);
+    this.session = context.session();
   }
 
   /** Refuses who is no superuser. */
@@ -59,6 +63,54 @@ public final class AccessCheck {
   /** Refuses who is no superuser, and sessions that keep to the database. */
   public void requireExternalAccess(String what) {
     requireSuperuser(what);
+    requireNotConfined(what);
+  }
+
+  /** The same for what a predefined role allows too. */
+  public void requireExternalAccess(PredefinedRole role, String what) {
+    requireRole(role, what);
+    requireNotConfined(what);
+  }
+
+  /** Refuses who lacks the privileges of a predefined role. */
+  public void requireRole(PredefinedRole role, String what) {
+    token.requireUnlimited(what);
+    if (!access.actsAs(user, role)) {
+      throw refused("only a superuser or a member of " + role.roleName() + " may " + what);
+    }
+  }
+
+  /** Refuses who is no superuser and lacks CREATEDB, and sessions that keep to the database. */
+  void requireCreateDb(String what) {
+    token.requireUnlimited(what);
+    if (!access.isSuperuser(user) && !access.optionsOf(user).createDb()) {
+      throw refused("only a superuser or a role with CREATEDB may " + what);
+    }
+    requireNotConfined(what);
+  }
+
+  /** Refuses who does not own the default schema of a database. An unknown database passes. */
+  public void requireDatabaseOwner(String database, String verb) {
+    if (!access.isSuperuser(user)
+        && session.ownerOf(database) instanceof String owner
+        && !access.withInherited(user).contains(owner)) {
+      throw refused("only its owner may " + verb + " database " + database);
+    }
+  }
+
+  /** Refuses who may not create schemas. */
+  void requireCreateSchema() {
+    token.requireUnlimited("create schemas");
+    if (!access.mayCreateSchemas(user, session.database())) {
+      throw refused(
+          "user "
+              + user
+              + " may not create schemas; a superuser can GRANT CREATE ON DATABASE "
+              + session.database());
+    }
+  }
+
+  private void requireNotConfined(String what) {
     if (!externalAccess) {
       throw refused("with enable_external_access = off this session may not " + what);
     }
@@ -153,11 +205,18 @@ public final class AccessCheck {
     requireGranted(Privilege.USAGE, SecuredObject.of(Kind.SERVER, server.id()), server.name());
   }
 
-  /** Refuses who may not draw from a sequence. */
-  public void requireSequence(SequenceDefinition sequence) {
+  /**
+   * Refuses who has neither USAGE on a sequence nor another privilege.
+   *
+   * @param other SELECT to read it, UPDATE to change it
+   */
+  public void requireSequence(SequenceDefinition sequence, Privilege other) {
+    SecuredObject object = SecuredObject.of(Kind.SEQUENCE, sequence.id());
     require(
-        Privilege.USAGE,
-        SecuredObject.of(Kind.SEQUENCE, sequence.id()),
+        access.has(user, Privilege.USAGE, object) || !access.has(user, other, object)
+            ? Privilege.USAGE
+            : other,
+        object,
         sequence.name().schema(),
         sequence.name());
   }

@@ -6,6 +6,7 @@ import io.phenixdb.planner.catalog.context.PlanningContext;
 import io.phenixdb.planner.catalog.foreign.ForeignOption;
 import io.phenixdb.planner.plan.command.Command;
 import io.phenixdb.planner.plan.command.PlannedStatement;
+import io.phenixdb.planner.plan.command.StatementTag;
 import io.phenixdb.planner.plan.physical.ModifyPlan;
 import io.phenixdb.planner.plan.physical.PhysicalPlan;
 import io.phenixdb.storage.catalog.Catalog;
@@ -24,12 +25,11 @@ import io.phenixdb.storage.catalog.TriggerDefinition;
 import io.phenixdb.storage.catalog.TypeDefinition;
 import io.phenixdb.storage.catalog.ViewDefinition;
 import io.phenixdb.storage.catalog.access.AccessControl;
-import io.phenixdb.storage.catalog.access.ObjectOwner;
+import io.phenixdb.storage.catalog.access.PredefinedRole;
 import io.phenixdb.storage.catalog.access.Privilege;
 import io.phenixdb.storage.catalog.access.SecuredObject;
 import io.phenixdb.storage.catalog.access.SecuredObject.Kind;
 import io.phenixdb.storage.column.type.DataType;
-import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -60,25 +60,44 @@ public final class StatementAuthorization {
   }
 
   /**
-   * The statement, when the user may run it; objects that it creates get the user as their owner.
+   * The statement, when the user may run it; objects that it creates become {@link NewObjects}.
    *
    * @param authorized tells changes that were checked before: those through views
    * @throws io.phenixdb.storage.error.DatabaseException 42501 when the user may not
    */
   public static PlannedStatement authorize(
       PlannedStatement statement, PlanningContext context, Predicate<ModifyPlan> authorized) {
+    return authorize(statement, context, authorized, false);
+  }
+
+  /**
+   * The same for a part of a statement. One of ALTER creates tables and schemas only as copies of
+   * others.
+   */
+  private static PlannedStatement authorize(
+      PlannedStatement statement,
+      PlanningContext context,
+      Predicate<ModifyPlan> authorized,
+      boolean inAlter) {
+    boolean copies =
+        inAlter
+            || (statement instanceof Command command
+                && StatementTag.of(command).startsWith("ALTER"));
     new TokenRules(context).require(statement);
     if (statement instanceof Command.Stages all) {
       return new Command.Stages(
           all.tag(),
           all.stages().stream()
               .<Function<PlanningContext, Command>>map(
-                  stage -> now -> (Command) authorize(stage.apply(now), now, authorized))
+                  stage -> now -> (Command) authorize(stage.apply(now), now, authorized, copies))
               .toList());
     }
     if (statement instanceof Command.CopyRows(var definition, var rows, var target, var strays)) {
       return new Command.CopyRows(
-          (Command.ChangeAndFill) authorize(definition, context, authorized), rows, target, strays);
+          (Command.ChangeAndFill) authorize(definition, context, authorized, true),
+          rows,
+          target,
+          strays);
     }
     if (statement instanceof Command.InSteps all) {
       return new Command.InSteps(
@@ -86,7 +105,7 @@ public final class StatementAuthorization {
           all.values(),
           values ->
               all.steps().apply(values).stream()
-                  .map(step -> (Command) authorize(step, context, authorized))
+                  .map(step -> (Command) authorize(step, context, authorized, copies))
                   .toList());
     }
     StatementAuthorization authorization = new StatementAuthorization(context, authorized);
@@ -95,7 +114,7 @@ public final class StatementAuthorization {
         || context.token() != null) {
       authorization.require(statement);
     }
-    return authorization.owned(statement);
+    return new NewObjects(context, copies).owned(statement);
   }
 
   private void require(PlannedStatement statement) {
@@ -168,11 +187,14 @@ public final class StatementAuthorization {
       case Command.RestartSequence restart -> sequence(restart.sequence(), Set.of());
       case Command.CopyFrom copy -> {
         if (copy.file() != null) { // else the INSERT is checked when it is planned
-          check.requireExternalAccess("read files of the server");
+          check.requireExternalAccess(PredefinedRole.READ_SERVER_FILES, "read files of the server");
         }
       }
-      case Command.CopyTo ignored -> check.requireExternalAccess("write files of the server");
-      case Command.Checkpoint ignored -> check.requireSuperuser("make a checkpoint");
+      case Command.CopyTo ignored ->
+          check.requireExternalAccess(
+              PredefinedRole.WRITE_SERVER_FILES, "write files of the server");
+      case Command.Checkpoint ignored ->
+          check.requireRole(PredefinedRole.CHECKPOINT, "make a checkpoint");
       case Command.RotateEncryptionKey ignored ->
           check.requireSuperuser("rotate the encryption key");
       case Command.ChangeShards _, Command.PlaceShards _ ->
@@ -197,8 +219,14 @@ public final class StatementAuthorization {
                       lock.mode().isIntention() ? Privilege.SELECT : Privilege.UPDATE, table));
       case Command.Discard ignored -> {}
       case Command.CreateToken _, Command.RevokeToken _ -> {} // checked against the session's token
-      case Command.CreateDatabase ignored -> check.requireExternalAccess("create databases");
-      case Command.DropDatabase ignored -> check.requireExternalAccess("drop databases");
+      case Command.CreateDatabase create -> database(create);
+      case Command.DropDatabase drop -> {
+        check.requireCreateDb("drop databases");
+        check.requireDatabaseOwner(drop.name(), "drop");
+        if (drop.force()) {
+          check.requireRole(PredefinedRole.SIGNAL_BACKEND, "end the sessions of a database");
+        }
+      }
       case Command.Stages ignored -> {} // each is authorized when it is planned
 
       case Command.SetConstraints ignored -> {}
@@ -218,6 +246,16 @@ public final class StatementAuthorization {
       case Command.Unlisten ignored -> {}
       case Command.Notify ignored -> {}
       case Command.SetTransaction _, Command.SetSnapshot _ -> {}
+    }
+  }
+
+  private void database(Command.CreateDatabase create) {
+    check.requireCreateDb("create databases");
+    if (create.template() instanceof String template) {
+      check.requireDatabaseOwner(template, "copy");
+    }
+    if (create.owner() == null || !access.withSettable(user).contains(create.owner())) {
+      check.requireSuperuser("create a database for another role");
     }
   }
 
@@ -244,7 +282,7 @@ public final class StatementAuthorization {
     switch (change) {
       case CatalogChange.CreateSchema create -> {
         if (!create.name().equals(temporarySchema)) {
-          check.requireSuperuser("create schemas");
+          check.requireCreateSchema();
         }
       }
       case CatalogChange.DropSchema drop ->
@@ -271,7 +309,7 @@ public final class StatementAuthorization {
       }
       case CatalogChange.DropTable drop -> owner(drop.tableId(), created);
       case CatalogChange.CreateView create -> {
-        ViewDefinition replaced = replaced(create.view());
+        ViewDefinition replaced = NewObjects.replaced(create.view(), catalog);
         if (replaced != null) {
           owner(Kind.VIEW, replaced.id());
         }
@@ -327,7 +365,7 @@ public final class StatementAuthorization {
       }
       case CatalogChange.DropTrigger drop -> trigger(catalog.trigger(drop.triggerId()), created);
       // RolePlanner and GrantPlanner make these after checks of their own.
-      case CatalogChange.PutRole ignored -> {}
+      case CatalogChange.PutRole _, CatalogChange.PutDefaultPrivileges _ -> {}
       case CatalogChange.DropRole ignored -> {}
       case CatalogChange.Bind _ -> {}
       case CatalogChange.PutToken _, CatalogChange.DropToken _ -> {}
@@ -433,13 +471,6 @@ public final class StatementAuthorization {
     }
   }
 
-  /** The view that a new definition replaces or renames; null for a new view. */
-  private @Nullable ViewDefinition replaced(ViewDefinition view) {
-    return catalog.view(view.id()) instanceof ViewDefinition renamed
-        ? renamed
-        : catalog.view(view.name());
-  }
-
   private void owner(TableDefinition table) {
     check.requireOwner(SecuredObject.of(Kind.TABLE, table.id()), table.name());
   }
@@ -455,58 +486,5 @@ public final class StatementAuthorization {
 
   private void owner(Kind kind, long id) {
     check.requireOwner(SecuredObject.of(kind, id));
-  }
-
-  private PlannedStatement owned(PlannedStatement statement) {
-    if (access.role(user) == null) {
-      return statement;
-    }
-    return switch (statement) {
-      case Command.ChangeCatalog change ->
-          new Command.ChangeCatalog(
-              change.tag(), owned(change.changes()), change.notice(), change.restarts());
-      case Command.ChangeAndFill(var changes, var fills, var after, var constants) ->
-          new Command.ChangeAndFill(owned(changes), fills, after, constants);
-      case Command.CreateTableAs create ->
-          new Command.CreateTableAs(owned(create.changes()), create.insert(), create.parameters());
-      default -> statement;
-    };
-  }
-
-  /** Each creation followed by its ownership. */
-  private List<CatalogChange> owned(List<CatalogChange> changes) {
-    List<CatalogChange> all = new ArrayList<>();
-    for (CatalogChange change : changes) {
-      all.add(change);
-      SecuredObject object = created(change);
-      if (object != null) {
-        all.add(new CatalogChange.SetOwner(new ObjectOwner(object, user)));
-      }
-    }
-    return all;
-  }
-
-  /** What a change creates under an owner; what it replaces keeps the owner that it has. */
-  private @Nullable SecuredObject created(CatalogChange change) {
-    return switch (change) {
-      case CatalogChange.CreateSchema create -> SecuredObject.schema(create.name());
-      case CatalogChange.CreateTable create -> SecuredObject.of(Kind.TABLE, create.table().id());
-      case CatalogChange.CreateView create ->
-          replaced(create.view()) != null ? null : SecuredObject.of(Kind.VIEW, create.view().id());
-      case CatalogChange.CreateSequence create ->
-          SecuredObject.of(Kind.SEQUENCE, create.sequence().id());
-      case CatalogChange.PutFunction put ->
-          catalog.function(put.function().id()) != null
-              ? null
-              : SecuredObject.of(Kind.FUNCTION, put.function().id());
-      case CatalogChange.CreateGraph create ->
-          DependencyGraph.replacedBy(create, catalog) != null
-              ? null
-              : SecuredObject.of(Kind.GRAPH, create.graph().id());
-      case CatalogChange.PutType put ->
-          catalog.type(put.type().id()) != null ? null : put.type().secured();
-      case CatalogChange.CreateCollation create -> create.collation().secured();
-      default -> null;
-    };
   }
 }

@@ -49,7 +49,7 @@ public final class RowConditions {
         ? null
         : new RowConditions(
             context.catalog().rowPolicies().of(table.id()),
-            context.catalog().access().withMemberships(context.user()));
+            context.catalog().access().withInherited(context.user()));
   }
 
   /** Whether the row security of a table applies to a user. */
@@ -59,6 +59,7 @@ public final class RowConditions {
     SecuredObject object = SecuredObject.of(SecuredObject.Kind.TABLE, table.id());
     return security.enabled()
         && !access.isSuperuser(user)
+        && !access.optionsOf(user).bypassRls()
         && (security.forced() || !access.owns(user, object));
   }
 

@@ -1,6 +1,8 @@
 package io.phenixdb.planner.statement.ddl;
 
+import io.phenixdb.parser.access.AlterDefaultPrivileges;
 import io.phenixdb.parser.access.AlterOwner;
+import io.phenixdb.parser.access.AlterRoleSetting;
 import io.phenixdb.parser.access.CreateToken;
 import io.phenixdb.parser.access.DropPolicy;
 import io.phenixdb.parser.access.DropRole;
@@ -102,6 +104,7 @@ import io.phenixdb.planner.rewrite.changes.Consumers;
 import io.phenixdb.planner.rewrite.spi.QueryPlanning;
 import io.phenixdb.planner.rewrite.spi.StatementTree;
 import io.phenixdb.planner.statement.ddl.access.CommentPlanner;
+import io.phenixdb.planner.statement.ddl.access.DefaultPrivilegesPlanner;
 import io.phenixdb.planner.statement.ddl.access.GrantPlanner;
 import io.phenixdb.planner.statement.ddl.access.OwnerPlanner;
 import io.phenixdb.planner.statement.ddl.access.PolicyPlanner;
@@ -207,7 +210,10 @@ public final class CommandPlanner {
       case RefreshMaterializedView refresh -> new MaterializedViewPlanner(scope).refresh(refresh);
       case CreateSequence create -> new SequencePlanner(scope).plan(create);
       case AlterSequence alter -> new SequencePlanner(scope).alter(alter);
-      case CreateSchema create -> schema(create.forUser(context.user()), scope);
+      case CreateSchema create ->
+          schema(
+              create.forUser(context.user().isEmpty() ? context.session().user() : context.user()),
+              scope);
       case AlterPropertyGraph alter -> new AlterGraphPlanner(scope).plan(alter);
       case AlterElementTable alter -> new AlterGraphPlanner(scope).plan(alter);
       case CreatePropertyGraph create -> new GraphPlanner(scope).plan(create);
@@ -234,6 +240,8 @@ public final class CommandPlanner {
       case ImportForeignSchema foreign -> new ForeignTablePlanner(scope).importSchema(foreign);
       case DropStatement drop -> new DropPlanner(scope).plan(drop);
       case RoleStatement role -> new RolePlanner(scope).plan(role);
+      case AlterRoleSetting setting -> new RolePlanner(scope).plan(setting);
+      case AlterDefaultPrivileges defaults -> new DefaultPrivilegesPlanner(scope).plan(defaults);
       case CreateToken create -> TokenPlanner.plan(create, scope);
       case RevokeToken revoke -> new Command.RevokeToken(CatalogNames.last(revoke.name()));
       case DropRole drop -> new RolePlanner(scope).drop(drop);

@@ -259,7 +259,7 @@ final class ActingUser {
       if (sequence == null) {
         new AccessCheck(acting).requireView(view);
       } else {
-        new AccessCheck(acting).requireSequence(sequence);
+        new AccessCheck(acting).requireSequence(sequence, Privilege.SELECT);
       }
     }
 

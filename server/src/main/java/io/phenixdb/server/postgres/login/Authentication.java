@@ -39,13 +39,15 @@ public final class Authentication {
    * @throws DatabaseException as {@link Login#authenticate}
    */
   public Identity require(ClientLink link, String user, String database) throws IOException {
-    Identity identity = Identity.of(user);
+    Identity identity;
     if (login.needsPassword(user)) {
       ScramVerifier verifier = login.scram(user, database);
       identity =
           verifier == null
               ? login.authenticate(user, clearText(link, user), database)
               : requireProof(link, user, database, verifier);
+    } else {
+      identity = login.authenticate(user, "", database);
     }
     request(link, OK, new byte[0]);
     return identity;

@@ -9,9 +9,11 @@ import java.util.Deque;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -43,7 +45,12 @@ public final class AccessControl {
   /** No role: everything is allowed. */
   public static final AccessControl OPEN =
       new AccessControl(
-          PersistentMap.empty(), PersistentMap.empty(), PersistentMap.empty(), List.of(), null);
+          PersistentMap.empty(),
+          PersistentMap.empty(),
+          PersistentMap.empty(),
+          List.of(),
+          List.of(),
+          null);
 
   private final PersistentMap<String, RoleDefinition> roles;
   private final PersistentMap<SecuredObject, AccessList> lists;
@@ -52,6 +59,7 @@ public final class AccessControl {
   private final PersistentMap<String, PersistentMap<SecuredObject, SecuredObject>> byRole;
 
   private final List<TokenDefinition> tokens;
+  private final List<DefaultPrivileges> defaults;
   private final @Nullable Consumer<Function<AccessControl, ?>> observer;
 
   private AccessControl(
@@ -59,7 +67,9 @@ public final class AccessControl {
       PersistentMap<SecuredObject, AccessList> lists,
       PersistentMap<String, PersistentMap<SecuredObject, SecuredObject>> byRole,
       List<TokenDefinition> tokens,
+      List<DefaultPrivileges> defaults,
       @Nullable Consumer<Function<AccessControl, ?>> observer) {
+    this.defaults = List.copyOf(defaults);
     this.roles = roles;
     this.lists = lists;
     this.byRole = byRole;
@@ -78,7 +88,7 @@ public final class AccessControl {
     for (RoleDefinition role : roles) {
       byName = byName.with(role.name(), role);
     }
-    AccessControl all = new AccessControl(byName, OPEN.lists, OPEN.byRole, tokens, null);
+    AccessControl all = new AccessControl(byName, OPEN.lists, OPEN.byRole, tokens, List.of(), null);
     for (ObjectOwner owner : owners) {
       all = all.with(owner.object(), new AccessList(owner.owner(), List.of(), false));
     }
@@ -99,7 +109,12 @@ public final class AccessControl {
   /** A copy that reports each lookup, so that it can be repeated on another version. */
   public AccessControl observedBy(Consumer<Function<AccessControl, ?>> lookups) {
     return new AccessControl(
-        roles, lists, byRole, tokens, observer == null ? lookups : observer.andThen(lookups));
+        roles,
+        lists,
+        byRole,
+        tokens,
+        defaults,
+        observer == null ? lookups : observer.andThen(lookups));
   }
 
   /** Every decision reads the fields through this. */
@@ -115,14 +130,55 @@ public final class AccessControl {
     return read(all -> all.roles.isEmpty());
   }
 
-  /** All roles, by name. */
+  /**
+   * Whether authentication is on. It is from the first role that can log in with a password or a
+   * token, until the last role is dropped. Each role of an earlier release has turned it on.
+   */
+  public boolean needsLogin() {
+    // All roles agree.
+    return read(all -> !all.roles.isEmpty() && !all.roles.values().iterator().next().keepsOpen());
+  }
+
+  /** All roles but the predefined ones, by name. */
   public List<RoleDefinition> roles() {
     return read(all -> all.roles).valueList();
   }
 
   /** A role, or null. */
   public @Nullable RoleDefinition role(String name) {
-    return read(all -> all.roles.get(name));
+    RoleDefinition stored = read(all -> all.roles.get(name));
+    return stored == null && PredefinedRole.named(name) instanceof PredefinedRole role
+        ? role.definition()
+        : stored;
+  }
+
+  /**
+   * The predefined role of a name, or null. A role that an earlier release has stored under that
+   * name hides it.
+   */
+  public @Nullable PredefinedRole predefined(String name) {
+    return PredefinedRole.named(name) instanceof PredefinedRole role
+            && !read(all -> all.roles.containsKey(name))
+        ? role
+        : null;
+  }
+
+  /** The options of a role; none for an unknown one. */
+  public RoleOptions optionsOf(String name) {
+    return role(name) instanceof RoleDefinition role ? role.traits() : RoleOptions.NONE;
+  }
+
+  /** All default privileges. */
+  public List<DefaultPrivileges> defaults() {
+    return read(all -> all.defaults);
+  }
+
+  /** Those of one owner and kind, in a schema or, for the empty name, in all. */
+  public DefaultPrivileges defaults(String owner, String schema, SecuredObject.Kind kind) {
+    return defaults().stream()
+        .filter(each -> each.isFor(owner, schema, kind))
+        .findAny()
+        .orElseGet(() -> new DefaultPrivileges(owner, schema, kind, List.of(), false));
   }
 
   /** All tokens, each behind the token that created it. */
@@ -174,15 +230,79 @@ public final class AccessControl {
 
   /** A role and all roles that it is a member of, directly or not; empty for an unknown role. */
   public Set<String> withMemberships(String name) {
+    return reached(name, _ -> true);
+  }
+
+  /** Those of them whose privileges it has. */
+  public Set<String> withInherited(String name) {
+    return reached(name, membership -> !membership.noInherit());
+  }
+
+  /** Those of them that it may switch to. */
+  public Set<String> withSettable(String name) {
+    return reached(name, membership -> !membership.noSet());
+  }
+
+  private Set<String> reached(String name, Predicate<RoleDefinition.Membership> followed) {
     Set<String> found = new HashSet<>();
     Deque<String> open = new ArrayDeque<>(List.of(name));
     while (!open.isEmpty()) {
       RoleDefinition role = role(open.pop());
       if (role != null && found.add(role.name())) {
-        role.memberOf().forEach(membership -> open.push(membership.role()));
+        role.memberOf().stream()
+            .filter(followed)
+            .forEach(membership -> open.push(membership.role()));
       }
     }
+    String ownerRole = PredefinedRole.DATABASE_OWNER.roleName();
+    if (found.contains(owner(DEFAULT_USAGE.object())) && predefined(ownerRole) != null) {
+      found.add(ownerRole);
+    }
     return found;
+  }
+
+  /** Whether a user has the privileges of a predefined role, as each superuser does. */
+  public boolean actsAs(String user, PredefinedRole role) {
+    return isSuperuser(user)
+        || (predefined(role.roleName()) != null && withInherited(user).contains(role.roleName()));
+  }
+
+  /** Whether a user, or a role that it is a member of, has the admin option for a role. */
+  public boolean administers(String user, String role) {
+    return withMemberships(user).stream()
+        .flatMap(name -> Objects.requireNonNull(role(name)).memberOf().stream())
+        .anyMatch(membership -> membership.admin() && membership.role().equals(role));
+  }
+
+  /**
+   * Whether a user may change a role, and so log in as it. CREATEROLE does not reach a role that
+   * has a power which the user lacks.
+   */
+  public boolean manages(String user, RoleDefinition role) {
+    if (isSuperuser(user)) {
+      return true;
+    }
+    if (!(role(user) instanceof RoleDefinition own)
+        || !own.createRole()
+        || role.superuser()
+        || predefined(role.name()) != null) {
+      return false;
+    }
+    Set<String> others = new HashSet<>(withMemberships(role.name()));
+    others.removeAll(withMemberships(user));
+    return Stream.concat(Stream.of(role.traits()), others.stream().map(this::optionsOf))
+            .allMatch(options ->
+                (own.traits().bypassRls() || !options.bypassRls())
+                    && (own.traits().replication() || !options.replication()))
+        && Stream.of(PredefinedRole.READ_SERVER_FILES, PredefinedRole.WRITE_SERVER_FILES)
+            .noneMatch(files -> others.contains(files.roleName()));
+  }
+
+  /** Whether a user may create schemas in this database, which has a name. */
+  public boolean mayCreateSchemas(String user, String database) {
+    return actsAs(user, PredefinedRole.DATABASE_OWNER)
+        || withInherited(user).stream()
+            .anyMatch(role -> optionsOf(role).createsSchemasIn().contains(database));
   }
 
   /** Whether a user passes every check. */
@@ -193,7 +313,7 @@ public final class AccessControl {
 
   /** Whether a user is, or is a member of, the owner of an object, or a superuser. */
   public boolean owns(String user, SecuredObject object) {
-    return isSuperuser(user) || withMemberships(user).contains(owner(object));
+    return isSuperuser(user) || withInherited(user).contains(owner(object));
   }
 
   /** Whether a user has a privilege: as superuser, owner, grantee, member of one, or PUBLIC. */
@@ -212,7 +332,7 @@ public final class AccessControl {
     if (owns(user, object)) {
       return true;
     }
-    Set<String> names = withMemberships(user);
+    Set<String> names = withInherited(user);
     if (names.isEmpty()) {
       return false;
     }
@@ -223,13 +343,37 @@ public final class AccessControl {
         return true;
       }
     }
-    return false;
+    return !withGrantOption
+        && names.stream()
+            .anyMatch(name ->
+                predefined(name) instanceof PredefinedRole role && role.implies(privilege, object));
   }
 
-  /** With a role made or replaced. */
+  /** With other default privileges. */
+  public AccessControl withDefaults(DefaultPrivileges changed) {
+    for (String name : changed.isEmpty() ? List.<String>of() : changed.roles()) {
+      if (role(name) == null) {
+        throw unknown(name);
+      }
+    }
+    List<DefaultPrivileges> all = new ArrayList<>(defaults);
+    all.removeIf(each -> each.isFor(changed.owner(), changed.schema(), changed.kind()));
+    if (!changed.isEmpty()) {
+      all.add(changed);
+    }
+    return new AccessControl(roles, lists, byRole, tokens, all, observer);
+  }
+
+  /** With a role made or replaced. Once one role turns authentication on, all do. */
   public AccessControl withRole(RoleDefinition role) {
-    AccessControl after =
-        new AccessControl(roles.with(role.name(), role), lists, byRole, tokens, observer);
+    PersistentMap<String, RoleDefinition> changed =
+        roles.with(role.name(), needsLogin() ? role.requiringLogin() : role);
+    if (!role.keepsOpen() && !needsLogin()) {
+      for (RoleDefinition other : changed.values()) {
+        changed = changed.with(other.name(), other.requiringLogin());
+      }
+    }
+    AccessControl after = new AccessControl(changed, lists, byRole, tokens, defaults, observer);
     for (RoleDefinition.Membership membership : role.memberOf()) {
       if (after.role(membership.role()) == null) {
         throw unknown(membership.role());
@@ -253,7 +397,13 @@ public final class AccessControl {
     if (role(name) == null) {
       throw unknown(name);
     }
-    if (!objectsOf(List.of(name)).isEmpty()) {
+    if (predefined(name) != null) {
+      throw new DatabaseException(
+          SqlState.DEPENDENT_OBJECTS_STILL_EXIST,
+          "role " + name + " is predefined and cannot be dropped");
+    }
+    if (!objectsOf(List.of(name)).isEmpty()
+        || defaults().stream().anyMatch(each -> each.roles().contains(name))) {
       throw new DatabaseException(
           SqlState.DEPENDENT_OBJECTS_STILL_EXIST,
           "role "
@@ -276,6 +426,7 @@ public final class AccessControl {
         lists,
         byRole,
         tokens().stream().filter(token -> !token.role().equals(name)).toList(),
+        defaults,
         observer);
   }
 
@@ -311,7 +462,7 @@ public final class AccessControl {
 
   /** With another owner of an object. */
   public AccessControl withOwner(ObjectOwner owner) {
-    if (role(owner.owner()) == null) {
+    if (!owner.owner().equals(NO_USER) && role(owner.owner()) == null) {
       throw unknown(owner.owner());
     }
     AccessList old = on(owner.object());
@@ -321,6 +472,17 @@ public final class AccessControl {
   /** Without what was said of an object that is gone. */
   public AccessControl without(SecuredObject object) {
     return with(object, AccessList.DEFAULT);
+  }
+
+  /** Without the default privileges in a schema that is gone. */
+  public AccessControl withoutDefaultsIn(String schema) {
+    return new AccessControl(
+        roles,
+        lists,
+        byRole,
+        tokens,
+        defaults.stream().filter(each -> !each.schema().equals(schema)).toList(),
+        observer);
   }
 
   /** With what was said of one object said of another. */
@@ -365,6 +527,7 @@ public final class AccessControl {
         lists,
         byRole,
         Stream.concat(tokens().stream(), Stream.of(token)).toList(),
+        defaults,
         observer);
   }
 
@@ -376,6 +539,7 @@ public final class AccessControl {
         lists,
         byRole,
         tokens().stream().filter(token -> !family.contains(token.name())).toList(),
+        defaults,
         observer);
   }
 
@@ -414,6 +578,7 @@ public final class AccessControl {
         lists.with(object, list.equals(AccessList.DEFAULT) ? null : list),
         index,
         tokens,
+        defaults,
         observer);
   }
 

@@ -66,6 +66,20 @@ public final class PasswordVerifier {
         + ScramVerifier.of(password, scramSalt, ScramVerifier.ITERATIONS).text();
   }
 
+  /**
+   * The verifier of a password that a client has hashed as PostgreSQL stores it, or null for
+   * another text. It has no digest of its own.
+   */
+  public static @Nullable String ofScram(String text) {
+    String verifier = NOBODY + "$" + text;
+    return text.startsWith(SCRAM + "$") && isVerifier(verifier) ? verifier : null;
+  }
+
+  /** The SCRAM part of a verifier as PostgreSQL stores it, or null. */
+  public static @Nullable String scramText(String verifier) {
+    return scram(verifier) instanceof ScramVerifier scram ? SCRAM + "$" + scram.text() : null;
+  }
+
   /** Whether a text is a verifier with this release's costs, as a dump has it for a password. */
   public static boolean isVerifier(String text) {
     String[] parts = text.split("\\$", -1);
@@ -73,8 +87,8 @@ public final class PasswordVerifier {
       return text.startsWith(PREFIX)
           && (parts.length == 6
               || (parts.length == 9
-                  && parts[7].startsWith(ScramVerifier.ITERATIONS + ":")
-                  && scram(text) != null))
+                  && scram(text) instanceof ScramVerifier scram
+                  && scram.isAffordable()))
           && Base64.getDecoder().decode(parts[4]).length == SALT_BYTES
           && Base64.getDecoder().decode(parts[5]).length == DIGEST_BYTES;
     } catch (IllegalArgumentException | DatabaseException malformed) {
@@ -128,7 +142,12 @@ public final class PasswordVerifier {
       byte[] salt = Base64.getDecoder().decode(parts[4]);
       byte[] expected = Base64.getDecoder().decode(parts[5]);
       byte[] actual = digest(tried, salt, Integer.parseInt(costs[1]), Integer.parseInt(costs[3]));
-      boolean same = MessageDigest.isEqual(expected, actual);
+      boolean same =
+          verifier != null
+                  && verifier.startsWith(NOBODY)
+                  && scram(verifier) instanceof ScramVerifier scram
+              ? bytes.length > 0 && scram.isOf(password)
+              : MessageDigest.isEqual(expected, actual);
       return same && verifier != null && tried.length > 0;
     } catch (IllegalArgumentException | IndexOutOfBoundsException e) {
       throw unknownForm(e);

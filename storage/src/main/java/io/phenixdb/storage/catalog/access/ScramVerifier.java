@@ -66,6 +66,19 @@ public record ScramVerifier(int iterations, byte[] salt, byte[] storedKey, byte[
         + base64.encodeToString(serverKey);
   }
 
+  /** Whether it is well formed, and a login with it takes no more work than with a new one. */
+  boolean isAffordable() {
+    return iterations > 0
+        && iterations <= ITERATIONS
+        && salt.length > 0
+        && storedKey.length == KEY_BITS / Byte.SIZE;
+  }
+
+  /** Whether it was made of a password. */
+  boolean isOf(String password) {
+    return MessageDigest.isEqual(of(password, salt, iterations).storedKey, storedKey);
+  }
+
   /** Whether a client's proof for the messages that were exchanged shows the password. */
   public boolean accepts(byte[] proof, String messages) {
     byte[] signature = hmac(storedKey, messages);

@@ -17,6 +17,9 @@ public record SecuredObject(Kind kind, long id, String schema)
   /** The name of the schema that every database has. */
   public static final String DEFAULT_SCHEMA = "main";
 
+  /** What the names of the schemas of temporary objects begin with. */
+  public static final String TEMPORARY_SCHEMA_PREFIX = "temp$";
+
   private static final Comparator<SecuredObject> ORDER =
       Comparator.comparingLong(SecuredObject::id)
           .thenComparing(SecuredObject::schema)
@@ -57,7 +60,8 @@ public record SecuredObject(Kind kind, long id, String schema)
             EnumSet.of(Privilege.SELECT, Privilege.INSERT, Privilege.UPDATE, Privilege.DELETE);
         case GRAPH -> EnumSet.of(Privilege.SELECT);
         case COLLATION -> EnumSet.noneOf(Privilege.class);
-        case SEQUENCE, SERVER, TYPE -> EnumSet.of(Privilege.USAGE);
+        case SEQUENCE -> EnumSet.of(Privilege.SELECT, Privilege.UPDATE, Privilege.USAGE);
+        case SERVER, TYPE -> EnumSet.of(Privilege.USAGE);
         case FUNCTION -> EnumSet.of(Privilege.EXECUTE);
       };
     }
@@ -95,6 +99,10 @@ public record SecuredObject(Kind kind, long id, String schema)
   /** An object that has an id. */
   public static SecuredObject of(Kind kind, long id) {
     return new SecuredObject(kind, id, "");
+  }
+
+  boolean isTemporarySchema() {
+    return kind == Kind.SCHEMA && schema.startsWith(TEMPORARY_SCHEMA_PREFIX);
   }
 
   /** The privilege that PUBLIC has until it is revoked, or null. */

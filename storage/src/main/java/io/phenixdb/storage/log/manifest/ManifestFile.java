@@ -16,8 +16,10 @@ import io.phenixdb.storage.catalog.TriggerDefinition;
 import io.phenixdb.storage.catalog.TypeDefinition;
 import io.phenixdb.storage.catalog.ViewDefinition;
 import io.phenixdb.storage.catalog.access.ObjectOwner;
+import io.phenixdb.storage.catalog.access.PredefinedRole;
 import io.phenixdb.storage.catalog.access.Privilege;
 import io.phenixdb.storage.catalog.access.PrivilegeGrant;
+import io.phenixdb.storage.catalog.access.RoleDefinition;
 import io.phenixdb.storage.catalog.access.SecuredObject;
 import io.phenixdb.storage.column.type.DataType;
 import io.phenixdb.storage.error.DatabaseException;
@@ -144,7 +146,8 @@ public final class ManifestFile {
                 catalog.vectorIndexes().stream(), catalog.textIndexes().stream())
             .anyMatch(index -> index.predicate() != null)
         || catalog.textIndexes().stream().anyMatch(index -> index.options() != null)
-        || catalog.indexes().stream().anyMatch(IndexDefinition::isSparse)) {
+        || catalog.indexes().stream().anyMatch(IndexDefinition::isSparse)
+        || hasRoleOptions(catalog)) {
       return FORMAT_VERSION;
     }
     if (catalog.graphs().stream().anyMatch(PropertyGraphDefinition::unindexed)) {
@@ -220,6 +223,22 @@ public final class ManifestFile {
   }
 
   /** Whether an owner, a grant or a comment is for a kind of object that version 14 lacks. */
+  private static boolean hasRoleOptions(CatalogContents catalog) {
+    List<RoleDefinition.Membership> memberships =
+        catalog.roles().stream().flatMap(role -> role.memberOf().stream()).toList();
+    return !catalog.defaultPrivileges().isEmpty()
+        || catalog.roles().stream().anyMatch(role -> role.options() != null)
+        || memberships.stream().anyMatch(each -> each.noInherit() || each.noSet())
+        || Stream.of(
+                memberships.stream().map(RoleDefinition.Membership::role),
+                catalog.grants().stream().map(PrivilegeGrant::grantee),
+                catalog.owners().stream().map(ObjectOwner::owner))
+            .flatMap(names -> names)
+            .anyMatch(name ->
+                PredefinedRole.named(name) != null
+                    && catalog.roles().stream().noneMatch(role -> role.name().equals(name)));
+  }
+
   private static boolean hasNewKindOfObject(CatalogContents catalog) {
     return Stream.concat(
                 catalog.owners().stream().map(ObjectOwner::object),

@@ -22,6 +22,10 @@ import io.phenixdb.storage.catalog.TierMirror;
 import io.phenixdb.storage.catalog.TieringDefinition;
 import io.phenixdb.storage.catalog.ValidTime;
 import io.phenixdb.storage.catalog.access.AccessControl;
+import io.phenixdb.storage.catalog.access.DefaultPrivileges;
+import io.phenixdb.storage.catalog.access.RoleDefinition;
+import io.phenixdb.storage.catalog.access.RoleOptions;
+import io.phenixdb.storage.catalog.access.SecuredObject;
 import io.phenixdb.storage.column.type.DataType;
 import io.phenixdb.storage.log.LogPosition;
 import io.phenixdb.storage.log.effects.CommitEffects.SequenceAdvance;
@@ -134,6 +138,22 @@ class ManifestFormatTest {
             null);
     assertEquals(1L, writtenVersion(plain));
     assertEquals(2L, writtenVersion(plain.apply(new CatalogChange.PutFunction(function), 1)));
+  }
+
+  @Test
+  void aRoleNeedsVersion17OnlyForWhatEarlierReleasesWouldNotEnforce() throws IOException {
+    RoleDefinition role = RoleDefinition.plain("ann");
+    assertEquals(
+        1L, writtenVersion(CatalogVersion.empty().apply(new CatalogChange.PutRole(role), 1)));
+    for (CatalogChange change :
+        List.of(
+            new CatalogChange.PutRole(role.with(RoleOptions.NONE.creatingSchemasIn("shop", true))),
+            new CatalogChange.PutRole(
+                role.withMemberships(List.of(new RoleDefinition.Membership("pg_monitor", false)))),
+            new CatalogChange.PutDefaultPrivileges(
+                new DefaultPrivileges("", "", SecuredObject.Kind.FUNCTION, List.of(), true)))) {
+      assertEquals(17L, writtenVersion(CatalogVersion.empty().apply(change, 1)));
+    }
   }
 
   @Test

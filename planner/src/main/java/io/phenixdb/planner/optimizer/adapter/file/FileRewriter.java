@@ -15,6 +15,7 @@ import io.phenixdb.planner.logical.lookup.UserFunctionNames;
 import io.phenixdb.planner.security.access.AccessCheck;
 import io.phenixdb.planner.syntax.Calls;
 import io.phenixdb.planner.syntax.error.StatementErrors;
+import io.phenixdb.storage.catalog.access.PredefinedRole;
 import io.phenixdb.storage.column.type.DataType;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
@@ -98,7 +99,8 @@ public final class FileRewriter {
       throw StatementErrors.at(
           call, SqlState.UNDEFINED_FUNCTION, function + " takes the name of a file");
     }
-    new AccessCheck(context).requireExternalAccess("read files of the server");
+    new AccessCheck(context)
+        .requireExternalAccess(PredefinedRole.READ_SERVER_FILES, "read files of the server");
     Map<FileOption, SqlNode> given = new EnumMap<>(FileOption.class);
     for (SqlNode operand : call.getOperandList().subList(1, call.operandCount())) {
       option(operand, function, given);

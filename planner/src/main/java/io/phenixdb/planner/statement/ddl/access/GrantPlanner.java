@@ -16,24 +16,19 @@ import io.phenixdb.storage.catalog.SecuredObjects;
 import io.phenixdb.storage.catalog.access.AccessControl;
 import io.phenixdb.storage.catalog.access.Privilege;
 import io.phenixdb.storage.catalog.access.PrivilegeGrant;
-import io.phenixdb.storage.catalog.access.RoleDefinition;
-import io.phenixdb.storage.catalog.access.RoleDefinition.Membership;
 import io.phenixdb.storage.catalog.access.SecuredObject;
 import io.phenixdb.storage.catalog.access.SecuredObject.Kind;
 import io.phenixdb.storage.error.SqlState;
 import java.util.ArrayList;
 import java.util.EnumSet;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
 import java.util.Set;
 import org.apache.calcite.sql.SqlIdentifier;
 import org.apache.calcite.sql.SqlNode;
 
 /**
- * Plans GRANT and REVOKE. Granting a privilege needs ownership of the object or the grant option;
- * granting a role needs the admin option, CREATEROLE or a superuser.
+ * Plans GRANT and REVOKE. Granting a privilege needs ownership of the object or the grant option.
  */
 public final class GrantPlanner {
   private final DdlScope scope;
@@ -59,7 +54,9 @@ public final class GrantPlanner {
     GrantStatement.Clauses clauses = statement.clauses();
     GrantTarget target = clauses.target();
     if (target == null) {
-      roles(clauses);
+      changes.addAll(new MembershipPlanner(scope).plan(clauses));
+    } else if (target == GrantTarget.DATABASE) {
+      changes.addAll(new DatabaseGrantPlanner(scope).plan(clauses));
     } else {
       for (SqlNode object : clauses.objects()) {
         new SecuredNames(scope)
@@ -82,10 +79,11 @@ public final class GrantPlanner {
             .requireOwner(object, name + " or grant " + privilege + " on it");
       }
       for (SqlNode node : clauses.roles()) {
-        String grantee = CatalogNames.last((SqlIdentifier) node);
-        if (!grantee.equals(AccessControl.PUBLIC)) {
-          role(node);
-        } else if (object.kind() == Kind.FUNCTION) {
+        String grantee = new RoleNames(scope).grantee(node);
+        if (grantee.equals(AccessControl.NO_USER)) {
+          continue; // It has all privileges.
+        }
+        if (grantee.equals(AccessControl.PUBLIC) && object.kind() == Kind.FUNCTION) {
           // PUBLIC may call a function until that is revoked, so the function itself keeps this
           // privilege.
           FunctionDefinition function = requireNonNull(catalog.function(object.id()));
@@ -148,7 +146,7 @@ public final class GrantPlanner {
     }
   }
 
-  private static Set<Privilege> privileges(GrantStatement.Clauses clauses, Kind kind) {
+  static Set<Privilege> privileges(GrantStatement.Clauses clauses, Kind kind) {
     Set<Privilege> found = EnumSet.noneOf(Privilege.class);
     for (SqlNode node : clauses.items()) {
       String word = CatalogNames.last((SqlIdentifier) node).toUpperCase(Locale.ROOT);
@@ -168,46 +166,5 @@ public final class GrantPlanner {
       found.add(privilege);
     }
     return found;
-  }
-
-  private void roles(GrantStatement.Clauses clauses) {
-    Map<String, RoleDefinition> changed = new LinkedHashMap<>();
-    for (SqlNode item : clauses.items()) {
-      RoleDefinition granted = role(item);
-      requireAdmin(granted);
-      for (SqlNode node : clauses.roles()) {
-        RoleDefinition member = changed.getOrDefault(role(node).name(), role(node));
-        List<Membership> memberships = new ArrayList<>(member.memberOf());
-        boolean wasMember = memberships.removeIf(m -> m.role().equals(granted.name()));
-        if (!clauses.revoke()) {
-          memberships.add(new Membership(granted.name(), clauses.option()));
-        } else if (wasMember && clauses.option()) {
-          memberships.add(new Membership(granted.name(), false));
-        }
-        changed.put(member.name(), member.withMemberships(memberships));
-      }
-    }
-    changed.values().forEach(role -> changes.add(new CatalogChange.PutRole(role)));
-  }
-
-  private void requireAdmin(RoleDefinition granted) {
-    RoleDefinition own = access.role(user);
-    boolean admin =
-        own != null
-            && (own.createRole() && !granted.superuser()
-                || own.memberOf().contains(new Membership(granted.name(), true)));
-    if (!admin) {
-      new AccessCheck(scope.context()).requireSuperuser("grant role " + granted.name());
-    }
-  }
-
-  private RoleDefinition role(SqlNode name) {
-    String text = CatalogNames.last((SqlIdentifier) name);
-    RoleDefinition role = access.role(text);
-    if (role == null) {
-      throw StatementErrors.at(
-          name, SqlState.UNDEFINED_OBJECT, "role \"" + text + "\" does not exist");
-    }
-    return role;
   }
 }

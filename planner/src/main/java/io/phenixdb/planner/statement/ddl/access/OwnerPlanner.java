@@ -11,7 +11,6 @@ import io.phenixdb.planner.security.access.AccessCheck;
 import io.phenixdb.planner.statement.ddl.alter.DropSet;
 import io.phenixdb.planner.statement.ddl.schema.Partitions;
 import io.phenixdb.planner.statement.ddl.scope.DdlScope;
-import io.phenixdb.planner.syntax.error.StatementErrors;
 import io.phenixdb.storage.catalog.Catalog;
 import io.phenixdb.storage.catalog.CatalogChange;
 import io.phenixdb.storage.catalog.QualifiedName;
@@ -24,9 +23,9 @@ import io.phenixdb.storage.catalog.access.PrivilegeGrant;
 import io.phenixdb.storage.catalog.access.RowPolicy;
 import io.phenixdb.storage.catalog.access.SecuredObject;
 import io.phenixdb.storage.catalog.access.SecuredObject.Kind;
-import io.phenixdb.storage.error.SqlState;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import org.apache.calcite.sql.SqlIdentifier;
 import org.apache.calcite.sql.SqlNode;
 
@@ -63,7 +62,7 @@ public final class OwnerPlanner {
       return DdlScope.skipped(
           statement.title(), role + " is no role here and the owner stays as it is");
     }
-    String owner = ownRole(statement.role());
+    String owner = newOwner(statement.role());
     new AccessCheck(scope.context()).requireOwner(object);
     give(object, owner);
     catalog
@@ -76,8 +75,10 @@ public final class OwnerPlanner {
   public Command giveSchema(CreateSchema statement, SqlIdentifier role) {
     String user = scope.context().user();
     // The user owns them already, and need not be a role.
-    if (!role.getSimple().equals(user) && !role.getSimple().equals("current_user")) {
-      String owner = ownRole(role);
+    if (!new RoleNames(scope)
+        .ownerOrNobody(role)
+        .equals(access.role(user) == null ? AccessControl.NO_USER : user)) {
+      String owner = newOwner(role);
       String schema = statement.name().getSimple();
       give(SecuredObject.schema(schema), owner);
       catalog.tables().values().stream()
@@ -101,7 +102,7 @@ public final class OwnerPlanner {
             .filter(each -> roles.contains(access.owner(each)))
             .toList();
     if (statement.newOwner() != null) {
-      String owner = ownRole(statement.newOwner());
+      String owner = newOwner(statement.newOwner());
       objects.forEach(object -> give(object, owner));
       return DdlScope.changed(statement.title(), changes);
     }
@@ -111,16 +112,20 @@ public final class OwnerPlanner {
             _ -> drop(objects, statement), now -> new OwnerPlanner(now).revoke(roles, statement)));
   }
 
-  /** A role that the user is a member of. */
+  /** A role whose privileges the user has. */
   private String ownRole(SqlNode name) {
-    String written = CatalogNames.last((SqlIdentifier) name);
-    String user = scope.context().user();
-    String role = written.equals("current_user") && access.role(written) == null ? user : written;
-    if (access.role(role) == null) {
-      throw StatementErrors.at(
-          name, SqlState.UNDEFINED_OBJECT, "role \"" + written + "\" does not exist");
-    }
-    if (!access.withMemberships(user).contains(role)) {
+    return actedFor(
+        new RoleNames(scope).role(name).name(), access.withInherited(scope.context().user()));
+  }
+
+  /** A role that the user may switch to. */
+  private String newOwner(SqlNode name) {
+    return actedFor(
+        new RoleNames(scope).ownerOrNobody(name), access.withSettable(scope.context().user()));
+  }
+
+  private String actedFor(String role, Set<String> allowed) {
+    if (!allowed.contains(role)) {
       new AccessCheck(scope.context())
           .requireSuperuser("act for role " + role + ", being no member of it");
     }
@@ -183,6 +188,15 @@ public final class OwnerPlanner {
   /** Removes roles from grants and policies. A policy without a role is dropped. */
   private Command revoke(List<String> roles, OwnedStatement statement) {
     changes.addAll(new GrantPlanner(scope).revokeAll(roles, statement));
+    changes.addAll(new DefaultPrivilegesPlanner(scope).dropAll(roles));
+    String database = scope.context().session().database();
+    roles.stream()
+        .map(access::role)
+        .filter(role -> role != null && role.traits().createsSchemasIn().contains(database))
+        .forEach(role ->
+            changes.add(
+                new CatalogChange.PutRole(
+                    requireNonNull(role).with(role.traits().creatingSchemasIn(database, false)))));
     for (RowPolicy policy : catalog.rowPolicies().policies()) {
       List<String> rest = policy.roles().stream().filter(role -> !roles.contains(role)).toList();
       if (!rest.equals(policy.roles())) {

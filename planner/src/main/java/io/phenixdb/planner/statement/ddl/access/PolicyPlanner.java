@@ -145,12 +145,11 @@ public final class PolicyPlanner {
   private List<String> roles(SqlNodeList nodes) {
     List<String> roles = new ArrayList<>();
     for (SqlNode node : nodes) {
-      String name = CatalogNames.last((SqlIdentifier) node);
-      if (!name.equals(AccessControl.PUBLIC) && scope.catalog().access().role(name) == null) {
-        throw StatementErrors.at(
-            node, SqlState.UNDEFINED_OBJECT, "role \"" + name + "\" does not exist");
-      }
-      roles.add(name);
+      RoleNames names = new RoleNames(scope);
+      roles.add(
+          names.grantee(node).equals(AccessControl.PUBLIC)
+              ? AccessControl.PUBLIC
+              : names.role(node).name());
     }
     return roles;
   }

@@ -34,6 +34,7 @@ record SecuredNames(DdlScope scope) {
           one(
               Kind.SEQUENCE,
               required(scope.names().find(name, catalog::sequence), Kind.SEQUENCE, name).id());
+      case DATABASE -> throw new IllegalArgumentException("a database is no object of the catalog");
       case GRAPH -> one(Kind.GRAPH, scope.names().graph(name).id());
       case SERVER -> one(Kind.SERVER, ForeignOptions.server(scope, name).id());
       case FUNCTION ->

@@ -18,6 +18,7 @@ import io.phenixdb.storage.catalog.TableDefinition;
 import io.phenixdb.storage.catalog.TypeDefinition;
 import io.phenixdb.storage.catalog.ViewDefinition;
 import io.phenixdb.storage.catalog.access.AccessControl;
+import io.phenixdb.storage.catalog.access.DefaultPrivileges;
 import io.phenixdb.storage.catalog.access.ObjectOwner;
 import io.phenixdb.storage.catalog.access.SecuredObject;
 import java.util.ArrayList;
@@ -138,6 +139,13 @@ public final class RenameSchemaPlanner {
       changes.add(new CatalogChange.SetOwner(new ObjectOwner(to, access.owner(to))));
     }
     access.on(to).grants().forEach(grant -> changes.add(new CatalogChange.GrantPrivilege(grant)));
+    access.defaults().stream()
+        .filter(each -> each.schema().equals(oldName))
+        .forEach(each ->
+            changes.add(
+                new CatalogChange.PutDefaultPrivileges(
+                    new DefaultPrivileges(
+                        each.owner(), newName, each.kind(), each.grants(), each.restricted()))));
     catalog.commentsOf(0).stream()
         .filter(comment -> comment.kind() == Comment.Kind.SCHEMA && comment.name().equals(oldName))
         .forEach(comment -> changes.add(new CatalogChange.PutComment(comment.movedTo(0, newName))));

@@ -39,7 +39,8 @@ public final class DatabasePlanner {
           "the name of a database has at most " + MAX_NAME_BYTES + " bytes");
     }
     String template = null;
-    String owner = null;
+    AccessControl access = scope.catalog().access();
+    String owner = access.isSuperuser(scope.context().user()) ? null : scope.context().user();
     String notice = null;
     for (SqlNode node : statement.options()) {
       OptionEntry option = (OptionEntry) node;
@@ -76,6 +77,9 @@ public final class DatabasePlanner {
   /** While there are no roles, everybody owns everything. */
   private static @Nullable String owner(SqlNode place, String role, DdlScope scope) {
     AccessControl access = scope.catalog().access();
+    if (access.role(role) == null && role.equals(scope.context().session().user())) {
+      return null;
+    }
     if (!access.isOpen() && access.role(role) == null) {
       throw StatementErrors.at(
           place, SqlState.UNDEFINED_OBJECT, "role \"" + role + "\" does not exist");

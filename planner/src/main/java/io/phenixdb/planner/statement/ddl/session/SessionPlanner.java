@@ -165,6 +165,25 @@ public record SessionPlanner(DdlScope scope) {
     return statement.local() ? new Command.SetLocal(change) : change;
   }
 
+  /** The text that SET gives a setting; null for its default. A schema need not exist. */
+  public @Nullable String value(SetParameter statement) {
+    SqlNode value = statement.value();
+    String name = optionName(statement.name());
+    if (value == null) {
+      return null;
+    }
+    if (name.equals("timezone") && value instanceof SqlIntervalLiteral interval) {
+      return zoneOf(interval);
+    }
+    String text = Options.text(value, value);
+    if (name.equals("search_path")) {
+      return text.isEmpty() || (value instanceof SqlLiteral && text.contains(","))
+          ? text
+          : Identifiers.text(text);
+    }
+    return statement.isOn() && scope.context().dialect().isPostgres() ? "on" : text;
+  }
+
   /** An interval east of Greenwich as POSIX names it, which every session reads alike. */
   private static String zoneOf(SqlIntervalLiteral interval) {
     long minutes = interval.getValueAs(Long.class) / 60_000;
@@ -180,20 +199,15 @@ public record SessionPlanner(DdlScope scope) {
       boolean list = value instanceof SqlLiteral && text.contains(",");
       return name.equals("search_path")
               && (list || text.equals("$user") || scope.context().dialect().isPostgres())
-          ? new Command.SetOption(name, list || text.isEmpty() ? text : Identifiers.text(text))
+          ? new Command.SetOption(name, value(statement))
           : schema(value, text);
     }
-    if (name.equals("timezone") && value instanceof SqlIntervalLiteral interval) {
-      return new Command.SetOption(name, zoneOf(interval));
-    }
+
     if (name.equals("role")) {
       String role = value == null ? "none" : Options.text(value, value);
       return new Command.SetRole(role.equals("none") ? null : role);
     }
-    if (statement.isOn() && scope.context().dialect().isPostgres()) {
-      return new Command.SetOption(name, "on");
-    }
-    return new Command.SetOption(name, value == null ? null : Options.text(value, value));
+    return new Command.SetOption(name, value(statement));
   }
 
   /** ALTER SYSTEM. */

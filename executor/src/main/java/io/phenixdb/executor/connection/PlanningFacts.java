@@ -1,0 +1,60 @@
+package io.phenixdb.executor.connection;
+
+import static java.util.Objects.requireNonNull;
+
+import io.phenixdb.executor.setting.SettingDefinition;
+import io.phenixdb.planner.catalog.context.SessionFacts;
+import io.phenixdb.storage.catalog.access.AccessControl;
+import io.phenixdb.storage.column.type.DataType;
+import io.phenixdb.storage.error.DatabaseException;
+import io.phenixdb.storage.error.SqlState;
+import org.jspecify.annotations.Nullable;
+
+/** Answers the planner's questions about a session. Confined to the session. */
+record PlanningFacts(SessionEnvironment environment, SessionServices services)
+    implements SessionFacts {
+  @Override
+  public String user() {
+    return environment.roles().user();
+  }
+
+  @Override
+  public String database() {
+    return services.databaseName();
+  }
+
+  @Override
+  public String databaseNamed(String name) {
+    return services.databases().get(name).name();
+  }
+
+  @Override
+  public @Nullable String ownerOf(String database) {
+    try {
+      return services
+          .databases()
+          .get(database)
+          .engine()
+          .catalog()
+          .access()
+          .owner(AccessControl.DEFAULT_USAGE.object());
+    } catch (DatabaseException failure) {
+      if (failure.state() == SqlState.INVALID_CATALOG_NAME) {
+        return null;
+      }
+      throw failure;
+    }
+  }
+
+  @Override
+  public long moment(String text) {
+    return (Long) requireNonNull(environment.values().toLayout(text, DataType.TIMESTAMP_TZ));
+  }
+
+  @Override
+  public String setting(String name, @Nullable String value) {
+    String own = SettingDefinition.nameOf(name);
+    environment.options().requireInitial(own, value);
+    return own;
+  }
+}

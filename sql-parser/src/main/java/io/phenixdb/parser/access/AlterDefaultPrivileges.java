@@ -1,0 +1,71 @@
+package io.phenixdb.parser.access;
+
+import io.phenixdb.parser.tree.Children;
+import io.phenixdb.parser.tree.Statement;
+import io.phenixdb.parser.tree.SyntaxNode;
+import io.phenixdb.parser.tree.Texts;
+import java.util.List;
+import org.apache.calcite.sql.SqlNode;
+import org.apache.calcite.sql.SqlNodeList;
+import org.apache.calcite.sql.SqlWriter;
+import org.apache.calcite.sql.parser.SqlParserPos;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * {@code ALTER DEFAULT PRIVILEGES [FOR ROLE name, ...] [IN SCHEMA name, ...] {GRANT | REVOKE} ...}.
+ */
+public final class AlterDefaultPrivileges extends Statement {
+  private final SqlNodeList owners;
+  private final SqlNodeList schemas;
+  private final GrantStatement change;
+
+  /** Creates the node. */
+  public AlterDefaultPrivileges(
+      SqlParserPos position, SqlNodeList owners, SqlNodeList schemas, GrantStatement change) {
+    super(position);
+    this.owners = owners;
+    this.schemas = schemas;
+    this.change = change;
+  }
+
+  /** Returns the roles whose objects are meant; none for the current one. */
+  public SqlNodeList owners() {
+    return owners;
+  }
+
+  /** Returns the schemas; none for all. */
+  public SqlNodeList schemas() {
+    return schemas;
+  }
+
+  /** Returns the GRANT or REVOKE, which has a kind of objects but no names. */
+  public GrantStatement change() {
+    return change;
+  }
+
+  @Override
+  public String title() {
+    return "ALTER DEFAULT PRIVILEGES";
+  }
+
+  @Override
+  protected List<@Nullable SqlNode> children() {
+    return List.of(owners, schemas, change);
+  }
+
+  @Override
+  protected SyntaxNode withChildren(SqlParserPos position, Children children) {
+    return new AlterDefaultPrivileges(
+        position, children.list(0), children.list(1), (GrantStatement) children.node(2));
+  }
+
+  @Override
+  protected void write(SqlWriter writer) {
+    writer.keyword(title());
+    Texts.wordsIf(!owners.isEmpty(), writer, "FOR ROLE");
+    Texts.commaList(writer, owners);
+    Texts.wordsIf(!schemas.isEmpty(), writer, "IN SCHEMA");
+    Texts.commaList(writer, schemas);
+    change.unparse(writer, 0, 0);
+  }
+}

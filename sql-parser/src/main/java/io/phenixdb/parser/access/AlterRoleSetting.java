@@ -1,0 +1,78 @@
+package io.phenixdb.parser.access;
+
+import io.phenixdb.parser.statement.SetParameter;
+import io.phenixdb.parser.tree.Children;
+import io.phenixdb.parser.tree.Statement;
+import io.phenixdb.parser.tree.SyntaxNode;
+import io.phenixdb.parser.tree.Texts;
+import java.util.Arrays;
+import java.util.List;
+import org.apache.calcite.sql.SqlIdentifier;
+import org.apache.calcite.sql.SqlNode;
+import org.apache.calcite.sql.SqlWriter;
+import org.apache.calcite.sql.parser.SqlParserPos;
+import org.jspecify.annotations.Nullable;
+
+/** {@code ALTER ROLE name [IN DATABASE name] {SET name = value | RESET name | RESET ALL}}. */
+public final class AlterRoleSetting extends Statement {
+  private final SqlIdentifier role;
+  private final @Nullable SqlIdentifier database;
+  private final @Nullable SetParameter change;
+
+  /** Creates the node. */
+  public AlterRoleSetting(
+      SqlParserPos position,
+      SqlIdentifier role,
+      @Nullable SqlIdentifier database,
+      @Nullable SetParameter change) {
+    super(position);
+    this.role = role;
+    this.database = database;
+    this.change = change;
+  }
+
+  /** Returns the role. */
+  public SqlIdentifier role() {
+    return role;
+  }
+
+  /** Returns the database, or null for all. */
+  public @Nullable SqlIdentifier database() {
+    return database;
+  }
+
+  /** Returns the change of one setting, or null for RESET ALL. */
+  public @Nullable SetParameter change() {
+    return change;
+  }
+
+  @Override
+  public String title() {
+    return "ALTER ROLE";
+  }
+
+  @Override
+  protected List<@Nullable SqlNode> children() {
+    return Arrays.asList(role, database, change);
+  }
+
+  @Override
+  protected SyntaxNode withChildren(SqlParserPos position, Children children) {
+    return new AlterRoleSetting(
+        position,
+        children.name(0),
+        (SqlIdentifier) children.findNode(1),
+        (SetParameter) children.findNode(2));
+  }
+
+  @Override
+  protected void write(SqlWriter writer) {
+    Texts.clause(writer, title(), role);
+    Texts.clause(writer, "IN DATABASE", database);
+    if (change == null) {
+      writer.keyword("RESET ALL");
+    } else {
+      change.unparse(writer, 0, 0);
+    }
+  }
+}
