@@ -117,6 +117,21 @@ void AddRoleClause(Map<RoleClause, SqlNode> values) :
     }
 }
 
+/** ALTER GROUP name {ADD | DROP} USER name, ... is GRANT or REVOKE of that role. */
+Statement GroupTail(Span s) :
+{
+    final SqlIdentifier group;
+    boolean revoke = false;
+    final SqlNodeList members;
+}
+{
+    <GROUP> group = RoleName() ( <ADD> | <DROP> { revoke = true; } ) <USER> members = RoleNames()
+    {
+        return new GrantStatement(s.end(this), new GrantStatement.Clauses(
+            revoke, false, Map.of(), null, SqlNodeList.of(group), SqlNodeList.EMPTY, members, false));
+    }
+}
+
 Statement DefaultPrivilegesTail(Span s) :
 {
     SqlNodeList owners = SqlNodeList.EMPTY;
@@ -337,6 +352,9 @@ GrantTarget GrantedKind() :
 |
     LOOKAHEAD({ getToken(1).kind == ALL && getToken(2).image.matches("(?i)functions|routines") })
     <ALL> SimpleIdentifier() <IN> <SCHEMA> { return GrantTarget.ALL_FUNCTIONS; }
+|
+    LOOKAHEAD({ getToken(1).kind == ALL && getToken(2).image.equalsIgnoreCase("PROCEDURES") })
+    <ALL> SimpleIdentifier() <IN> <SCHEMA> { return GrantTarget.ALL_PROCEDURES; }
 |
     LOOKAHEAD(2) ( <FUNCTION> | <PROCEDURE> | <ROUTINE> ) { return GrantTarget.FUNCTION; }
 |

@@ -42,6 +42,9 @@ SqlNode SqlStmt() :
         LOOKAHEAD(2)
         <ALTER> { s = span(); } statement = DefaultPrivilegesTail(s)
     |
+        LOOKAHEAD({ getToken(1).kind == ALTER && getToken(2).kind == GROUP })
+        <ALTER> { s = span(); } statement = GroupTail(s)
+    |
         LOOKAHEAD(2)
         <ALTER> { s = span(); } <SYSTEM> statement = AlterSystemTail(s, null)
     |

@@ -48,7 +48,8 @@ final class PostgresObjects {
     "FOREIGN DATA WRAPPER",
     "STATISTICS",
     "CONSTRAINT",
-    "DATABASE"
+    "DATABASE",
+    "ROLE"
   };
 
   private static final Set<String> ROUTINES =
@@ -222,6 +223,7 @@ final class PostgresObjects {
               || verb.equals("DROP")
               || cursor.takeAny(DATABASE_ACTIONS) != null
               || changesSetting();
+      case "ROLE" -> !verb.equals("COMMENT ON");
       case "COLLATION" -> !verb.equals("ALTER");
       case "CONSTRAINT" -> verb.equals("COMMENT ON") && !isOfDomain();
       case "TRIGGER" -> verb.equals("COMMENT ON");

@@ -155,6 +155,17 @@ class ForwardWritesTest {
     return connection;
   }
 
+  @Test
+  void forwardedErrorsKeepTheirDetails() throws SQLException {
+    try (Connection connection = inSchema(Port.POSTGRES, "detailed")) {
+      assertEquals(
+          "ERROR: duplicate key value violates unique constraint \"t_pkey\"\n  Detail: Key (id)=(1) already exists.",
+          assertThrows(
+                  SQLException.class, () -> run(connection, "INSERT INTO t (id) VALUES (1), (1)"))
+              .getMessage());
+    }
+  }
+
   @ParameterizedTest
   @EnumSource(Port.class)
   void forwardedParametersKeepTheirTypes(Port port) throws SQLException {

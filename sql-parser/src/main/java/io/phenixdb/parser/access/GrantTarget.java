@@ -18,6 +18,8 @@ public enum GrantTarget {
   FUNCTION,
   /** All functions and procedures of schemas. */
   ALL_FUNCTIONS,
+  /** All procedures of schemas. */
+  ALL_PROCEDURES,
   /** Foreign servers. */
   SERVER,
   /** Types and domains. */
@@ -44,6 +46,7 @@ public enum GrantTarget {
       case FUNCTION -> "FUNCTION";
       case SERVER -> "FOREIGN SERVER";
       case TYPE, DATABASE, COLLATION -> name();
+      case ALL_PROCEDURES -> "ALL PROCEDURES IN SCHEMA";
       case ALL_FUNCTIONS -> "ALL FUNCTIONS IN SCHEMA";
     };
   }

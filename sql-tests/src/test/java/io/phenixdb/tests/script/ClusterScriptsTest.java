@@ -12,6 +12,7 @@ class ClusterScriptsTest {
   private static final Set<String> SOME =
       Set.of(
           "constraint-kinds",
+          "error-fields",
           "ordered-indexes",
           "row-security-search",
           "text-variants",

@@ -85,6 +85,8 @@ final class QueryText {
    * depend on the session.
    */
   String canonical(SqlNode node) {
+    // A query that PostgreSQL cannot read anyway keeps the calls that stand for operators.
+    boolean ofPostgres = !node.isA(SqlKind.QUERY);
     SqlShuttle parts =
         new CopyingShuttle() {
           @Override
@@ -92,7 +94,8 @@ final class QueryText {
           public @Nullable SqlNode visit(SqlCall call) {
             boolean named =
                 call.getKind() == SqlKind.CAST
-                    || call.getOperator() instanceof SqlUnresolvedFunction;
+                    || (call.getOperator() instanceof SqlUnresolvedFunction
+                        && (ofPostgres || ExpressionText.symbol(call) == null));
             return named && call != node
                 ? new Printed(new ExpressionText(naming, QueryText.this, false).of(call))
                 : super.visit(call);

@@ -1,5 +1,7 @@
 package io.phenixdb.planner.statement.ddl.access;
 
+import static java.util.Objects.requireNonNull;
+
 import io.phenixdb.parser.access.GrantTarget;
 import io.phenixdb.parser.routine.RoutineName;
 import io.phenixdb.planner.logical.lookup.CatalogNames;
@@ -30,6 +32,10 @@ record SecuredNames(DdlScope scope) {
       case ALL_TABLES -> inSchema(name, Kind.TABLE, Kind.VIEW);
       case ALL_SEQUENCES -> inSchema(name, Kind.SEQUENCE);
       case ALL_FUNCTIONS -> inSchema(name, Kind.FUNCTION);
+      case ALL_PROCEDURES ->
+          inSchema(name, Kind.FUNCTION).stream()
+              .filter(each -> requireNonNull(catalog.function(each.id())).traits().procedure())
+              .toList();
       case SEQUENCE ->
           one(
               Kind.SEQUENCE,
