@@ -208,3 +208,21 @@ SELECT %s('channel', 'payload')
 
 pg_sleep
 SELECT %s(0)
+
+pg_available_extensions pg_available_extension_versions
+SELECT * FROM %s() WHERE name = 'plpgsql'
+
+pg_show_all_settings
+SELECT name, setting FROM %s() WHERE name = 'bytea_output'
+
+pg_timezone_names pg_timezone_abbrevs
+SELECT DISTINCT abbrev, utc_offset FROM %s() WHERE abbrev = 'JST'
+
+pg_lock_status
+SELECT count(*) FROM %s() WHERE NOT granted
+
+pg_cursor
+SELECT count(*) FROM %s() WHERE is_holdable
+
+pg_sequence_parameters
+SELECT * FROM %s('shop.ticket'::regclass)

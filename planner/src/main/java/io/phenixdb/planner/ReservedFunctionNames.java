@@ -1,6 +1,7 @@
 package io.phenixdb.planner;
 
 import io.phenixdb.planner.binder.expression.SetFunctions;
+import io.phenixdb.planner.binder.macro.ViewFunctions;
 import io.phenixdb.planner.binder.query.OrdinaryCalls;
 import io.phenixdb.planner.binder.value.Functions;
 import io.phenixdb.planner.catalog.file.FileTables;
@@ -38,6 +39,7 @@ public record ReservedFunctionNames(FileTables files) {
         || OF_BINDER.contains(name)
         || Functions.has(upper)
         || SetFunctions.has(upper)
+        || ViewFunctions.has(name)
         || FileRewriter.readsFiles(name, files)
         || !OrdinaryCalls.areWrittenWith(name);
   }

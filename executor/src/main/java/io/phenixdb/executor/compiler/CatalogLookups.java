@@ -50,8 +50,14 @@ record CatalogLookups(ExpressionCompiler expressions) {
     OBJECT
   }
 
-  Operator scan(PhysicalPlan.SystemScan scan, Expression condition) {
-    return new SystemScanOperator(scan, keys(condition));
+  Operator scan(PhysicalPlan.SystemScan scan, Expression condition, ReadColumns read) {
+    return new SystemScanOperator(scan, keys(condition), read.positions());
+  }
+
+  /** Whether a plan is the scan of a system table, with or without a filter. */
+  static boolean isScan(PhysicalPlan plan) {
+    return (plan instanceof PhysicalPlan.Filter filter ? filter.input() : plan)
+        instanceof PhysicalPlan.SystemScan;
   }
 
   Operator join(PhysicalPlan.HashJoin plan, HashJoinOperator join) {

@@ -275,7 +275,7 @@ public final class PlanCompiler implements PlanRunner {
       case PhysicalPlan.Changes changes ->
           new ChangesOperator(
               changes, changes.arguments().stream().map(expressions::compile).toList());
-      case PhysicalPlan.SystemScan scan -> new SystemScanOperator(scan, Map.of());
+      case PhysicalPlan.SystemScan scan -> new SystemScanOperator(scan, Map.of(), read.positions());
       case PhysicalPlan.FileScan scan -> new FileScanOperator(scan);
       case PhysicalPlan.ForeignScan scan ->
           new ForeignScanOperator(
@@ -300,7 +300,8 @@ public final class PlanCompiler implements PlanRunner {
       case PhysicalPlan.Filter filter ->
           new FilterOperator(
               filter.input() instanceof PhysicalPlan.SystemScan scan
-                  ? new CatalogLookups(expressions).scan(scan, filter.condition())
+                  ? new CatalogLookups(expressions)
+                      .scan(scan, filter.condition(), read.below(filter))
                   : input(filter, read.below(filter)),
               expressions.compile(filter.condition()));
       case PhysicalPlan.Project project ->
@@ -425,7 +426,9 @@ public final class PlanCompiler implements PlanRunner {
   /** The input of an aggregate; sums take wide decimals as longs where these fit. */
   private Operator aggregateInput(PhysicalPlan.Aggregate aggregate) {
     if (!(aggregate.input() instanceof PhysicalPlan.Project project)) {
-      return operator(aggregate.input());
+      return CatalogLookups.isScan(aggregate.input())
+          ? operator(aggregate.input(), ReadColumns.below(aggregate))
+          : operator(aggregate.input());
     }
     List<Evaluator> declared = typed(project.expressions(), project.columns(), expressions);
     List<Evaluator> evaluators = new ArrayList<>(declared);

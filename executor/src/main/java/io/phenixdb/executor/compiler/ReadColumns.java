@@ -5,6 +5,7 @@ import io.phenixdb.executor.expression.ConstantEvaluator;
 import io.phenixdb.executor.expression.Evaluator;
 import io.phenixdb.executor.operator.Operator;
 import io.phenixdb.executor.operator.ProjectOperator;
+import io.phenixdb.planner.plan.physical.AggregateCall;
 import io.phenixdb.planner.plan.physical.Expression;
 import io.phenixdb.planner.plan.physical.JoinKind;
 import io.phenixdb.planner.plan.physical.PhysicalPlan;
@@ -51,6 +52,20 @@ final class ReadColumns {
     for (int i = 0; i < project.expressions().size(); i++) {
       if (!skips(project, i)) {
         add(project.expressions().get(i), read);
+      }
+    }
+    return new ReadColumns(read);
+  }
+
+  /** Of the input of an aggregate. */
+  static ReadColumns below(PhysicalPlan.Aggregate aggregate) {
+    BitSet read = new BitSet();
+    aggregate.groupBy().forEach(read::set);
+    for (AggregateCall call : aggregate.calls()) {
+      call.arguments().forEach(read::set);
+      call.ordering().forEach(key -> read.set(key.column()));
+      if (call.filter() >= 0) {
+        read.set(call.filter());
       }
     }
     return new ReadColumns(read);

@@ -7,6 +7,7 @@ import io.phenixdb.storage.engine.EventJournal;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
 import java.util.Map;
+import java.util.Set;
 
 /** Source of the tables of information_schema and sys. Thread-safe. */
 public interface SystemTables {
@@ -15,6 +16,7 @@ public interface SystemTables {
    * Computes a table.
    *
    * @param columns positions of the columns wanted, in order
+   * @param needed the positions of those whose values are read; the others may have any
    * @param keys the values wanted, by the positions of their columns
    * @return rows of those columns; the caller closes it
    */
@@ -22,6 +24,7 @@ public interface SystemTables {
       String schema,
       String table,
       int[] columns,
+      Set<Integer> needed,
       Map<Integer, ScanKeys> keys,
       ExecutionContext context);
 

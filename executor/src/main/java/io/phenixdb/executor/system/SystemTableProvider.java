@@ -248,11 +248,12 @@ public final class SystemTableProvider implements SystemTables {
       String schema,
       String table,
       int[] columns,
+      Set<Integer> needed,
       Map<Integer, ScanKeys> keys,
       ExecutionContext context) {
     SystemTable definition = SystemTableDefinitions.find(schema, table);
     if (definition != null && schema.equals(SystemTableDefinitions.PG_CATALOG)) {
-      return cursor(postgres.read(definition, columns, keys, context).iterator());
+      return cursor(postgres.read(definition, columns, needed, keys, context).iterator());
     }
     SystemRows rows = producers.get(new QualifiedName(schema, table));
     if (rows == null || definition == null) {

@@ -9,7 +9,10 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.phenixdb.executor.session.DatabaseOptions;
 import io.phenixdb.executor.session.Session;
+import io.phenixdb.planner.statement.ddl.table.PartitionViews;
+import io.phenixdb.storage.catalog.Catalog;
 import io.phenixdb.storage.catalog.QualifiedName;
+import io.phenixdb.storage.catalog.ViewDefinition;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
 import java.io.IOException;
@@ -185,20 +188,11 @@ class OnlinePartitionTest {
         "INSERT INTO rest (k) VALUES (-1), (-2); UPDATE rest SET s = 'x'; DELETE FROM rest WHERE k > -2");
     assertAnswer(session, "SELECT count(*) FROM log WHERE s <> 'x' OR k = -2", 6001);
     assertState(SqlState.CHECK_VIOLATION, () -> run("INSERT INTO rest (k) VALUES (9000)"));
-    String shown =
-        (String)
-            Sessions.value(
-                session,
-                "SELECT view_definition FROM information_schema.views WHERE table_name = 'rest'");
+    Catalog catalog = held.database().engine().catalog();
+    ViewDefinition stored = catalog.view(new QualifiedName("main", "rest"));
+    String shown = PartitionViews.current(stored, catalog).sql();
     assertEquals(rows(session, "SELECT * FROM rest"), rows(session, shown));
-    assertEquals(
-        olderNodes,
-        held.database()
-            .engine()
-            .catalog()
-            .view(new QualifiedName("main", "rest"))
-            .sql()
-            .equals(shown));
+    assertEquals(olderNodes, stored.sql().equals(shown));
     run("DROP TABLE recent; CHECKPOINT");
     assertEquals(
         !olderNodes,

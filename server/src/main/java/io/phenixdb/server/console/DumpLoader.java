@@ -50,7 +50,7 @@ final class DumpLoader {
     return load(statement, source);
   }
 
-  /** The default schema exists, strings are always standard, and partitions have no indexes. */
+  /** The default schema exists, strings are always standard, and indexes attach themselves. */
   private static boolean isGiven(DumpStatement what, String sql) {
     return (what.kind().endsWith("SCHEMA")
             && what.name().equals("public")

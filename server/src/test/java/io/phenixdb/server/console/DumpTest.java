@@ -50,6 +50,26 @@ class DumpTest {
   }
 
   @Test
+  void partitionsStayPartitions() throws IOException {
+    Path file =
+        Files.writeString(
+            folder.resolve("partitions.sql"),
+            """
+            -- PostgreSQL database dump
+            CREATE TABLE public.log (k integer NOT NULL) PARTITION BY LIST (k);
+            CREATE TABLE public.log_rest (k integer NOT NULL);
+            ALTER TABLE ONLY public.log ATTACH PARTITION public.log_rest DEFAULT;
+            INSERT INTO public.log_rest VALUES (2);
+            CREATE INDEX log_k_idx ON ONLY public.log USING btree (k);
+            CREATE INDEX log_rest_k_idx ON public.log_rest USING btree (k);
+            ALTER INDEX public.log_k_idx ATTACH PARTITION public.log_rest_k_idx;
+            """);
+    assertEquals(new Run(0, "loaded: 2 tables, 1 rows\n", ""), run("-f", file.toString()));
+    assertEquals("", run("-e", "CREATE TABLE log_1 PARTITION OF log FOR VALUES IN (1)").err());
+    assertEquals("[2]", rows("SELECT k FROM log_rest"));
+  }
+
+  @Test
   void aTableComesWithItsRowsAndItsKey() throws IOException {
     Run run = load("periodic_table.sql");
     assertEquals(new Run(0, "loaded: 1 table, 118 rows\n", ""), run);

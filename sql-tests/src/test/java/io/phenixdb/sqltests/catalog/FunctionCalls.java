@@ -6,6 +6,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.regex.Pattern;
 
 /**
  * Compares functions. Each signature is bound without being run. Then the function is called: with
@@ -38,12 +39,16 @@ record FunctionCalls(List<Call> calls) {
     Set<String> known = new HashSet<>();
     for (Reference.Signature function : functions) {
       String call = "pg_catalog." + function.name() + "(" + function.nulls() + ")";
-      if (Answer.of(phenix, "SELECT " + call + " LIMIT 0").failed()) {
+      if (Answer.of(phenix, "SELECT " + call + " LIMIT 0").failed()
+          && Answer.of(phenix, "SELECT * FROM " + call + " LIMIT 0").failed()) {
         differences.add(
             function.name() + "(" + function.nulls().replace("NULL::", "") + ") is missing");
       } else if (known.add(function.name())
           && function.nulls().isEmpty()
-          && !function.isVolatile()) {
+          && !function.isVolatile()
+          && !Pattern.compile("(?m)^[a-z_ ]*\\b" + function.name() + "\\b")
+              .matcher(script)
+              .find()) {
         calls.add(new Call(function.name(), "SELECT * FROM " + call));
       }
     }

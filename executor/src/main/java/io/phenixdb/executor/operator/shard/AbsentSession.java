@@ -13,6 +13,7 @@ import io.phenixdb.storage.error.SqlState;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** The session of a fragment that runs on another node. It refuses what needs the real one. */
@@ -67,6 +68,7 @@ record AbsentSession(@Nullable Instant transactionStart) implements SessionContr
       String schema,
       String table,
       int[] columns,
+      Set<Integer> needed,
       Map<Integer, ScanKeys> keys,
       ExecutionContext context) {
     throw refusal();

@@ -6,6 +6,7 @@ import io.phenixdb.executor.operator.ExecutionContext;
 import io.phenixdb.executor.value.codec.LogPositionCodec;
 import io.phenixdb.planner.catalog.builtin.CatalogFunction;
 import io.phenixdb.planner.catalog.context.PlanningContext;
+import io.phenixdb.planner.catalog.system.BuiltInCollations;
 import io.phenixdb.planner.catalog.system.ObjectIds;
 import io.phenixdb.planner.catalog.system.PostgresType;
 import io.phenixdb.planner.printer.dump.PostgresGraphText;
@@ -13,10 +14,12 @@ import io.phenixdb.planner.printer.postgres.PostgresText;
 import io.phenixdb.planner.security.policy.RowConditions;
 import io.phenixdb.planner.syntax.stored.DialectComment;
 import io.phenixdb.storage.catalog.Catalog;
+import io.phenixdb.storage.catalog.Collation;
 import io.phenixdb.storage.catalog.ColumnDefinition;
 import io.phenixdb.storage.catalog.FunctionDefinition;
 import io.phenixdb.storage.catalog.Partitioning;
 import io.phenixdb.storage.catalog.PropertyGraphDefinition;
+import io.phenixdb.storage.catalog.QualifiedName;
 import io.phenixdb.storage.catalog.SequenceDefinition;
 import io.phenixdb.storage.catalog.StoredText;
 import io.phenixdb.storage.catalog.TableDefinition;
@@ -31,6 +34,7 @@ import io.phenixdb.storage.error.SqlState;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Objects;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
@@ -149,9 +153,9 @@ final class FunctionCalls implements CatalogCalls {
               && schema.startsWith(Catalog.TEMPORARY_SCHEMA_PREFIX);
       case PG_TYPE_IS_VISIBLE -> types.isVisible((Long) present(first));
       case PG_FUNCTION_IS_VISIBLE -> isVisibleFunction((Long) present(first));
+      case PG_COLLATION_IS_VISIBLE -> isVisibleCollation(number(first));
       // They stand in pg_catalog, which every session searches.
-      case PG_COLLATION_IS_VISIBLE,
-          PG_CONVERSION_IS_VISIBLE,
+      case PG_CONVERSION_IS_VISIBLE,
           PG_OPCLASS_IS_VISIBLE,
           PG_OPERATOR_IS_VISIBLE,
           PG_OPFAMILY_IS_VISIBLE,
@@ -169,7 +173,8 @@ final class FunctionCalls implements CatalogCalls {
       }
       case HAS_COLUMN_PRIVILEGE -> {
         @Nullable Object[] all = privileges.withRole(arguments, 4);
-        yield privileges.onRelation(all[0], present(all[1]), (String) present(all[3]));
+        yield privileges.onColumn(
+            all[0], present(all[1]), present(all[2]), (String) present(all[3]));
       }
       case HAS_SCHEMA_PRIVILEGE -> {
         @Nullable Object[] all = privileges.withRole(arguments, 3);
@@ -485,6 +490,13 @@ final class FunctionCalls implements CatalogCalls {
         ? null
         : Boolean.valueOf(
             schemas.isVisible(relation.name(), name -> objects.relation(name) != null));
+  }
+
+  private boolean isVisibleCollation(long oid) {
+    Map<QualifiedName, Collation> own = objects.catalog().collations();
+    return own.values().stream()
+        .filter(each -> BuiltInCollations.oid(each) == oid)
+        .allMatch(each -> schemas.isVisible(each.name(), own::containsKey));
   }
 
   private boolean isVisibleFunction(long oid) {

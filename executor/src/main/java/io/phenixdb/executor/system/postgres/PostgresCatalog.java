@@ -180,11 +180,15 @@ public final class PostgresCatalog {
 
   /** Some columns of at least the rows of a table that have some keys. */
   public List<Batch> read(
-      SystemTable table, int[] columns, Map<Integer, ScanKeys> keys, ExecutionContext context) {
+      SystemTable table,
+      int[] columns,
+      Set<Integer> needed,
+      Map<Integer, ScanKeys> keys,
+      ExecutionContext context) {
     Stream<Batch> rows = read(table, keys, context).stream();
     CatalogObjects objects = objects(context);
     if (table.name().equals("pg_class") && !SchemaNames.of(context, objects.catalog()).forDump()) {
-      rows = rows.map(batch -> sizes(objects, context).fill(table, batch, columns));
+      rows = rows.map(batch -> sizes(objects, context).fill(table, batch, needed));
     }
     return rows.map(batch -> batch.project(columns)).toList();
   }

@@ -77,6 +77,16 @@ final class PrivilegeCalls {
         : any(role(role), object, privileges);
   }
 
+  /** The same for a column, by its name or number: the privileges of its relation cover it. */
+  @Nullable Boolean onColumn(
+      @Nullable Object role, Object relation, Object column, String privileges) {
+    return column instanceof Long number
+            && names.relation(relation) instanceof Relation found
+            && (number == 0 || number > found.columns().size())
+        ? null
+        : onRelation(role, relation, privileges);
+  }
+
   /** Whether a role has one of some privileges on a schema; null where there is none. */
   @Nullable Boolean onSchema(@Nullable Object role, Object schema, String privileges) {
     Long oid = schema instanceof Long number ? number : names.schema((String) schema);

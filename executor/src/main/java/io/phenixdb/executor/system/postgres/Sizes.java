@@ -11,6 +11,7 @@ import io.phenixdb.storage.column.batch.LongColumn;
 import io.phenixdb.storage.engine.StorageEngine;
 import io.phenixdb.storage.engine.report.TierUsage;
 import java.util.Objects;
+import java.util.Set;
 import java.util.function.ToLongFunction;
 import java.util.stream.IntStream;
 
@@ -108,7 +109,7 @@ record Sizes(
   }
 
   /** Rows of pg_class with their current sizes in those of some columns that hold one. */
-  Batch fill(SystemTable classes, Batch rows, int[] wanted) {
+  Batch fill(SystemTable classes, Batch rows, Set<Integer> wanted) {
     ColumnVector[] columns =
         IntStream.range(0, classes.columns().size())
             .mapToObj(rows::column)

@@ -9,13 +9,26 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BiFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads single values of the statistics views, for functions such as {@code pg_stat_get_numscans}.
+ * Reads single values of the statistics views for one statement, for functions such as {@code
+ * pg_stat_get_numscans}. After some lookups it reads each view once. Thread-safe.
  */
-record StatisticValues(BiFunction<SystemTable, Map<Integer, ScanKeys>, List<Batch>> reader) {
+final class StatisticValues {
+  private static final int MAX_LOOKUPS = 16;
+
+  private final BiFunction<SystemTable, Map<Integer, ScanKeys>, List<Batch>> reader;
+  private final Map<String, List<Batch>> wholeViews = new ConcurrentHashMap<>();
+  private final AtomicInteger lookups = new AtomicInteger();
+
+  StatisticValues(BiFunction<SystemTable, Map<Integer, ScanKeys>, List<Batch>> reader) {
+    this.reader = reader;
+  }
+
   /**
    * A counter of the object with an OID: 0 if it has no row, and null if it is not tracked.
    *
@@ -26,10 +39,15 @@ record StatisticValues(BiFunction<SystemTable, Map<Integer, ScanKeys>, List<Batc
         Objects.requireNonNull(
             SystemTableDefinitions.find(SystemTableDefinitions.PG_CATALOG, view));
     int keyOrdinal = table.columnOrdinal(key);
-    for (Batch rows : reader.apply(table, Map.of(keyOrdinal, new ScanKeys.Numbers(Set.of(oid))))) {
+    List<Batch> batches =
+        lookups.incrementAndGet() > MAX_LOOKUPS
+            ? wholeViews.computeIfAbsent(view, _ -> reader.apply(table, Map.of()))
+            : reader.apply(table, Map.of(keyOrdinal, new ScanKeys.Numbers(Set.of(oid))));
+    for (Batch rows : batches) {
+      LongColumn keys = (LongColumn) rows.column(keyOrdinal);
       LongColumn values = (LongColumn) rows.column(table.columnOrdinal(column));
       for (int row = 0; row < rows.size(); row++) {
-        if (((LongColumn) rows.column(keyOrdinal)).get(row) == oid) {
+        if (keys.get(row) == oid) {
           return values.isNull(row) ? null : values.get(row);
         }
       }

@@ -245,11 +245,10 @@ public final class SetFunctions {
             List.of(
                 binder.call("SPLIT_PART", place, option, sign, make.integer(1)),
                 binder.call(
-                    "SUBSTR",
+                    "ITEM",
                     place,
-                    option,
-                    binder.call(
-                        "+", place, binder.call("STRPOS", place, option, sign), make.integer(1)))));
+                    binder.call("REGEXP_MATCH", place, option, make.text("=(.*)")),
+                    make.integer(1))));
   }
 
   private Result notifications(Call call) {

@@ -8,6 +8,7 @@ import io.phenixdb.planner.binder.expression.TypeResolver;
 import io.phenixdb.planner.binder.expression.WindowBinder;
 import io.phenixdb.planner.binder.graph.AlgorithmBinder;
 import io.phenixdb.planner.binder.macro.TableNames;
+import io.phenixdb.planner.binder.macro.ViewFunctions;
 import io.phenixdb.planner.binder.scope.Algebra;
 import io.phenixdb.planner.binder.scope.BoundQuery;
 import io.phenixdb.planner.binder.scope.Column;
@@ -264,7 +265,7 @@ final class TableFunctions {
               SqlState.SYNTAX_ERROR,
               "%s needs the columns of its rows: write %s(...) AS t (a INT, b TEXT)"
                   .formatted(name, name));
-      default -> null;
+      default -> ViewFunctions.query(name, call);
     };
   }
 

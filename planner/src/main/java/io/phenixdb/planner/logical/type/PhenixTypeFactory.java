@@ -268,7 +268,7 @@ public final class PhenixTypeFactory extends JavaTypeFactoryImpl implements Exte
     PostgresType type = system ? PostgresType.named(names.getLast()) : null;
     return switch (type) {
       case null -> null;
-      case BIT, ACLITEM, RECORD, VOID, TRIGGER, UNKNOWN -> null;
+      case BIT, RECORD, VOID, TRIGGER, UNKNOWN -> null;
       case CHAR -> of(DataType.varchar(1), true);
       default -> of(type, true);
     };

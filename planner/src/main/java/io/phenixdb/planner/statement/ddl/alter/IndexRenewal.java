@@ -4,6 +4,8 @@ import io.phenixdb.parser.ddl.Reindex;
 import io.phenixdb.planner.logical.lookup.CatalogNames;
 import io.phenixdb.planner.plan.command.Command;
 import io.phenixdb.planner.statement.ddl.scope.DdlScope;
+import io.phenixdb.planner.statement.ddl.table.InheritedIndexes;
+import io.phenixdb.planner.syntax.Trees;
 import io.phenixdb.planner.syntax.error.StatementErrors;
 import io.phenixdb.storage.catalog.Catalog;
 import io.phenixdb.storage.catalog.CatalogChange;
@@ -61,7 +63,14 @@ public record IndexRenewal(DdlScope scope) {
                 .toList();
           }
           default -> {
-            TableDefinition table = tableOf(name);
+            QualifiedName origin =
+                tableOf(name) == null
+                    ? scope
+                        .names()
+                        .find(name, each -> InheritedIndexes.origin(each, scope.catalog()))
+                    : null;
+            SqlIdentifier stored = origin == null ? name : Trees.name(origin);
+            TableDefinition table = tableOf(stored);
             if (table == null) {
               throw StatementErrors.at(
                   name,
@@ -69,7 +78,7 @@ public record IndexRenewal(DdlScope scope) {
                   "index \"" + CatalogNames.text(name) + "\" does not exist");
             }
             yield of(table).stream()
-                .filter(index -> index.name().name().equals(CatalogNames.last(name)))
+                .filter(index -> index.name().name().equals(CatalogNames.last(stored)))
                 .toList();
           }
         };

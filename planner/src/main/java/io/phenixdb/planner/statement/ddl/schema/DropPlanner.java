@@ -6,6 +6,7 @@ import io.phenixdb.planner.logical.lookup.CatalogNames;
 import io.phenixdb.planner.plan.command.Command;
 import io.phenixdb.planner.statement.ddl.alter.DropSet;
 import io.phenixdb.planner.statement.ddl.scope.DdlScope;
+import io.phenixdb.planner.statement.ddl.table.InheritedIndexes;
 import io.phenixdb.planner.statement.ddl.table.PartitionedRelation;
 import io.phenixdb.planner.syntax.error.StatementErrors;
 import io.phenixdb.storage.catalog.Catalog;
@@ -215,7 +216,15 @@ public final class DropPlanner {
       drops.add(longer);
     } else {
       refuseKey(name);
+      refuseInherited(name);
       absent(statement, name, SqlState.UNDEFINED_OBJECT);
+    }
+  }
+
+  private void refuseInherited(SqlIdentifier name) {
+    if (scope.names().find(name, each -> InheritedIndexes.origin(each, scope.catalog()))
+        instanceof QualifiedName origin) {
+      throw DropSet.needed(name, "index " + CatalogNames.text(name), "index " + origin);
     }
   }
 

@@ -12,15 +12,20 @@ import io.phenixdb.storage.catalog.Catalog;
 import io.phenixdb.storage.catalog.CatalogChange;
 import io.phenixdb.storage.catalog.ColumnDefinition;
 import io.phenixdb.storage.catalog.IndexDefinition;
+import io.phenixdb.storage.catalog.KeyDefinition;
 import io.phenixdb.storage.catalog.Partitioning;
+import io.phenixdb.storage.catalog.QualifiedName;
 import io.phenixdb.storage.catalog.SearchIndexDefinition;
 import io.phenixdb.storage.catalog.TableDefinition;
 import io.phenixdb.storage.catalog.TextIndexDefinition;
 import io.phenixdb.storage.catalog.VectorIndexDefinition;
+import io.phenixdb.storage.catalog.ViewDefinition;
 import io.phenixdb.storage.index.text.TextLanguage;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Objects;
 import java.util.function.Function;
 import java.util.function.Predicate;
@@ -54,6 +59,7 @@ public final class InheritedIndexes {
       List<ColumnDefinition> columns,
       @Nullable TextIndexDefinition text,
       @Nullable String condition,
+      boolean unique,
       List<?> clauses) {
     static Shape of(TableDefinition table, IndexDefinition index) {
       return new Shape(
@@ -63,6 +69,7 @@ public final class InheritedIndexes {
               .toList(),
           null,
           index.condition(table),
+          index.unique() || index.isPrimaryKey(),
           List.of(index.unique(), index.hasEqualNulls(table), index.traits()));
     }
 
@@ -75,12 +82,20 @@ public final class InheritedIndexes {
                   .toList(),
               null,
               condition,
+              false,
               List.of(vectors.method(), vectors.distance(), vectors.options()))
           : new Shape(
               ((TextIndexDefinition) index).columns().stream().map(table.columns()::get).toList(),
               (TextIndexDefinition) index,
               condition,
+              false,
               List.of(((TextIndexDefinition) index).language()));
+    }
+
+    /** Whether a partition may have it under a name. That of a primary key has no columns in it. */
+    boolean isNamed(String name, QualifiedName partition) {
+      return isGenerated(name, partition.name(), words(columns, text))
+          && (unique || !name.matches(".*_pkey\\d*"));
     }
 
     boolean isLike(Shape other) {
@@ -176,19 +191,59 @@ public final class InheritedIndexes {
     }
     Shape wanted =
         created(partition.table(), planner.apply(onTable(statement, relation, partition)));
-    boolean skipped =
-        wanted != null
-            && (isGenerated(
-                    CatalogNames.last(name),
-                    partition.name().name(),
-                    words(wanted.columns(), wanted.text()))
-                || wanted.condition() != null
-                || partition.path().stream().anyMatch(Partitioning.Partition::isDefault))
-            && inherits(partition, wanted, scope.catalog());
-    return skipped
-        ? DdlScope.skipped(
-            statement.title(), "partition \"" + partition.name().name() + "\" has such an index")
-        : planner.apply(statement);
+    if (wanted != null && inherits(partition, wanted, scope.catalog())) {
+      if (wanted.isNamed(CatalogNames.last(name), partition.name())) {
+        return DdlScope.changed(statement.title(), List.of());
+      } else if (wanted.condition() != null
+          || partition.path().stream().anyMatch(Partitioning.Partition::isDefault)) {
+        return DdlScope.skipped(
+            statement.title(), "partition \"" + partition.name().name() + "\" has such an index");
+      }
+    }
+    return planner.apply(statement);
+  }
+
+  /** The name of the stored index or key that a partition has under a name, or null. */
+  public static @Nullable QualifiedName origin(QualifiedName name, Catalog catalog) {
+    if (!hasSuffix(name.name())) {
+      return null;
+    }
+    String start = name.name().substring(0, 1);
+    for (ViewDefinition view :
+        catalog
+            .views()
+            .subMap(
+                new QualifiedName(name.schema(), start),
+                new QualifiedName(name.schema(), start + Character.MAX_VALUE))
+            .values()) {
+      if (catalog.partitioned(view.id()) instanceof TableDefinition table) {
+        for (Map.Entry<QualifiedName, Shape> stored : shapes(table, catalog).entrySet()) {
+          if (stored.getValue().isNamed(name.name(), view.name())) {
+            return stored.getKey();
+          }
+        }
+      }
+    }
+    return null;
+  }
+
+  /** The indexes that are stored with a table, and then its keys. */
+  private static Map<QualifiedName, Shape> shapes(TableDefinition table, Catalog catalog) {
+    Map<QualifiedName, Shape> all = new LinkedHashMap<>();
+    catalog.indexesOf(table.id()).forEach(index -> all.put(index.name(), Shape.of(table, index)));
+    SearchIndexDefinition.allOf(table.id(), catalog)
+        .forEach(index -> all.put(index.name(), Shape.of(table, index)));
+    for (KeyDefinition key : table.declaredKeys()) {
+      all.putIfAbsent(
+          new QualifiedName(table.name().schema(), key.name()),
+          new Shape(
+              key.columns().stream().map(table.columns()::get).toList(),
+              null,
+              null,
+              true,
+              List.of(key)));
+    }
+    return all;
   }
 
   @SuppressWarnings({"unchecked", "ReferenceEquality"})
@@ -235,9 +290,7 @@ public final class InheritedIndexes {
           .forEach(
               above -> conditions.add(new PartitionConditions(table).canonical(above.viewId())));
     }
-    return Stream.concat(
-            catalog.indexesOf(table.id()).stream().map(index -> Shape.of(table, index)),
-            SearchIndexDefinition.allOf(table.id(), catalog).map(index -> Shape.of(table, index)))
+    return shapes(table, catalog).values().stream()
         .anyMatch(other -> other.isLike(wanted) && conditions.contains(other.condition()));
   }
 }
