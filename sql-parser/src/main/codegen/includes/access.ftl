@@ -314,7 +314,8 @@ void AddGrantItem(List<SqlNode> items) :
 }
 {
     (
-        ( <SELECT> | <REFERENCES> | <CREATE> | LOOKAHEAD({ wordAhead("CONNECT") }) <CONNECT> )
+        ( <SELECT> | <REFERENCES> | <CREATE> | LOOKAHEAD({ wordAhead("TRIGGER") }) <TRIGGER>
+        | LOOKAHEAD({ wordAhead("CONNECT") }) <CONNECT> )
         { name = new SqlIdentifier(getToken(0).image.toLowerCase(Locale.ROOT), getPos()); }
     |
         <ALL> { name = new SqlIdentifier("all", getPos()); } [ <PRIVILEGES> ]

@@ -58,7 +58,7 @@ public record DefaultPrivilegesPlanner(DdlScope scope) {
               new CatalogChange.PutDefaultPrivileges(
                   changed(scope.catalog().access().defaults(owner, schema, kind), clauses))));
     }
-    return DdlScope.changed(statement.title(), changes);
+    return new Command.ChangeCatalog(statement.title(), changes, GrantPlanner.warning(clauses));
   }
 
   private String owner(SqlNode name) {

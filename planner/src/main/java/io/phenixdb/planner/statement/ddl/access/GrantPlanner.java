@@ -26,11 +26,18 @@ import java.util.Locale;
 import java.util.Set;
 import org.apache.calcite.sql.SqlIdentifier;
 import org.apache.calcite.sql.SqlNode;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Plans GRANT and REVOKE. Granting a privilege needs ownership of the object or the grant option.
  */
 public final class GrantPlanner {
+  /**
+   * Privileges of PostgreSQL on tables that cannot be granted here. Its dumps list them with the
+   * others.
+   */
+  private static final Set<String> OF_OWNERS = Set.of("TRIGGER", "MAINTAIN");
+
   private final DdlScope scope;
   private final Catalog catalog;
   private final AccessControl access;
@@ -65,14 +72,31 @@ public final class GrantPlanner {
                 privileges(clauses, target, secured, new SecuredObjects(catalog).label(secured)));
       }
     }
-    return DdlScope.changed(statement.title(), changes);
+    return new Command.ChangeCatalog(statement.title(), changes, warning(clauses));
+  }
+
+  /** What a statement cannot grant, or null. */
+  static @Nullable String warning(GrantStatement.Clauses clauses) {
+    return !clauses.revoke()
+            && clauses.target() != null
+            && clauses.items().stream().anyMatch(item -> OF_OWNERS.contains(word(item)))
+        ? "TRIGGER and MAINTAIN are not granted: only the owner of a table has them"
+        : null;
+  }
+
+  private static String word(SqlNode item) {
+    return CatalogNames.last((SqlIdentifier) item).toUpperCase(Locale.ROOT);
   }
 
   private void privileges(
       GrantStatement.Clauses clauses, GrantTarget target, SecuredObject object, String name) {
     Set<Privilege> privileges =
-        privileges(clauses, target == GrantTarget.ALL_TABLES ? Kind.TABLE : object.kind());
-    privileges.retainAll(object.kind().privileges()); // the views among ALL TABLES have fewer
+        privileges(
+            clauses,
+            target == GrantTarget.ALL_TABLES || object.kind() == Kind.VIEW
+                ? Kind.TABLE
+                : object.kind());
+    privileges.retainAll(object.kind().privileges()); // Views have fewer.
     for (Privilege privilege : privileges) {
       if (!access.mayGrant(user, privilege, object)) {
         new AccessCheck(scope.context())
@@ -149,7 +173,10 @@ public final class GrantPlanner {
   static Set<Privilege> privileges(GrantStatement.Clauses clauses, Kind kind) {
     Set<Privilege> found = EnumSet.noneOf(Privilege.class);
     for (SqlNode node : clauses.items()) {
-      String word = CatalogNames.last((SqlIdentifier) node).toUpperCase(Locale.ROOT);
+      String word = word(node);
+      if (OF_OWNERS.contains(word) && kind == Kind.TABLE) {
+        continue;
+      }
       if (word.equals("ALL")) {
         found.addAll(kind.privileges());
         continue;
