@@ -1,5 +1,6 @@
 package io.phenixdb.jdbc.wire;
 
+import io.phenixdb.jdbc.error.ErrorFields;
 import io.phenixdb.jdbc.error.SqlErrors;
 import io.phenixdb.jdbc.spi.ExecutionOptions;
 import io.phenixdb.jdbc.spi.KeyRequest;
@@ -185,6 +186,11 @@ public final class FrameProtocol {
     } else {
       output.putInt(-1);
     }
+    // Earlier drivers stop reading before them.
+    String fields = ErrorFields.of(failure);
+    if (fields != null) {
+      output.putText(fields);
+    }
     return output.toByteArray();
   }
 
@@ -199,13 +205,16 @@ public final class FrameProtocol {
     }
     String state = input.getNullableText();
     String message = input.getText();
-    int counts = input.getInt();
-    SQLException failure = SqlErrors.of(state, message);
-    if (counts < 0) {
+    int count = input.getInt();
+    long[] counts = count < 0 ? null : input.getLongs(count);
+    SQLException failure =
+        input.remaining() == 0
+            ? SqlErrors.of(state, message)
+            : ErrorFields.error(state, message, input.getText(), null);
+    if (counts == null) {
       throw failure;
     }
-    throw new BatchUpdateException(
-        message, failure.getSQLState(), 0, input.getLongs(counts), failure);
+    throw new BatchUpdateException(message, failure.getSQLState(), 0, counts, failure);
   }
 
   /** Reads the flags at the end of OPEN or of its answer, which earlier releases do not send. */

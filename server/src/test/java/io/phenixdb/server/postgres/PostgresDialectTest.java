@@ -1,5 +1,6 @@
 package io.phenixdb.server.postgres;
 
+import static java.util.Objects.requireNonNull;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNull;
@@ -19,6 +20,7 @@ import javax.xml.xpath.XPathFactory;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.function.Executable;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.postgresql.util.PSQLException;
@@ -116,13 +118,28 @@ class PostgresDialectTest {
     }
   }
 
-  @Test
-  void thePortSendsEachField() throws SQLException {
-    try (Connection connection = connect("pgjdbc")) {
+  private static ServerErrorMessage fields(Executable action) {
+    Throwable error = assertThrows(SQLException.class, action);
+    while (!(error instanceof PSQLException)) {
+      error = requireNonNull(error.getCause());
+    }
+    return requireNonNull(((PSQLException) error).getServerErrorMessage());
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"pgjdbc", "remote", "embedded"})
+  void errorsHaveEachField(String driver) throws SQLException {
+    try (Connection connection = connect(driver);
+        PreparedStatement batch =
+            connection.prepareStatement("INSERT INTO member (id) VALUES (?)")) {
+      batch.setInt(1, 1);
+      batch.addBatch();
+      ServerErrorMessage duplicate = fields(batch::executeBatch);
+      assertEquals(
+          List.of("member", "member_pkey", "Key (id)=(1) already exists."),
+          List.of(duplicate.getTable(), duplicate.getConstraint(), duplicate.getDetail()));
       run(connection, "CREATE DOMAIN amount AS INT CONSTRAINT positive CHECK (VALUE > 0)");
-      ServerErrorMessage error =
-          assertThrows(PSQLException.class, () -> run(connection, "SELECT 0::amount"))
-              .getServerErrorMessage();
+      ServerErrorMessage error = fields(() -> run(connection, "SELECT 0::amount"));
       assertEquals(
           List.of("public", "amount", "positive"),
           List.of(error.getSchema(), error.getDatatype(), error.getConstraint()));

@@ -1,12 +1,16 @@
 package io.phenixdb.executor.connection.avatica;
 
 import io.phenixdb.executor.session.BatchFailure;
+import io.phenixdb.jdbc.error.ErrorFields;
 import io.phenixdb.jdbc.error.ErrorPosition;
 import io.phenixdb.jdbc.error.SqlErrors;
 import io.phenixdb.storage.error.DatabaseException;
+import io.phenixdb.storage.error.ErrorSubject;
 import io.phenixdb.storage.error.InternalErrors;
 import java.sql.BatchUpdateException;
 import java.sql.SQLException;
+import java.util.Map;
+import java.util.Objects;
 import org.apache.calcite.avatica.AvaticaSeverity;
 import org.apache.calcite.avatica.remote.AvaticaRuntimeException;
 import org.jspecify.annotations.Nullable;
@@ -33,6 +37,31 @@ final class SqlFailures {
         + field("Where", failure.context());
   }
 
+  private static String fields(DatabaseException error, ErrorSubject subject) {
+    return ErrorFields.encode(
+        Map.of(
+            'S',
+            "ERROR",
+            'C',
+            error.code(),
+            'M',
+            String.valueOf(error.getMessage()),
+            'D',
+            Objects.toString(error.detail(), ""),
+            'H',
+            Objects.toString(error.hint(), ""),
+            's',
+            subject.schema(),
+            't',
+            subject.table(),
+            'c',
+            subject.column(),
+            'd',
+            Objects.toString(error.dataType(), ""),
+            'n',
+            subject.constraint()));
+  }
+
   private static String field(String name, @Nullable String text) {
     return text == null ? "" : "\n  " + name + ": " + text;
   }
@@ -57,6 +86,9 @@ final class SqlFailures {
           known.getMessage(), known.getSQLState(), 0, batch.counts(), known);
     }
     DatabaseException error = InternalErrors.reported(failure);
+    if (postgres && error.subject() instanceof ErrorSubject subject) {
+      return ErrorFields.error(error.code(), postgresText(error), fields(error, subject), error);
+    }
     return SqlErrors.of(error.code(), postgres ? postgresText(error) : text(error), error);
   }
 
