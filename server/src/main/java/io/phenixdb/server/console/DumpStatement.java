@@ -11,10 +11,9 @@ import java.util.Set;
  * @param verb in capitals, such as CREATE
  * @param kind of the object in capitals, such as TABLE; empty where the statement names none
  * @param name of the object, as {@link #plain} has it
- * @param nameStart the offset of the name in the statement
  * @param restStart the offset of what follows the name
  */
-record DumpStatement(String verb, String kind, String name, int nameStart, int restStart) {
+record DumpStatement(String verb, String kind, String name, int restStart) {
 
   /** Objects without which the rows of a dump are not all there. */
   private static final Set<String> HOLDING_ROWS =
@@ -51,11 +50,11 @@ record DumpStatement(String verb, String kind, String name, int nameStart, int r
     cursor.skip("ONLY");
     int nameStart = cursor.offset();
     String name = cursor.writtenName();
-    return new DumpStatement(verb, kind, plain(name), nameStart, nameStart + name.length());
+    return new DumpStatement(verb, kind, plain(name), nameStart + name.length());
   }
 
   /** A name without the default schema and without quotes that it does not need. */
-  static String plain(String name) {
+  private static String plain(String name) {
     return name.replaceFirst("^(?i:public)\\.", "").replaceAll("\"([a-z_][a-z_0-9]*)\"", "$1");
   }
 
