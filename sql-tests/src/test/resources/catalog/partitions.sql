@@ -20,3 +20,5 @@ CREATE VIEW alike AS SELECT s.id FROM sale_north s JOIN buyer b ON b.id = s.buye
 INSERT INTO buyer VALUES (1, 'Ann');
 INSERT INTO sale (day, region, buyer)
   VALUES ('2023-01-01', 'north', 1), ('2024-02-01', 'north', 1), ('2024-02-01', 'south', 1);
+CREATE VIEW loud AS SELECT upper(region) FROM a_sale;
+CREATE FUNCTION upper(TEXT) RETURNS TEXT RETURN 'own';

@@ -29,7 +29,7 @@ class DumpRoundTripTest {
       CREATE TABLE sale_2026 PARTITION OF sale FOR VALUES FROM ('2026-01-01') TO ('2027-01-01');
       INSERT INTO sale (day, region, buyer) VALUES ('2026-01-01', 'x', 1);
       SELECT tableoid::regclass::text, id FROM sale ORDER BY id;
-      SELECT * FROM alike;
+      SELECT * FROM alike, loud;
       SELECT indexdef FROM pg_indexes WHERE schemaname = 'public' ORDER BY 1;
       SELECT tgrelid::regclass::text, tgenabled FROM pg_trigger WHERE tgname = 'noted' ORDER BY 1;
       """;

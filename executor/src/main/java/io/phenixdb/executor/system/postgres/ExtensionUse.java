@@ -1,6 +1,7 @@
 package io.phenixdb.executor.system.postgres;
 
 import io.phenixdb.planner.catalog.system.PostgresType;
+import io.phenixdb.planner.catalog.system.SystemTableDefinitions;
 import io.phenixdb.planner.printer.dump.DumpOrder;
 import io.phenixdb.storage.catalog.Catalog;
 import io.phenixdb.storage.catalog.ColumnDefinition;
@@ -19,10 +20,10 @@ import java.util.stream.Stream;
 /**
  * What the definitions of one catalog version use of the {@link Extension}s. Immutable.
  *
- * @param inExpressions whether an expression needs one of them. PostgreSQL finds its functions and
- *     operators only with their schema on the search path.
+ * @param needsSearchPath whether a dump is restored with the default schema on the search path.
+ *     PostgreSQL finds the functions and operators of extensions only so.
  */
-record ExtensionUse(Set<Extension> used, boolean inExpressions) {
+record ExtensionUse(Set<Extension> used, boolean needsSearchPath) {
   /** The operators of pg_trgm that no built-in type has for texts. */
   private static final Pattern TRIGRAM_OPERATOR = Pattern.compile(" (?:%|<<?%|%>>?|<->) '");
 
@@ -46,7 +47,16 @@ record ExtensionUse(Set<Extension> used, boolean inExpressions) {
         inExpressions |= !needed.isEmpty() && text.kind() != StoredText.Kind.SIGNATURE;
       }
     }
-    return new ExtensionUse(used, inExpressions);
+    return new ExtensionUse(used, inExpressions && !hidesBuiltIn(catalog));
+  }
+
+  /** Whether a type or a relation of the default schema would take the place of a built-in one. */
+  private static boolean hidesBuiltIn(Catalog catalog) {
+    return Stream.of(catalog.types(), catalog.tables(), catalog.views())
+        .flatMap(all -> Catalog.inSchema(all, Catalog.DEFAULT_SCHEMA).keySet().stream())
+        .anyMatch(name ->
+            SystemTableDefinitions.find(SystemTableDefinitions.PG_CATALOG, name.name()) != null
+                || (catalog.type(name) != null && PostgresType.named(name.name()) != null));
   }
 
   private static Stream<Extension> mentioned(String sql) {

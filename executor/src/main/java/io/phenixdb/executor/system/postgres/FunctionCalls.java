@@ -518,7 +518,7 @@ final class FunctionCalls implements CatalogCalls {
 
   /** pg_dump writes the answer into its script as the search path of the restore. */
   private List<String> schemas(boolean withSystem) {
-    if (schemas.forDump() && !withSystem && objects.extensions().inExpressions()) {
+    if (schemas.forDump() && !withSystem && objects.extensions().needsSearchPath()) {
       return List.of(PlanningContext.POSTGRES_DEFAULT_SCHEMA);
     }
     return schemas.searchPath().stream()

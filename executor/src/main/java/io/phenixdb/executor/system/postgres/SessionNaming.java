@@ -2,6 +2,7 @@ package io.phenixdb.executor.system.postgres;
 
 import io.phenixdb.parser.routine.TypeReference;
 import io.phenixdb.planner.catalog.system.PostgresType;
+import io.phenixdb.planner.catalog.system.SystemTableDefinitions;
 import io.phenixdb.planner.logical.operator.BuiltInNames;
 import io.phenixdb.planner.printer.postgres.ObjectNaming;
 import io.phenixdb.storage.catalog.Catalog;
@@ -62,7 +63,13 @@ record SessionNaming(CatalogObjects objects, SchemaNames schemas) implements Obj
     Catalog catalog = objects.catalog();
     // A stored text gives a user's function its schema if a built-in one has that name.
     if (!catalog.hasFunction(written) && BuiltInNames.contains(written.name())) {
-      return List.of(written.name());
+      boolean hidden =
+          schemas.forDump()
+              && catalog.hasFunction(new QualifiedName(Catalog.DEFAULT_SCHEMA, written.name()))
+              && objects.extensions().needsSearchPath();
+      return hidden
+          ? List.of(SystemTableDefinitions.PG_CATALOG, written.name())
+          : List.of(written.name());
     }
     QualifiedName name =
         catalog.hasFunction(written)
