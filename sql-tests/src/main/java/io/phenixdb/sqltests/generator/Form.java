@@ -48,6 +48,7 @@ record Form(Type result, String template, List<Type> operands) {
           of(INT, "({})[1]", INTS),
           of(INT, "lower({})", RANGE),
           of(INT, "scale({})", NUMERIC),
+          of(INT, "(ascii(CAST({} AS TEXT)) / 32)", CITEXT),
           of(INT, "CAST(EXTRACT(MONTH FROM {}) AS INT)", DATE),
           of(INT, "CAST(EXTRACT(DAY FROM {}) AS INT)", INTERVAL),
           of(BIGINT, "CAST({} AS BIGINT)", INT),

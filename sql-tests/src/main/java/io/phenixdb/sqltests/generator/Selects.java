@@ -3,6 +3,7 @@ package io.phenixdb.sqltests.generator;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /** Draws single SELECT blocks. */
 record Selects(Grammar grammar, Draw draw) {
@@ -72,6 +73,12 @@ record Selects(Grammar grammar, Draw draw) {
 
   /** A subquery that has at most one row, unless the scope allows errors. */
   Sql scalar(Type type, Scope outer) {
+    if (type == Type.INT && draw.chance(35) && overSpelling(outer) instanceof Sql subquery) {
+      return subquery;
+    }
+    if (type == Type.INT && !outer.outer().isEmpty() && draw.chance(30)) {
+      return inOrderOfRelated(outer);
+    }
     Sources.From from = grammar.sources().of(outer);
     List<Column> keys =
         from.columns().stream().filter(each -> each.role() == Column.Role.KEY).toList();
@@ -91,6 +98,51 @@ record Selects(Grammar grammar, Draw draw) {
       last = Sql.of("{} LIMIT 1{}", order, draw.sometimes(10, " OFFSET 1"));
     }
     return Sql.of("(SELECT {}{}{})", items(body, List.of(type)).getFirst().sql(), body.sql(), last);
+  }
+
+  /**
+   * A subquery whose only outer column has equal values that differ; null without such a column.
+   */
+  private @Nullable Sql overSpelling(Scope outer) {
+    List<Column> spelled =
+        outer.outer().stream().filter(each -> each.type().hasSpellings()).toList();
+    if (spelled.isEmpty()
+        || !(grammar.values().call(Type.INT, Scope.EMPTY.with(List.of(draw.of(spelled))), 0)
+            instanceof Sql call)) {
+      return null;
+    }
+    Sources.From from = grammar.sources().named(draw.of(grammar.schema().tables), Scope.EMPTY);
+    Sql id = from.columns().getFirst().sql();
+    return draw.chance(50)
+        ? Sql.of("(SELECT max({} + {}) FROM {})", id, call, from.sql())
+        : Sql.of("(SELECT min({}) FROM {} WHERE {} > {})", id, from.sql(), id, call);
+  }
+
+  /** One of the rows that belong to an outer row, chosen by its position in a sorted subquery. */
+  private Sql inOrderOfRelated(Scope outer) {
+    Sources.From from = grammar.sources().named(draw.of(grammar.schema().tables), outer);
+    Scope scope = outer.failing(false).with(from.columns());
+    List<Column> repeated =
+        from.columns().stream().filter(each -> each.role() != Column.Role.KEY).toList();
+    Body body =
+        new Body(
+            Sql.of(
+                " FROM {} WHERE {}",
+                from.sql(),
+                grammar.conditions().link(repeated, outer.outer(), false)),
+            scope,
+            List.of(),
+            false);
+    Sql rows =
+        Sql.of(
+            "(SELECT {} AS c0{}{}) AS {}",
+            grammar.values().leaf(Type.INT, scope.local()),
+            body.sql(),
+            summaries().orderBy(sortKeys(body), scope),
+            draw.alias("s"));
+    return draw.chance(50)
+        ? Sql.of("(SELECT c0 FROM {} LIMIT 1{})", rows, draw.sometimes(20, " OFFSET 1"))
+        : Sql.of("(SELECT (array_agg(c0))[{}] FROM {})", draw.number(1, 2), rows);
   }
 
   private Summaries summaries() {
@@ -172,6 +224,12 @@ record Selects(Grammar grammar, Draw draw) {
       List<Column> others =
           draw.times(
               body.featured().isEmpty() ? 1 : 0, 3, () -> grammar.values().any(body.scope()));
+      if (draw.grows(15)) {
+        Type type = draw.chance(50) ? Type.INT : grammar.values().type(body.scope());
+        others =
+            Scope.concat(
+                others, List.of(Column.computed(scalar(type, body.scope().nested()), type)));
+      }
       return Scope.concat(others, body.featured()).stream()
           .map(item -> typed(item.sql(), item.type()))
           .toList();
