@@ -76,8 +76,8 @@ record Selects(Grammar grammar, Draw draw) {
     if (type == Type.INT && draw.chance(35) && overSpelling(outer) instanceof Sql subquery) {
       return subquery;
     }
-    if (type == Type.INT && !outer.outer().isEmpty() && draw.chance(30)) {
-      return inOrderOfRelated(outer);
+    if (type == Type.INT && !outer.outer().isEmpty() && draw.chance(45)) {
+      return outer.mayFail() && draw.chance(40) ? failingForOneRow(outer) : inOrderOfRelated(outer);
     }
     Sources.From from = grammar.sources().of(outer);
     List<Column> keys =
@@ -116,6 +116,19 @@ record Selects(Grammar grammar, Draw draw) {
     return draw.chance(50)
         ? Sql.of("(SELECT max({} + {}) FROM {})", id, call, from.sql())
         : Sql.of("(SELECT min({}) FROM {} WHERE {} > {})", id, from.sql(), id, call);
+  }
+
+  /** A value of the rows that belong to an outer row. It fails for one row of their table. */
+  private Sql failingForOneRow(Scope outer) {
+    Sources.From from = grammar.sources().named(draw.of(grammar.schema().tables), outer);
+    Column id = from.columns().getFirst();
+    Sql value = Sql.of("60 / ({} - {})", id.sql(), draw.number(1, 6));
+    Sql link = grammar.conditions().link(List.of(id), outer.outer(), true);
+    return Sql.of(
+        draw.chance(50) ? "(SELECT {} FROM {} WHERE {})" : "(SELECT max({}) FROM {} WHERE {})",
+        value,
+        from.sql(),
+        link);
   }
 
   /** One of the rows that belong to an outer row, chosen by its position in a sorted subquery. */
