@@ -71,6 +71,21 @@ record Selects(Grammar grammar, Draw draw) {
     return new Relation(sql, items.stream().map(Column::type).toList(), true);
   }
 
+  /** The groups and totals of the rows that belong to an outer row, in parentheses. */
+  Relation totalsOfRelated(Scope outer) {
+    Sources.From from = grammar.sources().named(draw.of(grammar.schema().tables), outer);
+    Column key = draw.of(from.columns().stream().filter(Column::isName).toList());
+    Sql sql =
+        Sql.of(
+            "(SELECT {} AS c0, count(*) AS c1 FROM {} WHERE {} GROUP BY {} ({}))",
+            key.sql(),
+            from.sql(),
+            grammar.conditions().link(from.columns(), outer.outer(), false),
+            draw.of("ROLLUP", "CUBE"),
+            key.sql());
+    return new Relation(sql, List.of(key.type(), Type.BIGINT));
+  }
+
   /** A subquery that has at most one row, unless the scope allows errors. */
   Sql scalar(Type type, Scope outer) {
     if (type == Type.INT && draw.chance(35) && overSpelling(outer) instanceof Sql subquery) {

@@ -196,6 +196,9 @@ record Sources(Grammar grammar, Draw draw) {
       return aliased(
           new Relation(Sql.of("(SELECT {})", Relation.items(values)), List.of(Type.INT, Type.INT)));
     }
+    if ((kind == 16 || kind == 17) && !scope.outer().isEmpty()) {
+      return aliased(grammar.selects().totalsOfRelated(scope));
+    }
     if (kind == 4) {
       Sql builtIn = Sql.of("generate_series");
       Sql series =
