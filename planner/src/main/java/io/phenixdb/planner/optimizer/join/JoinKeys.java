@@ -1,7 +1,9 @@
 package io.phenixdb.planner.optimizer.join;
 
+import io.phenixdb.planner.optimizer.fact.Dependence;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.IntStream;
 import org.apache.calcite.plan.RelOptUtil;
 import org.apache.calcite.rel.core.Join;
 import org.apache.calcite.rex.RexCall;
@@ -60,11 +62,22 @@ public record JoinKeys(
     if (!isOf(first, true, leftWidth) || !isOf(second, false, leftWidth)) {
       return false;
     }
-    left.add(first);
-    right.add(RexUtil.shift(second, -leftWidth));
-    nullSafe.add(notDistinct);
-    equalities.add(conjunct);
+    RexNode ofRight = RexUtil.shift(second, -leftWidth);
+    if (!has(first, ofRight, notDistinct) || Dependence.isVolatile(conjunct)) {
+      left.add(first);
+      right.add(ofRight);
+      nullSafe.add(notDistinct);
+      equalities.add(conjunct);
+    }
     return true;
+  }
+
+  private boolean has(RexNode ofLeft, RexNode ofRight, boolean notDistinct) {
+    return IntStream.range(0, left.size())
+        .anyMatch(i ->
+            left.get(i).equals(ofLeft)
+                && right.get(i).equals(ofRight)
+                && nullSafe.get(i) == notDistinct);
   }
 
   /** Whether an expression reads columns of one side, and of that alone. */
