@@ -3,6 +3,7 @@ package io.phenixdb.parser;
 import io.phenixdb.parser.access.OwnerParser;
 import io.phenixdb.parser.error.ParseError;
 import io.phenixdb.parser.routine.RoutineParser;
+import io.phenixdb.parser.statement.ExtensionStatement;
 import io.phenixdb.parser.statement.NoEffect;
 import io.phenixdb.parser.statement.NoEffect.Mention;
 import io.phenixdb.parser.text.TokenCursor;
@@ -11,6 +12,7 @@ import io.phenixdb.parser.tree.Statement;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Objects;
 import java.util.Set;
 import org.apache.calcite.sql.parser.SqlParserPos;
 import org.jspecify.annotations.Nullable;
@@ -193,6 +195,11 @@ final class PostgresObjects {
       return RoutineParser.parse(sql);
     }
     String title = verb + " " + kind;
+    if (kind.equals("EXTENSION")
+        && !verb.equals("ALTER")
+        && extension(verb) instanceof Statement found) {
+      return found;
+    }
     if (comment) {
       return noEffect(title, "comments are not kept for this kind of object");
     }
@@ -214,6 +221,26 @@ final class PostgresObjects {
     }
     throw ParseError.unsupported(
         place, title + " is not supported" + (name.isEmpty() ? "" : ": " + name), null);
+  }
+
+  /** Null for an extension that is not built in, and for the one that every database has. */
+  private @Nullable Statement extension(String verb) {
+    int start = cursor.mark();
+    var _ = cursor.takeAny("IF EXISTS", "IF NOT EXISTS");
+    List<String> names = new ArrayList<>();
+    do {
+      names.add(cursor.name().toLowerCase(Locale.ROOT));
+    } while (verb.equals("DROP") && cursor.take(","));
+    names.removeIf(name -> !BUILT_IN.contains(name) || name.equals("plpgsql"));
+    String comment = cursor.take("IS") ? Objects.requireNonNullElse(cursor.text(), "") : "";
+    cursor.reset(names.isEmpty() ? start : 0);
+    return names.isEmpty()
+        ? null
+        : new ExtensionStatement(
+            ExtensionStatement.Action.valueOf(verb.replace(' ', '_')),
+            names,
+            comment,
+            cursor.until(";"));
   }
 
   private boolean isInGrammar(String verb, String kind) {

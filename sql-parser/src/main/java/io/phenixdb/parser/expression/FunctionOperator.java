@@ -99,7 +99,7 @@ public final class FunctionOperator extends SqlBinaryOperator {
 
   /** {@code moment AT TIME ZONE zone}. */
   public static final FunctionOperator AT_TIME_ZONE =
-      new FunctionOperator("AT TIME ZONE", "timezone", TIGHT_PRECEDENCE, true);
+      new FunctionOperator("AT TIME ZONE", AtTimeZone.FUNCTION, TIGHT_PRECEDENCE, true);
 
   /**
    * The operators of rows, ranges, networks and trigrams, with the names of PostgreSQL's functions.
@@ -188,9 +188,10 @@ public final class FunctionOperator extends SqlBinaryOperator {
       @Nullable SqlLiteral functionQualifier,
       SqlParserPos position,
       @Nullable SqlNode... operands) {
-    return call(
-        function,
-        position,
-        exchanged ? List.of(operands[1], operands[0]) : List.of(operands[0], operands[1]));
+    List<SqlNode> arguments =
+        exchanged ? List.of(operands[1], operands[0]) : List.of(operands[0], operands[1]);
+    return function.equals(AtTimeZone.FUNCTION)
+        ? new AtTimeZone(position).createCall(position, arguments)
+        : call(function, position, arguments);
   }
 }

@@ -5,7 +5,7 @@ import java.util.List;
 import org.apache.calcite.sql.SqlWriter;
 import org.apache.calcite.sql.parser.SqlParserPos;
 
-/** A statement of PostgreSQL that asks for what is so already, such as {@code CREATE EXTENSION}. */
+/** A statement of PostgreSQL that asks for what is so already, such as {@code CREATE LANGUAGE}. */
 public final class NoEffect extends Statement {
   private final String title;
   private final String text;

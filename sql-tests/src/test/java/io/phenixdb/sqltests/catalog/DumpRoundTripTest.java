@@ -10,6 +10,7 @@ import io.phenixdb.executor.session.DatabaseOptions;
 import io.phenixdb.integrations.testing.TestPostgres;
 import io.phenixdb.server.http.PhenixServer;
 import io.phenixdb.server.http.ServerOptions;
+import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -54,6 +55,37 @@ class DumpRoundTripTest {
             """));
   }
 
+  @Test
+  void postgresGetsTheSchemaThatTheScriptGivesIt() throws Exception {
+    String script = resource("spellings.sql");
+    assumeTrue(TestPostgres.isInstalled(), "PostgreSQL is not installed");
+    try (TestPostgres postgres = TestPostgres.start();
+        Database database = EmbeddedDatabase.open(DatabaseOptions.inMemory());
+        PhenixServer server =
+            PhenixServer.start(database, ServerOptions.onLoopback(0).withPostgresPort(0))) {
+      String ours = "postgresql://tester@127.0.0.1:" + server.postgresPort();
+      String theirs = "postgresql://postgres@127.0.0.1:" + postgres.port();
+      psql(theirs + "/postgres", script + "CREATE DATABASE memory; CREATE DATABASE back;");
+      psql(ours + "/memory", script + "CREATE DATABASE back;");
+      psql(ours + "/back", dump(theirs + "/postgres"));
+      for (String name : List.of("/memory", "/back")) {
+        psql(theirs + name, dump(ours + name));
+        assertEquals(statements(theirs + "/postgres"), statements(theirs + name), name);
+      }
+    }
+  }
+
+  /** A dump without the random key that psql gets. */
+  private String statements(String url) throws Exception {
+    return dump(url).replaceAll("\\\\(un)?restrict .*", "");
+  }
+
+  private String resource(String name) throws IOException {
+    try (InputStream in = getClass().getResourceAsStream("/catalog/" + name)) {
+      return new String(Objects.requireNonNull(in).readAllBytes(), StandardCharsets.UTF_8);
+    }
+  }
+
   /**
    * The answers of PostgreSQL to some questions about a dumped schema, which all copies must give
    * too.
@@ -63,14 +95,11 @@ class DumpRoundTripTest {
     try (TestPostgres postgres = TestPostgres.start();
         Database database = EmbeddedDatabase.open(DatabaseOptions.inMemory());
         PhenixServer server =
-            PhenixServer.start(database, ServerOptions.onLoopback(0).withPostgresPort(0));
-        InputStream schema = getClass().getResourceAsStream("/catalog/" + script)) {
+            PhenixServer.start(database, ServerOptions.onLoopback(0).withPostgresPort(0))) {
       String ours = "postgresql://tester@127.0.0.1:" + server.postgresPort();
       String theirs = "postgresql://postgres@127.0.0.1:" + postgres.port() + "/postgres";
       psql(ours + "/memory", "CREATE DATABASE back; CREATE DATABASE copy;");
-      psql(
-          ours + "/memory",
-          new String(Objects.requireNonNull(schema).readAllBytes(), StandardCharsets.UTF_8));
+      psql(ours + "/memory", resource(script));
       psql(theirs, dump(ours + "/memory"));
       psql(ours + "/copy", dump(ours + "/memory"));
       psql(ours + "/back", dump(theirs));

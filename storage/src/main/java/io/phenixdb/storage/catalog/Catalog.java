@@ -187,6 +187,9 @@ public interface Catalog {
   /** The collations that users have defined. */
   SortedMap<QualifiedName, Collation> collations();
 
+  /** The extensions that were created, by name. */
+  SortedMap<String, InstalledExtension> extensions();
+
   /** Whether any column has a collation whose order is not that of code points. */
   boolean hasLinguisticColumns();
 

@@ -154,6 +154,14 @@ public sealed interface CatalogChange {
   @WireName("DropCollation")
   record DropCollation(QualifiedName name) implements CatalogChange {}
 
+  /** Records an extension, or replaces the record of that name. */
+  @WireName("PutExtension")
+  record PutExtension(InstalledExtension extension) implements CatalogChange {}
+
+  /** Removes the record of an extension, if there is one. */
+  @WireName("DropExtension")
+  record DropExtension(String name) implements CatalogChange {}
+
   @WireName("CreateTier")
   record CreateTier(TierDefinition tier) implements CatalogChange {}
 

@@ -48,7 +48,8 @@ public record CatalogContents(
     List<SecuredObject> restricted,
     boolean allOwners,
     List<Binding> bindings,
-    List<DefaultPrivileges> defaultPrivileges) {
+    List<DefaultPrivileges> defaultPrivileges,
+    List<InstalledExtension> extensions) {
   public CatalogContents {
     schemas = List.copyOf(schemas);
     tables = List.copyOf(tables);
@@ -71,6 +72,7 @@ public record CatalogContents(
     comments = List.copyOf(comments);
     collations = List.copyOf(collations);
     servers = List.copyOf(servers);
+    extensions = List.copyOf(extensions);
     tokens = List.copyOf(tokens);
     bindings = List.copyOf(bindings);
     restricted = List.copyOf(restricted);

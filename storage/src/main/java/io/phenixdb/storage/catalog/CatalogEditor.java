@@ -52,6 +52,7 @@ final class CatalogEditor {
   PersistentMap<Comment.Key, Comment> comments = PersistentMap.empty();
   final List<ForeignServer> servers = new ArrayList<>();
   PersistentMap<QualifiedName, Collation> collations = PersistentMap.empty();
+  PersistentMap<String, InstalledExtension> extensions = PersistentMap.empty();
   AccessControl access = AccessControl.OPEN;
   RowPolicies rowPolicies = RowPolicies.NONE;
   Sharding sharding = Sharding.NONE;
@@ -85,6 +86,7 @@ final class CatalogEditor {
     comments = base.comments;
     servers.addAll(base.servers);
     collations = base.collations;
+    extensions = base.extensions;
     stored = base.stored;
     access = base.access;
     rowPolicies = base.rowPolicies;
@@ -311,6 +313,9 @@ final class CatalogEditor {
         collations = collations.with(create.collation().name(), create.collation());
       }
       case CatalogChange.DropCollation drop -> dropCollation(drop.name());
+      case CatalogChange.PutExtension(var extension) ->
+          extensions = extensions.with(extension.name(), extension);
+      case CatalogChange.DropExtension drop -> extensions = extensions.without(drop.name());
       case CatalogChange.PutServer put -> ForeignObjects.put(this, put.server());
       case CatalogChange.DropServer drop -> ForeignObjects.drop(this, drop.serverId());
       case CatalogChange.SetShardSetting set ->

@@ -37,6 +37,9 @@ final class CatalogLoader {
     contents
         .collations()
         .forEach(each -> editor.collations = editor.collations.with(each.name(), each));
+    contents
+        .extensions()
+        .forEach(each -> editor.extensions = editor.extensions.with(each.name(), each));
     editor.rowPolicies = RowPolicies.of(contents.rowSecurity(), contents.policies());
     editor.sharding = Objects.requireNonNullElse(contents.sharding(), Sharding.NONE);
     if (!contents.allOwners()) {

@@ -36,6 +36,7 @@ public final class CatalogVersion implements Catalog {
   final PersistentMap<Comment.Key, Comment> comments;
   final List<ForeignServer> servers;
   final PersistentMap<QualifiedName, Collation> collations;
+  final PersistentMap<String, InstalledExtension> extensions;
   final AccessControl access;
   final RowPolicies rowPolicies;
   final Sharding sharding;
@@ -67,6 +68,7 @@ public final class CatalogVersion implements Catalog {
     this.triggers = from.triggers;
     this.stored = from.stored;
     this.collations = from.collations;
+    this.extensions = from.extensions;
     this.access = from.access;
     this.rowPolicies = from.rowPolicies;
     this.sharding = from.sharding;
@@ -132,7 +134,8 @@ public final class CatalogVersion implements Catalog {
             .toList(),
         true,
         dependencies.all(),
-        access.defaults());
+        access.defaults(),
+        extensions.valueList());
   }
 
   /**
@@ -400,6 +403,11 @@ public final class CatalogVersion implements Catalog {
   @Override
   public SortedMap<QualifiedName, Collation> collations() {
     return collations;
+  }
+
+  @Override
+  public SortedMap<String, InstalledExtension> extensions() {
+    return extensions;
   }
 
   @Override

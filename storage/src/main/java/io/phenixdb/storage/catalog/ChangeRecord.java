@@ -38,7 +38,11 @@ public record ChangeRecord(CatalogChange change, @Nullable CatalogChange newer) 
 
   private static boolean isUnknownToEarlierReleases(CatalogChange change) {
     return switch (change) {
-      case CatalogChange.Bind _, CatalogChange.PutDefaultPrivileges _ -> true;
+      case CatalogChange.Bind _,
+          CatalogChange.PutDefaultPrivileges _,
+          CatalogChange.PutExtension _,
+          CatalogChange.DropExtension _ ->
+          true;
       case CatalogChange.SetOwner set ->
           !set.owner().object().kind().hasOwnerInOldFormats()
               || isPredefined(set.owner().owner())

@@ -77,6 +77,7 @@ record CatalogChecks(TransactionSystem system) {
       case CatalogChange.PutComment ignored -> {}
       case CatalogChange.CreateCollation ignored -> {}
       case CatalogChange.DropCollation ignored -> {}
+      case CatalogChange.PutExtension _, CatalogChange.DropExtension _ -> {}
       case CatalogChange.PutServer ignored -> {}
       case CatalogChange.DropServer ignored -> {}
       case CatalogChange.SetShardMap _,

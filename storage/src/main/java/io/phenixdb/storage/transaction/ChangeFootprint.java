@@ -144,6 +144,8 @@ final class ChangeFootprint {
         readName("schema", create.collation().name().schema());
       }
       case CatalogChange.DropCollation drop -> writeName("collation", drop.name());
+      // Nothing depends on these records, so the last commit wins.
+      case CatalogChange.PutExtension _, CatalogChange.DropExtension _ -> {}
       case CatalogChange.CreateTier create -> writeName("tier", create.tier().name());
       case CatalogChange.AlterTier alter -> writeName("tier", alter.tier().name());
       case CatalogChange.DropTier drop -> writeName("tier", drop.name());

@@ -31,7 +31,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Constraints and indexes as the SQL text that makes them, in PostgreSQL's words. Stateless. */
 final class DefinitionTexts {
-  private static final Pattern CALL = Pattern.compile("[a-z_0-9.]+\\(");
+  private static final Pattern CALL = Pattern.compile("[\\w.\"]+\\(");
 
   private DefinitionTexts() {}
 
@@ -186,7 +186,7 @@ final class DefinitionTexts {
         + options(index.parameters())
         + (index.condition() == null
             ? ""
-            : " WHERE " + enclosed(PostgresText.expression(index.condition(), naming)));
+            : " WHERE " + PostgresText.expression(index.condition(), naming));
   }
 
   private static String keys(TableIndex index, ObjectNaming naming, String separator) {

@@ -8,26 +8,39 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The extensions of PostgreSQL that are built in. CREATE EXTENSION leaves no trace, so one counts
- * as installed while a definition uses it. A dump then creates it.
+ * The extensions of PostgreSQL that are built in. One counts as installed after CREATE EXTENSION,
+ * and while a definition uses it. A dump then creates it, with the comment that it has there.
  */
 enum Extension {
   VECTOR(
       "0.7.0",
-      "vector data type with indexes for the nearest neighbours",
+      "vector data type and ivfflat and hnsw access methods",
       "vector halfvec sparsevec",
       "l[12]_distance cosine_distance hamming_distance jaccard_distance inner_product vector_dims vector_norm l2_norm l2_normalize binary_quantize subvector"),
-  CITEXT("1.6", "strings that compare without regard to case", "citext", ""),
-  HSTORE("1.8", "sets of key/value pairs", "hstore", "hstore hstore_to_\\w+"),
-  LTREE("1.2", "paths in trees", "ltree lquery ltxtquery", "text2ltree"),
+  CITEXT("1.6", "data type for case-insensitive character strings", "citext", ""),
+  HSTORE(
+      "1.8", "data type for storing sets of (key, value) pairs", "hstore", "hstore hstore_to_\\w+"),
+  LTREE(
+      "1.2",
+      "data type for hierarchical tree-like structures",
+      "ltree lquery ltxtquery",
+      "text2ltree"),
   PG_TRGM(
-      "1.6", "similarity of texts by their trigrams", "", "(strict_)?(word_)?similarity show_trgm"),
-  PGCRYPTO("1.3", "digests and random bytes", "", "digest hmac gen_random_bytes crypt gen_salt"),
-  UUID_OSSP("1.1", "generators of UUIDs", "", "uuid_generate_v\\w+ uuid_ns_\\w+ uuid_nil"),
-  UNACCENT("1.1", "removal of accents", "", "unaccent"),
-  BTREE_GIN("1.3", "scalar columns in gin indexes", "", ""),
-  BTREE_GIST("1.7", "scalar columns in gist indexes", "", ""),
-  PG_STAT_STATEMENTS("1.10", "statistics of statements", "", "");
+      "1.6",
+      "text similarity measurement and index searching based on trigrams",
+      "",
+      "(strict_)?(word_)?similarity show_trgm"),
+  PGCRYPTO("1.3", "cryptographic functions", "", "digest hmac gen_random_bytes crypt gen_salt"),
+  UUID_OSSP(
+      "1.1",
+      "generate universally unique identifiers (UUIDs)",
+      "",
+      "uuid_generate_v\\w+ uuid_ns_\\w+ uuid_nil"),
+  UNACCENT("1.1", "text search dictionary that removes accents", "", "unaccent"),
+  BTREE_GIN("1.3", "support for indexing common datatypes in GIN", "", ""),
+  BTREE_GIST("1.7", "support for indexing common datatypes in GiST", "", ""),
+  PG_STAT_STATEMENTS(
+      "1.10", "track planning and execution statistics of all SQL statements executed", "", "");
 
   private final String version;
   private final String comment;

@@ -3,7 +3,11 @@ package io.phenixdb.executor.system.postgres;
 import io.phenixdb.planner.catalog.system.ObjectIds;
 import io.phenixdb.planner.catalog.system.PostgresType;
 import io.phenixdb.storage.catalog.Catalog;
+import io.phenixdb.storage.catalog.InstalledExtension;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -17,7 +21,7 @@ record ExtensionRows(CatalogObjects objects, SchemaNames schemas) {
   private static final String PLPGSQL_COMMENT = "PL/pgSQL procedural language";
   private static final long BUILT_IN_VECTOR_OID = 16_000;
 
-  private boolean isInstalled(Extension extension) {
+  boolean isInstalled(Extension extension) {
     return extension == Extension.VECTOR || objects.extensions().used().contains(extension);
   }
 
@@ -25,7 +29,11 @@ record ExtensionRows(CatalogObjects objects, SchemaNames schemas) {
     return extension == Extension.VECTOR
             && !(schemas.forDump() && objects.extensions().used().contains(extension))
         ? BUILT_IN_VECTOR_OID
-        : ObjectIds.named(0, "extension " + extension.title(), 0);
+        : ownOid(extension);
+  }
+
+  private static long ownOid(Extension extension) {
+    return ObjectIds.named(0, "extension " + extension.title(), 0);
   }
 
   /** The name of the installed one with an OID, or null. */
@@ -35,6 +43,40 @@ record ExtensionRows(CatalogObjects objects, SchemaNames schemas) {
         .map(Extension::title)
         .findAny()
         .orElse(oid == PLPGSQL_OID ? "plpgsql" : null);
+  }
+
+  /** The comments of the installed ones, by OID. */
+  Map<Long, String> comments() {
+    Map<Long, String> comments = new TreeMap<>(Map.of(PLPGSQL_OID, PLPGSQL_COMMENT));
+    for (Extension each : Extension.values()) {
+      InstalledExtension created = objects.catalog().extensions().get(each.title());
+      String comment =
+          created == null || created.comment() == null ? each.comment() : created.comment();
+      if (isInstalled(each) && !comment.isEmpty()) {
+        comments.put(oid(each), comment);
+      }
+    }
+    return comments;
+  }
+
+  /** Their rows of pg_description. */
+  void descriptions(CatalogRows rows) {
+    comments()
+        .forEach((oid, text) ->
+            rows.add(
+                "objoid",
+                oid,
+                "classoid",
+                RelationRows.tableOid("pg_extension"),
+                "description",
+                text));
+  }
+
+  /** Whether any extension may have one of some OIDs. It reads no definitions. */
+  boolean mayHave(Set<Long> oids) {
+    return oids.contains(PLPGSQL_OID)
+        || oids.contains(BUILT_IN_VECTOR_OID)
+        || Stream.of(Extension.values()).map(ExtensionRows::ownOid).anyMatch(oids::contains);
   }
 
   void installed(CatalogRows rows) {

@@ -18,7 +18,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * What the definitions of one catalog version use of the {@link Extension}s. Immutable.
+ * The {@link Extension}s that one catalog version has created or uses. Immutable.
  *
  * @param needsSearchPath whether a dump is restored with the default schema on the search path.
  *     PostgreSQL finds the functions and operators of extensions only so.
@@ -32,6 +32,9 @@ record ExtensionUse(Set<Extension> used, boolean needsSearchPath) {
     Catalog catalog = objects.catalog();
     Listing all = new Listing(objects, new Coverage.All());
     Set<Extension> used = EnumSet.noneOf(Extension.class);
+    Stream.of(Extension.values())
+        .filter(each -> catalog.extensions().containsKey(each.title()))
+        .forEach(used::add);
     for (TableDefinition table : all.storedTables()) {
       table.visibleColumns().forEach(column -> ofType(column.type()).forEach(used::add));
       objects.indexesStoredWith(table.id()).flatMap(ExtensionUse::ofIndex).forEach(used::add);

@@ -36,6 +36,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
@@ -505,6 +506,11 @@ final class FunctionCalls implements CatalogCalls {
   }
 
   private @Nullable String comment(long oid, @Nullable String table) {
+    ExtensionRows extensions = new ExtensionRows(objects, schemas);
+    if ((table == null || table.equalsIgnoreCase("pg_extension"))
+        && extensions.mayHave(Set.of(oid))) {
+      return extensions.comments().get(oid);
+    }
     return table == null
         ? objects.descriptions(oid).of(oid)
         : objects.descriptions(oid).of(oid, table.toLowerCase(Locale.ROOT), 0);

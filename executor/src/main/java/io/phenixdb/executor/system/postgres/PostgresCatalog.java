@@ -214,11 +214,48 @@ public final class PostgresCatalog {
     }
     found.addAll(
         cache.rows(table.name(), schemas, coverage, () -> produce.apply(coverage)).select(keys));
+    ExtensionRows extensions = new ExtensionRows(objects, schemas);
+    if (table.name().equals("pg_description")
+        && (!(keys.get(table.columnOrdinal("objoid")) instanceof ScanKeys.Numbers oids)
+            || extensions.mayHave(oids.values()))) {
+      found.addAll(
+          rows(table, new Listing(objects, coverage), extensions::descriptions).select(keys));
+    }
+    if (table.name().equals("pg_type")) {
+      found.addAll(typesOfExtensions(table, keys, objects, schemas));
+    }
     if (table.name().equals("pg_proc")) {
       Consumer<CatalogRows> java = rows -> JavaFunctionRows.addTo(rows, functions.all());
       found.addAll(rows(table, new Listing(objects, coverage), java).select(keys));
     }
     return found;
+  }
+
+  /**
+   * Their schema depends on all definitions, which are read only if a scan can find such a type.
+   */
+  private List<Batch> typesOfExtensions(
+      SystemTable table, Map<Integer, ScanKeys> keys, CatalogObjects objects, SchemaNames schemas) {
+    TypeRows types = new TypeRows(objects, schemas);
+    Listing none = new Listing(objects, new Coverage.BuiltIn());
+    IndexedRows possible =
+        builtInRows.computeIfAbsent(
+            "types of extensions",
+            _ ->
+                rows(
+                    table,
+                    none,
+                    rows -> {
+                      types.ofExtensions(rows, _ -> true);
+                      types.ofExtensions(rows, _ -> false);
+                    }));
+    return possible.select(keys).isEmpty()
+        ? List.of()
+        : rows(
+                table,
+                none,
+                rows -> types.ofExtensions(rows, new ExtensionRows(objects, schemas)::isInstalled))
+            .select(keys);
   }
 
   private static IndexedRows rows(

@@ -6,6 +6,7 @@ import io.phenixdb.planner.catalog.system.BuiltInCollations;
 import io.phenixdb.planner.catalog.system.ObjectIds;
 import io.phenixdb.planner.catalog.system.PostgresType;
 import io.phenixdb.planner.catalog.system.PseudoType;
+import io.phenixdb.planner.catalog.system.SystemTableDefinitions;
 import io.phenixdb.storage.catalog.Catalog;
 import io.phenixdb.storage.catalog.Collation;
 import io.phenixdb.storage.catalog.FunctionDefinition;
@@ -22,6 +23,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -70,13 +72,27 @@ final class TypeRows {
 
   private void builtInTypes(CatalogRows rows) {
     for (PostgresType type : PostgresType.values()) {
-      builtIn(rows, type);
-      if (type.arrayOid() != 0) {
-        array(rows, type.arrayOid(), "_" + type.typeName(), schemaOf(type), type.oid());
+      if (Extension.of(type) == null) {
+        builtIn(rows, type, SystemTableDefinitions.PG_CATALOG);
       }
     }
     for (PseudoType type : PseudoType.values()) {
       pseudo(rows, type);
+    }
+  }
+
+  /**
+   * Clients look for the types of an extension where its installation puts them. Until then they
+   * are built in like the others.
+   */
+  void ofExtensions(CatalogRows rows, Predicate<Extension> installed) {
+    for (PostgresType type : PostgresType.values()) {
+      if (Extension.of(type) instanceof Extension extension) {
+        builtIn(
+            rows,
+            type,
+            installed.test(extension) ? Catalog.DEFAULT_SCHEMA : SystemTableDefinitions.PG_CATALOG);
+      }
     }
   }
 
@@ -179,7 +195,7 @@ final class TypeRows {
     }
   }
 
-  private void builtIn(CatalogRows rows, PostgresType type) {
+  private void builtIn(CatalogRows rows, PostgresType type, String schema) {
     PostgresType element =
         switch (type) {
           case INT2VECTOR -> PostgresType.INT2;
@@ -198,7 +214,7 @@ final class TypeRows {
         "typname",
         type.typeName(),
         "typnamespace",
-        schemaOf(type),
+        objects.schemaOid(schema),
         "typowner",
         10,
         "typlen",
@@ -237,6 +253,9 @@ final class TypeRows {
         -1,
         "typcollation",
         collation(type));
+    if (type.arrayOid() != 0) {
+      array(rows, type.arrayOid(), "_" + type.typeName(), objects.schemaOid(schema), type.oid());
+    }
   }
 
   private static boolean isPreferred(PostgresType type) {
@@ -637,10 +656,5 @@ final class TypeRows {
 
   private long typeOid(FunctionDefinition.Parameter parameter) {
     return Objects.requireNonNullElse(names.find(parameter.type()), 0L);
-  }
-
-  /** Clients look for the types of an extension where its installation puts them. */
-  private long schemaOf(PostgresType type) {
-    return objects.schemaOid(Extension.of(type) != null ? Catalog.DEFAULT_SCHEMA : "pg_catalog");
   }
 }

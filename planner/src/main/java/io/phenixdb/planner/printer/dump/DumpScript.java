@@ -20,6 +20,7 @@ import io.phenixdb.storage.catalog.Dialect;
 import io.phenixdb.storage.catalog.ForeignKeyDefinition;
 import io.phenixdb.storage.catalog.FunctionDefinition;
 import io.phenixdb.storage.catalog.IdentityKind;
+import io.phenixdb.storage.catalog.InstalledExtension;
 import io.phenixdb.storage.catalog.KeyDefinition;
 import io.phenixdb.storage.catalog.Lineage;
 import io.phenixdb.storage.catalog.Partitioning;
@@ -192,6 +193,13 @@ public final class DumpScript {
     for (String name : catalog.schemas()) {
       if (isPermanent(name) && !name.equals(Catalog.DEFAULT_SCHEMA)) {
         add("CREATE SCHEMA " + Identifiers.text(name));
+      }
+    }
+    for (InstalledExtension extension : catalog.extensions().values()) {
+      String name = Identifiers.text(extension.name());
+      add("CREATE EXTENSION IF NOT EXISTS " + name);
+      if (extension.comment() instanceof String comment) {
+        add("COMMENT ON EXTENSION " + name + " IS " + ObjectText.literal(comment));
       }
     }
     catalog.tiers().stream()

@@ -1,6 +1,7 @@
 package io.phenixdb.planner.printer.postgres;
 
 import io.phenixdb.parser.CanonicalText;
+import io.phenixdb.parser.expression.AtTimeZone;
 import io.phenixdb.parser.expression.CollateOperator;
 import io.phenixdb.parser.expression.GroupsWindow;
 import io.phenixdb.parser.expression.MatchFunction;
@@ -187,10 +188,17 @@ record ExpressionText(ObjectNaming naming, QueryText queries, boolean pretty) {
           group(operand(call, 0) + " " + name);
       case SqlPrefixOperator prefix when operands.size() == 1 ->
           group(name + " " + operand(call, 0));
+      case AtTimeZone _ ->
+          "(" + zoned(operands.get(1)) + " AT TIME ZONE " + zoned(operands.get(0)) + ")";
       case MatchFunction ownSyntax -> queries.canonical(call);
       case SqlFunction function when isPlain(function, call) -> function(call, name);
       default -> queries.canonical(call);
     };
+  }
+
+  /** An operand of AT TIME ZONE, which binds tighter than other operators. */
+  private String zoned(SqlNode operand) {
+    return new ExpressionText(naming, queries, false).of(operand);
   }
 
   /** Only a name, a field or another subscript needs no parentheses before a subscript. */

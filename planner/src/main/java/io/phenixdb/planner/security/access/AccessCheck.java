@@ -98,10 +98,15 @@ public final class AccessCheck {
     }
   }
 
+  /** Whether the user may create schemas, and with them extensions. */
+  public boolean mayCreateSchemas() {
+    return access.mayCreateSchemas(user, session.database());
+  }
+
   /** Refuses who may not create schemas. */
   void requireCreateSchema() {
     token.requireUnlimited("create schemas");
-    if (!access.mayCreateSchemas(user, session.database())) {
+    if (!mayCreateSchemas()) {
       throw refused(
           "user "
               + user

@@ -382,6 +382,8 @@ public final class StatementAuthorization {
           check.requireCreate(create.collation().name().schema());
       case CatalogChange.DropCollation drop ->
           ownerOrSchemaOwner(SecuredObject.collation(drop.name().schema(), drop.name().name()));
+      case CatalogChange.PutExtension _, CatalogChange.DropExtension _ ->
+          check.requireCreateSchema();
       case CatalogChange.CreateTier ignored -> check.requireExternalAccess("create a tier");
       case CatalogChange.AlterTier ignored -> check.requireExternalAccess("change a tier");
       case CatalogChange.DropTier ignored -> check.requireSuperuser("drop a tier");

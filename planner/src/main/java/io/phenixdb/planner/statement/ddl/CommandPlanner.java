@@ -68,6 +68,7 @@ import io.phenixdb.parser.statement.DescribeTable;
 import io.phenixdb.parser.statement.DiscardState;
 import io.phenixdb.parser.statement.ExecuteNamed;
 import io.phenixdb.parser.statement.ExplainStatement;
+import io.phenixdb.parser.statement.ExtensionStatement;
 import io.phenixdb.parser.statement.LockTables;
 import io.phenixdb.parser.statement.MoveShard;
 import io.phenixdb.parser.statement.NoEffect;
@@ -127,6 +128,7 @@ import io.phenixdb.planner.statement.ddl.routine.TriggerPlanner;
 import io.phenixdb.planner.statement.ddl.schema.CollationPlanner;
 import io.phenixdb.planner.statement.ddl.schema.DomainPlanner;
 import io.phenixdb.planner.statement.ddl.schema.DropPlanner;
+import io.phenixdb.planner.statement.ddl.schema.ExtensionPlanner;
 import io.phenixdb.planner.statement.ddl.schema.MaterializedViewPlanner;
 import io.phenixdb.planner.statement.ddl.schema.PartitionPlanner;
 import io.phenixdb.planner.statement.ddl.schema.Partitions;
@@ -229,6 +231,7 @@ public final class CommandPlanner {
       case CallProcedure call -> CallPlanner.plan(call, scope);
       case CreateTrigger create -> new TriggerPlanner(scope).create(create);
 
+      case ExtensionStatement extension -> new ExtensionPlanner(scope).plan(extension);
       case CreateCollation create -> new CollationPlanner(scope).create(create);
 
       case CreateServer create -> new ServerPlanner(scope).create(create);

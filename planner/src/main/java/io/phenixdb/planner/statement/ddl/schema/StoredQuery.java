@@ -5,6 +5,7 @@ import io.phenixdb.parser.ddl.CreateMaterializedView;
 import io.phenixdb.planner.logical.lookup.CatalogNames;
 import io.phenixdb.planner.plan.command.PlannedStatement.ResultColumn;
 import io.phenixdb.planner.statement.ddl.scope.DdlScope;
+import io.phenixdb.planner.statement.ddl.scope.VarcharCasts;
 import io.phenixdb.planner.statement.definition.ConstantTexts;
 import io.phenixdb.planner.statement.definition.ResolvedText;
 import io.phenixdb.planner.syntax.error.StatementErrors;
@@ -43,7 +44,13 @@ record StoredQuery(String sql, List<ResultColumn> columns, List<SchemaMember> ob
 
   private static StoredQuery of(SqlNode query, DdlScope scope, StoredText.Kind kind) {
     DdlScope.requireNoParameters(query, "a view");
-    StoredText text = new StoredText(kind, 0, 0, "", CanonicalText.of(query));
+    StoredText text =
+        new StoredText(
+            kind,
+            0,
+            0,
+            "",
+            CanonicalText.of(VarcharCasts.marked(query, scope.context().dialect())));
     List<ResultColumn> columns = scope.queries().columns(query);
     ResolvedText explicit =
         scope.definitions().explicit(scope.definitions().resolveNew(text), ConstantTexts.UNCHANGED);

@@ -9,6 +9,7 @@ import io.phenixdb.planner.plan.command.PlannedStatement.ResultColumn;
 import io.phenixdb.planner.statement.ddl.scope.DdlScope;
 import io.phenixdb.planner.statement.ddl.scope.KeyTypes;
 import io.phenixdb.planner.statement.ddl.scope.Naming;
+import io.phenixdb.planner.statement.ddl.scope.VarcharCasts;
 import io.phenixdb.planner.syntax.Selects;
 import io.phenixdb.planner.syntax.Trees;
 import io.phenixdb.planner.syntax.error.StatementErrors;
@@ -108,7 +109,9 @@ public record ColumnPlanner(DdlScope scope) {
           column.generatedAs(
               time
                   ? VersioningPlanner.generation(generation, type)
-                  : GenerationPlanner.text(generation, draft.name.name())));
+                  : GenerationPlanner.text(
+                      VarcharCasts.marked(generation, scope.context().dialect()),
+                      draft.name.name())));
       return;
     }
     if (identity == null) {

@@ -8,6 +8,7 @@ import io.phenixdb.planner.logical.lookup.CatalogNames;
 import io.phenixdb.planner.plan.physical.Expression;
 import io.phenixdb.planner.statement.ddl.scope.DdlScope;
 import io.phenixdb.planner.statement.ddl.scope.Naming;
+import io.phenixdb.planner.statement.ddl.scope.VarcharCasts;
 import io.phenixdb.planner.syntax.Calls;
 import io.phenixdb.planner.syntax.error.StatementErrors;
 import io.phenixdb.storage.catalog.CheckDefinition;
@@ -155,7 +156,8 @@ public final class ConstraintPlanner {
         Calls.names(condition).stream().map(CatalogNames::last).distinct().toList();
     TableDefinition table = draft.definition();
     SqlNode bare = DdlScope.overOneRow(condition, draft.name.name(), "a CHECK constraint");
-    String text = CanonicalText.of(bare); // before binding, which may rewrite the tree
+    // Before binding, which may rewrite the tree.
+    String text = CanonicalText.of(VarcharCasts.marked(bare, scope.context().dialect()));
     Expression planned = scope.queries().expression(bare, table, draft.name.name());
     GenerationPlanner.refuseSystemColumns(condition, table, planned, "a CHECK constraint");
     DataType type = planned.type();
