@@ -337,8 +337,8 @@ public final class EmbeddedDatabase implements Database {
     }
   }
 
-  private Database openOther(String otherName, DatabaseOptions options) {
-    return over(DatabaseFiles.open(options.storage()), options, otherName, shared);
+  private Database openOther(String otherName, StorageEngine otherEngine, DatabaseOptions options) {
+    return over(otherEngine, options, otherName, shared);
   }
 
   @Override

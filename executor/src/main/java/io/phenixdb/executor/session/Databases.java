@@ -18,7 +18,7 @@ public interface Databases {
   /**
    * Makes a database.
    *
-   * @param template the database to copy, or null
+   * @param template the database that it is a branch of, or null
    * @param owner the role that owns its default schema, or null
    * @param check called now and then; what it raises ends the work
    * @throws DatabaseException 42P04 when the name is taken, 0A000 in a cluster

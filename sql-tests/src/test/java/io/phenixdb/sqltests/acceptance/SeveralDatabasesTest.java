@@ -3,6 +3,7 @@ package io.phenixdb.sqltests.acceptance;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -14,6 +15,8 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Several databases in one directory, with users, backups and encryption. */
 class SeveralDatabasesTest {
@@ -102,6 +105,84 @@ class SeveralDatabasesTest {
       try (Connection copy = open(";database=" + name)) {
         assertFilled(copy);
       }
+    }
+  }
+
+  @Test
+  void aBranchSharesTheFilesOfItsTemplate() throws Exception {
+    try (Connection main = open("")) {
+      fill(main);
+      Answers.run(
+          main,
+          "CREATE FULLTEXT INDEX ON note (words)",
+          "CREATE TABLE old AS SELECT x FROM generate_series(1, 100) AS s (x)",
+          "ALTER TABLE old SET TIER COLD",
+          "DELETE FROM old WHERE x = 1",
+          "CREATE DATABASE twin TEMPLATE db");
+    }
+    Path twin = folder.resolve("db/databases/twin");
+    for (String kind : List.of(".seg", ".ends", ".vix")) {
+      try (Stream<Path> all = Files.walk(twin)) {
+        List<Path> files = all.filter(file -> file.toString().endsWith(kind)).toList();
+        assertFalse(files.isEmpty(), kind);
+        for (Path file : files) {
+          assertTrue(
+              Files.isSameFile(file, folder.resolve("db").resolve(twin.relativize(file))),
+              file::toString);
+        }
+      }
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void aBranchGetsWhatIsCommittedAndContinuesItsSequences(boolean inMemory) throws SQLException {
+    String url = "jdbc:phenix:" + (inMemory ? "mem:committed-branch" : folder.resolve("db"));
+    try (Connection main = DriverManager.getConnection(url);
+        Connection other = DriverManager.getConnection(url)) {
+      Answers.run(
+          main,
+          "CREATE TABLE t (id SERIAL PRIMARY KEY, n INT) WITH SYSTEM VERSIONING",
+          "CREATE TABLE part (n INT) PARTITION BY RANGE (n)",
+          "CREATE TABLE part_low PARTITION OF part FOR VALUES FROM (0) TO (10)",
+          "CREATE VIEW v AS SELECT id, t.n FROM t JOIN part ON part.n = t.n",
+          "CREATE TEMPORARY TABLE scratch (n INT)",
+          "CREATE TABLE plain AS SELECT 1 AS n",
+          "INSERT INTO part VALUES (7)",
+          "INSERT INTO t (n) VALUES (5)",
+          "UPDATE t SET n = 6");
+      other.setAutoCommit(false);
+      Answers.run(other, "DELETE FROM t", "ALTER TABLE plain ADD COLUMN secret INT DEFAULT 9");
+      Answers.run(main, "CREATE DATABASE twin TEMPLATE postgres");
+      other.commit();
+
+      try (Connection twin = DriverManager.getConnection(url + ";database=twin")) {
+        Answers.run(twin, "INSERT INTO t (n) VALUES (7)", "ALTER TABLE plain ADD COLUMN own INT");
+        assertEquals(List.of("2 | 7 | "), Answers.rows(twin, "SELECT * FROM v"));
+        assertEquals(
+            List.of("5 | ", "6 | ", "7 | "),
+            Answers.rows(twin, "SELECT n FROM t FOR SYSTEM_TIME ALL ORDER BY n"));
+        assertEquals(
+            List.of("1 | 0 | "), Answers.rows(twin, "SELECT count(*), count(own) FROM plain"));
+        assertEquals("42703", state(twin, "SELECT secret FROM plain"));
+        assertEquals("42P01", state(twin, "SELECT * FROM scratch"));
+      }
+      assertEquals(List.of(), Answers.rows(main, "SELECT * FROM t"));
+    }
+  }
+
+  @Test
+  void whatCannotBeSharedIsRefusedAndLeavesNothing() throws Exception {
+    try (Connection main = open("")) {
+      Answers.run(
+          main, "CREATE TIER archive WITH (location = '" + folder.resolve("archive") + "')");
+      assertEquals("0A000", state(main, "CREATE DATABASE twin TEMPLATE db"));
+      Answers.run(main, "DROP TIER archive", "CREATE DATABASE twin TEMPLATE db");
+    }
+    try (Connection memory = DriverManager.getConnection("jdbc:phenix:mem:")) {
+      Answers.run(memory, "ALTER DATABASE ADD SHARDS 2");
+      assertEquals("0A000", state(memory, "CREATE DATABASE twin TEMPLATE postgres"));
+      Answers.run(memory, "CREATE DATABASE twin");
     }
   }
 

@@ -70,7 +70,7 @@ final class Checkpointer {
   private final TransactionSystem transactions;
   private final CommitLog log;
   private final SegmentStores depot;
-  private final @Nullable IndexFiles indexFiles;
+  private final IndexFiles indexFiles;
   private final LogRetention retention;
   private final int segmentRows;
   private final @Nullable String databaseId;
@@ -92,6 +92,12 @@ final class Checkpointer {
    * manifest with that header but without these rows would lose them, as recovery skips their log.
    */
   private @Nullable Runnable unfinishedFreeze;
+
+  /** The newest manifest. In memory it is stored nowhere. */
+  private Manifest manifest;
+
+  /** In memory: where the log ended when all rows were last in segments. */
+  private @Nullable LogPosition imaged;
 
   private long generation;
   private Map<Long, Described> described = new HashMap<>();
@@ -118,10 +124,11 @@ final class Checkpointer {
       TransactionSystem transactions,
       CommitLog log,
       SegmentStores depot,
-      @Nullable IndexFiles indexFiles,
+      IndexFiles indexFiles,
       LogRetention retention,
       int segmentRows,
       Manifest opened,
+      CatalogVersion catalog,
       PendingAlignments agreed) {
     this.agreed = agreed;
     this.directory = directory;
@@ -138,13 +145,14 @@ final class Checkpointer {
     this.approximateJoins = opened.approximateJoins();
     sequencer.onAlignment(
         (position, rows) -> agreed.add(position, rows, state, transactions.nextObjectId()));
+    this.manifest = opened;
     this.generation = opened.generation();
     this.header =
         new Header(
             opened.applied(),
             opened.timestamp(),
             opened.nextObjectId(),
-            CatalogVersion.of(opened.catalog()),
+            catalog,
             opened.sequences());
     for (TableFiles table : opened.tables()) {
       for (SegmentFiles files : table.segments()) {
@@ -180,7 +188,47 @@ final class Checkpointer {
             completed.count() + 1, completed.nanos() + System.nanoTime() - start);
   }
 
-  /** The same, but it fails if the log files that it covers cannot be deleted. */
+  /** The newest manifest. */
+  synchronized Manifest manifest() {
+    return manifest;
+  }
+
+  /** Keeps the log after the newest manifest until the caller closes the hold. */
+  synchronized LogRetention.Hold holdLog() {
+    return retention.holdAfter(manifest.applied());
+  }
+
+  /**
+   * In memory: the committed state as segments and index files that a branch can share. There is no
+   * log to complete a checkpoint, so commits wait while the rows that came during one are frozen.
+   */
+  synchronized MemoryImage image() {
+    freezeChanges();
+    indexFiles.update(header.catalog());
+    if (!indexFiles.retain(header.catalog()).equals(manifest.indexes())) {
+      publish();
+    }
+    return sequencer.atRecoveryPoint(() -> {
+      freezeChanges();
+      return new MemoryImage(
+          manifest.ofBranch(
+              DatabaseFiles.newDatabaseId(),
+              transactions.nextObjectId(),
+              state.sequencePositions()),
+          header.catalog(),
+          depot.share(Tier.WARM, listed.namesIn(Tier.WARM)),
+          depot.share(Tier.COLD, listed.namesIn(Tier.COLD)));
+    });
+  }
+
+  private void freezeChanges() {
+    if (!log.last().equals(imaged)) {
+      freeze(store -> true);
+      imaged = header.applied();
+    }
+  }
+
+  /** As {@link #checkpoint}, but it fails if the log files that it covers cannot be deleted. */
   synchronized void checkpointAndDeleteLog() {
     checkpoint();
     retention.requireDeleted();
@@ -214,7 +262,7 @@ final class Checkpointer {
 
   /** Saves indexes with many new entries, so that a long build need not restart. */
   synchronized void saveIndexes() {
-    if (indexFiles == null) {
+    if (directory == null) {
       return;
     }
     if (indexFiles.isBehind(header.catalog())) {
@@ -226,7 +274,7 @@ final class Checkpointer {
 
   /** Sentences about damaged files of vector indexes. */
   synchronized List<String> verifyIndexes() {
-    return indexFiles == null ? List.of() : indexFiles.verify();
+    return indexFiles.verify();
   }
 
   /** Freezes what is in the delta of a table, so that all of its rows so far are in segments. */
@@ -508,9 +556,9 @@ final class Checkpointer {
   /** Writes the current manifest, and releases the files that it no longer names. */
   private void publish() {
     finishFreeze();
-    // Before the sync: what an index has arranged must not outlive the log either.
-    List<IndexFile> indexes = indexFiles == null ? List.of() : indexFiles.update(header.catalog());
     if (directory != null) {
+      // Before the sync: what an index has arranged must not outlive the log either.
+      indexFiles.update(header.catalog());
       log.sync();
     }
     Map<Long, Described> nowDescribed = new HashMap<>();
@@ -532,9 +580,23 @@ final class Checkpointer {
               store.tableId(), store.frozenBelow(), segments, store.columns().pending(table)));
     }
 
+    List<IndexFile> indexes = indexFiles.retain(header.catalog());
+    Manifest next =
+        new Manifest(
+            ++generation,
+            header.applied(),
+            header.timestamp(),
+            header.nextObjectId(),
+            header.catalog().contents(),
+            header.sequences(),
+            tables,
+            databaseId,
+            indexes,
+            approximateJoins);
     if (directory != null) {
-      write(tables, indexes);
+      write(directory, next);
     }
+    manifest = next;
     described = nowDescribed;
     listed.replace(tables, indexes);
     releaseUnused();
@@ -570,22 +632,9 @@ final class Checkpointer {
     return new Described(depot.storeEnds(segment, marks, count[0]), count[0]);
   }
 
-  private void write(List<TableFiles> tables, List<IndexFile> indexes) {
-    Manifest manifest =
-        new Manifest(
-            ++generation,
-            header.applied(),
-            header.timestamp(),
-            header.nextObjectId(),
-            header.catalog().contents(),
-            header.sequences(),
-            tables,
-            databaseId,
-            indexes,
-            approximateJoins);
+  private static void write(DatabaseDirectory directory, Manifest manifest) {
     try {
-      DatabaseDirectory owned = java.util.Objects.requireNonNull(directory);
-      ManifestFile.write(owned.disk(), owned.path(), manifest);
+      ManifestFile.write(directory.disk(), directory.path(), manifest);
     } catch (IOException e) {
       throw DiskFailure.of("cannot write the manifest", e);
     }

@@ -3,6 +3,7 @@ package io.phenixdb.storage.database;
 import static java.util.Objects.requireNonNull;
 
 import com.github.benmanes.caffeine.cache.LoadingCache;
+import io.phenixdb.storage.engine.BranchSource;
 import io.phenixdb.storage.engine.MovableSegments;
 import io.phenixdb.storage.engine.ShardControl;
 import io.phenixdb.storage.engine.report.BackupProgress;
@@ -221,6 +222,11 @@ final class ClusterShardSet implements ShardSet, LocalReplica.Source {
   public void checkpoint() {
     node.advanceHorizon();
     engines().forEach(StorageDatabase::checkpoint);
+  }
+
+  @Override
+  public BranchSource branches() {
+    throw ShardBranches.notInCluster();
   }
 
   @Override

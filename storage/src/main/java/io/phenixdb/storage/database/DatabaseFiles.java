@@ -121,12 +121,18 @@ public final class DatabaseFiles {
       StorageDatabase database = open(options, factory, path, encryption(options, path, disk));
       return options.shared() == null ? ShardedEngine.open(database) : database;
     }
+    return inMemory(options, factory, new MemoryImage(empty()));
+  }
+
+  /** A database in memory that starts from an image. */
+  static StorageEngine inMemory(
+      StorageOptions options, DerivedIndexFactory factory, MemoryImage image) {
     LiveSettings settings =
         new LiveSettings(options, null, SettingsFile.Settings.of(options.operations()), true);
     Shard first =
         new Shard(
             0, settings, Encryption.none(new LocalDisk()), new SnapshotRegistry(), ShardLogs.WHOLE);
-    return ShardedEngine.open(inMemory(options, factory, first, empty()));
+    return ShardedEngine.open(inMemory(options, factory, first, image));
   }
 
   /**
@@ -142,17 +148,23 @@ public final class DatabaseFiles {
       SnapshotRegistry snapshots,
       ShardLogs logs) {}
 
-  /** An engine in memory that starts with the catalog of a manifest. */
+  /** An engine in memory that starts from an image. */
   static StorageDatabase inMemory(
-      StorageOptions options, DerivedIndexFactory factory, Shard shard, Manifest manifest) {
+      StorageOptions options, DerivedIndexFactory factory, Shard shard, MemoryImage image) {
     ZstdLibrary.prepare(null);
+    Manifest manifest = image.manifest();
     CommitLog log = new MemoryCommitLog();
     HotBudget hot = new HotBudget(options.hotMemory().budgetBytes(), options.hotMemory().share());
-    DatabaseState state =
-        new DatabaseState(log, factory, hot, new KeySpill(hot, null), shard.snapshots());
+    KeySpill spill = new KeySpill(hot, null);
+    DatabaseState state = new DatabaseState(log, factory, hot, spill, shard.snapshots());
+    SegmentStores depot =
+        SegmentStores.inMemory(
+            image.local(), image.cold(), hot, shard.settings()::blockCacheBytesOfShard);
     state.restore(
-        CatalogVersion.of(manifest.catalog()), manifest.timestamp(), List.of(), List.of());
-    SegmentStores depot = SegmentStores.inMemory(hot, shard.settings()::blockCacheBytesOfShard);
+        image.catalog(),
+        manifest.timestamp(),
+        manifest.sequences(),
+        EngineRecovery.openTables(manifest, _ -> false, depot, hot, spill));
     return EngineAssembly.start(
         options,
         factory,
@@ -160,6 +172,7 @@ public final class DatabaseFiles {
             null,
             shard,
             manifest,
+            image.catalog(),
             log,
             state,
             depot,

@@ -1,6 +1,7 @@
 package io.phenixdb.storage.database;
 
 import io.phenixdb.storage.catalog.CatalogVersion;
+import io.phenixdb.storage.catalog.Tier;
 import io.phenixdb.storage.database.DatabaseFiles.Shard;
 import io.phenixdb.storage.database.learning.EdgeLearner;
 import io.phenixdb.storage.engine.JournalOptions;
@@ -16,7 +17,6 @@ import io.phenixdb.storage.runtime.library.OptionalLibrary;
 import io.phenixdb.storage.shard.replication.Replica;
 import io.phenixdb.storage.shard.replication.ReplicatedLog;
 import io.phenixdb.storage.table.state.DatabaseState;
-import io.phenixdb.storage.table.state.IndexFollowers.SavedIndexes;
 import io.phenixdb.storage.table.state.TimestampSource;
 import io.phenixdb.storage.tier.encryption.Encryption;
 import io.phenixdb.storage.transaction.CommitSequencer;
@@ -34,11 +34,16 @@ final class EngineAssembly {
 
   private EngineAssembly() {}
 
-  /** An engine whose state is recovered. */
+  /**
+   * An engine whose state is recovered.
+   *
+   * @param catalog that of the manifest
+   */
   record Opened(
       @Nullable DatabaseDirectory directory,
       Shard shard,
       Manifest manifest,
+      CatalogVersion catalog,
       CommitLog log,
       DatabaseState state,
       SegmentStores depot,
@@ -67,9 +72,10 @@ final class EngineAssembly {
     DatabaseDirectory directory = opened.directory();
     IndexFiles indexFiles =
         directory == null
-            ? null
+            ? new IndexFiles(
+                opened.depot().store(Tier.WARM), state.followers(), opened.manifest().indexes())
             : new IndexFiles(directory, state.followers(), opened.manifest().indexes());
-    state.startFollowing(indexFiles == null ? SavedIndexes.NONE : indexFiles);
+    state.startFollowing(indexFiles);
     TimestampSource timestamps = new TimestampSource(options.clock());
     timestamps.startAbove(state.published().timestamp());
     CommitSequencer sequencer =
@@ -100,6 +106,7 @@ final class EngineAssembly {
             retention,
             options.segmentRows(),
             opened.manifest(),
+            opened.catalog(),
             opened.agreed());
     JournalFeeder journal = journal(options, opened, retention);
     if (journal != null) {
@@ -195,8 +202,6 @@ final class EngineAssembly {
         new JournalFeeder.Place(
             opened.encryption(), directory.path(), retention.folders(), opened.shard().number()),
         new JournalFeeder.Start(
-            opened.manifest().applied(),
-            opened.manifest().timestamp(),
-            CatalogVersion.of(opened.manifest().catalog())));
+            opened.manifest().applied(), opened.manifest().timestamp(), opened.catalog()));
   }
 }

@@ -131,6 +131,7 @@ final class EngineRecovery {
               directory,
               shard,
               manifest,
+              catalog,
               log,
               state,
               depot,
@@ -158,7 +159,8 @@ final class EngineRecovery {
             .anyMatch(name -> encryption.lostSchema(folder.resolve(name)) != null);
   }
 
-  private static List<TableStore> openTables(
+  /** The tables of a manifest, with their segments. */
+  static List<TableStore> openTables(
       Manifest manifest,
       Predicate<SegmentFiles> isLost,
       SegmentStores depot,

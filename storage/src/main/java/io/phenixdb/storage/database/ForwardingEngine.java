@@ -5,6 +5,7 @@ import io.phenixdb.storage.catalog.TableDefinition;
 import io.phenixdb.storage.catalog.TierDefinition;
 import io.phenixdb.storage.catalog.TierPlace;
 import io.phenixdb.storage.engine.AdvisoryLocks;
+import io.phenixdb.storage.engine.BranchSource;
 import io.phenixdb.storage.engine.EventJournal;
 import io.phenixdb.storage.engine.ExportedSnapshot;
 import io.phenixdb.storage.engine.IsolationLevel;
@@ -214,6 +215,11 @@ abstract class ForwardingEngine implements StorageEngine {
   @Override
   public CheckReport check() {
     return call(engine -> engine.check());
+  }
+
+  @Override
+  public BranchSource branches() {
+    return call(StorageEngine::branches);
   }
 
   @Override

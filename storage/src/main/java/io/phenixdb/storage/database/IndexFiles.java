@@ -15,7 +15,6 @@ import io.phenixdb.storage.tier.ImageOutput;
 import io.phenixdb.storage.tier.ObjectStore;
 import io.phenixdb.storage.tier.StoredImage;
 import java.io.IOException;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -52,7 +51,7 @@ final class IndexFiles implements IndexFollowers.SavedIndexes {
 
   private static final Logger LOGGER = LoggerFactory.getLogger(IndexFiles.class);
 
-  private final DatabaseDirectory directory;
+  private final @Nullable DatabaseDirectory directory;
   private final ObjectStore store;
   private final IndexMappings mappings;
   private final IndexFollowers followers;
@@ -69,9 +68,23 @@ final class IndexFiles implements IndexFollowers.SavedIndexes {
   /** An index of the catalog that may have a file. */
   private record Owner(long id, QualifiedName name) {}
 
+  /** The files in a directory. */
   IndexFiles(DatabaseDirectory directory, IndexFollowers followers, List<IndexFile> opened) {
+    this(directory, new FolderObjectStore(directory.disk(), directory.path()), followers, opened);
+  }
+
+  /** The files of a database in memory, which writes them only for its branches. */
+  IndexFiles(ObjectStore heap, IndexFollowers followers, List<IndexFile> opened) {
+    this(null, heap, followers, opened);
+  }
+
+  private IndexFiles(
+      @Nullable DatabaseDirectory directory,
+      ObjectStore store,
+      IndexFollowers followers,
+      List<IndexFile> opened) {
     this.directory = directory;
-    this.store = new FolderObjectStore(directory.disk(), directory.path());
+    this.store = store;
     this.mappings = new IndexMappings(directory);
     this.followers = followers;
     opened.forEach(file -> saved.put(file.indexId(), new Saved(file, 0)));
@@ -130,15 +143,9 @@ final class IndexFiles implements IndexFollowers.SavedIndexes {
         || (index.unsavedChanges() - before.changes()) * share > index.savedEntries();
   }
 
-  /**
-   * Writes the files that are due; returns those that the next manifest names. A file that cannot
-   * be written is left out or stays what it was.
-   */
-  List<IndexFile> update(CatalogVersion catalog) {
-    List<Owner> owners = owners(catalog);
-    saved.keySet().retainAll(owners.stream().map(Owner::id).toList());
-    List<IndexFile> files = new ArrayList<>();
-    for (Owner owner : owners) {
+  /** Writes the files that are due. One that cannot be written stays what it was, or absent. */
+  void update(CatalogVersion catalog) {
+    for (Owner owner : owners(catalog)) {
       DerivedIndex index = followers.find(owner.id());
       if (index != null && due(owner, CHECKPOINT_SHARE)) {
         long changes = index.unsavedChanges();
@@ -150,8 +157,16 @@ final class IndexFiles implements IndexFollowers.SavedIndexes {
         }
         saved.put(owner.id(), new Saved(newest, changes));
       }
-      IndexFile file = file(owner.id());
-      if (file != null) {
+    }
+  }
+
+  /** The files that the next manifest names. Those of other indexes are forgotten. */
+  List<IndexFile> retain(CatalogVersion catalog) {
+    List<Long> ids = owners(catalog).stream().map(Owner::id).toList();
+    saved.keySet().retainAll(ids);
+    List<IndexFile> files = new ArrayList<>();
+    for (long id : ids) {
+      if (file(id) instanceof IndexFile file) {
         files.add(file);
       }
     }
@@ -161,8 +176,11 @@ final class IndexFiles implements IndexFollowers.SavedIndexes {
   private IndexFile write(Owner owner, DerivedIndex index) throws IOException {
     mappings.releaseReplaced(file -> file.equals(file(file.indexId())));
     String folder = SegmentStores.folder(FOLDER, owner.name(), owner.id());
-    Path temporary = directory.path().resolve(folder + "/new.tmp");
-    try (ImageOutput out = new ImageOutput(new NewFile(directory.disk(), temporary))) {
+    NewFile temporary =
+        directory == null
+            ? null
+            : new NewFile(directory.disk(), directory.path().resolve(folder + "/new.tmp"));
+    try (ImageOutput out = new ImageOutput(temporary)) {
       StructureWriter writer = new StructureWriter(out::write);
       writer.writeLong(MAGIC_AND_VERSION);
       index.save(writer);

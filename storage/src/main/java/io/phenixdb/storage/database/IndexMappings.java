@@ -22,18 +22,18 @@ final class IndexMappings {
   /** The disk space of replaced files that is worth a garbage collection. */
   private static final long MAX_REPLACED_BYTES = 1 << 30;
 
-  private final DatabaseDirectory directory;
+  private final @Nullable DatabaseDirectory directory;
   private final List<Mapping> mappings = new ArrayList<>();
 
   private record Mapping(IndexFile file, WeakReference<StructureReader.Source> source) {}
 
-  IndexMappings(DatabaseDirectory directory) {
+  IndexMappings(@Nullable DatabaseDirectory directory) {
     this.directory = directory;
   }
 
-  /** Maps a file, or returns null if it is small, encrypted or unreadable. */
+  /** Maps a file, or returns null if it is small, on the heap, encrypted or unreadable. */
   StructureReader.@Nullable Source map(IndexFile file) {
-    if (file.sizeBytes() < MIN_MAPPED_BYTES) {
+    if (directory == null || file.sizeBytes() < MIN_MAPPED_BYTES) {
       return null;
     }
     try {

@@ -1,5 +1,6 @@
 package io.phenixdb.storage.database;
 
+import io.phenixdb.storage.database.backup.BranchFolder;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.index.key.KeyEncoder;
 import io.phenixdb.storage.index.key.KeyRuns;
@@ -57,6 +58,9 @@ final class KeyFiles implements SavedKeys {
 
   /** The files of runs that are in use, or were when they were looked at last. */
   private Map<MappedRun, RunFile> files = new IdentityHashMap<>();
+
+  /** What the last {@link #save} has listed. */
+  private List<SavedIndex> listed = List.of();
 
   private Set<MappedRun> seen = Set.of();
   private long nextNumber;
@@ -259,15 +263,37 @@ final class KeyFiles implements SavedKeys {
           indexes.add(save(taken, kept));
         }
       }
-      SavedIndexes named = new SavedIndexes(saved.databaseId, indexes);
-      SavedList list = new SavedList(FORMAT_VERSION, crc(named), named);
-      String text = JsonText.write(RecordJson.toJson(list));
-      DurableFiles.replace(disk, folder.resolve(LIST), text.getBytes(StandardCharsets.UTF_8));
+      writeList(folder, new SavedIndexes(saved.databaseId, indexes));
+      listed = indexes;
       files = kept;
       deleteOthers();
       mappings.releaseUnused(this::deleteOthers);
     } catch (IOException e) {
       LOGGER.warn("keys will be sorted again at the next opening: {}", e.toString());
+    }
+  }
+
+  private void writeList(Path to, SavedIndexes indexes) throws IOException {
+    String text =
+        JsonText.write(RecordJson.toJson(new SavedList(FORMAT_VERSION, crc(indexes), indexes)));
+    DurableFiles.replace(disk, to.resolve(LIST), text.getBytes(StandardCharsets.UTF_8));
+  }
+
+  /** Saves the keys as {@link #save} does, and gives them to a branch, which need not sort them. */
+  synchronized void share(
+      Collection<TableStore> tables, Runnable syncLog, BranchFolder branch, String databaseId)
+      throws IOException {
+    save(tables, syncLog);
+    for (SavedIndex index : listed) {
+      for (RunFile run : index.runs) {
+        // The branch sorts the keys again if a file is missing.
+        if (disk.exists(folder.resolve(run.file))) {
+          branch.link(folder.resolve(run.file), FOLDER + "/" + run.file);
+        }
+      }
+    }
+    if (disk.exists(branch.path().resolve(FOLDER))) {
+      writeList(branch.path().resolve(FOLDER), new SavedIndexes(databaseId, listed));
     }
   }
 
@@ -291,6 +317,8 @@ final class KeyFiles implements SavedKeys {
 
     CRC32C crc = new CRC32C();
     byte[] chunk = new byte[CHUNK_BYTES];
+    // A file that was left under this name may be one of a branch too, and must not be emptied.
+    to.delete(folder.resolve(name));
     try (DiskFile out = to.create(folder.resolve(name))) {
       for (long from = 0; from < run.fileBytes(); from += CHUNK_BYTES) {
         int length = run.copyTo(chunk, from);

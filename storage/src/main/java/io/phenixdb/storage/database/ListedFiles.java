@@ -88,6 +88,11 @@ final class ListedFiles {
     return hold;
   }
 
+  /** The listed files in the store of WARM or of COLD. */
+  synchronized List<String> namesIn(Tier tier) {
+    return listed.stream().filter(file -> file.tier() == tier).map(FileName::name).toList();
+  }
+
   /** Takes the contents of a new manifest. */
   synchronized void replace(List<TableFiles> tables, List<IndexFile> indexes) {
     Set<FileName> before = listed;

@@ -29,6 +29,7 @@ import io.phenixdb.storage.tier.StoredImage;
 import io.phenixdb.storage.tier.remote.RemotePlaces;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Locale;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.atomic.AtomicLong;
@@ -85,9 +86,14 @@ final class SegmentStores {
    *
    * @param cacheBytes how large the cache may be; 0 for what others leave
    */
-  static SegmentStores inMemory(HotBudget hot, LongSupplier cacheBytes) {
-    return new SegmentStores(
-        new MemoryObjectStore(), new MemoryObjectStore(), null, hot, cacheBytes);
+  static SegmentStores inMemory(
+      MemoryObjectStore local, MemoryObjectStore cold, HotBudget hot, LongSupplier cacheBytes) {
+    return new SegmentStores(local, cold, null, hot, cacheBytes);
+  }
+
+  /** Of stores on the heap: some of their objects, which another engine can share. */
+  MemoryObjectStore share(Tier tier, List<String> names) {
+    return ((MemoryObjectStore) store(tier)).share(names);
   }
 
   /** Stores in a database directory and in the places of the cold tier, which it closes. */

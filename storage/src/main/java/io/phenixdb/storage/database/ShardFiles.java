@@ -78,7 +78,10 @@ record ShardFiles(StorageDatabase.Parts first) {
     DatabaseDirectory root = first.directory();
     if (root == null) {
       return DatabaseFiles.inMemory(
-          options(number), first.factory(), shard(number, ShardLogs.WHOLE), manifest);
+          options(number),
+          first.factory(),
+          shard(number, ShardLogs.WHOLE),
+          new MemoryImage(manifest));
     }
     write(number, manifest);
     return open(options(number), shard(number, ShardLogs.WHOLE));

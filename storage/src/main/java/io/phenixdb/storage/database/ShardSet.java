@@ -1,5 +1,6 @@
 package io.phenixdb.storage.database;
 
+import io.phenixdb.storage.engine.BranchSource;
 import io.phenixdb.storage.engine.ShardControl;
 import io.phenixdb.storage.engine.report.BackupProgress;
 import io.phenixdb.storage.engine.report.BackupReport;
@@ -40,6 +41,9 @@ interface ShardSet {
 
   /** Backs up all shards as of one moment. */
   BackupReport backup(String location, BackupProgress progress);
+
+  /** What makes branches of all shards as of one moment. */
+  BranchSource branches();
 
   /** Closes all engines. */
   void close();

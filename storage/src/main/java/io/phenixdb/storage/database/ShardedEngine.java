@@ -7,6 +7,7 @@ import io.phenixdb.storage.catalog.CatalogVersion;
 import io.phenixdb.storage.catalog.Sharding;
 import io.phenixdb.storage.catalog.TableDefinition;
 import io.phenixdb.storage.catalog.TierPlace;
+import io.phenixdb.storage.engine.BranchSource;
 import io.phenixdb.storage.engine.EngineSettings;
 import io.phenixdb.storage.engine.EventJournal;
 import io.phenixdb.storage.engine.IsolationLevel;
@@ -223,6 +224,11 @@ final class ShardedEngine extends ForwardingEngine {
   @Override
   public CheckReport check() {
     return ShardReports.check(ofAll(StorageDatabase::check));
+  }
+
+  @Override
+  public BranchSource branches() {
+    return shards.branches();
   }
 
   @Override

@@ -2,6 +2,7 @@ package io.phenixdb.storage.database;
 
 import io.phenixdb.storage.catalog.CatalogChange;
 import io.phenixdb.storage.catalog.ShardMap;
+import io.phenixdb.storage.engine.BranchSource;
 import io.phenixdb.storage.engine.ShardControl;
 import io.phenixdb.storage.engine.Transaction;
 import io.phenixdb.storage.engine.report.BackupProgress;
@@ -35,7 +36,7 @@ final class Shards implements ShardControl, ShardSet {
   private final ShardCoordinator coordinator;
   private final RowMoves moves;
 
-  /** Exclusive for changes of the list of shards; shared by backups. */
+  /** Exclusive for changes of the list of shards; shared by backups and branches. */
   private final ReadWriteLock changing = new ReentrantReadWriteLock();
 
   private volatile List<StorageDatabase> engines;
@@ -226,6 +227,11 @@ final class Shards implements ShardControl, ShardSet {
   @Override
   public List<ShardMove> moves() {
     return moves.history();
+  }
+
+  @Override
+  public BranchSource branches() {
+    return new ShardBranches(group, this::engines, changing.readLock());
   }
 
   @Override

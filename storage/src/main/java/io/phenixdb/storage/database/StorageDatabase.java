@@ -6,6 +6,7 @@ import io.phenixdb.storage.catalog.TierDefinition;
 import io.phenixdb.storage.catalog.TierPlace;
 import io.phenixdb.storage.database.learning.EdgeLearner;
 import io.phenixdb.storage.engine.AdvisoryLocks;
+import io.phenixdb.storage.engine.BranchSource;
 import io.phenixdb.storage.engine.EngineSettings;
 import io.phenixdb.storage.engine.EventJournal;
 import io.phenixdb.storage.engine.ExportedSnapshot;
@@ -543,6 +544,11 @@ final class StorageDatabase implements StorageEngine, ShardEngine {
           () -> ClosedJournalCheck.run(parts.encryption(), directory, options.clock()));
     }
     return parts.journal() instanceof JournalFeeder journal ? journal.verify() : List.of();
+  }
+
+  @Override
+  public BranchSource branches() {
+    throw ShardBranches.notInCluster();
   }
 
   @Override

@@ -8,7 +8,7 @@ import io.phenixdb.storage.engine.spi.IndexBuildWait;
 import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
 
-/** Checkpoints, checks, backups, encryption and index upkeep. Thread-safe. */
+/** Checkpoints, checks, backups, branches, encryption and index upkeep. Thread-safe. */
 public interface EngineMaintenance {
   /** Runs background tasks of single tables and knows which of them fail. */
   TableUpkeep upkeep();
@@ -45,6 +45,9 @@ public interface EngineMaintenance {
   default BackupReport backup(Path folder, BackupProgress progress) {
     return backup(folder.toString(), progress);
   }
+
+  /** What makes branches of the database; 0A000 in a cluster. */
+  BranchSource branches();
 
   /** How the database is encrypted; null when it is not. */
   @Nullable EncryptionState encryption();

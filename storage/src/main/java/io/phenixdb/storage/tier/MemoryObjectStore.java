@@ -5,6 +5,7 @@ import io.phenixdb.storage.error.SqlState;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.ByteBuffer;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
@@ -20,6 +21,13 @@ public final class MemoryObjectStore implements ObjectStore {
     } catch (IOException e) {
       throw new DatabaseException(SqlState.IO_ERROR, "cannot store " + name + ": " + e, e);
     }
+  }
+
+  /** Another store with some objects of this one. It shares their bytes. */
+  public MemoryObjectStore share(Collection<String> names) {
+    MemoryObjectStore other = new MemoryObjectStore();
+    names.forEach(name -> other.objects.put(name, get(name)));
+    return other;
   }
 
   private byte[] get(String name) {

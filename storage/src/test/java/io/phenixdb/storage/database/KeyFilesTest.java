@@ -1,5 +1,6 @@
 package io.phenixdb.storage.database;
 
+import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
@@ -61,14 +62,15 @@ class KeyFilesTest {
   private long nextId;
 
   /** With so little memory that the keys of {@link #ROWS} rows do not fit. */
+  private static StorageEngine openWithShards(Path path) {
+    return DatabaseFiles.open(
+        new StorageOptions(path, true, Durability.OFF, 10, 8_192, null, false, Clock.systemUTC())
+            .with(new HotMemory(2 << 20, Overflow.FREEZE)),
+        new NoDerivedIndexes());
+  }
+
   private static StorageDatabase open(Path path) {
-    StorageEngine engine =
-        DatabaseFiles.open(
-            new StorageOptions(
-                    path, true, Durability.OFF, 10, 8_192, null, false, Clock.systemUTC())
-                .with(new HotMemory(2 << 20, Overflow.FREEZE)),
-            new NoDerivedIndexes());
-    return ((ShardedEngine) engine).shard(0);
+    return ((ShardedEngine) openWithShards(path)).shard(0);
   }
 
   private static Object[] row(long id, int version) {
@@ -207,6 +209,35 @@ class KeyFilesTest {
       insert(engine, 3 * ROWS);
     }
     assertNotEquals(written, files(path));
+  }
+
+  @Test
+  void aBranchSharesThemAndTheTemplateNeverWritesIntoThem() throws IOException {
+    Path path = loaded("db");
+    Path branch = folder.resolve("branch");
+    try (StorageEngine engine = openWithShards(path)) {
+      engine.branches().writeTo(branch, () -> {});
+    }
+    List<Path> shared = files(branch);
+    assertTrue(shared.size() >= 2, shared::toString);
+    List<byte[]> contents = new ArrayList<>();
+    for (Path file : shared) {
+      assertTrue(Files.isSameFile(file, path.resolve(branch.relativize(file))));
+      contents.add(Files.readAllBytes(file));
+    }
+
+    // Without its list the template numbers its files from the start again.
+    Files.delete(path.resolve("keys/keys.json"));
+    try (StorageEngine engine = open(path)) {
+      Tables.insert(engine, TABLE, row(-5, 0));
+    }
+    for (int i = 0; i < shared.size(); i++) {
+      assertArrayEquals(contents.get(i), Files.readAllBytes(shared.get(i)));
+    }
+    try (StorageEngine engine = open(branch)) {
+      check(engine);
+    }
+    assertEquals(shared, files(branch));
   }
 
   /** Ids of rows that were not durable are given to other rows after a crash. */

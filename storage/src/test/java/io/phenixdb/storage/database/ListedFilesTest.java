@@ -10,6 +10,7 @@ import io.phenixdb.storage.log.manifest.Manifest;
 import io.phenixdb.storage.log.manifest.Manifest.IndexFile;
 import io.phenixdb.storage.table.state.SnapshotRegistry;
 import io.phenixdb.storage.tier.ImageOutput;
+import io.phenixdb.storage.tier.MemoryObjectStore;
 import java.io.IOException;
 import java.util.List;
 import java.util.Set;
@@ -18,7 +19,9 @@ import org.junit.jupiter.api.Test;
 
 /** An index file is named by its digest, so a rebuilt one may have the name of an earlier one. */
 class ListedFilesTest {
-  private final SegmentStores stores = SegmentStores.inMemory(HotBudget.unlimited(), () -> 0);
+  private final SegmentStores stores =
+      SegmentStores.inMemory(
+          new MemoryObjectStore(), new MemoryObjectStore(), HotBudget.unlimited(), () -> 0);
   private final SnapshotRegistry snapshots = new SnapshotRegistry();
   private final ListedFiles files =
       new ListedFiles(

@@ -269,6 +269,91 @@ class SchemaKeysTest {
   }
 
   @Test
+  void aBranchAndItsTemplateEachDestroyTheirOwnKey() throws IOException {
+    try (StorageEngine engine = open("db")) {
+      fill(engine);
+      engine.branches().writeTo(folder.resolve("one"), () -> {});
+      engine.branches().writeTo(folder.resolve("two"), () -> {});
+    }
+    try (StorageEngine engine = open("one")) {
+      drop(engine);
+    }
+    try (StorageEngine engine = open("db")) {
+      assertFull(engine, TENANT, OTHER, MAIN);
+      drop(engine);
+    }
+    try (StorageEngine engine = open("two")) {
+      assertFull(engine, TENANT, OTHER, MAIN);
+    }
+    assertFalse(finds(text(TENANT), folder.resolve("db")));
+    assertFalse(finds(text(TENANT), folder.resolve("one")));
+  }
+
+  @Test
+  void aBranchHasTheKeysOfTheSchemasThatItHas() {
+    TableDefinition late = table(14, "late");
+    try (StorageEngine engine = open("db")) {
+      fill(engine);
+      engine
+          .branches()
+          .writeTo(
+              folder.resolve("branch"),
+              () -> {
+                // Once its first files are linked.
+                if (Files.exists(folder.resolve("branch/tables"))
+                    && engine.catalog().table(late.id()) == null) {
+                  insert(engine, TENANT, 2 * ROWS, 2 * ROWS + 1);
+                  drop(engine);
+                  change(
+                      engine,
+                      new CatalogChange.CreateSchema("late"),
+                      new CatalogChange.CreateTable(late));
+                  insert(engine, late, 0, ROWS + 100);
+                  engine.checkpoint();
+                }
+              });
+    }
+    try (StorageEngine engine = open("branch")) {
+      assertFull(engine, OTHER, MAIN, late);
+      assertFalse(engine.catalog().schemas().contains("tenant"));
+    }
+  }
+
+  @Test
+  void aBranchEncryptsThePlainFilesThatItWasGiven() throws IOException {
+    try (StorageEngine plain =
+        DatabaseFiles.open(StorageOptions.at(folder.resolve("db")), new NoDerivedIndexes())) {
+      fill(plain);
+    }
+    try (StorageEngine engine = open("db")) {
+      engine
+          .branches()
+          .writeTo(
+              folder.resolve("branch"),
+              () -> {
+                boolean more = Files.exists(folder.resolve("branch/tables"));
+                while (more) {
+                  more = engine.encryptNext();
+                }
+              });
+      assertFull(engine, TENANT, OTHER, MAIN);
+    }
+    try (StorageEngine engine = open("branch")) {
+      boolean more = true;
+      while (more) {
+        more = engine.encryptNext();
+      }
+      assertFull(engine, TENANT, OTHER, MAIN);
+    }
+    try (Stream<Path> files = Files.walk(folder)) {
+      for (Path file : files.filter(each -> each.toString().endsWith(".seg")).toList()) {
+        assertTrue(
+            Files.readString(file, StandardCharsets.ISO_8859_1).startsWith("PXSF"), file::toString);
+      }
+    }
+  }
+
+  @Test
   void aSchemaThatIsMadeDuringABackupHasItsKeyInIt() {
     try (StorageEngine engine = open("db")) {
       change(engine, new CatalogChange.CreateTable(MAIN));

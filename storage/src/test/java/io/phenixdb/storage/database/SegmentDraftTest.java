@@ -13,6 +13,7 @@ import io.phenixdb.storage.delta.HotBudget;
 import io.phenixdb.storage.engine.report.HeatClass;
 import io.phenixdb.storage.runtime.memory.MemoryPool;
 import io.phenixdb.storage.runtime.memory.MemoryUse;
+import io.phenixdb.storage.tier.MemoryObjectStore;
 import java.io.IOException;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
@@ -23,7 +24,9 @@ class SegmentDraftTest {
     TableDefinition table = Tables.table(1, "t").with("id", DataType.BIGINT).define();
     Placement hot = new Placement(TierPlace.of(Tier.HOT), HeatClass.IDLE);
     long blockBytes = BlockCodec.memoryBytes(block(0).columns()[0]);
-    SegmentStores stores = SegmentStores.inMemory(HotBudget.unlimited(), () -> 0);
+    SegmentStores stores =
+        SegmentStores.inMemory(
+            new MemoryObjectStore(), new MemoryObjectStore(), HotBudget.unlimited(), () -> 0);
     try (SegmentDraft draft = new SegmentDraft(stores, table, hot, 2 * blockBytes + 1)) {
       for (int number = 0; number < 3; number++) {
         draft.add(block(number));

@@ -1,5 +1,6 @@
 package io.phenixdb.torture.sql;
 
+import io.phenixdb.torture.branch.BranchCampaign;
 import io.phenixdb.torture.campaign.Campaign;
 import io.phenixdb.torture.schema.SchemaChangeCampaign;
 import io.phenixdb.torture.tenants.TenantIsolationCampaign;
@@ -17,6 +18,7 @@ public final class SqlCampaigns {
         new AggregatesCampaign(),
         new ShardsCampaign(),
         new SchemaChangeCampaign(),
+        new BranchCampaign(),
         new TenantIsolationCampaign());
   }
 }

@@ -6,6 +6,7 @@ import io.phenixdb.storage.log.manifest.ManifestFile;
 import io.phenixdb.storage.runtime.file.DiskFailure;
 import io.phenixdb.storage.runtime.file.LocalDisk;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.net.URLDecoder;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -16,6 +17,8 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.UUID;
 import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * The folder {@code databases} of the main database, with a folder for each other database.
@@ -27,6 +30,8 @@ record DatabaseFolders(Path root) {
    * name.
    */
   private static final String WORK = ".";
+
+  private static final Logger LOGGER = LoggerFactory.getLogger(DatabaseFolders.class);
 
   /**
    * The folder of a database. Bytes other than small letters, digits, hyphens and underscores are
@@ -84,15 +89,18 @@ record DatabaseFolders(Path root) {
     }
   }
 
-  /** Deletes the folders of {@link #work}, also those that a crash has left. */
+  /**
+   * Deletes the folders of {@link #work}, also those that a crash or an earlier call has left. A
+   * failure is no error: Windows may refuse to delete a file that a branch has mapped.
+   */
   void clear() {
     for (Path folder : entries().stream().filter(DatabaseFolders::isWork).toList()) {
       try (Stream<Path> all = Files.walk(folder)) {
         for (Path file : all.sorted(Comparator.reverseOrder()).toList()) {
           Files.delete(file);
         }
-      } catch (IOException e) {
-        throw DiskFailure.of("cannot delete " + folder, e);
+      } catch (IOException | UncheckedIOException e) {
+        LOGGER.warn("{} is deleted later: {}", folder, e.toString());
       }
     }
   }

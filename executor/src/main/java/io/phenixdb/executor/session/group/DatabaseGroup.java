@@ -10,17 +10,17 @@ import io.phenixdb.storage.catalog.Catalog;
 import io.phenixdb.storage.catalog.CatalogChange;
 import io.phenixdb.storage.catalog.access.ObjectOwner;
 import io.phenixdb.storage.catalog.access.SecuredObject;
-import io.phenixdb.storage.database.backup.BackupLocation;
-import io.phenixdb.storage.database.backup.BackupRestore;
+import io.phenixdb.storage.database.DatabaseFiles;
 import io.phenixdb.storage.delta.HotShare;
+import io.phenixdb.storage.engine.BranchSource;
 import io.phenixdb.storage.engine.OperationOptions;
+import io.phenixdb.storage.engine.StorageEngine;
 import io.phenixdb.storage.engine.StorageOptions;
-import io.phenixdb.storage.engine.report.BackupProgress;
 import io.phenixdb.storage.engine.report.EncryptionState;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
-import io.phenixdb.storage.runtime.file.LocalDisk;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -29,7 +29,7 @@ import java.util.concurrent.ConcurrentSkipListSet;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.concurrent.locks.ReentrantLock;
-import java.util.function.BiFunction;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -52,7 +52,7 @@ public final class DatabaseGroup implements Databases {
   private final String mainName;
   private final SessionRegistry sessions;
   private final DatabaseOptions options;
-  private final BiFunction<String, DatabaseOptions, Database> opener;
+  private final Opener opener;
   private final @Nullable DatabaseFolders folders;
   private final Set<String> others = new ConcurrentSkipListSet<>();
   private final Map<String, Open> open = new ConcurrentHashMap<>();
@@ -61,18 +61,21 @@ public final class DatabaseGroup implements Databases {
 
   private record Open(Database database, HotShare memory) {}
 
+  /** Makes another database of the group. */
+  @FunctionalInterface
+  public interface Opener {
+    /** The database of an engine that was opened with these options; it closes the engine. */
+    Database over(String name, StorageEngine engine, DatabaseOptions options);
+  }
+
   /**
    * The group of a main database, which it does not close.
    *
    * @param sessions those of the main database
    * @param options that the main database was opened with
-   * @param opener opens another database under a name
    */
   public DatabaseGroup(
-      Database main,
-      SessionRegistry sessions,
-      DatabaseOptions options,
-      BiFunction<String, DatabaseOptions, Database> opener) {
+      Database main, SessionRegistry sessions, DatabaseOptions options, Opener opener) {
     this.main = main;
     this.mainName = main.name();
     this.sessions = sessions;
@@ -120,7 +123,7 @@ public final class DatabaseGroup implements Databases {
   private Database open(String name) {
     requireExists(name);
     if (!open.containsKey(name)) {
-      open.put(name, start(name, folders == null ? null : folders.of(name)));
+      open.put(name, start(name, DatabaseFiles::open));
     }
     return requireNonNull(open.get(name)).database();
   }
@@ -132,7 +135,7 @@ public final class DatabaseGroup implements Databases {
     }
   }
 
-  private Open start(String name, @Nullable Path directory) {
+  private Open start(String name, Function<StorageOptions, StorageEngine> engine) {
     StorageOptions own = options.storage();
     HotShare share =
         own.hotMemory().share() instanceof HotShare first ? first.sibling() : new HotShare();
@@ -140,7 +143,7 @@ public final class DatabaseGroup implements Databases {
 
     StorageOptions storage =
         new StorageOptions(
-            directory,
+            folders == null ? null : folders.of(name),
             true,
             own.durability(),
             own.groupMillis(),
@@ -151,8 +154,17 @@ public final class DatabaseGroup implements Databases {
             operations,
             own.hotMemory().sharedBy(share),
             own.readOnly());
-    Open started =
-        new Open(opener.apply(name, new DatabaseOptions(storage, options.memoryBytes())), share);
+    Open started;
+    try {
+      started =
+          new Open(
+              opener.over(
+                  name, engine.apply(storage), new DatabaseOptions(storage, options.memoryBytes())),
+              share);
+    } catch (RuntimeException failure) {
+      share.leave();
+      throw failure;
+    }
     try {
       if (!own.readOnly()) {
         SharedRoles.adopt(started.database().engine(), main.engine().catalog().access());
@@ -187,27 +199,66 @@ public final class DatabaseGroup implements Databases {
             throw new DatabaseException(
                 SqlState.DUPLICATE_DATABASE, "database \"" + name + "\" already exists");
           }
-          if (template != null) {
-            copy(get(template), name, check);
+          Open created =
+              template == null
+                  ? start(name, DatabaseFiles::open)
+                  : branch(get(template), name, check);
+          try {
+            prepare(created.database().engine(), owner);
+          } catch (RuntimeException failure) {
+            stop(name, created);
+            delete(name);
+            throw failure;
           }
-          Open created = start(name, folders == null ? null : folders.of(name));
           open.put(name, created);
           others.add(name);
-          // A copy of a template's token would survive the revocation of the original.
-          SharedRoles.commit(
-              created.database().engine(),
-              created.database().engine().catalog().access().tokens().stream()
-                  .<CatalogChange>map(token -> new CatalogChange.DropToken(token.name()))
-                  .toList());
-          if (owner != null) {
-            SharedRoles.commit(
-                created.database().engine(),
-                List.of(
-                    new CatalogChange.SetOwner(
-                        new ObjectOwner(SecuredObject.schema(Catalog.DEFAULT_SCHEMA), owner))));
-          }
           return created;
         });
+  }
+
+  /** Opens a new database that shares the segments and index files of another. */
+  private Open branch(Database template, String name, Runnable check) {
+    BranchSource source = template.engine().branches();
+    if (folders == null) {
+      return start(name, source::openInMemory);
+    }
+    Path work = folders.work();
+    try {
+      source.writeTo(work, check);
+      folders.move(work, folders.of(name));
+    } finally {
+      folders.clear();
+    }
+    try {
+      return start(name, DatabaseFiles::open);
+    } catch (RuntimeException failure) {
+      delete(name);
+      throw failure;
+    }
+  }
+
+  private static void prepare(StorageEngine engine, @Nullable String owner) {
+    List<CatalogChange> changes = new ArrayList<>();
+    // A copy of a template's token would survive the revocation of the original.
+    engine
+        .catalog()
+        .access()
+        .tokens()
+        .forEach(token -> changes.add(new CatalogChange.DropToken(token.name())));
+    if (owner != null) {
+      changes.add(
+          new CatalogChange.SetOwner(
+              new ObjectOwner(SecuredObject.schema(Catalog.DEFAULT_SCHEMA), owner)));
+    }
+    SharedRoles.commit(engine, changes);
+  }
+
+  /** Deletes the files of a database that is not open. */
+  private void delete(String name) {
+    if (folders != null) {
+      folders.move(folders.of(name), folders.work());
+      folders.clear();
+    }
   }
 
   private void requireChangeable() {
@@ -219,39 +270,6 @@ public final class DatabaseGroup implements Databases {
     if (options.storage().readOnly()) {
       throw new DatabaseException(
           SqlState.READ_ONLY_TRANSACTION, "the database was opened for reading alone");
-    }
-  }
-
-  /** Fills the folder of a new database from a backup of another. */
-  private void copy(Database template, String name, Runnable check) {
-    if (folders == null) {
-      throw new DatabaseException(
-          SqlState.FEATURE_NOT_SUPPORTED,
-          "a database in memory cannot be a template; start the server on a directory");
-    }
-    if (!template.engine().catalog().tiers().isEmpty()) {
-      throw new DatabaseException(
-          SqlState.FEATURE_NOT_SUPPORTED,
-          "a database with tiers of its own cannot be a template: its copy would use the same storage");
-    }
-    BackupProgress progress = (done, total) -> check.run();
-    Path backup = folders.work();
-    Path copy = folders.work();
-    try {
-      var unused = template.engine().backup(backup.toString(), progress);
-      OperationOptions settings = template.engine().settings().current();
-      unused =
-          BackupLocation.read(
-              new LocalDisk(),
-              backup.toString(),
-              settings.remote(),
-              masterKeys(),
-              (files, folder) ->
-                  BackupRestore.restore(
-                      files, new BackupRestore.Request(folder, copy, List.of(), null), progress));
-      folders.move(copy, folders.of(name));
-    } finally {
-      folders.clear();
     }
   }
 
@@ -281,13 +299,8 @@ public final class DatabaseGroup implements Databases {
           if (open.remove(name) instanceof Open dropped) {
             stop(name, dropped);
           }
-          if (folders != null) {
-            folders.move(folders.of(name), folders.work());
-          }
+          delete(name);
           others.remove(name);
-          if (folders != null) {
-            folders.clear();
-          }
           return name;
         });
     // A later database of that name must not get the privileges on this one.

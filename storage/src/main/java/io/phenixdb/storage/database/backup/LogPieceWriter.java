@@ -124,6 +124,20 @@ final class LogPieceWriter implements AutoCloseable {
     return List.copyOf(pieces);
   }
 
+  /**
+   * As {@link #finish} for the log of a database, whose manifest has the records up to an index.
+   */
+  List<LogPiece> finishLog(long appliedIndex) throws IOException {
+    List<LogPiece> written = finish();
+    if (written.isEmpty()) {
+      // The log must reach up to the manifest: a file that begins right after it says so.
+      Path empty = folder.resolve(String.format(Locale.ROOT, "%016x.log", appliedIndex + 1));
+      disk.create(empty).close();
+      copy.created(empty);
+    }
+    return written;
+  }
+
   @Override
   public void close() throws IOException {
     DiskFile out = file;

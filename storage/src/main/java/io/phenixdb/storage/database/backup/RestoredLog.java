@@ -12,7 +12,6 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.Set;
 import java.util.TreeSet;
 
@@ -54,14 +53,7 @@ final class RestoredLog {
     Path wal = request.directory().resolve("wal");
     try (LogPieceWriter writer = new LogPieceWriter(disk, wal, false, copy)) {
       read(frame -> add(frame, writer), sharded);
-      List<BackupContents.LogPiece> written = writer.finish();
-      if (written.isEmpty()) {
-        // The log must reach up to the manifest: a file that begins right after it says so.
-        Path file = wal.resolve(String.format(Locale.ROOT, "%016x.log", base.appliedIndex() + 1));
-        disk.create(file).close();
-        copy.created(file);
-      }
-      return written;
+      return writer.finishLog(base.appliedIndex());
     }
   }
 

@@ -56,6 +56,36 @@ public record Manifest(
         approximateJoins);
   }
 
+  /** The same state with sequences that resume elsewhere. */
+  public Manifest withSequences(List<SequenceAdvance> positions) {
+    return new Manifest(
+        generation,
+        applied,
+        timestamp,
+        nextObjectId,
+        catalog,
+        positions,
+        tables,
+        databaseId,
+        indexes,
+        approximateJoins);
+  }
+
+  /** The same state as the start of a branch in memory, whose log is empty. */
+  public Manifest ofBranch(String id, long freeObjectId, List<SequenceAdvance> positions) {
+    return new Manifest(
+        generation,
+        LogPosition.START,
+        timestamp,
+        freeObjectId,
+        catalog,
+        positions,
+        tables,
+        id,
+        indexes,
+        approximateJoins);
+  }
+
   /** The same state without some segments. */
   public Manifest without(Predicate<SegmentFiles> lost) {
     List<TableFiles> left = new ArrayList<>();

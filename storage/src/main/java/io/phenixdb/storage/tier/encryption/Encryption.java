@@ -12,6 +12,7 @@ import io.phenixdb.storage.tier.encryption.Sealing.Piece;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Set;
+import java.util.function.Consumer;
 import java.util.function.LongFunction;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -374,13 +375,28 @@ public final class Encryption {
 
   /** Gives a restored database its keys, those of schemas such that it can destroy them alone. */
   public void restoreTo(Path directory) {
-    if (keys != null) {
+    keysForBranch(true).accept(directory);
+  }
+
+  /**
+   * Notes the keys as they are now; the result gives them to a directory as {@link #restoreTo}
+   * does.
+   *
+   * @param complete false if that directory may have files that are yet to be encrypted
+   */
+  public Consumer<Path> keysForBranch(boolean complete) {
+    FolderKeys own = keys;
+    if (own == null) {
+      return _ -> {};
+    }
+    EncryptionFile now = complete ? own.file() : own.file().complete(false);
+    return directory -> {
       try {
-        SchemaKeys.copied(keys, directory.toAbsolutePath().normalize().toString())
+        SchemaKeys.copied(own, now, directory.toAbsolutePath().normalize().toString())
             .write(stored, directory);
       } catch (IOException e) {
         throw DiskFailure.of("cannot write " + directory.resolve(EncryptionFile.NAME), e);
       }
-    }
+    };
   }
 }

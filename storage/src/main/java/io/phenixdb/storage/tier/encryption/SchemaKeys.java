@@ -229,7 +229,7 @@ public final class SchemaKeys {
     if (home != null && !home.equals(here)) {
       EncryptionFile file =
           isInUse(of, Path.of(home))
-              ? copied(of, here)
+              ? copied(of, of.file(), here)
               : of.file().with(of.file().schemaKeys(), here);
       of.replace(was -> file);
     }
@@ -251,11 +251,11 @@ public final class SchemaKeys {
    * What a copy of a folder has for a file: the same keys, divided in another way, so that each
    * copy can destroy its own.
    */
-  static EncryptionFile copied(FolderKeys of, String directory) {
+  static EncryptionFile copied(FolderKeys of, EncryptionFile file, String directory) {
     List<SchemaKey> own = new ArrayList<>();
     MasterKeys masterKeys = MasterKeySources.open(of.location());
     KeyParts parts = masterKeys.parts();
-    for (SchemaKey key : of.file().schemaKeys()) {
+    for (SchemaKey key : file.schemaKeys()) {
       if (key.isDestroyed() || parts == null) {
         own.add(key);
         continue;
@@ -271,6 +271,6 @@ public final class SchemaKeys {
         throw DiskFailure.of("cannot write to " + parts.folder(), e);
       }
     }
-    return of.file().with(own, directory);
+    return file.with(own, directory);
   }
 }
