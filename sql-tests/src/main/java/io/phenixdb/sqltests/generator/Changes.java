@@ -116,7 +116,7 @@ record Changes(Grammar grammar, Draw draw) {
           "UPDATE {} AS t SET {}{}",
           table.name(),
           assignments(table, target),
-          grammar.conditions().where(target));
+          draw.chance(30) ? whereKey(table, target) : grammar.conditions().where(target));
     }
     Sources.From from = grammar.sources().of(Scope.EMPTY);
     Scope both = target.with(Scope.concat(target.own(), from.columns()));
@@ -128,11 +128,25 @@ record Changes(Grammar grammar, Draw draw) {
         link(target, from));
   }
 
+  /** Selects rows by one value of a key or reference, as most applications do. */
+  private Sql whereKey(Table table, Scope target) {
+    Table.Field field =
+        draw.of(table.fields().stream().filter(each -> !each.link().isEmpty()).toList());
+    return Sql.of(
+        " WHERE t.{} = {}{}",
+        field.name(),
+        constant(field),
+        draw.sometimes(30, () -> Sql.of(" AND ({})", grammar.conditions().of(target))));
+  }
+
   private Sql link(Scope target, Sources.From from) {
     return grammar.conditions().link(target.own(), from.columns(), true);
   }
 
   private Sql delete(Table table, Scope target) {
+    if (draw.chance(25)) {
+      return Sql.of("DELETE FROM {} AS t{}", table.name(), whereKey(table, target));
+    }
     if (!draw.grows(25)) {
       return Sql.of("DELETE FROM {} AS t WHERE {}", table.name(), grammar.conditions().of(target));
     }

@@ -28,10 +28,16 @@ final class Definitions {
   List<Sql> statements(Generator.Surroundings surroundings) {
     boolean withPolicies = draw.chance(25);
     add("CREATE TYPE mood AS ENUM ('sad', 'fine', 'happy', 'calm')");
+    if (surroundings.hasShards()) {
+      statements.add(new Shards(draw).setting());
+    }
     StoredTables tables = new StoredTables(draw, schema);
     IntStream.range(0, draw.number(3, 4))
         .forEach(_ -> statements.addAll(tables.next(withPolicies)));
     List<Table> stored = List.copyOf(schema.tables);
+    if (surroundings.hasShards()) {
+      statements.addAll(new Shards(draw).distributions(stored));
+    }
     stored.forEach(this::addFeatures);
     addGraph();
     // The owner of a view sees all rows, so views must not read the secrets.

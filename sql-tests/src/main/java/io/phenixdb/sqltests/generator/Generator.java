@@ -11,6 +11,7 @@ public final class Generator {
   private final Draw draw;
   private final Grammar grammar;
   private final List<Sql> definitions;
+  private final boolean hasShards;
 
   /**
    * What statements may use outside of the database.
@@ -18,7 +19,8 @@ public final class Generator {
    * @param folder for files
    * @param sourceUrl another database, in which {@link #SOURCE_TABLE} has run
    */
-  public record Surroundings(Path folder, String sourceUrl, boolean hasChangeFeed) {}
+  public record Surroundings(
+      Path folder, String sourceUrl, boolean hasChangeFeed, boolean hasShards) {}
 
   /**
    * Draws the schema.
@@ -29,6 +31,7 @@ public final class Generator {
     this.draw = new Draw(seed, postgresDialect);
     this.grammar = new Grammar(draw, new Schema());
     this.definitions = new Definitions(grammar).statements(surroundings);
+    this.hasShards = surroundings.hasShards();
   }
 
   /** The statements that create the objects and fill the tables. The last one may set a role. */
@@ -95,6 +98,9 @@ public final class Generator {
 
   /** A command that moves rows or collects statistics, to run outside of a transaction. */
   public Sql maintenance() {
+    if (hasShards && draw.chance(25)) {
+      return new Shards(draw).move(draw.of(grammar.schema().tables));
+    }
     String table = draw.of(grammar.schema().tables).name();
     String command =
         draw.of(

@@ -37,7 +37,6 @@ final class Engine implements AutoCloseable {
     open();
     if (setup.shards()) {
       require("ALTER DATABASE ADD SHARDS 3");
-      require("ALTER SYSTEM SET distribute_new_tables = on");
     }
   }
 

@@ -18,10 +18,12 @@ final class Outside implements AutoCloseable {
 
   Outside(Setup setup) {
     try {
-
       surroundings =
           new Generator.Surroundings(
-              folder.path(), "jdbc:h2:mem:" + folder.path().getFileName(), setup.onDisk());
+              folder.path(),
+              "jdbc:h2:mem:" + folder.path().getFileName(),
+              setup.onDisk(),
+              setup.shards());
       source = DriverManager.getConnection(surroundings.sourceUrl());
       try (Statement statement = source.createStatement()) {
         statement.execute(Generator.SOURCE_TABLE);

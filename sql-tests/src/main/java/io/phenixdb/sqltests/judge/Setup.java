@@ -6,7 +6,7 @@ import org.jspecify.annotations.Nullable;
  * The databases of a trial.
  *
  * @param postgresDialect whether the session has the dialect of the PostgreSQL port
- * @param shards whether all tables are distributed over shards
+ * @param shards whether the database has shards
  * @param onDisk whether the database is in files, has a change feed, and is sometimes reopened
  * @param postgresUrl a database of PostgreSQL with pgvector, whose schema {@code public} is
  *     replaced; null to use the reference alone
