@@ -206,6 +206,21 @@ SELECT %s(pg_backend_pid(), 1)
 pg_notify
 SELECT %s('channel', 'payload')
 
+pg_sleep_for
+SELECT %s('0 seconds')
+
+pg_sleep_until
+SELECT %s(now())
+
+pg_encoding_max_length
+SELECT n, %s(n) FROM unnest(ARRAY[6, -1]) n
+
+pg_reload_conf pg_stat_clear_snapshot pg_stat_force_next_flush current_query
+SELECT %s()
+
+inet_client_port inet_server_port
+SELECT %s() > 0
+
 pg_sleep
 SELECT %s(0)
 

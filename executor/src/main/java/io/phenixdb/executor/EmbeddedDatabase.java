@@ -255,6 +255,22 @@ public final class EmbeddedDatabase implements Database {
         ofMain == null
             ? new Shared(requireNonNull(group), registry, memory, workers, power)
             : ofMain;
+    SystemTableProvider systemTables =
+        new SystemTableProvider(
+            engine,
+            registry,
+            statements,
+            statistics,
+            new TuningRows(advisor, tuner.log(), planner.verification().coverage()),
+            monitor,
+            meters,
+            settings,
+            mirrors,
+            refreshes,
+            embeddings::statuses,
+            planner.functions(),
+            viewColumns(planner),
+            (query, execution) -> estimatedRows(planner, statistics, query, execution));
     this.services =
         new SessionServices(
             name,
@@ -266,22 +282,8 @@ public final class EmbeddedDatabase implements Database {
             statistics,
             runner,
             new ReferentialUpdates(planner, runner),
-            new SystemTableProvider(
-                engine,
-                registry,
-                statements,
-                statistics,
-                new TuningRows(advisor, tuner.log(), planner.verification().coverage()),
-                monitor,
-                meters,
-                settings,
-                mirrors,
-                refreshes,
-                embeddings::statuses,
-                planner.functions(),
-                viewColumns(planner),
-                (query, execution) -> estimatedRows(planner, statistics, query, execution)),
-            new Commands(runner, statistics, mirrors),
+            systemTables,
+            new Commands(runner, statistics, mirrors, systemTables),
             values,
             registry,
             new StatementMetrics(meters),

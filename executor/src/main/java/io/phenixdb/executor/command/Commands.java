@@ -5,6 +5,7 @@ import io.phenixdb.executor.file.copy.FileExport;
 import io.phenixdb.executor.file.copy.FileImport;
 import io.phenixdb.executor.file.mirror.TierMirrors;
 import io.phenixdb.executor.operator.PlanRunner;
+import io.phenixdb.executor.operator.SystemTables;
 import io.phenixdb.executor.session.CommandContext;
 import io.phenixdb.executor.session.CommandRunner;
 import io.phenixdb.executor.session.Outcome;
@@ -13,6 +14,7 @@ import io.phenixdb.planner.plan.command.PlannedStatement;
 import io.phenixdb.planner.plan.command.PlannedStatement.ResultColumn;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -33,9 +35,10 @@ public final class Commands implements CommandRunner {
    * Commands that run their plans with a runner; ANALYZE renews the statistics, CHECKPOINT the
    * mirrors.
    */
-  public Commands(PlanRunner runner, SampledStatistics statistics, TierMirrors mirrors) {
+  public Commands(
+      PlanRunner runner, SampledStatistics statistics, TierMirrors mirrors, SystemTables counters) {
     this.definitions = new DefinitionCommands(runner, mirrors);
-    this.maintenance = new MaintenanceCommands(runner, statistics, mirrors);
+    this.maintenance = new MaintenanceCommands(runner, statistics, mirrors, counters);
     this.tokens = new TokenCommands(runner);
     this.explanations = new Explanations(runner);
     this.imports = new FileImport(runner);
@@ -151,7 +154,12 @@ public final class Commands implements CommandRunner {
         yield Outcome.DONE;
       }
       case Command.PrepareNamed prepare -> {
-        context.namedStatements().add(prepare.name(), prepare.statement());
+        context
+            .namedStatements()
+            .add(
+                prepare.name(),
+                prepare.statement(),
+                Instant.ofEpochMilli(context.activity().startedMillis()));
         yield Outcome.DONE;
       }
       case Command.ExecuteNamed execute ->
@@ -202,7 +210,7 @@ public final class Commands implements CommandRunner {
       case Command.BackupDatabase backup -> backups.backup(backup, context);
       case Command.VerifyBackup verify -> backups.verify(verify, context);
       case Command.RestoreDatabase restore -> backups.restore(restore, context);
-      case Command.Analyze analyze -> maintenance.analyze(analyze);
+      case Command.Analyze analyze -> maintenance.analyze(analyze, context);
       case Command.AnalyzeCompression analyze -> CompressionRows.of(analyze.table(), context);
       case Command.RunProcedure call -> context.runProcedure(call, parameters);
       case Command.SetConstraints set -> {

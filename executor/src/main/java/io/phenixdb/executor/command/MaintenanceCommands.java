@@ -3,6 +3,7 @@ package io.phenixdb.executor.command;
 import io.phenixdb.executor.command.statistics.SampledStatistics;
 import io.phenixdb.executor.file.mirror.TierMirrors;
 import io.phenixdb.executor.operator.PlanRunner;
+import io.phenixdb.executor.operator.SystemTables;
 import io.phenixdb.executor.session.CommandContext;
 import io.phenixdb.executor.session.Outcome;
 import io.phenixdb.executor.value.codec.DatetimeInput;
@@ -42,7 +43,11 @@ final class MaintenanceCommands {
 
   private final TierMirrors mirrors;
 
-  MaintenanceCommands(PlanRunner runner, SampledStatistics statistics, TierMirrors mirrors) {
+  private final SystemTables counters;
+
+  MaintenanceCommands(
+      PlanRunner runner, SampledStatistics statistics, TierMirrors mirrors, SystemTables counters) {
+    this.counters = counters;
     this.runner = runner;
     this.statistics = statistics;
     this.mirrors = mirrors;
@@ -198,11 +203,13 @@ final class MaintenanceCommands {
   }
 
   /** Resamples columns. Storage updates the row counts at every commit. */
-  Outcome analyze(Command.Analyze analyze) {
+  Outcome analyze(Command.Analyze analyze, CommandContext context) {
     if (analyze.tables().isEmpty()) {
       statistics.renew(null);
     }
     analyze.tables().forEach(statistics::renew);
+    (analyze.tables().isEmpty() ? context.engine().catalog().tables().values() : analyze.tables())
+        .forEach(table -> counters.countAnalysis(table.id(), context.activity().startedMillis()));
     return Outcome.DONE;
   }
 }

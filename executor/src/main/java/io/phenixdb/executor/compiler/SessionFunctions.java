@@ -15,6 +15,7 @@ import java.nio.ByteBuffer;
 import java.time.Instant;
 import java.util.List;
 import java.util.UUID;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 
 /** Session information functions, and random UUIDs. */
@@ -90,7 +91,13 @@ final class SessionFunctions {
       case END_SESSION ->
           args ->
               (row, out) ->
-                  out.appendLong(args.context().sessions().end(args.longAt(0, row)) ? 1 : 0);
+                  out.appendLong(
+                      end(
+                              args.longAt(0, row),
+                              args.count() < 2 ? 0 : args.longAt(1, row),
+                              args.context())
+                          ? 1
+                          : 0);
       case PG_BLOCKING_PIDS ->
           args ->
               (row, out) -> {
@@ -115,6 +122,13 @@ final class SessionFunctions {
           args ->
               (row, out) -> {
                 sleep(args.doubleAt(0, row), args.context());
+                out.appendString("");
+              };
+      case PG_SLEEP_UNTIL ->
+          args ->
+              (row, out) -> {
+                long now = args.context().sessions().currentTime().toEpochMilli();
+                sleep(args.longAt(0, row) / 1e6 - now / 1e3, args.context());
                 out.appendString("");
               };
       case LISTENING_CHANNELS ->
@@ -169,6 +183,22 @@ final class SessionFunctions {
           SqlState.INSUFFICIENT_PRIVILEGE,
           "permission denied: a narrowed token cannot send notifications");
     }
+  }
+
+  private static boolean end(long sessionId, long waitMillis, EvaluationContext context) {
+    if (waitMillis < 0) {
+      throw new DatabaseException(
+          SqlState.NUMERIC_VALUE_OUT_OF_RANGE, "the timeout must not be negative");
+    }
+    long start = System.nanoTime();
+    boolean found = context.sessions().end(sessionId);
+    while (found && waitMillis > 0 && context.sessions().exists(sessionId)) {
+      if (TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - start) >= waitMillis) {
+        return false;
+      }
+      sleep(SLEEP_STEP_NANOS / 1e9, context);
+    }
+    return found;
   }
 
   private static void sleep(double seconds, EvaluationContext context) {

@@ -2,6 +2,8 @@ package io.phenixdb.executor.connection;
 
 import io.phenixdb.executor.command.routine.RoutineCache;
 import io.phenixdb.executor.command.routine.RoutineRunner;
+import io.phenixdb.executor.expression.ClientSocket;
+import io.phenixdb.executor.expression.SessionControl;
 import io.phenixdb.executor.expression.lock.SessionLocks;
 import io.phenixdb.executor.expression.notification.Inbox;
 import io.phenixdb.executor.operator.ExecutionContext;
@@ -25,9 +27,11 @@ import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
 import java.time.ZoneId;
 import java.util.Collection;
+import java.util.List;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.BiFunction;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -372,6 +376,11 @@ public final class EmbeddedSession implements TransactionalSession {
   @Override
   public void setClientDialect(Dialect dialect) {
     environment.options().setClientDialect(dialect);
+  }
+
+  @Override
+  public void setClient(ClientSocket socket, Supplier<List<SessionControl.Prepared>> prepared) {
+    status.setClient(socket, prepared);
   }
 
   @Override

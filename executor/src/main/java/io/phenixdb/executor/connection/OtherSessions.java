@@ -1,5 +1,6 @@
 package io.phenixdb.executor.connection;
 
+import io.phenixdb.executor.expression.ClientSocket;
 import io.phenixdb.executor.expression.SessionChannels;
 import io.phenixdb.executor.expression.SessionControl;
 import io.phenixdb.executor.expression.lock.SessionLocks;
@@ -7,6 +8,7 @@ import io.phenixdb.executor.session.ExportedSnapshots;
 import io.phenixdb.executor.session.Identity;
 import io.phenixdb.executor.session.SessionRegistry;
 import io.phenixdb.executor.session.SessionRegistry.SessionInfo;
+import io.phenixdb.executor.session.StatementActivity;
 import io.phenixdb.executor.setting.SettingDefinition;
 import io.phenixdb.parser.text.SecretMasking;
 import io.phenixdb.storage.engine.LockInfo;
@@ -14,8 +16,11 @@ import io.phenixdb.storage.engine.Transaction;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
 import java.time.Instant;
+import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
+import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /** Implements the control of sessions by statements, such as cancellation and termination. */
@@ -140,6 +145,34 @@ final class OtherSessions implements SessionControl {
   @Override
   public List<OpenCursor> cursors() {
     return transactions.cursors().describe();
+  }
+
+  @Override
+  public List<Prepared> preparedStatements() {
+    Map<String, Prepared> all = new TreeMap<>();
+    environment.options().namedStatements().forEach(each -> all.put(each.name(), each));
+    // EXECUTE of a statement of the protocol prepares it a second time.
+    gate.status().protocolStatements().forEach(each -> all.put(each.name(), each));
+    return List.copyOf(all.values());
+  }
+
+  @Override
+  public @Nullable ClientSocket socket() {
+    return gate.status().socket();
+  }
+
+  @Override
+  public @Nullable String currentStatement() {
+    return gate.running().list().stream()
+        .max(Comparator.comparingLong(StatementActivity::startedMillis))
+        .map(StatementActivity::sql)
+        .orElse(null);
+  }
+
+  @Override
+  public boolean exists(long sessionId) {
+    return registry.ofDatabases().values().stream()
+        .anyMatch(each -> each.session(sessionId) != null);
   }
 
   @Override

@@ -138,10 +138,15 @@ final class SessionGate {
     }
   }
 
+  SessionStatus status() {
+    return status;
+  }
+
   /**
    * A statement has ended. That of a query happens outside the lock, when its rows have been read.
    */
   void ended(StatementActivity statement) {
+    status.ended(statement);
     running.remove(statement);
     if (status.inTransaction() && lock.tryLock()) {
       unlock();

@@ -2,7 +2,10 @@ package io.phenixdb.executor.connection;
 
 import static java.util.Objects.requireNonNull;
 
+import io.phenixdb.executor.expression.ClientSocket;
+import io.phenixdb.executor.expression.SessionControl;
 import io.phenixdb.executor.setting.IsolationNames;
+import io.phenixdb.executor.setting.ReportedSetting;
 import io.phenixdb.executor.setting.SearchPath;
 import io.phenixdb.executor.setting.SettingDefinition;
 import io.phenixdb.executor.setting.SystemSetting;
@@ -10,6 +13,7 @@ import io.phenixdb.executor.setting.Timeouts;
 import io.phenixdb.executor.value.TimeZones;
 import io.phenixdb.executor.value.codec.DateStyle;
 import io.phenixdb.storage.catalog.Dialect;
+import io.phenixdb.storage.catalog.access.PredefinedRole;
 import io.phenixdb.storage.engine.Durability;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
@@ -157,7 +161,10 @@ final class SessionOptions {
     }
     SystemSetting ofSystem = systemOnly(name);
     if (ofSystem != null) {
-      return ofSystem.current().get();
+      return ofSystem.name().equals("port")
+              && modes.gate().status().socket() instanceof ClientSocket socket
+          ? Integer.toString(socket.server().getPort())
+          : ofSystem.current().get();
     }
     SettingDefinition setting = SettingDefinition.of(name);
     if (SettingDefinition.isOfApplication(setting.name()) && settings.own(setting) == null) {
@@ -169,6 +176,10 @@ final class SessionOptions {
   }
 
   private String get(SettingDefinition setting) {
+    if (ReportedSetting.named(setting.name()) instanceof ReportedSetting reported) {
+      return new ServerFacts(services, modes.gate().status().socket(), mayReadAllSettings())
+          .value(reported);
+    }
     return switch (setting.name()) {
       case SettingDefinition.SEARCH_PATH -> schemas.pathText(clientDialect);
       case SettingDefinition.SESSION_AUTHORIZATION -> role.user();
@@ -300,6 +311,10 @@ final class SessionOptions {
     apply(own(name), canonical);
   }
 
+  List<SessionControl.Prepared> namedStatements() {
+    return preparer.namedStatements().describe();
+  }
+
   /** Whether PREPARE has named a statement. */
   boolean hasNamedStatements() {
     return !preparer.namedStatements().isEmpty();
@@ -340,6 +355,15 @@ final class SessionOptions {
 
   private String defaultOf(SettingDefinition setting) {
     return services.defaults().get(setting, clientDialect);
+  }
+
+  private boolean mayReadAllSettings() {
+    return !modes.gate().token().identity().limits().isNarrowed()
+        && services
+            .engine()
+            .catalog()
+            .access()
+            .actsAs(role.rightsOf(role.current()), PredefinedRole.READ_ALL_SETTINGS);
   }
 
   /** A setting that no session has of its own, or null. */

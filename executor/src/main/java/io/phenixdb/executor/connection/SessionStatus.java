@@ -1,5 +1,7 @@
 package io.phenixdb.executor.connection;
 
+import io.phenixdb.executor.expression.ClientSocket;
+import io.phenixdb.executor.expression.SessionControl;
 import io.phenixdb.executor.session.SessionRegistry.SessionInfo;
 import io.phenixdb.executor.session.StatementActivity;
 import io.phenixdb.executor.setting.IsolationNames;
@@ -7,7 +9,11 @@ import io.phenixdb.executor.setting.SettingDefinition;
 import io.phenixdb.storage.engine.IsolationLevel;
 import java.time.Clock;
 import java.util.Collection;
+import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /** A session as other threads see it. Only the holder of the session's lock changes it. */
 final class SessionStatus implements SessionInfo {
@@ -21,6 +27,10 @@ final class SessionStatus implements SessionInfo {
   private volatile long idleTransactionLimitMillis;
   private volatile long transactionLimitMillis;
   private volatile String isolationText = IsolationNames.text(IsolationLevel.SNAPSHOT);
+  private volatile @Nullable ClientSocket socket;
+  private Supplier<List<SessionControl.Prepared>> protocolStatements = List::of;
+  private final AtomicReference<@Nullable StatementActivity> last = new AtomicReference<>();
+  private final AtomicLong lastEndMillis = new AtomicLong();
 
   SessionStatus(EmbeddedSession session, Clock clock) {
     this.session = session;
@@ -49,6 +59,36 @@ final class SessionStatus implements SessionInfo {
     idleTransactionLimitMillis = settings.idleTransactionLimitMillis();
     transactionLimitMillis = settings.transactionLimitMillis();
     applicationName = settings.get(SettingDefinition.of(SettingDefinition.APPLICATION_NAME));
+  }
+
+  void setClient(ClientSocket connection, Supplier<List<SessionControl.Prepared>> prepared) {
+    socket = connection;
+    protocolStatements = prepared;
+  }
+
+  List<SessionControl.Prepared> protocolStatements() {
+    return protocolStatements.get();
+  }
+
+  /** Any thread may call it. */
+  void ended(StatementActivity statement) {
+    lastEndMillis.setRelease(clock.millis());
+    last.setRelease(statement);
+  }
+
+  @Override
+  public @Nullable StatementActivity lastStatement() {
+    return last.get();
+  }
+
+  @Override
+  public long idleSinceMillis() {
+    return Math.max(connectedMillis, lastEndMillis.get());
+  }
+
+  @Override
+  public @Nullable ClientSocket socket() {
+    return socket;
   }
 
   void countStatement() {

@@ -58,6 +58,35 @@ public interface SessionControl {
     return List.of();
   }
 
+  /**
+   * A statement that has a name in the session.
+   *
+   * @param types the parameters' types, each as its OID or in SQL
+   * @param fromSql whether PREPARE has named it, and not a message of the protocol
+   */
+  record Prepared(
+      String name, String statement, List<String> types, Instant time, boolean fromSql) {}
+
+  /** The prepared statements of the session that have a name. */
+  default List<Prepared> preparedStatements() {
+    return List.of();
+  }
+
+  /** The connection of the session's client; null unless it uses the PostgreSQL port. */
+  default @Nullable ClientSocket socket() {
+    return null;
+  }
+
+  /** The text of the client's statement that runs now, or null. */
+  default @Nullable String currentStatement() {
+    return null;
+  }
+
+  /** Whether a session of the server is open. */
+  default boolean exists(long sessionId) {
+    return false;
+  }
+
   /** The advisory locks of the session. */
   SessionLocks locks();
 

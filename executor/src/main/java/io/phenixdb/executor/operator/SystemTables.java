@@ -42,4 +42,7 @@ public interface SystemTables {
 
   /** Counts written rows for the statistics views. */
   default void countWrites(long tableId, TriggerDefinition.Event event, int rows) {}
+
+  /** Counts an ANALYZE that began at a time, in milliseconds since the epoch. */
+  default void countAnalysis(long tableId, long millis) {}
 }

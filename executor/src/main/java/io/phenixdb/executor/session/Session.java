@@ -1,5 +1,7 @@
 package io.phenixdb.executor.session;
 
+import io.phenixdb.executor.expression.ClientSocket;
+import io.phenixdb.executor.expression.SessionControl;
 import io.phenixdb.executor.expression.notification.Inbox;
 import io.phenixdb.executor.operator.Notice;
 import io.phenixdb.executor.setting.SettingDefinition;
@@ -7,7 +9,9 @@ import io.phenixdb.storage.catalog.Dialect;
 import io.phenixdb.storage.engine.IsolationLevel;
 import java.time.ZoneId;
 import java.util.Collection;
+import java.util.List;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -58,6 +62,14 @@ public interface Session extends AutoCloseable {
    * PostgreSQL's {@code UTC+3} lies west. SET does not change it.
    */
   default void setClientDialect(Dialect dialect) {}
+
+  /**
+   * Tells the catalog about a client of the PostgreSQL port.
+   *
+   * @param prepared lists the statements that messages of the protocol have named; it is called
+   *     only while a statement of the session runs
+   */
+  default void setClient(ClientSocket socket, Supplier<List<SessionControl.Prepared>> prepared) {}
 
   /** Whether auto-commit is on, which is the default. */
   boolean autoCommit();

@@ -1,5 +1,6 @@
 package io.phenixdb.executor.session;
 
+import io.phenixdb.executor.expression.ClientSocket;
 import io.phenixdb.executor.expression.lock.LockMonitor;
 import io.phenixdb.executor.expression.notification.Channels;
 import io.phenixdb.executor.session.token.TokenSessions;
@@ -12,6 +13,8 @@ import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.atomic.LongAdder;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** The sessions of a database. Thread-safe. */
@@ -23,6 +26,8 @@ public final class SessionRegistry {
   private final StatementHistory history = new StatementHistory();
   private final ConcurrentHashMap<Long, SessionInfo> sessions = new ConcurrentHashMap<>();
   private final AtomicLong lastId;
+  private final LongAdder opened = new LongAdder();
+  private volatile Supplier<Map<String, Long>> statistics = Map::of;
 
   /** The registries of the databases of the server, by their names; all share the map. */
   private final Map<String, SessionRegistry> databases;
@@ -128,11 +133,27 @@ public final class SessionRegistry {
   /** A session has connected. */
   public void add(SessionInfo session) {
     sessions.put(session.id(), session);
+    opened.increment();
   }
 
   /** A session has ended. */
   public void remove(SessionInfo session) {
     sessions.remove(session.id());
+  }
+
+  /** Number of sessions since the database was opened. */
+  public long opened() {
+    return opened.sum();
+  }
+
+  /** Lets the server's other databases read the counters of this one. */
+  public void publishStatistics(Supplier<Map<String, Long>> counters) {
+    statistics = counters;
+  }
+
+  /** The counters of the database, by their names in {@code pg_stat_database}. */
+  public Map<String, Long> statistics() {
+    return statistics.get();
   }
 
   /** Number of open sessions. */
@@ -204,6 +225,15 @@ public final class SessionRegistry {
 
     /** Statements that run now. */
     Collection<StatementActivity> running();
+
+    /** The statement that has ended last, or null. Lookups on the fast path do not count. */
+    @Nullable StatementActivity lastStatement();
+
+    /** When that ended or else the session began, in milliseconds since the epoch. */
+    long idleSinceMillis();
+
+    /** The connection of its client; null unless that uses the PostgreSQL port. */
+    @Nullable ClientSocket socket();
 
     /** Asks all running statements to stop. */
     void cancel();

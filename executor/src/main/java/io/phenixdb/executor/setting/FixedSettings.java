@@ -1,12 +1,14 @@
 package io.phenixdb.executor.setting;
 
+import java.util.Locale;
 import java.util.stream.Stream;
 
 /** Settings of PostgreSQL that tools read, and that have only one value here. */
 final class FixedSettings {
   private static final String VALUES =
       """
-      archive_mode=off array_nulls=on backslash_quote=safe_encoding block_size=8192
+      archive_mode=off array_nulls=on autovacuum=off backslash_quote=safe_encoding block_size=8192
+      cluster_name= data_checksums=on timezone_abbreviations=Default
       default_transaction_deferrable=off lo_compat_privileges=off max_function_args=100
       max_prepared_transactions=0 max_replication_slots=0 max_wal_senders=0
       quote_all_identifiers=off shared_preload_libraries=pg_stat_statements track_activities=on
@@ -23,8 +25,8 @@ final class FixedSettings {
             SettingDefinition.accepted(
                 entry[0],
                 entry[1],
-                "Always " + entry[1] + ".",
-                entry[1],
+                "Always " + (entry[1].isEmpty() ? "empty" : entry[1]) + ".",
+                entry[1].toLowerCase(Locale.ROOT),
                 entry[1].equals("on") ? "true" : entry[1].equals("off") ? "false" : entry[1]));
   }
 }

@@ -151,7 +151,12 @@ public record SettingDefinition(
   }
 
   private static Stream<SettingDefinition> definitions() {
-    return Stream.of(ownSettings(), acceptedSettings(), IgnoredSettings.all(), FixedSettings.all())
+    return Stream.of(
+            ownSettings(),
+            acceptedSettings(),
+            IgnoredSettings.all(),
+            FixedSettings.all(),
+            ReportedSetting.all())
         .flatMap(settings -> settings);
   }
 

@@ -71,6 +71,27 @@ final class ForeignObjectRows {
     }
   }
 
+  /** As in pg_user_mappings, a user sees the values of no other role, and nobody a password. */
+  static void mappingOptions(Reading reading, RowSink sink) {
+    for (ForeignServer server : reading.catalog().servers()) {
+      for (ForeignServer.UserMapping mapping : server.withoutSecrets().mappings()) {
+        boolean visible =
+            !reading.execution().sessions().isNarrowed()
+                && (mapping.role().equals(reading.execution().user())
+                    || reading.catalog().access().isSuperuser(reading.user()));
+        mapping
+            .options()
+            .forEach((name, value) ->
+                sink.add(
+                    mapping.role().equals(AccessControl.PUBLIC) ? "PUBLIC" : mapping.role(),
+                    reading.database(),
+                    server.name(),
+                    name,
+                    visible ? value : null));
+      }
+    }
+  }
+
   static void tables(Reading reading, RowSink sink) {
     for (TableDefinition table : reading.catalog().tables().values()) {
       if (table.isForeign()) {

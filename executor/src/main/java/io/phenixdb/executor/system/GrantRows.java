@@ -2,12 +2,14 @@ package io.phenixdb.executor.system;
 
 import io.phenixdb.executor.system.SystemRows.Reading;
 import io.phenixdb.planner.plan.command.PlannedStatement.ResultColumn;
+import io.phenixdb.storage.catalog.Collation;
 import io.phenixdb.storage.catalog.ColumnDefinition;
 import io.phenixdb.storage.catalog.FunctionDefinition;
 import io.phenixdb.storage.catalog.PropertyGraphDefinition;
 import io.phenixdb.storage.catalog.SchemaMember;
 import io.phenixdb.storage.catalog.SequenceDefinition;
 import io.phenixdb.storage.catalog.TableDefinition;
+import io.phenixdb.storage.catalog.TypeDefinition;
 import io.phenixdb.storage.catalog.ViewDefinition;
 import io.phenixdb.storage.catalog.access.AccessControl;
 import io.phenixdb.storage.catalog.access.AccessList;
@@ -17,6 +19,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Set;
+import java.util.function.BiConsumer;
 import java.util.stream.Stream;
 
 /** Rows of information_schema about grants on tables, columns, routines, sequences and graphs. */
@@ -101,7 +104,63 @@ final class GrantRows {
     }
   }
 
-  static void sequences(Reading reading, RowSink sink) {
+  /** The grants on composite types. Everybody may use the row type of a table or a view. */
+  static void types(Reading reading, RowSink sink) {
+    BiConsumer<SchemaMember, Grant> add =
+        (type, grant) ->
+            add(
+                sink,
+                new Grant(grant.grantor(), grant.grantee(), "TYPE USAGE", grant.grantable()),
+                reading.database(),
+                reading.schema(type.name().schema()),
+                type.name().name());
+    for (TypeDefinition type : DataTypeRows.composites(reading)) {
+      grants(type.secured(), reading).forEach(grant -> add.accept(type, grant));
+    }
+    Stream.<SchemaMember>concat(
+            reading.catalog().tables().values().stream(),
+            reading.catalog().views().values().stream())
+        .forEach(relation -> {
+          SecuredObject object = reading.secured(relation);
+          String owner = reading.owner(object);
+          if (reading.owns(object)) {
+            add.accept(relation, new Grant(owner, owner, "USAGE", true));
+          }
+          add.accept(relation, new Grant(owner, AccessControl.PUBLIC, "USAGE", false));
+        });
+  }
+
+  /** The grants of USAGE on sequences, and in PostgreSQL's dialect on domains and collations. */
+  static void usage(Reading reading, RowSink sink) {
+    sequences(reading, sink);
+    if (!reading.filtered()) {
+      return;
+    }
+    for (TypeDefinition type : reading.catalog().types().values()) {
+      if (type.isDomain()) {
+        grants(type.secured(), reading)
+            .forEach(grant ->
+                add(
+                    sink,
+                    grant,
+                    reading.database(),
+                    reading.schema(type.name().schema()),
+                    type.name().name(),
+                    "DOMAIN"));
+      }
+    }
+    for (Collation collation : reading.catalog().collations().values()) {
+      add(
+          sink,
+          new Grant(reading.owner(collation.secured()), AccessControl.PUBLIC, "USAGE", false),
+          reading.database(),
+          reading.schema(collation.name().schema()),
+          collation.name().name(),
+          "COLLATION");
+    }
+  }
+
+  private static void sequences(Reading reading, RowSink sink) {
     for (SequenceDefinition sequence :
         reading.wanted(reading.catalog().sequences(), "object_schema", "object_name")) {
       for (Grant grant :

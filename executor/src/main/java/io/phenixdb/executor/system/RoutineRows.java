@@ -32,6 +32,7 @@ final class RoutineRows {
               ? "trigger"
               : Objects.requireNonNullElse(function.result(), "record");
       TypeWords type = TypeWords.ofSignature(result, reading);
+      boolean noResult = reading.filtered() && function.traits().procedure();
       sink.row(
               reading.database(),
               schema,
@@ -46,11 +47,11 @@ final class RoutineRows {
               function.language() == FunctionDefinition.Language.SQL ? "SQL" : "EXTERNAL",
               function.body(),
               function.language().name(),
-              function.strict() ? "YES" : "NO")
-          .set("type_udt_catalog", reading.database())
-          .set("type_udt_schema", type.udtSchema())
-          .set("type_udt_name", type.udtName())
-          .set("dtd_identifier", "0")
+              noResult ? null : function.strict() ? "YES" : "NO")
+          .set("type_udt_catalog", noResult ? null : reading.database())
+          .set("type_udt_schema", noResult ? null : type.udtSchema())
+          .set("type_udt_name", noResult ? null : type.udtName())
+          .set("dtd_identifier", noResult ? null : "0")
           .set("parameter_style", "GENERAL")
           .set(
               "is_deterministic",
@@ -157,15 +158,21 @@ final class RoutineRows {
 
   static void enabledRoles(Reading reading, RowSink sink) {
     AccessControl access = reading.catalog().access();
-    access.withInherited(reading.execution().user()).forEach(sink::add);
+    if (reading.filtered() && access.isSuperuser(reading.user())) {
+      reading.shown().get().roleNames().forEach(sink::add);
+    } else {
+      access.withInherited(reading.execution().user()).forEach(sink::add);
+    }
   }
 
-  static void applicableRoles(Reading reading, RowSink sink) {
+  static void applicableRoles(Reading reading, RowSink sink, boolean administrable) {
     AccessControl access = reading.catalog().access();
     for (String name : access.withMemberships(reading.execution().user())) {
       RoleDefinition role = Objects.requireNonNull(access.role(name));
       for (RoleDefinition.Membership membership : role.memberOf()) {
-        sink.add(name, membership.role(), membership.admin() ? "YES" : "NO");
+        if (membership.admin() || !administrable) {
+          sink.add(name, membership.role(), membership.admin() ? "YES" : "NO");
+        }
       }
     }
   }

@@ -122,6 +122,11 @@ interface SystemRows {
       return execution.sessions().rightsOf(execution.user());
     }
 
+    /** Whether the user is shown what only the owner of an object is. */
+    boolean owns(SecuredObject object) {
+      return !filtered || catalog().access().owns(user(), object);
+    }
+
     /** The owner of an object as clients know it. */
     String owner(SecuredObject object) {
       String owner = catalog().access().owner(object);

@@ -64,6 +64,7 @@ public final class SystemTableProvider implements SystemTables {
     KeptViewColumns viewColumns = new KeptViewColumns(columnsOfViews, functions);
     this.engine = engine;
     this.counters = new DatabaseCounters(engine, meters, statements.resetMillis());
+    sessions.publishStatistics(() -> counters.ofDatabase(sessions, statements));
     this.postgres =
         new PostgresCatalog(
             engine, sessions, statements, counters, samples, functions, viewColumns::of, estimates);
@@ -71,6 +72,11 @@ public final class SystemTableProvider implements SystemTables {
     for (String table : List.of("column_privileges", "role_column_grants")) {
       standard(table, (reading, sink) -> GrantRows.columns(reading, sink, viewColumns));
     }
+    standard(
+        "column_udt_usage", (reading, sink) -> UsageRows.columnTypes(reading, sink, viewColumns));
+    standard(
+        "data_type_privileges",
+        (reading, sink) -> DataTypeRows.descriptors(reading, sink, viewColumns));
     graphs(new GraphPropertyRows(columnsOfViews));
     objects(new ObjectRows(viewColumns), new IndexRows(engine));
     engine(new EngineRows(engine, sessions, meters, mirrors));
@@ -135,11 +141,22 @@ public final class SystemTableProvider implements SystemTables {
     standard("column_column_usage", UsageRows::generatingColumns);
     standard("view_column_usage", UsageRows::viewColumns);
     standard("view_routine_usage", UsageRows::viewRoutines);
-    standard("column_udt_usage", UsageRows::columnTypes);
+    standard("domain_udt_usage", UsageRows::domainTypes);
+    standard("routine_table_usage", RoutineUsageRows::tables);
+    standard("routine_column_usage", RoutineUsageRows::columns);
+    standard("routine_sequence_usage", RoutineUsageRows::sequences);
+    standard("routine_routine_usage", RoutineUsageRows::routines);
+    standard("check_constraint_routine_usage", RoutineUsageRows::checks);
+    standard("collation_character_set_applicability", DataTypeRows::collationCharacterSets);
+    standard("udt_privileges", GrantRows::types);
+    standard("role_udt_grants", GrantRows::types);
+    standard("user_mapping_options", ForeignObjectRows::mappingOptions);
+    // The only wrapper has no options.
+    standard("foreign_data_wrapper_options", (_, _) -> {});
     standard("routine_privileges", GrantRows::routines);
     standard("role_routine_grants", GrantRows::routines);
-    standard("usage_privileges", GrantRows::sequences);
-    standard("role_usage_grants", GrantRows::sequences);
+    standard("usage_privileges", GrantRows::usage);
+    standard("role_usage_grants", GrantRows::usage);
     standard("information_schema_catalog_name", (reading, sink) -> sink.add(reading.database()));
     standard("triggers", RoutineRows::triggers);
     standard("table_privileges", GrantRows::tables);
@@ -152,7 +169,11 @@ public final class SystemTableProvider implements SystemTables {
     standard("foreign_tables", ForeignObjectRows::tables);
     standard("foreign_table_options", ForeignObjectRows::tableOptions);
     standard("enabled_roles", RoutineRows::enabledRoles);
-    standard("applicable_roles", RoutineRows::applicableRoles);
+    standard(
+        "applicable_roles", (reading, sink) -> RoutineRows.applicableRoles(reading, sink, false));
+    standard(
+        "administrable_role_authorizations",
+        (reading, sink) -> RoutineRows.applicableRoles(reading, sink, true));
     standard("domains", InformationSchemaRows::domains);
     standard("domain_constraints", ConstraintRows::domainConstraints);
   }
@@ -236,6 +257,11 @@ public final class SystemTableProvider implements SystemTables {
   @Override
   public void countWrites(long tableId, TriggerDefinition.Event event, int rows) {
     counters.add(tableId, event, rows);
+  }
+
+  @Override
+  public void countAnalysis(long tableId, long millis) {
+    counters.analyzed(tableId, millis);
   }
 
   @Override

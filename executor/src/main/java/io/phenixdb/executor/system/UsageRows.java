@@ -1,6 +1,7 @@
 package io.phenixdb.executor.system;
 
 import io.phenixdb.executor.system.SystemRows.Reading;
+import io.phenixdb.planner.plan.command.PlannedStatement.ResultColumn;
 import io.phenixdb.storage.catalog.Binding;
 import io.phenixdb.storage.catalog.ColumnDefinition;
 import io.phenixdb.storage.catalog.FunctionDefinition;
@@ -24,7 +25,7 @@ final class UsageRows {
         .distinct();
   }
 
-  private static @Nullable SchemaMember relation(long id, Reading reading) {
+  static @Nullable SchemaMember relation(long id, Reading reading) {
     return reading.catalog().table(id) instanceof TableDefinition table
         ? table
         : reading.catalog().view(id);
@@ -99,20 +100,49 @@ final class UsageRows {
     }
   }
 
-  static void columnTypes(Reading reading, RowSink sink) {
+  static void columnTypes(Reading reading, RowSink sink, KeptViewColumns viewColumns) {
     for (TableDefinition table : reading.tables()) {
       for (ColumnDefinition column : table.visibleColumns()) {
-        TypeWords type = TypeWords.of(column.type(), reading).declaredAs(column.declaredType());
-        if (type.udtName() != null) {
-          sink.add(
-              reading.database(),
-              type.udtSchema(),
-              type.udtName(),
-              reading.database(),
-              reading.schema(table.name().schema()),
-              table.name().name(),
-              column.name());
-        }
+        columnType(
+            reading,
+            sink,
+            table,
+            column.name(),
+            TypeWords.of(column.type(), reading).declaredAs(column.declaredType()));
+      }
+    }
+    for (ViewDefinition view : reading.views()) {
+      for (ResultColumn column : viewColumns.of(view, reading.execution())) {
+        columnType(reading, sink, view, column.label(), TypeWords.of(column.type(), reading));
+      }
+    }
+  }
+
+  private static void columnType(
+      Reading reading, RowSink sink, SchemaMember relation, String column, TypeWords type) {
+    if (type.udtName() != null) {
+      sink.add(
+          reading.database(),
+          type.udtSchema(),
+          type.udtName(),
+          reading.database(),
+          reading.schema(relation.name().schema()),
+          relation.name().name(),
+          column);
+    }
+  }
+
+  static void domainTypes(Reading reading, RowSink sink) {
+    for (TypeDefinition domain : reading.catalog().types().values()) {
+      if (domain.isDomain() && reading.owns(domain.secured())) {
+        TypeWords type = TypeWords.of(domain.type(), reading);
+        sink.add(
+            reading.database(),
+            type.udtSchema(),
+            type.udtName(),
+            reading.database(),
+            reading.schema(domain.name().schema()),
+            domain.name().name());
       }
     }
   }

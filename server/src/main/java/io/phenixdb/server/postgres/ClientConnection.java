@@ -110,6 +110,7 @@ final class ClientConnection implements Runnable {
                 database.values(),
                 () -> database.engine().catalog(),
                 server.answered()))) {
+      engine.setClient(link.describe(server.greeting().offersTls()), served::namedStatements);
       StartUp.configure(engine, served, opening);
       session = served;
       engine.onEnd(reason -> {

@@ -4,6 +4,8 @@ import io.phenixdb.executor.connection.EmbeddedSession;
 import io.phenixdb.executor.connection.LeaderNeed;
 import io.phenixdb.executor.connection.SessionState;
 import io.phenixdb.executor.connection.forwarding.Request.Operation;
+import io.phenixdb.executor.expression.ClientSocket;
+import io.phenixdb.executor.expression.SessionControl;
 import io.phenixdb.executor.expression.notification.Inbox;
 import io.phenixdb.executor.operator.Notice;
 import io.phenixdb.executor.session.CopySource;
@@ -278,6 +280,11 @@ final class ForwardingSession implements TransactionalSession {
   @Override
   public ZoneId zone() {
     return property(status -> ZoneId.of(status.zone()), local::zone);
+  }
+
+  @Override
+  public void setClient(ClientSocket socket, Supplier<List<SessionControl.Prepared>> prepared) {
+    local.setClient(socket, prepared);
   }
 
   @Override

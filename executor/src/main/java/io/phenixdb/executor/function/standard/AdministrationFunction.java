@@ -11,6 +11,7 @@ import static io.phenixdb.storage.column.type.DataType.PG_LSN;
 import static io.phenixdb.storage.column.type.DataType.TIMESTAMP_TZ;
 import static io.phenixdb.storage.column.type.DataType.VARCHAR;
 
+import io.phenixdb.executor.expression.ClientSocket;
 import io.phenixdb.executor.expression.ConstantEvaluator;
 import io.phenixdb.executor.function.Arguments;
 import io.phenixdb.executor.function.BoxedFunction;
@@ -33,6 +34,7 @@ import java.math.RoundingMode;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -58,14 +60,28 @@ public enum AdministrationFunction implements ComputedFunction {
           .gives(TIMESTAMP_TZ)
           .varying(Stability.STATEMENT)
           .named("PG_POSTMASTER_START_TIME", "PG_CONF_LOAD_TIME")),
-  /** A session does not know its socket. These are NULL, as over a Unix socket of PostgreSQL. */
-  INET_SERVER_ADDR(
-      takes().gives(DataType.INET).nullable().named("INET_SERVER_ADDR", "INET_CLIENT_ADDR")),
-  INET_SERVER_PORT(takes().gives(INTEGER).nullable().named("INET_SERVER_PORT", "INET_CLIENT_PORT")),
+  /** These are NULL except on the PostgreSQL port. */
+  INET_SERVER_ADDR(ofSession(DataType.INET)),
+  INET_CLIENT_ADDR(ofSession(DataType.INET)),
+  INET_SERVER_PORT(ofSession(INTEGER)),
+  INET_CLIENT_PORT(ofSession(INTEGER)),
+  CURRENT_QUERY(ofSession(VARCHAR)),
+  /** Argument: the number of an encoding, of which only that of UTF8 is known. */
+  PG_ENCODING_MAX_LENGTH(takes(INTEGER).gives(INTEGER).nullable()),
+  /** Statistics are always current, so there is nothing to discard or to flush. */
+  PG_STAT_CLEAR_SNAPSHOT(
+      takes()
+          .gives(VARCHAR)
+          .varying(Stability.ROW)
+          .named("PG_STAT_CLEAR_SNAPSHOT", "PG_STAT_FORCE_NEXT_FLUSH")),
+  PG_STAT_GET_SNAPSHOT_TIMESTAMP(ofSession(TIMESTAMP_TZ)),
   PG_CLIENT_ENCODING(takes().gives(VARCHAR).varying(Stability.SESSION)),
   /** Only the statement's own thread knows the depth. */
   PG_TRIGGER_DEPTH(takes().gives(INTEGER).varying(Stability.EFFECT)),
   PG_JIT_AVAILABLE(takes().gives(BOOLEAN).named("PG_JIT_AVAILABLE", "PG_IS_WAL_REPLAY_PAUSED"));
+
+  private static final int UTF8 = 6;
+  private static final int UTF8_MAX_BYTES = 4;
 
   private static final Pattern SIZE =
       Pattern.compile("([+-]?[\\d.]{1,40}(?:e[+-]?\\d{1,3})?)\\s*(?:bytes|b|([kmgtp])b)?");
@@ -108,10 +124,34 @@ public enum AdministrationFunction implements ComputedFunction {
               (args, row) -> 1000 * ManagementFactory.getRuntimeMXBean().getStartTime();
           case PG_CLIENT_ENCODING -> (args, row) -> args.context().setting("client_encoding");
           case PG_TRIGGER_DEPTH -> (args, row) -> args.context().triggerDepth();
-          case INET_SERVER_ADDR, INET_SERVER_PORT -> (args, row) -> null;
+          case INET_SERVER_ADDR -> ofSocket(socket -> ClientSocket.inet(socket.server()));
+          case INET_CLIENT_ADDR -> ofSocket(socket -> ClientSocket.inet(socket.client()));
+          case INET_SERVER_PORT -> ofSocket(socket -> socket.server().getPort());
+          case INET_CLIENT_PORT -> ofSocket(socket -> socket.client().getPort());
+          case CURRENT_QUERY -> (args, row) -> args.context().sessions().currentStatement();
+          case PG_ENCODING_MAX_LENGTH ->
+              (args, row) -> args.intAt(0, row) == UTF8 ? Integer.valueOf(UTF8_MAX_BYTES) : null;
+          case PG_STAT_CLEAR_SNAPSHOT -> (args, row) -> "";
+          case PG_STAT_GET_SNAPSHOT_TIMESTAMP -> (args, row) -> null;
           case PG_JIT_AVAILABLE -> (args, row) -> false;
         };
     return function.appending();
+  }
+
+  @Override
+  public boolean isVoid() {
+    return this == PG_STAT_CLEAR_SNAPSHOT;
+  }
+
+  private static Declaration ofSession(DataType result) {
+    return takes().gives(result).nullable().varying(Stability.STATEMENT);
+  }
+
+  private static BoxedFunction ofSocket(Function<ClientSocket, Object> property) {
+    return (args, row) ->
+        args.context().sessions().socket() instanceof ClientSocket socket
+            ? property.apply(socket)
+            : null;
   }
 
   private static List<String> identifiers(String text, boolean strict) {

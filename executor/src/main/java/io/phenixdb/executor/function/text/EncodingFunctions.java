@@ -14,40 +14,12 @@ import java.security.NoSuchAlgorithmException;
 import java.util.Arrays;
 import java.util.Base64;
 import java.util.HexFormat;
-import java.util.List;
 import java.util.Locale;
-import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** Functions that write values as text: ENCODE and DECODE, FORMAT, quotes, CONCAT. */
 public final class EncodingFunctions {
-  /** Words that PostgreSQL does not take for every name unless they are quoted. */
-  private static final Set<String> KEYWORDS =
-      Set.of(
-          """
-          all analyse analyze and any array as asc asymmetric authorization between bigint binary
-          bit boolean both case cast char character check coalesce collate collation column
-          concurrently constraint create cross current_catalog current_date current_role
-          current_schema current_time current_timestamp current_user dec decimal default
-          deferrable desc distinct do else end except exists extract false fetch float for foreign
-          freeze from full grant greatest group grouping having ilike in initially inner inout int
-          integer intersect interval into is isnull join lateral leading least left like limit
-          localtime localtimestamp national natural nchar none normalize not notnull null nullif
-          numeric offset on only or order out outer overlaps overlay placing position precision
-          primary real references returning right row select session_user setof similar smallint
-          some substring symmetric table tablesample then time timestamp to trailing treat trim
-          true union unique user using values varchar variadic verbose when where window with
-          xmlattributes xmlconcat xmlelement xmlexists xmlforest xmlnamespaces xmlparse xmlpi
-          xmlroot xmlserialize xmltable
-          """
-              .split("\\s+"));
-
   private EncodingFunctions() {}
-
-  /** Those words in their order. */
-  public static List<String> keywords() {
-    return KEYWORDS.stream().sorted().toList();
-  }
 
   /** The computation of a function. */
   public static RowFunction.Factory of(EncodingFunction function) {
@@ -167,7 +139,7 @@ public final class EncodingFunctions {
 
   /** A name as SQL writes it: between quotes where it needs them. */
   public static String identifier(String text) {
-    boolean plain = text.matches("[a-z_][a-z0-9_]*") && !KEYWORDS.contains(text);
+    boolean plain = text.matches("[a-z_][a-z0-9_]*") && !Keywords.contains(text);
     return plain ? text : '"' + text.replace("\"", "\"\"") + '"';
   }
 }

@@ -175,6 +175,9 @@ public final class EngineMeters {
     FunctionCounter.builder("phenix.spill.bytes", folder, TemporaryFolder::writtenBytes)
         .description("Bytes that operators wrote to temporary files")
         .register(registry);
+    FunctionCounter.builder("phenix.spill.files", folder, TemporaryFolder::createdFiles)
+        .description("Temporary files that operators created")
+        .register(registry);
   }
 
   /** Reports access events that were lost because too many came at once. */

@@ -20,6 +20,7 @@ public final class TemporaryFolder implements AutoCloseable {
   private final @Nullable Path wanted;
   private final @Nullable ScratchCipher sealing;
   private final LongAdder written = new LongAdder();
+  private final LongAdder files = new LongAdder();
   private @Nullable Path folder;
 
   /**
@@ -54,6 +55,7 @@ public final class TemporaryFolder implements AutoCloseable {
       Files.createDirectories(current);
       folder = current;
     }
+    files.increment();
     return Files.createTempFile(current, "rows-", SUFFIX);
   }
 
@@ -74,6 +76,11 @@ public final class TemporaryFolder implements AutoCloseable {
 
   void count(long bytes) {
     written.add(bytes);
+  }
+
+  /** Temporary files created since opening. */
+  public long createdFiles() {
+    return files.sum();
   }
 
   /** Bytes written to temporary files since opening. */

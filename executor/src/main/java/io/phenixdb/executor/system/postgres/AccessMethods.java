@@ -6,6 +6,7 @@ import io.phenixdb.storage.catalog.VectorIndexDefinition;
 import io.phenixdb.storage.column.type.DataType;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
@@ -41,6 +42,20 @@ final class AccessMethods {
               "gist_trgm_ops",
               PostgresType.TEXT));
 
+  /** The classes of the methods that do not have one for each type as btree and hash do. */
+  private static final Map<String, List<String>> OF_METHODS =
+      Map.of(
+          "gin",
+              List.of("array_ops", "jsonb_ops", "jsonb_path_ops", "tsvector_ops", "gin_trgm_ops"),
+          "gist",
+              List.of(
+                  "range_ops",
+                  "multirange_ops",
+                  "tsvector_ops",
+                  "box_ops",
+                  "point_ops",
+                  "gist_trgm_ops"));
+
   private static final long FIRST_OF_VECTORS = 16_101;
 
   /** Operator classes by name, each with its type. */
@@ -64,6 +79,8 @@ final class AccessMethods {
     CLASSES.put("bit_hamming_ops", PostgresType.BIT);
     CLASSES.put("bit_jaccard_ops", PostgresType.BIT);
     CLASSES.putAll(RARER_CLASSES);
+    CLASSES.put("range_ops", PostgresType.UNKNOWN);
+    CLASSES.put("multirange_ops", PostgresType.UNKNOWN);
     CLASSES.put("enum_ops", PostgresType.UNKNOWN);
     CLASSES.put("array_ops", PostgresType.UNKNOWN);
   }
@@ -113,51 +130,82 @@ final class AccessMethods {
 
   static void classes(CatalogRows rows) {
     CLASSES.forEach((name, type) -> {
-      boolean vector =
-          type == PostgresType.VECTOR
-              || type == PostgresType.HALFVEC
-              || type == PostgresType.SPARSEVEC;
-      rows.add(
-          "oid",
-          classOid(name),
-          "opcmethod",
-          vector ? oid(VectorIndexDefinition.Method.HNSW) : BTREE,
-          "opcname",
-          name,
-          "opcnamespace",
-          11,
-          "opcowner",
-          10,
-          "opcintype",
-          type == PostgresType.UNKNOWN ? 0 : type.oid(),
-          "opcdefault",
-          vector ? name.endsWith("_l2_ops") : !RARER_CLASSES.containsKey(name));
+      if (isOfVectors(type)) {
+        add(rows, "btree", oid(VectorIndexDefinition.Method.HNSW), name, name.endsWith("_l2_ops"));
+        return;
+      }
+      STANDARD.forEach((method, oid) -> {
+        if (has(method, name)) {
+          add(rows, method, oid, name, !RARER_CLASSES.containsKey(name));
+        }
+      });
     });
   }
 
-  private static long classOid(String name) {
-    return ObjectIds.named(0, name, 0);
+  private static boolean isOfVectors(PostgresType type) {
+    return type == PostgresType.VECTOR
+        || type == PostgresType.HALFVEC
+        || type == PostgresType.SPARSEVEC;
+  }
+
+  /** Whether a method lists a class. Those of btree stand in for the ones that it lacks. */
+  private static boolean has(String method, String name) {
+    return switch (method) {
+      case "btree" -> !name.matches("jsonb_path_ops|\\w+_trgm_ops");
+      case "hash" -> has("btree", name);
+      default -> OF_METHODS.getOrDefault(method, List.of()).contains(name);
+    };
+  }
+
+  private static void add(
+      CatalogRows rows, String method, long methodOid, String name, boolean isDefault) {
+    PostgresType type = Objects.requireNonNull(CLASSES.get(name));
+    rows.add(
+        "oid",
+        classOid(method, name),
+        "opcmethod",
+        methodOid,
+        "opcname",
+        name,
+        "opcnamespace",
+        11,
+        "opcowner",
+        10,
+        "opcintype",
+        type == PostgresType.UNKNOWN ? 0 : type.oid(),
+        "opcdefault",
+        isDefault);
+  }
+
+  private static long classOid(String method, String name) {
+    return ObjectIds.named(
+        0, method.equals("btree") || !has(method, name) ? name : method + " " + name, 0);
   }
 
   /** How an index compares the values of one of its columns. */
   static long operatorClass(TableIndex index, int key) {
     if (index.vector() != null) {
-      return classOid(DefinitionTexts.operatorClass(index));
+      return classOid("btree", DefinitionTexts.operatorClass(index));
     }
+    String method = DefinitionTexts.method(index);
     if (index.options().key(key).operatorClass() instanceof String written
         && CLASSES.containsKey(written)) {
-      return classOid(written);
+      return classOid(method, written);
     }
-    return defaultClass(index.keys().get(key).type());
+    return defaultClass(method, index.keys().get(key).type());
   }
 
-  static long defaultClass(DataType values) {
+  static long defaultClass(String method, DataType values) {
     PostgresType type = PostgresType.of(values);
     return classOid(
+        method,
         switch (type) {
           case null -> values.component() == null ? "enum_ops" : "array_ops";
           case VARCHAR -> "text_ops";
-          default -> type.typeName() + "_ops";
+          default ->
+              type.category() != 'R'
+                  ? type.typeName() + "_ops"
+                  : type.typeName().endsWith("multirange") ? "multirange_ops" : "range_ops";
         });
   }
 }

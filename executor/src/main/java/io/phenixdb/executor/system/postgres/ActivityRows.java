@@ -1,12 +1,16 @@
 package io.phenixdb.executor.system.postgres;
 
+import io.phenixdb.executor.expression.ClientSocket;
 import io.phenixdb.executor.operator.ExecutionContext;
 import io.phenixdb.executor.session.SessionRegistry;
 import io.phenixdb.executor.session.SessionRegistry.SessionInfo;
 import io.phenixdb.executor.session.StatementActivity;
 import io.phenixdb.planner.catalog.system.ObjectIds;
 import io.phenixdb.storage.catalog.access.PredefinedRole;
+import io.phenixdb.storage.column.type.Numerics;
 import io.phenixdb.storage.engine.LockInfo;
+import java.math.BigDecimal;
+import java.security.cert.X509Certificate;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
@@ -34,7 +38,19 @@ final class ActivityRows {
       StatementActivity running = session.running().stream().findFirst().orElse(null);
       boolean shown = isShown(session);
       LockInfo wait = shown ? waits.get(session.id()) : null;
+      StatementActivity latest = running == null ? session.lastStatement() : running;
+      ClientSocket socket = shown ? session.socket() : null;
       rows.add(
+          "client_addr",
+          socket == null ? null : ClientSocket.inet(socket.client()),
+          "client_port",
+          socket == null ? null : Integer.valueOf(socket.client().getPort()),
+          "leader_pid",
+          null,
+          "state_change",
+          shown
+              ? micros(running == null ? session.idleSinceMillis() : running.startedMillis())
+              : null,
           "datid",
           ServerRows.databaseOid(database, context),
           "datname",
@@ -50,9 +66,14 @@ final class ActivityRows {
           "backend_start",
           shown ? micros(session.connectedMillis()) : null,
           "xact_start",
-          shown ? micros(session.transactionMillis()) : null,
+          shown
+              ? micros(
+                  running != null && !session.inTransaction()
+                      ? running.startedMillis()
+                      : session.transactionMillis())
+              : null,
           "query_start",
-          shown && running != null ? micros(running.startedMillis()) : null,
+          shown && latest != null ? micros(latest.startedMillis()) : null,
           "wait_event_type",
           wait == null ? null : "Lock",
           "wait_event",
@@ -60,10 +81,42 @@ final class ActivityRows {
           "state",
           shown ? state(session, running) : null,
           "query",
-          !shown ? HIDDEN : running == null ? "" : running.sql(),
+          !shown ? HIDDEN : latest == null ? "" : latest.sql(),
           "backend_type",
           "client backend");
     }
+  }
+
+  /** The encryption of the connections to the PostgreSQL port. */
+  void tls(CatalogRows rows) {
+    for (SessionRegistry registry : sessions.ofDatabases().values()) {
+      for (SessionInfo session : registry.sessions()) {
+        if (isShown(session) && session.socket() instanceof ClientSocket socket) {
+          tls(rows, session.id(), socket.tls());
+        }
+      }
+    }
+  }
+
+  private static void tls(CatalogRows rows, long pid, ClientSocket.@Nullable Tls tls) {
+    X509Certificate client = tls == null ? null : tls.certificate();
+    rows.add(
+        "pid", pid,
+        "ssl", tls != null,
+        "version", tls == null ? null : tls.protocol(),
+        "cipher", tls == null ? null : tls.cipher(),
+        "bits", tls == null ? null : keyBits(tls.cipher()),
+        "client_dn", client == null ? null : client.getSubjectX500Principal().getName(),
+        "client_serial",
+            client == null ? null : Numerics.encode(new BigDecimal(client.getSerialNumber())),
+        "issuer_dn", client == null ? null : client.getIssuerX500Principal().getName());
+  }
+
+  private static @Nullable Integer keyBits(String cipher) {
+    if (cipher.contains("AES_256") || cipher.contains("CHACHA20")) {
+      return 256;
+    }
+    return cipher.contains("AES_128") ? Integer.valueOf(128) : null;
   }
 
   /** No session logs in through GSSAPI. */

@@ -16,6 +16,7 @@ import io.phenixdb.storage.catalog.TableDefinition;
 import io.phenixdb.storage.catalog.TriggerDefinition;
 import io.phenixdb.storage.catalog.TypeDefinition;
 import io.phenixdb.storage.catalog.ViewDefinition;
+import io.phenixdb.storage.catalog.access.RoleDefinition;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -123,6 +124,11 @@ public final class CatalogObjects {
       cache.extensions = use;
     }
     return use;
+  }
+
+  /** The names of all roles, with the predefined ones. */
+  public List<String> roleNames() {
+    return principals().roles().values().stream().map(RoleDefinition::name).toList();
   }
 
   Principals principals() {

@@ -55,7 +55,7 @@ final class CatalogRows {
    * Adds a row.
    *
    * @param namesAndValues columns, each with its value behind it: a String, Character, number,
-   *     Boolean, List of them, or null
+   *     Boolean, the stored form of an extended type, a List of them, or null
    */
   void add(@Nullable Object... namesAndValues) {
     @Nullable Object[] row = defaults.toArray();
@@ -76,6 +76,7 @@ final class CatalogRows {
     switch (value) {
       case null -> out.appendNull();
       case String text -> out.appendString(text);
+      case byte[] stored -> out.appendBytes(stored, 0, stored.length);
       case Character letter -> out.appendString(letter.toString());
       case Boolean flag -> out.appendLong(flag ? 1 : 0);
       case Double number -> out.appendDouble(number);

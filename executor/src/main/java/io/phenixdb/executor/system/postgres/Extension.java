@@ -1,5 +1,6 @@
 package io.phenixdb.executor.system.postgres;
 
+import io.phenixdb.planner.catalog.system.ExtensionComments;
 import io.phenixdb.planner.catalog.system.PostgresType;
 import java.util.List;
 import java.util.Locale;
@@ -9,48 +10,31 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The extensions of PostgreSQL that are built in. One counts as installed after CREATE EXTENSION,
- * and while a definition uses it. A dump then creates it, with the comment that it has there.
+ * and while a definition uses it. A dump then creates it.
  */
 enum Extension {
   VECTOR(
       "0.7.0",
-      "vector data type and ivfflat and hnsw access methods",
       "vector halfvec sparsevec",
       "l[12]_distance cosine_distance hamming_distance jaccard_distance inner_product vector_dims vector_norm l2_norm l2_normalize binary_quantize subvector"),
-  CITEXT("1.6", "data type for case-insensitive character strings", "citext", ""),
-  HSTORE(
-      "1.8", "data type for storing sets of (key, value) pairs", "hstore", "hstore hstore_to_\\w+"),
-  LTREE(
-      "1.2",
-      "data type for hierarchical tree-like structures",
-      "ltree lquery ltxtquery",
-      "text2ltree"),
-  PG_TRGM(
-      "1.6",
-      "text similarity measurement and index searching based on trigrams",
-      "",
-      "(strict_)?(word_)?similarity show_trgm"),
-  PGCRYPTO("1.3", "cryptographic functions", "", "digest hmac gen_random_bytes crypt gen_salt"),
-  UUID_OSSP(
-      "1.1",
-      "generate universally unique identifiers (UUIDs)",
-      "",
-      "uuid_generate_v\\w+ uuid_ns_\\w+ uuid_nil"),
-  UNACCENT("1.1", "text search dictionary that removes accents", "", "unaccent"),
-  BTREE_GIN("1.3", "support for indexing common datatypes in GIN", "", ""),
-  BTREE_GIST("1.7", "support for indexing common datatypes in GiST", "", ""),
-  PG_STAT_STATEMENTS(
-      "1.10", "track planning and execution statistics of all SQL statements executed", "", "");
+  CITEXT("1.6", "citext", ""),
+  HSTORE("1.8", "hstore", "hstore hstore_to_\\w+"),
+  LTREE("1.2", "ltree lquery ltxtquery", "text2ltree"),
+  PG_TRGM("1.6", "", "(strict_)?(word_)?similarity show_trgm"),
+  PGCRYPTO("1.3", "", "digest hmac gen_random_bytes crypt gen_salt"),
+  UUID_OSSP("1.1", "", "uuid_generate_v\\w+ uuid_ns_\\w+ uuid_nil"),
+  UNACCENT("1.1", "", "unaccent"),
+  BTREE_GIN("1.3", "", ""),
+  BTREE_GIST("1.7", "", ""),
+  PG_STAT_STATEMENTS("1.10", "", "");
 
   private final String version;
-  private final String comment;
   private final List<String> types;
   private final Pattern mention;
 
   /** Types and the patterns of functions are separated by blanks. */
-  Extension(String version, String comment, String types, String functions) {
+  Extension(String version, String types, String functions) {
     this.version = version;
-    this.comment = comment;
     this.types = types.isEmpty() ? List.of() : List.of(types.split(" "));
     this.mention =
         Pattern.compile(
@@ -98,6 +82,6 @@ enum Extension {
   }
 
   String comment() {
-    return comment;
+    return ExtensionComments.of(title());
   }
 }

@@ -1,7 +1,7 @@
 package io.phenixdb.executor.system.postgres;
 
 import io.phenixdb.executor.expression.CatalogCalls;
-import io.phenixdb.executor.function.text.EncodingFunctions;
+import io.phenixdb.executor.function.text.Keywords;
 import io.phenixdb.executor.operator.ExecutionContext;
 import io.phenixdb.executor.value.codec.LogPositionCodec;
 import io.phenixdb.planner.catalog.builtin.CatalogFunction;
@@ -258,9 +258,16 @@ final class FunctionCalls implements CatalogCalls {
           relation(first).partitionCondition() instanceof String sql
               ? PostgresText.expression(sql, naming)
               : null;
-      case KEYWORDS -> EncodingFunctions.keywords();
+      case KEYWORDS -> Keywords.rows();
       case PG_CURRENT_XACT_ID -> transaction.name();
       case PG_XACT_STATUS -> status(engine.outcome((Long) present(first)));
+      case PG_RELOAD_CONF -> {
+        if (!objects.catalog().access().isSuperuser(context.sessions().rightsOf(user))) {
+          throw new DatabaseException(
+              SqlState.INSUFFICIENT_PRIVILEGE, "permission denied for function pg_reload_conf");
+        }
+        yield true;
+      }
       case PG_IS_IN_RECOVERY -> followedMicros != null;
       case PG_LAST_XACT_REPLAY_TIMESTAMP -> followedMicros;
     };
@@ -446,7 +453,14 @@ final class FunctionCalls implements CatalogCalls {
   private @Nullable String function(CatalogFunction wanted, long oid) {
     FunctionDefinition function = objects.function(oid);
     if (function == null) {
-      return null;
+      return BuiltInFunctions.of(oid) instanceof BuiltInFunctions.Signature builtIn
+          ? switch (wanted) {
+            case PG_GET_FUNCTION_RESULT -> builtIn.resultText(types);
+            case PG_GET_FUNCTION_ARGUMENTS, PG_GET_FUNCTION_IDENTITY_ARGUMENTS ->
+                builtIn.argumentsText(types);
+            default -> null;
+          }
+          : null;
     }
     return switch (wanted) {
       case PG_GET_FUNCTIONDEF -> functions.definition(function);

@@ -130,10 +130,15 @@ final class ObjectNames {
             parts,
             schemas,
             name -> objects.catalog().overloads(name).stream().findFirst().orElse(null));
-    if (first == null) {
-      return TypeFunctions.oid(parts.getLast());
-    }
     List<@Nullable Long> wanted = typeOids(pieces.stream().skip(1).filter(type -> !type.isEmpty()));
+    if (first == null) {
+      if (TypeFunctions.oid(parts.getLast()) instanceof Long oid) {
+        return oid;
+      }
+      return parts.size() == 1 || parts.getFirst().equals(SystemTableDefinitions.PG_CATALOG)
+          ? BuiltInFunctions.find(parts.getLast(), pieces.size() == 1 ? null : wanted)
+          : null;
+    }
     return objects.catalog().overloads(first.name()).stream()
         .filter(each ->
             pieces.size() == 1
@@ -218,8 +223,12 @@ final class ObjectNames {
   private @Nullable String functionText(long oid, boolean withArguments) {
     FunctionDefinition function = objects.function(oid);
     if (function == null) {
-      return TypeFunctions.name(oid) instanceof String name
-          ? name
+      if (TypeFunctions.name(oid) instanceof String name) {
+        return name;
+      }
+      return oid != 0 && BuiltInFunctions.of(oid) instanceof BuiltInFunctions.Signature builtIn
+          ? builtIn.name()
+              + (withArguments ? "(" + builtIn.argumentsText(types).replace(", ", ",") + ")" : "")
           : UserAggregateRows.builtInName(objects, oid);
     }
 

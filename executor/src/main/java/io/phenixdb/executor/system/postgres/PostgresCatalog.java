@@ -225,6 +225,14 @@ public final class PostgresCatalog {
       found.addAll(typesOfExtensions(table, keys, objects, schemas));
     }
     if (table.name().equals("pg_proc")) {
+      if (!schemas.forDump()) {
+        found.addAll(
+            builtInRows
+                .computeIfAbsent(
+                    "built-in functions",
+                    _ -> rows(table, new Listing(objects, coverage), BuiltInFunctions::addTo))
+                .select(keys));
+      }
       Consumer<CatalogRows> java = rows -> JavaFunctionRows.addTo(rows, functions.all());
       found.addAll(rows(table, new Listing(objects, coverage), java).select(keys));
     }
@@ -276,6 +284,9 @@ public final class PostgresCatalog {
       case "pg_settings" -> rows::settings;
       case "pg_db_role_setting" ->
           listed -> new RoleRows(objects, schemas).settings(listed, context);
+      case "pg_prepared_statements" ->
+          listed -> rows.preparedStatements(listed, new TypeNames(objects, schemas));
+      case "pg_stat_ssl" -> new ActivityRows(objects, sessions, context)::tls;
       case "pg_cursors" -> rows::cursors;
       case "pg_sequences" -> listed -> new ListedRows(objects, schemas).sequences(listed, context);
       case "pg_stat_activity" -> new ActivityRows(objects, sessions, context)::activity;

@@ -162,7 +162,10 @@ final class RelationRows {
           ColumnDefinition column =
               id == Partitioning.EXPRESSION ? null : table.columns().get(table.ordinalOf(id));
           numbers.add(column == null ? 0 : relation.numberOf(column.name()));
-          classes.add(column == null ? 0 : AccessMethods.defaultClass(column.type()));
+          classes.add(
+              column == null
+                  ? 0
+                  : AccessMethods.defaultClass(level.byHash() ? "hash" : "btree", column.type()));
           collations.add(column == null ? 0 : ConstraintRows.collation(column));
         }
         rows.add(

@@ -3,9 +3,11 @@ package io.phenixdb.executor.system.postgres;
 import io.phenixdb.executor.expression.SessionControl;
 import io.phenixdb.executor.operator.ExecutionContext;
 import io.phenixdb.executor.setting.ByteSizes;
+import io.phenixdb.executor.setting.ReportedSetting;
 import io.phenixdb.executor.setting.SettingDefinition;
 import io.phenixdb.executor.setting.Timeouts;
 import io.phenixdb.executor.value.TimeZones;
+import io.phenixdb.planner.catalog.system.PostgresType;
 import io.phenixdb.planner.catalog.system.SettingNames;
 import io.phenixdb.storage.column.type.Interval;
 import java.time.Instant;
@@ -22,7 +24,6 @@ import java.util.regex.Pattern;
 /** Rows about the running database: what they say may change from one statement to the next. */
 final class ServerRows {
   private static final int UTF8 = 6;
-  private static final String MAX_CONNECTIONS = "max_connections";
   static final long DATABASE_OID = 5;
 
   private static final Pattern SUMMER_TIME = Pattern.compile(".*dt|[cemw]es[tz]|br?st");
@@ -97,6 +98,24 @@ final class ServerRows {
     }
   }
 
+  void preparedStatements(CatalogRows rows, TypeNames types) {
+    for (SessionControl.Prepared each : context.sessions().preparedStatements()) {
+      rows.add(
+          "name", each.name(),
+          "statement", each.statement(),
+          "prepare_time", 1000 * each.time().toEpochMilli(),
+          "parameter_types", each.types().stream().map(type -> typeName(type, types)).toList(),
+          "from_sql", each.fromSql());
+    }
+  }
+
+  private static String typeName(String oidOrSql, TypeNames types) {
+    Long oid = oidOrSql.matches("\\d+") ? Long.valueOf(oidOrSql) : types.find(oidOrSql);
+    return oid != null && types.text(oid, PostgresType.NO_MODIFIER) instanceof String name
+        ? name
+        : oidOrSql;
+  }
+
   void settings(CatalogRows rows) {
     Map<String, SettingDefinition> settings = new TreeMap<>(SettingDefinition.all());
     settings.forEach((name, definition) -> {
@@ -114,28 +133,39 @@ final class ServerRows {
           null,
           "short_desc",
           definition.description(),
+          "category",
+          SettingCategories.of(name),
           "context",
-          "user",
+          ReportedSetting.named(name) == null ? "user" : "internal",
           "vartype",
-          type(inUnit(name, value)),
+          type(name, inUnit(name, value)),
           "source",
-          value.equals(definition.defaultValue()) ? "default" : "session",
+          value.equals(definition.defaultValue()) || ReportedSetting.named(name) != null
+              ? "default"
+              : "session",
           "boot_val",
           inUnit(name, definition.defaultValue()),
           "reset_val",
           inUnit(name, definition.defaultValue()));
     });
-    if (context.sessions().hasServerSetting(MAX_CONNECTIONS)) {
-      String limit = context.setting(MAX_CONNECTIONS);
+    ofServer(rows, "max_connections", "Connections open at a time.", "sighup");
+    ofServer(rows, "port", "The port that the server listens on.", "postmaster");
+  }
+
+  private void ofServer(CatalogRows rows, String name, String description, String when) {
+    if (context.sessions().hasServerSetting(name)) {
+      String limit = context.setting(name);
       rows.add(
           "name",
-          MAX_CONNECTIONS,
+          name,
           "setting",
           limit,
+          "category",
+          SettingCategories.of(name),
           "short_desc",
-          "Connections open at a time.",
+          description,
           "context",
-          "sighup",
+          when,
           "vartype",
           "integer",
           "source",
@@ -154,10 +184,12 @@ final class ServerRows {
         : value;
   }
 
-  private static String type(String value) {
+  private static String type(String name, String value) {
     return value.equals("on") || value.equals("off")
         ? "bool"
-        : value.matches("-?\\d+") ? "integer" : "string";
+        : value.matches("-?\\d+")
+            ? "integer"
+            : value.matches("\\d+\\.\\d+") && !name.equals("server_version") ? "real" : "string";
   }
 
   static void zoneAbbreviations(CatalogRows rows) {
@@ -178,7 +210,9 @@ final class ServerRows {
           "name",
           name,
           "abbrev",
-          DateTimeFormatter.ofPattern("zzz", Locale.US).format(now.atZone(ZoneId.of(name))),
+          DateTimeFormatter.ofPattern("zzz", Locale.US)
+              .format(now.atZone(ZoneId.of(name)))
+              .replaceAll("^GMT(?=[+-])|:(00)?", ""),
           "utc_offset",
           Interval.ofMicros(offset.getTotalSeconds() * 1_000_000L),
           "is_dst",

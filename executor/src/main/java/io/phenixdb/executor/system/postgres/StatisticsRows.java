@@ -1,6 +1,5 @@
 package io.phenixdb.executor.system.postgres;
 
-import io.phenixdb.executor.monitor.workload.Counters;
 import io.phenixdb.executor.monitor.workload.StatementStatistics;
 import io.phenixdb.executor.operator.ExecutionContext;
 import io.phenixdb.executor.session.SessionRegistry;
@@ -11,10 +10,12 @@ import io.phenixdb.storage.catalog.TableDefinition;
 import io.phenixdb.storage.catalog.TriggerDefinition.Event;
 import io.phenixdb.storage.engine.StorageEngine;
 import io.phenixdb.storage.engine.report.EngineMetrics;
+import io.phenixdb.storage.engine.report.SegmentInfo;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Rows of PostgreSQL's cumulative statistics views. Statistics that are not collected are NULL. */
@@ -26,55 +27,47 @@ record StatisticsRows(
     SchemaNames schemas,
     Sizes sizes,
     ExecutionContext context) {
+  /** A row for each open database. */
   void database(CatalogRows rows) {
-    EngineMetrics metrics = engine.metrics();
-    addDatabase(
-        rows,
-        "numbackends",
-        sessions.sessions().size(),
-        "xact_commit",
-        metrics.commits(),
-        "xact_rollback",
-        metrics.rollbacks(),
-        "blks_read",
-        metrics.cacheUse().misses(),
-        "blks_hit",
-        metrics.cacheUse().hits(),
-        "tup_returned",
-        statements.snapshot().values().stream().mapToLong(Counters::rowsRead).sum(),
-        "tup_inserted",
-        counters.rows(Event.INSERT),
-        "tup_updated",
-        counters.rows(Event.UPDATE),
-        "tup_deleted",
-        counters.rows(Event.DELETE),
-        "conflicts",
-        0,
-        "deadlocks",
-        counters.deadlocks(),
-        "stats_reset",
-        counters.startMicros());
+    sessions
+        .ofDatabases()
+        .forEach((name, registry) ->
+            addDatabase(
+                rows,
+                name,
+                registry.statistics().entrySet().stream()
+                    .flatMap(each -> Stream.of(each.getKey(), each.getValue()))));
   }
 
   /** Replication cancels no query. */
   void conflicts(CatalogRows rows) {
-    addDatabase(
-        rows,
-        "confl_tablespace",
-        0,
-        "confl_lock",
-        0,
-        "confl_snapshot",
-        0,
-        "confl_bufferpin",
-        0,
-        "confl_deadlock",
-        0);
+    for (String name : context.sessions().databases()) {
+      addDatabase(
+          rows,
+          name,
+          Stream.of("tablespace", "lock", "snapshot", "bufferpin", "deadlock")
+              .flatMap(cause -> Stream.of("confl_" + cause, 0)));
+    }
   }
 
+  /** As with track_wal_io_timing off, the times are 0. */
   void log(CatalogRows rows) {
     EngineMetrics metrics = engine.metrics();
-    rows.add("wal_bytes", metrics.walBytes(), "wal_sync", metrics.walSyncs(), "wal_fpi", 0);
+    rows.add(
+        "wal_bytes",
+        metrics.walBytes(),
+        "wal_sync",
+        metrics.walSyncs(),
+        "wal_fpi",
+        0,
+        "wal_buffers_full",
+        0,
+        "wal_write_time",
+        0,
+        "wal_sync_time",
+        0,
+        "stats_reset",
+        counters.startMicros());
   }
 
   /**
@@ -110,19 +103,51 @@ record StatisticsRows(
 
   /** There is no archive_command. */
   void archiver(CatalogRows rows) {
-    rows.add("archived_count", 0, "failed_count", 0);
+    rows.add("archived_count", 0, "failed_count", 0, "stats_reset", counters.startMicros());
   }
 
+  /**
+   * There is no vacuum and no update in place. Samples that the planner renews do not count as
+   * ANALYZE.
+   */
   void tables(CatalogRows rows) {
     Map<Long, Long> scans = calls(footprint -> footprint.scanned().stream());
+    Map<Long, Long> deleted =
+        engine.segments().stream()
+            .collect(Collectors.toMap(SegmentInfo::tableId, SegmentInfo::deletedRows, Long::sum));
     Map<Long, Long> lookups =
         calls(footprint -> footprint.indexes().stream().map(Footprint.UsedIndex::tableId));
     for (Relation relation : rows.wanted().relations()) {
       if (relation.table() instanceof TableDefinition table && !table.isForeign()) {
         long id = table.id();
+        DatabaseCounters.Analyses analyses =
+            counters.analyses(
+                sizes.objects().partition(id) instanceof PartitionTable part
+                    ? part.whole().id()
+                    : id);
         addTable(
             rows,
             table,
+            "analyze_count",
+            analyses.count(),
+            "last_analyze",
+            analyses.count() == 0 ? null : Long.valueOf(1000 * analyses.lastMillis()),
+            "n_mod_since_analyze",
+            counters.changesSinceAnalysis(id),
+            "n_ins_since_vacuum",
+            counters.rows(id, Event.INSERT),
+            "n_dead_tup",
+            relation.hasStorage()
+                ? sizes.share(table, stored -> deleted.getOrDefault(stored.id(), 0L))
+                : 0,
+            "n_tup_hot_upd",
+            0,
+            "vacuum_count",
+            0,
+            "autovacuum_count",
+            0,
+            "autoanalyze_count",
+            0,
             "seq_scan",
             scans.getOrDefault(id, 0L),
             "idx_scan",
@@ -139,12 +164,25 @@ record StatisticsRows(
     }
   }
 
+  /** Indexes are not read in blocks, and there are no TOAST tables. */
   void tableInput(CatalogRows rows) {
     for (Relation relation : rows.wanted().relations()) {
       if (relation.table() instanceof TableDefinition table && relation.hasStorage()) {
         addTable(
             rows,
             table,
+            "idx_blks_read",
+            0,
+            "idx_blks_hit",
+            0,
+            "toast_blks_read",
+            0,
+            "toast_blks_hit",
+            0,
+            "tidx_blks_read",
+            0,
+            "tidx_blks_hit",
+            0,
             "heap_blks_read",
             sizes.share(table, stored -> engine.cacheUse(stored.id()).misses()),
             "heap_blks_hit",
@@ -185,7 +223,17 @@ record StatisticsRows(
 
   void indexInput(CatalogRows rows) {
     for (TableIndex index : leaves(rows)) {
-      addTable(rows, index.table(), "indexrelid", index.oid(), "indexrelname", index.name().name());
+      addTable(
+          rows,
+          index.table(),
+          "indexrelid",
+          index.oid(),
+          "indexrelname",
+          index.name().name(),
+          "idx_blks_read",
+          0,
+          "idx_blks_hit",
+          0);
     }
   }
 
@@ -206,12 +254,10 @@ record StatisticsRows(
     return calls;
   }
 
-  private void addDatabase(CatalogRows rows, Object... figures) {
-    String name = context.catalogName();
+  private void addDatabase(CatalogRows rows, String name, Stream<?> figures) {
     rows.add(
         Stream.concat(
-                Stream.of("datid", ServerRows.databaseOid(name, context), "datname", name),
-                Stream.of(figures))
+                Stream.of("datid", ServerRows.databaseOid(name, context), "datname", name), figures)
             .toArray());
   }
 

@@ -14,6 +14,7 @@ import io.phenixdb.planner.binder.value.Functions;
 import io.phenixdb.planner.binder.value.Rows;
 import io.phenixdb.planner.catalog.system.ObjectIds;
 import io.phenixdb.planner.catalog.system.PostgresType;
+import io.phenixdb.planner.catalog.system.SystemTable;
 import io.phenixdb.planner.logical.lookup.NameSuggestions;
 import io.phenixdb.planner.logical.lookup.UserFunctionNames;
 import io.phenixdb.planner.logical.table.HiddenColumns;
@@ -156,10 +157,8 @@ public final class ColumnReferences {
           ? source.columns().getFirst().named(text)
           : new Column(text, rowValue(source));
     }
-    if (text.equals(XMIN)
-        && Namespace.find(scope.names().columns(), HiddenColumns.ROW_ID, name)
-            instanceof Column rowId) {
-      return rowId;
+    if (text.equals(XMIN) && rowVersion(scope.names().columns(), name) instanceof Column version) {
+      return version;
     }
     if (text.matches("\\$\\d+")) {
       throw StatementErrors.at(
@@ -168,6 +167,23 @@ public final class ColumnReferences {
           "there is no parameter " + text + " outside of PREPARE; write ?");
     }
     throw undefined(name, "\"" + text + "\"", scope.visibleColumns());
+  }
+
+  /**
+   * What changes with each version of a row: its id, or in pg_catalog the version of the catalog.
+   */
+  private @Nullable Column rowVersion(List<Column> columns, SqlIdentifier name) {
+    Column rowId = Namespace.find(columns, HiddenColumns.ROW_ID, name);
+    return rowId == null
+            && columns.stream().anyMatch(each -> each.name().equals(SystemTable.TABLE_OID))
+        ? new Column(
+            XMIN,
+            functions
+                .coercion()
+                .convert(
+                    make.integer(Math.abs(functions.context().catalog().version())),
+                    DataType.BIGINT))
+        : rowId;
   }
 
   /** The OID of the table or partition that a row is in; null for an item that is no table. */
@@ -229,7 +245,7 @@ public final class ColumnReferences {
                   : tierCondition(source, parts.get(length));
         }
         if (column == null && parts.get(length).equals(XMIN)) {
-          column = Namespace.find(source.columns(), HiddenColumns.ROW_ID, name);
+          column = rowVersion(source.columns(), name);
         }
         if (column == null
             && UserFunctionNames.named(parts.subList(length, length + 1), functions.context())

@@ -60,7 +60,6 @@ public final class SetFunctions {
           simple("JSONB_OBJECT_KEYS", "JSON_SORTED_KEYS", ""),
           simple("JSONB_PATH_QUERY", "JSONB_PATH_ELEMENTS", ""),
           simple("JSONB_PATH_QUERY_TZ", "JSONB_PATH_ELEMENTS_TZ", ""),
-          simple("PG_GET_KEYWORDS", "KEYWORDS", "word"),
           simple("PG_LISTENING_CHANNELS", "LISTENING_CHANNELS", ""),
           simple("SKEYS", "AKEYS", ""),
           simple("SVALS", "AVALS", ""),
@@ -82,6 +81,7 @@ public final class SetFunctions {
           "PG_PARTITION_ANCESTORS",
           "PG_PARTITION_TREE",
           "PG_OPTIONS_TO_TABLE",
+          "PG_GET_KEYWORDS",
           "TAKE_NOTIFICATIONS");
 
   private final ExpressionBinder binder;
@@ -133,7 +133,15 @@ public final class SetFunctions {
     if (call.name().equals("TAKE_NOTIFICATIONS")) {
       return notifications(call);
     }
-
+    if (call.name().equals("PG_GET_KEYWORDS")) {
+      return fromTexts(
+          call.renamed("KEYWORDS"),
+          "word text",
+          "catcode char",
+          "barelabel bool",
+          "catdesc text",
+          "baredesc text");
+    }
     if (call.size() != 1) {
       throw call.undefined();
     }

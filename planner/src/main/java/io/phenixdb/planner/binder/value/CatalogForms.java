@@ -82,6 +82,30 @@ public final class CatalogForms {
                   "ts_rewrite cannot run a query for its rules",
                   "pass the target and the substitute");
             }));
+    refuse(
+        forms,
+        "snapshots are timestamps, and not sets of transaction ids",
+        "read changes in commit order with CHANGES",
+        "PG_CURRENT_SNAPSHOT",
+        "TXID_CURRENT_SNAPSHOT");
+    refuse(
+        forms,
+        "the counters begin when the database is opened",
+        "subtract an earlier reading",
+        "PG_STAT_RESET",
+        "PG_STAT_RESET_SHARED",
+        "PG_STAT_RESET_SINGLE_TABLE_COUNTERS");
+    forms.put(
+        "PG_SLEEP_FOR",
+        Form.of(
+            1,
+            (functions, call) -> {
+              RexNode time = functions.coercion().convert(call.get(0), DataType.INTERVAL);
+              return functions.call(
+                  call.to(
+                      "PG_SLEEP",
+                      functions.call(call.to("DATE_PART", functions.make().text("epoch"), time))));
+            }));
     forms.put("CURRVAL", CatalogForms::ofSequence);
     forms.put("SETVAL", CatalogForms::ofSequence);
     forms.put("PG_GET_SERIAL_SEQUENCE", Form.of(2, CatalogForms::serialSequence));
@@ -115,6 +139,17 @@ public final class CatalogForms {
                         true,
                         call.place());
               }));
+    }
+  }
+
+  private static void refuse(Map<String, Form> forms, String reason, String hint, String... names) {
+    for (String name : names) {
+      forms.put(
+          name,
+          (_, call) -> {
+            throw StatementErrors.unsupported(
+                call.place(), name.toLowerCase(Locale.ROOT) + " is not supported: " + reason, hint);
+          });
     }
   }
 

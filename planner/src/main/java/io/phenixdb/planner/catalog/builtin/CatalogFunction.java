@@ -180,7 +180,7 @@ public enum CatalogFunction implements ScalarFunction {
   /** What is true for the rows of a partition. */
   PG_GET_PARTITION_CONSTRAINTDEF(about(takes(ANY), VARCHAR)),
   /** The words that are no names unless they are quoted. */
-  KEYWORDS(about(takes(), TEXTS).hidden()),
+  KEYWORDS(about(takes(), DataType.array(TEXTS)).hidden()),
   /** The id of this transaction, to ask later what became of it. */
   PG_CURRENT_XACT_ID(about(takes(), BIGINT).named("PG_CURRENT_XACT_ID", "TXID_CURRENT")),
   /** What became of a transaction; NULL when that is too long ago. */
@@ -188,6 +188,8 @@ public enum CatalogFunction implements ScalarFunction {
   /** Arguments: [a role, a database, a query id], each 0 for any; an empty text. */
   PG_STAT_STATEMENTS_RESET(
       takes(BIGINT, BIGINT, BIGINT).requiring(0).gives(VARCHAR).varying(Stability.EFFECT)),
+  /** ALTER SYSTEM applies its changes at once, so this only checks the privilege. */
+  PG_RELOAD_CONF(about(takes(), BOOLEAN)),
   PG_IS_IN_RECOVERY(about(takes(), BOOLEAN)),
   /** When the last commit that is visible here was made; NULL where a node leads. */
   PG_LAST_XACT_REPLAY_TIMESTAMP(about(takes(), TIMESTAMP_TZ));

@@ -50,8 +50,16 @@ public enum SessionFunction implements ScalarFunction {
   SESSION_ID(takes().gives(BIGINT).varying(Stability.STATEMENT).named("PG_BACKEND_PID")),
   /** Argument: the id of a session; cancels what it runs; whether there is such a session. */
   CANCEL_SESSION(takes(BIGINT).gives(BOOLEAN).varying(Stability.EFFECT).named("PG_CANCEL_BACKEND")),
-  /** Argument: the id of a session; ends it; whether there is such a session. */
-  END_SESSION(takes(BIGINT).gives(BOOLEAN).varying(Stability.EFFECT).named("PG_TERMINATE_BACKEND")),
+  /**
+   * Arguments: the id of a session [, milliseconds to wait for its end]; ends it; whether there is
+   * such a session, and it has ended in time.
+   */
+  END_SESSION(
+      takes(BIGINT, BIGINT)
+          .requiring(1)
+          .gives(BOOLEAN)
+          .varying(Stability.EFFECT)
+          .named("PG_TERMINATE_BACKEND")),
   /** Argument: the id of a session; the sessions that keep it from getting a lock. */
   PG_BLOCKING_PIDS(takes(BIGINT).gives(DataType.array(DataType.INTEGER)).varying(Stability.ROW)),
   /** Arguments: a channel, a text; all who listen get it when the transaction has committed. */
@@ -60,6 +68,7 @@ public enum SessionFunction implements ScalarFunction {
   PG_EXPORT_SNAPSHOT(takes().gives(VARCHAR).varying(Stability.EFFECT)),
   /** Argument: seconds to wait; an empty text. */
   PG_SLEEP(takes(DataType.DOUBLE).gives(VARCHAR).varying(Stability.EFFECT)),
+  PG_SLEEP_UNTIL(takes(DataType.TIMESTAMP_TZ).gives(VARCHAR).varying(Stability.EFFECT)),
   /** The channels that the session listens to. */
   LISTENING_CHANNELS(takes().gives(Parameters.TEXTS).varying(Stability.STATEMENT).hidden()),
   /**
@@ -91,6 +100,6 @@ public enum SessionFunction implements ScalarFunction {
 
   @Override
   public boolean isVoid() {
-    return this == PG_SLEEP || this == PG_NOTIFY;
+    return this == PG_SLEEP || this == PG_SLEEP_UNTIL || this == PG_NOTIFY;
   }
 }

@@ -224,6 +224,35 @@ final class InformationSchemaTables {
       pg_properties open: property_graph_catalog text, property_graph_schema text,
         property_graph_name text, property_name text, label_name text, element_table_alias text,
         data_type text, property_expression text
+      administrable_role_authorizations open: grantee text, role_name text, is_grantable text
+      check_constraint_routine_usage open: constraint_catalog text, constraint_schema text,
+        constraint_name text, specific_catalog text, specific_schema text, specific_name text
+      collation_character_set_applicability open: collation_catalog text, collation_schema text,
+        collation_name text, character_set_catalog text, character_set_schema text,
+        character_set_name text
+      data_type_privileges open: object_catalog text, object_schema text, object_name text,
+        object_type text, dtd_identifier text
+      domain_udt_usage open: udt_catalog text, udt_schema text, udt_name text, domain_catalog text,
+        domain_schema text, domain_name text
+      foreign_data_wrapper_options open: foreign_data_wrapper_catalog text,
+        foreign_data_wrapper_name text, option_name text, option_value text
+      role_udt_grants open: grantor text, grantee text, udt_catalog text, udt_schema text,
+        udt_name text, privilege_type text, is_grantable text
+      routine_column_usage open: specific_catalog text, specific_schema text, specific_name text,
+        routine_catalog text, routine_schema text, routine_name text, table_catalog text,
+        table_schema text, table_name text, column_name text
+      routine_routine_usage open: specific_catalog text, specific_schema text, specific_name text,
+        routine_catalog text, routine_schema text, routine_name text
+      routine_sequence_usage open: specific_catalog text, specific_schema text, specific_name text,
+        routine_catalog text, routine_schema text, routine_name text, sequence_catalog text,
+        sequence_schema text, sequence_name text
+      routine_table_usage open: specific_catalog text, specific_schema text, specific_name text,
+        routine_catalog text, routine_schema text, routine_name text, table_catalog text,
+        table_schema text, table_name text
+      udt_privileges open: grantor text, grantee text, udt_catalog text, udt_schema text,
+        udt_name text, privilege_type text, is_grantable text
+      user_mapping_options open: authorization_identifier text, foreign_server_catalog text,
+        foreign_server_name text, option_name text, option_value text
       """;
 
   private InformationSchemaTables() {}

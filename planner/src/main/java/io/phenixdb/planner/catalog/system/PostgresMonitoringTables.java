@@ -101,6 +101,10 @@ final class PostgresMonitoringTables {
       pg_statio_sys_indexes 12201 v open: relid oid, indexrelid oid, schemaname name, relname name,
         indexrelname name, idx_blks_read int8, idx_blks_hit int8
       pg_stat_gssapi 12253 v open: pid int4, gss_authenticated bool, principal text, encrypted bool
+      pg_stat_ssl 12249 v open: pid int4, ssl bool, version text, cipher text, bits int4,
+        client_dn text, client_serial numeric, issuer_dn text
+      pg_prepared_statements 12095 v open: name text, statement text, prepare_time timestamptz,
+        parameter_types _text, from_sql bool, generic_plans int8, custom_plans int8
       pg_timezone_abbrevs 12122 v open: abbrev text, utc_offset interval, is_dst bool
       pg_cursors 12077 v open: name text, statement text, is_holdable bool, is_binary bool,
         is_scrollable bool, creation_time timestamptz

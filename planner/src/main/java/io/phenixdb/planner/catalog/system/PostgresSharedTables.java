@@ -77,7 +77,7 @@ final class PostgresSharedTables {
         enumvals _text, boot_val text, reset_val text, sourcefile text, sourceline int4,
         pending_restart bool
       pg_stat_activity 12222 v open: datid oid, datname name, pid int4, leader_pid int4,
-        usesysid oid, usename name, application_name text, client_addr text,
+        usesysid oid, usename name, application_name text, client_addr inet,
         client_hostname text, client_port int4, backend_start timestamptz,
         xact_start timestamptz, query_start timestamptz, state_change timestamptz,
         wait_event_type text, wait_event text, state text, backend_xid xid, backend_xmin xid,

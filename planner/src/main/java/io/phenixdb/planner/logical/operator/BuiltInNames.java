@@ -4,6 +4,8 @@ import io.phenixdb.planner.catalog.builtin.ScalarFunction;
 import io.phenixdb.planner.catalog.system.StatisticsFunctions;
 import java.util.Arrays;
 import java.util.Collection;
+import java.util.HashSet;
+import java.util.List;
 import java.util.Locale;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -28,6 +30,7 @@ public final class BuiltInNames {
       to_regtype tumble unnest week year
       json_agg_strict json_object_agg_strict jsonb_agg_strict jsonb_object_agg_strict range_agg range_intersect_agg
       aclexplode pg_input_is_valid pg_partition_tree skeys svals _pg_truetypid _pg_truetypmod xmlagg
+      pg_sleep_for
       """;
 
   private static final Set<String> NAMES =
@@ -55,6 +58,20 @@ public final class BuiltInNames {
   public static boolean contains(String name) {
     String folded = name.toLowerCase(Locale.ROOT);
     return NAMES.contains(folded) || CASTS.contains(folded);
+  }
+
+  /** Those that users write: no operators, and none that only the planner calls. */
+  public static Set<String> callable() {
+    Set<String> names = new HashSet<>(NAMES);
+    names.removeIf(name -> {
+      String key = name.toUpperCase(Locale.ROOT);
+      List<Overload<ScalarFunction>> overloads = Registry.SCALARS.named(key);
+      return !name.matches("\\w+")
+          || (!overloads.isEmpty()
+              && overloads.stream()
+                  .allMatch(each -> each.function().declaration().written().isEmpty()));
+    });
+    return names;
   }
 
   /** All of them in lower case. */

@@ -28,6 +28,11 @@ public final class Greeting {
     this.tls = tls;
   }
 
+  /** Whether a client may ask for TLS. */
+  public boolean offersTls() {
+    return tls != null;
+  }
+
   /**
    * Reads what the client wants, agreeing on TLS before if it asks for it.
    *

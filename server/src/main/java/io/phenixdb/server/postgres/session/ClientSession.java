@@ -1,5 +1,6 @@
 package io.phenixdb.server.postgres.session;
 
+import io.phenixdb.executor.expression.SessionControl;
 import io.phenixdb.executor.session.InitialSettings;
 import io.phenixdb.executor.session.Preparation;
 import io.phenixdb.executor.session.PreparedStatement;
@@ -214,6 +215,11 @@ public final class ClientSession implements AutoCloseable {
 
   private static boolean commits(StatementText text) {
     return new TokenCursor(text.sql()).takeAny("COMMIT", "END") != null;
+  }
+
+  /** The statements that Parse messages have named. */
+  public List<SessionControl.Prepared> namedStatements() {
+    return statements.describe();
   }
 
   /** Raises a syntax error before a COMMIT in the same message makes earlier statements last. */

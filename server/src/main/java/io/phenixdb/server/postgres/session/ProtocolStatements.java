@@ -1,17 +1,21 @@
 package io.phenixdb.server.postgres.session;
 
+import io.phenixdb.executor.expression.SessionControl;
 import io.phenixdb.executor.session.PreparedStatement;
 import io.phenixdb.executor.session.Session;
+import io.phenixdb.parser.text.SecretMasking;
 import io.phenixdb.parser.text.SqlTokens;
 import io.phenixdb.parser.text.TokenCursor;
 import io.phenixdb.planner.plan.command.StatementTag;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -23,7 +27,10 @@ final class ProtocolStatements {
   private final Map<String, PreparedText> statements = new HashMap<>();
 
   /** The texts of the named ones as the client wrote them. */
-  private final Map<String, String> sources = new HashMap<>();
+  private final Map<String, Source> sources = new HashMap<>();
+
+  @SuppressWarnings("ArrayRecordComponent")
+  private record Source(String text, int[] types, Instant time) {}
 
   /** The texts of the statements that PREPARE has named, with casts to their declared types. */
   private final Map<String, String> declared = new HashMap<>();
@@ -59,7 +66,7 @@ final class ProtocolStatements {
 
   void put(String name, String source, PreparedText statement) {
     if (!name.isEmpty()) {
-      sources.put(name, source);
+      sources.put(name, new Source(source, statement.oids(), Instant.now()));
     }
     statements.put(name, statement);
   }
@@ -72,6 +79,19 @@ final class ProtocolStatements {
       old.close();
     }
     return old != null;
+  }
+
+  List<SessionControl.Prepared> describe() {
+    List<SessionControl.Prepared> all = new ArrayList<>();
+    sources.forEach((name, source) ->
+        all.add(
+            new SessionControl.Prepared(
+                name,
+                SecretMasking.of(source.text()),
+                IntStream.of(source.types()).mapToObj(Integer::toUnsignedString).toList(),
+                source.time(),
+                false)));
+    return all;
   }
 
   void closeAll() {
@@ -90,7 +110,7 @@ final class ProtocolStatements {
     TokenCursor cursor = new TokenCursor(text.sql());
     String verb = cursor.takeAny("EXECUTE", "PREPARE");
     String name = verb != null && cursor.seesAnyName() ? cursor.name() : "";
-    String source = sources.get(name);
+    String source = sources.get(name) instanceof Source named ? named.text() : null;
     if (source != null && "PREPARE".equals(verb)) {
       throw duplicate(name);
     }

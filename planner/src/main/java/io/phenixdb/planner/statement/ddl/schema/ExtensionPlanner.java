@@ -1,6 +1,7 @@
 package io.phenixdb.planner.statement.ddl.schema;
 
 import io.phenixdb.parser.statement.ExtensionStatement;
+import io.phenixdb.planner.catalog.system.ExtensionComments;
 import io.phenixdb.planner.plan.command.Command;
 import io.phenixdb.planner.security.access.AccessCheck;
 import io.phenixdb.planner.statement.ddl.scope.DdlScope;
@@ -25,7 +26,12 @@ public record ExtensionPlanner(DdlScope scope) {
     List<CatalogChange> changes =
         switch (statement.action()) {
           case CREATE -> installed.containsKey(name) ? List.of() : put(name, null);
-          case COMMENT_ON -> put(name, statement.comment());
+          case COMMENT_ON ->
+              put(
+                  name,
+                  statement.comment().equals(ExtensionComments.of(name))
+                      ? null
+                      : statement.comment());
           case DROP ->
               statement.names().stream()
                   .filter(installed::containsKey)
