@@ -24,6 +24,7 @@
     <module>langchain4j</module>
     <module>spring-ai</module>
     <module>spring-boot</module>
+    <module>junit</module>
     <module>s3</module>
     <module>migration</module>
     <module>arrow</module>

@@ -37,6 +37,8 @@ final class PublicApi {
               Map.entry("integrations/hibernate", List.of("io.phenixdb.hibernate")),
               Map.entry("integrations/hibernate-6", List.of("io.phenixdb.hibernate")),
               Map.entry("integrations/jooq", List.of("io.phenixdb.jooq")),
+              Map.entry(
+                  "integrations/junit", List.of("io.phenixdb.junit", "io.phenixdb.junit.spring")),
               Map.entry("integrations/langchain4j", List.of("io.phenixdb.langchain4j")),
               Map.entry("integrations/liquibase", List.of("io.phenixdb.liquibase")),
               Map.entry("integrations/spring-ai", List.of("io.phenixdb.spring.ai")),

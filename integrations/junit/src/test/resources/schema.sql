@@ -1,0 +1,2 @@
+CREATE TABLE note (id SERIAL PRIMARY KEY, words VARCHAR);
+INSERT INTO note (words) VALUES ('seed');
