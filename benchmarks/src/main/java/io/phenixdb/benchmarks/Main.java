@@ -2,6 +2,7 @@ package io.phenixdb.benchmarks;
 
 import io.phenixdb.benchmarks.adaptive.AdaptiveCommand;
 import io.phenixdb.benchmarks.arrow.ArrowCommand;
+import io.phenixdb.benchmarks.branch.BranchCommand;
 import io.phenixdb.benchmarks.catalog.CatalogCommand;
 import io.phenixdb.benchmarks.conformance.ConformanceCommand;
 import io.phenixdb.benchmarks.forecast.ForecastCommand;
@@ -36,6 +37,7 @@ public final class Main {
       case "slt" -> new ConformanceCommand();
       case "adaptive" -> new AdaptiveCommand();
       case "arrow" -> new ArrowCommand();
+      case "branch" -> new BranchCommand();
       case "catalog" -> new CatalogCommand();
       case "embeddings" -> new EmbeddingsCommand();
       case "forecast" -> new ForecastCommand();

@@ -18,6 +18,7 @@ class HelpTest {
   @ValueSource(
       strings = {
         "adaptive",
+        "branch",
         "catalog",
         "embeddings",
         "forecast",
