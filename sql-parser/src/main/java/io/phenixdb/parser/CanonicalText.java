@@ -37,7 +37,7 @@ public final class CanonicalText {
 
   /** Returns the text of a statement, query or expression. */
   public static String of(SqlNode node) {
-    SqlPrettyWriter writer = new SqlPrettyWriter(CONFIG);
+    SqlPrettyWriter writer = new SubqueryWriter(CONFIG, new StringBuilder());
     if (!(node instanceof SqlCall call && call.getOperator() instanceof SqlPrefixOperator)) {
       return joinLines(writer.format(node));
     }

@@ -88,6 +88,14 @@ public final class PhenixDialect extends SqlDialect {
 
   @Override
   public void unparseCall(SqlWriter writer, SqlCall call, int leftPrecedence, int rightPrecedence) {
+    if (writer instanceof SubqueryWriter own) {
+      own.write(call, () -> write(writer, call, leftPrecedence, rightPrecedence));
+    } else {
+      write(writer, call, leftPrecedence, rightPrecedence);
+    }
+  }
+
+  private void write(SqlWriter writer, SqlCall call, int leftPrecedence, int rightPrecedence) {
     if (call.getKind() == SqlKind.LATERAL && call.operand(0) instanceof GraphTable) {
       Texts.clause(writer, "LATERAL", call.operand(0));
     } else if (call.getOperator() == SqlStdOperatorTable.UNNEST_WITH_ORDINALITY

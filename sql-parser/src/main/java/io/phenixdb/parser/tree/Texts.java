@@ -57,7 +57,7 @@ public final class Texts {
   /** Writes {@code (a, b)}. */
   public static void parenthesized(SqlWriter writer, Iterable<? extends SqlNode> nodes) {
     SqlWriter.Frame frame = writer.startList("(", ")");
-    separated(writer, nodes);
+    commaList(writer, nodes);
     writer.endList(frame);
   }
 
