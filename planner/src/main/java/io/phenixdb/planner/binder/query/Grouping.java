@@ -19,6 +19,7 @@ import io.phenixdb.storage.column.type.DataType;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -42,6 +43,7 @@ import org.apache.calcite.rex.RexInputRef;
 import org.apache.calcite.rex.RexNode;
 import org.apache.calcite.rex.RexShuttle;
 import org.apache.calcite.rex.RexSubQuery;
+import org.apache.calcite.rex.RexUtil;
 import org.apache.calcite.sql.SqlCall;
 import org.apache.calcite.sql.SqlNode;
 import org.apache.calcite.sql.SqlNodeList;
@@ -260,7 +262,9 @@ final class Grouping {
 
           @Override
           public RexNode visitSubQuery(RexSubQuery subquery) {
-            return keys.containsKey(subquery) ? keys.get(subquery) : super.visitSubQuery(subquery);
+            return keys.containsKey(subquery)
+                ? keys.get(subquery)
+                : readingKeys((RexSubQuery) super.visitSubQuery(subquery), rows);
           }
         };
     return expression -> {
@@ -275,6 +279,22 @@ final class Grouping {
       }
       return replaced;
     };
+  }
+
+  /** The subquery of an inlined function computes its arguments, which may be keys. */
+  private RexSubQuery readingKeys(RexSubQuery subquery, Relation rows) {
+    if (algebra.referencesIn(subquery).stream()
+        .allMatch(column -> !rows.ids().contains(column.getIndex()) || keeps(column))) {
+      return subquery;
+    }
+    Map<RexNode, RexInputRef> calls = new HashMap<>(keys);
+    calls
+        .keySet()
+        .removeIf(key ->
+            !(key instanceof RexCall)
+                || !RexUtil.containsInputRef(key)
+                || (sets.size() > 1 && !key.getType().isNullable()));
+    return algebra.withOuterColumns(subquery, calls);
   }
 
   private void addDetermined(RexInputRef column) {

@@ -1,9 +1,11 @@
 package io.phenixdb.planner.binder.scope;
 
 import com.google.common.collect.ImmutableList;
+import io.phenixdb.planner.logical.convention.Rewrites;
 import io.phenixdb.planner.logical.operator.AggregateOperator;
 import io.phenixdb.planner.logical.operator.ConversionOperator;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -27,6 +29,7 @@ import org.apache.calcite.rel.logical.LogicalTableFunctionScan;
 import org.apache.calcite.rel.logical.LogicalValues;
 import org.apache.calcite.rel.type.RelDataType;
 import org.apache.calcite.rel.type.RelDataTypeFactory;
+import org.apache.calcite.rex.RexCall;
 import org.apache.calcite.rex.RexInputRef;
 import org.apache.calcite.rex.RexNode;
 import org.apache.calcite.rex.RexShuttle;
@@ -103,6 +106,36 @@ public final class Algebra {
               }
             });
     return List.copyOf(columns.values());
+  }
+
+  /**
+   * A subquery that reads outer columns in the place of some calls over outer columns.
+   *
+   * @param columns the column that holds the result of each call
+   */
+  public RexSubQuery withOuterColumns(RexSubQuery subquery, Map<RexNode, RexInputRef> columns) {
+    Map<RexNode, RexNode> placeholders = new HashMap<>();
+    columns.forEach((call, column) ->
+        placeholders.put(
+            call.accept(Rewrites.columns(outer::to)),
+            cluster.getRexBuilder().ensureType(call.getType(), outer.to(column), false)));
+    return withCallsReplaced(subquery, placeholders);
+  }
+
+  private static RexSubQuery withCallsReplaced(RexSubQuery subquery, Map<RexNode, RexNode> values) {
+    RexShuttle replacing =
+        new RexShuttle() {
+          @Override
+          public RexNode visitCall(RexCall call) {
+            return values.get(call) instanceof RexNode value ? value : super.visitCall(call);
+          }
+
+          @Override
+          public RexNode visitSubQuery(RexSubQuery inner) {
+            return withCallsReplaced((RexSubQuery) super.visitSubQuery(inner), values);
+          }
+        };
+    return OuterReferences.withRel(subquery, Rewrites.everywhere(subquery.rel, replacing));
   }
 
   /** An empty relation that has some columns. */
