@@ -92,7 +92,7 @@ final class Trial implements AutoCloseable {
     changed = !own.failed();
     if (own.failed()) {
       report.refused("the engine", own, text(sql, Rendering.Reader.ENGINE));
-      if (!own.isRefusal()
+      if (!own.isUnsupported()
           && postgresFor(sql) instanceof Postgres peer
           && !peer.run(text(sql, Rendering.Reader.POSTGRES)).failed()) {
         return new Difference(Way.PLAIN, own, "no error, as in PostgreSQL", true);
@@ -207,7 +207,9 @@ final class Trial implements AutoCloseable {
               && run.getKey().preparation() != Way.Preparation.PARAMETERS;
       Verdict verdict = expected.judge(outcome, Tolerance.FLOATING_POINT);
       if (outcome.isRefusal() && !bound) {
-        if (other == null || !other.failed()) {
+        if (other != null && !other.failed() && !outcome.isUnsupported()) {
+          return new Difference(run.getKey(), outcome, "no error, as in PostgreSQL");
+        } else if (other == null || !other.failed()) {
           report.refused("the engine", outcome, text(sql, Rendering.Reader.ENGINE));
         }
       } else if (verdict == Verdict.WRONG

@@ -74,9 +74,14 @@ public record Outcome(
     return error.startsWith("22") || error.startsWith("21");
   }
 
+  /** Whether the statement was rejected as not supported. */
+  public boolean isUnsupported() {
+    return error.startsWith("0A");
+  }
+
   /** Whether the statement was rejected as invalid or as not supported. */
   public boolean isRefusal() {
-    return error.startsWith("0A") || (error.startsWith("42") && !error.startsWith("42501"));
+    return isUnsupported() || (error.startsWith("42") && !error.startsWith("42501"));
   }
 
   /** The same with the contents of tables. */
