@@ -26,7 +26,9 @@ public record ExistingIndex(
   public static List<ExistingIndex> of(TableDefinition table, Catalog catalog) {
     List<ExistingIndex> all = new ArrayList<>();
     for (IndexDefinition index : catalog.indexesOf(table.id())) {
-      if (!index.unique() && index.constraint() == null && !index.traits().unbuilt()) {
+      if (!index.unique()
+          && index.constraint() == null
+          && (!index.traits().unbuilt() || isInterval(index, table))) {
         all.add(of(index, table));
       }
     }
@@ -54,8 +56,14 @@ public record ExistingIndex(
     List<Object> key =
         index.condition(table) == null ? List.copyOf(index.columns()) : List.of(index.name());
     IndexCandidate.Kind kind =
-        index.isInverted(table) ? IndexCandidate.Kind.INVERTED : IndexCandidate.Kind.ORDERED;
+        index.isInverted(table)
+            ? IndexCandidate.Kind.INVERTED
+            : isInterval(index, table) ? IndexCandidate.Kind.INTERVAL : IndexCandidate.Kind.ORDERED;
     return new ExistingIndex(index.id(), index.name(), table.id(), kind, key);
+  }
+
+  private static boolean isInterval(IndexDefinition index, TableDefinition table) {
+    return !index.intervalIndexes(table).isEmpty();
   }
 
   /** Whether another index of its table serves all of its reads. */
@@ -63,7 +71,9 @@ public record ExistingIndex(
     return other.id != id
         && other.tableId == tableId
         && other.kind == kind
-        && Collections.indexOfSubList(other.key, key) == 0;
+        && (kind == IndexCandidate.Kind.INTERVAL
+            ? other.key.equals(key)
+            : Collections.indexOfSubList(other.key, key) == 0);
   }
 
   /** Whether a plan may use it. */

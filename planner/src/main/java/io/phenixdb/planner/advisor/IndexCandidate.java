@@ -1,6 +1,7 @@
 package io.phenixdb.planner.advisor;
 
 import io.phenixdb.parser.tree.Identifiers;
+import io.phenixdb.planner.optimizer.adapter.segment.IndexMethod;
 import io.phenixdb.planner.statement.ddl.scope.Naming;
 import io.phenixdb.planner.statement.ddl.scope.ObjectText;
 import io.phenixdb.storage.catalog.Catalog;
@@ -10,16 +11,18 @@ import java.util.List;
 /**
  * An index that a plan might profit from.
  *
+ * @param columns ordinals of the columns that it reads
  * @param definition what follows the table's name in the statement that creates it
+ * @param mayFail whether its expressions have no value for some rows, which could not be written
  */
 public record IndexCandidate(
-    TableDefinition table, Kind kind, List<Integer> columns, String definition) {
+    TableDefinition table, Kind kind, List<Integer> columns, String definition, boolean mayFail) {
 
   /** The kinds of index. */
   public enum Kind {
     ORDERED(500),
-    /** Over trigrams, JSON or an array. Building one rewrites the table. */
     INVERTED(5_000),
+    INTERVAL(500),
     TEXT(5_000),
     /** For searches that state a target accuracy. Other searches stay exact. */
     VECTOR(20_000),
@@ -32,15 +35,23 @@ public record IndexCandidate(
       this.upkeepNanos = upkeepNanos;
     }
 
+    static Kind of(IndexMethod method) {
+      return switch (method) {
+        case ORDERED -> ORDERED;
+        case INVERTED -> INVERTED;
+        case INTERVAL -> INTERVAL;
+      };
+    }
+
     /** The estimated time that such an index takes for each written row. */
     public double upkeepNanos() {
       return upkeepNanos;
     }
   }
 
-  /** Whether it can be built without rewriting rows and without changing any answer. */
+  /** Whether it changes no answer and makes no write fail. */
   public boolean isSafe() {
-    return kind != Kind.INVERTED && kind != Kind.APPROXIMATE_VECTOR;
+    return !mayFail && kind != Kind.APPROXIMATE_VECTOR;
   }
 
   /** A name that no index of the table's schema has. */

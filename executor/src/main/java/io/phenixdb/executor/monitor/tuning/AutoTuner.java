@@ -53,6 +53,9 @@ public final class AutoTuner {
   private final Map<Long, IndexLedger> ledgers = new HashMap<>();
   private Map<TrackedStatement, Counters> lastReview = Map.of();
 
+  /** The time that the kept indexes have saved in the last review. */
+  private double gainedNanos;
+
   /** The time that has to pass before the work so far is within the limit. Of one thread. */
   private long debtNanos;
 
@@ -96,18 +99,24 @@ public final class AutoTuner {
   }
 
   /**
-   * Reviews its indexes, and looks for new ones unless it has used up its CPU time. Returns the
-   * pause before the next run. Called by one thread.
+   * Reviews its indexes, and looks for new ones unless it has used up its CPU time. It may also
+   * spend the time that its indexes save. Returns the pause before the next run. Called by one
+   * thread.
    */
   public Duration run(CpuClock cpu) {
     long start = cpu.nanos();
     review();
     Duration pause = PAUSE.plusNanos((cpu.nanos() - start) * TIME_PER_WORK);
+    debtNanos = (long) Math.max(0, debtNanos - gain() * TIME_PER_WORK);
     if (debtNanos <= 0) {
       startTrials();
     }
     debtNanos = Math.max(0, debtNanos + (cpu.nanos() - start) * TIME_PER_WORK - pause.toNanos());
     return pause;
+  }
+
+  private synchronized double gain() {
+    return Math.max(0, gainedNanos);
   }
 
   /** Builds candidates for the statements that have run since the last call. */
@@ -133,6 +142,7 @@ public final class AutoTuner {
     Map<TrackedStatement, Counters> now = active ? statistics.snapshotWithNested() : Map.of();
     List<Activity> recent = ids.isEmpty() ? List.of() : Activity.between(lastReview, now);
     lastReview = now;
+    gainedNanos = 0;
     for (ManagedIndexes.Marked marked : all) {
       if (marked.onTrial()) {
         decisions.attempt(marked.index().dropSql(), () -> judge(marked, now));
@@ -157,7 +167,8 @@ public final class AutoTuner {
     ExistingIndex index = marked.index();
     Catalog catalog = engine.catalog();
     IndexLedger ledger = ledgers.computeIfAbsent(index.id(), id -> newLedger(index, List.of()));
-    ledger.update(index, catalog, recent, indexes.upkeepNanos(index), clock.millis());
+    gainedNanos +=
+        ledger.update(index, catalog, recent, indexes.upkeepNanos(index), clock.millis());
     String reason =
         replacement(index, catalog, all) instanceof ExistingIndex other
             ? "index " + other.name().name() + " serves the same reads"

@@ -35,6 +35,7 @@ record IndexEffect(
   private static final double NOISE_SHARE = 0.1;
 
   private static final double NOISE_ERRORS = 2;
+  private static final double PLAIN_FACTOR = 4;
   private static final int MIN_CONTROLS = 3;
   private static final int MIN_CONTROL_CALLS = 20;
 
@@ -112,6 +113,11 @@ record IndexEffect(
 
   boolean helps() {
     return calls > 0 && readersWithoutNanos - withNanos() > LEAST_GAIN * readersWithoutNanos;
+  }
+
+  /** Whether the gain is too large to be noise, even in a few calls. */
+  boolean isPlain() {
+    return readersWithoutNanos > PLAIN_FACTOR * withNanos();
   }
 
   /** The time of its readers, and what it has added to writes. */

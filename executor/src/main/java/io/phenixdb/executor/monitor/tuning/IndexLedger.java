@@ -47,8 +47,12 @@ final class IndexLedger {
     before.forEach(old -> nanosWithout.put(old.statement(), old.counters().meanNanos()));
   }
 
-  /** Books a period. {@code upkeepNanos} is the index's total at its end. */
-  void update(
+  /**
+   * Books a period, and returns what the index has gained in it.
+   *
+   * @param upkeepNanos the index's total at the end of the period
+   */
+  double update(
       ExistingIndex index,
       Catalog catalog,
       List<Activity> period,
@@ -80,6 +84,7 @@ final class IndexLedger {
     if (unknown.size() <= PLANNED_AN_UPDATE) {
       balanceNanos = Math.min(maxBalanceNanos, balanceNanos + saved - upkeep);
     }
+    return saved - upkeep;
   }
 
   /** A statement that cannot be planned without the index needs it. */

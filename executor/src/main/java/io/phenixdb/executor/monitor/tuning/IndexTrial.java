@@ -82,7 +82,7 @@ final class IndexTrial {
     if (elapsed >= LONG_PERIOD.toMillis()) {
       return effect.calls() >= FEW_CALLS || elapsed >= LONGEST_PERIOD.toMillis() ? effect : null;
     }
-    if (effect.calls() < ENOUGH_CALLS) {
+    if (effect.calls() < (effect.isPlain() ? FEW_CALLS : ENOUGH_CALLS)) {
       return null;
     }
     agreeingPeriods = helped == effect.helps() ? agreeingPeriods + 1 : 1;

@@ -5,9 +5,9 @@ import io.phenixdb.planner.catalog.builtin.ArithmeticOperator;
 import io.phenixdb.planner.catalog.builtin.ArrayFunction;
 import io.phenixdb.planner.catalog.builtin.DatetimeFunction;
 import io.phenixdb.planner.catalog.builtin.LogicOperator;
+import io.phenixdb.planner.catalog.builtin.OperatorSymbols;
 import io.phenixdb.planner.catalog.builtin.PatternFunction;
 import io.phenixdb.planner.catalog.builtin.ScalarFunction;
-import io.phenixdb.planner.catalog.builtin.TextFunction;
 import io.phenixdb.planner.catalog.builtin.VectorFunction;
 import io.phenixdb.planner.plan.physical.AggregateCall;
 import io.phenixdb.planner.plan.physical.AggregateFunction;
@@ -150,7 +150,7 @@ public final class ExpressionText {
 
   private String call(Expression.Call call, int outer) {
     List<Expression> arguments = call.arguments();
-    String operator = operator(call.function());
+    String operator = OperatorSymbols.infix(call.function());
     if (operator != null && arguments.size() == 2) {
       int precedence = precedence(call.function());
       String text =
@@ -161,7 +161,7 @@ public final class ExpressionText {
               + text(arguments.get(1), precedence + 1);
       return precedence < outer ? "(" + text + ")" : text;
     }
-    String postfix = postfix(call.function());
+    String postfix = OperatorSymbols.postfix(call.function());
     if (postfix != null && arguments.size() == 1) {
       String text = text(arguments.get(0), 5) + postfix;
       return 4 < outer ? "(" + text + ")" : text;
@@ -189,57 +189,6 @@ public final class ExpressionText {
         ? ValueText.standard(constant.type(), constant.value(), ZoneOffset.UTC)
             .toUpperCase(Locale.ROOT)
         : text(field, 0);
-  }
-
-  private static @org.jspecify.annotations.Nullable String postfix(ScalarFunction function) {
-    return switch (function) {
-      case LogicOperator.IS_NULL -> " IS NULL";
-      case LogicOperator.IS_NOT_NULL -> " IS NOT NULL";
-      case LogicOperator.IS_TRUE -> " IS TRUE";
-      case LogicOperator.IS_NOT_TRUE -> " IS NOT TRUE";
-      case LogicOperator.IS_FALSE -> " IS FALSE";
-      case LogicOperator.IS_NOT_FALSE -> " IS NOT FALSE";
-      default -> null;
-    };
-  }
-
-  private static @org.jspecify.annotations.Nullable String operator(ScalarFunction function) {
-    return switch (function) {
-      case LogicOperator.OR -> "OR";
-      case LogicOperator.AND -> "AND";
-      case LogicOperator.EQUAL -> "=";
-      case LogicOperator.NOT_EQUAL -> "<>";
-      case LogicOperator.LESS -> "<";
-      case LogicOperator.LESS_OR_EQUAL -> "<=";
-      case LogicOperator.GREATER -> ">";
-      case LogicOperator.GREATER_OR_EQUAL -> ">=";
-      case LogicOperator.IS_DISTINCT_FROM -> "IS DISTINCT FROM";
-      case LogicOperator.IS_NOT_DISTINCT_FROM -> "IS NOT DISTINCT FROM";
-      case PatternFunction.LIKE -> "LIKE";
-      case PatternFunction.ILIKE -> "ILIKE";
-      case PatternFunction.SIMILAR_TO -> "SIMILAR TO";
-      case TextFunction.CONCAT -> "||";
-      case ArithmeticOperator.ADD,
-          DatetimeFunction.DATETIME_PLUS,
-          DatetimeFunction.DAYS_PLUS,
-          VectorFunction.VECTOR_ADD ->
-          "+";
-      case ArithmeticOperator.SUBTRACT,
-          DatetimeFunction.DATETIME_MINUS,
-          DatetimeFunction.DATETIME_DIFFERENCE,
-          VectorFunction.VECTOR_SUBTRACT ->
-          "-";
-      case ArithmeticOperator.MULTIPLY, VectorFunction.VECTOR_MULTIPLY -> "*";
-      case ArithmeticOperator.DIVIDE -> "/";
-      case ArithmeticOperator.MODULO -> "%";
-      case VectorFunction.EUCLIDEAN_DISTANCE -> "<->";
-      case VectorFunction.COSINE_DISTANCE -> "<=>";
-      case VectorFunction.DOT_DISTANCE -> "<#>";
-      case VectorFunction.MANHATTAN_DISTANCE -> "<+>";
-      case VectorFunction.HAMMING_DISTANCE -> "<~>";
-      case VectorFunction.JACCARD_DISTANCE -> "<%>";
-      default -> null;
-    };
   }
 
   private static int precedence(ScalarFunction function) {

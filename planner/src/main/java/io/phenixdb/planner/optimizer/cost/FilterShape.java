@@ -1,18 +1,13 @@
 package io.phenixdb.planner.optimizer.cost;
 
-import io.phenixdb.planner.catalog.builtin.ArrayFunction;
-import io.phenixdb.planner.catalog.builtin.JsonFunction;
 import io.phenixdb.planner.catalog.builtin.LogicOperator;
 import io.phenixdb.planner.catalog.builtin.PatternFunction;
-import io.phenixdb.planner.catalog.builtin.SearchFunction;
 import io.phenixdb.planner.catalog.builtin.TextFunction;
 import io.phenixdb.planner.plan.physical.Expression;
 import io.phenixdb.planner.plan.physical.Immutability;
 import io.phenixdb.planner.plan.physical.PhysicalPlan;
 import java.nio.charset.StandardCharsets;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
@@ -22,21 +17,11 @@ import org.jspecify.annotations.Nullable;
  *
  * @param equal columns that equal a value or one of a list, ascending
  * @param ranged other columns that have a bound or a prefix
- * @param patterns text columns that are matched with a pattern
- * @param contained JSON and array columns that must contain something
- * @param languages columns that are searched with {@code @@}, with their languages
  */
-public record FilterShape(
-    Set<Integer> equal,
-    Set<Integer> ranged,
-    Set<Integer> patterns,
-    Set<Integer> contained,
-    Map<Integer, String> languages) {
+record FilterShape(Set<Integer> equal, Set<Integer> ranged) {
 
-  public static FilterShape of(PhysicalPlan.SegmentScan scan) {
-    FilterShape shape =
-        new FilterShape(
-            new TreeSet<>(), new TreeSet<>(), new TreeSet<>(), new TreeSet<>(), new HashMap<>());
+  static FilterShape of(PhysicalPlan.SegmentScan scan) {
+    FilterShape shape = new FilterShape(new TreeSet<>(), new TreeSet<>());
     shape.add(scan.filter(), scan.tableColumns());
     shape.ranged.removeAll(shape.equal);
     return shape;
@@ -55,11 +40,11 @@ public record FilterShape(
             LogicOperator.GREATER,
             LogicOperator.GREATER_OR_EQUAL ->
             addCompared(ranged, arguments, columns);
-        case PatternFunction.LIKE, PatternFunction.ILIKE ->
-            addColumn(isPrefix(call) ? ranged : patterns, arguments.getFirst(), columns);
-        case ArrayFunction.CONTAINS_ALL, ArrayFunction.ARRAYS_OVERLAP, JsonFunction.JSON_CONTAINS ->
-            addColumn(contained, arguments.getFirst(), columns);
-        case SearchFunction.TS_MATCHES -> addSearched(arguments.getFirst(), columns);
+        case PatternFunction.LIKE -> {
+          if (isPrefix(call)) {
+            addColumn(ranged, arguments.getFirst(), columns);
+          }
+        }
         default -> {}
       }
     }
@@ -67,21 +52,7 @@ public record FilterShape(
 
   private static boolean isPrefix(Expression.Call like) {
     String pattern = text(like.arguments().get(1));
-    return like.function() == PatternFunction.LIKE
-        && !pattern.isEmpty()
-        && "%_".indexOf(pattern.charAt(0)) < 0;
-  }
-
-  private void addSearched(Expression words, List<Integer> columns) {
-    Expression plain = words instanceof Expression.Cast cast ? cast.operand() : words;
-    if (plain instanceof Expression.Call call
-        && call.function() == SearchFunction.TO_TSVECTOR
-        && call.arguments().size() == 2) {
-      int column = column(call.arguments().getLast(), columns);
-      if (column >= 0) {
-        languages.put(column, text(call.arguments().getFirst()));
-      }
-    }
+    return !pattern.isEmpty() && "%_".indexOf(pattern.charAt(0)) < 0;
   }
 
   private static void addCompared(
@@ -101,7 +72,7 @@ public record FilterShape(
   }
 
   /** The table column that an expression is, apart from casts and padding; else negative. */
-  public static int column(Expression expression, List<Integer> columns) {
+  private static int column(Expression expression, List<Integer> columns) {
     return switch (expression) {
       case Expression.Column column -> columns.get(column.index());
       case Expression.Cast cast -> column(cast.operand(), columns);

@@ -1,17 +1,22 @@
 package io.phenixdb.planner.optimizer.cost;
 
+import io.phenixdb.planner.catalog.builtin.LogicOperator;
+import io.phenixdb.planner.catalog.builtin.SearchFunction;
 import io.phenixdb.planner.catalog.statistics.ColumnStatistics;
 import io.phenixdb.planner.catalog.statistics.Perturbation;
 import io.phenixdb.planner.catalog.statistics.TableStatistics;
 import io.phenixdb.planner.optimizer.adapter.segment.TableIndexes;
 import io.phenixdb.planner.plan.physical.Expression;
+import io.phenixdb.planner.plan.physical.Immutability;
 import io.phenixdb.planner.plan.physical.IndexAccess;
 import io.phenixdb.planner.plan.physical.IndexOrder;
+import io.phenixdb.planner.plan.physical.Operands;
 import io.phenixdb.planner.plan.physical.PhysicalPlan;
 import io.phenixdb.planner.plan.physical.SubqueryPlans;
 import io.phenixdb.planner.plan.verification.Verification;
 import io.phenixdb.storage.catalog.LookupIndex;
 import io.phenixdb.storage.catalog.TableDefinition;
+import io.phenixdb.storage.column.type.Layout;
 import java.util.List;
 import java.util.function.ToDoubleFunction;
 import java.util.stream.Stream;
@@ -93,13 +98,24 @@ public final class PlanCost {
   }
 
   private static double filterCost(PhysicalPlan.SegmentScan scan) {
-    if (scan.filter() == null) {
-      return 0;
+    return scan.filter() instanceof Expression filter ? TEST_A_ROW + callCost(filter) : 0;
+  }
+
+  /** The cost of the calls that look into a text, JSON, an array or another long value. */
+  private static double callCost(Expression expression) {
+    double own = 0;
+    if (expression instanceof Expression.Call call
+        && !(call.function() instanceof LogicOperator)
+        && call.arguments().stream().anyMatch(PlanCost::isLongValueOfRow)) {
+      own = call.function() == SearchFunction.TO_TSVECTOR ? ANALYZE_A_TEXT : SEARCH_A_VALUE;
     }
-    FilterShape filter = FilterShape.of(scan);
-    return TEST_A_ROW
-        + (filter.patterns().size() + filter.contained().size()) * SEARCH_A_VALUE
-        + filter.languages().size() * ANALYZE_A_TEXT;
+    return own + Operands.of(expression).stream().mapToDouble(PlanCost::callCost).sum();
+  }
+
+  private static boolean isLongValueOfRow(Expression value) {
+    Layout layout = value.type().layout();
+    return (layout == Layout.BYTES || layout == Layout.ARRAY)
+        && !Immutability.isSteadyInStatement(value);
   }
 
   private double vectorSearch(PhysicalPlan.VectorSearch search) {
@@ -138,9 +154,13 @@ public final class PlanCost {
     }
     double ofPrefix = Math.max(rows(scan), rowsPerValue(table, columns.subList(0, equal)));
     boolean ranged = equal < columns.size() && filter.ranged().contains(columns.get(equal));
-    if (TableIndexes.isInverted(table, access.index())
+    if (access.index().interval()
+        || TableIndexes.isInverted(table, access.index())
         || equal + (ranged ? 1 : 0) == filter.equal().size() + filter.ranged().size()) {
-      return filter.equal().isEmpty() && filter.ranged().isEmpty() && scan.order() != null
+      return filter.equal().isEmpty()
+              && filter.ranged().isEmpty()
+              && scan.order() != null
+              && !TableIndexes.isPartial(table, access.index())
           ? rows(table)
           : rows(scan);
     }

@@ -198,7 +198,8 @@ public enum Failure {
           VectorFunction.DOT_DISTANCE ->
           possibleUnless(operands.stream().allMatch(each -> TypeMapping.isVector(each.getType())));
       case InterpretedFunction _, RegisteredFunction _ -> POSSIBLE;
-      default -> possibleUnless(operands.isEmpty() || acceptsAll(function));
+      default ->
+          possibleUnless(operands.isEmpty() || acceptsAll(function) || canOnlyOverflow(function));
     };
   }
 
@@ -214,10 +215,8 @@ public enum Failure {
     };
   }
 
-  /** Whether a function has no invalid arguments. */
-  private static boolean acceptsAll(ScalarFunction function) {
+  private static boolean canOnlyOverflow(ScalarFunction function) {
     return switch (function) {
-      case CollationFunction _, TrigramFunction _, SparseFunction _ -> true;
       case NumericFunction.NUMERIC_ADD,
           NumericFunction.NUMERIC_SUBTRACT,
           NumericFunction.NUMERIC_MULTIPLY,
@@ -226,8 +225,17 @@ public enum Failure {
           DatetimeFunction.DATETIME_MINUS,
           DatetimeFunction.DATETIME_DIFFERENCE,
           DatetimeFunction.DAYS_PLUS,
-          DatetimeFunction.DAYS_MINUS,
-          TextFunction.CONCAT,
+          DatetimeFunction.DAYS_MINUS ->
+          true;
+      default -> false;
+    };
+  }
+
+  /** Whether a function has no invalid arguments. */
+  public static boolean acceptsAll(ScalarFunction function) {
+    return switch (function) {
+      case CollationFunction _, TrigramFunction _, SparseFunction _ -> true;
+      case TextFunction.CONCAT,
           TextFunction.CONCAT_WS,
           TextFunction.CONCAT_TEXTS,
           TextFunction.LOWER,
@@ -274,8 +282,13 @@ public enum Failure {
   }
 
   private static boolean convertsAll(RexCall conversion) {
-    DataType target = TypeMapping.dataType(conversion.getType());
-    DataType source = TypeMapping.dataType(conversion.getOperands().getFirst().getType());
+    return convertsAll(
+        TypeMapping.dataType(conversion.getOperands().getFirst().getType()),
+        TypeMapping.dataType(conversion.getType()));
+  }
+
+  /** Whether a cast has a result for any value. */
+  public static boolean convertsAll(DataType source, DataType target) {
     return target.equals(DataType.VARCHAR)
         || (target.kind() == TypeKind.JSON && source.kind() == TypeKind.JSON)
         || target.equals(WiderTypes.of(source, target));

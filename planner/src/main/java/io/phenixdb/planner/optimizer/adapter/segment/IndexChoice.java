@@ -106,29 +106,32 @@ final class IndexChoice {
   }
 
   private IndexAccess access(IndexPrefix index, Expression condition) {
-    if (index.interval()) {
-      int last = index.intervalPosition(table);
-      int column = index.columns().get(last);
-      IntervalConditions interval = new IntervalConditions(column, last);
-      KeyCondition overlaps =
-          IntervalKey.supports(table.columns().get(column).type())
-              ? interval.of(condition)
-              : interval.ofPeriod(new KeyConditions(table, index.columns()).of(condition));
-      // It lacks the rows without an interval, so the other columns alone cannot be searched.
-      return new IndexAccess(
-          index,
-          overlaps.equals(KeyCondition.TRUE)
-              ? overlaps
-              : KeyConditions.and(
-                  List.of(
-                      new KeyConditions(table, index.columns().subList(0, last)).of(condition),
-                      overlaps)));
-    }
-    if (TableIndexes.isInverted(table, index)) {
-      Expression terms = Objects.requireNonNull(generated.get(index.columns().getFirst()));
-      return new IndexAccess(index, new TermConditions(terms).of(condition));
-    }
-    return new IndexAccess(index, new KeyConditions(table, index.columns()).of(condition));
+    return new IndexAccess(
+        index,
+        switch (IndexMethod.of(table, index)) {
+          case ORDERED -> new KeyConditions(table, index.columns()).of(condition);
+          case INVERTED ->
+              new TermConditions(Objects.requireNonNull(generated.get(index.columns().getFirst())))
+                  .of(condition);
+          case INTERVAL -> ofInterval(index, condition);
+        });
+  }
+
+  private KeyCondition ofInterval(IndexPrefix index, Expression condition) {
+    int last = index.intervalPosition(table);
+    int column = index.columns().get(last);
+    IntervalConditions interval = new IntervalConditions(column, last);
+    KeyCondition overlaps =
+        IntervalKey.supports(table.columns().get(column).type())
+            ? interval.of(condition)
+            : interval.ofPeriod(new KeyConditions(table, index.columns()).of(condition));
+    // It lacks the rows without an interval, so the other columns alone cannot be searched.
+    return overlaps.equals(KeyCondition.TRUE)
+        ? overlaps
+        : KeyConditions.and(
+            List.of(
+                new KeyConditions(table, index.columns().subList(0, last)).of(condition),
+                overlaps));
   }
 
   /** The columns that limit the ranges of an access, or the rows of its partial index. */
@@ -225,6 +228,6 @@ final class IndexChoice {
   }
 
   private boolean isOrdered(IndexPrefix index) {
-    return !index.interval() && !TableIndexes.isInverted(table, index);
+    return IndexMethod.of(table, index) == IndexMethod.ORDERED;
   }
 }

@@ -20,10 +20,13 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import org.apache.calcite.plan.RelOptTable;
+import org.apache.calcite.plan.RelOptUtil;
 import org.apache.calcite.rex.RexBuilder;
+import org.apache.calcite.rex.RexCall;
 import org.apache.calcite.rex.RexInputRef;
 import org.apache.calcite.rex.RexNode;
 import org.apache.calcite.rex.RexUtil;
+import org.apache.calcite.sql.SqlKind;
 import org.apache.calcite.sql.fun.SqlStdOperatorTable;
 import org.jspecify.annotations.Nullable;
 
@@ -95,7 +98,7 @@ final class KeptExpressions {
 
   /** A filter that implies the conditions in some columns, with kept expressions replaced. */
   RexNode replaced(RexNode filter, Set<Integer> conditionColumns, RexBuilder builder) {
-    List<RexNode> conjuncts = new ArrayList<>(List.of(replaced(filter)));
+    List<RexNode> conjuncts = new ArrayList<>(List.of(replaced(withSafeCasts(filter, builder))));
     for (int column : conditionColumns) {
       if (readsIndexKey(condition(column))) {
         conjuncts.add(
@@ -106,6 +109,42 @@ final class KeptExpressions {
     return conjuncts.size() == 1
         ? conjuncts.getFirst()
         : RexUtil.composeConjunction(builder, conjuncts);
+  }
+
+  /**
+   * A filter whose comparisons read the column of a TRY_CAST in the place of a cast. A row that
+   * cannot be converted is then left out, as an index on another condition would leave it out.
+   */
+  private RexNode withSafeCasts(RexNode filter, RexBuilder builder) {
+    if (kept.values().stream()
+        .noneMatch(value -> value instanceof Expression.Cast cast && cast.safe())) {
+      return filter;
+    }
+    return RexUtil.composeConjunction(
+        builder,
+        RelOptUtil.conjunctions(filter).stream()
+            .map(conjunct ->
+                conjunct instanceof RexCall test && rejectsNull(test)
+                    ? test.clone(
+                        test.getType(), test.getOperands().stream().map(this::safeColumn).toList())
+                    : conjunct)
+            .toList());
+  }
+
+  private static boolean rejectsNull(RexCall test) {
+    return test.getType().isNullable()
+        && (test.isA(SqlKind.ORDER_COMPARISON)
+            || test.isA(SqlKind.EQUALS)
+            || test.isA(SqlKind.SEARCH));
+  }
+
+  private RexNode safeColumn(RexNode operand) {
+    return operand instanceof RexCall
+            && lowered(operand)
+                instanceof Expression.Cast(Expression value, DataType type, boolean _)
+            && columnOf(new Expression.Cast(value, type, true)) instanceof Integer column
+        ? RexInputRef.of(column, optTable.getRowType())
+        : operand;
   }
 
   /** A condition over the table's fields, with kept expressions replaced by their columns. */

@@ -180,8 +180,15 @@ record KeyConditions(TableDefinition table, List<Integer> indexColumns) {
             && column.type().isCharacter()
             && isConstant(arguments.get(1))
             && (escape == null || isConstant(escape))
+            && !(BACKSLASH.equals(escape) && startsWithWildcard(arguments.get(1)))
         ? new KeyCondition.StartsWith(position(column), arguments.get(1), escape)
         : TRUE;
+  }
+
+  private static boolean startsWithWildcard(Expression pattern) {
+    return pattern instanceof Expression.Constant(byte[] text, DataType _)
+        && text.length > 0
+        && (text[0] == '%' || text[0] == '_');
   }
 
   private KeyCondition anyOf(Expression operand, Expression array) {

@@ -82,7 +82,7 @@ public final class Alteration {
     this.table = table;
 
     this.draft = new TableDraft(table);
-    this.converted = new ConvertedColumns(scope, table);
+    this.converted = new ConvertedColumns(scope, table, before);
   }
 
   /** Remembers that an action found nothing to do. */

@@ -3,7 +3,6 @@ package io.phenixdb.planner.statement.ddl.alter;
 import io.phenixdb.parser.ddl.alter.SetColumnType;
 import io.phenixdb.planner.logical.lookup.CatalogNames;
 import io.phenixdb.planner.statement.ddl.scope.DdlScope;
-import io.phenixdb.planner.statement.ddl.scope.TunerMarks;
 import io.phenixdb.planner.statement.ddl.table.ColumnChanges;
 import io.phenixdb.planner.statement.ddl.table.ColumnPlanner;
 import io.phenixdb.planner.statement.ddl.table.GenerationPlanner;
@@ -19,7 +18,6 @@ import io.phenixdb.storage.catalog.Collation;
 import io.phenixdb.storage.catalog.ColumnDefinition;
 import io.phenixdb.storage.catalog.IdentityKind;
 import io.phenixdb.storage.catalog.PropertyGraphDefinition;
-import io.phenixdb.storage.catalog.QualifiedName;
 import io.phenixdb.storage.catalog.Reference;
 import io.phenixdb.storage.catalog.SearchIndexDefinition;
 import io.phenixdb.storage.catalog.SequenceDefinition;
@@ -68,6 +66,7 @@ record ColumnTypePlanner(DdlScope scope) {
             : set.using();
     if (!type.equals(column.type()) || using != null) {
       refuseFollowed(alteration.table, set, column);
+      new AutomaticIndexes(scope, alteration).dropExpressionsOver(column);
     }
     boolean widens = ColumnChanges.widens(column.type(), type);
     if (using != null || (!widens && !type.equals(column.type()))) {
@@ -240,19 +239,10 @@ record ColumnTypePlanner(DdlScope scope) {
     }
   }
 
-  /** Drops an index that the tuner has created; it must not hold up a migration. */
-  private boolean dropIfAutomatic(Alteration alteration, long indexId, QualifiedName name) {
-    boolean automatic = TunerMarks.isMarked(scope.catalog(), alteration.table.id(), name);
-    CatalogChange drop = new CatalogChange.DropIndex(indexId);
-    if (automatic && !alteration.before.contains(drop)) {
-      alteration.before.add(drop);
-    }
-    return automatic;
-  }
-
   /** Graphs and vector and full-text indexes are built on the values of the old type. */
   private void refuseBuiltOn(Alteration alteration, SetColumnType set, int ordinal) {
     long tableId = alteration.table.id();
+    AutomaticIndexes automatic = new AutomaticIndexes(scope, alteration);
     List<String> users = new ArrayList<>();
     for (PropertyGraphDefinition graph : scope.catalog().graphsOf(tableId)) {
       if (new OrdinalShift(ordinal).isKey(graph, tableId)) {
@@ -261,13 +251,12 @@ record ColumnTypePlanner(DdlScope scope) {
     }
     for (VectorIndexDefinition index : scope.catalog().vectorIndexesOf(tableId)) {
       if ((index.readColumns().contains(ordinal) || index.includedColumns().contains(ordinal))
-          && !dropIfAutomatic(alteration, index.id(), index.name())) {
+          && !automatic.drop(index.id(), index.name())) {
         users.add("index " + index.name());
       }
     }
     for (TextIndexDefinition index : scope.catalog().textIndexesOf(tableId)) {
-      if (index.readColumns().contains(ordinal)
-          && !dropIfAutomatic(alteration, index.id(), index.name())) {
+      if (index.readColumns().contains(ordinal) && !automatic.drop(index.id(), index.name())) {
         users.add("index " + index.name());
       }
     }

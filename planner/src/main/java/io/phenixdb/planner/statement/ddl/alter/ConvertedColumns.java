@@ -31,12 +31,17 @@ final class ConvertedColumns {
 
   private final DdlScope scope;
   private final TableDefinition table;
+
+  /** The changes that come first, and may drop indexes for good. */
+  private final List<CatalogChange> earlier;
+
   private final Map<Integer, ColumnDefinition> columns = new LinkedHashMap<>();
 
   /** The ordinals of the hidden columns that are generated from those. */
   private final Set<Integer> derived = new HashSet<>();
 
-  ConvertedColumns(DdlScope scope, TableDefinition table) {
+  ConvertedColumns(DdlScope scope, TableDefinition table, List<CatalogChange> earlier) {
+    this.earlier = earlier;
     this.scope = scope;
     this.table = table;
   }
@@ -81,6 +86,7 @@ final class ConvertedColumns {
   private List<IndexDefinition> indexes() {
     return scope.catalog().indexesOf(table.id()).stream()
         .filter(index -> concerns(index.allColumns()))
+        .filter(index -> !earlier.contains(new CatalogChange.DropIndex(index.id())))
         .toList();
   }
 
