@@ -199,7 +199,7 @@
     )]]></replacetoken>
       <replacevalue><![CDATA[        <ALL>
     |
-        LOOKAHEAD(1) <NULL>
+        LOOKAHEAD({ getToken(1).kind == NULL && !"::".equals(getToken(2).image) }) <NULL>
     |
         offsetFetch[1] = RowCount()
     )]]></replacevalue>

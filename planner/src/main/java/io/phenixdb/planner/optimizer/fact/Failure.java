@@ -83,6 +83,11 @@ public enum Failure {
     return ofCalls(expression, RexUtil::containsInputRef);
   }
 
+  /** The same for the calls that read a value of an outer row. */
+  public static Failure overOuterValues(RexNode expression) {
+    return ofCalls(expression, RexUtil::containsCorrelation);
+  }
+
   /** The same without the calls over constants, which fail for all rows or for none. */
   public static Failure forSomeRows(RexNode expression) {
     return ofCalls(expression, Failure::readsRow);

@@ -105,8 +105,8 @@ final class OuterDomain {
           selected && Failure.forSomeRows(project).isAtLeast(Failure.ON_OVERFLOW);
       case Filter filter ->
           RelOptUtil.conjunctions(filter.getCondition()).stream()
-              .anyMatch(term -> (selected || SelectedRows.isGuarded(term)) && mayFail(term));
-      case Join join -> selected && mayFail(join.getCondition());
+              .anyMatch(term -> mayFail(term, selected || SelectedRows.isGuarded(term)));
+      case Join join -> mayFail(join.getCondition(), selected);
       // Overflow does not count: most subqueries have some arithmetic.
       case Correlate join ->
           Dependence.readsOuterRow(join.getLeft())
@@ -119,8 +119,11 @@ final class OuterDomain {
     };
   }
 
-  private static boolean mayFail(RexNode expression) {
-    return Failure.forSomeRows(expression).isAtLeast(Failure.ON_OVERFLOW);
+  /** Without a domain, a condition is computed with the inner values in place of the outer ones. */
+  private static boolean mayFail(RexNode condition, boolean readsSelectedRows) {
+    Failure failure =
+        readsSelectedRows ? Failure.forSomeRows(condition) : Failure.overOuterValues(condition);
+    return failure.isAtLeast(Failure.ON_OVERFLOW);
   }
 
   /**
