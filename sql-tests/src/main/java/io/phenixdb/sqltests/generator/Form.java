@@ -18,6 +18,7 @@ import static io.phenixdb.sqltests.generator.Type.REAL;
 import static io.phenixdb.sqltests.generator.Type.SMALLINT;
 import static io.phenixdb.sqltests.generator.Type.TEXT;
 import static io.phenixdb.sqltests.generator.Type.TEXTS;
+import static io.phenixdb.sqltests.generator.Type.TIME;
 import static io.phenixdb.sqltests.generator.Type.TIMESTAMP;
 import static io.phenixdb.sqltests.generator.Type.VARCHAR;
 
@@ -41,6 +42,7 @@ record Form(Type result, String template, List<Type> operands) {
           of(INT, "java_half({})", INT),
           of(INT, "CAST({} AS INT)", SMALLINT),
           of(INT, "CAST({} AS INT)", BOOLEAN),
+          of(INT, "CAST({} AS INT)", DECIMAL),
           of(INT, "length({})", TEXT),
           of(INT, "length({})", CHAR),
           of(INT, "octet_length({})", VARCHAR),
@@ -55,6 +57,7 @@ record Form(Type result, String template, List<Type> operands) {
           of(BIGINT, "({} + {})", BIGINT, INT),
           of(DECIMAL, "CAST({} AS NUMERIC(8, 2))", INT),
           of(DECIMAL, "CAST({} + {} AS NUMERIC(8, 2))", DECIMAL, DECIMAL),
+          of(DECIMAL, "CAST(CAST({} AS NUMERIC(8, 1)) AS NUMERIC(8, 2))", DECIMAL),
           of(NUMERIC, "CAST({} AS NUMERIC)", INT),
           of(NUMERIC, "CAST({} AS NUMERIC)", DECIMAL),
           of(NUMERIC, "({} + {})", NUMERIC, NUMERIC),
@@ -76,11 +79,13 @@ record Form(Type result, String template, List<Type> operands) {
           of(TEXT, "({} ->> 'k')", JSONB),
           of(CHAR, "CAST({} AS CHAR(4))", VARCHAR),
           of(VARCHAR, "CAST({} AS VARCHAR(6))", CHAR),
+          of(VARCHAR, "CAST(CAST({} AS VARCHAR(1)) AS VARCHAR(6))", TEXT),
           of(DATE, "({} + {})", DATE, INT),
           of(DATE, "CAST({} AS DATE)", TIMESTAMP),
           of(TIMESTAMP, "CAST({} AS TIMESTAMP)", DATE),
           of(TIMESTAMP, "({} + {})", TIMESTAMP, INTERVAL),
           of(TIMESTAMP, "date_trunc('month', {})", TIMESTAMP),
+          of(TIME, "CAST({} AS TIME)", TIMESTAMP),
           of(INTERVAL, "({} + {})", INTERVAL, INTERVAL),
           of(INTS, "ARRAY[{}, {}]", INT, INT),
           of(JSONB, "({} -> 'k')", JSONB),

@@ -138,6 +138,19 @@ record Selects(Grammar grammar, Draw draw) {
     Sources.From from = grammar.sources().named(draw.of(grammar.schema().tables), outer);
     Column id = from.columns().getFirst();
     Sql value = Sql.of("60 / ({} - {})", id.sql(), draw.number(1, 6));
+    List<Column> numbers = outer.outer().stream().filter(each -> each.type() == Type.INT).toList();
+    if (!numbers.isEmpty() && draw.chance(30)) {
+      // Few outer rows have the value 9, but many tables have that key.
+      Sql key = draw.of(numbers).sql();
+      return Sql.of(
+          "(SELECT max({}) FROM {} WHERE {} = {} AND {} < 600 / abs({} - 9))",
+          id.sql(),
+          from.sql(),
+          id.sql(),
+          key,
+          id.sql(),
+          key);
+    }
     Sql link = grammar.conditions().link(List.of(id), outer.outer(), true);
     return Sql.of(
         draw.chance(50) ? "(SELECT {} FROM {} WHERE {})" : "(SELECT max({}) FROM {} WHERE {})",
