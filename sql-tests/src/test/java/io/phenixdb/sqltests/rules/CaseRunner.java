@@ -13,6 +13,10 @@ import io.phenixdb.sqltests.reference.Reference;
 import io.phenixdb.sqltests.reference.Tolerance;
 import io.phenixdb.sqltests.reference.Verdict;
 import java.nio.file.Path;
+import java.sql.Connection;
+import java.sql.DriverManager;
+import java.sql.SQLException;
+import java.sql.Statement;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
@@ -30,26 +34,26 @@ final class CaseRunner implements AutoCloseable {
   private final Database database = EmbeddedDatabase.open(DatabaseOptions.inMemory());
   private final Session session = database.connect("tester");
   private final Path folder;
-  private final String source;
+  private final List<Connection> sources = new ArrayList<>();
   private final Consumer<Executable> checks;
 
   /**
    * A runner that passes its assertions on.
    *
    * @param folder takes the place of {@code $FOLDER}
-   * @param source takes the place of {@code $SOURCE}
    */
-  CaseRunner(Path folder, String source, Consumer<Executable> checks) {
+  CaseRunner(Path folder, Consumer<Executable> checks) {
     this.folder = folder;
-    this.source = source;
     this.checks = checks;
     session.setOption("verification", "on");
     require("ALTER SYSTEM SET learn_plans = off");
   }
 
   /** Runs a block, and returns its plan if it has one. */
-  List<String> run(RuleCase block) {
-    if (block.isSetup()) {
+  List<String> run(RuleCase block) throws SQLException {
+    if (block.source() instanceof String url) {
+      fill(url, block.statements());
+    } else if (block.isSetup()) {
       block.statements().forEach(this::require);
     }
     if (!block.hasPlan()) {
@@ -58,6 +62,16 @@ final class CaseRunner implements AutoCloseable {
     List<String> plan = plan(block);
     checkRows(block.statements().getFirst(), block.head());
     return plan;
+  }
+
+  /** The connection stays open, because a database in memory ends with it. */
+  private void fill(String url, List<String> statements) throws SQLException {
+    sources.add(DriverManager.getConnection(expanded(url)));
+    try (Statement statement = sources.getLast().createStatement()) {
+      for (String sql : statements) {
+        statement.execute(sql);
+      }
+    }
   }
 
   private List<String> plan(RuleCase block) {
@@ -119,12 +133,15 @@ final class CaseRunner implements AutoCloseable {
   }
 
   private String expanded(String sql) {
-    return sql.replace("$FOLDER", folder.toString()).replace("$SOURCE", source);
+    return sql.replace("$FOLDER", folder.toString());
   }
 
   @Override
-  public void close() {
+  public void close() throws SQLException {
     session.close();
     database.close();
+    for (Connection source : sources) {
+      source.close();
+    }
   }
 }

@@ -2,6 +2,7 @@ package io.phenixdb.sqltests.rules;
 
 import java.util.ArrayList;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A block of a file of cases.
@@ -12,6 +13,7 @@ import java.util.List;
  */
 record RuleCase(String head, List<String> statements, List<String> plan) {
   private static final String BEFORE_PLAN = "----";
+  private static final String SOURCE = "setup in ";
 
   static RuleCase parse(String block) {
     List<String> lines = block.lines().toList();
@@ -26,8 +28,13 @@ record RuleCase(String head, List<String> statements, List<String> plan) {
     return head.equals("setup");
   }
 
+  /** The JDBC URL of the other database in which the statements run, or null. */
+  @Nullable String source() {
+    return head.startsWith(SOURCE) ? head.substring(SOURCE.length()) : null;
+  }
+
   boolean hasPlan() {
-    return !isSetup() && !head.startsWith("#");
+    return !isSetup() && source() == null && !head.startsWith("#");
   }
 
   String rule() {

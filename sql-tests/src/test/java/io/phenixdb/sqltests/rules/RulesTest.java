@@ -7,10 +7,7 @@ import io.phenixdb.planner.plan.verification.Rule;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.sql.Connection;
-import java.sql.DriverManager;
 import java.sql.SQLException;
-import java.sql.Statement;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -29,7 +26,6 @@ import org.junit.jupiter.params.provider.MethodSource;
 @Tag("required")
 class RulesTest {
   private static final Path FILES = Path.of("src/test/resources/rules");
-  private static final String SOURCE = "jdbc:phenix:mem:source-of-rules";
 
   @TempDir private Path folder;
 
@@ -63,10 +59,7 @@ class RulesTest {
     boolean updates = System.getProperty("phenix.rules.update") != null;
     List<Executable> checks = new ArrayList<>();
     StringJoiner updated = new StringJoiner("\n\n", "", "\n");
-    try (Connection source = DriverManager.getConnection(SOURCE);
-        Statement statement = source.createStatement();
-        CaseRunner runner = new CaseRunner(folder, SOURCE, checks::add)) {
-      statement.execute("CREATE TABLE remote AS SELECT id FROM generate_series(1, 3) id");
+    try (CaseRunner runner = new CaseRunner(folder, checks::add)) {
       for (RuleCase each : cases(file)) {
         List<String> plan = runner.run(each);
         checks.add(() -> assertEquals(updates ? plan : each.plan(), plan, each.head()));
