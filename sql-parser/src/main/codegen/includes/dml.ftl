@@ -252,7 +252,7 @@ SqlNode MergeStatement() :
     <MERGE> { s = span(); } <INTO> table = TableWithHeirs()
     [ LOOKAHEAD(2) [ <AS> ] alias = SimpleIdentifier() ]
     <USING> source = TableRef()
-    ( LOOKAHEAD({ joinAhead() }) source = JoinTable(source) )*
+    ( LOOKAHEAD({ joinAhead() || getToken(1).kind == ASOF }) source = JoinTable(source) )*
     <ON> condition = Expression(ExprContext.ACCEPT_SUB_QUERY)
     ( LOOKAHEAD(1) action = MergeWhen(ColumnTarget.tables(table, alias)) { actions.add(action); } )+
     [ returning = ReturningClause() ]
