@@ -14,10 +14,21 @@ record Patterns(Grammar grammar, Draw draw, Network net) {
 
   Relation of(Scope scope) {
     return switch (draw.number(0, 17)) {
-      case 0, 7, 8, 9 -> new Algorithms(net, draw).of(scope);
+      case 0, 7, 8, 9 -> new Algorithms(net, draw).of(withoutHiddenNames(scope));
       case 1, 2, 3, 4, 5, 6 -> fixed(scope);
-      default -> quantified(scope);
+      default -> quantified(withoutHiddenNames(scope));
     };
+  }
+
+  /** Algorithms and quantified patterns all have the same variables, so an inner one hides them. */
+  private static Scope withoutHiddenNames(Scope scope) {
+    List<Column> visible =
+        scope.outer().stream()
+            .filter(each ->
+                !(each.sql() instanceof Sql.Text name
+                    && name.template().matches("(v[a-z]?|e)\\..*")))
+            .toList();
+    return new Scope(scope.own(), visible, scope.named(), scope.mayFail());
   }
 
   private static Sql where(Sql condition) {

@@ -113,7 +113,12 @@ final class Modification {
       throw new DatabaseException(e.state(), String.valueOf(e.getMessage()), e);
     }
     if (rule.update() instanceof List<Expression> update) {
-      long id = untouched(conflicts.getFirst());
+      // Keys are checked after the statement, so an earlier update may have left two holders.
+      long id =
+          untouched(
+              conflicts.size() > 1 && choices.either()
+                  ? conflicts.getLast()
+                  : conflicts.getFirst());
       Row existing = current(id);
       Row both = existing.plus(proposed);
       List<DataType> bothTypes = Stream.concat(types.stream(), types.stream()).toList();
