@@ -17,6 +17,7 @@ import java.util.Map;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** Rows of PostgreSQL's cumulative statistics views. Statistics that are not collected are NULL. */
 record StatisticsRows(
@@ -261,7 +262,7 @@ record StatisticsRows(
             .toArray());
   }
 
-  private void addTable(CatalogRows rows, SchemaMember table, Object... figures) {
+  private void addTable(CatalogRows rows, SchemaMember table, @Nullable Object... figures) {
     rows.add(
         Stream.concat(
                 Stream.of(
