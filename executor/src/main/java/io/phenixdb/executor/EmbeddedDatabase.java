@@ -22,6 +22,7 @@ import io.phenixdb.executor.connection.SessionServices;
 import io.phenixdb.executor.connection.TemporaryTables;
 import io.phenixdb.executor.connection.WriterTurns;
 import io.phenixdb.executor.connection.forwarding.ForwardedSession;
+import io.phenixdb.executor.connection.forwarding.WorkloadReporter;
 import io.phenixdb.executor.file.copy.LocalFiles;
 import io.phenixdb.executor.file.mirror.TierMirrors;
 import io.phenixdb.executor.function.registered.DatabaseFunctions;
@@ -33,6 +34,7 @@ import io.phenixdb.executor.monitor.metrics.StatementMetrics;
 import io.phenixdb.executor.monitor.tuning.Advisor;
 import io.phenixdb.executor.monitor.tuning.AutoTuner;
 import io.phenixdb.executor.monitor.tuning.HypotheticalPlans;
+import io.phenixdb.executor.monitor.tuning.TuningFile;
 import io.phenixdb.executor.monitor.workload.PlanLearning;
 import io.phenixdb.executor.monitor.workload.StatementStatistics;
 import io.phenixdb.executor.operator.ExecutionContext;
@@ -115,6 +117,8 @@ public final class EmbeddedDatabase implements Database {
   private final ForeignServers foreignServers;
   private final Scheduler aggregates;
   private final Monitor monitor;
+  private final TuningFile tuningFile;
+  private final WorkloadReporter reporter;
   private final EmbeddingBacklog embeddings;
   private final SessionServices services;
   private final DatabaseFunctions functions;
@@ -240,6 +244,9 @@ public final class EmbeddedDatabase implements Database {
             (statement, verdict) ->
                 tuner.log().addPlan(options.storage().clock().millis(), statement, verdict));
     settings.add(learning.setting());
+    settings.add(learning.exceptionSetting());
+    this.tuningFile = new TuningFile(engine.settings(), tuner, options.storage().clock());
+    this.reporter = new WorkloadReporter(engine, statements);
     Advisor advisor = new Advisor(engine, statements, plans, options.storage().clock());
     Accounting accounting = new Accounting(engine, statements, options.storage().clock());
     PowerSampler power =
@@ -261,7 +268,7 @@ public final class EmbeddedDatabase implements Database {
             registry,
             statements,
             statistics,
-            new TuningRows(advisor, tuner.log(), planner.verification().coverage()),
+            new TuningRows(advisor, tuner.log(), learning, planner.verification().coverage()),
             monitor,
             meters,
             settings,
@@ -309,7 +316,7 @@ public final class EmbeddedDatabase implements Database {
     EngineMeters.bindAccesses(meters, engine);
     EngineMeters.bindMirrors(meters, mirrors);
     EngineMeters.bindCluster(meters, engine);
-    engine.answerCalls(channel -> new ForwardedSession(this, channel));
+    engine.answerCalls(channel -> new ForwardedSession(this, channel, statements::addReported));
     monitor.start(ofMain == null, registry.activity());
     if (options.storage().background()) {
       mirrors.start();
@@ -318,6 +325,8 @@ public final class EmbeddedDatabase implements Database {
           AutoTuner.PAUSE,
           registry.activity(),
           hurried -> {
+            reporter.run();
+            tuningFile.saveIfDue();
             workers.cpuClock().start();
             return tuner.run(workers.cpuClock());
           });
@@ -512,6 +521,8 @@ public final class EmbeddedDatabase implements Database {
     embeddings.close();
     services.registry().sessions().forEach(SessionRegistry.SessionInfo::close);
     aggregates.close();
+    reporter.close();
+    tuningFile.close();
     monitor.close();
     services.writerTurns().close();
     mirrors.close();

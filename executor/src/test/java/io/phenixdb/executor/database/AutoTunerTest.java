@@ -14,6 +14,7 @@ import io.phenixdb.executor.file.copy.LocalFiles;
 import io.phenixdb.executor.monitor.tuning.AutoTuner;
 import io.phenixdb.executor.monitor.tuning.DecisionLog;
 import io.phenixdb.executor.monitor.tuning.HypotheticalPlans;
+import io.phenixdb.executor.monitor.tuning.TuningFile;
 import io.phenixdb.executor.monitor.workload.SessionCounters;
 import io.phenixdb.executor.monitor.workload.SessionStatistics;
 import io.phenixdb.executor.monitor.workload.StatementOrigin;
@@ -32,6 +33,7 @@ import io.phenixdb.planner.plan.command.PlannedStatement;
 import io.phenixdb.storage.catalog.Catalog;
 import io.phenixdb.storage.catalog.Dialect;
 import io.phenixdb.storage.catalog.Tier;
+import io.phenixdb.storage.engine.AdvisoryFile;
 import io.phenixdb.storage.engine.StorageOptions;
 import io.phenixdb.storage.engine.read.ScanStatistics;
 import io.phenixdb.storage.error.SqlState;
@@ -39,6 +41,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.function.LongConsumer;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -285,6 +288,77 @@ class AutoTunerTest {
     assertEquals(List.of("t_owner_auto"), indexes());
     tuner.setting().change().accept("on");
     weekPasses();
+    assertEquals(List.of(), indexes());
+  }
+
+  /** Restarts the database. The state of the tuner under test replaces that of its own. */
+  private void restart(Path folder) {
+    new TuningFile(database.engine().settings(), tuner, clock).close();
+    byte[] saved = database.engine().settings().read(AdvisoryFile.TUNING);
+    database.close();
+    open(DatabaseOptions.at(folder));
+    database.engine().settings().write(AdvisoryFile.TUNING, saved);
+    var unused = new TuningFile(database.engine().settings(), tuner, clock);
+  }
+
+  private String lastUndo() {
+    return tuner.log().all().getLast().undo();
+  }
+
+  @Test
+  void anIndexThatAUserDropsIsNotBuiltAgainForAMonth(@TempDir Path folder) {
+    database.close();
+    open(DatabaseOptions.at(folder));
+    createTable();
+    tuneFor(BY_OWNER);
+    step();
+    run(session, lastUndo());
+    steps(10, () -> ran(BY_OWNER, 100));
+    restart(folder);
+    weekPasses();
+    steps(10, () -> ran(BY_OWNER, 100));
+    assertEquals(List.of("trying", "kept", "undone"), outcomes());
+    assertTrue(tuner.log().all().stream().allMatch(decision -> decision.undo() == null));
+
+    clock.now = clock.now.plus(Duration.ofDays(30));
+    tuneFor(BY_OWNER);
+  }
+
+  @Test
+  void anIndexThatGoesWithAChangeOfTypeIsBuiltAgain() {
+    tuneFor(WORD);
+    step();
+    run(session, "ALTER TABLE t ALTER COLUMN body TYPE VARCHAR(99)");
+    tuneFor(WORD);
+    assertEquals(List.of("trying", "kept", "trying", "kept"), outcomes());
+  }
+
+  @Test
+  void undoingADropGivesTheIndexToTheUser() {
+    List.of(BY_OWNER, WORD, NEAREST).forEach(this::tuneFor);
+    List<Object> built = indexes();
+    weekPasses();
+    assertEquals(List.of(), indexes());
+    tuner.log().all().stream()
+        .flatMap(decision -> Stream.ofNullable(decision.undo()))
+        .forEach(undo -> run(session, undo));
+    weekPasses();
+    assertEquals(built, indexes());
+  }
+
+  @Test
+  void theIdleTimeOfAnIndexAddsUpOverRestartsButNotWhileClosed(@TempDir Path folder) {
+    database.close();
+    open(DatabaseOptions.at(folder));
+    createTable();
+    tuneFor(BY_OWNER);
+    clock.now = clock.now.plus(Duration.ofDays(4));
+    restart(folder);
+    clock.now = clock.now.plus(Duration.ofDays(30));
+    step();
+    assertEquals(List.of("t_owner_auto"), indexes());
+    clock.now = clock.now.plus(Duration.ofDays(4));
+    step();
     assertEquals(List.of(), indexes());
   }
 

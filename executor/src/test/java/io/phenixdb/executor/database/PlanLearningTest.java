@@ -1,5 +1,6 @@
 package io.phenixdb.executor.database;
 
+import static io.phenixdb.executor.database.Sessions.assertState;
 import static io.phenixdb.executor.database.Sessions.drain;
 import static io.phenixdb.executor.database.Sessions.run;
 import static io.phenixdb.executor.database.Sessions.value;
@@ -10,6 +11,7 @@ import io.phenixdb.executor.session.Database;
 import io.phenixdb.executor.session.DatabaseOptions;
 import io.phenixdb.executor.session.Result;
 import io.phenixdb.executor.session.Session;
+import io.phenixdb.storage.error.SqlState;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -66,6 +68,24 @@ class PlanLearningTest {
     assertEquals(10_000, estimate(query.formatted(1), "Scan"), 100);
     run(session, "ALTER SYSTEM SET learn_plans = off");
     assertEquals(100, estimate(query.formatted(1), "Scan"), 20);
+  }
+
+  @Test
+  void anExceptedStatementLosesItsCorrectionsAndOthersKeepTheirs() {
+    String query = "SELECT COUNT(*) FROM t WHERE a = 1 AND b = 1 AND c = 1";
+    String other = "SELECT MAX(id) FROM t WHERE a = 1 AND b = 1 AND c = 1";
+    List.of(query, other).forEach(this::once);
+    assertEquals(10_000, estimate(query, "Scan"), 100);
+    Object id =
+        once("SELECT queryid FROM pg_stat_statements WHERE query LIKE 'SELECT COUNT%'")
+            .getFirst()
+            .getFirst();
+    run(session, "ALTER SYSTEM SET learn_plans_except = '7, " + id + "'");
+    once(query);
+    assertEquals(100, estimate(query, "Scan"), 20);
+    assertEquals(10_000, estimate(other, "Scan"), 100);
+    assertState(
+        SqlState.INVALID_ARGUMENT, () -> run(session, "ALTER SYSTEM SET learn_plans_except = 'x'"));
   }
 
   @Test

@@ -35,7 +35,7 @@ class SystemTableProviderTest {
               new SessionRegistry(() -> {}),
               new StatementStatistics(Clock.systemUTC(), 1),
               _ -> 0,
-              new TuningRows(null, new DecisionLog(), new Verification().coverage()),
+              new TuningRows(null, new DecisionLog(), null, new Verification().coverage()),
               null,
               new SimpleMeterRegistry(),
               new SystemSettings(engine.settings()),

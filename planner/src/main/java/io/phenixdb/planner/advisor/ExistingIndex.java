@@ -1,6 +1,7 @@
 package io.phenixdb.planner.advisor;
 
 import io.phenixdb.planner.statement.ddl.scope.ObjectText;
+import io.phenixdb.planner.statement.ddl.session.DdlText;
 import io.phenixdb.storage.catalog.Catalog;
 import io.phenixdb.storage.catalog.IndexDefinition;
 import io.phenixdb.storage.catalog.QualifiedName;
@@ -10,6 +11,8 @@ import io.phenixdb.storage.catalog.VectorIndexDefinition;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * An index of any kind that no constraint needs.
@@ -79,6 +82,18 @@ public record ExistingIndex(
   /** Whether a plan may use it. */
   public boolean isUsedBy(Footprint plan) {
     return plan.uses(tableId, name.name());
+  }
+
+  /** The statement that creates it; null unless the catalog has it. */
+  public @Nullable String createSql(Catalog catalog) {
+    DdlText text = new DdlText(catalog);
+    return Stream.of(
+            catalog.indexesOf(tableId).stream().filter(each -> each.id() == id).map(text::of),
+            catalog.textIndexesOf(tableId).stream().filter(each -> each.id() == id).map(text::of),
+            catalog.vectorIndexesOf(tableId).stream().filter(each -> each.id() == id).map(text::of))
+        .flatMap(texts -> texts)
+        .findAny()
+        .orElse(null);
   }
 
   /** The statement that drops it. */

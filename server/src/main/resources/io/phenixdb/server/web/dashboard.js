@@ -1,5 +1,6 @@
 import {call} from './api.js';
 import {CostPanels} from './costs.js';
+import {DecisionPanel} from './decisions.js';
 import {bytesText, button, countText, h, timeText} from './dom.js';
 import {HealthPanels} from './health.js';
 import {panel, percentText, showFailure, table, total} from './panels.js';
@@ -92,6 +93,7 @@ export class Dashboard {
   #top = h('div', {class: 'panel-body'});
   #slow = h('div', {class: 'panel-body'});
   #shards = new ShardPanel();
+  #decisions = new DecisionPanel();
   #costs = new CostPanels();
   #health = new HealthPanels();
   #slowKey = '';
@@ -111,6 +113,7 @@ export class Dashboard {
       panel('Lock waits', this.#waits),
       panel('Slow and failed statements', this.#slow),
       panel('Statements by total time', this.#top),
+      this.#decisions.element,
       this.#costs.elements,
       this.#health.elements);
     document.addEventListener('visibilitychange', () => this.element.isConnected && this.start());
@@ -142,6 +145,7 @@ export class Dashboard {
       }
     }
     await this.#shards.refresh(this.#connection);
+    await this.#decisions.refresh(this.#connection);
     await this.#costs.refresh(this.#connection);
     await this.#health.refresh(this.#connection);
     if (turn === this.#turn) { // Else a later call goes on.

@@ -546,6 +546,32 @@ class ConsolePageTest {
   }
 
   @Test
+  void theDashboardShowsTheGainOfAnAutomaticIndexAndUndoesIt() throws Exception {
+    try (Database tuned = EmbeddedDatabase.open(DatabaseOptions.inMemory());
+        PhenixServer other = PhenixServer.start(tuned, ServerOptions.onLoopback(0));
+        Connection connection = DriverManager.getConnection(other.jdbcUrl());
+        Statement statement = connection.createStatement()) {
+      run(
+          connection,
+          "CREATE TABLE member AS SELECT 'M' || i AS mail FROM generate_series(1, 60000) i",
+          "ALTER SYSTEM SET auto_tune = on");
+      while (!statement.executeQuery("SELECT 1 FROM sys.decisions WHERE outcome = 'kept'").next()) {
+        run(connection, "SELECT 1 FROM member WHERE lower(mail) = 'm7'");
+      }
+      browser.open("http://127.0.0.1:" + other.port() + "/");
+      browser.await("document.querySelector('.place').textContent !== ''");
+      click("Dashboard");
+      browser.await("document.querySelector('.decisions').textContent.includes('times as fast')");
+      browser.evaluate("(document.querySelector('.decisions').scrollIntoView(), 1)");
+      keep("decisions");
+      click("Undo");
+      browser.await("document.querySelector('.decisions').textContent.includes('undone')");
+      assertFalse(statement.executeQuery("SELECT 1 FROM sys.indexes").next());
+      browser.open("about:blank");
+    }
+  }
+
+  @Test
   void theDashboardShowsWhoBlocksWhom() throws Exception {
     try (Connection holder = DriverManager.getConnection(server.jdbcUrl())) {
       run(holder, "SET application_name = 'billing'", "BEGIN", "DELETE FROM cites");

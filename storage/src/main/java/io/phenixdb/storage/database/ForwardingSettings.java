@@ -1,5 +1,6 @@
 package io.phenixdb.storage.database;
 
+import io.phenixdb.storage.engine.AdvisoryFile;
 import io.phenixdb.storage.engine.EngineSettings;
 import io.phenixdb.storage.engine.OperationOptions;
 import io.phenixdb.storage.engine.OperationSetting;
@@ -35,13 +36,13 @@ record ForwardingSettings(Supplier<EngineSettings> target) implements EngineSett
   }
 
   @Override
-  public byte[] usageHistory() {
-    return target.get().usageHistory();
+  public byte[] read(AdvisoryFile file) {
+    return target.get().read(file);
   }
 
   @Override
-  public void keepUsageHistory(byte[] content) {
-    target.get().keepUsageHistory(content);
+  public void write(AdvisoryFile file, byte[] content) {
+    target.get().write(file, content);
   }
 
   @Override

@@ -1,5 +1,6 @@
 package io.phenixdb.storage.database;
 
+import io.phenixdb.storage.engine.AdvisoryFile;
 import io.phenixdb.storage.engine.EngineSettings;
 import io.phenixdb.storage.engine.OperationOptions;
 import io.phenixdb.storage.engine.OperationSetting;
@@ -24,7 +25,6 @@ import org.slf4j.LoggerFactory;
 /** The settings of an open database; parts that follow them ask for {@link #current} each time. */
 final class LiveSettings implements EngineSettings {
   private static final Logger LOGGER = LoggerFactory.getLogger(LiveSettings.class);
-  private static final String USAGE_FILE = "usage.bin";
 
   private final StorageOptions options;
   private final @Nullable DatabaseDirectory directory;
@@ -95,21 +95,21 @@ final class LiveSettings implements EngineSettings {
   }
 
   @Override
-  public byte[] usageHistory() {
-    Path file = home().resolve(USAGE_FILE);
+  public byte[] read(AdvisoryFile advisory) {
+    Path file = home().resolve(advisory.fileName());
     try {
       if (directory != null && directory.disk().exists(file)) {
         return directory.disk().read(file, 0, Math.toIntExact(directory.disk().sizeBytes(file)));
       }
     } catch (IOException | DatabaseException | ArithmeticException e) {
-      LOGGER.info("{} is not read, so forecasts start again: {}", file, e.toString());
+      LOGGER.info("{} cannot be read, and is ignored: {}", file, e.toString());
     }
     return new byte[0];
   }
 
   @Override
-  public synchronized void keepUsageHistory(byte[] content) {
-    Path file = home().resolve(USAGE_FILE);
+  public synchronized void write(AdvisoryFile advisory, byte[] content) {
+    Path file = home().resolve(advisory.fileName());
     try {
       if (directory != null && !options.readOnly()) {
         DurableFiles.replace(directory.disk(), file, content);

@@ -31,14 +31,14 @@ public interface EngineSettings {
    */
   void keep(Map<String, String> values);
 
-  /** What {@link #keepUsageHistory} has kept; empty if there is none or it cannot be read. */
-  byte[] usageHistory();
+  /** The content of a file; empty if there is none or it cannot be read. */
+  byte[] read(AdvisoryFile file);
 
   /**
-   * Keeps the history of the database's size for the next opening. It is advisory: a database in
-   * memory or one that is only read keeps nothing, and a failure to write is only logged.
+   * Replaces a file. A database in memory or one that is only read keeps nothing, and a failure to
+   * write is only logged.
    */
-  void keepUsageHistory(byte[] content);
+  void write(AdvisoryFile file, byte[] content);
 
   /**
    * Puts a value in force.

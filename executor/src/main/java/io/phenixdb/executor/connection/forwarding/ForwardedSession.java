@@ -4,6 +4,7 @@ import io.phenixdb.executor.connection.EmbeddedSession;
 import io.phenixdb.executor.connection.LeaderNeed;
 import io.phenixdb.executor.connection.SessionState;
 import io.phenixdb.executor.expression.notification.Notification;
+import io.phenixdb.executor.monitor.workload.StatementReport;
 import io.phenixdb.executor.session.BatchFailure;
 import io.phenixdb.executor.session.Database;
 import io.phenixdb.executor.session.Identity;
@@ -23,6 +24,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
+import java.util.function.Consumer;
 import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
 
@@ -38,6 +40,7 @@ public final class ForwardedSession implements NodeChannel.Receiver {
 
   private final Database database;
   private final NodeChannel channel;
+  private final Consumer<List<StatementReport>> workload;
   private final BlockingQueue<Event> events = new LinkedBlockingQueue<>();
   private volatile @Nullable EmbeddedSession session;
 
@@ -56,9 +59,15 @@ public final class ForwardedSession implements NodeChannel.Receiver {
     ENDED
   }
 
-  /** Begins to answer a channel. */
-  public ForwardedSession(Database database, NodeChannel channel) {
+  /**
+   * Begins to answer a channel.
+   *
+   * @param workload takes what a {@link WorkloadReporter} sends
+   */
+  public ForwardedSession(
+      Database database, NodeChannel channel, Consumer<List<StatementReport>> workload) {
     this.database = database;
+    this.workload = workload;
     this.channel = channel;
     Thread.ofPlatform().daemon().name("phenix-forwarded").start(this::run);
   }
@@ -180,7 +189,12 @@ public final class ForwardedSession implements NodeChannel.Receiver {
       adopt(state);
     }
     return switch (message.head().call()) {
-      case Request.Open open -> open(open);
+      case Request.Open open ->
+          open.version() == Request.REPORT_VERSION ? new Reply.Done("") : open(open);
+      case Request.Report report -> {
+        workload.accept(report.statements());
+        yield new Reply.Done("");
+      }
       case Request.Prepare prepare -> {
         PreparedStatement statement = statement(prepare);
         statement.refresh();

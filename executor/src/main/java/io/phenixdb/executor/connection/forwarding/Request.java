@@ -1,6 +1,7 @@
 package io.phenixdb.executor.connection.forwarding;
 
 import io.phenixdb.executor.connection.SessionState;
+import io.phenixdb.executor.monitor.workload.StatementReport;
 import io.phenixdb.executor.session.Identity;
 import io.phenixdb.executor.session.Preparation;
 import io.phenixdb.executor.session.PreparedStatement;
@@ -27,6 +28,9 @@ record Request(Call call, @Nullable SessionState state, List<Long> closed) {
 
   /** Of a session with a token, so that a leader that would ignore its limits refuses it. */
   static final int TOKEN_VERSION = 2;
+
+  /** Of a channel for {@link Report}s, so that a leader that cannot read them refuses it. */
+  static final int REPORT_VERSION = 3;
 
   /** A request that is a call alone. */
   Request(Call call) {
@@ -91,6 +95,9 @@ record Request(Call call, @Nullable SessionState state, List<Long> closed) {
 
   /** Calls a method of the session. */
   record Control(Operation operation, List<String> arguments) implements Call {}
+
+  /** Tells the leader what the follower has run since its last report. It needs no session. */
+  record Report(List<StatementReport> statements) implements Call {}
 
   /** Cancels the call that runs; has no reply of its own. */
   record Cancel() implements Call {}

@@ -1,5 +1,6 @@
 package io.phenixdb.executor.monitor.cost;
 
+import io.phenixdb.storage.engine.AdvisoryFile;
 import io.phenixdb.storage.engine.EngineSettings;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -35,7 +36,7 @@ public final class UsageHistory {
   public synchronized CostForecast forecast() {
     EngineSettings store = accounting.engine().settings();
     if (samples == null) {
-      samples = new ArrayList<>(UsageFormat.read(store.usageHistory()));
+      samples = new ArrayList<>(UsageFormat.read(store.read(AdvisoryFile.USAGE)));
     }
     long millis = accounting.clock().millis();
     UsageSample now = new UsageSample(millis, freeBytes.getAsLong(), accounting.usage());
@@ -43,7 +44,7 @@ public final class UsageHistory {
     if (samples.isEmpty() || millis - samples.getLast().atMillis() >= SAMPLE_EVERY.toMillis()) {
       samples.add(now);
       thin(samples);
-      store.keepUsageHistory(UsageFormat.write(samples));
+      store.write(AdvisoryFile.USAGE, UsageFormat.write(samples));
     }
     return new CostForecast(List.copyOf(samples), now);
   }

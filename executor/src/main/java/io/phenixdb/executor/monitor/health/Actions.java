@@ -35,6 +35,6 @@ final class Actions {
   }
 
   void note(String statement, String outcome, String reason) {
-    log.add(new DecisionLog.Decision(clock.millis(), statement, outcome, reason, null, null));
+    log.add(new DecisionLog.Decision(clock.millis(), statement, outcome, reason));
   }
 }

@@ -43,12 +43,12 @@ public final class Advisor {
    * @param check throws when the caller is cancelled
    */
   public List<Advice> advise(Catalog catalog, Runnable check) {
-    List<Activity> all = Activity.between(Map.of(), statistics.snapshotWithNested());
+    List<Activity> all = Activity.between(Map.of(), statistics.workload());
     List<Activity> targets =
         IndexSelection.targets(all).limit(IndexSelection.MAX_STATEMENTS).toList();
     List<Advice> advice = new ArrayList<>();
     for (IndexSelection.Proposal proposal :
-        new IndexSelection(plans, catalog, "idx", check).select(targets, all, index -> true)) {
+        new IndexSelection(plans, catalog, "idx", check).select(targets, all, (_, _) -> true)) {
       advice.add(
           Advice.ofTime(
               proposal.sql(),

@@ -1,5 +1,7 @@
 package io.phenixdb.executor.monitor.tuning;
 
+import static java.util.Objects.requireNonNullElse;
+
 import io.phenixdb.executor.monitor.workload.Counters;
 import io.phenixdb.executor.monitor.workload.StatementStatistics;
 import io.phenixdb.executor.monitor.workload.TrackedStatement;
@@ -50,6 +52,11 @@ public final class AutoTuner {
 
   // Guarded by this.
   private final IndexTrials trials;
+  private final BarredIndexes barred;
+
+  /** For how long indexes without a ledger were idle before the restart. */
+  private final Map<Long, Long> restoredIdleMillis = new HashMap<>();
+
   private final Map<Long, IndexLedger> ledgers = new HashMap<>();
   private Map<TrackedStatement, Counters> lastReview = Map.of();
 
@@ -73,10 +80,11 @@ public final class AutoTuner {
     this.engine = engine;
     this.statistics = statistics;
     this.plans = plans;
-    this.indexes = new ManagedIndexes(engine, sessions);
+    this.barred = new BarredIndexes(clock);
+    this.indexes = new ManagedIndexes(engine, sessions, barred::forget);
     this.clock = clock;
     this.decisions = new IndexDecisions(new DecisionLog(), clock);
-    this.trials = new IndexTrials(statistics, plans, indexes, decisions, clock);
+    this.trials = new IndexTrials(statistics, plans, indexes, decisions, barred, clock);
   }
 
   /** The setting {@code auto_tune}. */
@@ -93,7 +101,28 @@ public final class AutoTuner {
     return retention;
   }
 
-  /** What it has done since the database was opened. */
+  boolean isEnabled() {
+    return enabled;
+  }
+
+  /** What is to survive a restart. */
+  synchronized TuningState state() {
+    Map<Long, Long> idle = new HashMap<>(restoredIdleMillis);
+    ledgers.forEach((id, ledger) -> idle.put(id, ledger.idleMillis(clock.millis())));
+    return TuningState.of(statistics.workload(), log().all(), barred.all(), idle);
+  }
+
+  /** Takes over the state before a restart. Its statements start no trial until they run again. */
+  synchronized void restore(TuningState state) {
+    statistics.addReported(state.statements());
+    state.decisions().forEach(log()::add);
+    barred.restore(state.bars());
+    state.idleIndexes().forEach(idle -> restoredIdleMillis.put(idle.indexId(), idle.millis()));
+    lastReview = statistics.workload();
+    trials.skipPastExecutions();
+  }
+
+  /** Its latest decisions. */
   public DecisionLog log() {
     return decisions.log();
   }
@@ -135,31 +164,40 @@ public final class AutoTuner {
     Catalog catalog = engine.catalog();
     boolean active = isActive();
     List<ManagedIndexes.Marked> all = engine.mayWrite() ? ManagedIndexes.of(catalog) : List.of();
+    if (engine.mayWrite()) {
+      barred
+          .barDropped(catalog, all.stream().map(ManagedIndexes.Marked::index).toList())
+          .forEach(decisions::noteUndo);
+    } else {
+      barred.stopWatching();
+    }
     Set<Long> ids = new HashSet<>();
     all.stream().filter(_ -> active).forEach(marked -> ids.add(marked.index().id()));
     trials.retain(ids);
     ledgers.keySet().retainAll(ids);
-    Map<TrackedStatement, Counters> now = active ? statistics.snapshotWithNested() : Map.of();
+    Map<TrackedStatement, Counters> now = active ? statistics.workload() : lastReview;
     List<Activity> recent = ids.isEmpty() ? List.of() : Activity.between(lastReview, now);
     lastReview = now;
     gainedNanos = 0;
     for (ManagedIndexes.Marked marked : all) {
       if (marked.onTrial()) {
-        decisions.attempt(marked.index().dropSql(), () -> judge(marked, now));
+        decisions.attempt(marked.index().dropSql(), () -> judge(marked, catalog, now));
       } else if (active) {
         decisions.attempt(marked.index().dropSql(), () -> reviewKept(marked, all, recent));
       }
     }
   }
 
-  private void judge(ManagedIndexes.Marked marked, Map<TrackedStatement, Counters> now) {
-    if (trials.judge(marked, now) instanceof List<Activity> before) {
+  private void judge(
+      ManagedIndexes.Marked marked, Catalog catalog, Map<TrackedStatement, Counters> now) {
+    if (trials.judge(marked, catalog, now) instanceof List<Activity> before) {
       ledgers.put(marked.index().id(), newLedger(marked.index(), before));
     }
   }
 
   private IndexLedger newLedger(ExistingIndex index, List<Activity> before) {
-    return new IndexLedger(plans, before, indexes.upkeepNanos(index), clock.millis());
+    long idleMillis = requireNonNullElse(restoredIdleMillis.remove(index.id()), 0L);
+    return new IndexLedger(plans, before, indexes.upkeepNanos(index), clock.millis() - idleMillis);
   }
 
   private void reviewKept(
@@ -175,7 +213,7 @@ public final class AutoTuner {
             : ledger.reasonToDrop(index, retentionMillis, clock.millis());
     if (reason != null) {
       indexes.drop(marked);
-      decisions.note(index.dropSql(), "dropped", reason);
+      decisions.noteDrop(index, reason, catalog);
     }
   }
 

@@ -1,27 +1,51 @@
 package io.phenixdb.executor.monitor.tuning;
 
+import io.phenixdb.executor.monitor.tuning.DecisionLog.Decision;
+import io.phenixdb.planner.advisor.ExistingIndex;
+import io.phenixdb.storage.catalog.Catalog;
 import io.phenixdb.storage.error.DatabaseException;
 import java.time.Clock;
+import org.jspecify.annotations.Nullable;
 
 /** Writes the tuner's decisions about indexes to the log. Thread-safe. */
 record IndexDecisions(DecisionLog log, Clock clock) {
-  private static final double NANOS_PER_MILLI = 1e6;
 
-  /** Notes the end of a trial. */
-  void noteVerdict(String statement, IndexEffect effect) {
-    log.add(
-        new DecisionLog.Decision(
-            clock.millis(),
-            statement,
-            effect.helps() ? "kept" : "rejected",
-            effect.description(),
-            effect.readersWithoutNanos() / NANOS_PER_MILLI,
-            effect.withNanos() / NANOS_PER_MILLI));
+  void noteTrial(IndexSelection.Proposal proposal, ExistingIndex index) {
+    add(index, proposal.sql(), "trying", proposal.reason(), null, index.dropSql());
   }
 
-  /** Notes a decision without measurements. */
-  void note(String statement, String outcome, String reason) {
-    log.add(new DecisionLog.Decision(clock.millis(), statement, outcome, reason, null, null));
+  void noteVerdict(IndexSelection.Proposal proposal, ExistingIndex index, IndexEffect effect) {
+    add(
+        index,
+        proposal.sql(),
+        effect.helps() ? "kept" : "rejected",
+        effect.description(),
+        new DecisionLog.Times((long) effect.readersWithoutNanos(), (long) effect.withNanos()),
+        effect.helps() ? index.dropSql() : proposal.sql());
+  }
+
+  /**
+   * Notes that the tuner has dropped an index.
+   *
+   * @param before a catalog that still has it
+   */
+  void noteDrop(ExistingIndex index, String reason, Catalog before) {
+    add(index, index.dropSql(), "dropped", reason, null, index.createSql(before));
+  }
+
+  void noteUndo(ExistingIndex index) {
+    add(index, index.dropSql(), "undone", "a user has dropped it", null, null);
+  }
+
+  private void add(
+      ExistingIndex index,
+      String statement,
+      String outcome,
+      String reason,
+      DecisionLog.@Nullable Times times,
+      @Nullable String undo) {
+    DecisionLog.Subject subject = new DecisionLog.Index(index.tableId(), index.name().name());
+    log.add(new Decision(clock.millis(), statement, outcome, reason, times, subject, undo));
   }
 
   /** Runs an action, and notes its failure instead of passing it on. */
@@ -29,7 +53,7 @@ record IndexDecisions(DecisionLog log, Clock clock) {
     try {
       action.run();
     } catch (DatabaseException e) {
-      note(statement, "failed", String.valueOf(e.getMessage()));
+      log.add(new Decision(clock.millis(), statement, "failed", String.valueOf(e.getMessage())));
     }
   }
 }

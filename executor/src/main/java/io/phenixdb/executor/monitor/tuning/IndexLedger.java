@@ -40,10 +40,11 @@ final class IndexLedger {
    *
    * @param before executions without the index; for other statements, that time is estimated
    */
-  IndexLedger(HypotheticalPlans plans, List<Activity> before, long upkeepNanos, long nowMillis) {
+  IndexLedger(
+      HypotheticalPlans plans, List<Activity> before, long upkeepNanos, long lastUsedMillis) {
     this.plans = plans;
     this.upkeepSeenNanos = upkeepNanos;
-    this.lastUsedMillis = nowMillis;
+    this.lastUsedMillis = lastUsedMillis;
     before.forEach(old -> nanosWithout.put(old.statement(), old.counters().meanNanos()));
   }
 
@@ -97,9 +98,13 @@ final class IndexLedger {
         : Double.POSITIVE_INFINITY;
   }
 
+  long idleMillis(long nowMillis) {
+    return nowMillis - lastUsedMillis;
+  }
+
   /** Why the index is to be dropped; null if it stays. */
   @Nullable String reasonToDrop(ExistingIndex index, long retentionMillis, long nowMillis) {
-    if (nowMillis - lastUsedMillis > retentionMillis) {
+    if (idleMillis(nowMillis) > retentionMillis) {
       return "no statement has used it since " + Instant.ofEpochMilli(lastUsedMillis);
     }
     double rebuildNanos = plans.rows(index.tableId()) * index.kind().upkeepNanos();

@@ -11,7 +11,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
-import java.util.function.Predicate;
+import java.util.function.BiPredicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -99,9 +99,12 @@ final class IndexSelection {
    *
    * @param targets the statements to improve
    * @param workload all statements of the same period, for their writes
+   * @param allowed takes a candidate and the name that it would get
    */
   List<Proposal> select(
-      List<Activity> targets, List<Activity> workload, Predicate<IndexCandidate> allowed) {
+      List<Activity> targets,
+      List<Activity> workload,
+      BiPredicate<IndexCandidate, String> allowed) {
     Catalog real = catalog;
     targets.forEach(activity -> improve(activity, real, allowed));
     return proposals.stream()
@@ -114,7 +117,8 @@ final class IndexSelection {
         .toList();
   }
 
-  private void improve(Activity activity, Catalog real, Predicate<IndexCandidate> allowed) {
+  private void improve(
+      Activity activity, Catalog real, BiPredicate<IndexCandidate, String> allowed) {
     StatementSample sample = activity.statement().sample();
     PhysicalPlan original = sample == null ? null : plans.plan(sample, real);
     // A name may mean another table by now, or may have meant a temporary one.
@@ -133,7 +137,8 @@ final class IndexSelection {
     }
   }
 
-  private void addIndexes(Target target, PhysicalPlan first, Predicate<IndexCandidate> allowed) {
+  private void addIndexes(
+      Target target, PhysicalPlan first, BiPredicate<IndexCandidate, String> allowed) {
     PhysicalPlan plan = first;
     for (int i = 0; i < MAX_INDEXES_A_STATEMENT; i++) {
       Option best = best(target.sample(), plan, allowed);
@@ -162,15 +167,15 @@ final class IndexSelection {
   }
 
   private @Nullable Option best(
-      StatementSample sample, PhysicalPlan plan, Predicate<IndexCandidate> allowed) {
+      StatementSample sample, PhysicalPlan plan, BiPredicate<IndexCandidate, String> allowed) {
     Option best = null;
     double bound = plans.cost(plan) * CLEAR_GAIN;
     for (IndexCandidate index : IndexCandidates.of(plan)) {
       check.run();
-      if (plans.rows(index.table().id()) < MIN_TABLE_ROWS || !allowed.test(index)) {
+      String name = index.freeName(catalog, suffix);
+      if (plans.rows(index.table().id()) < MIN_TABLE_ROWS || !allowed.test(index, name)) {
         continue;
       }
-      String name = index.freeName(catalog, suffix);
       Catalog with = plans.after(index.sql(name), catalog);
       PhysicalPlan other = with == null ? null : plans.plan(sample, with);
       if (with != null

@@ -4,12 +4,10 @@ import io.phenixdb.executor.monitor.workload.Counters;
 import io.phenixdb.executor.monitor.workload.StatementStatistics;
 import io.phenixdb.executor.monitor.workload.TrackedStatement;
 import io.phenixdb.planner.advisor.ExistingIndex;
-import io.phenixdb.planner.advisor.IndexCandidate;
 import io.phenixdb.storage.catalog.Catalog;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
 import java.time.Clock;
-import java.time.Duration;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -20,20 +18,20 @@ import org.jspecify.annotations.Nullable;
 
 /** Starts and ends the trials of the tuner. Not thread-safe. */
 final class IndexTrials {
-  private static final Duration RETRY_AFTER = Duration.ofDays(1);
+
   private static final int MIN_CALLS = 3;
 
   private final StatementStatistics statistics;
   private final HypotheticalPlans plans;
   private final ManagedIndexes indexes;
   private final IndexDecisions decisions;
+  private final BarredIndexes barred;
   private final Clock clock;
   private final Examinations examinations = new Examinations();
 
   /** By the ids of their indexes. */
   private final Map<Long, IndexTrial> trials = new HashMap<>();
 
-  private final Map<String, Long> rejectedMillis = new HashMap<>();
   private Map<TrackedStatement, Counters> lastSelection = Map.of();
 
   IndexTrials(
@@ -41,12 +39,19 @@ final class IndexTrials {
       HypotheticalPlans plans,
       ManagedIndexes indexes,
       IndexDecisions decisions,
+      BarredIndexes barred,
       Clock clock) {
+    this.barred = barred;
     this.statistics = statistics;
     this.plans = plans;
     this.indexes = indexes;
     this.decisions = decisions;
     this.clock = clock;
+  }
+
+  /** Keeps the executions so far from starting trials. */
+  void skipPastExecutions() {
+    lastSelection = statistics.workload();
   }
 
   /** Forgets the trials of all other indexes. */
@@ -60,12 +65,12 @@ final class IndexTrials {
    * @return the executions without the index if it was kept; else null
    */
   @Nullable List<Activity> judge(
-      ManagedIndexes.Marked marked, Map<TrackedStatement, Counters> now) {
+      ManagedIndexes.Marked marked, Catalog catalog, Map<TrackedStatement, Counters> now) {
     ExistingIndex index = marked.index();
     IndexTrial trial = trials.get(index.id());
     if (trial == null) {
       indexes.drop(marked);
-      decisions.note(index.dropSql(), "dropped", "its trial was interrupted");
+      decisions.noteDrop(index, "its trial was interrupted", catalog);
       return null;
     }
     IndexEffect effect = trial.judge(reading(index, now));
@@ -76,10 +81,10 @@ final class IndexTrials {
       indexes.keep(marked);
     } else {
       indexes.drop(marked);
-      reject(trial.proposal());
+      barred.reject(trial.proposal().index());
     }
     trials.remove(index.id());
-    decisions.noteVerdict(trial.proposal().sql(), effect);
+    decisions.noteVerdict(trial.proposal(), index, effect);
     return effect.helps() ? trial.before() : null;
   }
 
@@ -93,10 +98,10 @@ final class IndexTrials {
    */
   void start(Catalog catalog) {
     long nowMillis = clock.millis();
-    Map<TrackedStatement, Counters> now = statistics.snapshotWithNested();
+    Map<TrackedStatement, Counters> now = statistics.workload();
     List<Activity> recent = Activity.between(lastSelection, now);
     lastSelection = now;
-    rejectedMillis.values().removeIf(at -> nowMillis - at > RETRY_AFTER.toMillis());
+
     Set<Long> occupied = new HashSet<>();
     trials.values().stream()
         .filter(trial -> trial.occupiesTable(nowMillis))
@@ -104,10 +109,7 @@ final class IndexTrials {
     List<Activity> targets = dueTargets(recent, occupied, nowMillis);
     List<IndexSelection.Proposal> proposals =
         new IndexSelection(plans, catalog, ManagedIndexes.SUFFIX, () -> {})
-            .select(
-                targets,
-                recent,
-                index -> index.isSafe() && !rejectedMillis.containsKey(key(index)));
+            .select(targets, recent, (index, name) -> index.isSafe() && barred.allow(index, name));
     Map<TrackedStatement, Activity> before = proposals.isEmpty() ? Map.of() : before(now, recent);
     for (IndexSelection.Proposal proposal : proposals) {
       if (occupied.add(proposal.index().table().id())) {
@@ -121,7 +123,7 @@ final class IndexTrials {
   private List<Activity> dueTargets(List<Activity> recent, Set<Long> occupied, long nowMillis) {
     List<Activity> targets =
         IndexSelection.targets(recent)
-            .filter(activity -> activity.statement().totals().calls() >= MIN_CALLS)
+            .filter(activity -> activity.statement().totalsWithReported().calls() >= MIN_CALLS)
             .filter(activity -> Collections.disjoint(occupied, activity.footprint().read()))
             .filter(activity -> examinations.isDue(activity, nowMillis))
             .limit(IndexSelection.MAX_STATEMENTS)
@@ -144,23 +146,15 @@ final class IndexTrials {
   private void start(IndexSelection.Proposal proposal, Map<TrackedStatement, Activity> before) {
     try {
       if (indexes.create(proposal) instanceof ExistingIndex index) {
-        IndexTrial.Reading start = reading(index, statistics.snapshotWithNested());
+        IndexTrial.Reading start = reading(index, statistics.workload());
         trials.put(index.id(), new IndexTrial(index, proposal, before, start));
-        decisions.note(proposal.sql(), "trying", proposal.reason());
+        decisions.noteTrial(proposal, index);
       }
     } catch (DatabaseException e) {
       if (e.state() != SqlState.SERIALIZATION_FAILURE && e.state() != SqlState.LOCK_NOT_AVAILABLE) {
-        reject(proposal);
+        barred.reject(proposal.index());
       }
       throw e;
     }
-  }
-
-  private void reject(IndexSelection.Proposal proposal) {
-    rejectedMillis.put(key(proposal.index()), clock.millis());
-  }
-
-  private static String key(IndexCandidate index) {
-    return index.table().id() + " " + index.definition();
   }
 }

@@ -16,6 +16,7 @@ import io.phenixdb.storage.error.SqlState;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -24,8 +25,10 @@ import org.jspecify.annotations.Nullable;
  * restarts, renaming, dumps and replication, and a user adopts an index by changing its comment.
  *
  * @param sessions begins sessions that may do everything
+ * @param onDrop is told of each index that was dropped here
  */
-record ManagedIndexes(StorageEngine engine, Supplier<Session> sessions) {
+record ManagedIndexes(
+    StorageEngine engine, Supplier<Session> sessions, Consumer<ExistingIndex> onDrop) {
   /** The last word of their names, which keeps them apart from the names that users choose. */
   static final String SUFFIX = "auto";
 
@@ -63,6 +66,7 @@ record ManagedIndexes(StorageEngine engine, Supplier<Session> sessions) {
 
   void drop(Marked marked) {
     commit(() -> isUnchanged(marked), marked.index().dropSql());
+    onDrop.accept(marked.index());
   }
 
   /** A user may have adopted or replaced the index since the tuner looked at it. */

@@ -72,6 +72,20 @@ public final class Counters {
     requests += sign * other.requests;
   }
 
+  StatementReport.Sums sums() {
+    return new StatementReport.Sums(calls, rows, nanos, (long) deviationNanos(), rowsRead());
+  }
+
+  /** Adds executions of which the tiers and the extremes are unknown. */
+  void add(StatementReport.Sums sums) {
+    double mean = (double) sums.nanos() / sums.calls();
+    calls += sums.calls();
+    rows += sums.rows();
+    nanos += sums.nanos();
+    squaredNanos += sums.calls() * (mean * mean + Math.pow((double) sums.deviationNanos(), 2));
+    hotRows += sums.rowsRead();
+  }
+
   /** What was added after an earlier copy of the same sums. The extremes are those of all time. */
   public Counters since(Counters earlier) {
     Counters added = new Counters();

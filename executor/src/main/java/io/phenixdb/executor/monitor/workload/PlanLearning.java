@@ -1,6 +1,7 @@
 package io.phenixdb.executor.monitor.workload;
 
 import com.github.benmanes.caffeine.cache.Cache;
+import io.phenixdb.executor.setting.SettingSource;
 import io.phenixdb.executor.setting.SystemSetting;
 import io.phenixdb.parser.text.NormalizedText;
 import io.phenixdb.parser.text.SqlTokens;
@@ -11,15 +12,21 @@ import io.phenixdb.planner.optimizer.cost.PlanCost;
 import io.phenixdb.planner.plan.command.Command;
 import io.phenixdb.planner.plan.command.PlannedStatement;
 import io.phenixdb.planner.plan.physical.PhysicalPlan;
+import io.phenixdb.storage.error.DatabaseException;
+import io.phenixdb.storage.error.SqlState;
 import io.phenixdb.storage.runtime.memory.Caches;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BiConsumer;
 import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Connects the {@link PlanLearner}s of a database's statements with its sessions. Thread-safe. */
 public final class PlanLearning {
+  private static final String EXCEPTIONS = "learn_plans_except";
   private static final int CACHED_CHARACTERS = 2_000_000;
   private static final List<String> FIRST_WORDS =
       List.of("select", "with", "insert", "update", "delete", "merge");
@@ -37,6 +44,7 @@ public final class PlanLearning {
           .build();
 
   private volatile boolean enabled = true;
+  private volatile List<Long> excepted = List.of();
 
   /** Learning that is turned on. */
   public PlanLearning(
@@ -60,6 +68,48 @@ public final class PlanLearning {
         });
   }
 
+  /** The setting {@code learn_plans_except}. */
+  public SystemSetting exceptionSetting() {
+    return new SystemSetting(
+        EXCEPTIONS,
+        "The queryids of the statements that keep their uncorrected plans.",
+        new SystemSetting.Given("", "", SettingSource.DEFAULT),
+        () -> text(excepted),
+        SystemSetting.Context.SYSTEM,
+        value -> text(queryIds(value)),
+        value -> {
+          excepted = queryIds(value);
+          version.incrementAndGet();
+        });
+  }
+
+  /** The statement that takes the learned plan from a query; null if that has been done. */
+  public @Nullable String exceptionSql(long queryId) {
+    List<Long> ids = new ArrayList<>(excepted);
+    if (ids.contains(queryId)) {
+      return null;
+    }
+    ids.add(queryId);
+    return "ALTER SYSTEM SET %s = '%s'".formatted(EXCEPTIONS, text(ids));
+  }
+
+  private static String text(List<Long> queryIds) {
+    return queryIds.stream().map(String::valueOf).collect(Collectors.joining(","));
+  }
+
+  private static List<Long> queryIds(String text) {
+    try {
+      return text.isBlank()
+          ? List.of()
+          : Stream.of(text.split(",", -1)).map(String::strip).map(Long::valueOf).toList();
+    } catch (NumberFormatException e) {
+      throw new DatabaseException(
+          SqlState.INVALID_ARGUMENT,
+          EXCEPTIONS + " takes queryids of pg_stat_statements, separated by commas",
+          e);
+    }
+  }
+
   /** Grows whenever the corrections of some statement may have changed. */
   public long version() {
     return version.get();
@@ -78,7 +128,8 @@ public final class PlanLearning {
     }
     NormalizedText text = texts.get(sql, key -> NormalizedText.of(withoutExplain(key)));
     TrackedStatement statement = statements.find(role, schema, text);
-    PlanLearner learner = statement == null ? null : statement.learner();
+    PlanLearner learner =
+        statement == null || excepted.contains(statement.queryId()) ? null : statement.learner();
     return learner == null
         ? Corrections.NONE
         : learner.corrections(corrections -> alternative(planning.apply(corrections)));
@@ -117,7 +168,9 @@ public final class PlanLearning {
   public @Nullable PlanWatch watch(
       SessionCounters counters, PhysicalPlan plan, Corrections used, long nowMillis) {
     TrackedStatement statement = counters.statement();
-    if (!enabled || statement.sample() == null) {
+    if (!enabled
+        || statement.sample() == null
+        || (!excepted.isEmpty() && excepted.contains(statement.queryId()))) {
       return null;
     }
     PlanLearner learner = statement.learner();

@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -61,8 +62,12 @@ public final class StatementStatistics {
 
   TrackedStatement statement(StatementOrigin origin, NormalizedText text, boolean nested) {
     Key key = Key.of(origin.role(), origin.schema(), text, nested);
+    return statement(key, origin.schema(), text.text());
+  }
+
+  private TrackedStatement statement(Key key, String schema, String text) {
     TrackedStatement known = statements.get(key);
-    return known != null ? known : add(key, origin.schema(), text.text());
+    return known != null ? known : add(key, schema, text);
   }
 
   @Nullable TrackedStatement find(String role, String schema, NormalizedText text) {
@@ -120,8 +125,27 @@ public final class StatementStatistics {
 
   /** The same with the statements in routines, whose work is also counted for their callers. */
   public Map<TrackedStatement, Counters> snapshotWithNested() {
+    return snapshot(TrackedStatement::totals);
+  }
+
+  /** The same with the reported executions. This is what the advisor and the tuner see. */
+  public Map<TrackedStatement, Counters> workload() {
+    return snapshot(TrackedStatement::totalsWithReported);
+  }
+
+  /** Adds executions on another node, or before a restart, to the {@link #workload}. */
+  public void addReported(List<StatementReport> reports) {
+    for (StatementReport report : reports) {
+      if (report.sums().calls() > 0) {
+        Key key = new Key(report.role(), report.queryId(), report.nested());
+        statement(key, report.schema(), report.text()).add(report);
+      }
+    }
+  }
+
+  private Map<TrackedStatement, Counters> snapshot(Function<TrackedStatement, Counters> sums) {
     Map<TrackedStatement, Counters> totals = new LinkedHashMap<>();
-    statements.values().forEach(statement -> totals.put(statement, statement.totals()));
+    statements.values().forEach(statement -> totals.put(statement, sums.apply(statement)));
     totals.values().removeIf(counters -> counters.calls() == 0);
     return totals;
   }

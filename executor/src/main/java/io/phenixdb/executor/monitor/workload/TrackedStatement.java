@@ -25,6 +25,7 @@ public final class TrackedStatement {
   // Guarded by this.
   private final Set<SessionCounters> sessions = new HashSet<>();
   private final Counters ended = new Counters();
+  private final Counters reported = new Counters();
   private boolean removed;
   private long callsAtAging;
   private double usage;
@@ -76,6 +77,23 @@ public final class TrackedStatement {
     footprintCatalogVersion = catalogVersion;
   }
 
+  synchronized StatementReport.@Nullable Tables tables() {
+    return footprint == null ? null : StatementReport.Tables.of(footprint, footprintCatalogVersion);
+  }
+
+  /** Adds executions that this process has not seen. Plans of an older catalog do not count. */
+  synchronized void add(StatementReport report) {
+    reported.add(report.sums());
+    if (footprint == null || report.tables().catalogVersion() >= footprintCatalogVersion) {
+      addFootprint(report.tables().footprint(), report.tables().catalogVersion());
+    }
+    StatementSample own = sample;
+    if (report.sample() instanceof SampleReport other
+        && (own == null || other.catalogVersion() > own.origin().catalogVersion())) {
+      sample = other.sample();
+    }
+  }
+
   /** One of its executions; null unless it is a query or a modification of moderate length. */
   public @Nullable StatementSample sample() {
     return sample;
@@ -113,6 +131,13 @@ public final class TrackedStatement {
     return totals;
   }
 
+  /** The same with the executions on other nodes and before a restart. */
+  public synchronized Counters totalsWithReported() {
+    Counters totals = totals();
+    totals.add(reported);
+    return totals;
+  }
+
   synchronized SessionCounters attach() {
     SessionCounters session = new SessionCounters(this);
     if (removed) {
@@ -139,7 +164,7 @@ public final class TrackedStatement {
 
   /** Its calls, of which earlier ones count less each time that this is asked. */
   synchronized double agedUsage(double decay) {
-    long calls = totals().calls();
+    long calls = totalsWithReported().calls();
     usage = usage * decay + (double) (calls - callsAtAging);
     callsAtAging = calls;
     return usage;

@@ -122,7 +122,7 @@ final class SysTables {
         schema_name text, table_name text, automatic bool
       plan_coverage: kind text, name text, times int8
       decisions: decided_at timestamp, statement text, outcome text, reason text,
-        millis_without float8, millis_with float8
+        millis_without float8, millis_with float8, undo text
       """;
 
   private static final String HEALTH =

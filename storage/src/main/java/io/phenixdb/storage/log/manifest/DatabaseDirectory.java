@@ -67,6 +67,7 @@ public final class DatabaseDirectory implements AutoCloseable {
       cluster/       (only on nodes of a cluster) the log that they share.
       heat.bin       how often rows are read on this machine. Losing it costs speed alone.
       usage.bin      past sizes of the database. Losing it restarts the forecasts of its costs.
+      tuning.json    what the advisor and auto_tune have learned. Losing it costs speed alone.
       LOCK           held by the process that has the database open.
       settings.properties  (only if you write one) settings for whoever opens the database.
       settings.auto.properties  (only if needed) settings that ALTER SYSTEM has set.

@@ -1,6 +1,7 @@
 package io.phenixdb.storage.tier.encryption;
 
 import io.phenixdb.storage.catalog.Sharding;
+import io.phenixdb.storage.engine.AdvisoryFile;
 import io.phenixdb.storage.runtime.file.DiskFailure;
 import java.io.IOException;
 import java.nio.file.NoSuchFileException;
@@ -32,7 +33,8 @@ public final class PlainFileWork {
       Set.of(
           "MANIFEST.json",
           "heat.bin",
-          "usage.bin",
+          AdvisoryFile.USAGE.fileName(),
+          AdvisoryFile.TUNING.fileName(),
           "tables",
           "indexes",
           "keys",
