@@ -234,9 +234,12 @@ public final class EmbeddedDatabase implements Database {
             statements::setEnabled));
     Supplier<Session> sessions = () -> connect(AccessControl.NO_USER);
     HypotheticalPlans plans = new HypotheticalPlans(planner, statistics);
-    AutoTuner tuner = new AutoTuner(engine, statements, plans, sessions, options.storage().clock());
+    AutoTuner tuner =
+        new AutoTuner(
+            engine, statements, plans, sessions, registry.gate(), options.storage().clock());
     settings.add(tuner.setting());
     settings.add(tuner.retentionSetting());
+    settings.add(tuner.thresholdsSetting());
     PlanLearning learning =
         new PlanLearning(
             statements,

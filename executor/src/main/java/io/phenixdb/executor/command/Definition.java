@@ -2,6 +2,7 @@ package io.phenixdb.executor.command;
 
 import io.phenixdb.executor.session.CommandContext;
 import io.phenixdb.executor.session.StatementActivity;
+import io.phenixdb.executor.session.TransactionGate;
 import io.phenixdb.executor.value.Errors;
 import io.phenixdb.planner.statement.ddl.table.PartitionViews;
 import io.phenixdb.storage.catalog.Catalog;
@@ -34,16 +35,22 @@ final class Definition {
 
   SchemaChange change() {
     if (change == null) {
-      StatementActivity activity = context.activity();
-      change =
-          context
-              .transaction()
-              .beginSchemaChange((rows, total) -> {
-                activity.tell(rows, total);
-                activity.cancellation().check();
-              });
+      change = context.transaction().beginSchemaChange(new Watcher(context.activity()));
     }
     return change;
+  }
+
+  private record Watcher(StatementActivity activity) implements SchemaChange.Watcher {
+    @Override
+    public void progress(long rows, long total) {
+      activity.tell(rows, total);
+      activity.cancellation().check();
+    }
+
+    @Override
+    public void locksWriters() {
+      TransactionGate.beforeWritersAreLocked();
+    }
   }
 
   /** As {@link SchemaChange#endAction}. */

@@ -1,6 +1,7 @@
 package io.phenixdb.executor.connection;
 
 import io.phenixdb.executor.session.ExportedSnapshots;
+import io.phenixdb.executor.session.TransactionGate;
 import io.phenixdb.executor.session.transaction.Cursors;
 import io.phenixdb.executor.session.transaction.TransactionEffects;
 import io.phenixdb.executor.session.transaction.TransactionMachine;
@@ -35,7 +36,11 @@ final class TransactionScope {
   private final TransactionMachine machine;
   private final OpenResults results = new OpenResults();
 
+  private final TransactionGate gate;
   private @Nullable Transaction open;
+
+  /** Null unless the open transaction may write, and keeps its snapshot. */
+  private TransactionGate.@Nullable Pass pass;
 
   /** When the open transaction began. The threads of its statements read it. */
   private volatile @Nullable Instant start;
@@ -77,6 +82,7 @@ final class TransactionScope {
     this.effects = machine.effects();
     this.engine = services.engine();
     this.clock = services.clock();
+    this.gate = services.registry().gate();
     this.starter = new TransactionStarter(engine, sessionId, this::open);
     this.lastStep = lastStep;
     machine.undoStorageBy(this::undo);
@@ -424,10 +430,12 @@ final class TransactionScope {
   private Transaction openNew(IsolationLevel level, boolean onlyRead) {
     boolean replaces = open != null;
     discard();
+    pass = onlyRead || level.hasStatementSnapshots() ? null : gate.enter();
     Transaction transaction;
     try {
       transaction = starter.begin(level, onlyRead);
     } catch (DatabaseException failure) {
+      leaveGate();
       if (replaces) {
         machine.rolledBackBy(failure);
       }
@@ -563,7 +571,15 @@ final class TransactionScope {
     restricted = false;
 
     snapshotPending = false;
+    leaveGate();
     results.endTransaction();
+  }
+
+  private void leaveGate() {
+    if (pass != null) {
+      pass.end();
+      pass = null;
+    }
   }
 
   /** Notes a position that the running statement may roll back to. */

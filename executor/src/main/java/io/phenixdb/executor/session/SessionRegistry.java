@@ -22,6 +22,7 @@ public final class SessionRegistry {
   private final Activity activity = new Activity();
   private final Channels channels = new Channels();
   private final LockMonitor locks = new LockMonitor();
+  private final TransactionGate gate = new TransactionGate();
   private final ExportedSnapshots snapshots = new ExportedSnapshots();
   private final StatementHistory history = new StatementHistory();
   private final ConcurrentHashMap<Long, SessionInfo> sessions = new ConcurrentHashMap<>();
@@ -61,6 +62,11 @@ public final class SessionRegistry {
         new AtomicLong(ThreadLocalRandom.current().nextInt(Integer.MAX_VALUE / 2)),
         new ConcurrentHashMap<>(),
         onFailure);
+  }
+
+  /** What the transactions of these sessions pass when they begin. */
+  public TransactionGate gate() {
+    return gate;
   }
 
   /**

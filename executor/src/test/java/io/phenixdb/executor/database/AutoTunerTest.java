@@ -23,6 +23,7 @@ import io.phenixdb.executor.monitor.workload.StatementTracker;
 import io.phenixdb.executor.session.Database;
 import io.phenixdb.executor.session.DatabaseOptions;
 import io.phenixdb.executor.session.Session;
+import io.phenixdb.executor.session.TransactionGate;
 import io.phenixdb.planner.CalcitePlanner;
 import io.phenixdb.planner.StatementPlanner;
 import io.phenixdb.planner.cache.parameter.ParameterCasts;
@@ -86,7 +87,14 @@ class AutoTunerTest {
     statistics = new StatementStatistics(clock, 100);
     tables = new SampledStatistics(database.engine(), ForeignSources.NONE);
     HypotheticalPlans plans = new HypotheticalPlans(planner, tables);
-    tuner = new AutoTuner(database.engine(), statistics, plans, () -> database.connect(""), clock);
+    tuner =
+        new AutoTuner(
+            database.engine(),
+            statistics,
+            plans,
+            () -> database.connect(""),
+            new TransactionGate(),
+            clock);
     tuner.setting().change().accept("on");
   }
 

@@ -38,6 +38,10 @@ final class Engine implements AutoCloseable {
     if (setup.shards()) {
       require("ALTER DATABASE ADD SHARDS 3");
     }
+    if (setup.tuned()) {
+      require("ALTER SYSTEM SET auto_tune_thresholds = off");
+      require("ALTER SYSTEM SET auto_tune = on");
+    }
   }
 
   private void open() {
@@ -110,6 +114,10 @@ final class Engine implements AutoCloseable {
     require("RESET ROLE");
     for (List<String> row : require("SELECT kind, name, times FROM sys.plan_coverage")) {
       report.add(row.get(0), row.get(1), Long.parseLong(row.get(2)));
+    }
+    for (List<String> row : require("SELECT outcome, reason FROM sys.decisions")) {
+      boolean failed = row.getFirst().equals("failed");
+      report.add(Report.DECISIONS, failed ? "failed: " + row.getLast() : row.getFirst());
     }
   }
 

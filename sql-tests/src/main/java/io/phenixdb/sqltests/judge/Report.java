@@ -24,6 +24,9 @@ public final class Report {
   public static final String RIGHT = "right";
   public static final String CONFIRMED = "confirmed by PostgreSQL";
 
+  /** The section that counts what the tuner has done. */
+  public static final String DECISIONS = "decisions";
+
   private static final String REFUSALS = "refusals";
 
   private final Map<String, Map<String, Long>> counts = new TreeMap<>();
@@ -85,7 +88,7 @@ public final class Report {
   @Override
   public String toString() {
     StringBuilder text = new StringBuilder();
-    for (String section : List.of(STATEMENTS, VERDICTS, REFUSALS)) {
+    for (String section : List.of(STATEMENTS, VERDICTS, DECISIONS, REFUSALS)) {
       text.append(section).append(":\n");
       counts
           .getOrDefault(section, Map.of())

@@ -83,6 +83,10 @@ public final class Search {
         steps.add(queries.getLast());
       }
     }
+    if (setup.tuned()) {
+      // By now they have their indexes.
+      steps.addAll(steps.stream().filter(step -> !(step instanceof Step.Command)).toList());
+    }
     return steps;
   }
 

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import io.phenixdb.integrations.testing.TestPostgres;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -30,6 +31,17 @@ class GeneratedStatementsTest {
   @Tag("long")
   @Tag("required")
   void theEngineAndPostgresAgreeWithTheReference() throws Exception {
+    search(SCHEMAS, UnaryOperator.identity());
+  }
+
+  @Test
+  @Tag("long")
+  void automaticIndexesChangeNoAnswer() throws Exception {
+    Report report = search(SCHEMAS / 2, Setup::withTuner);
+    assertTrue(report.count(Report.DECISIONS, "trying") > 0, "the tuner has built indexes");
+  }
+
+  private static Report search(int schemas, UnaryOperator<Setup> setup) throws Exception {
     assumeTrue(TestPostgres.version18().isPresent(), "needs PostgreSQL 18 with pgvector");
     long first = Long.getLong("phenix.test.seed", 1);
     Instant end = Instant.now().plus(Duration.ofMinutes(Long.getLong("phenix.test.minutes", 0)));
@@ -38,9 +50,9 @@ class GeneratedStatementsTest {
       String url = server.createDatabase("generated");
       Search search = new Search(report, Search.USUAL_REPLAYS);
       for (long seed = first;
-          report.findings().isEmpty() && (seed < first + SCHEMAS || Instant.now().isBefore(end));
+          report.findings().isEmpty() && (seed < first + schemas || Instant.now().isBefore(end));
           seed++) {
-        search.run(Setup.of(seed, url), seed);
+        search.run(setup.apply(Setup.of(seed, url)), seed);
       }
     }
     check(report);
@@ -48,6 +60,7 @@ class GeneratedStatementsTest {
         report.count(Report.VERDICTS, Report.CONFIRMED)
             > 0.7 * report.count(Report.STATEMENTS, Report.QUERIES),
         "PostgreSQL judges most statements");
+    return report;
   }
 
   private static void check(Report report) {

@@ -25,6 +25,9 @@ public interface SchemaChange {
 
     /** Called after each batch of rows. It cancels the change by throwing. */
     void progress(long rows, long total);
+
+    /** Called before writers are locked out. It cancels the change by throwing. */
+    default void locksWriters() {}
   }
 
   /** Computes or checks rows of a table. */

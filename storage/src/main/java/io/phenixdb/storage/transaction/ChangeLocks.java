@@ -2,6 +2,7 @@ package io.phenixdb.storage.transaction;
 
 import io.phenixdb.storage.engine.LockMode;
 import io.phenixdb.storage.engine.LockStrength;
+import io.phenixdb.storage.engine.SchemaChange;
 import io.phenixdb.storage.transaction.lock.Claim;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -18,6 +19,7 @@ final class ChangeLocks {
   private final ChangeScope scope;
   private final LockingTransaction transaction;
   private final List<ChangePart> parts;
+  private final SchemaChange.Watcher watcher;
   private final Map<Long, TableUse> tables = new TreeMap<>();
   private final Map<Claim, LockStrength> objects = new LinkedHashMap<>();
 
@@ -25,7 +27,12 @@ final class ChangeLocks {
   private boolean advances;
 
   /** Locks for the parts of a change, of which the first belongs to {@code transaction}. */
-  ChangeLocks(ChangeScope scope, LockingTransaction transaction, List<ChangePart> parts) {
+  ChangeLocks(
+      ChangeScope scope,
+      LockingTransaction transaction,
+      List<ChangePart> parts,
+      SchemaChange.Watcher watcher) {
+    this.watcher = watcher;
     this.scope = scope;
     this.parts = parts;
     this.transaction = transaction;
@@ -76,6 +83,7 @@ final class ChangeLocks {
    */
   boolean takeUnless(BooleanSupplier late) {
     if (tables.values().stream().anyMatch(use -> use.mode().blocksWriters())) {
+      watcher.locksWriters();
       int mark = scope.transaction().markLocks();
       awaitTables(mark);
       if (!objects.entrySet().stream()

@@ -60,7 +60,7 @@ final class OnlineChange implements SchemaChange {
     this.home = home;
     this.parts = Stream.concat(Stream.of(home), others.stream()).toList();
     this.progress = new RowProgress(watcher);
-    this.locks = new ChangeLocks(scope, home.transaction(), parts);
+    this.locks = new ChangeLocks(scope, home.transaction(), parts, watcher);
   }
 
   @Override

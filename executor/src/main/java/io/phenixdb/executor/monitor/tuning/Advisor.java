@@ -45,10 +45,11 @@ public final class Advisor {
   public List<Advice> advise(Catalog catalog, Runnable check) {
     List<Activity> all = Activity.between(Map.of(), statistics.workload());
     List<Activity> targets =
-        IndexSelection.targets(all).limit(IndexSelection.MAX_STATEMENTS).toList();
+        IndexSelection.targets(all, Thresholds.USUAL).limit(IndexSelection.MAX_STATEMENTS).toList();
     List<Advice> advice = new ArrayList<>();
     for (IndexSelection.Proposal proposal :
-        new IndexSelection(plans, catalog, "idx", check).select(targets, all, (_, _) -> true)) {
+        new IndexSelection(plans, Thresholds.USUAL, catalog, "idx", check)
+            .select(targets, all, (_, _) -> true)) {
       advice.add(
           Advice.ofTime(
               proposal.sql(),

@@ -7,6 +7,7 @@ import io.phenixdb.executor.monitor.workload.StatementStatistics;
 import io.phenixdb.executor.monitor.workload.TrackedStatement;
 import io.phenixdb.executor.operator.parallel.CpuClock;
 import io.phenixdb.executor.session.Session;
+import io.phenixdb.executor.session.TransactionGate;
 import io.phenixdb.executor.setting.SystemSetting;
 import io.phenixdb.planner.advisor.ExistingIndex;
 import io.phenixdb.storage.catalog.Catalog;
@@ -27,11 +28,8 @@ import org.jspecify.annotations.Nullable;
  * its own indexes when they no longer pay. Thread-safe.
  */
 public final class AutoTuner {
-  /** The shortest pause between two steps. */
-  public static final Duration PAUSE = Duration.ofSeconds(1);
-
-  /** The elapsed time for each unit of work, which limits the work to 4% of a core. */
-  private static final int TIME_PER_WORK = 25;
+  /** The pause before the first step. */
+  public static final Duration PAUSE = Thresholds.USUAL.pause();
 
   private static final String DEFAULT_RETENTION = "168h";
 
@@ -42,6 +40,7 @@ public final class AutoTuner {
   private final Clock clock;
   private final IndexDecisions decisions;
   private volatile boolean enabled;
+  private volatile Thresholds thresholds = Thresholds.USUAL;
   private volatile long retentionMillis;
   private final SystemSetting retention =
       SystemSetting.ofDuration(
@@ -76,12 +75,13 @@ public final class AutoTuner {
       StatementStatistics statistics,
       HypotheticalPlans plans,
       Supplier<Session> sessions,
+      TransactionGate gate,
       Clock clock) {
     this.engine = engine;
     this.statistics = statistics;
     this.plans = plans;
     this.barred = new BarredIndexes(clock);
-    this.indexes = new ManagedIndexes(engine, sessions, barred::forget);
+    this.indexes = new ManagedIndexes(engine, sessions, gate, barred::forget);
     this.clock = clock;
     this.decisions = new IndexDecisions(new DecisionLog(), clock);
     this.trials = new IndexTrials(statistics, plans, indexes, decisions, barred, clock);
@@ -94,6 +94,15 @@ public final class AutoTuner {
         "Whether the database builds, measures and drops indexes of its own.",
         () -> enabled,
         on -> enabled = on);
+  }
+
+  /** The setting {@code auto_tune_thresholds}. */
+  public SystemSetting thresholdsSetting() {
+    return SystemSetting.ofFlag(
+        "auto_tune_thresholds",
+        "Whether auto_tune tries only the indexes that promise a gain; off is for finding faults.",
+        () -> thresholds.equals(Thresholds.USUAL),
+        on -> thresholds = on ? Thresholds.USUAL : Thresholds.NONE);
   }
 
   /** The setting {@code auto_tune_retention}. */
@@ -134,13 +143,14 @@ public final class AutoTuner {
    */
   public Duration run(CpuClock cpu) {
     long start = cpu.nanos();
+    int timePerWork = thresholds.timePerWork();
     review();
-    Duration pause = PAUSE.plusNanos((cpu.nanos() - start) * TIME_PER_WORK);
-    debtNanos = (long) Math.max(0, debtNanos - gain() * TIME_PER_WORK);
+    Duration pause = thresholds.pause().plusNanos((cpu.nanos() - start) * timePerWork);
+    debtNanos = (long) Math.max(0, debtNanos - gain() * timePerWork);
     if (debtNanos <= 0) {
       startTrials();
     }
-    debtNanos = Math.max(0, debtNanos + (cpu.nanos() - start) * TIME_PER_WORK - pause.toNanos());
+    debtNanos = Math.max(0, debtNanos + (cpu.nanos() - start) * timePerWork - pause.toNanos());
     return pause;
   }
 
@@ -151,7 +161,7 @@ public final class AutoTuner {
   /** Builds candidates for the statements that have run since the last call. */
   public synchronized void startTrials() {
     if (isActive()) {
-      trials.start(engine.catalog());
+      trials.start(engine.catalog(), thresholds);
     }
   }
 

@@ -53,7 +53,14 @@ record IndexDecisions(DecisionLog log, Clock clock) {
     try {
       action.run();
     } catch (DatabaseException e) {
-      log.add(new Decision(clock.millis(), statement, "failed", String.valueOf(e.getMessage())));
+      String reason = String.valueOf(e.getMessage());
+      boolean repeated =
+          log.all().reversed().stream()
+              .takeWhile(last -> last.outcome().equals("failed"))
+              .anyMatch(last -> last.statement().equals(statement) && last.reason().equals(reason));
+      if (!repeated) {
+        log.add(new Decision(clock.millis(), statement, "failed", reason));
+      }
     }
   }
 }

@@ -24,16 +24,12 @@ final class IndexSelection {
   static final int MAX_STATEMENTS = 50;
 
   private static final int MAX_INDEXES_A_STATEMENT = 3;
-  private static final int MIN_TABLE_ROWS = 1_000;
-  private static final int MIN_ROWS_READ_A_CALL = 100;
-
-  /** An index must bring the cost of a statement below this share. */
-  private static final double CLEAR_GAIN = 0.7;
 
   /** An index with more columns must bring the cost below this share of a narrower one's. */
   private static final double WIDER_GAIN = 0.9;
 
   private final HypotheticalPlans plans;
+  private final Thresholds thresholds;
   private final String suffix;
   private final Runnable check;
   private final List<Proposal> proposals = new ArrayList<>();
@@ -82,7 +78,13 @@ final class IndexSelection {
    * @param suffix the last word of the indexes' names
    * @param check throws when the caller is cancelled
    */
-  IndexSelection(HypotheticalPlans plans, Catalog catalog, String suffix, Runnable check) {
+  IndexSelection(
+      HypotheticalPlans plans,
+      Thresholds thresholds,
+      Catalog catalog,
+      String suffix,
+      Runnable check) {
+    this.thresholds = thresholds;
     this.suffix = suffix;
     this.plans = plans;
     this.catalog = catalog;
@@ -90,8 +92,9 @@ final class IndexSelection {
   }
 
   /** The statements that read enough rows to profit from an index, the longest first. */
-  static Stream<Activity> targets(List<Activity> workload) {
-    return workload.stream().filter(activity -> activity.rowsReadPerCall() >= MIN_ROWS_READ_A_CALL);
+  static Stream<Activity> targets(List<Activity> workload, Thresholds thresholds) {
+    return workload.stream()
+        .filter(activity -> activity.rowsReadPerCall() >= thresholds.rowsReadPerCall());
   }
 
   /**
@@ -112,7 +115,7 @@ final class IndexSelection {
             proposal.saving(
                 -proposal.index().kind().upkeepNanos()
                     * Activity.rowsWritten(workload, proposal.index().table().id())))
-        .filter(proposal -> proposal.savedNanos() > 0)
+        .filter(proposal -> proposal.savedNanos() > thresholds.savedNanos())
         .sorted(Comparator.comparingDouble(Proposal::savedNanos).reversed())
         .toList();
   }
@@ -169,11 +172,11 @@ final class IndexSelection {
   private @Nullable Option best(
       StatementSample sample, PhysicalPlan plan, BiPredicate<IndexCandidate, String> allowed) {
     Option best = null;
-    double bound = plans.cost(plan) * CLEAR_GAIN;
+    double bound = plans.cost(plan) * thresholds.costShare();
     for (IndexCandidate index : IndexCandidates.of(plan)) {
       check.run();
       String name = index.freeName(catalog, suffix);
-      if (plans.rows(index.table().id()) < MIN_TABLE_ROWS || !allowed.test(index, name)) {
+      if (plans.rows(index.table().id()) < thresholds.tableRows() || !allowed.test(index, name)) {
         continue;
       }
       Catalog with = plans.after(index.sql(name), catalog);

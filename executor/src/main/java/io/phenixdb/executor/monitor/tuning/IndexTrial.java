@@ -65,8 +65,8 @@ final class IndexTrial {
   }
 
   /** Whether other trials on its table have to wait. A rare statement must not hold them up. */
-  boolean occupiesTable(long nowMillis) {
-    return nowMillis - startMillis < LONG_PERIOD.toMillis();
+  boolean occupiesTable(Thresholds thresholds, long nowMillis) {
+    return nowMillis - startMillis < thresholds.occupation().toMillis();
   }
 
   /** The effect in the deciding period; null while the trial continues. */

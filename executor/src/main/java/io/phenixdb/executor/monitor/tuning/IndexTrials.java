@@ -96,7 +96,7 @@ final class IndexTrials {
    * Builds the best indexes for the statements that ran since the last call. A table has one trial
    * at a time, so that a change in its writes has one cause.
    */
-  void start(Catalog catalog) {
+  void start(Catalog catalog, Thresholds thresholds) {
     long nowMillis = clock.millis();
     Map<TrackedStatement, Counters> now = statistics.workload();
     List<Activity> recent = Activity.between(lastSelection, now);
@@ -104,15 +104,15 @@ final class IndexTrials {
 
     Set<Long> occupied = new HashSet<>();
     trials.values().stream()
-        .filter(trial -> trial.occupiesTable(nowMillis))
+        .filter(trial -> trial.occupiesTable(thresholds, nowMillis))
         .forEach(trial -> occupied.add(trial.proposal().index().table().id()));
-    List<Activity> targets = dueTargets(recent, occupied, nowMillis);
+    List<Activity> targets = dueTargets(recent, occupied, thresholds, nowMillis);
     List<IndexSelection.Proposal> proposals =
-        new IndexSelection(plans, catalog, ManagedIndexes.SUFFIX, () -> {})
+        new IndexSelection(plans, thresholds, catalog, ManagedIndexes.SUFFIX, () -> {})
             .select(targets, recent, (index, name) -> index.isSafe() && barred.allow(index, name));
     Map<TrackedStatement, Activity> before = proposals.isEmpty() ? Map.of() : before(now, recent);
     for (IndexSelection.Proposal proposal : proposals) {
-      if (occupied.add(proposal.index().table().id())) {
+      if (occupied.add(proposal.index().table().id()) || thresholds.occupation().isZero()) {
         decisions.attempt(proposal.sql(), () -> start(proposal, before));
       } else {
         examinations.forget(proposal.target().statement());
@@ -120,10 +120,12 @@ final class IndexTrials {
     }
   }
 
-  private List<Activity> dueTargets(List<Activity> recent, Set<Long> occupied, long nowMillis) {
+  private List<Activity> dueTargets(
+      List<Activity> recent, Set<Long> occupied, Thresholds thresholds, long nowMillis) {
     List<Activity> targets =
-        IndexSelection.targets(recent)
-            .filter(activity -> activity.statement().totalsWithReported().calls() >= MIN_CALLS)
+        IndexSelection.targets(recent, thresholds)
+            .filter(
+                activity -> activity.statement().totalsWithReported().calls() >= thresholds.calls())
             .filter(activity -> Collections.disjoint(occupied, activity.footprint().read()))
             .filter(activity -> examinations.isDue(activity, nowMillis))
             .limit(IndexSelection.MAX_STATEMENTS)

@@ -2,6 +2,7 @@ package io.phenixdb.executor.monitor.tuning;
 
 import io.phenixdb.executor.session.PreparedStatement;
 import io.phenixdb.executor.session.Session;
+import io.phenixdb.executor.session.TransactionGate;
 import io.phenixdb.executor.setting.SettingDefinition;
 import io.phenixdb.planner.advisor.ExistingIndex;
 import io.phenixdb.planner.statement.ddl.scope.ObjectText;
@@ -10,6 +11,7 @@ import io.phenixdb.storage.catalog.Catalog;
 import io.phenixdb.storage.catalog.Comment;
 import io.phenixdb.storage.catalog.QualifiedName;
 import io.phenixdb.storage.catalog.TableDefinition;
+import io.phenixdb.storage.engine.IsolationLevel;
 import io.phenixdb.storage.engine.StorageEngine;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
@@ -28,7 +30,10 @@ import org.jspecify.annotations.Nullable;
  * @param onDrop is told of each index that was dropped here
  */
 record ManagedIndexes(
-    StorageEngine engine, Supplier<Session> sessions, Consumer<ExistingIndex> onDrop) {
+    StorageEngine engine,
+    Supplier<Session> sessions,
+    TransactionGate gate,
+    Consumer<ExistingIndex> onDrop) {
   /** The last word of their names, which keeps them apart from the names that users choose. */
   static final String SUFFIX = "auto";
 
@@ -84,7 +89,12 @@ record ManagedIndexes(
   }
 
   private void commit(BooleanSupplier stillWanted, String... statements) {
+    gate.guard(() -> commitUnguarded(stillWanted, statements));
+  }
+
+  private void commitUnguarded(BooleanSupplier stillWanted, String... statements) {
     try (Session session = sessions.get()) {
+      session.setIsolation(IsolationLevel.READ_COMMITTED);
       session.setOption(SettingDefinition.LOCK_TIMEOUT, "100");
       session.setOption(SettingDefinition.STATEMENT_TIMEOUT, "0");
       session.setAutoCommit(false);
