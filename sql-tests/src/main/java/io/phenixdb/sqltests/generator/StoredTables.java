@@ -161,7 +161,9 @@ final class StoredTables {
             " ON DELETE CASCADE ON UPDATE CASCADE",
             " ON DELETE CASCADE",
             " ON DELETE SET NULL");
-    return Sql.of(" REFERENCES " + field.link().replace(".", " (") + ")" + action);
+    Sql clause = Sql.of(" REFERENCES " + field.link().replace(".", " (") + ")" + action);
+    // PostgreSQL would check a row before the actions of later rows, and not after the statement.
+    return clause.inPostgres(Sql.of("{} DEFERRABLE INITIALLY DEFERRED", clause));
   }
 
   private List<Sql> partitions(Table table) {

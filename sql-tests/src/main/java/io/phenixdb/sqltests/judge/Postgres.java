@@ -72,8 +72,9 @@ final class Postgres implements AutoCloseable {
   Outcome begin(String sql, Set<String> qualifiedNames) {
     require("BEGIN");
     Outcome outcome = run(sql);
-    if (outcome.failed()) {
-      return outcome;
+    Outcome checked = outcome.failed() ? outcome : run("SET CONSTRAINTS ALL IMMEDIATE");
+    if (checked.failed()) {
+      return checked;
     }
     require("SET LOCAL ROLE NONE");
     Map<String, List<List<String>>> tables = new TreeMap<>();
