@@ -2,6 +2,7 @@ package io.phenixdb.cluster;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.phenixdb.executor.session.Session;
 import java.io.IOException;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Tag;
@@ -14,9 +15,17 @@ import org.junit.jupiter.params.provider.ValueSource;
 class ClusterTuningTest {
   @TempDir private Path folder;
 
+  private static void readUntil(LocalNodes nodes, int follower, String outcomes) {
+    String decided = "SELECT count(*) FROM sys.decisions WHERE outcome IN (" + outcomes + ")";
+    LocalNodes.waitUntil(() -> {
+      assertEquals(7, nodes.run(follower, "SELECT id FROM t WHERE lower(mail) = 'm7'"));
+      return nodes.run(nodes.leader(), decided) > 0;
+    });
+  }
+
   @ParameterizedTest
   @ValueSource(booleans = {false, true})
-  void anIndexIsBuiltForReadsOnAFollower(boolean sharded) throws IOException {
+  void anIndexIsBuiltForReadsOnAFollowerAndFailsNoTransaction(boolean sharded) throws IOException {
     try (LocalNodes nodes = new LocalNodes(folder, 3, 4096)) {
       nodes.useElectionMillis(2_000);
       nodes.openTogether(0, 1, 2);
@@ -32,12 +41,16 @@ class ClusterTuningTest {
       int leader = nodes.leader();
       int follower = (leader + 1) % 3;
       nodes.waitForCount(follower, "t", 60_000);
-      nodes.run(leader, "ALTER SYSTEM SET auto_tune = on");
-
-      LocalNodes.waitUntil(() -> {
-        assertEquals(7, nodes.run(follower, "SELECT id FROM t WHERE lower(mail) = 'm7'"));
-        return nodes.run(leader, "SELECT count(*) FROM sys.decisions WHERE outcome = 'kept'") > 0;
-      });
+      try (Session writer = nodes.database(sharded ? follower : leader).connect("me")) {
+        LocalNodes.run(writer, "BEGIN ISOLATION LEVEL REPEATABLE READ");
+        LocalNodes.run(writer, "SELECT count(*) FROM t WHERE id = 1");
+        nodes.write("UPDATE t SET mail = 'moved' WHERE id = 2");
+        nodes.run(leader, "ALTER SYSTEM SET auto_tune = on");
+        readUntil(nodes, follower, "'trying', 'failed'");
+        LocalNodes.run(writer, "UPDATE t SET mail = 'changed' WHERE id = 1");
+        LocalNodes.run(writer, "COMMIT");
+      }
+      readUntil(nodes, follower, "'kept'");
 
       String built = "SELECT count(*) FROM sys.indexes WHERE index_name = 't_mail_auto'";
       assertEquals(1, nodes.run(follower, built));

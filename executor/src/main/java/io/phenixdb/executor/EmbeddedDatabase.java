@@ -22,6 +22,7 @@ import io.phenixdb.executor.connection.SessionServices;
 import io.phenixdb.executor.connection.TemporaryTables;
 import io.phenixdb.executor.connection.WriterTurns;
 import io.phenixdb.executor.connection.forwarding.ForwardedSession;
+import io.phenixdb.executor.connection.forwarding.ReportingFollowers;
 import io.phenixdb.executor.connection.forwarding.WorkloadReporter;
 import io.phenixdb.executor.file.copy.LocalFiles;
 import io.phenixdb.executor.file.mirror.TierMirrors;
@@ -48,6 +49,7 @@ import io.phenixdb.executor.operator.spill.TemporaryFolder;
 import io.phenixdb.executor.session.Database;
 import io.phenixdb.executor.session.DatabaseOptions;
 import io.phenixdb.executor.session.Databases;
+import io.phenixdb.executor.session.GuardedChange;
 import io.phenixdb.executor.session.Identity;
 import io.phenixdb.executor.session.PastStatement;
 import io.phenixdb.executor.session.Session;
@@ -234,9 +236,15 @@ public final class EmbeddedDatabase implements Database {
             statements::setEnabled));
     Supplier<Session> sessions = () -> connect(AccessControl.NO_USER);
     HypotheticalPlans plans = new HypotheticalPlans(planner, statistics);
+    ReportingFollowers followers = new ReportingFollowers(engine, statements);
     AutoTuner tuner =
         new AutoTuner(
-            engine, statements, plans, sessions, registry.gate(), options.storage().clock());
+            engine,
+            statements,
+            plans,
+            sessions,
+            () -> new GuardedChange(registry.gate(), followers.gates()),
+            options.storage().clock());
     settings.add(tuner.setting());
     settings.add(tuner.retentionSetting());
     settings.add(tuner.thresholdsSetting());
@@ -249,7 +257,7 @@ public final class EmbeddedDatabase implements Database {
     settings.add(learning.setting());
     settings.add(learning.exceptionSetting());
     this.tuningFile = new TuningFile(engine.settings(), tuner, options.storage().clock());
-    this.reporter = new WorkloadReporter(engine, statements);
+    this.reporter = new WorkloadReporter(engine, statements, registry.gate());
     Advisor advisor = new Advisor(engine, statements, plans, options.storage().clock());
     Accounting accounting = new Accounting(engine, statements, options.storage().clock());
     PowerSampler power =
@@ -319,7 +327,7 @@ public final class EmbeddedDatabase implements Database {
     EngineMeters.bindAccesses(meters, engine);
     EngineMeters.bindMirrors(meters, mirrors);
     EngineMeters.bindCluster(meters, engine);
-    engine.answerCalls(channel -> new ForwardedSession(this, channel, statements::addReported));
+    engine.answerCalls(channel -> new ForwardedSession(this, channel, followers));
     monitor.start(ofMain == null, registry.activity());
     if (options.storage().background()) {
       mirrors.start();

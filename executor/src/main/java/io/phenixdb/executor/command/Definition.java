@@ -1,8 +1,8 @@
 package io.phenixdb.executor.command;
 
 import io.phenixdb.executor.session.CommandContext;
+import io.phenixdb.executor.session.GuardedChange;
 import io.phenixdb.executor.session.StatementActivity;
-import io.phenixdb.executor.session.TransactionGate;
 import io.phenixdb.executor.value.Errors;
 import io.phenixdb.planner.statement.ddl.table.PartitionViews;
 import io.phenixdb.storage.catalog.Catalog;
@@ -49,7 +49,7 @@ final class Definition {
 
     @Override
     public void locksWriters() {
-      TransactionGate.beforeWritersAreLocked();
+      GuardedChange.beforeWritersAreLocked();
     }
   }
 

@@ -1,28 +1,30 @@
 package io.phenixdb.executor.session;
 
-import io.phenixdb.storage.error.DatabaseException;
-import io.phenixdb.storage.error.SqlState;
 import java.util.LinkedHashSet;
 import java.util.SequencedSet;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.LongSupplier;
 
 /**
- * Lets a schema change commit while no transaction that keeps its snapshot is open. Such a
- * transaction may fail with 40001 if it writes a table that was changed after it began, which an
- * automatic change must not cause. Thread-safe.
+ * What the writable transactions of this node pass if they keep their snapshot. Such a transaction
+ * may fail with 40001 if it writes a table that was changed after it began, so a {@link
+ * GuardedChange} closes the gate. Thread-safe.
  */
 public final class TransactionGate {
-  private static final long DRAIN_NANOS = TimeUnit.MILLISECONDS.toNanos(200);
-  private static final ScopedValue<TransactionGate> GUARDING = ScopedValue.newInstance();
+  /** So long after its start, a transaction is waited for. */
+  static final long DRAIN_NANOS = TimeUnit.MILLISECONDS.toNanos(200);
+
+  /** The gate opens by itself, in case the node that has closed it is lost. */
+  private static final long LEASE_NANOS = TimeUnit.SECONDS.toNanos(5);
 
   private final ReentrantLock lock = new ReentrantLock();
   private final Condition changed = lock.newCondition();
 
   // Guarded by the lock.
   private final SequencedSet<Pass> passes = new LinkedHashSet<>();
-  private boolean closed;
+  private long opensAtNanos = System.nanoTime();
 
   /** An open transaction. */
   public final class Pass {
@@ -30,20 +32,15 @@ public final class TransactionGate {
 
     /** Says that the transaction has ended. */
     public void end() {
-      locked(() -> {
-        passes.remove(this);
-        changed.signalAll();
-      });
+      change(() -> passes.remove(this));
     }
   }
 
-  /** Waits while a change is in its last step, and then admits a transaction. */
+  /** Waits while the gate is closed, and then admits a transaction. */
   public Pass enter() {
     lock.lock();
     try {
-      while (closed) {
-        changed.awaitUninterruptibly();
-      }
+      awaitUntil(() -> opensAtNanos);
       Pass pass = new Pass();
       passes.add(pass);
       return pass;
@@ -52,56 +49,48 @@ public final class TransactionGate {
     }
   }
 
+  /** Makes new transactions wait. */
+  public void close() {
+    change(() -> opensAtNanos = System.nanoTime() + LEASE_NANOS);
+  }
+
+  /** Lets them begin. */
+  public void open() {
+    change(() -> opensAtNanos = System.nanoTime());
+  }
+
   /**
-   * Runs a transaction with schema changes. The gate is closed from when one of them locks out
-   * writers until the end. One thread at a time may do this.
-   *
-   * @throws DatabaseException 55P03 if open transactions do not end soon
+   * Whether the admitted transactions end soon. The time counts from the start of the oldest, so an
+   * idle one delays nobody.
    */
-  public void guard(Runnable transaction) {
+  public boolean drain() {
+    lock.lock();
     try {
-      ScopedValue.where(GUARDING, this).run(transaction);
+      awaitUntil(
+          () -> passes.isEmpty() ? System.nanoTime() : passes.getFirst().startNanos + DRAIN_NANOS);
+      return passes.isEmpty();
     } finally {
-      locked(() -> {
-        closed = false;
-        changed.signalAll();
-      });
+      lock.unlock();
     }
   }
 
-  /** Called by each schema change. It closes the gate that guards this thread, if one does. */
-  public static void beforeWritersAreLocked() {
-    if (GUARDING.isBound()) {
-      GUARDING.get().locked(GUARDING.get()::drain);
-    }
-  }
-
-  /** The time counts from the start of the oldest transaction, so an idle one delays nobody. */
-  private void drain() {
-    closed = true;
+  private void awaitUntil(LongSupplier nanoTime) {
     try {
-      while (!passes.isEmpty()) {
-        long left = passes.getFirst().startNanos + DRAIN_NANOS - System.nanoTime();
-        if (left <= 0) {
-          throw stillOpen();
-        }
+      for (long left = nanoTime.getAsLong() - System.nanoTime();
+          left > 0;
+          left = nanoTime.getAsLong() - System.nanoTime()) {
         var _ = changed.awaitNanos(left);
       }
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
-      throw stillOpen();
     }
   }
 
-  private static DatabaseException stillOpen() {
-    return new DatabaseException(
-        SqlState.LOCK_NOT_AVAILABLE, "a transaction above READ COMMITTED is still open");
-  }
-
-  private void locked(Runnable action) {
+  private void change(Runnable action) {
     lock.lock();
     try {
       action.run();
+      changed.signalAll();
     } finally {
       lock.unlock();
     }

@@ -22,6 +22,7 @@ import io.phenixdb.executor.monitor.workload.StatementStatistics;
 import io.phenixdb.executor.monitor.workload.StatementTracker;
 import io.phenixdb.executor.session.Database;
 import io.phenixdb.executor.session.DatabaseOptions;
+import io.phenixdb.executor.session.GuardedChange;
 import io.phenixdb.executor.session.Session;
 import io.phenixdb.executor.session.TransactionGate;
 import io.phenixdb.planner.CalcitePlanner;
@@ -93,7 +94,7 @@ class AutoTunerTest {
             statistics,
             plans,
             () -> database.connect(""),
-            new TransactionGate(),
+            () -> new GuardedChange(new TransactionGate(), List.of()),
             clock);
     tuner.setting().change().accept("on");
   }

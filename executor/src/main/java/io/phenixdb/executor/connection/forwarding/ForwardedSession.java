@@ -4,7 +4,6 @@ import io.phenixdb.executor.connection.EmbeddedSession;
 import io.phenixdb.executor.connection.LeaderNeed;
 import io.phenixdb.executor.connection.SessionState;
 import io.phenixdb.executor.expression.notification.Notification;
-import io.phenixdb.executor.monitor.workload.StatementReport;
 import io.phenixdb.executor.session.BatchFailure;
 import io.phenixdb.executor.session.Database;
 import io.phenixdb.executor.session.Identity;
@@ -24,7 +23,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
-import java.util.function.Consumer;
 import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
 
@@ -40,7 +38,7 @@ public final class ForwardedSession implements NodeChannel.Receiver {
 
   private final Database database;
   private final NodeChannel channel;
-  private final Consumer<List<StatementReport>> workload;
+  private final ReportingFollowers followers;
   private final BlockingQueue<Event> events = new LinkedBlockingQueue<>();
   private volatile @Nullable EmbeddedSession session;
 
@@ -62,12 +60,11 @@ public final class ForwardedSession implements NodeChannel.Receiver {
   /**
    * Begins to answer a channel.
    *
-   * @param workload takes what a {@link WorkloadReporter} sends
+   * @param followers take the channel if it is one for reports
    */
-  public ForwardedSession(
-      Database database, NodeChannel channel, Consumer<List<StatementReport>> workload) {
+  public ForwardedSession(Database database, NodeChannel channel, ReportingFollowers followers) {
     this.database = database;
-    this.workload = workload;
+    this.followers = followers;
     this.channel = channel;
     Thread.ofPlatform().daemon().name("phenix-forwarded").start(this::run);
   }
@@ -76,6 +73,10 @@ public final class ForwardedSession implements NodeChannel.Receiver {
   public void receive(byte[] bytes) {
     Message<Request> message = Message.decode(bytes, Request.class);
     Request.Call call = message.head().call();
+    if (call instanceof Request.Drained drained) {
+      followers.take(channel, drained);
+      return;
+    }
     EmbeddedSession open = session;
     if (open != null && call instanceof Request.Cancel) {
       open.cancelRequest();
@@ -104,6 +105,7 @@ public final class ForwardedSession implements NodeChannel.Receiver {
         sendNotifications();
       }
     } finally {
+      followers.remove(channel);
       results.values().forEach(Result::close);
       if (session instanceof EmbeddedSession open) {
         open.close();
@@ -190,11 +192,8 @@ public final class ForwardedSession implements NodeChannel.Receiver {
     }
     return switch (message.head().call()) {
       case Request.Open open ->
-          open.version() == Request.REPORT_VERSION ? new Reply.Done("") : open(open);
-      case Request.Report report -> {
-        workload.accept(report.statements());
-        yield new Reply.Done("");
-      }
+          open.version() == Request.REPORT_VERSION ? followers.add(channel) : open(open);
+      case Request.Report report -> followers.take(report);
       case Request.Prepare prepare -> {
         PreparedStatement statement = statement(prepare);
         statement.refresh();
@@ -212,7 +211,7 @@ public final class ForwardedSession implements NodeChannel.Receiver {
       case Request.Fetch fetch -> page(fetch.resultId(), rows);
       case Request.Control control ->
           new Reply.Done(control.operation().on(session(), control.arguments()));
-      case Request.Cancel _, Request.CopyRows _ ->
+      case Request.Cancel _, Request.CopyRows _, Request.Drained _ ->
           throw new IllegalStateException("no statement runs");
     };
   }

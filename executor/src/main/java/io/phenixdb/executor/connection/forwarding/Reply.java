@@ -43,6 +43,12 @@ record Reply(Answer answer, @Nullable Status status, @Nullable SessionState stat
 
   sealed interface Answer {}
 
+  /** Unasked, on a channel for reports: the follower is to close and drain its transaction gate. */
+  record CloseGate(long round) implements Answer {}
+
+  /** It is to open the gate again, once its snapshots contain the leader's clock. */
+  record OpenGate(long clock) implements Answer {}
+
   /** The call has succeeded; the value is that of a setting, or empty. */
   record Done(String value) implements Answer {}
 

@@ -99,6 +99,9 @@ record Request(Call call, @Nullable SessionState state, List<Long> closed) {
   /** Tells the leader what the follower has run since its last report. It needs no session. */
   record Report(List<StatementReport> statements) implements Call {}
 
+  /** Answers {@link Reply.CloseGate}; has no reply of its own. */
+  record Drained(long round, boolean empty) implements Call {}
+
   /** Cancels the call that runs; has no reply of its own. */
   record Cancel() implements Call {}
 

@@ -4,6 +4,7 @@ import io.phenixdb.executor.monitor.workload.Counters;
 import io.phenixdb.executor.monitor.workload.StatementReport;
 import io.phenixdb.executor.monitor.workload.StatementStatistics;
 import io.phenixdb.executor.monitor.workload.TrackedStatement;
+import io.phenixdb.executor.session.TransactionGate;
 import io.phenixdb.storage.engine.NodeChannel;
 import io.phenixdb.storage.engine.StorageEngine;
 import java.util.ArrayList;
@@ -14,22 +15,24 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Tells the leader which statements this node runs, for its advisor and its tuner. It never waits
- * for an answer, and sends no report while one is due. Thread-safe.
+ * for an answer, and sends no report while one is due. On the same channel, the leader's tuner
+ * closes this node's {@link TransactionGate}. Thread-safe.
  */
 public final class WorkloadReporter implements AutoCloseable {
   private static final Counters NONE = new Counters();
 
   private final StorageEngine engine;
   private final StatementStatistics statistics;
+  private final TransactionGate gate;
 
   // Guarded by this.
   private Map<TrackedStatement, Counters> reported = Map.of();
   private @Nullable Link link;
 
   /** A channel to one leader. */
-  private static final class Link implements NodeChannel.Receiver {
+  private final class Link implements NodeChannel.Receiver {
 
-    private @Nullable NodeChannel channel;
+    private volatile @Nullable NodeChannel channel;
 
     /** False for good if the leader is of a release that refuses reports. */
     private volatile boolean ready;
@@ -38,14 +41,27 @@ public final class WorkloadReporter implements AutoCloseable {
 
     @Override
     public void receive(byte[] message) {
-      Reply.Answer answer = Message.decode(message, Reply.class).head().answer();
-      misdirected = answer instanceof Reply.NotLeader;
-      ready = answer instanceof Reply.Done;
+      switch (Message.decode(message, Reply.class).head().answer()) {
+        case Reply.Done _ -> ready = true;
+        case Reply.NotLeader _ -> misdirected = true;
+        case Reply.CloseGate(long round) -> {
+          gate.close();
+          Thread.startVirtualThread(() ->
+              channel()
+                  .send(Message.encode(new Request(new Request.Drained(round, gate.drain())))));
+        }
+        case Reply.OpenGate(long clock) -> {
+          engine.observeClock(clock);
+          gate.open();
+        }
+        default -> {}
+      }
     }
 
     @Override
     public void end(String reason) {
       ready = false;
+      gate.open();
     }
 
     NodeChannel channel() {
@@ -59,8 +75,10 @@ public final class WorkloadReporter implements AutoCloseable {
   }
 
   /** A reporter that has reported nothing yet. */
-  public WorkloadReporter(StorageEngine engine, StatementStatistics statistics) {
+  public WorkloadReporter(
+      StorageEngine engine, StatementStatistics statistics, TransactionGate gate) {
     this.engine = engine;
+    this.gate = gate;
     this.statistics = statistics;
   }
 

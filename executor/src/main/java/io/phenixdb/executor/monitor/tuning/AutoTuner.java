@@ -6,8 +6,8 @@ import io.phenixdb.executor.monitor.workload.Counters;
 import io.phenixdb.executor.monitor.workload.StatementStatistics;
 import io.phenixdb.executor.monitor.workload.TrackedStatement;
 import io.phenixdb.executor.operator.parallel.CpuClock;
+import io.phenixdb.executor.session.GuardedChange;
 import io.phenixdb.executor.session.Session;
-import io.phenixdb.executor.session.TransactionGate;
 import io.phenixdb.executor.setting.SystemSetting;
 import io.phenixdb.planner.advisor.ExistingIndex;
 import io.phenixdb.storage.catalog.Catalog;
@@ -75,13 +75,13 @@ public final class AutoTuner {
       StatementStatistics statistics,
       HypotheticalPlans plans,
       Supplier<Session> sessions,
-      TransactionGate gate,
+      Supplier<GuardedChange> changes,
       Clock clock) {
     this.engine = engine;
     this.statistics = statistics;
     this.plans = plans;
     this.barred = new BarredIndexes(clock);
-    this.indexes = new ManagedIndexes(engine, sessions, gate, barred::forget);
+    this.indexes = new ManagedIndexes(engine, sessions, changes, barred::forget);
     this.clock = clock;
     this.decisions = new IndexDecisions(new DecisionLog(), clock);
     this.trials = new IndexTrials(statistics, plans, indexes, decisions, barred, clock);

@@ -1,8 +1,8 @@
 package io.phenixdb.executor.monitor.tuning;
 
+import io.phenixdb.executor.session.GuardedChange;
 import io.phenixdb.executor.session.PreparedStatement;
 import io.phenixdb.executor.session.Session;
-import io.phenixdb.executor.session.TransactionGate;
 import io.phenixdb.executor.setting.SettingDefinition;
 import io.phenixdb.planner.advisor.ExistingIndex;
 import io.phenixdb.planner.statement.ddl.scope.ObjectText;
@@ -32,7 +32,7 @@ import org.jspecify.annotations.Nullable;
 record ManagedIndexes(
     StorageEngine engine,
     Supplier<Session> sessions,
-    TransactionGate gate,
+    Supplier<GuardedChange> changes,
     Consumer<ExistingIndex> onDrop) {
   /** The last word of their names, which keeps them apart from the names that users choose. */
   static final String SUFFIX = "auto";
@@ -89,7 +89,7 @@ record ManagedIndexes(
   }
 
   private void commit(BooleanSupplier stillWanted, String... statements) {
-    gate.guard(() -> commitUnguarded(stillWanted, statements));
+    changes.get().run(() -> commitUnguarded(stillWanted, statements));
   }
 
   private void commitUnguarded(BooleanSupplier stillWanted, String... statements) {
