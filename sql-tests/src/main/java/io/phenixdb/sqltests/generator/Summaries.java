@@ -2,12 +2,16 @@ package io.phenixdb.sqltests.generator;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Draws aggregates and window functions. */
 record Summaries(Grammar grammar, Draw draw) {
+  /** Equal values of these types look the same, so it does not matter which one is returned. */
+  private static final Set<Type> ORDERED_SET_TYPES =
+      Set.of(Type.SMALLINT, Type.INT, Type.BIGINT, Type.TEXT, Type.DATE);
 
   /** Sort keys. The unique columns that often follow them leave no ties. */
   Sql orderBy(List<Column> keys, Scope scope) {
@@ -46,6 +50,15 @@ record Summaries(Grammar grammar, Draw draw) {
                 filter)
             instanceof Column list) {
       return list;
+    }
+    if (draw.chance(8) && !argument.isRank() && ORDERED_SET_TYPES.contains(argument.type())) {
+      return Column.computed(
+          Sql.of(
+              "{} WITHIN GROUP (ORDER BY {}){}",
+              draw.of("mode()", "percentile_disc(0.25)", "percentile_disc(1)"),
+              sortKey(argument),
+              filter),
+          argument.type());
     }
     return reduction(argument, draw.sometimes(15, "DISTINCT "), filter);
   }

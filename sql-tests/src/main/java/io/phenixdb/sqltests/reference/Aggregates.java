@@ -67,6 +67,7 @@ record Aggregates(Evaluation evaluation, List<DataType> types, DataType result) 
       case BIT_XOR -> bits(values, (a, b) -> a ^ b);
       case LISTAGG -> text(withoutNulls(rows).inSomeOrder(evaluation.choices()));
       case PERCENTILE_DISC -> percentile(withoutNulls(rows));
+      case MODE -> mode(withoutNulls(rows));
       case VAR_POP -> variance(values, 0, value -> value);
       case VAR_SAMP -> variance(values, 1, value -> value);
       case STDDEV_POP -> variance(values, 0, Math::sqrt);
@@ -175,6 +176,18 @@ record Aggregates(Evaluation evaluation, List<DataType> types, DataType result) 
       text.writeBytes((byte[]) requireNonNull(row.get(0)));
     }
     return text.toByteArray();
+  }
+
+  /** The first of the most frequent values. Without a sort key the order is ascending. */
+  private @Nullable Object mode(Rows sorted) {
+    Order ascending =
+        new Order(evaluation.scalars(), List.of(new Order.Key(0, types.getFirst(), false, false)));
+    List<Row> most =
+        sorted.settled(evaluation.choices()).stream()
+            .flatMap(tie -> ascending.peers(tie, row -> row).stream())
+            .reduce((first, next) -> next.size() > first.size() ? next : first)
+            .orElseThrow();
+    return asResult(evaluation.choices().oneOf(most).get(0), types.getFirst());
   }
 
   private @Nullable Object percentile(Rows sorted) {

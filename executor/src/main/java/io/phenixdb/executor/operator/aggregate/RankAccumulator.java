@@ -34,7 +34,7 @@ final class RankAccumulator implements Accumulator {
       throw Errors.notSupported(call.function() + " takes one ORDER BY key in WITHIN GROUP");
     }
     this.column = ordered ? call.ordering().getFirst().column() : call.arguments().getFirst();
-    this.descending = ordered && call.ordering().getFirst().descending();
+    this.descending = !call.ordering().isEmpty() && call.ordering().getFirst().descending();
     this.valueType = inputTypes.get(column);
     this.values = new GroupedValues(valueType);
   }

@@ -266,7 +266,7 @@ final class AggregateBinder {
                 inputs,
                 syntax.isDistinct(),
                 condition,
-                function.isOrderSensitive() ? orderOf(inputs.getFirst()) : List.of(),
+                orderOf(function, inputs.getFirst()),
                 make.type(Objects.requireNonNullElse(type, resolved.type()), true)));
     boolean counts =
         function == AggregateFunction.REGR_COUNT
@@ -275,6 +275,16 @@ final class AggregateBinder {
         ? make.coalesce(
             List.of(result, binder.coercion().convert(make.integer(0), DataType.BIGINT)))
         : result;
+  }
+
+  /**
+   * The sort keys that the result depends on. Those of MODE choose among equally frequent values.
+   */
+  private List<OrderKey> orderOf(AggregateFunction function, RexNode input) {
+    if (function == AggregateFunction.MODE && arguments.isEmpty() && overWindow == null) {
+      return List.of(order.getFirst().with(input));
+    }
+    return function.isOrderSensitive() ? orderOf(input) : List.of();
   }
 
   /** As in PostgreSQL, distinct arguments come in their order unless another is asked for. */
