@@ -104,9 +104,20 @@ public final class MaterializedRows implements AutoCloseable {
     return new Reader(0);
   }
 
-  /** The same rows in at most this many parts. */
+  /** The rows in memory in at most this many parts, and one more for those in the file. */
   Morsels split(int most) {
-    return new BatchMorsels(held, most, new Reader(held.size()));
+    Morsels inMemory = new BatchMorsels(held, most, Cursors.empty());
+    return new Morsels() {
+      @Override
+      public int count() {
+        return inMemory.count() + (file == null ? 0 : 1);
+      }
+
+      @Override
+      public BatchCursor open(int part, ExecutionContext own) {
+        return part < inMemory.count() ? inMemory.open(part, own) : new Reader(held.size());
+      }
+    };
   }
 
   private final class Reader implements BatchCursor {

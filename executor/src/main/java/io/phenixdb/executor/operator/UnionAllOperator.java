@@ -13,8 +13,8 @@ import org.jspecify.annotations.Nullable;
  * All rows of all inputs, one input after the other; an input is opened when its turn comes.
  *
  * @param streams whether the inputs only scan, filter, project and probe small hash tables: then
- *     they hold little memory and have no {@link Morsels#rest}, so the parts of all can be read at
- *     the same time
+ *     they hold little memory, so the parts of all can be read at the same time, and no {@link
+ *     Morsels#rest} has rows that would come out of order
  */
 public record UnionAllOperator(List<Operator> inputs, List<DataType> types, boolean streams)
     implements Operator {
@@ -109,6 +109,12 @@ public record UnionAllOperator(List<Operator> inputs, List<DataType> types, bool
       int number = within;
       Operator rows = own -> morsels.open(number, own);
       return new UnionAllOperator(List.of(rows), types, false).open(context);
+    }
+
+    @Override
+    public BatchCursor rest(ExecutionContext context) {
+      List<Operator> rests = ofInputs.stream().<Operator>map(morsels -> morsels::rest).toList();
+      return new UnionAllOperator(rests, types, false).open(context);
     }
 
     @Override

@@ -6,6 +6,7 @@ import static io.phenixdb.executor.database.Sessions.run;
 import static io.phenixdb.executor.database.Sessions.value;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertIterableEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.phenixdb.executor.EmbeddedDatabase;
@@ -108,8 +109,36 @@ class ParallelQueryTest {
     run(session, "RESET max_parallel_workers");
     assertEquals(expected, rows(session, sql));
     run(session, "SET work_mem = '64kB'");
-    List<List<Object>> withLittleMemory = rows(session, sql);
-    assertEquals(expected.size(), withLittleMemory.size());
+    assertEquals(sorted(expected), sorted(rows(session, sql)));
+  }
+
+  private static List<String> sorted(List<List<Object>> rows) {
+    return rows.stream().map(Object::toString).sorted().toList();
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "SELECT COUNT(*), SUM(id) FROM %s",
+        "SELECT s, COUNT(*) FROM %s GROUP BY s",
+        "SELECT id FROM %s ORDER BY id DESC LIMIT 5",
+        "SELECT id, s FROM %s ORDER BY s",
+        "SELECT id, ROW_NUMBER() OVER () FROM %s",
+        "SELECT COUNT(*), COUNT(u.id) FROM b FULL JOIN %s ON u.id = b.id",
+      })
+  void aUnionHasTheSpilledRowsOfASharedSubplan(String query) {
+    String branch =
+        "SELECT %s, a.s FROM a JOIN (SELECT id FROM b WHERE id < 9) b ON b.id = a.id %% 9";
+    String sql =
+        query.formatted(
+            "(%s UNION ALL %s) AS u (id, s)"
+                .formatted(branch.formatted("a.id"), branch.formatted("-a.id")));
+    assertTrue(rows(session, "EXPLAIN " + sql).toString().contains("computed once"));
+    run(session, "SET work_mem = '256kB'");
+    run(session, "SET max_parallel_workers = 1");
+    List<List<Object>> expected = rows(session, sql);
+    run(session, "SET max_parallel_workers = 2");
+    assertIterableEquals(expected, rows(session, sql));
   }
 
   @Test
