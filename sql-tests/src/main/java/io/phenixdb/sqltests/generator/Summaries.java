@@ -142,9 +142,9 @@ record Summaries(Grammar grammar, Draw draw) {
       Sql frame =
           draw.chance(50)
               ? Sql.NOTHING
-              : Sql.of("{}{}", orderBy(keys, scope), frame("ROWS", "GROUPS"));
+              : Sql.of("{}{}", orderBy(keys, scope), frame(false, "ROWS", "GROUPS"));
       if (draw.chance(15) && keys.getFirst().type().isNumber() && !keys.getFirst().isRank()) {
-        frame = Sql.of(" ORDER BY {}{}", sortKey(keys.getFirst()), frame("RANGE"));
+        frame = Sql.of(" ORDER BY {}{}", sortKey(keys.getFirst()), frame(false, "RANGE"));
       }
       return reduction(argument, Sql.NOTHING, Sql.of(" OVER ({}{})", partition, frame));
     }
@@ -163,7 +163,7 @@ record Summaries(Grammar grammar, Draw draw) {
           over(
               Sql.of(
                   draw.of("first_value({})", "last_value({})", "nth_value({}, 2)"), argument.sql()),
-              Sql.of("{}{}", window, frame("ROWS")),
+              Sql.of("{}{}", window, frame(true, "ROWS")),
               argument.type());
     };
   }
@@ -172,7 +172,7 @@ record Summaries(Grammar grammar, Draw draw) {
     return Column.computed(Sql.of("{} OVER ({})", call, window), type);
   }
 
-  private Sql frame(String... units) {
+  private Sql frame(boolean picksRow, String... units) {
     List<String> bounds =
         List.of(
             "UNBOUNDED PRECEDING",
@@ -184,7 +184,13 @@ record Summaries(Grammar grammar, Draw draw) {
             "UNBOUNDED FOLLOWING");
     int first = draw.number(0, bounds.size() - 2);
     int last = draw.number(Math.max(1, first), bounds.size() - 1);
-    Sql exclusion = draw.sometimes(20, " EXCLUDE " + draw.of("CURRENT ROW", "GROUP", "TIES"));
+    String excluded = draw.of("CURRENT ROW", "GROUP", "TIES");
+    Sql clause = Sql.of(" EXCLUDE {}", excluded);
+    int current = bounds.indexOf("CURRENT ROW");
+    // PostgreSQL 18 picks the current row in place of a tie, and finds none if that is outside the
+    // frame.
+    boolean faulty = picksRow && excluded.equals("TIES") && (first > current || last < current);
+    Sql exclusion = draw.sometimes(20, () -> faulty ? clause.inPostgres(null) : clause);
     return draw.sometimes(
         70,
         () ->
