@@ -59,6 +59,7 @@ class AutoTunerTest {
       "SELECT id FROM t ORDER BY e <-> '[5,1]' FETCH FIRST 3 ROWS ONLY WITH TARGET ACCURACY 90";
   private static final String WORD =
       "SELECT id FROM t WHERE to_tsvector('english', body) @@ plainto_tsquery('english', 'word7')";
+  private static final String UNIMPROVABLE = "SELECT sum(owner + at) FROM t";
   private static final String INSERT = "INSERT INTO t (id) VALUES (0)";
 
   private final TurnedClock clock = new TurnedClock();
@@ -183,6 +184,36 @@ class AutoTunerTest {
     steps(5, () -> ran(BY_AT, 10));
     assertEquals(List.of("trying", "kept", "trying", "kept", "dropped"), outcomes());
     assertEquals(List.of("mine", "t_at_auto"), indexes());
+  }
+
+  @Test
+  void anIndexWithATinyShareOfTheWorkloadWaitsUntilItMatters() {
+    steps(
+        3,
+        () -> {
+          ran(UNIMPROVABLE, 10_000);
+          ran(BY_OWNER, 100);
+        });
+    assertEquals(List.of(), outcomes());
+    steps(6, () -> ran(BY_OWNER, 100));
+    assertEquals("trying", outcomes().getFirst());
+  }
+
+  @Test
+  void aTinyShareSufficesForASlowStatement() {
+    ran(UNIMPROVABLE, 10_000_000);
+    ran(BY_OWNER, 50_000);
+    step();
+    assertEquals(List.of("t_owner_auto"), indexes());
+  }
+
+  @Test
+  void aTinyShareSufficesForASmallTable() {
+    run(session, "CREATE TABLE large AS SELECT i FROM generate_series(1, 200000) AS g (i)");
+    ran(UNIMPROVABLE, 10_000);
+    ran(BY_OWNER, 100);
+    step();
+    assertEquals(List.of("t_owner_auto"), indexes());
   }
 
   @Test

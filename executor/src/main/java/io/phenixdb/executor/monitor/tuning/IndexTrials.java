@@ -8,6 +8,7 @@ import io.phenixdb.storage.catalog.Catalog;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
 import java.time.Clock;
+import java.time.Duration;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -18,8 +19,10 @@ import org.jspecify.annotations.Nullable;
 
 /** Starts and ends the trials of the tuner. Not thread-safe. */
 final class IndexTrials {
-
   private static final int MIN_CALLS = 3;
+
+  /** A gain for each call that justifies an index of any size. */
+  private static final Duration NOTICEABLE = Duration.ofMillis(10);
 
   private final StatementStatistics statistics;
   private final HypotheticalPlans plans;
@@ -107,9 +110,10 @@ final class IndexTrials {
         .filter(trial -> trial.occupiesTable(thresholds, nowMillis))
         .forEach(trial -> occupied.add(trial.proposal().index().table().id()));
     List<Activity> targets = dueTargets(recent, occupied, thresholds, nowMillis);
-    List<IndexSelection.Proposal> proposals =
+    List<IndexSelection.Proposal> useful =
         new IndexSelection(plans, thresholds, catalog, ManagedIndexes.SUFFIX, () -> {})
             .select(targets, recent, (index, name) -> index.isSafe() && barred.allow(index, name));
+    List<IndexSelection.Proposal> proposals = worthTheirSpace(useful, recent, catalog, thresholds);
     Map<TrackedStatement, Activity> before = proposals.isEmpty() ? Map.of() : before(now, recent);
     for (IndexSelection.Proposal proposal : proposals) {
       if (occupied.add(proposal.index().table().id()) || thresholds.occupation().isZero()) {
@@ -118,6 +122,35 @@ final class IndexTrials {
         examinations.forget(proposal.target().statement());
       }
     }
+  }
+
+  /**
+   * The indexes that speed up the workload in proportion to their size, or one statement
+   * noticeably. The workload counts as if all were built, so that many equal scans do not hide each
+   * other.
+   */
+  private List<IndexSelection.Proposal> worthTheirSpace(
+      List<IndexSelection.Proposal> proposals,
+      List<Activity> workload,
+      Catalog catalog,
+      Thresholds thresholds) {
+    if (proposals.isEmpty() || thresholds.spacePrice() == 0) {
+      return proposals;
+    }
+    double remainingNanos =
+        workload.stream()
+                .filter(activity -> !activity.statement().isNested())
+                .mapToDouble(Activity::nanos)
+                .sum()
+            - proposals.stream().mapToDouble(IndexSelection.Proposal::savedNanos).sum();
+    double allRows =
+        catalog.tables().values().stream().mapToDouble(table -> plans.rows(table.id())).sum();
+    double nanosPerRow = thresholds.spacePrice() * remainingNanos / allRows;
+    return proposals.stream()
+        .filter(proposal ->
+            proposal.savedNanos() >= nanosPerRow * plans.rows(proposal.index().table().id())
+                || proposal.savedNanos() >= NOTICEABLE.toNanos() * proposal.target().calls())
+        .toList();
   }
 
   private List<Activity> dueTargets(
