@@ -395,8 +395,18 @@ ColumnDefinition ColumnDefinition() :
     |
         type = DataType()
     )
+    [ LOOKAHEAD({ wordAhead("STORAGE") }) ColumnStorage() ]
+    [ LOOKAHEAD({ wordAhead("COMPRESSION") }) ColumnStorage() ]
     ( LOOKAHEAD(1) properties = ColumnProperty(name, properties) )*
     { return new ColumnDefinition(Span.of(name).end(this), name, type, properties); }
+}
+
+/** STORAGE or COMPRESSION with its value. They tune PostgreSQL's storage, and have no effect here. */
+void ColumnStorage() :
+{
+}
+{
+    SimpleIdentifier() ( <DEFAULT_> | SimpleIdentifier() )
 }
 
 ColumnDefinition.Properties ColumnProperty(SqlIdentifier column, ColumnDefinition.Properties properties) :
