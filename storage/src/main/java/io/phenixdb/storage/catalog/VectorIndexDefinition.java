@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
  * A vector index.
  *
  * @param column ordinal of the VECTOR column
- * @param includedColumns ordinals of the scalar columns kept beside the vectors for filters
+ * @param includedColumns ordinals of the columns of INCLUDE, which only the catalog shows
  * @param targetAccuracyPercent recall@k that a search without a wish of its own aims for, 1 to 100
  * @param options method-specific settings, as written, lower-case keys
  * @param predicate the rows of a partial index; null for all
