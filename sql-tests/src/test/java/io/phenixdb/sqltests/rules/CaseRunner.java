@@ -80,7 +80,7 @@ final class CaseRunner implements AutoCloseable {
     boolean fired = !before.equals(timesOf(block.rule()));
     checks.accept(() -> assertEquals(block.fires(), fired, block.head()));
     return plan.rows().stream()
-        .map(List::getFirst)
+        .flatMap(row -> row.getFirst().lines())
         .map(line -> line.replaceAll(" \\(rows=\\d+\\)", "").replace(folder.toString(), "$FOLDER"))
         .toList();
   }
