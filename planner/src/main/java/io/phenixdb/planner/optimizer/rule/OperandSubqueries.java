@@ -4,8 +4,10 @@ import com.google.common.collect.ImmutableSet;
 import io.phenixdb.planner.logical.convention.Plans;
 import io.phenixdb.planner.logical.convention.Rewrites;
 import java.util.ArrayList;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
+import org.apache.calcite.plan.RelOptUtil;
 import org.apache.calcite.rel.RelHomogeneousShuttle;
 import org.apache.calcite.rel.RelNode;
 import org.apache.calcite.rel.core.CorrelationId;
@@ -14,11 +16,13 @@ import org.apache.calcite.rel.core.Project;
 import org.apache.calcite.rel.logical.LogicalFilter;
 import org.apache.calcite.rel.logical.LogicalProject;
 import org.apache.calcite.rex.RexBuilder;
+import org.apache.calcite.rex.RexCall;
 import org.apache.calcite.rex.RexNode;
 import org.apache.calcite.rex.RexOver;
 import org.apache.calcite.rex.RexShuttle;
 import org.apache.calcite.rex.RexSubQuery;
 import org.apache.calcite.rex.RexUtil;
+import org.apache.calcite.sql.SqlKind;
 import org.apache.calcite.sql2rel.DeduplicateCorrelateVariables;
 
 /**
@@ -33,8 +37,25 @@ import org.apache.calcite.sql2rel.DeduplicateCorrelateVariables;
  *
  * Both would refer to the row of {@code i} by one variable, of which the join that is made of the
  * outer subquery must not find uses in its left input.
+ *
+ * <p>So is an {@code IN} or {@code ANY} that may be NULL and is an operand of another function than
+ * those of logic. In {@code ((x IN (...)) = FALSE) IS TRUE}, Calcite's rewrite would take the test
+ * to apply to the {@code IN} itself, and confuse its NULL with FALSE.
  */
 final class OperandSubqueries extends RelHomogeneousShuttle {
+  /** The calls through which Calcite follows correctly what a NULL means. */
+  private static final Set<SqlKind> LOGIC =
+      EnumSet.of(
+          SqlKind.AND,
+          SqlKind.OR,
+          SqlKind.NOT,
+          SqlKind.CASE,
+          SqlKind.IS_TRUE,
+          SqlKind.IS_NOT_TRUE,
+          SqlKind.IS_FALSE,
+          SqlKind.IS_NOT_FALSE,
+          SqlKind.IS_NULL,
+          SqlKind.IS_NOT_NULL);
 
   @Override
   public RelNode visit(RelNode other) {
@@ -46,9 +67,18 @@ final class OperandSubqueries extends RelHomogeneousShuttle {
     };
   }
 
+  /** The conditions before the first subquery come first, since they may guard it. */
   private static RelNode filter(Filter filter) {
-    Operands operands = new Operands(filter.getInput());
-    RexNode condition = filter.getCondition().accept(operands);
+    List<RexNode> terms = RelOptUtil.conjunctions(filter.getCondition());
+    List<RexNode> first =
+        terms.stream().takeWhile(term -> RexUtil.SubQueryFinder.find(term) == null).toList();
+    if (first.size() == terms.size()) {
+      return filter;
+    }
+    Operands operands = new Operands(Plans.filter(filter.getInput(), first));
+    RexNode condition =
+        RexUtil.composeConjunction(operands.builder, terms.subList(first.size(), terms.size()))
+            .accept(operands);
     if (operands.taken.isEmpty()) {
       return filter;
     }
@@ -78,12 +108,13 @@ final class OperandSubqueries extends RelHomogeneousShuttle {
             project.getVariablesSet());
   }
 
-  /** Takes subqueries out of window functions, and of the comparisons with another. */
+  /** Takes the subqueries out of expressions. */
   private static final class Operands extends RexShuttle {
     private final RelNode input;
     private final RexBuilder builder;
     private final List<RexNode> taken = new ArrayList<>();
     private int windows;
+    private int functions;
 
     Operands(RelNode input) {
       this.input = input;
@@ -98,6 +129,15 @@ final class OperandSubqueries extends RelHomogeneousShuttle {
       return visited;
     }
 
+    @Override
+    public RexNode visitCall(RexCall call) {
+      int depth = LOGIC.contains(call.getKind()) ? 0 : 1;
+      functions += depth;
+      RexNode visited = super.visitCall(call);
+      functions -= depth;
+      return visited;
+    }
+
     private RexNode taken(RexNode operand) {
       taken.add(operand);
       return builder.makeInputRef(
@@ -106,7 +146,8 @@ final class OperandSubqueries extends RelHomogeneousShuttle {
 
     @Override
     public RexNode visitSubQuery(RexSubQuery subquery) {
-      if (windows > 0) {
+      boolean membership = subquery.isA(SqlKind.IN) || subquery.isA(SqlKind.SOME);
+      if (windows > 0 || (functions > 0 && membership && subquery.getType().isNullable())) {
         return taken(subquery);
       }
       if (subquery.getOperands().stream()
