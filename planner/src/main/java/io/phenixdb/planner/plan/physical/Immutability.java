@@ -106,6 +106,8 @@ public final class Immutability {
       case ValueFunction.GREATEST, ValueFunction.LEAST, DatetimeFunction.TIMEZONE -> true;
       // Its zone is an argument, or UTC.
       case DatetimeFunction.TIME_BUCKET, DatetimeFunction.DATE_TRUNC_IN_ZONE -> true;
+      // A number of seconds needs no zone, but a text with its format does.
+      case DatetimeFunction.TO_TIMESTAMP -> call.arguments().size() == 1;
       // These use no zone.
       case ArrayFunction.ARRAY,
           ArrayFunction.ARRAY_ELEMENT,
