@@ -60,6 +60,15 @@ class AdvisedKeysTest {
     database.close();
   }
 
+  @Test
+  void anIndexOnAnExpressionIsWidened() {
+    run(session, "CREATE INDEX ON t ((jsonb_typeof(doc)))");
+    String advice =
+        advice(
+            "SELECT id FROM t WHERE jsonb_typeof(doc) = 'object' AND doc ->> 'kind' = 'k7'", true);
+    assertTrue(advice.contains("(doc ->> 'kind')"), advice);
+  }
+
   /** Returns the only advice for a query, which must be automatic or not. */
   private String advice(String query, boolean automatic) {
     run(session, query);

@@ -54,7 +54,7 @@ public final class HypotheticalPlans {
     };
   }
 
-  /** The catalog after a CREATE INDEX; null if the statement would fail. */
+  /** The catalog after a CREATE or DROP INDEX; null if the statement would fail. */
   @Nullable Catalog after(String sql, Catalog catalog) {
     return switch (definition(sql, context(catalog))) {
       case Command.ChangeCatalog change -> catalog.after(change.changes());

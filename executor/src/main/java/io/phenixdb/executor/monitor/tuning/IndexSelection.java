@@ -1,12 +1,17 @@
 package io.phenixdb.executor.monitor.tuning;
 
+import static java.util.Objects.requireNonNullElse;
+
 import io.phenixdb.executor.monitor.workload.StatementSample;
+import io.phenixdb.planner.advisor.ExistingIndex;
 import io.phenixdb.planner.advisor.Footprint;
 import io.phenixdb.planner.advisor.IndexCandidate;
 import io.phenixdb.planner.advisor.IndexCandidates;
 import io.phenixdb.planner.plan.physical.PhysicalPlan;
 import io.phenixdb.storage.catalog.Catalog;
+import io.phenixdb.storage.catalog.ColumnDefinition;
 import io.phenixdb.storage.catalog.QualifiedName;
+import io.phenixdb.storage.catalog.TableDefinition;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -169,11 +174,35 @@ final class IndexSelection {
     }
   }
 
+  /**
+   * A plan shows the computed keys of its indexes as hidden columns. Wider indexes with the same
+   * keys are found in the plan without those indexes.
+   */
+  private List<IndexCandidate> candidates(StatementSample sample, PhysicalPlan plan) {
+    Footprint footprint = Footprint.of(plan);
+    Catalog without = catalog;
+    for (long tableId : footprint.read()) {
+      if (catalog.table(tableId) instanceof TableDefinition table
+          && table.columns().stream().anyMatch(ColumnDefinition::isHidden)) {
+        for (ExistingIndex index : ExistingIndex.of(table, catalog)) {
+          if (index.isUsedBy(footprint)) {
+            without = requireNonNullElse(plans.after(index.dropSql(), without), without);
+          }
+        }
+      }
+    }
+    PhysicalPlan plain = without.equals(catalog) ? null : plans.plan(sample, without);
+    return Stream.concat(Stream.of(plan), Stream.ofNullable(plain))
+        .flatMap(each -> IndexCandidates.of(each).stream())
+        .distinct()
+        .toList();
+  }
+
   private @Nullable Option best(
       StatementSample sample, PhysicalPlan plan, BiPredicate<IndexCandidate, String> allowed) {
     Option best = null;
     double bound = plans.cost(plan) * thresholds.costShare();
-    for (IndexCandidate index : IndexCandidates.of(plan)) {
+    for (IndexCandidate index : candidates(sample, plan)) {
       check.run();
       String name = index.freeName(catalog, suffix);
       if (plans.rows(index.table().id()) < thresholds.tableRows() || !allowed.test(index, name)) {

@@ -5,6 +5,7 @@ import io.phenixdb.planner.catalog.builtin.PatternFunction;
 import io.phenixdb.planner.catalog.builtin.TextFunction;
 import io.phenixdb.planner.plan.physical.Expression;
 import io.phenixdb.planner.plan.physical.Immutability;
+import io.phenixdb.planner.plan.physical.Operands;
 import io.phenixdb.planner.plan.physical.PhysicalPlan;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
@@ -25,6 +26,17 @@ record FilterShape(Set<Integer> equal, Set<Integer> ranged) {
     shape.add(scan.filter(), scan.tableColumns());
     shape.ranged.removeAll(shape.equal);
     return shape;
+  }
+
+  /** The conjuncts of a scan's filter that say nothing about a column. */
+  static List<Expression> others(PhysicalPlan.SegmentScan scan) {
+    return Operands.terms(LogicOperator.AND, scan.filter()).stream()
+        .filter(conjunct -> {
+          FilterShape shape = new FilterShape(new TreeSet<>(), new TreeSet<>());
+          shape.add(conjunct, scan.tableColumns());
+          return shape.equal.isEmpty() && shape.ranged.isEmpty();
+        })
+        .toList();
   }
 
   private void add(@Nullable Expression condition, List<Integer> columns) {

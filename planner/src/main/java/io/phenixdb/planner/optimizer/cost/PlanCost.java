@@ -43,6 +43,9 @@ public final class PlanCost {
   /** The share of rows that a full-text query is assumed to match. */
   private static final double MATCHED_TEXTS = 0.01;
 
+  /** Of so many rows, one is assumed to pass a condition that looks into a long value. */
+  private static final double ROWS_PER_MATCH = 4;
+
   /** The rows that a reader is taken to want when its limit is no constant. */
   public static final double UNKNOWN_LIMIT = 10;
 
@@ -162,9 +165,16 @@ public final class PlanCost {
               && scan.order() != null
               && !TableIndexes.isPartial(table, access.index())
           ? rows(table)
-          : rows(scan);
+          : rows(scan) * (equal > 0 && searchesValues(scan.scan(), access) ? ROWS_PER_MATCH : 1);
     }
     return ranged ? Math.sqrt(ofPrefix * rows(scan)) : ofPrefix;
+  }
+
+  /** Whether rows from an ordered index have to pass a condition that looks into a long value. */
+  private static boolean searchesValues(PhysicalPlan.SegmentScan scan, IndexAccess access) {
+    return !access.index().interval()
+        && !TableIndexes.isInverted(scan.table(), access.index())
+        && FilterShape.others(scan).stream().anyMatch(conjunct -> callCost(conjunct) > 0);
   }
 
   private double matches(TableDefinition table, @Nullable LookupIndex index) {
