@@ -25,6 +25,8 @@ import java.sql.SQLXML;
 import java.sql.Savepoint;
 import java.sql.Statement;
 import java.sql.Types;
+import java.time.Duration;
+import java.time.Period;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -76,6 +78,23 @@ class PostgresHabitsTest extends BothUrls {
     ResultSet rows = connection.createStatement().executeQuery(sql);
     assertTrue(rows.next());
     return rows;
+  }
+
+  @ParameterizedTest
+  @MethodSource("urls")
+  void aParameterBesideAnIntervalMayHaveMonthsAndDays(String url) throws SQLException {
+    try (Connection connection = compatible(url)) {
+      run(connection, "CREATE TABLE stay (a timestamp, b timestamp, y interval year to month)");
+      run(connection, "INSERT INTO stay VALUES ('2026-01-01', '2026-03-01', '1 year')");
+      for (String condition : List.of("b - a > ?", "? < y", "coalesce(?, b - a) < y")) {
+        PreparedStatement query =
+            connection.prepareStatement("SELECT 1 FROM stay WHERE " + condition);
+        for (Object value : List.of("1 mon 2 days", Duration.ofDays(3), Period.ofMonths(1))) {
+          query.setObject(1, value, Types.OTHER);
+          assertTrue(query.executeQuery().next(), condition + " with " + value);
+        }
+      }
+    }
   }
 
   @ParameterizedTest

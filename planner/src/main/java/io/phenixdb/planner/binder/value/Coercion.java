@@ -151,6 +151,10 @@ public final class Coercion {
     if (text != null && Casts.isInterval(type)) {
       return literals.interval(text, untyped.place(), type.kind() == TypeKind.INTERVAL_MONTH);
     }
+    if (Casts.isInterval(type) && dialect().isPostgres()) {
+      // The parameter may have both months and days.
+      return read(untyped, make.type(DataType.INTERVAL, false), false);
+    }
     boolean own = other instanceof ReferenceSqlType || Casts.isInterval(type);
     RelDataType target = own ? other : make.type(unlimited(type, text), false);
     return padding.written(read(untyped, target, false), false);
