@@ -264,6 +264,10 @@ final class Definitions {
   }
 
   private void addPolicies() {
+    if (schema.tables.stream().noneMatch(table -> table.has(Table.Trait.POLICY))) {
+      // With a role in the database, a reopened session would have no privileges.
+      return;
+    }
     addOwn("CREATE ROLE reader");
     add("GRANT ALL ON ALL TABLES IN SCHEMA public TO reader");
     if (schema.hasGraph) {
