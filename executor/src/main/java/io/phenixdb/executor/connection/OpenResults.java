@@ -1,17 +1,18 @@
 package io.phenixdb.executor.connection;
 
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 
 /**
- * The results of a session's transactions whose rows have not all been read. Confined to the
- * session.
+ * The results of a session's transactions whose rows have not all been read. A reader unbinds its
+ * result without the lock of the session, which another thread may be ending.
  */
 final class OpenResults {
-  private final List<TransactionBound> bound = new ArrayList<>();
+  private final List<TransactionBound> bound = Collections.synchronizedList(new ArrayList<>());
 
   /** Results that have outlived their transactions. */
-  private final List<TransactionBound> held = new ArrayList<>();
+  private final List<TransactionBound> held = Collections.synchronizedList(new ArrayList<>());
 
   /** A result that reads in a transaction. */
   interface TransactionBound {

@@ -37,7 +37,7 @@ final class QueryResult implements Result, TransactionBound {
   private boolean effective;
   private boolean materialized;
   private boolean reading;
-  private boolean ended;
+  private volatile boolean ended;
   private boolean transactionEnded;
 
   /** What went wrong as rows were kept: told when they are read. */
@@ -198,11 +198,17 @@ final class QueryResult implements Result, TransactionBound {
     finish();
   }
 
+  /** True for the first caller: the reader, or a thread that ends the session meanwhile. */
+  private synchronized boolean markEnded() {
+    boolean first = !ended;
+    ended = true;
+    return first;
+  }
+
   private void finish() {
-    if (ended) {
+    if (!markEnded()) {
       return;
     }
-    ended = true;
     statement.unit().unbind(this);
     try {
       cursor.close();
