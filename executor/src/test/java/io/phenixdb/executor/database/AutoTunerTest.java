@@ -4,6 +4,8 @@ import static io.phenixdb.executor.database.Sessions.assertState;
 import static io.phenixdb.executor.database.Sessions.rows;
 import static io.phenixdb.executor.database.Sessions.run;
 import static io.phenixdb.executor.database.Sessions.value;
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -36,13 +38,17 @@ import io.phenixdb.storage.catalog.Catalog;
 import io.phenixdb.storage.catalog.Dialect;
 import io.phenixdb.storage.catalog.Tier;
 import io.phenixdb.storage.engine.AdvisoryFile;
+import io.phenixdb.storage.engine.EngineSettings;
 import io.phenixdb.storage.engine.StorageOptions;
 import io.phenixdb.storage.engine.read.ScanStatistics;
 import io.phenixdb.storage.error.SqlState;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Random;
 import java.util.function.LongConsumer;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -339,6 +345,31 @@ class AutoTunerTest {
     open(DatabaseOptions.at(folder));
     database.engine().settings().write(AdvisoryFile.TUNING, saved);
     var unused = new TuningFile(database.engine().settings(), tuner, clock);
+  }
+
+  @Test
+  void aDamagedStateFileIsIgnoredOrHarmless(@TempDir Path folder) {
+    database.close();
+    open(DatabaseOptions.at(folder));
+    createTable();
+    tuneFor(BY_OWNER);
+    EngineSettings files = database.engine().settings();
+    new TuningFile(files, tuner, clock).close();
+    String saved = new String(files.read(AdvisoryFile.TUNING), UTF_8);
+    List<MatchResult> values =
+        Pattern.compile("(?<=:) ?(\"[^\"]*\"|[-\\w.]+|\\[])").matcher(saved).results().toList();
+    List<String> others = List.of("null", "-1", "0", "1e99", "\"x\"", "[null]", "{}", "true", "");
+    Random random = new Random(1);
+    for (int i = 0; i < 300; i++) {
+      MatchResult value = values.get(random.nextInt(values.size()));
+      String damaged =
+          saved.substring(0, value.start())
+              + others.get(random.nextInt(others.size()))
+              + saved.substring(value.end());
+      files.write(AdvisoryFile.TUNING, damaged.getBytes(UTF_8));
+      assertDoesNotThrow(() -> new TuningFile(files, tuner, clock).close(), damaged);
+      assertDoesNotThrow(this::step, damaged);
+    }
   }
 
   private String lastUndo() {
