@@ -392,7 +392,7 @@ class ConsolePageTest {
   void numbersOverTimeAndByCategoryAreCharts() throws Exception {
     runInEditor(
         "SELECT DATE '2026-01-01' + x AS day, x * x AS visits FROM generate_series(0, 30) AS s (x)");
-    browser.await("document.querySelectorAll('.tabs [role=tab]').length === 2");
+    browser.await("document.querySelectorAll('.tabs [role=tab]').length === 3");
     click("Chart");
     browser.await("document.querySelectorAll('.chart circle').length === 31");
     runInEditor("SELECT topic, COUNT(*) AS papers FROM paper GROUP BY topic");
@@ -453,7 +453,7 @@ class ConsolePageTest {
     assertEquals(2, path.chars().filter(letter -> letter == 'M').count(), path);
     runInEditor(rows + "MOD(i, 3), device, i");
     browser.await(FIRST_CELL.formatted("1") + " && !document.querySelector('.preview')");
-    assertEquals(2, count(".tabs [role=tab]"));
+    assertEquals(3, count(".tabs [role=tab]"));
   }
 
   @Test
