@@ -114,12 +114,12 @@ public final class Algebra {
    * @param columns the column that holds the result of each call
    */
   public RexSubQuery withOuterColumns(RexSubQuery subquery, Map<RexNode, RexInputRef> columns) {
-    Map<RexNode, RexNode> placeholders = new HashMap<>();
+    Map<RexNode, RexNode> replacements = new HashMap<>();
     columns.forEach((call, column) ->
-        placeholders.put(
+        replacements.put(
             call.accept(Rewrites.columns(outer::to)),
             cluster.getRexBuilder().ensureType(call.getType(), outer.to(column), false)));
-    return withCallsReplaced(subquery, placeholders);
+    return withCallsReplaced(subquery, replacements);
   }
 
   private static RexSubQuery withCallsReplaced(RexSubQuery subquery, Map<RexNode, RexNode> values) {

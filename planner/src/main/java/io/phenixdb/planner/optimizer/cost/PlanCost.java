@@ -5,6 +5,7 @@ import io.phenixdb.planner.catalog.builtin.SearchFunction;
 import io.phenixdb.planner.catalog.statistics.ColumnStatistics;
 import io.phenixdb.planner.catalog.statistics.Perturbation;
 import io.phenixdb.planner.catalog.statistics.TableStatistics;
+import io.phenixdb.planner.optimizer.adapter.segment.IndexMethod;
 import io.phenixdb.planner.optimizer.adapter.segment.TableIndexes;
 import io.phenixdb.planner.plan.physical.Expression;
 import io.phenixdb.planner.plan.physical.Immutability;
@@ -157,24 +158,21 @@ public final class PlanCost {
     }
     double ofPrefix = Math.max(rows(scan), rowsPerValue(table, columns.subList(0, equal)));
     boolean ranged = equal < columns.size() && filter.ranged().contains(columns.get(equal));
-    if (access.index().interval()
-        || TableIndexes.isInverted(table, access.index())
-        || equal + (ranged ? 1 : 0) == filter.equal().size() + filter.ranged().size()) {
+    boolean ordered = IndexMethod.of(table, access.index()) == IndexMethod.ORDERED;
+    if (!ordered || equal + (ranged ? 1 : 0) == filter.equal().size() + filter.ranged().size()) {
       return filter.equal().isEmpty()
               && filter.ranged().isEmpty()
               && scan.order() != null
               && !TableIndexes.isPartial(table, access.index())
           ? rows(table)
-          : rows(scan) * (equal > 0 && searchesValues(scan.scan(), access) ? ROWS_PER_MATCH : 1);
+          : rows(scan) * (ordered && equal > 0 && searchesValues(scan.scan()) ? ROWS_PER_MATCH : 1);
     }
     return ranged ? Math.sqrt(ofPrefix * rows(scan)) : ofPrefix;
   }
 
-  /** Whether rows from an ordered index have to pass a condition that looks into a long value. */
-  private static boolean searchesValues(PhysicalPlan.SegmentScan scan, IndexAccess access) {
-    return !access.index().interval()
-        && !TableIndexes.isInverted(scan.table(), access.index())
-        && FilterShape.others(scan).stream().anyMatch(conjunct -> callCost(conjunct) > 0);
+  /** Whether a residual condition looks into a long value. */
+  private static boolean searchesValues(PhysicalPlan.SegmentScan scan) {
+    return FilterShape.others(scan).stream().anyMatch(conjunct -> callCost(conjunct) > 0);
   }
 
   private double matches(TableDefinition table, @Nullable LookupIndex index) {

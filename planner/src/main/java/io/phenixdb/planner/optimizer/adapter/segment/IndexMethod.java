@@ -29,7 +29,7 @@ public enum IndexMethod {
   }
 
   /** The method of an index. */
-  static IndexMethod of(TableDefinition table, IndexPrefix index) {
+  public static IndexMethod of(TableDefinition table, IndexPrefix index) {
     return index.interval() ? INTERVAL : TableIndexes.isInverted(table, index) ? INVERTED : ORDERED;
   }
 
