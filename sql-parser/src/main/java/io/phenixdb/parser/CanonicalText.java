@@ -3,6 +3,7 @@ package io.phenixdb.parser;
 import org.apache.calcite.sql.SqlCall;
 import org.apache.calcite.sql.SqlKind;
 import org.apache.calcite.sql.SqlNode;
+import org.apache.calcite.sql.SqlPostfixOperator;
 import org.apache.calcite.sql.SqlPrefixOperator;
 import org.apache.calcite.sql.SqlWriter;
 import org.apache.calcite.sql.SqlWriterConfig;
@@ -37,8 +38,10 @@ public final class CanonicalText {
 
   /** Returns the text of a statement, query or expression. */
   public static String of(SqlNode node) {
-    SqlPrettyWriter writer = new SubqueryWriter(CONFIG, new StringBuilder());
-    if (!(node instanceof SqlCall call && call.getOperator() instanceof SqlPrefixOperator)) {
+    SqlPrettyWriter writer = new OperandWriter(CONFIG, new StringBuilder());
+    if (!(node instanceof SqlCall call
+        && (call.getOperator() instanceof SqlPrefixOperator
+            || call.getOperator() instanceof SqlPostfixOperator))) {
       return joinLines(writer.format(node));
     }
     // Outside a list a query takes itself for the whole text: EXISTS would lose its parentheses.

@@ -9,7 +9,6 @@ import io.phenixdb.parser.tree.Identifiers;
 import io.phenixdb.parser.tree.Texts;
 import io.phenixdb.parser.vector.AccurateFetch;
 import java.util.Set;
-import org.apache.calcite.sql.SqlBinaryOperator;
 import org.apache.calcite.sql.SqlCall;
 import org.apache.calcite.sql.SqlDialect;
 import org.apache.calcite.sql.SqlDynamicParam;
@@ -20,7 +19,6 @@ import org.apache.calcite.sql.SqlKind;
 import org.apache.calcite.sql.SqlLiteral;
 import org.apache.calcite.sql.SqlNode;
 import org.apache.calcite.sql.SqlNodeList;
-import org.apache.calcite.sql.SqlPrefixOperator;
 import org.apache.calcite.sql.SqlUnresolvedFunction;
 import org.apache.calcite.sql.SqlWriter;
 import org.apache.calcite.sql.fun.SqlStdOperatorTable;
@@ -88,7 +86,7 @@ public final class PhenixDialect extends SqlDialect {
 
   @Override
   public void unparseCall(SqlWriter writer, SqlCall call, int leftPrecedence, int rightPrecedence) {
-    if (writer instanceof SubqueryWriter own) {
+    if (writer instanceof OperandWriter own) {
       own.write(call, () -> write(writer, call, leftPrecedence, rightPrecedence));
     } else {
       write(writer, call, leftPrecedence, rightPrecedence);
@@ -111,13 +109,6 @@ public final class PhenixDialect extends SqlDialect {
       writeAliasedJoin(writer, call);
     } else if (call.getKind() == SqlKind.DOT) {
       writeField(writer, call);
-    } else if (call.getKind() == SqlKind.ITEM && isOperation(call.operand(0))) {
-      writer.literal(
-          "("
-              + CanonicalText.of(call.operand(0))
-              + ")["
-              + CanonicalText.ofExpression(call.operand(1))
-              + "]");
     } else {
       super.unparseCall(writer, call, leftPrecedence, rightPrecedence);
     }
@@ -138,16 +129,6 @@ public final class PhenixDialect extends SqlDialect {
         writer.keyword("*/");
       }
     }
-  }
-
-  /**
-   * Calcite writes no parentheses before a subscript, which would then belong to the last operand.
-   */
-  private static boolean isOperation(SqlNode node) {
-    return node instanceof SqlCall call
-        && !call.isA(SqlKind.QUERY)
-        && (call.getOperator() instanceof SqlBinaryOperator
-            || call.getOperator() instanceof SqlPrefixOperator);
   }
 
   /** Whether the operand of UNNEST is an item of FROM, which is numbered, and not an array. */
