@@ -48,15 +48,13 @@ public final class Generator {
 
   /**
    * Whether PostgreSQL can judge the statements. In the standard dialect, the trailing blanks of a
-   * VARCHAR count beside a CHAR, as the manual says.
+   * VARCHAR count beside a CHAR, as the manual says. A foreign key copies such blanks from its key.
    */
   public boolean suitsPostgres() {
-    List<Type> types =
-        grammar.schema().tables.stream()
+    return draw.isPostgresDialect()
+        || grammar.schema().tables.stream()
             .flatMap(table -> table.fields().stream())
-            .map(Table.Field::type)
-            .toList();
-    return draw.isPostgresDialect() || !types.containsAll(List.of(Type.CHAR, Type.VARCHAR));
+            .noneMatch(field -> field.type() == Type.VARCHAR && !field.link().isEmpty());
   }
 
   /** A query. Most are small, because most faults need only two features. */
