@@ -165,10 +165,10 @@ pg_size_bytes
 SELECT %s('1.5 MB')
 
 pg_encoding_to_char
-SELECT %s(6)
+SELECT n, %s(n) FROM generate_series(-1, 42) n
 
 pg_char_to_encoding
-SELECT %s('UTF8')
+SELECT n, %s(n) FROM unnest(ARRAY['UTF8', 'latin-9', 'windows-1252', 'johab', 'none']) n
 
 pg_options_to_table
 SELECT * FROM %s(ARRAY['a=1', 'b'])
@@ -213,7 +213,7 @@ pg_sleep_until
 SELECT %s(now())
 
 pg_encoding_max_length
-SELECT n, %s(n) FROM unnest(ARRAY[6, -1]) n
+SELECT n, %s(n) FROM generate_series(-1, 42) n
 
 pg_reload_conf pg_stat_clear_snapshot pg_stat_force_next_flush current_query
 SELECT %s()

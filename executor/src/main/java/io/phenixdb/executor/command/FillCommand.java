@@ -213,6 +213,7 @@ final class FillCommand {
         column.domainId(),
         column.initial(),
         column.collation(),
-        column.declaredType());
+        column.declaredType(),
+        column.declaredPrecision());
   }
 }

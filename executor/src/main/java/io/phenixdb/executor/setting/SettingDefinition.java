@@ -3,7 +3,7 @@ package io.phenixdb.executor.setting;
 import io.phenixdb.executor.value.TimeZones;
 import io.phenixdb.executor.value.codec.DateStyle;
 import io.phenixdb.executor.value.codec.IntervalStyle;
-import io.phenixdb.parser.text.ClientEncodings;
+import io.phenixdb.parser.text.PostgresEncoding;
 import io.phenixdb.storage.catalog.Dialect;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
@@ -470,11 +470,11 @@ public record SettingDefinition(
   }
 
   private static String encoding(String given) {
-    String name = ClientEncodings.canonical(given);
-    if (name == null) {
+    PostgresEncoding encoding = PostgresEncoding.ofClient(given);
+    if (encoding == null) {
       throw invalid(CLIENT_ENCODING, given, "an encoding such as UTF8, LATIN1 or WIN1252");
     }
-    return name;
+    return encoding.name();
   }
 
   private static String isolation(String given) {

@@ -1,6 +1,6 @@
 package io.phenixdb.server.console;
 
-import io.phenixdb.parser.text.ClientEncodings;
+import io.phenixdb.parser.text.PostgresEncoding;
 import io.phenixdb.storage.runtime.file.TextInput;
 import java.io.BufferedInputStream;
 import java.io.IOException;
@@ -39,9 +39,8 @@ final class ScriptEncoding {
     List<String> words = List.of(sql.toLowerCase(Locale.ROOT).split("[\\s='\"]+"));
     boolean sets =
         words.subList(0, Math.min(3, words.size())).stream().anyMatch(SETTINGS::contains);
-    String name = sets ? ClientEncodings.canonical(words.getLast()) : null;
-    if (name != null) {
-      text.switchTo(ClientEncodings.charset(name));
+    if (sets && PostgresEncoding.ofClient(words.getLast()) instanceof PostgresEncoding encoding) {
+      text.switchTo(encoding.charset());
     }
   }
 

@@ -72,6 +72,7 @@ class DumpRoundTripTest {
         psql(theirs + name, dump(ours + name));
         assertEquals(statements(theirs + "/postgres"), statements(theirs + name), name);
       }
+      assertEquals(statements(ours + "/memory"), statements(ours + "/back"));
     }
   }
 

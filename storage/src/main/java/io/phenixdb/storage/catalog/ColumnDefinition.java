@@ -20,6 +20,8 @@ import org.jspecify.annotations.Nullable;
  *     default
  * @param declaredType PostgreSQL's name for the type of the column or its elements where {@code
  *     type} does not tell it; else null
+ * @param declaredPrecision the fractional digits that a time or timestamp was declared with, where
+ *     they are the default ones; else null
  */
 public record ColumnDefinition(
     int id,
@@ -34,7 +36,8 @@ public record ColumnDefinition(
     long domainId,
     @Nullable String initial,
     @Nullable Collation collation,
-    @Nullable String declaredType) {
+    @Nullable String declaredType,
+    @Nullable Integer declaredPrecision) {
 
   /** The {@link #declaredType} of VARCHAR without a length, which is otherwise shown as text. */
   public static final String VARCHAR = "varchar";
@@ -128,11 +131,12 @@ public record ColumnDefinition(
         domainId,
         initial,
         collation,
+        null,
         null);
   }
 
-  /** The column with another name of its type. */
-  public ColumnDefinition declaredAs(@Nullable String other) {
+  /** The column with another spelling of its type. */
+  public ColumnDefinition declaredAs(@Nullable String typeName, @Nullable Integer precision) {
     return new ColumnDefinition(
         id,
         name,
@@ -146,7 +150,8 @@ public record ColumnDefinition(
         domainId,
         initial,
         collation,
-        other);
+        typeName,
+        precision);
   }
 
   /** The column with another comment, or none. */
@@ -164,7 +169,8 @@ public record ColumnDefinition(
         domainId,
         initial,
         collation,
-        declaredType);
+        declaredType,
+        declaredPrecision);
   }
 
   /** The column with another value in rows that are older. */
@@ -182,7 +188,8 @@ public record ColumnDefinition(
         domainId,
         value,
         collation,
-        declaredType);
+        declaredType,
+        declaredPrecision);
   }
 
   /** The column with another text of what it is generated from, or none. */
@@ -200,7 +207,8 @@ public record ColumnDefinition(
         domainId,
         initial,
         collation,
-        declaredType);
+        declaredType,
+        declaredPrecision);
   }
 
   /** The column as one of a domain, or of none for 0. */
@@ -218,7 +226,8 @@ public record ColumnDefinition(
         other,
         initial,
         collation,
-        declaredType);
+        declaredType,
+        declaredPrecision);
   }
 
   /** Whether it, its elements or any of its fields are of a domain. */
@@ -246,7 +255,8 @@ public record ColumnDefinition(
         domainId,
         initial,
         collation,
-        declaredType);
+        declaredType,
+        declaredPrecision);
   }
 
   /** The column with another collation, or with the default one. */
@@ -264,7 +274,8 @@ public record ColumnDefinition(
         domainId,
         initial,
         other,
-        declaredType);
+        declaredType,
+        declaredPrecision);
   }
 
   /**

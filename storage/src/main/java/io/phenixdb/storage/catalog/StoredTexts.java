@@ -227,7 +227,8 @@ public record StoredTexts(Function<StoredText, String> replacement) {
         column.domainId(),
         column.initial(),
         column.collation(),
-        column.declaredType());
+        column.declaredType(),
+        column.declaredPrecision());
   }
 
   private @Nullable Partitioning partitioning(TableDefinition table, @Nullable Partitioning level) {

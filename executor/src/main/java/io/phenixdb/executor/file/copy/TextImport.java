@@ -18,7 +18,7 @@ import io.phenixdb.executor.operator.ExecutionContext;
 import io.phenixdb.executor.session.CommandContext;
 import io.phenixdb.executor.session.Outcome;
 import io.phenixdb.executor.setting.SettingDefinition;
-import io.phenixdb.parser.text.ClientEncodings;
+import io.phenixdb.parser.text.PostgresEncoding;
 import io.phenixdb.planner.catalog.file.FileOption;
 import io.phenixdb.planner.catalog.file.FileOptions;
 import io.phenixdb.planner.plan.command.Command;
@@ -93,7 +93,8 @@ final class TextImport {
    */
   Outcome run(InputStream data) {
     Charset client =
-        ClientEncodings.charset(context.session().option(SettingDefinition.CLIENT_ENCODING));
+        PostgresEncoding.valueOf(context.session().option(SettingDefinition.CLIENT_ENCODING))
+            .charset();
     boolean told = options.has(FileOption.ENCODING) || client.equals(StandardCharsets.UTF_8);
     try (Reader text = new TextInput(data, told ? Encodings.of(options) : client)) {
       insertAll(text, "the data", null);

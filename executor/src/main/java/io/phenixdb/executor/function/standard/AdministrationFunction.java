@@ -19,6 +19,7 @@ import io.phenixdb.executor.function.ComputedFunction;
 import io.phenixdb.executor.function.RowFunction;
 import io.phenixdb.executor.function.cast.CastEvaluator;
 import io.phenixdb.executor.value.Errors;
+import io.phenixdb.parser.text.PostgresEncoding;
 import io.phenixdb.planner.catalog.builtin.Declaration;
 import io.phenixdb.planner.catalog.builtin.Stability;
 import io.phenixdb.planner.catalog.system.PostgresType;
@@ -66,7 +67,7 @@ public enum AdministrationFunction implements ComputedFunction {
   INET_SERVER_PORT(ofSession(INTEGER)),
   INET_CLIENT_PORT(ofSession(INTEGER)),
   CURRENT_QUERY(ofSession(VARCHAR)),
-  /** Argument: the number of an encoding, of which only that of UTF8 is known. */
+  /** Argument: the number of an encoding. */
   PG_ENCODING_MAX_LENGTH(takes(INTEGER).gives(INTEGER).nullable()),
   /** Statistics are always current, so there is nothing to discard or to flush. */
   PG_STAT_CLEAR_SNAPSHOT(
@@ -79,9 +80,6 @@ public enum AdministrationFunction implements ComputedFunction {
   /** Only the statement's own thread knows the depth. */
   PG_TRIGGER_DEPTH(takes().gives(INTEGER).varying(Stability.EFFECT)),
   PG_JIT_AVAILABLE(takes().gives(BOOLEAN).named("PG_JIT_AVAILABLE", "PG_IS_WAL_REPLAY_PAUSED"));
-
-  private static final int UTF8 = 6;
-  private static final int UTF8_MAX_BYTES = 4;
 
   private static final Pattern SIZE =
       Pattern.compile("([+-]?[\\d.]{1,40}(?:e[+-]?\\d{1,3})?)\\s*(?:bytes|b|([kmgtp])b)?");
@@ -130,7 +128,10 @@ public enum AdministrationFunction implements ComputedFunction {
           case INET_CLIENT_PORT -> ofSocket(socket -> socket.client().getPort());
           case CURRENT_QUERY -> (args, row) -> args.context().sessions().currentStatement();
           case PG_ENCODING_MAX_LENGTH ->
-              (args, row) -> args.intAt(0, row) == UTF8 ? Integer.valueOf(UTF8_MAX_BYTES) : null;
+              (args, row) ->
+                  PostgresEncoding.numbered(args.intAt(0, row)) instanceof PostgresEncoding known
+                      ? Integer.valueOf(known.maxBytes())
+                      : null;
           case PG_STAT_CLEAR_SNAPSHOT -> (args, row) -> "";
           case PG_STAT_GET_SNAPSHOT_TIMESTAMP -> (args, row) -> null;
           case PG_JIT_AVAILABLE -> (args, row) -> false;

@@ -3,6 +3,7 @@ package io.phenixdb.executor.function.text;
 import io.phenixdb.executor.function.Arguments;
 import io.phenixdb.executor.function.RowFunction;
 import io.phenixdb.executor.value.Errors;
+import io.phenixdb.parser.text.PostgresEncoding;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
 import java.nio.ByteBuffer;
@@ -68,20 +69,11 @@ final class CharacterFunctions {
 
   /** An encoding by PostgreSQL's name for it or by that of Java. */
   private static Charset charset(String name) {
-    String plain = name.toUpperCase(Locale.ROOT).replaceAll("[-_ ]", "");
     try {
-      return switch (plain) {
-        case "UTF8", "UNICODE" -> StandardCharsets.UTF_8;
-        case "SQLASCII" -> StandardCharsets.US_ASCII;
-        case "LATIN1" -> StandardCharsets.ISO_8859_1;
-        case "LATIN2", "LATIN3", "LATIN4", "LATIN5", "LATIN9" ->
-            Charset.forName(
-                "ISO-8859-"
-                    + (plain.equals("LATIN9")
-                        ? "15"
-                        : plain.equals("LATIN5") ? "9" : plain.substring(5)));
-        default ->
-            Charset.forName(plain.matches("WIN\\d+") ? "windows-" + plain.substring(3) : name);
+      return switch (PostgresEncoding.ofClient(name)) {
+        case null -> Charset.forName(name);
+        case SQL_ASCII -> StandardCharsets.US_ASCII;
+        case PostgresEncoding known -> known.charset();
       };
     } catch (IllegalArgumentException e) {
       throw Errors.invalidArgument("'" + name + "' is no encoding of texts");

@@ -103,7 +103,8 @@ record Attribute(
             ? PostgresType.NO_MODIFIER
             : column.type().kind() == TypeKind.INTERVAL_MONTH
                 ? YEAR_TO_MONTH
-                : PostgresType.modifier(column.type()),
+                : Objects.requireNonNullElse(
+                    column.declaredPrecision(), PostgresType.modifier(column.type())),
         length(column.type()),
         column.type().component() == null ? 0 : 1,
         !column.nullable(),

@@ -60,9 +60,7 @@ final class DefinitionTexts {
     String condition =
         pretty
             ? check.sql()
-            : enclosed(
-                PostgresText.expression(
-                    check.sql(), table == null ? naming : new TableNaming(naming, table)));
+            : enclosed(PostgresText.expression(check.sql(), TypedNaming.of(naming, table)));
     return "CHECK ("
         + (table == null ? withKeyword(condition) : condition)
         + ")"
@@ -107,7 +105,7 @@ final class DefinitionTexts {
   private static String key(TableIndex index, int position, ObjectNaming naming) {
     IndexClauses.Key key = index.options().key(position);
     String operators =
-        key.operatorClass() == null ? null : operatorClass(key.operatorClass(), naming);
+        key.operatorClass() == null ? null : naming.operatorClass(key.operatorClass());
     return key(index.keys().get(position), naming)
         + new IndexClauses.Key(
                 key.collation() == null ? null : collation(key.collation(), naming),
@@ -115,13 +113,6 @@ final class DefinitionTexts {
                 key.descending(),
                 key.nullsFirst())
             .sql();
-  }
-
-  private static String operatorClass(String name, ObjectNaming naming) {
-    return (naming instanceof SessionNaming session
-            ? session.schemas().prefix(Extension.ofClass(name))
-            : "")
-        + name;
   }
 
   private static String collation(String written, ObjectNaming naming) {
@@ -168,7 +159,8 @@ final class DefinitionTexts {
    * @param relationName names its table
    */
   static String index(
-      TableIndex index, Function<QualifiedName, String> relationName, ObjectNaming naming) {
+      TableIndex index, Function<QualifiedName, String> relationName, ObjectNaming objects) {
+    ObjectNaming naming = TypedNaming.of(objects, index.table());
     String keys = index.text() == null ? keys(index, naming, ", ") : words(index, naming);
     VectorIndexDefinition vector = index.vector();
     return (index.unique() ? "CREATE UNIQUE INDEX " : "CREATE INDEX ")
@@ -179,7 +171,7 @@ final class DefinitionTexts {
         + method(index)
         + " ("
         + keys
-        + (vector == null ? "" : " " + operatorClass(operatorClass(index), naming))
+        + (vector == null ? "" : " " + naming.operatorClass(operatorClass(index)))
         + ")"
         + included(index, naming)
         + (index.nullsNotDistinct() ? " NULLS NOT DISTINCT" : "")
@@ -260,7 +252,11 @@ final class DefinitionTexts {
     if (!column.isHidden()) {
       return SchemaNames.quoted(column.name());
     }
-    return key(Objects.requireNonNull(column.generationSql()), naming);
+    String text = key(Objects.requireNonNull(column.generationSql()), naming);
+    // The stored text has one name for both string types.
+    return ColumnDefinition.VARCHAR.equals(column.declaredType())
+        ? text.replaceFirst("::text\\)$", "::character varying)")
+        : text;
   }
 
   /** An expression in the key of an index or of partitions. */

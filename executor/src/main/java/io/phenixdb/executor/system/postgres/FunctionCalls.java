@@ -4,6 +4,7 @@ import io.phenixdb.executor.expression.CatalogCalls;
 import io.phenixdb.executor.function.text.Keywords;
 import io.phenixdb.executor.operator.ExecutionContext;
 import io.phenixdb.executor.value.codec.LogPositionCodec;
+import io.phenixdb.parser.text.PostgresEncoding;
 import io.phenixdb.planner.catalog.builtin.CatalogFunction;
 import io.phenixdb.planner.catalog.context.PlanningContext;
 import io.phenixdb.planner.catalog.system.BuiltInCollations;
@@ -42,7 +43,6 @@ import org.jspecify.annotations.Nullable;
 
 /** Computes the functions about the catalog for one statement. */
 final class FunctionCalls implements CatalogCalls {
-  private static final int UTF8 = 6;
 
   private final CatalogObjects objects;
   private final Transaction transaction;
@@ -132,10 +132,7 @@ final class FunctionCalls implements CatalogCalls {
       case PG_GET_EXPR ->
           PartitionTexts.isBound((String) present(first))
               ? first
-              : (arguments[1] instanceof Long oid
-                      ? dialects.ofExpression(oid, (String) present(first))
-                      : "")
-                  + PostgresText.expression((String) present(first), naming);
+              : expression((String) present(first), arguments[1]);
       case PG_GET_TRIGGERDEF -> trigger((Long) first);
       case PG_GET_FUNCTIONDEF,
           PG_GET_FUNCTION_SQLBODY,
@@ -206,7 +203,10 @@ final class FunctionCalls implements CatalogCalls {
           ofRelation(first, relation -> sizes.bytes(relation) + sizes.indexBytes(relation));
       case PG_DATABASE_SIZE -> sizes.all();
       case CURRENT_SCHEMAS -> schemas((Boolean) present(first));
-      case PG_ENCODING_TO_CHAR -> (Long) present(first) == UTF8 ? "UTF8" : "";
+      case PG_ENCODING_TO_CHAR ->
+          PostgresEncoding.numbered((Long) present(first)) instanceof PostgresEncoding known
+              ? known.name()
+              : "";
       case PG_TABLESPACE_LOCATION -> "";
       case PG_RELATION_IS_PUBLISHABLE -> false;
       case PARTITION_ANCESTORS -> relation(first).ancestors();
@@ -252,7 +252,9 @@ final class FunctionCalls implements CatalogCalls {
               : null;
       case ROW_SECURITY_ACTIVE -> ofRelation(first, this::isFiltered);
       case PG_CHAR_TO_ENCODING ->
-          ((String) present(first)).matches("(?i)utf-?8|unicode") ? (long) UTF8 : -1L;
+          PostgresEncoding.named((String) present(first)) instanceof PostgresEncoding known
+              ? (long) known.number()
+              : -1L;
       case PG_GET_PARTKEYDEF -> partitionKey(names.relation(present(first)));
       case PG_GET_PARTITION_CONSTRAINTDEF ->
           relation(first).partitionCondition() instanceof String sql
@@ -372,6 +374,16 @@ final class FunctionCalls implements CatalogCalls {
             dialects.of(constraint), DefinitionTexts.constraint(constraint, pretty, naming));
   }
 
+  private String expression(String sql, @Nullable Object owner) {
+    if (!(owner instanceof Long oid)) {
+      return PostgresText.expression(sql, naming);
+    }
+    Relation relation = names.relation(oid);
+    return dialects.ofExpression(oid, sql)
+        + PostgresText.expression(
+            sql, TypedNaming.of(naming, relation == null ? null : relation.table()));
+  }
+
   private @Nullable String index(@Nullable Relation relation, @Nullable Object[] arguments) {
     TableIndex index = relation == null ? null : objects.index(relation.oid());
     if (index == null) {
@@ -382,7 +394,7 @@ final class FunctionCalls implements CatalogCalls {
       List<ColumnDefinition> keys = index.columns();
       return column < 1 || column > keys.size()
           ? ""
-          : DefinitionTexts.key(keys.get(column - 1), naming);
+          : DefinitionTexts.key(keys.get(column - 1), TypedNaming.of(naming, index.table()));
     }
     return DialectComment.insert(
         dialects.of(index),

@@ -8,8 +8,10 @@ import io.phenixdb.planner.rewrite.routine.TriggerFunctions;
 import io.phenixdb.storage.catalog.FunctionDefinition;
 import io.phenixdb.storage.catalog.FunctionDefinition.Parameter;
 import io.phenixdb.storage.catalog.TriggerDefinition;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Objects;
 import java.util.stream.Collectors;
 
@@ -25,7 +27,8 @@ final class FunctionTexts {
     this.types = types;
   }
 
-  private String type(String written) {
+  /** A type in a stored signature, as PostgreSQL names it. */
+  String type(String written) {
     Long oid = types.find(written);
     String text = oid == null ? null : types.text(oid, PostgresType.NO_MODIFIER);
     return text == null ? written : text;
@@ -74,8 +77,14 @@ final class FunctionTexts {
 
   /** The body of a function that is bound once. */
   String body(FunctionDefinition function) {
+    Map<String, String> parameters = new HashMap<>();
+    for (Parameter input : function.inputs()) {
+      parameters.put("$" + (parameters.size() + 1), type(input.type()));
+    }
     return PostgresText.body(
-        function.body(), !function.rows() && !function.traits().procedure(), naming);
+        function.body(),
+        !function.rows() && !function.traits().procedure(),
+        new TypedNaming(naming, parameters));
   }
 
   /** The statement that makes a function. */

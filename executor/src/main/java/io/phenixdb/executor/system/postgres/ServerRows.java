@@ -7,6 +7,7 @@ import io.phenixdb.executor.setting.ReportedSetting;
 import io.phenixdb.executor.setting.SettingDefinition;
 import io.phenixdb.executor.setting.Timeouts;
 import io.phenixdb.executor.value.TimeZones;
+import io.phenixdb.parser.text.PostgresEncoding;
 import io.phenixdb.planner.catalog.system.PostgresType;
 import io.phenixdb.planner.catalog.system.SettingNames;
 import io.phenixdb.storage.column.type.Interval;
@@ -23,7 +24,7 @@ import java.util.regex.Pattern;
 
 /** Rows about the running database: what they say may change from one statement to the next. */
 final class ServerRows {
-  private static final int UTF8 = 6;
+
   static final long DATABASE_OID = 5;
 
   private static final Pattern SUMMER_TIME = Pattern.compile(".*dt|[cemw]es[tz]|br?st");
@@ -73,7 +74,7 @@ final class ServerRows {
         "datdba",
         10,
         "encoding",
-        UTF8,
+        PostgresEncoding.UTF8.number(),
         "datlocprovider",
         'c',
         "datallowconn",

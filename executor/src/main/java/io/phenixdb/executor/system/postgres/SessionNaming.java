@@ -81,6 +81,38 @@ record SessionNaming(CatalogObjects objects, SchemaNames schemas) implements Obj
   }
 
   @Override
+  public @Nullable Signature signature(QualifiedName written, int arguments) {
+    if (written.schema().isEmpty() && BuiltInNames.contains(written.name())) {
+      return null;
+    }
+    QualifiedName name =
+        written.schema().isEmpty()
+            ? new QualifiedName(Catalog.DEFAULT_SCHEMA, written.name())
+            : written;
+    // Defaults and VARIADIC let a function take other numbers of arguments.
+    List<FunctionDefinition> candidates =
+        objects.catalog().overloads(name).stream()
+            .filter(each ->
+                each.inputs().size() == arguments
+                    || each.inputs().stream()
+                        .anyMatch(input ->
+                            input.defaultSql() != null
+                                || input.mode() == FunctionDefinition.Mode.VARIADIC))
+            .toList();
+    if (candidates.size() != 1) {
+      return null;
+    }
+    FunctionTexts texts = new FunctionTexts(objects, schemas, new TypeNames(objects, schemas));
+    FunctionDefinition function = candidates.getFirst();
+    return new Signature(
+        function.inputs().stream()
+            .map(input ->
+                input.mode() == FunctionDefinition.Mode.VARIADIC ? "" : texts.type(input.type()))
+            .toList(),
+        texts.result(function));
+  }
+
+  @Override
   public List<String> collationParts(QualifiedName written) {
     Map<QualifiedName, Collation> all = objects.catalog().collations();
     QualifiedName name =
@@ -93,6 +125,11 @@ record SessionNaming(CatalogObjects objects, SchemaNames schemas) implements Obj
     return schemas.isVisible(name, all::containsKey)
         ? List.of(name.name())
         : List.of(schemas.shown(name.schema()), name.name());
+  }
+
+  @Override
+  public String operatorClass(String name) {
+    return schemas.prefix(Extension.ofClass(name)) + name;
   }
 
   private boolean exists(QualifiedName name) {

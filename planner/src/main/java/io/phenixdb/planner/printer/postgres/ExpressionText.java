@@ -14,6 +14,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.apache.calcite.sql.SqlBinaryOperator;
 import org.apache.calcite.sql.SqlCall;
 import org.apache.calcite.sql.SqlCharStringLiteral;
@@ -95,9 +96,41 @@ record ExpressionText(ObjectNaming naming, QueryText queries, boolean pretty) {
 
   private String operand(SqlCall call, int index) {
     SqlNode operand = call.operand(index);
+    if (converted(call, index) instanceof String text) {
+      return text;
+    }
     return pretty && Precedence.needsParentheses(call, operand, index == 0)
         ? "(" + of(operand) + ")"
         : of(operand);
+  }
+
+  /** An operand with the conversion that PostgreSQL makes and shows; null if there is none. */
+  private @Nullable String converted(SqlCall call, int index) {
+    OperandTypes types = new OperandTypes(naming);
+    SqlNode operand = call.operand(index);
+    String type = types.expected(call, index);
+    if (type == null) {
+      return null;
+    }
+    // These two types are stored as text.
+    if ((type.equals("regconfig") || type.equals("jsonpath"))
+        && operand.getKind() == SqlKind.CAST) {
+      SqlNode value = ((SqlCall) operand).operand(0);
+      return (value instanceof SqlLiteral ? of(value) : "(" + of(value) + ")") + "::" + type;
+    }
+    if (operand instanceof SqlCharStringLiteral literal) {
+      return LiteralText.typed(literal, type);
+    }
+    return type.equals(OperandTypes.TEXT) && OperandTypes.VARCHAR.equals(types.stringType(operand))
+        ? (pretty && operand instanceof SqlIdentifier ? of(operand) : "(" + of(operand) + ")")
+            + "::text"
+        : null;
+  }
+
+  private String arguments(SqlCall call) {
+    return IntStream.range(0, call.operandCount())
+        .mapToObj(i -> converted(call, i) instanceof String text ? text : of(call.operand(i)))
+        .collect(Collectors.joining(", "));
   }
 
   private String binary(SqlCall call, String symbol) {
@@ -112,7 +145,7 @@ record ExpressionText(ObjectNaming naming, QueryText queries, boolean pretty) {
   }
 
   /** A user's function with the name of a built-in one has its schema. */
-  private static boolean isBuiltIn(SqlCall call) {
+  static boolean isBuiltIn(SqlCall call) {
     List<String> name = call.getOperator().getNameAsId().names;
     return name.size() == 1 || SystemTableDefinitions.isSystemSchema(name.getFirst());
   }
@@ -188,8 +221,7 @@ record ExpressionText(ObjectNaming naming, QueryText queries, boolean pretty) {
           group(operand(call, 0) + " " + name);
       case SqlPrefixOperator prefix when operands.size() == 1 ->
           group(name + " " + operand(call, 0));
-      case AtTimeZone _ ->
-          "(" + zoned(operands.get(1)) + " AT TIME ZONE " + zoned(operands.get(0)) + ")";
+      case AtTimeZone _ -> "(" + zoned(call, 1) + " AT TIME ZONE " + zoned(call, 0) + ")";
       case MatchFunction ownSyntax -> queries.canonical(call);
       case SqlFunction function when isPlain(function, call) -> function(call, name);
       default -> queries.canonical(call);
@@ -197,8 +229,8 @@ record ExpressionText(ObjectNaming naming, QueryText queries, boolean pretty) {
   }
 
   /** An operand of AT TIME ZONE, which binds tighter than other operators. */
-  private String zoned(SqlNode operand) {
-    return new ExpressionText(naming, queries, false).of(operand);
+  private String zoned(SqlCall call, int index) {
+    return new ExpressionText(naming, queries, false).operand(call, index);
   }
 
   /** Only a name, a field or another subscript needs no parentheses before a subscript. */
@@ -272,7 +304,7 @@ record ExpressionText(ObjectNaming naming, QueryText queries, boolean pretty) {
       String arguments = list(operands.subList(0, operands.size() - 1));
       return called(call, folded) + "(" + distinct + arguments + " ORDER BY " + list(order) + ")";
     }
-    return called(call, folded) + "(" + distinct + list(operands) + ")";
+    return called(call, folded) + "(" + distinct + arguments(call) + ")";
   }
 
   /** What is a part of the grammar there is in upper case, as in PostgreSQL's own texts. */
@@ -368,13 +400,16 @@ record ExpressionText(ObjectNaming naming, QueryText queries, boolean pretty) {
     boolean negated = call.getKind() == SqlKind.NOT_IN;
     if (set instanceof SqlNodeList values
         && values.stream().allMatch(SqlCharStringLiteral.class::isInstance)
-        && call.operand(0) instanceof SqlIdentifier column
-        && column.isSimple()
-        && naming.isText(column.getSimple())) {
-      String texts =
-          values.stream().map(value -> of(value) + "::text").collect(Collectors.joining(", "));
+        && new OperandTypes(naming).stringType(call.operand(0)) instanceof String type) {
+      String array =
+          values.stream()
+              .map(value -> of(value) + "::" + type)
+              .collect(Collectors.joining(", ", "ARRAY[", "]"));
+      String operator = negated ? " <> ALL (" : " = ANY (";
       return group(
-          operand(call, 0) + (negated ? " <> ALL (ARRAY[" : " = ANY (ARRAY[") + texts + "])");
+          type.equals(OperandTypes.TEXT)
+              ? operand(call, 0) + operator + array + ")"
+              : group(operand(call, 0)) + "::text" + operator + group(array) + "::text[])");
     }
     if (set instanceof SqlNodeList values
         && !values.stream().allMatch(SqlNumericLiteral.class::isInstance)) {

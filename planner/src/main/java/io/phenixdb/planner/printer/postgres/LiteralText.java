@@ -9,6 +9,7 @@ import org.apache.calcite.sql.SqlIntervalQualifier;
 import org.apache.calcite.sql.SqlLiteral;
 import org.apache.calcite.sql.SqlNumericLiteral;
 import org.apache.calcite.util.DateString;
+import org.jspecify.annotations.Nullable;
 
 /** Literals as PostgreSQL writes them. Stateless. */
 final class LiteralText {
@@ -22,10 +23,23 @@ final class LiteralText {
       case SqlIntervalLiteral interval -> interval(interval);
       default ->
           switch (literal.getTypeName()) {
-            case BOOLEAN, NULL -> literal.toString().toLowerCase(Locale.ROOT);
+            case NULL -> "NULL";
+            case BOOLEAN -> literal.toString().toLowerCase(Locale.ROOT);
             case DATE -> "'" + literal.getValueAs(DateString.class) + "'::date";
             default -> CanonicalText.of(literal);
           };
+    };
+  }
+
+  /** A string as a value of a type that is printed as it is read; null for any other type. */
+  static @Nullable String typed(SqlCharStringLiteral literal, String type) {
+    String text = of(literal);
+    return switch (type) {
+      case OperandTypes.TEXT, OperandTypes.VARCHAR, "regconfig" -> text + "::" + type;
+      case "text[]" ->
+          (text.matches("'\\{[\\w, ]*}'") ? text.replaceAll(" *([{,}]) *", "$1") : text)
+              + "::text[]";
+      default -> null;
     };
   }
 

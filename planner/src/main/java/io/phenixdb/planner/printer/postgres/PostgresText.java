@@ -21,6 +21,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.calcite.sql.SqlCall;
 import org.apache.calcite.sql.SqlIdentifier;
+import org.apache.calcite.sql.SqlKind;
 import org.apache.calcite.sql.SqlNode;
 import org.apache.calcite.sql.SqlNodeList;
 import org.apache.calcite.sql.SqlOrderBy;
@@ -165,8 +166,11 @@ public final class PostgresText {
 
   /** An expression, or several with commas: a default, a condition, the keys of an index. */
   public static String expression(String canonical, ObjectNaming naming) {
-    QueryText text = new QueryText(naming, false);
-    return StoredSql.expressions(canonical).stream()
+    List<SqlNode> expressions = StoredSql.expressions(canonical);
+    boolean subqueries =
+        expressions.stream().anyMatch(each -> Calls.anyIn(each, call -> call.isA(SqlKind.QUERY)));
+    QueryText text = new QueryText(subqueries ? naming.untyped() : naming, false);
+    return expressions.stream()
         .map(expression -> text.expression(prepared(expression, naming)))
         .collect(Collectors.joining(", "));
   }

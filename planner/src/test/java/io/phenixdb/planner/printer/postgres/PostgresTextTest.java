@@ -99,7 +99,7 @@ class PostgresTextTest {
         "(a + b)::integer",
         "a::integer",
         "(a OR b) IS NULL",
-        "(a -> 'x') = b",
+        "(a -> 'x'::text) = b",
         "- (a + b)"
       })
   void aPrettyTextHasOnlyTheParenthesesThatItNeeds(String expression) {
@@ -132,7 +132,7 @@ class PostgresTextTest {
         "a LIKE 'x%' | (a ~~ 'x%')",
         "a NOT ILIKE 'x%' | (a !~~* 'x%')",
         "a ~ 'x' | (a ~ 'x')",
-        "a -> 'x' | (a -> 'x')",
+        "a -> 'x' | (a -> 'x'::text)",
         "LOWER(a), b + 1 | lower(a), (b + 1)",
         "OWN_ONE(COALESCE(a, 0)) | public.own_one(COALESCE(a, 0))",
         "INTERVAL '1' DAY | '1 day'::interval",

@@ -5,7 +5,7 @@ import io.phenixdb.executor.setting.SettingDefinition;
 import io.phenixdb.executor.value.codec.DateStyle;
 import io.phenixdb.executor.value.codec.IntervalStyle;
 import io.phenixdb.executor.value.codec.TextOutput;
-import io.phenixdb.parser.text.ClientEncodings;
+import io.phenixdb.parser.text.PostgresEncoding;
 import io.phenixdb.server.postgres.message.ServerOutput;
 import io.phenixdb.storage.catalog.Dialect;
 import java.util.LinkedHashMap;
@@ -98,7 +98,7 @@ final class SettingReports {
         encodings.hasNews() ? session.option(SettingDefinition.CLIENT_ENCODING) : encoding;
     if (!name.equals(encoding)) {
       encoding = name;
-      out.encodeIn(ClientEncodings.charset(name));
+      out.encodeIn(PostgresEncoding.valueOf(name).charset());
     }
   }
 

@@ -81,11 +81,8 @@ record ColumnTypePlanner(DdlScope scope) {
     long domainId = scope.domainId(set.type());
     draft.columns.set(
         ordinal,
-        draft
-            .columns
-            .get(ordinal)
-            .withDomain(domainId)
-            .declaredAs(new ColumnPlanner(scope).declaredType(set.type())));
+        new ColumnPlanner(scope)
+            .spelled(draft.columns.get(ordinal).withDomain(domainId), set.type()));
     if (domainId != 0 && draft.columns.get(ordinal).id() == column.id()) {
       alteration.touch(set, List.of(ordinal), null);
     }

@@ -53,9 +53,12 @@ final class ForeignAlterations {
     ColumnDefinition old = draft.columns.get(ordinal);
     int id = 1 + draft.columns.stream().mapToInt(ColumnDefinition::id).max().orElseThrow();
     ColumnDefinition column =
-        ColumnChanges.numbered(ColumnChanges.typed(old, scope.storedType(action.type())), id)
-            .withDomain(scope.domainId(action.type()))
-            .declaredAs(new ColumnPlanner(scope).declaredType(action.type()));
+        new ColumnPlanner(scope)
+            .spelled(
+                ColumnChanges.numbered(
+                        ColumnChanges.typed(old, scope.storedType(action.type())), id)
+                    .withDomain(scope.domainId(action.type())),
+                action.type());
     draft.columns.set(ordinal, column);
     ForeignTable foreign = requireNonNull(draft.foreign);
     draft.foreign = foreign.withOptions(column, foreign.optionsOf(old));

@@ -1,7 +1,7 @@
 package io.phenixdb.planner.statement.ddl.session;
 
 import io.phenixdb.parser.statement.DatabaseStatement;
-import io.phenixdb.parser.text.ClientEncodings;
+import io.phenixdb.parser.text.PostgresEncoding;
 import io.phenixdb.parser.tree.OptionEntry;
 import io.phenixdb.planner.logical.lookup.CatalogNames;
 import io.phenixdb.planner.plan.command.Command;
@@ -53,7 +53,7 @@ public final class DatabasePlanner {
         case "encoding" ->
             require(
                 option,
-                "UTF8".equals(ClientEncodings.canonical(value)),
+                PostgresEncoding.named(value) == PostgresEncoding.UTF8,
                 "every database is encoded in UTF8");
         case "locale", "lc_collate", "icu_locale" ->
             notice =

@@ -89,7 +89,8 @@ public final class ColumnChanges {
         column.domainId(),
         column.initial(),
         column.collation(),
-        column.declaredType());
+        column.declaredType(),
+        column.declaredPrecision());
   }
 
   private static ColumnDefinition filled(
@@ -107,7 +108,8 @@ public final class ColumnChanges {
         column.domainId(),
         column.initial(),
         column.collation(),
-        column.declaredType());
+        column.declaredType(),
+        column.declaredPrecision());
   }
 
   /** The default of a column in another table. That of a serial column shares its sequence. */

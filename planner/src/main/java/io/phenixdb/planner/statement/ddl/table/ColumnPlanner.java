@@ -57,24 +57,31 @@ public record ColumnPlanner(DdlScope scope) {
     appendPlain(draft, node, columnId, changes);
     ColumnDefinition column = draft.columns.removeLast();
     draft.columns.add(
-        column
-            .declaredAs(declaredType(node.type()))
+        spelled(column, node.type())
             .withCollation(scope.names().collation(node.properties().collation(), column.type())));
   }
 
-  /** What {@link ColumnDefinition#declaredType} is for a type as a statement writes it. */
-  public @Nullable String declaredType(SqlDataTypeSpec type) {
+  /** The column with what its type, as a statement spells it, tells PostgreSQL's catalog. */
+  public ColumnDefinition spelled(ColumnDefinition column, SqlDataTypeSpec type) {
     SqlTypeNameSpec name = type.getTypeNameSpec();
     while (name instanceof SqlCollectionTypeNameSpec array) {
       name = array.getElementTypeName();
     }
     // TEXT, JSON and the text search types are subclasses.
+    if (!scope.context().dialect().isPostgres()
+        || !(name instanceof SqlBasicTypeNameSpec basic)
+        || basic.getClass() != SqlBasicTypeNameSpec.class) {
+      return column.declaredAs(null, null);
+    }
+    String word = basic.getTypeName().getSimple();
+    int precision = basic.getPrecision();
     boolean varchar =
-        name instanceof SqlBasicTypeNameSpec basic
-            && basic.getClass() == SqlBasicTypeNameSpec.class
-            && basic.getTypeName().getSimple().equals(SqlTypeName.VARCHAR.name())
-            && basic.getPrecision() == RelDataType.PRECISION_NOT_SPECIFIED;
-    return varchar && scope.context().dialect().isPostgres() ? ColumnDefinition.VARCHAR : null;
+        word.equals(SqlTypeName.VARCHAR.name()) && precision == RelDataType.PRECISION_NOT_SPECIFIED;
+    boolean microseconds =
+        word.startsWith(SqlTypeName.TIME.name()) && precision == DataType.TIMESTAMP.precision();
+    return column.declaredAs(
+        varchar ? ColumnDefinition.VARCHAR : null,
+        microseconds ? Integer.valueOf(precision) : null);
   }
 
   private void appendPlain(

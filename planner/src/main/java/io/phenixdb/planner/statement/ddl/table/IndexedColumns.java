@@ -26,8 +26,10 @@ import java.util.Locale;
 import java.util.Objects;
 import java.util.function.Function;
 import org.apache.calcite.sql.SqlCall;
+import org.apache.calcite.sql.SqlDataTypeSpec;
 import org.apache.calcite.sql.SqlFunction;
 import org.apache.calcite.sql.SqlIdentifier;
+import org.apache.calcite.sql.SqlKind;
 import org.apache.calcite.sql.SqlNode;
 import org.jspecify.annotations.Nullable;
 
@@ -207,6 +209,10 @@ public final class IndexedColumns {
                 Math.toIntExact(ColumnPlanner.MAX_COLUMNS + number),
                 type.kind() == TypeKind.NULL ? DataType.VARCHAR : type)
             .generatedAs(sql);
+    if (expression.getKind() == SqlKind.CAST
+        && ((SqlCall) expression).operand(1) instanceof SqlDataTypeSpec target) {
+      column = new ColumnPlanner(scope).spelled(column, target);
+    }
     if (slot == draft.columns.size()) {
       draft.columns.add(column);
     } else {

@@ -170,7 +170,8 @@ final class LikePlanner {
         column.domainId(),
         null,
         column.collation(),
-        column.declaredType());
+        column.declaredType(),
+        column.declaredPrecision());
   }
 
   private @Nullable SequenceDefinition sequence(ColumnDefinition column) {
