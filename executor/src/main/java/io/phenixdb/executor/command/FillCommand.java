@@ -214,6 +214,6 @@ final class FillCommand {
         column.initial(),
         column.collation(),
         column.declaredType(),
-        column.declaredPrecision());
+        column.declaresPrecision());
   }
 }

@@ -20,8 +20,8 @@ import org.jspecify.annotations.Nullable;
  *     default
  * @param declaredType PostgreSQL's name for the type of the column or its elements where {@code
  *     type} does not tell it; else null
- * @param declaredPrecision the fractional digits that a time or timestamp was declared with, where
- *     they are the default ones; else null
+ * @param declaresPrecision whether a time or timestamp was declared with its default of six
+ *     fractional digits
  */
 public record ColumnDefinition(
     int id,
@@ -37,7 +37,7 @@ public record ColumnDefinition(
     @Nullable String initial,
     @Nullable Collation collation,
     @Nullable String declaredType,
-    @Nullable Integer declaredPrecision) {
+    boolean declaresPrecision) {
 
   /** The {@link #declaredType} of VARCHAR without a length, which is otherwise shown as text. */
   public static final String VARCHAR = "varchar";
@@ -132,11 +132,11 @@ public record ColumnDefinition(
         initial,
         collation,
         null,
-        null);
+        false);
   }
 
   /** The column with another spelling of its type. */
-  public ColumnDefinition declaredAs(@Nullable String typeName, @Nullable Integer precision) {
+  public ColumnDefinition declaredAs(@Nullable String typeName, boolean precision) {
     return new ColumnDefinition(
         id,
         name,
@@ -170,7 +170,7 @@ public record ColumnDefinition(
         initial,
         collation,
         declaredType,
-        declaredPrecision);
+        declaresPrecision);
   }
 
   /** The column with another value in rows that are older. */
@@ -189,7 +189,7 @@ public record ColumnDefinition(
         value,
         collation,
         declaredType,
-        declaredPrecision);
+        declaresPrecision);
   }
 
   /** The column with another text of what it is generated from, or none. */
@@ -208,7 +208,7 @@ public record ColumnDefinition(
         initial,
         collation,
         declaredType,
-        declaredPrecision);
+        declaresPrecision);
   }
 
   /** The column as one of a domain, or of none for 0. */
@@ -227,7 +227,7 @@ public record ColumnDefinition(
         initial,
         collation,
         declaredType,
-        declaredPrecision);
+        declaresPrecision);
   }
 
   /** Whether it, its elements or any of its fields are of a domain. */
@@ -256,7 +256,7 @@ public record ColumnDefinition(
         initial,
         collation,
         declaredType,
-        declaredPrecision);
+        declaresPrecision);
   }
 
   /** The column with another collation, or with the default one. */
@@ -275,7 +275,7 @@ public record ColumnDefinition(
         initial,
         other,
         declaredType,
-        declaredPrecision);
+        declaresPrecision);
   }
 
   /**

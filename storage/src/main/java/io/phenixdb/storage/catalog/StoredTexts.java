@@ -228,7 +228,7 @@ public record StoredTexts(Function<StoredText, String> replacement) {
         column.initial(),
         column.collation(),
         column.declaredType(),
-        column.declaredPrecision());
+        column.declaresPrecision());
   }
 
   private @Nullable Partitioning partitioning(TableDefinition table, @Nullable Partitioning level) {

@@ -5,6 +5,7 @@ import io.phenixdb.planner.catalog.system.PostgresType;
 import io.phenixdb.storage.catalog.VectorIndexDefinition;
 import io.phenixdb.storage.column.type.DataType;
 import java.util.Arrays;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
@@ -61,6 +62,9 @@ final class AccessMethods {
   /** Operator classes by name, each with its type. */
   private static final Map<String, PostgresType> CLASSES = new LinkedHashMap<>();
 
+  /** By the names of a method and a class. */
+  private static final Map<String, Long> CLASS_OIDS = new HashMap<>();
+
   static {
     for (PostgresType type : PostgresType.values()) {
       switch (type) {
@@ -83,6 +87,14 @@ final class AccessMethods {
     CLASSES.put("multirange_ops", PostgresType.UNKNOWN);
     CLASSES.put("enum_ops", PostgresType.UNKNOWN);
     CLASSES.put("array_ops", PostgresType.UNKNOWN);
+    for (String name : CLASSES.keySet()) {
+      for (String method : STANDARD.keySet()) {
+        if (method.equals("btree") || has(method, name)) {
+          CLASS_OIDS.put(
+              method + " " + name, ObjectIds.BuiltIn.OPERATOR_CLASSES.at(CLASS_OIDS.size()));
+        }
+      }
+    }
   }
 
   private AccessMethods() {}
@@ -178,8 +190,8 @@ final class AccessMethods {
   }
 
   private static long classOid(String method, String name) {
-    return ObjectIds.named(
-        0, method.equals("btree") || !has(method, name) ? name : method + " " + name, 0);
+    String listing = has(method, name) ? method : "btree";
+    return CLASS_OIDS.getOrDefault(listing + " " + name, 0L);
   }
 
   /** How an index compares the values of one of its columns. */

@@ -103,8 +103,9 @@ record Attribute(
             ? PostgresType.NO_MODIFIER
             : column.type().kind() == TypeKind.INTERVAL_MONTH
                 ? YEAR_TO_MONTH
-                : Objects.requireNonNullElse(
-                    column.declaredPrecision(), PostgresType.modifier(column.type())),
+                : column.declaresPrecision()
+                    ? DataType.TIMESTAMP.precision()
+                    : PostgresType.modifier(column.type()),
         length(column.type()),
         column.type().component() == null ? 0 : 1,
         !column.nullable(),

@@ -5,6 +5,7 @@ import io.phenixdb.planner.catalog.builtin.Parameters;
 import io.phenixdb.planner.catalog.builtin.ResultType;
 import io.phenixdb.planner.catalog.builtin.ScalarFunction;
 import io.phenixdb.planner.catalog.builtin.Stability;
+import io.phenixdb.planner.catalog.system.ObjectIds;
 import io.phenixdb.planner.catalog.system.PostgresType;
 import io.phenixdb.planner.catalog.system.PseudoType;
 import io.phenixdb.planner.logical.operator.BuiltInNames;
@@ -54,6 +55,49 @@ final class BuiltInFunctions {
           .collect(Collectors.joining(", "));
     }
 
+    /** Adds its row of pg_proc. */
+    void addTo(CatalogRows rows, long oid) {
+      rows.add(
+          "oid",
+          oid,
+          "proname",
+          name,
+          "pronamespace",
+          11,
+          "proowner",
+          10,
+          "prolang",
+          12,
+          "procost",
+          1,
+          "prorows",
+          returnsSet ? 1000 : 0,
+          "provariadic",
+          variadic ? arguments.getLast() : 0L,
+          "prokind",
+          kind,
+          "proisstrict",
+          strict,
+          "proretset",
+          returnsSet,
+          "provolatile",
+          volatility,
+          "proparallel",
+          volatility == 'v' ? 'u' : 's',
+          "pronargs",
+          arguments.size(),
+          "prorettype",
+          result,
+          "proargtypes",
+          arguments,
+          "proallargtypes",
+          variadic ? arguments : null,
+          "proargmodes",
+          variadic ? List.of(("i".repeat(arguments.size() - 1) + "v").split("")) : null,
+          "prosrc",
+          name);
+    }
+
     String resultText(TypeNames types) {
       return (returnsSet ? "SETOF " : "") + types.text(result, PostgresType.NO_MODIFIER);
     }
@@ -68,7 +112,7 @@ final class BuiltInFunctions {
       Set<List<Long>> seen = new HashSet<>();
       for (Signature each : signatures(name)) {
         if (TypeFunctions.oid(name) == null && seen.add(each.arguments())) {
-          all.put(ids.of(0, name + each.arguments()), each);
+          all.put(ids.of(ObjectIds.BuiltIn.FUNCTIONS, name + each.arguments()), each);
         }
       }
     }
@@ -180,47 +224,6 @@ final class BuiltInFunctions {
 
   /** Adds their rows of pg_proc. */
   static void addTo(CatalogRows rows) {
-    BY_OID.forEach((oid, function) ->
-        rows.add(
-            "oid",
-            oid,
-            "proname",
-            function.name(),
-            "pronamespace",
-            11,
-            "proowner",
-            10,
-            "prolang",
-            12,
-            "procost",
-            1,
-            "prorows",
-            function.returnsSet() ? 1000 : 0,
-            "provariadic",
-            function.variadic() ? function.arguments().getLast() : 0L,
-            "prokind",
-            function.kind(),
-            "proisstrict",
-            function.strict(),
-            "proretset",
-            function.returnsSet(),
-            "provolatile",
-            function.volatility(),
-            "proparallel",
-            function.volatility() == 'v' ? 'u' : 's',
-            "pronargs",
-            function.arguments().size(),
-            "prorettype",
-            function.result(),
-            "proargtypes",
-            function.arguments(),
-            "proallargtypes",
-            function.variadic() ? function.arguments() : null,
-            "proargmodes",
-            function.variadic()
-                ? List.of(("i".repeat(function.arguments().size() - 1) + "v").split(""))
-                : null,
-            "prosrc",
-            function.name()));
+    BY_OID.forEach((oid, function) -> function.addTo(rows, oid));
   }
 }

@@ -133,7 +133,7 @@ final class FunctionCalls implements CatalogCalls {
           PartitionTexts.isBound((String) present(first))
               ? first
               : expression((String) present(first), arguments[1]);
-      case PG_GET_TRIGGERDEF -> trigger((Long) first);
+      case PG_GET_TRIGGERDEF -> trigger((Long) first, isTrue(arguments, 1));
       case PG_GET_FUNCTIONDEF,
           PG_GET_FUNCTION_SQLBODY,
           PG_GET_FUNCTION_RESULT,
@@ -450,7 +450,7 @@ final class FunctionCalls implements CatalogCalls {
     return new PostgresGraphText(objects.catalog(), naming).of(graph);
   }
 
-  private @Nullable String trigger(@Nullable Long oid) {
+  private @Nullable String trigger(@Nullable Long oid, boolean pretty) {
     return oid != null && objects.trigger(oid) instanceof TableTrigger trigger
         ? DialectComment.insert(
             dialects.of(
@@ -458,7 +458,10 @@ final class FunctionCalls implements CatalogCalls {
                 text ->
                     text.kind() == StoredText.Kind.TRIGGER
                         && text.partId() == trigger.definition().id()),
-            functions.definition(new DumpRules(objects, schemas).shown(trigger), objects))
+            functions.definition(
+                new DumpRules(objects, schemas).shown(trigger),
+                objects,
+                pretty ? names::text : schemas::full))
         : null;
   }
 

@@ -7,12 +7,14 @@ import io.phenixdb.planner.printer.postgres.PostgresText;
 import io.phenixdb.planner.rewrite.routine.TriggerFunctions;
 import io.phenixdb.storage.catalog.FunctionDefinition;
 import io.phenixdb.storage.catalog.FunctionDefinition.Parameter;
+import io.phenixdb.storage.catalog.QualifiedName;
 import io.phenixdb.storage.catalog.TriggerDefinition;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /** Functions and triggers of users as SQL text, with types as PostgreSQL calls them. Immutable. */
@@ -107,8 +109,15 @@ final class FunctionTexts {
         + "\n";
   }
 
-  /** The statement that makes a trigger. */
-  String definition(TriggerDefinition trigger, CatalogObjects objects) {
+  /**
+   * The statement that makes a trigger.
+   *
+   * @param relationName names its table
+   */
+  String definition(
+      TriggerDefinition trigger,
+      CatalogObjects objects,
+      Function<QualifiedName, String> relationName) {
     String columns =
         trigger.columns().isEmpty()
             ? ""
@@ -132,7 +141,7 @@ final class FunctionTexts {
         + " "
         + events
         + " ON "
-        + schemas.full(objects.catalog().relationOf(trigger))
+        + relationName.apply(objects.catalog().relationOf(trigger))
         + RoutineText.traits(trigger)
         + (trigger.eachRow() ? " FOR EACH ROW" : " FOR EACH STATEMENT")
         + (trigger.condition() == null

@@ -3,6 +3,7 @@ package io.phenixdb.executor.system.postgres;
 import io.phenixdb.planner.catalog.system.ObjectIds;
 import java.util.HashSet;
 import java.util.Set;
+import java.util.function.IntToLongFunction;
 
 /** Gives OIDs to one kind of objects that the catalog knows by name alone. Confined to a thread. */
 final class NamedIds {
@@ -10,11 +11,19 @@ final class NamedIds {
 
   /** The OID of an object: the same each time, unless two names of the kind have one number. */
   long of(long ownerId, String name) {
+    return firstFree(attempt -> ObjectIds.named(ownerId, name, attempt));
+  }
+
+  /** The same for a built-in object. */
+  long of(ObjectIds.BuiltIn range, String name) {
+    return firstFree(attempt -> range.named(name, attempt));
+  }
+
+  private long firstFree(IntToLongFunction candidates) {
     int attempt = 0;
-    long oid = ObjectIds.named(ownerId, name, attempt);
-    while (!taken.add(oid)) {
-      oid = ObjectIds.named(ownerId, name, ++attempt);
+    while (!taken.add(candidates.applyAsLong(attempt))) {
+      attempt++;
     }
-    return oid;
+    return candidates.applyAsLong(attempt);
   }
 }

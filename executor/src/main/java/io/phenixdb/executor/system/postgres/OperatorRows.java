@@ -81,10 +81,11 @@ final class OperatorRows {
   private OperatorRows() {}
 
   static void operators(CatalogRows rows) {
+    NamedIds ids = new NamedIds();
     for (PostgresType type : PostgresType.values()) {
       if (isCompared(type)) {
         for (String name : COMPARISONS) {
-          operator(rows, name, type, type, PostgresType.BOOL);
+          operator(rows, ids, name, type, type, PostgresType.BOOL);
         }
       }
     }
@@ -92,7 +93,7 @@ final class OperatorRows {
       String[] parts = line.split(" ", 2);
       for (String kind : parts[1].split(",")) {
         String[] types = kind.strip().split(" ");
-        operator(rows, parts[0], type(types[0]), type(types[1]), type(types[2]));
+        operator(rows, ids, parts[0], type(types[0]), type(types[1]), type(types[2]));
       }
     }
   }
@@ -110,10 +111,15 @@ final class OperatorRows {
   }
 
   private static void operator(
-      CatalogRows rows, String name, PostgresType left, PostgresType right, PostgresType result) {
+      CatalogRows rows,
+      NamedIds ids,
+      String name,
+      PostgresType left,
+      PostgresType right,
+      PostgresType result) {
     String key = name + " " + left + " " + right;
     rows.add(
-        "oid", ObjectIds.named(0, key, 0),
+        "oid", ids.of(ObjectIds.BuiltIn.OPERATORS, key),
         "oprname", name,
         "oprnamespace", 11,
         "oprowner", 10,

@@ -48,7 +48,7 @@ final class TypeFunctions {
   }
 
   private static void add(Signature function, NamedIds ids) {
-    long oid = ids.of(ObjectIds.FIRST_OWN, function.name());
+    long oid = ids.of(ObjectIds.BuiltIn.TYPE_FUNCTIONS, function.name());
     BY_NAME.put(function.name(), oid);
     BY_OID.put(oid, function);
   }
@@ -150,35 +150,16 @@ final class TypeFunctions {
   /** Adds their rows of pg_proc. */
   static void addTo(CatalogRows rows) {
     BY_OID.forEach((oid, function) ->
-        rows.add(
-            "oid",
-            oid,
-            "proname",
-            function.name(),
-            "pronamespace",
-            11,
-            "proowner",
-            10,
-            "prolang",
-            12,
-            "procost",
-            1,
-            "prokind",
-            'f',
-            "proisstrict",
-            true,
-            "provolatile",
-            'i',
-            "proparallel",
-            's',
-            "pronargs",
-            function.arguments().size(),
-            "prorettype",
-            function.result(),
-            "proargtypes",
-            function.arguments(),
-            "prosrc",
-            function.name()));
+        new BuiltInFunctions.Signature(
+                function.name(),
+                'f',
+                function.arguments(),
+                false,
+                function.result(),
+                false,
+                true,
+                'i')
+            .addTo(rows, oid));
   }
 
   static @Nullable Long oid(String name) {

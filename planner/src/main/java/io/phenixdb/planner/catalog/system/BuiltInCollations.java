@@ -21,7 +21,8 @@ public final class BuiltInCollations {
       Map.of("default", 100L, "C", 950L, "POSIX", 951L, "ucs_basic", 962L);
   private static final Set<String> OF_CODE_POINTS =
       Set.of("c", "posix", "ucs_basic", "default", "binary", "c.utf-8", "c.utf8");
-  private static final Set<String> LANGUAGES = Set.of(Locale.getISOLanguages());
+  private static final List<String> LANGUAGES =
+      Stream.concat(Stream.of("und"), Stream.of(Locale.getISOLanguages()).sorted()).toList();
 
   /** A locale of the C library, such as en_US.utf8. */
   private static final Pattern LIBC = Pattern.compile("([a-z]{2})_([A-Z]{2})(?i:\\.utf-?8)?");
@@ -50,23 +51,29 @@ public final class BuiltInCollations {
                 ? libc.group(1) + "-" + libc.group(2)
                 : name.equals("unicode") ? "und" : "";
     String language = locale.split("-", 2)[0];
-    return language.equals("und") || LANGUAGES.contains(language) ? of(name, locale) : null;
+    return LANGUAGES.contains(language) ? of(name, locale) : null;
   }
 
   /** Those that the catalog lists even if no column has them: one for each language. */
   public static List<Collation> listed() {
     return Stream.concat(
             FIXED_OIDS.keySet().stream().sorted().map(BuiltInCollations::codePoints),
-            Stream.concat(Stream.of("und"), LANGUAGES.stream().sorted())
-                .map(language -> of(language + ICU_SUFFIX, language)))
+            LANGUAGES.stream().map(language -> of(language + ICU_SUFFIX, language)))
         .toList();
   }
 
   /** The OID of any collation. */
   public static long oid(Collation collation) {
     QualifiedName name = collation.name();
-    Long fixed = isBuiltIn(collation) ? FIXED_OIDS.get(name.name()) : null;
-    return fixed != null ? fixed : ObjectIds.named(0, name.toString(), 0);
+    if (!isBuiltIn(collation)) {
+      return ObjectIds.named(0, name.toString(), 0);
+    }
+    int listed = name.name().endsWith(ICU_SUFFIX) ? LANGUAGES.indexOf(collation.locale()) : -1;
+    return FIXED_OIDS.getOrDefault(
+        name.name(),
+        listed < 0
+            ? ObjectIds.named(0, name.toString(), 0)
+            : ObjectIds.BuiltIn.COLLATIONS.at(listed));
   }
 
   /** Whether no user has defined a collation. */

@@ -1,5 +1,6 @@
 package io.phenixdb.planner.catalog.system;
 
+import java.util.Objects;
 import java.util.stream.LongStream;
 
 /**
@@ -13,6 +14,36 @@ import java.util.stream.LongStream;
 public final class ObjectIds {
   /** Objects below are PostgreSQL's own or part of every database. */
   public static final long FIRST_OWN = 16_384;
+
+  /**
+   * The ranges of built-in objects that have no OID of PostgreSQL's. Tools take an object with a
+   * higher OID for a user's.
+   */
+  public enum BuiltIn {
+    FUNCTIONS(6_300, 3_700),
+    OPERATORS(10_200, 800),
+    OPERATOR_CLASSES(11_000, 500),
+    COLLATIONS(11_500, 500),
+    TYPE_FUNCTIONS(14_000, 1_000);
+
+    private final int first;
+    private final int size;
+
+    BuiltIn(int first, int size) {
+      this.first = first;
+      this.size = size;
+    }
+
+    /** The OID of an object by its name; see {@link ObjectIds#named}. */
+    public long named(String name, int attempt) {
+      return first + (ObjectIds.named(0, name, 0) + attempt) % size;
+    }
+
+    /** The OID of an object by its position in a fixed list. */
+    public long at(int position) {
+      return first + Objects.checkIndex(position, size);
+    }
+  }
 
   private static final int RANGE_BITS = 29;
   private static final long RANGE = 1L << RANGE_BITS;

@@ -90,7 +90,7 @@ public final class ColumnChanges {
         column.initial(),
         column.collation(),
         column.declaredType(),
-        column.declaredPrecision());
+        column.declaresPrecision());
   }
 
   private static ColumnDefinition filled(
@@ -109,7 +109,7 @@ public final class ColumnChanges {
         column.initial(),
         column.collation(),
         column.declaredType(),
-        column.declaredPrecision());
+        column.declaresPrecision());
   }
 
   /** The default of a column in another table. That of a serial column shares its sequence. */

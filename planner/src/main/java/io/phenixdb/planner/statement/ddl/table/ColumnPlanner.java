@@ -71,7 +71,7 @@ public record ColumnPlanner(DdlScope scope) {
     if (!scope.context().dialect().isPostgres()
         || !(name instanceof SqlBasicTypeNameSpec basic)
         || basic.getClass() != SqlBasicTypeNameSpec.class) {
-      return column.declaredAs(null, null);
+      return column.declaredAs(null, false);
     }
     String word = basic.getTypeName().getSimple();
     int precision = basic.getPrecision();
@@ -79,9 +79,7 @@ public record ColumnPlanner(DdlScope scope) {
         word.equals(SqlTypeName.VARCHAR.name()) && precision == RelDataType.PRECISION_NOT_SPECIFIED;
     boolean microseconds =
         word.startsWith(SqlTypeName.TIME.name()) && precision == DataType.TIMESTAMP.precision();
-    return column.declaredAs(
-        varchar ? ColumnDefinition.VARCHAR : null,
-        microseconds ? Integer.valueOf(precision) : null);
+    return column.declaredAs(varchar ? ColumnDefinition.VARCHAR : null, microseconds);
   }
 
   private void appendPlain(

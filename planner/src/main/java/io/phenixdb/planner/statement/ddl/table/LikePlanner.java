@@ -171,7 +171,7 @@ final class LikePlanner {
         null,
         column.collation(),
         column.declaredType(),
-        column.declaredPrecision());
+        column.declaresPrecision());
   }
 
   private @Nullable SequenceDefinition sequence(ColumnDefinition column) {
