@@ -36,6 +36,7 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.LongFunction;
@@ -252,12 +253,21 @@ final class Checkpointer {
    */
   synchronized boolean close() {
     closing = true;
-    boolean behind = isBehind();
+    boolean behind = hasUnusedSequenceValues() || isBehind();
     if (behind) {
       checkpoint();
     }
     saveIndexes();
     return behind;
+  }
+
+  /** Whether the log or the manifest of a single node reserves values that no one will take. */
+  private boolean hasUnusedSequenceValues() {
+    if (directory == null || log.isShared()) {
+      return false;
+    }
+    state.awaitLocalCeilings();
+    return !Set.copyOf(header.sequences()).equals(Set.copyOf(state.sequencePositions()));
   }
 
   /** Saves indexes with many new entries, so that a long build need not restart. */

@@ -354,6 +354,15 @@ public final class DatabaseState {
     }
   }
 
+  /**
+   * Waits until a local log has the ceilings of all sequence values taken so far, or has failed.
+   */
+  public void awaitLocalCeilings() {
+    if (lastCeiling instanceof CompletableFuture<?> logged) {
+      var _ = logged.exceptionally(_ -> null).join();
+    }
+  }
+
   /** This machine appends to the log after others have: the ceilings that it wrote may be lost. */
   public void renewSequences() {
     lastCeiling = null;
