@@ -213,7 +213,8 @@ record Selects(Grammar grammar, Draw draw) {
     if (withKeys && draw.chance(20)) {
       String sets =
           draw.of("ROLLUP ({})", "ROLLUP ({})", "CUBE ({})", "GROUPING SETS (({}), (), ())");
-      groupBy = Sql.of(" GROUP BY " + sets, list).or(groupBy);
+      Sql clause = Sql.of(" GROUP BY " + sets, list);
+      groupBy = (mayHaveRelabeledKey(keys) ? clause.inPostgres(null) : clause).or(groupBy);
       calls.add(Column.computed(Sql.of("CAST(grouping({}) AS INT)", list), Type.INT));
     }
     Scope groups = rows.with(Scope.concat(keys, calls));
@@ -235,6 +236,15 @@ record Selects(Grammar grammar, Draw draw) {
     return keys.stream().anyMatch(key -> key.type().hasSpellings())
         ? having.inPostgres(Sql.of("{} OR count(*) < 0", having))
         : having;
+  }
+
+  /**
+   * PostgreSQL 18 can confuse a key with its cast to NUMERIC, and then gives NULL for the cast in a
+   * grouping set that has it.
+   */
+  private static boolean mayHaveRelabeledKey(List<Column> keys) {
+    return keys.stream().anyMatch(key -> key.type() == Type.DECIMAL)
+        && keys.stream().anyMatch(key -> key.type() == Type.NUMERIC && !key.isName());
   }
 
   private static Column asKey(Column column) {

@@ -20,6 +20,7 @@ import java.util.Deque;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
@@ -120,6 +121,22 @@ final class Contents {
                 other.table().equals(table) && other.id() != change.id() && other.after() != null)
             .anyMatch(other ->
                 table.keys().stream().anyMatch(key -> collide(table, key, after, other.before())));
+  }
+
+  /**
+   * Lets a MERGE fail if a row that it wrote has the old key of another row that it changed. As in
+   * PostgreSQL, the order of the rows decides whether that key is free yet.
+   */
+  void allowKeyConflicts(TableDefinition table, Set<Long> touched) {
+    for (Change change : changes) {
+      if (change.table().equals(table)
+          && table.keys().stream()
+              .flatMap(key -> holders(table, key, change.before()).stream())
+              .anyMatch(id -> id != change.id() && touched.contains(id))
+          && choices.either()) {
+        throw new Violation(SqlState.UNIQUE_VIOLATION, "a key that another merged row had");
+      }
+    }
   }
 
   /** Whether a foreign key without an action refers to a deleted row. */

@@ -60,7 +60,10 @@ final class Modification {
           oneForEachTarget(input).forEach(row -> update(id(row, 0), row.slice(1, row.width())));
       case ModifyPlan.Delete _ ->
           oneForEachTarget(input).forEach(row -> delete(id(row, 0), row.slice(1, row.width())));
-      case ModifyPlan.Merge _ -> input.all(choices).forEach(this::merge);
+      case ModifyPlan.Merge _ -> {
+        input.all(choices).forEach(this::merge);
+        contents.allowKeyConflicts(table, touched);
+      }
       case ModifyPlan.Lock _ -> throw new IllegalArgumentException("a lock changes nothing");
     }
     return Rows.unordered(returned);

@@ -47,8 +47,10 @@ public final class Reference {
         Choices choices = new Choices();
         Steps steps = new Steps();
         while (true) {
-          found.add(new StatementRun(statement, execution, tables, choices, steps).run());
+          StatementRun run = new StatementRun(statement, execution, tables, choices, steps);
+          found.add(run.run());
           if (!choices.advance()) {
+            found.addAll(run.constantErrors());
             return new Expectation(found, "");
           }
           Expectation some = new Expectation(found, Expectation.OPEN);

@@ -6,6 +6,7 @@ import io.phenixdb.planner.plan.physical.ModifyPlan;
 import io.phenixdb.planner.plan.physical.PhysicalPlan;
 import io.phenixdb.storage.column.type.DataType;
 import io.phenixdb.storage.error.DatabaseException;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -50,6 +51,22 @@ final class StatementRun {
     } catch (DatabaseException e) {
       return new Possibility.Failure(e.state().code() + " " + e.getMessage(), false);
     }
+  }
+
+  /** The errors that the statement may raise before it reads a row. */
+  List<Possibility> constantErrors() {
+    List<Possibility> errors = new ArrayList<>();
+    for (BoundStatement.Query query : statement.queries().values()) {
+      errors.addAll(
+          ConstantErrors.of(
+              query.rel(),
+              new Expressions(
+                  evaluation.scalars(),
+                  query.rel().getCluster().getRexBuilder(),
+                  query.functions(),
+                  (_, _) -> List.of())));
+    }
+    return errors;
   }
 
   private List<Row> all(PhysicalPlan plan) {
