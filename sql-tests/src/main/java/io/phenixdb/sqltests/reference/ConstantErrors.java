@@ -11,6 +11,7 @@ import org.apache.calcite.rex.RexNode;
 import org.apache.calcite.rex.RexOver;
 import org.apache.calcite.rex.RexShuttle;
 import org.apache.calcite.rex.RexSubQuery;
+import org.apache.calcite.rex.RexWindow;
 import org.apache.calcite.sql.SqlKind;
 
 /**
@@ -41,6 +42,12 @@ final class ConstantErrors extends RexShuttle {
   public RexNode visitSubQuery(RexSubQuery subquery) {
     visit(subquery.rel);
     return super.visitSubQuery(subquery);
+  }
+
+  /** The bounds of a frame are not expressions. */
+  @Override
+  public RexWindow visitWindow(RexWindow window) {
+    return window;
   }
 
   @Override
