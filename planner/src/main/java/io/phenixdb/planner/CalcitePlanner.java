@@ -83,7 +83,6 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 import org.apache.calcite.rel.metadata.DefaultRelMetadataProvider;
 import org.apache.calcite.rel.metadata.RelMetadataQuery;
-import org.apache.calcite.rel.rules.CoreRules;
 import org.apache.calcite.rex.RexSimplify;
 import org.apache.calcite.sql.SqlNode;
 import org.jspecify.annotations.Nullable;
@@ -203,7 +202,6 @@ public final class CalcitePlanner implements StatementPlanner {
       for (Class<?> type :
           List.of(
               Registry.class,
-              CoreRules.class,
               QueryOptimizer.class,
               DefaultRelMetadataProvider.class,
               RelMetadataQuery.class)) {

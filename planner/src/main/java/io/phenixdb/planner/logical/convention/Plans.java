@@ -1,21 +1,26 @@
 package io.phenixdb.planner.logical.convention;
 
 import com.google.common.collect.ImmutableList;
+import io.phenixdb.planner.catalog.builtin.ScalarFunction;
 import io.phenixdb.planner.logical.operator.AggregateOperator;
+import io.phenixdb.planner.logical.operator.BuiltinOperator;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import org.apache.calcite.rel.RelNode;
 import org.apache.calcite.rel.core.Aggregate;
 import org.apache.calcite.rel.core.Filter;
 import org.apache.calcite.rel.core.Join;
 import org.apache.calcite.rel.core.JoinRelType;
+import org.apache.calcite.rel.core.Project;
 import org.apache.calcite.rel.core.Union;
 import org.apache.calcite.rel.logical.LogicalFilter;
 import org.apache.calcite.rel.logical.LogicalJoin;
 import org.apache.calcite.rel.logical.LogicalProject;
 import org.apache.calcite.rex.RexBuilder;
+import org.apache.calcite.rex.RexCall;
 import org.apache.calcite.rex.RexFieldCollation;
 import org.apache.calcite.rex.RexNode;
 import org.apache.calcite.rex.RexUtil;
@@ -116,7 +121,41 @@ public final class Plans {
 
   /** Whether a plan has an operator of a type, outside of its subqueries. */
   public static boolean has(RelNode plan, Class<? extends RelNode> type) {
-    return type.isInstance(plan) || plan.getInputs().stream().anyMatch(input -> has(input, type));
+    return any(plan, type::isInstance);
+  }
+
+  /** Whether an operator of a plan passes a test. The plans of subqueries do not count. */
+  public static boolean any(RelNode plan, Predicate<RelNode> test) {
+    if (test.test(plan)) {
+      return true;
+    }
+    for (RelNode input : plan.getInputs()) {
+      if (any(input, test)) {
+        return true;
+      }
+    }
+    return false;
+  }
+
+  /** Whether a filter or a projection of a plan calls a built-in function of some kind. */
+  public static boolean calls(RelNode plan, Class<? extends ScalarFunction> kind) {
+    return any(
+        plan,
+        rel ->
+            rel instanceof Filter filter
+                ? calls(List.of(filter.getCondition()), kind)
+                : rel instanceof Project project && calls(project.getProjects(), kind));
+  }
+
+  private static boolean calls(List<RexNode> expressions, Class<? extends ScalarFunction> kind) {
+    for (RexNode expression : expressions) {
+      if (expression instanceof RexCall call
+          && (kind.isInstance(BuiltinOperator.functionOf(call))
+              || calls(call.getOperands(), kind))) {
+        return true;
+      }
+    }
+    return false;
   }
 
   /** A copy of an operator with one equivalent input. */

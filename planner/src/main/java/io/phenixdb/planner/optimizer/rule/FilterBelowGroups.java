@@ -13,7 +13,6 @@ import org.apache.calcite.rel.RelNode;
 import org.apache.calcite.rel.core.Aggregate;
 import org.apache.calcite.rel.core.Filter;
 import org.apache.calcite.rel.core.SetOp;
-import org.apache.calcite.rel.rules.CoreRules;
 import org.apache.calcite.rex.RexInputRef;
 import org.apache.calcite.rex.RexNode;
 
@@ -50,7 +49,7 @@ final class FilterBelowGroups extends RelOptRule {
             ? Plans.replaced(
                 input, input.getInputs().stream().map(each -> filtered(each, below, call)).toList())
             : RuleCall.firstResult(
-                List.of(CoreRules.FILTER_AGGREGATE_TRANSPOSE),
+                List.of(CalciteRules.Rare.FILTER_BELOW_AGGREGATE),
                 above.isEmpty() ? filter : Plans.filter(input, below));
     if (moved != null) {
       call.transformTo(Plans.filter(moved, above));

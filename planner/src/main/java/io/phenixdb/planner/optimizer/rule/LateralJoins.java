@@ -2,9 +2,7 @@ package io.phenixdb.planner.optimizer.rule;
 
 import io.phenixdb.planner.logical.convention.Plans;
 import io.phenixdb.planner.optimizer.fact.Dependence;
-import io.phenixdb.planner.optimizer.pass.Rewrite;
 import io.phenixdb.planner.optimizer.pass.TreeRewriter;
-import io.phenixdb.planner.plan.verification.Rule;
 import java.util.ArrayList;
 import java.util.List;
 import org.apache.calcite.plan.RelOptUtil;
@@ -13,7 +11,6 @@ import org.apache.calcite.rel.core.Aggregate;
 import org.apache.calcite.rel.core.Correlate;
 import org.apache.calcite.rel.core.JoinRelType;
 import org.apache.calcite.rel.core.Project;
-import org.apache.calcite.rel.rules.CoreRules;
 import org.apache.calcite.rex.RexNode;
 import org.apache.calcite.rex.RexShuttle;
 import org.apache.calcite.rex.RexUtil;
@@ -52,9 +49,9 @@ final class LateralJoins {
     return TreeRewriter.apply(
         OuterDomain.withoutEarlierJoins(joins),
         FilterBelowProject.REWRITE,
-        new Rewrite(Rule.FILTER_INTO_JOIN, CoreRules.FILTER_INTO_JOIN),
-        new Rewrite(Rule.MERGE_PROJECTS, CoreRules.PROJECT_MERGE),
-        new Rewrite(Rule.REMOVE_PROJECT, CoreRules.PROJECT_REMOVE));
+        CalciteRules.FILTER_INTO_JOIN,
+        CalciteRules.MERGE_PROJECTS,
+        CalciteRules.REMOVE_PROJECT);
   }
 
   private static Correlate requiring(Correlate join, ImmutableBitSet columns) {
@@ -88,10 +85,10 @@ final class LateralJoins {
     RelNode right =
         TreeRewriter.apply(
             join.getRight(),
-            new Rewrite(Rule.MERGE_FILTERS, CoreRules.FILTER_MERGE),
+            CalciteRules.MERGE_FILTERS,
             FilterBelowProject.REWRITE,
-            new Rewrite(Rule.FILTER_INTO_JOIN, CoreRules.FILTER_INTO_JOIN),
-            new Rewrite(Rule.FILTER_BELOW_LATERAL_JOIN, CoreRules.FILTER_CORRELATE));
+            CalciteRules.FILTER_INTO_JOIN,
+            CalciteRules.Rare.FILTER_BELOW_LATERAL_JOIN);
     return Plans.leadingColumns(joined(new Unnesting(join, right), join, right), join);
   }
 

@@ -1,5 +1,6 @@
 package io.phenixdb.planner.optimizer.rule;
 
+import io.phenixdb.planner.catalog.builtin.VectorFunction;
 import io.phenixdb.planner.catalog.context.PlanningContext;
 import io.phenixdb.planner.logical.convention.PlanLowering;
 import io.phenixdb.planner.logical.convention.Plans;
@@ -11,6 +12,7 @@ import io.phenixdb.planner.optimizer.adapter.rpi.SearchedColumnsRule;
 import io.phenixdb.planner.optimizer.adapter.rpi.VectorRangeRule;
 import io.phenixdb.planner.optimizer.adapter.rpi.VectorSearchRel;
 import io.phenixdb.planner.optimizer.adapter.rpi.VectorTopKRule;
+import io.phenixdb.planner.optimizer.adapter.segment.AccessPath;
 import io.phenixdb.planner.optimizer.adapter.segment.SegmentScans;
 import io.phenixdb.planner.optimizer.adapter.text.TextMatchRule;
 import io.phenixdb.planner.optimizer.adapter.text.TextTopKRule;
@@ -25,15 +27,20 @@ import io.phenixdb.planner.optimizer.pass.Rules;
 import io.phenixdb.planner.optimizer.pass.TreeRewriter;
 import io.phenixdb.planner.plan.verification.Rule;
 import java.util.List;
+import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import org.apache.calcite.plan.Contexts;
 import org.apache.calcite.plan.RelOptRule;
 import org.apache.calcite.plan.RelOptUtil;
 import org.apache.calcite.rel.RelNode;
+import org.apache.calcite.rel.core.Aggregate;
 import org.apache.calcite.rel.core.Correlate;
 import org.apache.calcite.rel.core.Join;
 import org.apache.calcite.rel.core.Project;
-import org.apache.calcite.rel.rules.CoreRules;
+import org.apache.calcite.rel.core.SetOp;
+import org.apache.calcite.rel.core.Sort;
+import org.apache.calcite.rel.core.TableFunctionScan;
+import org.apache.calcite.rel.core.Union;
 import org.apache.calcite.rel.rules.JoinPushExpressionsRule;
 import org.apache.calcite.rel.rules.ProjectMergeRule;
 import org.apache.calcite.rex.RexCall;
@@ -55,6 +62,8 @@ import org.apache.calcite.tools.RelBuilderFactory;
  *   <li>aggregates go below joins where that is estimated to be cheaper
  *   <li>tables get their access paths
  * </ol>
+ *
+ * <p>A step is skipped, and its classes are not loaded, if the plan lacks what it rewrites.
  */
 public final class QueryOptimizer {
   /**
@@ -83,43 +92,52 @@ public final class QueryOptimizer {
               join -> join.operand(Join.class).predicate(QueryOptimizer::computes).anyInputs())
           .toRule();
 
-  private static final Rewrite MERGE_FILTERS =
-      new Rewrite(Rule.MERGE_FILTERS, CoreRules.FILTER_MERGE);
-  private static final Rewrite REMOVE_PROJECT =
-      new Rewrite(Rule.REMOVE_PROJECT, CoreRules.PROJECT_REMOVE);
+  private static final Rewrite FILTER_PUSHDOWN =
+      new Rewrite(Rule.FILTER_PUSHDOWN, new FilterPushdownRule());
+  private static final Rewrite FILTER_BELOW_GROUPS =
+      new Rewrite(Rule.FILTER_BELOW_GROUPS, new FilterBelowGroups());
 
   private final PlanningContext context;
-  private final List<Rewrite> graphRules;
+  private final Supplier<List<Rewrite>> graphRules;
   private final PlanLowering lowering;
   private final UnaryOperator<RelNode> pushdown;
 
   /**
    * An optimizer for one query.
    *
-   * @param graphRules rules of the graph adapter
+   * @param graphRules gives the rules of the graph adapter and of table functions
    * @param pushdown hands the parts that foreign servers compute over to them
    */
   public QueryOptimizer(
-      PlanLowering lowering, List<Rewrite> graphRules, UnaryOperator<RelNode> pushdown) {
+      PlanLowering lowering, Supplier<List<Rewrite>> graphRules, UnaryOperator<RelNode> pushdown) {
     this.context = lowering.context();
     this.lowering = lowering;
-    this.graphRules = List.copyOf(graphRules);
+    this.graphRules = graphRules;
     this.pushdown = pushdown;
   }
 
   /** Steps 1 to 3, which do not depend on costs. */
   public RelNode normalize(RelNode query) {
-    RelNode rel = Passes.run(Rule.UNUSED_SORT, query, KeptOrder::of);
-    rel = decorrelated(rel, UNMERGED.create(query.getCluster(), null));
+    RelNode rel =
+        Plans.has(query, Sort.class) ? Passes.run(Rule.UNUSED_SORT, query, KeptOrder::of) : query;
+    rel = decorrelated(rel);
     rel = pushDown(Passes.visit(Rule.COMMON_FACTOR, rel, new CommonFactors()));
-    rel = Passes.visit(Rule.EMPTY_BRANCH, rel, new EmptyBranches());
+    if (Plans.has(rel, Union.class)) {
+      rel = Passes.visit(Rule.EMPTY_BRANCH, rel, new EmptyBranches());
+    }
     RelNode implied = Passes.visit(Rule.IMPLIED_FILTER, rel, new ImpliedFilters());
     implied = Passes.visit(Rule.NULL_REJECTING_JOIN, implied, new NullRejectingJoins());
-    rel = implied.equals(rel) ? rel : pushDown(implied);
-    return Rules.apply(
-        pruned(rel),
-        new Rewrite(Rule.FIRST_PLACES, new FirstPlacesRule()),
-        new Rewrite(Rule.ROW_NUMBER_LIMIT, new RowNumberLimitRule()));
+    rel = pruned(implied.equals(rel) ? rel : pushDown(implied));
+    return hasWindows(rel)
+        ? Rules.apply(
+            rel,
+            new Rewrite(Rule.FIRST_PLACES, new FirstPlacesRule()),
+            new Rewrite(Rule.ROW_NUMBER_LIMIT, new RowNumberLimitRule()))
+        : rel;
+  }
+
+  private static boolean hasWindows(RelNode plan) {
+    return Plans.any(plan, rel -> rel instanceof Project project && project.containsOver());
   }
 
   /** A plan without the columns that nothing reads. */
@@ -132,7 +150,7 @@ public final class QueryOptimizer {
                 Rule.PRUNE_COLUMNS,
                 plan,
                 new ColumnPruner(UNMERGED.create(plan.getCluster(), null))::trim);
-    return TreeRewriter.apply(rel, FilterBelowProject.REWRITE, REMOVE_PROJECT);
+    return TreeRewriter.apply(rel, FilterBelowProject.REWRITE, CalciteRules.REMOVE_PROJECT);
   }
 
   /** The remaining steps, for a normalized plan. The leaves of the result are access paths. */
@@ -141,18 +159,28 @@ public final class QueryOptimizer {
         context.catalog().graphs().isEmpty()
             ? withoutSelfJoins(withSearches(plan))
             : withPatterns(plan);
-    rel = Rules.apply(rel, graphRules);
-    rel = Rules.apply(rel, PgmRules.finishingRules());
-    rel =
-        Passes.run(
-            Rule.PRUNE_GRAPH_COLUMNS,
-            rel,
-            new GraphTrimmer(UNMERGED.create(plan.getCluster(), null))::trimGraphs);
-    rel = Passes.visit(Rule.DISTINCT_OPERAND, rel, new DistinctOperands());
-    rel = Passes.run(Rule.JOIN_ORDER, rel, new JoinReordering()::reorder);
-    rel = Passes.visit(Rule.WANTED_GROUPS, rel, new WantedGroups());
+    if (!context.catalog().graphs().isEmpty() || Plans.has(rel, TableFunctionScan.class)) {
+      rel = Rules.apply(Rules.apply(rel, graphRules.get()), PgmRules.finishingRules());
+      rel =
+          Passes.run(
+              Rule.PRUNE_GRAPH_COLUMNS,
+              rel,
+              new GraphTrimmer(UNMERGED.create(plan.getCluster(), null))::trimGraphs);
+    }
+    if (Plans.has(rel, SetOp.class)) {
+      rel = Passes.visit(Rule.DISTINCT_OPERAND, rel, new DistinctOperands());
+    }
+    boolean joins = Plans.has(rel, Join.class);
+    if (joins) {
+      rel = Passes.run(Rule.JOIN_ORDER, rel, new JoinReordering()::reorder);
+    }
+    boolean groups = joins && (Plans.has(rel, Aggregate.class) || hasWindows(rel));
+    if (groups) {
+      rel = Passes.visit(Rule.WANTED_GROUPS, rel, new WantedGroups());
+    }
     rel = Passes.run(Rule.FOREIGN_PUSHDOWN, rel, pushdown);
-    return SegmentScans.gather(Passes.visit(Rule.EAGER_AGGREGATION, rel, new EagerAggregation()));
+    return SegmentScans.gather(
+        groups ? Passes.visit(Rule.EAGER_AGGREGATION, rel, new EagerAggregation()) : rel);
   }
 
   private RelNode withPatterns(RelNode plan) {
@@ -167,32 +195,49 @@ public final class QueryOptimizer {
   }
 
   private RelNode withSearches(RelNode plan) {
-    RelNode rel =
-        Rules.apply(
-            plan,
-            new Rewrite(Rule.VECTOR_TOP_K, new VectorTopKRule(lowering)),
-            new Rewrite(Rule.VECTOR_RANGE, new VectorRangeRule(context)));
-    rel =
-        Rules.apply(
+    RelNode rel = plan;
+    if (Plans.calls(rel, VectorFunction.class)) {
+      rel =
+          Rules.apply(
+              rel,
+              new Rewrite(Rule.VECTOR_TOP_K, new VectorTopKRule(lowering)),
+              new Rewrite(Rule.VECTOR_RANGE, new VectorRangeRule(context)));
+    }
+    if (Plans.any(rel, this::readsIndexedTexts)) {
+      rel =
+          Rules.apply(
+              rel,
+              new Rewrite(Rule.TEXT_TOP_K, new TextTopKRule(lowering)),
+              new Rewrite(Rule.TEXT_MATCH, new TextMatchRule(lowering)));
+    }
+    return Plans.has(rel, VectorSearchRel.class)
+        ? Rules.apply(
             rel,
-            new Rewrite(Rule.TEXT_TOP_K, new TextTopKRule(lowering)),
-            new Rewrite(Rule.TEXT_MATCH, new TextMatchRule(lowering)));
-    return Rules.apply(
-        rel,
-        new Rewrite(Rule.MERGE_PROJECTS, SEARCH_PROJECT_MERGE),
-        new Rewrite(Rule.SEARCHED_COLUMNS, new SearchedColumnsRule()));
+            new Rewrite(Rule.MERGE_PROJECTS, SEARCH_PROJECT_MERGE),
+            new Rewrite(Rule.SEARCHED_COLUMNS, new SearchedColumnsRule()))
+        : rel;
+  }
+
+  private boolean readsIndexedTexts(RelNode rel) {
+    return rel.getInputs().isEmpty()
+        && AccessPath.of(rel) instanceof AccessPath path
+        && !context.catalog().textIndexesOf(path.table().id()).isEmpty();
   }
 
   /** Turns subqueries into lateral joins, and those into ordinary joins where that is valid. */
-  private RelNode decorrelated(RelNode plan, RelBuilder builder) {
-    RelNode rel = NestedQueries.areIn(plan) ? withoutSubqueries(plan, builder) : prepared(plan);
+  private RelNode decorrelated(RelNode plan) {
+    RelNode rel = NestedQueries.areIn(plan) ? withoutSubqueries(plan) : prepared(plan);
     // Of two filters that read one outer row the decorrelator would forget that it is one.
-    rel = Rules.apply(rel, new Rewrite(Rule.JOIN_EXPRESSION, JOIN_PUSH_EXPRESSIONS), MERGE_FILTERS);
+    rel =
+        Rules.apply(
+            rel,
+            new Rewrite(Rule.JOIN_EXPRESSION, JOIN_PUSH_EXPRESSIONS),
+            CalciteRules.MERGE_FILTERS);
     if (!Plans.has(rel, Correlate.class)) {
       return rel;
     }
     // A search for each outer row is made for those alone that a condition leaves.
-    rel = Rules.apply(rel, new Rewrite(Rule.FILTER_BELOW_LATERAL_JOIN, CoreRules.FILTER_CORRELATE));
+    rel = Rules.apply(rel, CalciteRules.Rare.FILTER_BELOW_LATERAL_JOIN);
     rel =
         Rules.apply(
             rel,
@@ -206,7 +251,8 @@ public final class QueryOptimizer {
     return Passes.run(Rule.DECORRELATION, rel, LateralJoins::decorrelated);
   }
 
-  private RelNode withoutSubqueries(RelNode plan, RelBuilder builder) {
+  private RelNode withoutSubqueries(RelNode plan) {
+    RelBuilder builder = UNMERGED.create(plan.getCluster(), null);
     RelNode rel =
         Plans.has(plan, Correlate.class)
             ? Passes.run(Rule.LATERAL_VALUES, plan, LateralValues::of)
@@ -220,9 +266,7 @@ public final class QueryOptimizer {
     rel = Passes.visit(Rule.PASSED_VALUE, rel, new PassedValues());
     return Rules.apply(
         Passes.run(Rule.ONLY_ROW, rel, each -> OnlyRows.checked(each, builder)),
-        new Rewrite(Rule.SUBQUERY_TO_LATERAL_JOIN, CoreRules.FILTER_SUB_QUERY_TO_CORRELATE),
-        new Rewrite(Rule.SUBQUERY_TO_LATERAL_JOIN, CoreRules.PROJECT_SUB_QUERY_TO_CORRELATE),
-        new Rewrite(Rule.SUBQUERY_TO_LATERAL_JOIN, CoreRules.JOIN_SUB_QUERY_TO_CORRELATE));
+        CalciteRules.Rare.SUBQUERY_TO_LATERAL_JOIN);
   }
 
   private RelNode prepared(RelNode query) {
@@ -247,15 +291,15 @@ public final class QueryOptimizer {
   private static RelNode pushDown(RelNode plan) {
     return TreeRewriter.apply(
         plan,
-        new Rewrite(Rule.FILTER_INTO_JOIN, CoreRules.FILTER_INTO_JOIN),
-        new Rewrite(Rule.JOIN_CONDITION_PUSHDOWN, CoreRules.JOIN_CONDITION_PUSH),
+        CalciteRules.FILTER_INTO_JOIN,
+        CalciteRules.JOIN_CONDITION_PUSHDOWN,
         FilterBelowProject.REWRITE,
-        new Rewrite(Rule.FILTER_PUSHDOWN, new FilterPushdownRule()),
-        new Rewrite(Rule.FILTER_BELOW_GROUPS, new FilterBelowGroups()),
-        MERGE_FILTERS,
-        new Rewrite(Rule.MERGE_PROJECTS, CoreRules.PROJECT_MERGE),
-        REMOVE_PROJECT,
-        new Rewrite(Rule.REMOVE_AGGREGATE, CoreRules.AGGREGATE_REMOVE),
-        new Rewrite(Rule.MERGE_UNIONS, CoreRules.UNION_MERGE));
+        FILTER_PUSHDOWN,
+        FILTER_BELOW_GROUPS,
+        CalciteRules.MERGE_FILTERS,
+        CalciteRules.MERGE_PROJECTS,
+        CalciteRules.REMOVE_PROJECT,
+        CalciteRules.REMOVE_AGGREGATE,
+        CalciteRules.MERGE_UNIONS);
   }
 }

@@ -94,7 +94,7 @@ final class QueryPipeline {
     QueryOptimizer optimizer =
         new QueryOptimizer(
             lowering,
-            services.graphs().rules(context),
+            () -> services.graphs().rules(context),
             plan ->
                 context.catalog().servers().isEmpty() ? plan : new Pushdown(lowering).apply(plan));
     return new TopNPlanner(optimizer, lowering).plan(optimizer.normalize(rel));
