@@ -1322,6 +1322,11 @@
     token = oldToken;
     jj_kind = kind;]]></replacevalue>
     </replace>
+    <!-- Each parser has an exception that ends a lookahead. It needs no stack trace. -->
+    <replace file="${parser.file}" encoding="UTF-8" failOnNoReplacements="true">
+      <replacetoken><![CDATA[LookaheadSuccess extends java.lang.Error { }]]></replacetoken>
+      <replacevalue><![CDATA[LookaheadSuccess extends java.lang.Error { LookaheadSuccess() { super(null, null, false, false); } }]]></replacevalue>
+    </replace>
     <!-- That replaces JavaCC's own record of lookaheads, which every parse would pay for. -->
     <replaceregexp file="${parser.file}" encoding="UTF-8" match="new JJCalls\[\d+\]" replace="new JJCalls[0]"/>
     <replaceregexp file="${parser.file}" encoding="UTF-8" flags="g" match="finally \{ jj_save\(\d+, xla\); \}|jj_rescan_token\(\);" replace=""/>

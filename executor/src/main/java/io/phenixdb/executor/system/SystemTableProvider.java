@@ -1,5 +1,6 @@
 package io.phenixdb.executor.system;
 
+import com.google.common.base.Suppliers;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.phenixdb.executor.command.embedding.FillStatus;
 import io.phenixdb.executor.command.time.BackgroundRefresh;
@@ -43,7 +44,10 @@ public final class SystemTableProvider implements SystemTables {
   private final StorageEngine engine;
   private final PostgresCatalog postgres;
   private final DatabaseCounters counters;
-  private final Map<QualifiedName, SystemRows> producers = new HashMap<>();
+  private final Map<QualifiedName, SystemRows> registered = new HashMap<>();
+
+  /** Fills {@link #registered} when the first system table is read. Most programs read none. */
+  private final Supplier<Map<QualifiedName, SystemRows>> producers;
 
   /** Producers over an engine, its sessions and its meters. */
   public SystemTableProvider(
@@ -68,38 +72,43 @@ public final class SystemTableProvider implements SystemTables {
     this.postgres =
         new PostgresCatalog(
             engine, sessions, statements, counters, samples, functions, viewColumns::of, estimates);
-    informationSchema(new InformationSchemaRows(viewColumns));
-    for (String table : List.of("column_privileges", "role_column_grants")) {
-      standard(table, (reading, sink) -> GrantRows.columns(reading, sink, viewColumns));
-    }
-    standard(
-        "column_udt_usage", (reading, sink) -> UsageRows.columnTypes(reading, sink, viewColumns));
-    standard(
-        "data_type_privileges",
-        (reading, sink) -> DataTypeRows.descriptors(reading, sink, viewColumns));
-    graphs(new GraphPropertyRows(columnsOfViews));
-    objects(new ObjectRows(viewColumns), new IndexRows(engine));
-    engine(new EngineRows(engine, sessions, meters, mirrors));
-    own("embeddings", new EmbeddingRows(embeddings)::embeddings);
-    heat(new HeatRows(engine));
-    shards(new ShardRows(engine));
-    ReplicationRows replication = new ReplicationRows(engine);
-    own("nodes", replication::nodes);
-    own("replication", replication::replication);
-    own("continuous_aggregates", new AggregateRows(refreshes)::continuousAggregates);
-    own("upkeep_failures", new UpkeepRows(engine)::failures);
-    own("advice", tuning::advice);
-    own("decisions", tuning::decisions);
-    own("plan_coverage", (reading, sink) -> tuning.planCoverage(sink));
-    health(new HealthRows(engine), new CostRows(monitor));
-    own(
-        "functions",
-        (reading, sink) -> {
-          ReferenceRows.functions(reading, sink);
-          ReferenceRows.javaFunctions(functions.all(), sink);
+    this.producers =
+        Suppliers.memoize(() -> {
+          informationSchema(new InformationSchemaRows(viewColumns));
+          for (String table : List.of("column_privileges", "role_column_grants")) {
+            standard(table, (reading, sink) -> GrantRows.columns(reading, sink, viewColumns));
+          }
+          standard(
+              "column_udt_usage",
+              (reading, sink) -> UsageRows.columnTypes(reading, sink, viewColumns));
+          standard(
+              "data_type_privileges",
+              (reading, sink) -> DataTypeRows.descriptors(reading, sink, viewColumns));
+          graphs(new GraphPropertyRows(columnsOfViews));
+          objects(new ObjectRows(viewColumns), new IndexRows(engine));
+          engine(new EngineRows(engine, sessions, meters, mirrors));
+          own("embeddings", new EmbeddingRows(embeddings)::embeddings);
+          heat(new HeatRows(engine));
+          shards(new ShardRows(engine));
+          ReplicationRows replication = new ReplicationRows(engine);
+          own("nodes", replication::nodes);
+          own("replication", replication::replication);
+          own("continuous_aggregates", new AggregateRows(refreshes)::continuousAggregates);
+          own("upkeep_failures", new UpkeepRows(engine)::failures);
+          own("advice", tuning::advice);
+          own("decisions", tuning::decisions);
+          own("plan_coverage", (reading, sink) -> tuning.planCoverage(sink));
+          health(new HealthRows(engine), new CostRows(monitor));
+          own(
+              "functions",
+              (reading, sink) -> {
+                ReferenceRows.functions(reading, sink);
+                ReferenceRows.javaFunctions(functions.all(), sink);
+              });
+          own("dump", DumpRows::steps);
+          own("settings", new SettingRows(settings)::settings);
+          return Map.copyOf(registered);
         });
-    own("dump", DumpRows::steps);
-    own("settings", new SettingRows(settings)::settings);
   }
 
   private void graphs(GraphPropertyRows properties) {
@@ -237,16 +246,16 @@ public final class SystemTableProvider implements SystemTables {
   }
 
   private void standard(String table, SystemRows rows) {
-    producers.put(new QualifiedName(SystemTableDefinitions.INFORMATION_SCHEMA, table), rows);
+    registered.put(new QualifiedName(SystemTableDefinitions.INFORMATION_SCHEMA, table), rows);
   }
 
   private void own(String table, SystemRows rows) {
-    producers.put(new QualifiedName(SystemTableDefinitions.SYS, table), rows);
+    registered.put(new QualifiedName(SystemTableDefinitions.SYS, table), rows);
   }
 
   /** The tables that can be read. */
   Set<QualifiedName> tables() {
-    return producers.keySet();
+    return producers.get().keySet();
   }
 
   @Override
@@ -281,7 +290,7 @@ public final class SystemTableProvider implements SystemTables {
     if (definition != null && schema.equals(SystemTableDefinitions.PG_CATALOG)) {
       return cursor(postgres.read(definition, columns, needed, keys, context).iterator());
     }
-    SystemRows rows = producers.get(new QualifiedName(schema, table));
+    SystemRows rows = producers.get().get(new QualifiedName(schema, table));
     if (rows == null || definition == null) {
       throw new DatabaseException(
           SqlState.UNDEFINED_TABLE, "there is no system table " + schema + "." + table);

@@ -33,18 +33,23 @@ public final class SystemTableDefinitions {
   /** OIDs of the tables that PostgreSQL does not know, from here on in their order. */
   private static final long FIRST_OID = 13_000;
 
-  private static final Map<QualifiedName, SystemTable> TABLES = index();
+  /** Built on first use, which most programs never make. */
+  private static final class Index {
+    static final Map<QualifiedName, SystemTable> TABLES = index();
+  }
 
   private SystemTableDefinitions() {}
 
   /** All system tables, those of information_schema first. */
   public static Collection<SystemTable> all() {
-    return TABLES.values();
+    return Index.TABLES.values();
   }
 
   /** A system table by its folded name, or null. */
   public static @Nullable SystemTable find(String schema, String name) {
-    return TABLES.get(new QualifiedName(schema, name));
+    return isSystemSchema(schema) && (!schema.equals(PG_CATALOG) || name.startsWith("pg_"))
+        ? Index.TABLES.get(new QualifiedName(schema, name))
+        : null;
   }
 
   /**

@@ -24,6 +24,7 @@ public final class BaseTable extends AbstractTable {
   private final double rows;
   private final Corrections corrections;
   private final ColumnSource columns;
+  private @Nullable Statistic statistic;
 
   /** A table. */
   public BaseTable(TableDefinition definition, TableStatistics statistics) {
@@ -50,6 +51,13 @@ public final class BaseTable extends AbstractTable {
 
   @Override
   public Statistic getStatistic() {
+    if (statistic == null) {
+      statistic = newStatistic();
+    }
+    return statistic;
+  }
+
+  private Statistic newStatistic() {
     List<ImmutableBitSet> keys = new ArrayList<>();
     for (KeyDefinition key : definition.keys()) {
       boolean notNull =

@@ -25,6 +25,10 @@ import org.jspecify.annotations.Nullable;
  * Thread-safe.
  */
 public final class PhenixTypeFactory extends JavaTypeFactoryImpl implements ExtendedTypeFactory {
+  /** A direct-mapped cache of {@link #of}, with nullable types in odd slots. Races are harmless. */
+  private static final @Nullable Mapped[] RECENT = new Mapped[512];
+
+  private record Mapped(DataType type, RelDataType calcite) {}
 
   /** A factory over {@link PhenixTypeSystem}. */
   public PhenixTypeFactory() {
@@ -301,7 +305,16 @@ public final class PhenixTypeFactory extends JavaTypeFactoryImpl implements Exte
 
   /** The planner's type for a storage type. */
   public RelDataType of(DataType type, boolean nullable) {
-    return createTypeWithNullability(notNull(type), nullable);
+    int slot = (2 * type.hashCode() + (nullable ? 1 : 0)) & (RECENT.length - 1);
+    if (RECENT[slot] instanceof Mapped known && known.type().equals(type)) {
+      return known.calcite();
+    }
+    RelDataType made = createTypeWithNullability(notNull(type), nullable);
+    // Users' types may be renamed, and belong to one database.
+    if (type.parts().allMatch(part -> part.enumeration() == null && part.row() == null)) {
+      RECENT[slot] = new Mapped(type, made);
+    }
+    return made;
   }
 
   private RelDataType notNull(DataType type) {
