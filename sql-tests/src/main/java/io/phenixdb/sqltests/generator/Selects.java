@@ -212,7 +212,12 @@ record Selects(Grammar grammar, Draw draw) {
     Sql groupBy = withKeys ? Sql.of(" GROUP BY {}", list) : Sql.NOTHING;
     if (withKeys && draw.chance(20)) {
       String sets =
-          draw.of("ROLLUP ({})", "ROLLUP ({})", "CUBE ({})", "GROUPING SETS (({}), (), ())");
+          draw.of(
+              "ROLLUP ({})",
+              "ROLLUP ({})",
+              "CUBE ({})",
+              "GROUPING SETS (({}), (), ())",
+              "GROUPING SETS (ROLLUP ({}), ()), GROUPING SETS ((), ())");
       Sql clause = Sql.of(" GROUP BY " + sets, list);
       groupBy = (mayHaveRelabeledKey(keys) ? clause.inPostgres(null) : clause).or(groupBy);
       calls.add(Column.computed(Sql.of("CAST(grouping({}) AS INT)", list), Type.INT));

@@ -9,6 +9,7 @@ import io.phenixdb.planner.binder.scope.Relation;
 import io.phenixdb.planner.binder.scope.Scope;
 import io.phenixdb.planner.binder.scope.Source;
 import io.phenixdb.planner.binder.value.SummedChoices;
+import io.phenixdb.planner.logical.convention.Plans;
 import io.phenixdb.planner.logical.convention.Retyping;
 import io.phenixdb.planner.logical.scalar.ConstantFolder;
 import io.phenixdb.planner.plan.physical.AggregateFunction;
@@ -18,7 +19,10 @@ import io.phenixdb.storage.catalog.Reference;
 import io.phenixdb.storage.column.type.DataType;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
+import java.math.BigDecimal;
 import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -38,6 +42,7 @@ import org.apache.calcite.rel.core.AggregateCall;
 import org.apache.calcite.rel.logical.LogicalAggregate;
 import org.apache.calcite.rel.logical.LogicalUnion;
 import org.apache.calcite.rel.type.RelDataType;
+import org.apache.calcite.rex.RexBuilder;
 import org.apache.calcite.rex.RexCall;
 import org.apache.calcite.rex.RexInputRef;
 import org.apache.calcite.rex.RexNode;
@@ -45,6 +50,7 @@ import org.apache.calcite.rex.RexShuttle;
 import org.apache.calcite.rex.RexSubQuery;
 import org.apache.calcite.rex.RexUtil;
 import org.apache.calcite.sql.SqlCall;
+import org.apache.calcite.sql.SqlKind;
 import org.apache.calcite.sql.SqlNode;
 import org.apache.calcite.sql.SqlNodeList;
 import org.apache.calcite.sql.fun.SqlStdOperatorTable;
@@ -257,7 +263,7 @@ final class Grouping {
           public RexNode visitCall(RexCall call) {
             return keys.containsKey(call) && !ConstantFolder.isValue(call)
                 ? keys.get(call)
-                : super.visitCall(call);
+                : super.visitCall(withKeyTerms(call));
           }
 
           @Override
@@ -279,6 +285,34 @@ final class Grouping {
       }
       return replaced;
     };
+  }
+
+  /**
+   * AND and OR are flat, so a key may be some adjacent operands of one. Those become its column.
+   */
+  private RexCall withKeyTerms(RexCall call) {
+    if (!call.isA(SqlKind.AND) && !call.isA(SqlKind.OR)) {
+      return call;
+    }
+    List<RexNode> terms = new ArrayList<>(call.getOperands());
+    keys.keySet().stream()
+        .filter(key -> key.getKind() == call.getKind())
+        .map(RexCall.class::cast)
+        .sorted(Comparator.comparingInt(key -> -key.getOperands().size()))
+        .forEach(key -> {
+          int size = key.getOperands().size();
+          int at = Collections.indexOfSubList(terms, key.getOperands());
+          while (at >= 0 && terms.size() > size) {
+            terms.subList(at + 1, at + size).clear();
+            terms.set(at, keys.get(key));
+            at = Collections.indexOfSubList(terms, key.getOperands());
+          }
+        });
+    if (terms.size() == call.getOperands().size()) {
+      return call;
+    }
+    boolean nullable = terms.stream().anyMatch(term -> term.getType().isNullable());
+    return call.clone(binder.make().type(call.getType(), nullable), terms);
   }
 
   /** The subquery of an inlined function computes its arguments, which may be keys. */
@@ -356,19 +390,53 @@ final class Grouping {
           .add(positions);
     }
     List<RelNode> aggregates =
-        layers.stream()
-            .map(layer ->
-                LogicalAggregate.create(
-                    input,
-                    List.of(),
-                    ImmutableBitSet.range(keys.size()),
-                    List.copyOf(layer),
-                    calls))
-            .map(new SummedChoices(binder.coercion())::rewritten)
-            .toList();
+        layers.stream().map(layer -> aggregation(input, layer, calls)).toList();
     return new Relation(
         aggregates.size() == 1 ? aggregates.getFirst() : LogicalUnion.create(aggregates, true),
         ids);
+  }
+
+  /**
+   * Calcite's rules assume that each key is in some grouping set. If one is not, the set of all
+   * keys is computed too, and its rows are dropped.
+   */
+  private RelNode aggregation(
+      RelNode input, Set<ImmutableBitSet> layer, List<AggregateCall> calls) {
+    ImmutableBitSet all = ImmutableBitSet.range(keys.size());
+    int unused = all.except(ImmutableBitSet.union(layer)).nextSetBit(0);
+    SummedChoices choices = new SummedChoices(binder.coercion());
+    if (unused < 0) {
+      return choices.rewritten(
+          LogicalAggregate.create(input, List.of(), all, List.copyOf(layer), calls));
+    }
+    List<RexNode> inputs = new ArrayList<>(keys.keySet());
+    RelDataType bits = binder.make().type(DataType.BIGINT, false);
+    AggregateCall absent =
+        call(
+            new AggregateUse(
+                AggregateFunction.GROUPING,
+                List.of(inputs.get(unused)),
+                false,
+                null,
+                List.of(),
+                bits),
+            inputs);
+    RelNode groups =
+        choices.rewritten(
+            LogicalAggregate.create(
+                input,
+                List.of(),
+                all,
+                Stream.concat(Stream.of(all), layer.stream()).toList(),
+                Stream.concat(calls.stream(), Stream.of(absent)).toList()));
+    RexBuilder builder = input.getCluster().getRexBuilder();
+    List<RexNode> columns = Plans.columns(groups);
+    RexNode wanted =
+        builder.makeCall(
+            SqlStdOperatorTable.EQUALS,
+            columns.removeLast(),
+            builder.makeBigintLiteral(BigDecimal.ONE));
+    return Plans.project(Plans.filter(groups, List.of(wanted)), columns, null);
   }
 
   private AggregateCall call(AggregateUse use, List<RexNode> inputs) {

@@ -1,6 +1,7 @@
 package io.phenixdb.planner.logical.operator;
 
 import io.phenixdb.parser.error.CancelPoint;
+import io.phenixdb.planner.catalog.builtin.LogicOperator;
 import io.phenixdb.planner.logical.type.PhenixTypeFactory;
 import io.phenixdb.planner.logical.type.TypeMapping;
 import io.phenixdb.planner.plan.physical.Expression;
@@ -137,7 +138,10 @@ public final class ExpressionBuilder extends RexBuilder {
     CancelPoint.check();
     return operator.getKind() == SqlKind.IS_NOT_FALSE
         ? isNotFalse(position, operator, operands.getFirst())
-        : super.makeCall(position, operator, operands);
+        : super.makeCall(
+            position,
+            operator,
+            operator.getKind() == SqlKind.SEARCH ? ofSearch(operands) : operands);
   }
 
   @Override
@@ -146,7 +150,27 @@ public final class ExpressionBuilder extends RexBuilder {
     CancelPoint.check();
     return operator.getKind() == SqlKind.IS_NOT_FALSE
         ? isNotFalse(position, operator, operands.getFirst())
-        : super.makeCall(position, type, operator, operands);
+        : super.makeCall(
+            position,
+            type,
+            operator,
+            operator.getKind() == SqlKind.SEARCH ? ofSearch(operands) : operands);
+  }
+
+  /**
+   * The operands of a search in ranges, with a Boolean hidden in a function. In a filter, Calcite's
+   * simplifier would take its NULL for FALSE, which may lie in the ranges.
+   */
+  private List<RexNode> ofSearch(List<? extends RexNode> operands) {
+    if (operands.getFirst().getType().getSqlTypeName() != SqlTypeName.BOOLEAN
+        || BuiltinOperator.functionOf(operands.getFirst()) != null) {
+      return List.copyOf(operands);
+    }
+    RelDataType type = operands.getFirst().getType();
+    return List.of(
+        makeCall(
+            type, new BuiltinOperator(LogicOperator.COALESCE, type), List.of(operands.getFirst())),
+        operands.getLast());
   }
 
   /**
