@@ -43,6 +43,7 @@ import io.phenixdb.benchmarks.sql.PointSelectBenchmark;
 import io.phenixdb.benchmarks.sql.RemotePointSelectBenchmark;
 import io.phenixdb.benchmarks.sql.SyncedInsertBenchmark;
 import io.phenixdb.benchmarks.startup.ColdStartBenchmark;
+import io.phenixdb.benchmarks.startup.PlainStartBenchmark;
 import io.phenixdb.benchmarks.startup.ServerStartBenchmark;
 import io.phenixdb.benchmarks.storage.BulkInsertBenchmark;
 import io.phenixdb.benchmarks.storage.DeltaMemoryBenchmark;
@@ -96,6 +97,7 @@ public final class BenchmarkSuites {
                 new NearestNeighbourBenchmark(),
                 new TwoHopBenchmark(),
                 new ColdStartBenchmark(),
+                new PlainStartBenchmark(),
                 new RowMemoryBenchmark(),
                 new VectorMemoryBenchmark())),
         new BenchmarkSuite(

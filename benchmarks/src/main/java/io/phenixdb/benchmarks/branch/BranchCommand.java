@@ -3,6 +3,8 @@ package io.phenixdb.benchmarks.branch;
 import io.phenixdb.benchmarks.measure.ProcessClock;
 import io.phenixdb.integrations.testing.TestPostgres;
 import java.io.IOException;
+import java.lang.management.ManagementFactory;
+import java.lang.management.MemoryMXBean;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Connection;
@@ -54,7 +56,12 @@ public final class BranchCommand implements Callable<Integer> {
     Application phenix = new Application("PhenixDB", name -> url + name, "");
     try (Connection main = phenix.connect("postgres")) {
       phenix.migrate(main, false, true);
+      long before = liveMegabytes();
       measure(phenix, main);
+      spec.commandLine()
+          .getOut()
+          .printf(Locale.ROOT, "Live heap: %d MB before, %d MB after%n", before, liveMegabytes())
+          .flush();
     }
     if (peers) {
       measurePostgres();
@@ -73,6 +80,12 @@ public final class BranchCommand implements Callable<Integer> {
       }
     }
     return 0;
+  }
+
+  private static long liveMegabytes() {
+    MemoryMXBean memory = ManagementFactory.getMemoryMXBean();
+    memory.gc();
+    return memory.getHeapMemoryUsage().getUsed() >> 20;
   }
 
   private void measurePostgres() throws SQLException, IOException, InterruptedException {

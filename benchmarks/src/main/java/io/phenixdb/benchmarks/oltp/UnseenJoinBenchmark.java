@@ -14,11 +14,13 @@ import java.util.List;
 import java.util.SplittableRandom;
 
 /**
- * The round trip of a join of two tables by their keys that the server has to plan. Each statement
- * has its own table aliases, so it shares no plan with an earlier one. One client sends them.
+ * The round trip of a join of two tables by their keys that the server has to plan, and then of
+ * five. Each statement has its own table aliases, so it shares no plan with an earlier one. One
+ * client sends them.
  */
 public final class UnseenJoinBenchmark implements Benchmark {
   private static final String WARM = "unseen join, warm";
+  private static final String FIVE = "unseen join of five, warm";
   private static final int ORDERS_A_CUSTOMER = 10;
   private static final int EARLY_STATEMENTS = 1_000;
   private static final int WARM_UP_STATEMENTS = 30_000;
@@ -33,6 +35,13 @@ public final class UnseenJoinBenchmark implements Benchmark {
           "SELECT o#.total, c#.name, o#.id FROM purchase o# LEFT JOIN customer c#"
               + " ON o#.customer_id = c#.id WHERE o#.id = ");
 
+  private static final List<String> JOINS_OF_FIVE =
+      List.of(
+          "SELECT o#.total, c#.name, p#.note, d#.city, q#.note FROM purchase o#"
+              + " JOIN customer c# ON c#.id = o#.customer_id JOIN product p# ON p#.id = c#.joined"
+              + " JOIN depot d# ON d#.id = p#.depot_id JOIN carrier q# ON q#.id = d#.carrier_id"
+              + " WHERE o#.id = ");
+
   @Override
   public String name() {
     return "unseen-join";
@@ -43,7 +52,8 @@ public final class UnseenJoinBenchmark implements Benchmark {
     return OltpSystems.measure(
         bench,
         engine -> measure(engine, bench),
-        figure -> figure.name().equals(WARM) ? Goal.atMost(3) : null);
+        figure ->
+            figure.name().equals(WARM) || figure.name().equals(FIVE) ? Goal.atMost(1.5) : null);
   }
 
   private static List<Measurement> measure(SqlEngine engine, Workbench bench) throws SQLException {
@@ -55,14 +65,17 @@ public final class UnseenJoinBenchmark implements Benchmark {
     try (Connection connection = engine.connect();
         Statement statement = connection.createStatement()) {
       Client client = new Client(statement, bench.scale().rows());
-      client.send(EARLY_STATEMENTS / divisor);
-      Latencies early = client.send(EARLY_STATEMENTS / divisor);
-      client.send(WARM_UP_STATEMENTS / divisor);
-      Latencies warm = client.send(MEASURED_STATEMENTS / divisor);
+      client.send(JOINS, EARLY_STATEMENTS / divisor);
+      Latencies early = client.send(JOINS, EARLY_STATEMENTS / divisor);
+      client.send(JOINS, WARM_UP_STATEMENTS / divisor);
+      Latencies warm = client.send(JOINS, MEASURED_STATEMENTS / divisor);
+      client.send(JOINS_OF_FIVE, MEASURED_STATEMENTS / divisor);
+      Latencies five = client.send(JOINS_OF_FIVE, MEASURED_STATEMENTS / divisor);
       return List.of(
           Measurement.single(
               "unseen join, second thousand", engine.name(), early.micros(0.5), "us"),
-          Measurement.single(WARM, engine.name(), warm.micros(0.5), "us"));
+          Measurement.single(WARM, engine.name(), warm.micros(0.5), "us"),
+          Measurement.single(FIVE, engine.name(), five.micros(0.5), "us"));
     }
   }
 
@@ -94,7 +107,15 @@ public final class UnseenJoinBenchmark implements Benchmark {
           }
           return true;
         });
-    terminal.define(List.of("ANALYZE"));
+    terminal.define(
+        List.of(
+            "CREATE TABLE product (id INTEGER PRIMARY KEY, depot_id INTEGER, note VARCHAR(40))",
+            "CREATE TABLE depot (id INTEGER PRIMARY KEY, carrier_id INTEGER, city VARCHAR(40))",
+            "CREATE TABLE carrier (id INTEGER PRIMARY KEY, note VARCHAR(40))",
+            "INSERT INTO product SELECT id, id % 1000, name FROM customer",
+            "INSERT INTO depot SELECT id, id % 100, city FROM customer WHERE id < 1000",
+            "INSERT INTO carrier SELECT id, name FROM customer WHERE id < 100",
+            "ANALYZE"));
   }
 
   private static final class Client {
@@ -108,11 +129,11 @@ public final class UnseenJoinBenchmark implements Benchmark {
       this.orders = orders;
     }
 
-    Latencies send(int count) throws SQLException {
+    Latencies send(List<String> joins, int count) throws SQLException {
       long[] nanos = new long[count];
       for (int i = 0; i < count; i++, sent++) {
         int id = random.nextInt(orders);
-        String sql = JOINS.get(sent % JOINS.size()).replace("#", Integer.toString(sent)) + id;
+        String sql = joins.get(sent % joins.size()).replace("#", Integer.toString(sent)) + id;
         long start = System.nanoTime();
         check(sql, id);
         nanos[i] = System.nanoTime() - start;

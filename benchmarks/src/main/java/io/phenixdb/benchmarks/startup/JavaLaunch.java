@@ -93,7 +93,7 @@ public record JavaLaunch(List<String> flags, String classPath) {
     return command;
   }
 
-  private static Path origin(Class<?> type) throws IOException {
+  static Path origin(Class<?> type) throws IOException {
     try {
       return Path.of(type.getProtectionDomain().getCodeSource().getLocation().toURI());
     } catch (URISyntaxException e) {
