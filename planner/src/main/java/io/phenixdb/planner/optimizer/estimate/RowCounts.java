@@ -1,8 +1,10 @@
 package io.phenixdb.planner.optimizer.estimate;
 
+import com.google.common.collect.ImmutableList;
 import io.phenixdb.parser.error.CancelPoint;
 import io.phenixdb.planner.catalog.statistics.Perturbation;
 import io.phenixdb.planner.logical.convention.LoweredRel;
+import io.phenixdb.planner.logical.convention.Plans;
 import io.phenixdb.planner.optimizer.adapter.segment.AccessPath;
 import io.phenixdb.planner.optimizer.adapter.segment.SegmentScan;
 import io.phenixdb.planner.optimizer.fact.OperatorFacts;
@@ -14,6 +16,7 @@ import java.util.List;
 import java.util.Map;
 import org.apache.calcite.plan.RelOptPredicateList;
 import org.apache.calcite.plan.RelOptUtil;
+import org.apache.calcite.rel.RelCollation;
 import org.apache.calcite.rel.RelNode;
 import org.apache.calcite.rel.core.Aggregate;
 import org.apache.calcite.rel.core.Filter;
@@ -22,6 +25,7 @@ import org.apache.calcite.rel.core.Join;
 import org.apache.calcite.rel.core.JoinRelType;
 import org.apache.calcite.rel.core.Project;
 import org.apache.calcite.rel.core.Sort;
+import org.apache.calcite.rel.core.TableScan;
 import org.apache.calcite.rel.metadata.RelMetadataQuery;
 import org.apache.calcite.rex.RexCall;
 import org.apache.calcite.rex.RexDynamicParam;
@@ -60,6 +64,20 @@ public final class RowCounts extends RelMetadataQuery {
       rows.put(node, known);
     }
     return known;
+  }
+
+  /** Calcite asks for each operator whose columns it prunes, and most plans sort nothing. */
+  @Override
+  public @Nullable ImmutableList<RelCollation> collations(RelNode rel) {
+    return Plans.any(
+            rel,
+            each ->
+                !(each instanceof TableScan
+                    || each instanceof Filter
+                    || each instanceof Project
+                    || each instanceof Join))
+        ? super.collations(rel)
+        : ImmutableList.of();
   }
 
   @Override

@@ -72,9 +72,15 @@ public final class Effects {
 
   private static boolean of(
       PhysicalPlan plan, Predicate<ScalarFunction> counts, boolean sequences) {
-    return SubqueryPlans.expressions(plan).anyMatch(part -> of(part, counts, sequences))
-        || SubqueryPlans.of(plan).stream().anyMatch(part -> of(part, counts, sequences))
-        || plan.inputs().stream().anyMatch(part -> of(part, counts, sequences));
+    if (SubqueryPlans.expressions(plan).anyMatch(part -> of(part, counts, sequences))) {
+      return true;
+    }
+    for (PhysicalPlan input : plan.inputs()) {
+      if (of(input, counts, sequences)) {
+        return true;
+      }
+    }
+    return false;
   }
 
   private static boolean of(
@@ -82,6 +88,8 @@ public final class Effects {
     return switch (expression) {
       case null -> false;
       case Expression.NextValue next -> sequences;
+      case Expression.ScalarSubquery subquery -> of(subquery.plan(), counts, sequences);
+      case Expression.ExistsSubquery subquery -> of(subquery.plan(), counts, sequences);
       case Expression.Call call when counts.test(call.function()) -> true;
       default -> Operands.of(expression).stream().anyMatch(part -> of(part, counts, sequences));
     };
