@@ -40,6 +40,7 @@ import io.phenixdb.executor.operator.modify.RoutedModification;
 import io.phenixdb.executor.operator.program.ApplyOperator;
 import io.phenixdb.executor.operator.program.TableFunctionOperator;
 import io.phenixdb.executor.operator.scan.KeyLookupOperator;
+import io.phenixdb.executor.operator.scan.SampledRuns;
 import io.phenixdb.executor.operator.scan.SegmentScanOperator;
 import io.phenixdb.executor.operator.scan.SystemScanOperator;
 import io.phenixdb.executor.operator.search.RecentFilters;
@@ -449,7 +450,8 @@ public final class PlanCompiler implements PlanRunner {
         scan,
         counted,
         ranges(scan.ranges(), expressions),
-        expressions.compileOptional(scan.filter()));
+        expressions.compileOptional(scan.filter()),
+        SampledRuns.of(scan, expressions::compile));
   }
 
   private Operator indexScan(PhysicalPlan.IndexScan plan) {

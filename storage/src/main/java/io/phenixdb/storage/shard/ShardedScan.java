@@ -9,6 +9,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.function.IntFunction;
+import java.util.function.LongPredicate;
 import org.jspecify.annotations.Nullable;
 
 /** The rows of several shards, one shard after the other. Confined to one thread. */
@@ -41,8 +42,14 @@ final class ShardedScan implements BatchCursor {
         request.firstRowId() == ScanRequest.UNPROCESSED
             ? ScanRequest.UNPROCESSED
             : Math.max(1, request.firstRowId() - ((long) shard << ShardRowIds.SHIFT));
+    long firstRun = ((long) shard << ShardRowIds.SHIFT) / ScanRequest.RUN_ROWS;
     return new ScanRequest(
-        request.columns(), request.ranges(), request.tiers(), blocks, firstRowId);
+        request.columns(),
+        request.ranges(),
+        request.tiers(),
+        blocks,
+        firstRowId,
+        request.runs() instanceof LongPredicate runs ? run -> runs.test(firstRun + run) : null);
   }
 
   /**

@@ -68,7 +68,11 @@ public final class TableScan implements BatchCursor {
     this.hidden = hidden;
     this.request = request;
     this.statistics = statistics;
-    this.slices = spread(slices(store.contents()), request.maxBlocks());
+    List<Slice> all = spread(slices(store.contents()), request.maxBlocks());
+    this.slices =
+        request.runs() instanceof LongPredicate runs
+            ? all.stream().flatMap(slice -> slice.inRuns(runs).stream()).toList()
+            : all;
   }
 
   /** A part of another scan. */
@@ -172,6 +176,22 @@ public final class TableScan implements BatchCursor {
   private record Slice(ScanUnit unit, int from, int to) {
     static Slice all(ScanUnit unit) {
       return new Slice(unit, 0, unit.count());
+    }
+
+    /** Those in some runs; see {@link ScanRequest#runs}. */
+    List<Slice> inRuns(LongPredicate wanted) {
+      List<Slice> parts = new ArrayList<>();
+      Slice rest = this;
+      while (rest.from < to) {
+        long run = unit.rowId(rest.from) / ScanRequest.RUN_ROWS;
+        Slice later = rest.fromRowId((run + 1) * ScanRequest.RUN_ROWS);
+        if (wanted.test(run)) {
+          boolean adjoins = !parts.isEmpty() && parts.getLast().to == rest.from;
+          parts.add(new Slice(unit, adjoins ? parts.removeLast().from : rest.from, later.from));
+        }
+        rest = later;
+      }
+      return parts;
     }
 
     /** Those from a row id on. */

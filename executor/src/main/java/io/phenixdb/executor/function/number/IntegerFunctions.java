@@ -13,7 +13,7 @@ import java.math.RoundingMode;
 import java.util.SplittableRandom;
 
 /** Functions of whole numbers: quotients, divisors, factorials, buckets of a histogram. */
-final class IntegerFunctions {
+public final class IntegerFunctions {
   /** The largest number whose factorial has at most 38 digits. */
   private static final int MAX_FACTORIAL = 33;
 
@@ -57,7 +57,7 @@ final class IntegerFunctions {
   }
 
   /** SplitMix64's mixing of bits, as a share of one. */
-  static double share(long number, long seed) {
+  public static double share(long number, long seed) {
     return (new SplittableRandom(number * 0x9E3779B97F4A7C15L ^ seed).nextLong() >>> 11) * 0x1p-53;
   }
 

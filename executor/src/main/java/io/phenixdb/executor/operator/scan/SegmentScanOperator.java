@@ -50,6 +50,7 @@ public final class SegmentScanOperator implements Operator {
   private final PhysicalPlan counted;
   private final List<Range> ranges;
   private final @Nullable Evaluator filter;
+  private final @Nullable SampledRuns sample;
   private final int[] columns;
   private final ScanRequest plain;
 
@@ -62,7 +63,9 @@ public final class SegmentScanOperator implements Operator {
       PhysicalPlan.SegmentScan plan,
       PhysicalPlan counted,
       List<Range> ranges,
-      @Nullable Evaluator filter) {
+      @Nullable Evaluator filter,
+      @Nullable SampledRuns sample) {
+    this.sample = sample;
     this.plan = plan;
     this.counted = counted;
     this.ranges = List.copyOf(ranges);
@@ -132,7 +135,7 @@ public final class SegmentScanOperator implements Operator {
             new ConstantEvaluator(join.least(), type),
             new ConstantEvaluator(join.most(), type),
             null));
-    Operator scan = new SegmentScanOperator(plan, counted, narrower, filter);
+    Operator scan = new SegmentScanOperator(plan, counted, narrower, filter, sample);
     return join.distant() && join.keys() instanceof KeyIndex keys
         ? new KeyFilterOperator(scan, column, keys, true)
         : scan;
@@ -163,9 +166,11 @@ public final class SegmentScanOperator implements Operator {
     if (filter != null && FilterOperator.rejectsAll(filter, context)) {
       return null;
     }
-    if (ranges.isEmpty()) {
-      return plain;
-    }
+    ScanRequest request = ranges.isEmpty() ? plain : inRanges(context);
+    return request == null || sample == null ? request : sample.narrowed(request, context);
+  }
+
+  private @Nullable ScanRequest inRanges(ExecutionContext context) {
     List<ColumnRange> bounds = bounds(ranges, context);
     if (bounds == null) {
       return null;

@@ -20,8 +20,12 @@ import io.phenixdb.planner.logical.table.HiddenColumns;
 import io.phenixdb.planner.syntax.InSchema;
 import io.phenixdb.planner.syntax.JoinsAfterComma;
 import io.phenixdb.planner.syntax.RowVersions;
+import io.phenixdb.planner.syntax.Selects;
+import io.phenixdb.planner.syntax.Trees;
 import io.phenixdb.planner.syntax.error.StatementErrors;
 import io.phenixdb.storage.catalog.Tier;
+import io.phenixdb.storage.column.type.DataType;
+import io.phenixdb.storage.engine.read.ScanRequest;
 import io.phenixdb.storage.error.SqlState;
 import java.math.BigDecimal;
 import java.util.ArrayList;
@@ -42,6 +46,8 @@ import org.apache.calcite.sql.SqlLiteral;
 import org.apache.calcite.sql.SqlNode;
 import org.apache.calcite.sql.SqlNodeList;
 import org.apache.calcite.sql.SqlSampleSpec;
+import org.apache.calcite.sql.fun.SqlStdOperatorTable;
+import org.apache.calcite.sql.parser.SqlParserPos;
 import org.jspecify.annotations.Nullable;
 
 /** Binds the FROM clause of one query. */
@@ -288,7 +294,7 @@ final class FromBinder {
     return new Bound(join.rows(), join.names().and(new Namespace(List.of(alias), List.of())));
   }
 
-  /** Each row passes with the probability asked for; SYSTEM takes rows one by one as well. */
+  /** Each row passes with the given probability. SYSTEM takes or leaves runs of a table's rows. */
   private Bound sampled(Bound item, SqlCall call) {
     if (!(SqlLiteral.sampleValue(call.operand(1))
         instanceof SqlSampleSpec.SqlTableSampleSpec sample)) {
@@ -307,13 +313,18 @@ final class FromBinder {
           call, "REPEATABLE takes samples of base tables alone", null);
     }
     RexNode chance =
-        rowId != null && sample.isRepeatable()
-            ? binder.call(
+        rowId == null || (sample.isBernoulli() && !sample.isRepeatable())
+            ? binder.call("RANDOM", call)
+            : binder.call(
                 "$SEEDED_RANDOM",
                 call,
-                rowId.value(),
-                binder.make().integer(sample.getRepeatableSeed()))
-            : binder.call("RANDOM", call);
+                sample.isBernoulli()
+                    ? rowId.value()
+                    : binder.call(
+                        "/", call, rowId.value(), binder.make().integer(ScanRequest.RUN_ROWS)),
+                sample.isRepeatable()
+                    ? binder.make().integer(sample.getRepeatableSeed())
+                    : randomSeed());
     RexNode passes =
         binder
             .comparisons()
@@ -323,5 +334,14 @@ final class FromBinder {
                 binder.coercion().literals().number(sample.sampleRate, false),
                 call);
     return new Bound(algebra.filter(item.rows(), passes), item.names());
+  }
+
+  /** A subquery, so that all rows see the same number. */
+  private RexNode randomSeed() {
+    SqlNode scaled =
+        SqlStdOperatorTable.MULTIPLY.createCall(
+            SqlParserPos.ZERO, Trees.call("random"), Trees.number(Integer.MAX_VALUE));
+    return binder.bind(
+        Selects.of(List.of(Trees.cast(scaled, DataType.BIGINT)), null, null), Scope.root());
   }
 }

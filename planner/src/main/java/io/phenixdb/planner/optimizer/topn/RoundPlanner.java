@@ -42,6 +42,9 @@ final class RoundPlanner {
   /** A prefix may always grow to this size. */
   private static final double FEW_ROWS = 256;
 
+  /** Times the wanted rows: less than a round grows after one that found nothing. */
+  private static final double SHORT_PREFIX = 7.5;
+
   private final PlanLowering lowering;
   private final Function<RelNode, PhysicalPlan> planning;
   private final PlanCost costs;
@@ -115,6 +118,35 @@ final class RoundPlanner {
             maxRows),
         whole,
         lowering.notes(sort));
+  }
+
+  /**
+   * As {@link #ifCheaper}, for a filter that is costly for each row and whose selectivity is not
+   * known. The first round reads only the wanted rows, and there is no second one unless at least a
+   * fifth of them pass.
+   */
+  @Nullable PhysicalPlan whileMostPass(Rule rule, Sort sort, OrderTrace trace, PhysicalPlan whole) {
+    if (!(ifCheaper(rule, sort, trace, trace.keyCount(), whole)
+        instanceof AdaptivePlan.IncrementalTopN top)) {
+      return null;
+    }
+    AdaptivePlan.Prefix prefix = top.prefix();
+    long maxRows = (long) (SHORT_PREFIX * Math.max(1, count(sort.fetch) + count(sort.offset)));
+    return new AdaptivePlan.IncrementalTopN(
+        top.sources(),
+        top.body(),
+        top.keys(),
+        top.limit(),
+        top.offset(),
+        new AdaptivePlan.Prefix(
+            prefix.keyCount(),
+            prefix.needsTies(),
+            prefix.rejectsNulls(),
+            prefix.omitsNulls(),
+            1,
+            maxRows),
+        top.fallback(),
+        top.notes());
   }
 
   /** An ordered scan stops early, so the estimates of the operators above it do not count. */

@@ -11,6 +11,7 @@ import io.phenixdb.planner.optimizer.adapter.search.Rank;
 import io.phenixdb.planner.optimizer.adapter.search.RankedRows;
 import io.phenixdb.planner.optimizer.adapter.search.Threshold;
 import io.phenixdb.planner.optimizer.adapter.segment.AccessPath;
+import io.phenixdb.planner.optimizer.adapter.text.MatchesByRow;
 import io.phenixdb.planner.optimizer.cost.PlanCost;
 import io.phenixdb.planner.optimizer.fact.Dependence;
 import io.phenixdb.planner.optimizer.fact.LimitPushdown;
@@ -237,6 +238,11 @@ public final class TopNPlanner {
     if (sources.stream().anyMatch(source -> source.search() != null)) {
       return searching(sort, trace);
     }
+    if (trace.isOfOneTable()
+        && Rule.MATCHES_IN_KEY_ORDER.attempt(() -> matchesInKeyOrder(sort))
+            instanceof PhysicalPlan plan) {
+      return plan;
+    }
     if (trace.isOfOneTable() || sources.stream().noneMatch(SourcePlanner::hasIndex)) {
       return restated(sort, trace);
     }
@@ -244,6 +250,18 @@ public final class TopNPlanner {
         lowered(sort) instanceof PhysicalPlan.Sort whole
             ? rounds.ifCheaper(Rule.INCREMENTAL_TOP_N, sort, trace, trace.keyCount(), whole)
             : null);
+  }
+
+  /** Null unless a page of text matches is sorted by an indexed key of their table. */
+  private @Nullable PhysicalPlan matchesInKeyOrder(Sort sort) {
+    if (!(MatchesByRow.of(sort.getInput(), lowering) instanceof RelNode rows)) {
+      return null;
+    }
+    OrderTrace trace = new OrderTrace(rows, RowOrder.keys(sort));
+    return rounds.sources(trace, 1, RowOrder.keys(sort)).stream().allMatch(SourcePlanner::hasIndex)
+            && lowered(sort) instanceof PhysicalPlan.Sort whole
+        ? rounds.whileMostPass(Rule.MATCHES_IN_KEY_ORDER, sort, trace, whole)
+        : null;
   }
 
   /** A search of an equivalent query, where the trace has ended above the tables. Else null. */

@@ -1,10 +1,13 @@
 package io.phenixdb.storage.engine.read;
 
 import io.phenixdb.storage.catalog.Tier;
+import io.phenixdb.storage.runtime.protocol.NotSent;
 import java.util.Arrays;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
+import java.util.function.LongPredicate;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The parameters of a table scan.
@@ -16,9 +19,16 @@ import java.util.Set;
  * @param maxBlocks blocks to read, evenly spread over the table: a sample; {@link #ALL_BLOCKS} for
  *     a full scan
  * @param firstRowId committed rows with smaller ids are left out; own rows never are
+ * @param runs tells, by a row id divided by {@link #RUN_ROWS}, the rows that are of interest; null
+ *     for all. As with ranges, a scan may return others too.
  */
 public record ScanRequest(
-    int[] columns, List<ColumnRange> ranges, Set<Tier> tiers, int maxBlocks, long firstRowId) {
+    int[] columns,
+    List<ColumnRange> ranges,
+    Set<Tier> tiers,
+    int maxBlocks,
+    long firstRowId,
+    @NotSent @Nullable LongPredicate runs) {
   /** Reads every block. */
   public static final int ALL_BLOCKS = Integer.MAX_VALUE;
 
@@ -27,6 +37,9 @@ public record ScanRequest(
    * knows where its own begin.
    */
   public static final long UNPROCESSED = Long.MIN_VALUE;
+
+  /** The number of consecutive row ids that a sample takes or leaves together. */
+  public static final int RUN_ROWS = 128;
 
   /** Pseudo-column: the row id, a BIGINT. */
   public static final int ROW_ID = -1;
@@ -53,7 +66,7 @@ public record ScanRequest(
 
   /** A scan of some blocks in some tiers. */
   public ScanRequest(int[] columns, List<ColumnRange> ranges, Set<Tier> tiers, int maxBlocks) {
-    this(columns, ranges, tiers, maxBlocks, 1);
+    this(columns, ranges, tiers, maxBlocks, 1, null);
   }
 
   /** A scan of all blocks in some tiers. */
@@ -68,7 +81,12 @@ public record ScanRequest(
 
   /** This request without committed rows before a row id. */
   public ScanRequest from(long rowId) {
-    return new ScanRequest(columns, ranges, tiers, maxBlocks, rowId);
+    return new ScanRequest(columns, ranges, tiers, maxBlocks, rowId, runs);
+  }
+
+  /** This request for some runs of rows. */
+  public ScanRequest ofRuns(LongPredicate wanted) {
+    return new ScanRequest(columns, ranges, tiers, maxBlocks, firstRowId, wanted);
   }
 
   /** A scan of some columns of all rows. */
