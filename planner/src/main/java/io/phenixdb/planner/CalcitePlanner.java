@@ -24,7 +24,6 @@ import io.phenixdb.planner.catalog.registered.RegisteredFunctions;
 import io.phenixdb.planner.catalog.statistics.Corrections;
 import io.phenixdb.planner.logical.lookup.BuiltInCalls;
 import io.phenixdb.planner.logical.lookup.NameSuggestions;
-import io.phenixdb.planner.logical.operator.Registry;
 import io.phenixdb.planner.lowering.distribute.FragmentPlanner;
 import io.phenixdb.planner.optimizer.rule.QueryOptimizer;
 import io.phenixdb.planner.optimizer.selectivity.SampleValues;
@@ -200,11 +199,8 @@ public final class CalcitePlanner implements StatementPlanner {
     var _ = PhenixParser.parseStatement("SELECT a FROM t WHERE b = ? ORDER BY c LIMIT 1");
     try {
       for (Class<?> type :
-          List.of(
-              Registry.class,
-              QueryOptimizer.class,
-              DefaultRelMetadataProvider.class,
-              RelMetadataQuery.class)) {
+          List.of(QueryOptimizer.class, DefaultRelMetadataProvider.class, RelMetadataQuery.class)) {
+
         MethodHandles.lookup().ensureInitialized(type);
       }
     } catch (IllegalAccessException e) {

@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Test;
 /** Loading classes and linking lambdas is most of the time before a first row. */
 @Tag("long")
 class LoadedClassesTest {
-  private static final int MAX_CLASSES = 8_300;
+  private static final int MAX_CLASSES = 8_000;
 
   @Test
   void aSmallSchemaLoadsABoundedNumberOfClasses() throws IOException {
