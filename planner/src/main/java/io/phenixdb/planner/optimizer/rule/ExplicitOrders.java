@@ -115,6 +115,8 @@ final class ExplicitOrders {
       case Project project when hasFramelessConsumers(project) ->
           projected(project, ordering(input).apply(project.getProjects()), input)
               .sortedAs(project, null, null);
+      case Project project when joinsAboveSort(project.getInput()) ->
+          Plans.leadingColumns(overSorted(project, input).rows(), project);
       default -> rel;
     };
   }
@@ -135,21 +137,26 @@ final class ExplicitOrders {
       return new Keyed(
           sort.fetch == null && sort.offset == null ? sort.getInput() : sort, sort.getCollation());
     }
-    if (RowOrder.useBy(rel) == RowOrder.Use.CONSUMED) {
-      return rel instanceof Sort limit && keyed(limit.getInput()) instanceof Keyed input
-          ? new Keyed(
-              LogicalSort.create(input.rows(), input.order(), limit.offset, limit.fetch),
-              input.order())
-          : null;
-    }
     if (!(keyed(rel.getInput(0)) instanceof Keyed input)) {
       return null;
     }
     return switch (rel) {
+      case Sort limit ->
+          new Keyed(
+              LogicalSort.create(input.rows(), input.order(), limit.offset, limit.fetch),
+              input.order());
+      case Project project when RowOrder.useBy(project) == RowOrder.Use.CONSUMED ->
+          overSorted(project, input);
       case Project project -> projected(project, project.getProjects(), input);
       case Correlate join -> joined(join, input);
       default -> new Keyed(rel.copy(rel.getTraitSet(), List.of(input.rows())), input.order());
     };
+  }
+
+  /** Windows that take their order from the input, with the sort right below them. */
+  private static Keyed overSorted(Project windows, Keyed input) {
+    RelNode sorted = LogicalSort.create(input.rows(), input.order(), null, null);
+    return projected(windows, windows.getProjects(), new Keyed(sorted, input.order()));
   }
 
   private static Keyed projected(Project project, List<RexNode> values, Keyed input) {
