@@ -18,10 +18,13 @@ import org.apache.calcite.util.ImmutableBitSet;
 
 /**
  * Turns lateral joins into ordinary joins with the right side for all outer values together, from
- * the outermost join inwards. A join stays as it is unless {@link Decorrelation} allows the change.
- * Stateless.
+ * the outermost join inwards. A join stays as it is unless {@link Decorrelation} allows the change,
+ * and the plan stays small enough. Stateless.
  */
 final class LateralJoins {
+  /** A domain repeats the left side with its own domains, so each one can double a plan. */
+  private static final int MAX_REPEATED_OPERATORS = 200;
+
   private LateralJoins() {}
 
   /** The plan without the lateral joins that can be decorrelated. */
@@ -42,7 +45,9 @@ final class LateralJoins {
       return product(given.getLeft(), given.getJoinType(), decorrelated(given.getRight()));
     }
     Correlate join = requiring(given, read);
-    if (Dependence.readsOuterRow(join) || !Decorrelation.isValid(join)) {
+    if (Dependence.readsOuterRow(join)
+        || !Decorrelation.isValid(join)
+        || (operators(join.getLeft()) > MAX_REPEATED_OPERATORS && usesDomain(join))) {
       return join.copy(join.getTraitSet(), List.of(join.getLeft(), decorrelated(join.getRight())));
     }
     RelNode joins = decorrelated(OuterDomain.withExactDomain(join, LateralJoins::unnested));
@@ -52,6 +57,11 @@ final class LateralJoins {
         CalciteRules.FILTER_INTO_JOIN,
         CalciteRules.MERGE_PROJECTS,
         CalciteRules.REMOVE_PROJECT);
+  }
+
+  /** The size of a plan as a tree, in which a shared part counts for each of its places. */
+  private static int operators(RelNode plan) {
+    return 1 + plan.getInputs().stream().mapToInt(LateralJoins::operators).sum();
   }
 
   private static Correlate requiring(Correlate join, ImmutableBitSet columns) {
