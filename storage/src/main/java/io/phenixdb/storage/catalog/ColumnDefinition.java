@@ -1,6 +1,7 @@
 package io.phenixdb.storage.catalog;
 
 import io.phenixdb.storage.column.type.DataType;
+import io.phenixdb.storage.runtime.protocol.NotSent;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -37,7 +38,7 @@ public record ColumnDefinition(
     @Nullable String initial,
     @Nullable Collation collation,
     @Nullable String declaredType,
-    boolean declaresPrecision) {
+    @NotSent boolean declaresPrecision) {
 
   /** The {@link #declaredType} of VARCHAR without a length, which is otherwise shown as text. */
   public static final String VARCHAR = "varchar";
