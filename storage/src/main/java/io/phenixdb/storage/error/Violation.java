@@ -1,6 +1,7 @@
 package io.phenixdb.storage.error;
 
 import java.time.ZoneId;
+import java.util.Objects;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
@@ -31,9 +32,12 @@ public record Violation(String message, @Nullable Detail detail, @Nullable Viola
 
   /** The form in which it travels between nodes, in the place of an error's detail. */
   public String encoded(ZoneId zone) {
-    return MARK
-        + message.replace('\n', ' ')
-        + (detail == null ? "" : "\n" + detail.text().apply(zone));
+    String first = MARK + message.replace('\n', ' ');
+    if (detail == null) {
+      return first;
+    }
+    String withoutValues = Objects.requireNonNullElse(detail.withoutValues(), "");
+    return String.join("\n", first, withoutValues.replace('\n', ' '), detail.text().apply(zone));
   }
 
   /**
@@ -44,12 +48,16 @@ public record Violation(String message, @Nullable Detail detail, @Nullable Viola
     if (text == null || subject == null || !text.startsWith(MARK)) {
       return null;
     }
-    String[] lines = text.substring(MARK.length()).split("\n", 2);
+    String[] lines = text.substring(MARK.length()).split("\n", 3);
     return new Violation(
         lines[0],
-        lines.length == 1
+        lines.length < 3
             ? null
-            : new Detail(subject.schema(), subject.table(), _ -> lines[1], null),
+            : new Detail(
+                subject.schema(),
+                subject.table(),
+                _ -> lines[2],
+                lines[1].isEmpty() ? null : lines[1]),
         null);
   }
 }
