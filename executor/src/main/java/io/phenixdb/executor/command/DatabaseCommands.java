@@ -16,7 +16,8 @@ final class DatabaseCommands {
   static Outcome create(Command.CreateDatabase create, CommandContext context) {
     requireNoTransaction("CREATE DATABASE", context);
     if (create.ifNotExists() && context.databases().names().contains(create.name())) {
-      return Outcome.warning("database \"" + create.name() + "\" already exists, skipping");
+      context.skipped("database \"" + create.name() + "\" already exists");
+      return Outcome.DONE;
     }
     context
         .databases()
@@ -32,7 +33,8 @@ final class DatabaseCommands {
   static Outcome drop(Command.DropDatabase drop, CommandContext context) {
     requireNoTransaction("DROP DATABASE", context);
     if (drop.ifExists() && !context.databases().names().contains(drop.name())) {
-      return Outcome.warning("database \"" + drop.name() + "\" does not exist, skipping");
+      context.skipped("database \"" + drop.name() + "\" does not exist");
+      return Outcome.DONE;
     }
     if (drop.name().equals(context.databaseName())) {
       throw new DatabaseException(

@@ -123,11 +123,12 @@ final class DefinitionCommands {
         context.afterOwnCommit(() -> awaitArranged(create.index().id(), context));
       }
     }
+    change.skipped().forEach(context::skipped);
     return new Outcome(
         0,
         List.of(),
         Stream.concat(
-                Stream.ofNullable(change.notice()),
+                Stream.ofNullable(change.warning()),
                 Stream.ofNullable(keepsKey ? NOT_SHREDDED : null))
             .toList());
   }

@@ -38,7 +38,8 @@ public final class ShardCommands {
   static Outcome change(Command.ChangeShards change, CommandContext context) {
     boolean onlyIfNone = change.action() == AlterShards.Action.ADD_IF_NONE;
     if (onlyIfNone && context.engine().catalog().sharding().hasShards()) {
-      return Outcome.warning("the database already has shards, skipping");
+      context.skipped("the database already has shards");
+      return Outcome.DONE;
     }
     DatabaseCommands.requireNoTransaction("ALTER DATABASE", context);
     ShardControl shards = context.engine().shards();

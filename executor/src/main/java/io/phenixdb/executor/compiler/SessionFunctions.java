@@ -13,6 +13,7 @@ import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
 import java.nio.ByteBuffer;
 import java.time.Instant;
+import java.util.Arrays;
 import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.TimeUnit;
@@ -107,6 +108,8 @@ final class SessionFunctions {
                     .forEach(out.elements()::appendLong);
                 out.endArray();
               };
+      case PG_ISOLATION_TEST_SESSION_IS_BLOCKED ->
+          args -> (row, out) -> out.appendLong(isBlocked(args, row) ? 1 : 0);
       case PG_EXPORT_SNAPSHOT ->
           args -> (row, out) -> out.appendString(args.context().exportSnapshot());
       case PG_NOTIFY ->
@@ -166,6 +169,13 @@ final class SessionFunctions {
       long time = last[0] >>> 12 << 16 | 0x7000 | last[0] & 0xFFF;
       append(out, new UUID(time, UUID.randomUUID().getLeastSignificantBits()));
     };
+  }
+
+  private static boolean isBlocked(Arguments args, int row) {
+    List<Long> blockers = args.context().sessions().blockersOf(args.longAt(0, row));
+    return args.boxed(1, row) instanceof Object[] sessions
+        && Arrays.stream(sessions)
+            .anyMatch(id -> id instanceof Number number && blockers.contains(number.longValue()));
   }
 
   private static void currentSchema(EvaluationContext context, ColumnBuilder out) {

@@ -182,8 +182,16 @@ public final class EmbeddedSession implements TransactionalSession {
         new SessionRoutineHost(this, services, transactions, preparer, statement), routines);
   }
 
-  @Nullable Consumer<Notice> noticeListener() {
-    return noticeListener;
+  /** Without a listener, a notice becomes a warning of the statement. */
+  void send(Notice notice, RunningStatement statement) {
+    if (!notice.reaches(option("client_min_messages"))) {
+      return;
+    }
+    if (noticeListener != null) {
+      noticeListener.accept(notice);
+    } else {
+      statement.warn(notice.message());
+    }
   }
 
   @Override

@@ -2,6 +2,7 @@ package io.phenixdb.executor.connection;
 
 import io.phenixdb.executor.expression.SessionChannels;
 import io.phenixdb.executor.operator.ExecutionContext;
+import io.phenixdb.executor.operator.Notice;
 import io.phenixdb.executor.operator.explain.QueryProfile;
 import io.phenixdb.executor.session.CommandContext;
 import io.phenixdb.executor.session.CopySource;
@@ -73,6 +74,11 @@ final class SessionCommandContext implements CommandContext {
   @Override
   public StatementActivity activity() {
     return statement.activity();
+  }
+
+  @Override
+  public void skipped(String reason) {
+    session.send(Notice.of(reason + ", skipping"), statement);
   }
 
   @Override

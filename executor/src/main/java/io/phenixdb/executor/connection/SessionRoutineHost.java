@@ -22,15 +22,12 @@ import io.phenixdb.storage.error.SqlState;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
-import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** The session as the routines of one statement see it. Confined to the session. */
 final class SessionRoutineHost implements RoutineHost {
-  private static final List<String> LEVELS = List.of("debug", "log", "notice", "warning", "error");
 
   private final EmbeddedSession session;
   private final SessionServices services;
@@ -121,17 +118,7 @@ final class SessionRoutineHost implements RoutineHost {
 
   @Override
   public void notice(Notice notice) {
-    int least =
-        Math.max(0, LEVELS.indexOf(session.option("client_min_messages").toLowerCase(Locale.ROOT)));
-    if (!notice.level().equals("INFO")
-        && LEVELS.indexOf(notice.level().toLowerCase(Locale.ROOT)) < least) {
-      return;
-    }
-    if (session.noticeListener() instanceof Consumer<Notice> listener) {
-      listener.accept(notice);
-    } else {
-      statement.warn(notice.message());
-    }
+    session.send(notice, statement);
   }
 
   @Override

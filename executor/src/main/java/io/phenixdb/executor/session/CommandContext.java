@@ -52,6 +52,9 @@ public interface CommandContext {
   /** How the command tells its progress and is asked to stop. */
   StatementActivity activity();
 
+  /** Tells the client, as a notice, why IF [NOT] EXISTS has found nothing to do. */
+  void skipped(String reason);
+
   /** Plans a statement under the transaction's catalog as it is now. */
   default PlannedStatement plan(Substatement part) {
     return plan(part, session -> session);

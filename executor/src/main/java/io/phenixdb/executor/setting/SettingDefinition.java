@@ -359,7 +359,10 @@ public record SettingDefinition(
             "hex",
             "The format of binary values on PostgreSQL's port: hex or escape.",
             SettingDefinition::byteaOutput),
-        free("client_min_messages", "notice", "The lowest level of RAISE that the client is sent."),
+        free(
+            "client_min_messages",
+            "notice",
+            "The lowest level of notices that the client is sent."),
         new SettingDefinition(
             ROW_SECURITY,
             "on",

@@ -73,6 +73,10 @@ class LocksTest {
         waiter + "|" + event + "|{" + holder + "}",
         c.ask(
             "SELECT pid, wait_event, pg_blocking_pids(pid) FROM pg_stat_activity WHERE wait_event_type = 'Lock'"));
+    String blocked = "pg_isolation_test_session_is_blocked(" + waiter + ", '{%s}')";
+    assertEquals(
+        "t|f",
+        c.ask("SELECT " + blocked.formatted("0," + holder) + ", " + blocked.formatted(waiter)));
     assertEquals(
         waiter + "|" + event, c.ask("SELECT pid, locktype FROM pg_locks WHERE NOT granted"));
     assertEquals(

@@ -63,6 +63,23 @@ class MessagesTest {
   }
 
   @Test
+  void eachSkippedObjectGivesANotice() throws IOException {
+    try (WireClient client = client()) {
+      String skipping =
+          """
+          DROP TABLE IF EXISTS a, b; CREATE TABLE IF NOT EXISTS t (id INT);
+          ALTER TABLE t DROP COLUMN IF EXISTS c; DROP ROLE IF EXISTS r
+          """;
+      List<Message> answers = client.query(skipping);
+      assertEquals("NNCNCNCNCZ", types(answers));
+      assertEquals("NOTICE", answers.get(1).field('S'));
+      assertEquals("table \"b\" does not exist, skipping", answers.get(1).field('M'));
+      client.query("SET client_min_messages = warning");
+      assertEquals("CCCCZ", types(client.query(skipping)));
+    }
+  }
+
+  @Test
   void statementsSentTogetherAreOneTransaction() throws IOException {
     try (WireClient client = client()) {
       client.parse("i", "INSERT INTO t VALUES (CAST($1 AS INT))");

@@ -406,7 +406,7 @@ final class Statements {
             ? routines.run(call, parameters, frame.endsTransactions())
             : host.run(statement, parameters);
     DeclaredType.Row type = DeclaredType.Row.of(host.columns(statement));
-    outcome.warnings().forEach(text -> host.notice(new Notice("NOTICE", "00000", text, "", "")));
+    outcome.warnings().forEach(text -> host.notice(Notice.of(text)));
     outcome.rows().forEach(batch -> receiver.take(type, batch));
     return new Done(
         statement,

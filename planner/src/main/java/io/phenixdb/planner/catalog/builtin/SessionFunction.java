@@ -62,6 +62,9 @@ public enum SessionFunction implements ScalarFunction {
           .named("PG_TERMINATE_BACKEND")),
   /** Argument: the id of a session; the sessions that keep it from getting a lock. */
   PG_BLOCKING_PIDS(takes(BIGINT).gives(DataType.array(DataType.INTEGER)).varying(Stability.ROW)),
+  /** Arguments: the id of a session, and of others; whether one of them keeps it from a lock. */
+  PG_ISOLATION_TEST_SESSION_IS_BLOCKED(
+      takes(BIGINT, DataType.array(DataType.INTEGER)).gives(BOOLEAN).varying(Stability.ROW)),
   /** Arguments: a channel, a text; all who listen get it when the transaction has committed. */
   PG_NOTIFY(takes(VARCHAR, VARCHAR).gives(VARCHAR).seesNulls().varying(Stability.EFFECT)),
   /** An identifier of the current snapshot, for SET TRANSACTION SNAPSHOT. */

@@ -36,6 +36,9 @@ public final class ObjectIds {
 
     /** The OID of an object by its name; see {@link ObjectIds#named}. */
     public long named(String name, int attempt) {
+      if (attempt >= size) {
+        throw new IllegalStateException("no OID is left among the " + this + " for " + name);
+      }
       return first + (ObjectIds.named(0, name, 0) + attempt) % size;
     }
 

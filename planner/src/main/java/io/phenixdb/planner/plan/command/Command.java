@@ -33,17 +33,29 @@ public sealed interface Command extends PlannedStatement {
    *
    * @param tag what the statement did, in upper case: {@code CREATE TABLE}
    * @param changes empty when IF [NOT] EXISTS found nothing to do
-   * @param notice a sentence for a SQLWarning, or null
+   * @param warning a sentence for a SQLWarning, or null
    * @param restarts of sequences, after the changes
+   * @param skipped why IF [NOT] EXISTS found nothing to do, once for each object
    */
   record ChangeCatalog(
       String tag,
       List<CatalogChange> changes,
-      @Nullable String notice,
-      List<RestartSequence> restarts)
+      @Nullable String warning,
+      List<RestartSequence> restarts,
+      List<String> skipped)
       implements Command {
-    public ChangeCatalog(String tag, List<CatalogChange> changes, @Nullable String notice) {
-      this(tag, changes, notice, List.of());
+    public ChangeCatalog(String tag, List<CatalogChange> changes, @Nullable String warning) {
+      this(tag, changes, warning, List.of(), List.of());
+    }
+
+    /** The same statement with other changes. */
+    public ChangeCatalog with(List<CatalogChange> others) {
+      return new ChangeCatalog(tag, others, warning, restarts, skipped);
+    }
+
+    /** The same statement, which skips objects for these reasons. */
+    public ChangeCatalog skipping(List<String> reasons) {
+      return new ChangeCatalog(tag, changes, warning, restarts, List.copyOf(reasons));
     }
   }
 

@@ -42,9 +42,7 @@ record NewObjects(PlanningContext context, boolean copies) {
 
   PlannedStatement owned(PlannedStatement statement) {
     return switch (statement) {
-      case Command.ChangeCatalog change ->
-          new Command.ChangeCatalog(
-              change.tag(), owned(change.changes()), change.notice(), change.restarts());
+      case Command.ChangeCatalog change -> change.with(owned(change.changes()));
       case Command.ChangeAndFill(var changes, var fills, var after, var constants) ->
           new Command.ChangeAndFill(owned(changes), fills, after, constants);
       case Command.CreateTableAs create ->

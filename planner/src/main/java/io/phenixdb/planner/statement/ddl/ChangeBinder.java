@@ -75,9 +75,7 @@ public final class ChangeBinder {
    */
   public Command bind(Command command) {
     return switch (command) {
-      case Command.ChangeCatalog change ->
-          new Command.ChangeCatalog(
-              change.tag(), completed(change.changes()), change.notice(), change.restarts());
+      case Command.ChangeCatalog change -> change.with(completed(change.changes()));
       case Command.CreateTableAs create ->
           new Command.CreateTableAs(
               completed(create.changes()), create.insert(), create.parameters());

@@ -214,7 +214,7 @@ final class CommandPlannerTest {
     tour();
     Command.ChangeCatalog command = (Command.ChangeCatalog) fixture.command(sql);
     assertEquals(List.of(), command.changes());
-    assertNotNull(command.notice());
+    assertEquals(1, command.skipped().size());
   }
 
   @Test

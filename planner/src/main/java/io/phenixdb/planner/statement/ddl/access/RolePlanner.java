@@ -209,19 +209,18 @@ public final class RolePlanner {
   /** Plans DROP ROLE. */
   public Command drop(DropRole statement) {
     List<CatalogChange> changes = new ArrayList<>();
-    List<String> notices = new ArrayList<>();
+    List<String> skipped = new ArrayList<>();
     for (SqlNode node : statement.names()) {
       SqlIdentifier name = (SqlIdentifier) node;
       String text = CatalogNames.last(name);
       if (statement.ifExists() && access.role(text) == null) {
-        notices.add("role \"" + text + "\" does not exist, skipping");
+        skipped.add("role \"" + text + "\" does not exist");
         continue;
       }
       requireRoleRight(new RoleNames(scope).role(name));
       var _ = access.withoutRole(text); // Raises 2BP01.
       changes.add(new CatalogChange.DropRole(text));
     }
-    return new Command.ChangeCatalog(
-        statement.title(), changes, notices.isEmpty() ? null : String.join("; ", notices));
+    return new Command.ChangeCatalog(statement.title(), changes, null).skipping(skipped);
   }
 }

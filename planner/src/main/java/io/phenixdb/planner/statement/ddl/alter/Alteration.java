@@ -57,7 +57,8 @@ public final class Alteration {
   final Map<String, String> renamed = new HashMap<>();
 
   private final DdlScope scope;
-  private final List<String> notices = new ArrayList<>();
+  private final List<String> warnings = new ArrayList<>();
+  private final List<String> skipped = new ArrayList<>();
   private final Map<Integer, Substatement> constants = new TreeMap<>();
   private final Set<String> filledHidden = new HashSet<>();
   private final Map<String, SqlNode> assignments = new LinkedHashMap<>();
@@ -87,13 +88,13 @@ public final class Alteration {
 
   /** Remembers that an action found nothing to do. */
   void notice(String sentence) {
-    notices.add(sentence + ", skipping");
+    skipped.add(sentence);
   }
 
   /** Adds a sentence, if there is one, to the warning of the statement. */
   void warn(@Nullable String sentence) {
     if (sentence != null) {
-      notices.add(sentence);
+      warnings.add(sentence);
     }
   }
 
@@ -251,7 +252,7 @@ public final class Alteration {
     if (assignments.isEmpty() || table.isForeign()) {
       changes.addAll(last);
       return new Command.ChangeCatalog(
-          tag, changes, notices.isEmpty() ? null : String.join("; ", notices), restarts);
+          tag, changes, warnings.isEmpty() ? null : String.join("; ", warnings), restarts, skipped);
     }
     if (!restarts.isEmpty()) {
       throw StatementErrors.unsupported(

@@ -43,7 +43,8 @@ public record ForeignTablePlanner(DdlScope scope) {
         change instanceof CatalogChange.CreateTable(TableDefinition table)
             ? new CatalogChange.CreateTable(foreign(table, server, statement))
             : change);
-    return new Command.ChangeCatalog(statement.title(), changes, local.notice());
+    return new Command.ChangeCatalog(statement.title(), changes, local.warning())
+        .skipping(local.skipped());
   }
 
   private static TableDefinition foreign(

@@ -100,11 +100,11 @@ public final class ServerPlanner {
   public Command drop(DropStatement statement) {
     DropSet tables = new DropSet(scope, statement.cascade());
     Set<CatalogChange> servers = new LinkedHashSet<>();
-    List<String> notices = new ArrayList<>();
+    List<String> skipped = new ArrayList<>();
     for (SqlNode node : statement.names()) {
       SqlIdentifier name = (SqlIdentifier) node;
       if (statement.ifExists() && scope.catalog().server(CatalogNames.text(name)) == null) {
-        notices.add("server \"" + CatalogNames.text(name) + "\" does not exist, skipping");
+        skipped.add("server \"" + CatalogNames.text(name) + "\" does not exist");
         continue;
       }
       ForeignServer server = ForeignOptions.server(scope, name);
@@ -129,9 +129,10 @@ public final class ServerPlanner {
       servers.add(new CatalogChange.DropServer(server.id()));
     }
     return new Command.ChangeCatalog(
-        statement.title(),
-        Stream.concat(tables.changes(statement).stream(), servers.stream()).toList(),
-        notices.isEmpty() ? null : String.join("; ", notices));
+            statement.title(),
+            Stream.concat(tables.changes(statement).stream(), servers.stream()).toList(),
+            null)
+        .skipping(skipped);
   }
 
   /** Plans CREATE, ALTER and DROP USER MAPPING. */

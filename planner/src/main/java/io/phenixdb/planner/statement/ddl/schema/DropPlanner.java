@@ -39,7 +39,7 @@ public final class DropPlanner {
   private static final int POSTGRES_NAME_BYTES = 63;
 
   private final DdlScope scope;
-  private final List<String> notices = new ArrayList<>();
+  private final List<String> skipped = new ArrayList<>();
   private final List<CatalogChange> tiers = new ArrayList<>();
 
   /** Plans with the catalog and the names of a statement. */
@@ -78,9 +78,10 @@ public final class DropPlanner {
     return Partitions.dropping(
         statement,
         new Command.ChangeCatalog(
-            statement.title(),
-            Stream.concat(drops.changes(statement).stream(), tiers.stream()).toList(),
-            notices.isEmpty() ? null : String.join("; ", notices)),
+                statement.title(),
+                Stream.concat(drops.changes(statement).stream(), tiers.stream()).toList(),
+                null)
+            .skipping(skipped),
         scope);
   }
 
@@ -277,6 +278,6 @@ public final class DropPlanner {
     if (!statement.ifExists()) {
       throw StatementErrors.at(name, state, sentence);
     }
-    notices.add(sentence + ", skipping");
+    skipped.add(sentence);
   }
 }

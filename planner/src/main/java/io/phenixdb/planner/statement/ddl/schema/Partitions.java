@@ -148,7 +148,7 @@ public final class Partitions {
     losing.forEach(table -> changes.add(new CatalogChange.AlterTable(without(table, viewIds))));
     List<Command> steps =
         List.of(
-            new Command.ChangeCatalog(drop.tag(), changes, drop.notice()),
+            drop.with(changes),
             // Afterwards: the foreign keys of the tables that are dropped too do not count.
             new Command.Truncate(List.of(), List.of(), rows));
     return new Command.InSteps(drop.tag(), null, values -> steps);

@@ -167,6 +167,6 @@ public record DdlScope(PlanningContext context, QueryPlanning queries, CatalogNa
 
   /** A definition that finds nothing to do. */
   public static Command skipped(String tag, String notice) {
-    return new Command.ChangeCatalog(tag, List.of(), notice + ", skipping");
+    return new Command.ChangeCatalog(tag, List.of(), null).skipping(List.of(notice));
   }
 }

@@ -73,7 +73,8 @@ public record IndexPlanner(DdlScope scope) {
     QualifiedName name = name(clauses.name(), table.name(), columns.words());
     if (scope.isIndex(name)) {
       if (clauses.ifNotExists()) {
-        return DdlScope.skipped(statement.title(), "index \"" + name.name() + "\" already exists");
+        return DdlScope.skipped(
+            statement.title(), "relation \"" + name.name() + "\" already exists");
       }
       throw taken(statement, name);
     }

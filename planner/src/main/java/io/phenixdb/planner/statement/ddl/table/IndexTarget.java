@@ -48,7 +48,7 @@ record IndexTarget(DdlScope scope, PartitionedRelation relation, @Nullable SqlNo
     if (!scope.isIndex(name)) {
       return null;
     }
-    String message = "index \"" + name.name() + "\" already exists";
+    String message = "relation \"" + name.name() + "\" already exists";
     if (!ifNotExists) {
       throw StatementErrors.at(statement, SqlState.DUPLICATE_TABLE, message);
     }

@@ -76,7 +76,11 @@ public record SequencePlanner(DdlScope scope) {
     return changed.equals(sequence) && !restarts.isEmpty()
         ? restarts.getFirst()
         : new Command.ChangeCatalog(
-            statement.title(), List.of(new CatalogChange.AlterSequence(changed)), null, restarts);
+            statement.title(),
+            List.of(new CatalogChange.AlterSequence(changed)),
+            null,
+            restarts,
+            List.of());
   }
 
   /** What RESTART among some options does; nothing without it. */
