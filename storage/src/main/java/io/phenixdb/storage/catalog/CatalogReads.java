@@ -53,7 +53,10 @@ public final class CatalogReads {
     return new Computed<>(value, new CatalogReads(recorder.finish(), catalog));
   }
 
-  /** Whether a catalog of the same database gives the same results. */
+  /**
+   * Whether a catalog of the same database, or of a branch of the same template, gives the same
+   * results.
+   */
   public boolean holdIn(Catalog catalog) {
     if (confirmed.refersTo(catalog)) {
       return true;

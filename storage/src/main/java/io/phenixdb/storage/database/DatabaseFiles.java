@@ -57,20 +57,20 @@ public final class DatabaseFiles {
     }
     SharedLog shared = options.shared();
     if (shared == null) {
-      return ShardedEngine.open(openIn(directory, options));
+      return ShardedEngine.open(openIn(directory, options, Origin.NONE));
     }
     return shared.recovery() == null
-        ? openIn(directory, options)
-        : Renewal.open(shared, log -> openIn(directory, options.sharedBy(log)));
+        ? openIn(directory, options, Origin.NONE)
+        : Renewal.open(shared, log -> openIn(directory, options.sharedBy(log), Origin.NONE));
   }
 
-  private static StorageDatabase openIn(Path directory, StorageOptions options) {
+  static StorageDatabase openIn(Path directory, StorageOptions options, Origin origin) {
     Encryption encryption = encryption(options, directory, disk(options));
 
     OperationOptions set =
         SettingsFile.read(disk(options), directory, options.operations()).current();
 
-    return open(options, new DerivedIndexes(accelerators(set)), directory, encryption);
+    return open(options, new DerivedIndexes(accelerators(set)), directory, encryption, origin);
   }
 
   private static Accelerators accelerators(OperationOptions options) {
@@ -118,20 +118,26 @@ public final class DatabaseFiles {
   public static StorageEngine open(StorageOptions options, DerivedIndexFactory factory, Disk disk) {
     Path path = options.directory();
     if (path != null) {
-      StorageDatabase database = open(options, factory, path, encryption(options, path, disk));
+      StorageDatabase database =
+          open(options, factory, path, encryption(options, path, disk), Origin.NONE);
       return options.shared() == null ? ShardedEngine.open(database) : database;
     }
-    return inMemory(options, factory, new MemoryImage(empty()));
+    return inMemory(options, factory, new MemoryImage(empty()), Origin.NONE);
   }
 
   /** A database in memory that starts from an image. */
   static StorageEngine inMemory(
-      StorageOptions options, DerivedIndexFactory factory, MemoryImage image) {
+      StorageOptions options, DerivedIndexFactory factory, MemoryImage image, Origin origin) {
     LiveSettings settings =
         new LiveSettings(options, null, SettingsFile.Settings.of(options.operations()), true);
     Shard first =
         new Shard(
-            0, settings, Encryption.none(new LocalDisk()), new SnapshotRegistry(), ShardLogs.WHOLE);
+            0,
+            settings,
+            Encryption.none(new LocalDisk()),
+            new SnapshotRegistry(),
+            ShardLogs.WHOLE,
+            origin);
     return ShardedEngine.open(inMemory(options, factory, first, image));
   }
 
@@ -146,7 +152,8 @@ public final class DatabaseFiles {
       LiveSettings settings,
       Encryption encryption,
       SnapshotRegistry snapshots,
-      ShardLogs logs) {}
+      ShardLogs logs,
+      Origin origin) {}
 
   /** An engine in memory that starts from an image. */
   static StorageDatabase inMemory(
@@ -164,7 +171,8 @@ public final class DatabaseFiles {
         image.catalog(),
         manifest.timestamp(),
         manifest.sequences(),
-        EngineRecovery.openTables(manifest, _ -> false, depot, hot, spill));
+        EngineRecovery.openTables(
+            manifest, _ -> false, shard.origin().footers(), depot, hot, spill));
     return EngineAssembly.start(
         options,
         factory,
@@ -183,7 +191,11 @@ public final class DatabaseFiles {
   }
 
   private static StorageDatabase open(
-      StorageOptions options, DerivedIndexFactory factory, Path path, Encryption encryption) {
+      StorageOptions options,
+      DerivedIndexFactory factory,
+      Path path,
+      Encryption encryption,
+      Origin origin) {
     Disk disk = encryption.disk();
     DatabaseDirectory directory = DatabaseDirectory.open(disk, path, options.create());
     try {
@@ -209,7 +221,7 @@ public final class DatabaseFiles {
           wanted,
           factory,
           directory,
-          new Shard(0, settings, encryption, new SnapshotRegistry(), logs),
+          new Shard(0, settings, encryption, new SnapshotRegistry(), logs, origin),
           manifest);
     } catch (RuntimeException | Error e) {
       directory.close();

@@ -75,7 +75,7 @@ final class EngineAssembly {
             ? new IndexFiles(
                 opened.depot().store(Tier.WARM), state.followers(), opened.manifest().indexes())
             : new IndexFiles(directory, state.followers(), opened.manifest().indexes());
-    state.startFollowing(indexFiles);
+    state.startFollowing(indexFiles, opened.shard().origin().isBranch());
     TimestampSource timestamps = new TimestampSource(options.clock());
     timestamps.startAbove(state.published().timestamp());
     CommitSequencer sequencer =

@@ -21,6 +21,7 @@ import io.phenixdb.storage.runtime.file.ScratchFiles;
 import io.phenixdb.storage.shard.replication.ReplicatedLog;
 import io.phenixdb.storage.table.KeySpill;
 import io.phenixdb.storage.table.TableStore;
+import io.phenixdb.storage.table.segment.SegmentFooters;
 import io.phenixdb.storage.table.state.DatabaseState;
 import io.phenixdb.storage.tier.ObjectStore;
 import io.phenixdb.storage.tier.encryption.Encryption;
@@ -84,6 +85,7 @@ final class EngineRecovery {
         openTables(
             manifest,
             segment -> isLost(encryption, directory.path(), coldFolder, segment),
+            shard.origin().footers(),
             depot,
             hotBudget,
             spill);
@@ -163,6 +165,7 @@ final class EngineRecovery {
   static List<TableStore> openTables(
       Manifest manifest,
       Predicate<SegmentFiles> isLost,
+      SegmentFooters known,
       SegmentStores depot,
       HotBudget hotBudget,
       KeySpill spill) {
@@ -173,7 +176,7 @@ final class EngineRecovery {
       store.restore(
           table.segments().stream()
               .filter(segment -> !isLost.test(segment))
-              .map(depot::open)
+              .map(segment -> depot.open(segment, known))
               .toList(),
           table.frozenBelow(),
           manifest.timestamp());

@@ -19,6 +19,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -92,17 +93,26 @@ final class IndexFiles implements IndexFollowers.SavedIndexes {
 
   @Override
   public @Nullable StructureReader open(long indexId) {
-    IndexFile file = file(indexId);
-    if (file == null) {
-      return null;
+    return later(indexId).get();
+  }
+
+  @Override
+  public Supplier<@Nullable StructureReader> later(long indexId) {
+    if (!(file(indexId) instanceof IndexFile file)) {
+      return () -> null;
     }
+    StructureReader.Source mapped = mappings.map(file);
+    return () -> open(file, mapped);
+  }
+
+  private @Nullable StructureReader open(IndexFile file, StructureReader.@Nullable Source mapped) {
     String name = file.file();
     StructureReader reader =
         new StructureReader(
             (offset, length) -> store.getRange(name, offset, length),
             store.location(name),
             file.sizeBytes());
-    if (mappings.map(file) instanceof StructureReader.Source mapped) {
+    if (mapped != null) {
       reader.offerMapping(mapped);
     }
     try {
@@ -133,7 +143,7 @@ final class IndexFiles implements IndexFollowers.SavedIndexes {
   }
 
   private boolean due(Owner owner, int share) {
-    DerivedIndex index = followers.find(owner.id());
+    DerivedIndex index = followers.findLoaded(owner.id());
     if (index == null || index.unsavedChanges() == 0) {
       return false;
     }
@@ -146,7 +156,7 @@ final class IndexFiles implements IndexFollowers.SavedIndexes {
   /** Writes the files that are due. One that cannot be written stays what it was, or absent. */
   void update(CatalogVersion catalog) {
     for (Owner owner : owners(catalog)) {
-      DerivedIndex index = followers.find(owner.id());
+      DerivedIndex index = followers.findLoaded(owner.id());
       if (index != null && due(owner, CHECKPOINT_SHARE)) {
         long changes = index.unsavedChanges();
         IndexFile newest = file(owner.id());

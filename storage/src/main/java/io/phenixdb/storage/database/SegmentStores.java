@@ -19,6 +19,7 @@ import io.phenixdb.storage.runtime.memory.MemoryPool;
 import io.phenixdb.storage.table.heat.CountMemory;
 import io.phenixdb.storage.table.segment.BlockCache;
 import io.phenixdb.storage.table.segment.Segment;
+import io.phenixdb.storage.table.segment.SegmentFooters;
 import io.phenixdb.storage.table.segment.SegmentWriter;
 import io.phenixdb.storage.tier.FolderObjectStore;
 import io.phenixdb.storage.tier.MemoryObjectStore;
@@ -270,12 +271,14 @@ final class SegmentStores {
       file.disk().delete(file.path());
     }
     verify(store, name, sizeBytes, finished.crc32c());
-    return open(new Segment.Address(id, place.tier(), name, sizeBytes, finished.crc32c()));
+    return open(
+        new Segment.Address(id, place.tier(), name, sizeBytes, finished.crc32c()),
+        SegmentFooters.NONE);
   }
 
-  private Segment open(Segment.Address address) {
+  private Segment open(Segment.Address address, SegmentFooters known) {
     return new Segment(
-        address, store(address.tier()), cache, counts, damage -> repair(address, damage));
+        address, store(address.tier()), cache, counts, known, damage -> repair(address, damage));
   }
 
   /** Has damaged segments on this machine's own disk repaired from now on. */
@@ -323,11 +326,12 @@ final class SegmentStores {
   }
 
   /** Opens a segment of a manifest with its end marks. */
-  Segment open(SegmentFiles files) {
+  Segment open(SegmentFiles files, SegmentFooters known) {
     Segment segment =
         open(
             new Segment.Address(
-                files.id(), files.tier(), files.file(), files.sizeBytes(), files.crc32c()));
+                files.id(), files.tier(), files.file(), files.sizeBytes(), files.crc32c()),
+            known);
     String ends = files.ends();
     if (ends != null) {
       // Not through a mapping, which would outlive this reading and keep Windows from replacing the

@@ -40,7 +40,14 @@ record ShardBranches(ShardGroup group, Supplier<List<StorageDatabase>> shards, L
   }
 
   @Override
-  public StorageEngine openInMemory(StorageOptions options) {
+  public StorageEngine open(StorageOptions options) {
+    return options.directory() instanceof Path directory
+        ? ShardedEngine.open(
+            DatabaseFiles.openIn(directory, options, Origin.of(shards.get().getFirst())))
+        : openInMemory(options);
+  }
+
+  private StorageEngine openInMemory(StorageOptions options) {
     unchanged.lock();
     try {
       if (shards.get().size() > 1) {
@@ -51,7 +58,10 @@ record ShardBranches(ShardGroup group, Supplier<List<StorageDatabase>> shards, L
       StorageDatabase template = shards.get().getFirst();
       template.checkWritable();
       return DatabaseFiles.inMemory(
-          options, template.parts().factory(), template.parts().checkpointer().image());
+          options,
+          template.parts().factory(),
+          template.parts().checkpointer().image(),
+          Origin.of(template));
     } finally {
       unchanged.unlock();
     }

@@ -110,7 +110,12 @@ record ShardFiles(StorageDatabase.Parts first) {
     return open(
         options(number).sharedBy(log),
         new DatabaseFiles.Shard(
-            number, first.settings(), encryption, new SnapshotRegistry(), ShardLogs.WHOLE));
+            number,
+            first.settings(),
+            encryption,
+            new SnapshotRegistry(),
+            ShardLogs.WHOLE,
+            Origin.NONE));
   }
 
   private StorageDatabase open(StorageOptions options, DatabaseFiles.Shard shard) {
@@ -155,7 +160,7 @@ record ShardFiles(StorageDatabase.Parts first) {
 
   private DatabaseFiles.Shard shard(int number, ShardLogs logs) {
     return new DatabaseFiles.Shard(
-        number, first.settings(), first.encryption(), first.state().snapshots(), logs);
+        number, first.settings(), first.encryption(), first.state().snapshots(), logs, Origin.NONE);
   }
 
   /** The audit trail, access events and learning belong to shard 0. */

@@ -19,10 +19,12 @@ public interface BranchSource {
   void writeTo(Path directory, Runnable check);
 
   /**
-   * Opens a branch of a database in memory. The caller closes it.
+   * Opens a branch, which loads each vector, text and graph index when that is first used. The
+   * caller closes it.
    *
-   * @param options of a database in memory
-   * @throws DatabaseException 0A000 if the database has shards
+   * @param options of a new branch in memory, or of the directory that {@link #writeTo} has just
+   *     written
+   * @throws DatabaseException 0A000 if the database is in memory and has shards
    */
-  StorageEngine openInMemory(StorageOptions options);
+  StorageEngine open(StorageOptions options);
 }

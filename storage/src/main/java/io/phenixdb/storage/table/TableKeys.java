@@ -37,7 +37,7 @@ public final class TableKeys {
   private static final Logger LOGGER = LoggerFactory.getLogger(TableKeys.class);
 
   /** Fewer unsorted rows are left to the next reader. */
-  private static final int MIN_SORTED_ROWS = 1_024;
+  static final int MIN_SORTED_ROWS = 1_024;
 
   /**
    * While a table is written, an index that is not read sorts at least this many rows at a time.

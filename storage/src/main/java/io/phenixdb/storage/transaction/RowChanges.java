@@ -68,13 +68,18 @@ final class RowChanges {
     return rowIds;
   }
 
+  private TableWriteSet writesTo(TableDefinition table) {
+    system.state().followers().loadThoseOf(table.id());
+    return writes.table(table.id());
+  }
+
   private long[] store(
       TableDefinition table, Batch rows, @Nullable BitSet changed, boolean ofCommitted) {
     transaction.schemaLocks().write(table);
     ColumnVector[] columns = RowChecks.check(table, rows);
 
     int position = writes.position();
-    TableWriteSet own = writes.table(table.id());
+    TableWriteSet own = writesTo(table);
     int from = own.ordinals();
     long[] rowIds = own.append(table.columnIds(), columns, rows.size());
     writes.inserted(own, from, ofCommitted ? changed : null);
@@ -104,7 +109,7 @@ final class RowChanges {
   void release(TableDefinition table, long[] rowIds, boolean removesKeys) {
     transaction.schemaLocks().write(table);
     transaction.rowLocks().lockForWrite(table, rowIds, rowIds.length, removesKeys);
-    writes.end(writes.table(table.id()), rowIds, rowIds.length, false, false);
+    writes.end(writesTo(table), rowIds, rowIds.length, false, false);
   }
 
   /**
@@ -130,7 +135,7 @@ final class RowChanges {
     transaction.schemaLocks().write(table);
     transaction.rowLocks().lockForWrite(table, rowIds, count, true);
     int position = writes.position();
-    writes.end(writes.table(table.id()), rowIds, count, false, true);
+    writes.end(writesTo(table), rowIds, count, false, true);
     if (table.versioning() != null
         && writes.operation(position) instanceof WriteSet.Operation.Ended ended) {
       new RowVersions(transaction, table).keep(ended.rowIds());
@@ -167,8 +172,7 @@ final class RowChanges {
     for (int i = 0; i < rows.size(); i++) {
       ofCommitted &= rowIds[i] > 0;
     }
-    writes.end(
-        writes.table(table.id()), rowIds, rows.size(), true, UniqueKeys.mayChange(table, changed));
+    writes.end(writesTo(table), rowIds, rows.size(), true, UniqueKeys.mayChange(table, changed));
     try {
       long[] added = append(table, replaced == null ? rows : replaced.rows(), changed, ofCommitted);
       if (versions != null && replaced != null) {

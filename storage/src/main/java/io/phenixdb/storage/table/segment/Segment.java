@@ -82,13 +82,14 @@ public final class Segment {
         store,
         cache,
         new CountMemory(0),
+        SegmentFooters.NONE,
         damage -> {
           throw damage;
         });
   }
 
   /**
-   * Opens a segment: reads and verifies its footer.
+   * Opens a segment: reads and verifies its footer, unless that is known.
    *
    * @param counts what counting its reads may take
    * @param repair is notified of corruption; returns once the object is repaired, or throws
@@ -99,6 +100,7 @@ public final class Segment {
       ObjectStore store,
       BlockCache cache,
       CountMemory counts,
+      SegmentFooters known,
       Consumer<DatabaseException> repair) {
     this.repair = repair;
     this.id = address.id();
@@ -108,7 +110,7 @@ public final class Segment {
     this.sizeBytes = address.sizeBytes();
     this.crc32c = address.crc32c();
     this.store = store;
-    this.footer = readableFooter();
+    this.footer = known.find(name) instanceof SegmentFooter found ? found : readableFooter();
     this.columnIds = footer.columns().stream().mapToInt(column -> column.id()).toArray();
     this.reader = new BlockReader(store, name, footer, this::repair);
     this.starts = starts(footer.blocks());
@@ -194,6 +196,10 @@ public final class Segment {
 
   private DatabaseException damaged(long offset, String what) {
     return BlockReader.damaged(location(), offset, what);
+  }
+
+  SegmentFooter footer() {
+    return footer;
   }
 
   /** Unique within the database. */

@@ -211,8 +211,10 @@ public final class DatabaseState {
   /**
    * Recovery is over: derived indexes are restored or built now and follow each commit from here
    * on.
+   *
+   * @param deferring whether each index is restored only at its first use
    */
-  public void startFollowing(IndexFollowers.SavedIndexes saved) {
+  public void startFollowing(IndexFollowers.SavedIndexes saved, boolean deferring) {
     following = true;
     if (!log.isShared()) { // In a cluster, the leader may still commit them.
       for (TableDefinition table : published.catalog().storedTables()) {
@@ -222,7 +224,11 @@ public final class DatabaseState {
     keepForOtherNodes(published.timestamp(), published.catalog());
     // What has ended by now is not given to them, so they need not be told that it is dead.
     tables.values().forEach(store -> store.purge(published.timestamp()));
-    followers.reconcile(published.catalog(), published.timestamp(), saved);
+    if (deferring) {
+      followers.defer(published.catalog(), published.timestamp(), saved);
+    } else {
+      followers.reconcile(published.catalog(), published.timestamp(), saved);
+    }
   }
 
   /** Replays a SEQUENCE record. */

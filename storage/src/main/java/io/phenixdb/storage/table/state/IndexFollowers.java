@@ -54,6 +54,8 @@ public final class IndexFollowers {
   private final LongFunction<@Nullable TableStore> stores;
   private final Map<Long, DerivedIndex> indexes = new ConcurrentHashMap<>();
 
+  private final DeferredIndexes deferred = new DeferredIndexes();
+
   /** Indexes that are being made, and what each will take beyond what it has by then. */
   private final Map<DerivedIndex, Long> inTheMaking = new ConcurrentHashMap<>();
 
@@ -71,12 +73,18 @@ public final class IndexFollowers {
 
   /** The index of a catalog object, or null when it is not built yet or gone. */
   public @Nullable DerivedIndex find(long objectId) {
+    deferred.load(objectId);
     return indexes.get(objectId);
   }
 
-  /** All indexes. */
-  public List<DerivedIndex> all() {
-    return List.copyOf(indexes.values());
+  /** The same, but null also for a deferred index that has not been used. */
+  public @Nullable DerivedIndex findLoaded(long objectId) {
+    return indexes.get(objectId);
+  }
+
+  /** Loads the deferred indexes of a table, so that a commit to it need not do so. */
+  public void loadThoseOf(long tableId) {
+    deferred.loadThoseOf(tableId);
   }
 
   /** What indexes have saved, by the ids of their definitions; null where there is nothing. */
@@ -87,6 +95,11 @@ public final class IndexFollowers {
 
     /** A reader from the start. */
     @Nullable StructureReader open(long indexId);
+
+    /** Opens what is saved now, for any thread and until the index is saved again or dropped. */
+    default Supplier<@Nullable StructureReader> later(long indexId) {
+      return () -> open(indexId);
+    }
   }
 
   /** Closes the indexes that a catalog no longer has, and builds those that it has in addition. */
@@ -102,7 +115,21 @@ public final class IndexFollowers {
     buildMissing(wanted, timestamp, saved);
   }
 
+  /** Restores each index of a catalog at its first use. There must be no indexes yet. */
+  void defer(CatalogVersion catalog, long timestamp, SavedIndexes saved) {
+    addedPlans(CatalogVersion.empty(), catalog)
+        .forEach((id, plan) -> {
+          Supplier<@Nullable StructureReader> structure = saved.later(id);
+          deferred.add(
+              id,
+              plan.tables().stream().map(TableDefinition::id).toList(),
+              () ->
+                  pinning(() -> indexes.put(id, restoreOrBuild(plan, timestamp, structure.get()))));
+        });
+  }
+
   private void drop(long id) {
+    deferred.cancel(id);
     if (indexes.remove(id) instanceof DerivedIndex dropped) {
       snapshots.whenUnpinned(() -> close(dropped));
     }
@@ -338,10 +365,16 @@ public final class IndexFollowers {
 
   /** Whether a table has a vector, text or graph index. */
   public boolean follow(long tableId) {
-    return !followers(tableId).isEmpty();
+    // In this order: an index is published before it is no longer deferred.
+    return deferred.follow(tableId) || !loadedFollowers(tableId).isEmpty();
   }
 
   private List<DerivedIndex> followers(long tableId) {
+    deferred.loadThoseOf(tableId);
+    return loadedFollowers(tableId);
+  }
+
+  private List<DerivedIndex> loadedFollowers(long tableId) {
     if (indexes.isEmpty()) {
       return List.of();
     }
@@ -373,7 +406,7 @@ public final class IndexFollowers {
 
   /** Whether there is no index, and none is being built. */
   public boolean isEmpty() {
-    return indexes.isEmpty() && inTheMaking.isEmpty();
+    return deferred.isEmpty() && indexes.isEmpty() && inTheMaking.isEmpty();
   }
 
   /** Background work of all indexes. */
@@ -383,7 +416,8 @@ public final class IndexFollowers {
       maintenance.lock();
       try {
         if (indexes.get(id) instanceof DerivedIndex index) {
-          PacedTasks.run(pacer, () -> !maintenance.hasQueuedThreads(), () -> maintain(index));
+          PacedTasks.run(
+              pacer, () -> !maintenance.hasQueuedThreads(), () -> pinning(index::maintain));
         }
       } catch (RuntimeException e) {
         failure = e; // The other indexes have their turn first.
@@ -396,12 +430,11 @@ public final class IndexFollowers {
     }
   }
 
-  /** It may read from segments: a snapshot keeps them there. */
-  private void maintain(DerivedIndex index) {
+  /** The work may read from segments: a snapshot keeps them there. */
+  private void pinning(Runnable work) {
     SnapshotRegistry.Pin pin = snapshots.pin(() -> Long.MAX_VALUE);
     try {
-      index.maintain();
-
+      work.run();
     } finally {
       snapshots.unpin(pin);
     }
@@ -430,6 +463,7 @@ public final class IndexFollowers {
 
   /** Closes all indexes. */
   public void close() {
+    deferred.cancelAll();
     indexes.values().forEach(this::close);
     indexes.clear();
   }
