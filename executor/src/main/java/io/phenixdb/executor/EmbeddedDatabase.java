@@ -69,6 +69,7 @@ import io.phenixdb.planner.CalcitePlanner;
 import io.phenixdb.planner.PlannerPreload;
 import io.phenixdb.planner.ReservedFunctionNames;
 import io.phenixdb.planner.StatementPlanner;
+import io.phenixdb.planner.cache.PlanCache;
 import io.phenixdb.planner.catalog.context.GeneratedKeys;
 import io.phenixdb.planner.catalog.context.PlanningContext;
 import io.phenixdb.planner.catalog.embedding.TextEmbedder;
@@ -150,7 +151,7 @@ public final class EmbeddedDatabase implements Database {
 
   /** The database of an engine that was opened with the same options; it closes the engine. */
   public static Database over(StorageEngine engine, DatabaseOptions options) {
-    return over(engine, options, null, null);
+    return over(engine, options, null, null, null);
   }
 
   /** The main database, or with a name and what is shared another one. */
@@ -158,10 +159,11 @@ public final class EmbeddedDatabase implements Database {
       StorageEngine engine,
       DatabaseOptions options,
       @Nullable String name,
-      @Nullable Shared shared) {
+      @Nullable Shared shared,
+      @Nullable PlanCache plans) {
     try {
       LocalFiles files = new LocalFiles();
-      StatementPlanner planner = new CalcitePlanner(files, new ConstantFolding());
+      StatementPlanner planner = new CalcitePlanner(files, new ConstantFolding(), plans);
       DatabaseFunctions functions =
           new DatabaseFunctions(
               planner.functions(),
@@ -359,8 +361,12 @@ public final class EmbeddedDatabase implements Database {
     }
   }
 
-  private Database openOther(String otherName, StorageEngine otherEngine, DatabaseOptions options) {
-    return over(otherEngine, options, otherName, shared);
+  private Database openOther(
+      String otherName,
+      StorageEngine otherEngine,
+      DatabaseOptions options,
+      @Nullable PlanCache plans) {
+    return over(otherEngine, options, otherName, shared, plans);
   }
 
   @Override

@@ -9,19 +9,18 @@ import io.phenixdb.parser.graph.EntityStatement;
 import io.phenixdb.parser.statement.ExplainStatement;
 import io.phenixdb.parser.tree.Statement;
 import io.phenixdb.planner.binder.value.TypingTrace;
+import io.phenixdb.planner.cache.PlanCache;
+import io.phenixdb.planner.cache.PlanCache.PlannedTemplate;
 import io.phenixdb.planner.cache.literal.LiteralTemplate;
 import io.phenixdb.planner.cache.literal.TemplatePlan;
 import io.phenixdb.planner.cache.literal.TemplatePlanner;
 import io.phenixdb.planner.cache.parameter.ParameterCasts;
 import io.phenixdb.planner.cache.parameter.ParameterUse;
 import io.phenixdb.planner.cache.parameter.ParameterUses;
-import io.phenixdb.planner.catalog.context.GeneratedKeys;
-import io.phenixdb.planner.catalog.context.OptimizerSettings;
 import io.phenixdb.planner.catalog.context.PlanningContext;
 import io.phenixdb.planner.catalog.context.Warnings;
 import io.phenixdb.planner.catalog.file.FileTables;
 import io.phenixdb.planner.catalog.registered.RegisteredFunctions;
-import io.phenixdb.planner.catalog.statistics.Corrections;
 import io.phenixdb.planner.logical.lookup.BuiltInCalls;
 import io.phenixdb.planner.logical.lookup.NameSuggestions;
 import io.phenixdb.planner.lowering.distribute.FragmentPlanner;
@@ -35,11 +34,8 @@ import io.phenixdb.planner.plan.command.ShownResults;
 import io.phenixdb.planner.plan.command.StatementTag;
 import io.phenixdb.planner.plan.command.Substatement;
 import io.phenixdb.planner.plan.physical.ConstantEvaluation;
-import io.phenixdb.planner.plan.physical.FileReads;
-import io.phenixdb.planner.plan.physical.ForeignReads;
 import io.phenixdb.planner.plan.physical.PhysicalPlan;
 import io.phenixdb.planner.plan.physical.ReferentialUpdate;
-import io.phenixdb.planner.plan.physical.TableReads;
 import io.phenixdb.planner.plan.verification.Verification;
 import io.phenixdb.planner.rewrite.graph.EntityStatements;
 import io.phenixdb.planner.rewrite.routine.DeclaredType;
@@ -65,17 +61,11 @@ import io.phenixdb.planner.syntax.error.PlanningLimits;
 import io.phenixdb.planner.syntax.stored.DialectComment;
 import io.phenixdb.storage.catalog.Catalog;
 import io.phenixdb.storage.catalog.CatalogChange;
-import io.phenixdb.storage.catalog.CatalogReads;
 import io.phenixdb.storage.catalog.Dialect;
-import io.phenixdb.storage.catalog.TableDefinition;
-import io.phenixdb.storage.catalog.access.TokenLimits;
 import io.phenixdb.storage.engine.RowRules;
 import io.phenixdb.storage.runtime.memory.Caches;
-import io.phenixdb.storage.runtime.schedule.Turns;
 import java.lang.invoke.MethodHandles;
-import java.util.ArrayList;
 import java.util.BitSet;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
@@ -86,18 +76,9 @@ import org.apache.calcite.rex.RexSimplify;
 import org.apache.calcite.sql.SqlNode;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The planner: parse, bind, rewrite by a fixed program, lower. Thread-safe.
- *
- * <p>Plans of queries and modifications are kept, keyed by text, user, search path, the settings
- * that planning reads, and the versions of the statistics and the Java functions. A cached plan is
- * invalidated when one of its catalog lookups has another result, or when the size of a table that
- * it reads changes by an order of magnitude. Statements that differ only in literals share the
- * plans of their template.
- */
+/** The planner: parse, bind, rewrite by a fixed program, lower. Thread-safe. */
 public final class CalcitePlanner implements StatementPlanner {
-  private static final int CACHED_PLANS = 2_000;
-  private static final int PLANS_A_TEMPLATE = 8;
+  private static final int CACHED_TEXTS = 2_000;
   private static final int CACHED_TEXT_CHARACTERS = 20_000;
 
   static {
@@ -108,12 +89,11 @@ public final class CalcitePlanner implements StatementPlanner {
         .setClassAssertionStatus(RexSimplify.class.getName(), false);
   }
 
-  private final Cache<Key, Cached> cache = Caches.builder().maximumSize(CACHED_PLANS).build();
-  private final Cache<Key, List<CachedTemplate>> templatePlans =
-      Caches.builder().maximumSize(CACHED_PLANS).build();
+  private final PlanCache cache = new PlanCache();
+  private final @Nullable PlanCache shared;
   private final TemplatePlanner templates = new TemplatePlanner();
   private final Cache<String, Map<Integer, ParameterUse>> uses =
-      Caches.builder().maximumSize(CACHED_PLANS).build();
+      Caches.builder().maximumSize(CACHED_TEXTS).build();
   private final Verification verification = new Verification();
   private final CommandPlanner commands = new CommandPlanner();
   private final PlannerServices services;
@@ -125,7 +105,18 @@ public final class CalcitePlanner implements StatementPlanner {
    * @param constants computes constant expressions
    */
   public CalcitePlanner(FileTables files, ConstantEvaluation constants) {
-    this(files, constants, new RegisteredFunctions(), null);
+    this(files, constants, null);
+  }
+
+  /**
+   * The planner of a database that may be a branch.
+   *
+   * @param shared the plans of all branches of its template, or null. A branch uses them until it
+   *     is analyzed or gets a Java function.
+   */
+  public CalcitePlanner(
+      FileTables files, ConstantEvaluation constants, @Nullable PlanCache shared) {
+    this(files, constants, new RegisteredFunctions(), null, shared);
   }
 
   /** A planner that hands bound queries to a substitute for the optimizer, unless that is null. */
@@ -134,64 +125,20 @@ public final class CalcitePlanner implements StatementPlanner {
       ConstantEvaluation constants,
       RegisteredFunctions functions,
       @Nullable QuerySubstitute substitute) {
+    this(files, constants, functions, substitute, null);
+  }
+
+  private CalcitePlanner(
+      FileTables files,
+      ConstantEvaluation constants,
+      RegisteredFunctions functions,
+      @Nullable QuerySubstitute substitute,
+      @Nullable PlanCache shared) {
     this.services =
         new PlannerServices(
             new PropertyGraphSupport(files, functions), constants, functions, substitute);
-    functions.onChange(cache::invalidateAll);
-    functions.onChange(templatePlans::invalidateAll);
-  }
-
-  /** What a plan depends on; {@code statement} is a text with its casts, or a template. */
-  private record Key(
-      Object statement,
-      long functionsVersion,
-      String user,
-      List<String> searchPath,
-      long statisticsVersion,
-      Corrections corrections,
-      OptimizerSettings optimizer,
-      boolean exactSearch,
-      Dialect dialect,
-      boolean externalAccess,
-      boolean rowSecurity,
-      boolean styledDates,
-      List<Object> token,
-      GeneratedKeys generatedKeys) {
-    Key(Object statement, long functionsVersion, PlanningContext context) {
-      this(
-          statement,
-          functionsVersion,
-          context.user(),
-          context.searchPath(),
-          context.statistics().version(),
-          context.statistics().corrections(),
-          context.optimizer(),
-          context.exactSearch(),
-          context.dialect(),
-          context.externalAccess(),
-          context.rowSecurity(),
-          context.styledDates(),
-          // Tokens that differ only in their tenant share plans.
-          context.token() instanceof TokenLimits token
-              ? List.of(token.tables(), token.actions(), token.isNarrowed())
-              : List.of(),
-          context.generatedKeys());
-    }
-  }
-
-  /** The plan of a template for some values; null when the template has none. */
-  private record CachedTemplate(
-      @Nullable TemplatePlan plan, Map<Long, Integer> magnitudes, CatalogReads reads) {}
-
-  /** A plan with its warnings, and the magnitudes of the tables that it was chosen by. */
-  private record Cached(
-      Warnings.Collected<PlannedStatement> statement,
-      Map<Long, Integer> magnitudes,
-      CatalogReads reads,
-      Turns renewal) {
-    boolean holdsIn(PlanningContext context) {
-      return reads.holdIn(context.catalog()) && stillFits(magnitudes, context);
-    }
+    this.shared = shared;
+    functions.onChange(cache::clear);
   }
 
   /** See {@link PlannerPreload}. The sample statement only loads the parser's classes. */
@@ -293,40 +240,16 @@ public final class CalcitePlanner implements StatementPlanner {
             && context.resolution().binding() == null
             && context.catalog().isCommitted()
             && sql.length() <= CACHED_TEXT_CHARACTERS;
-    Key key = new Key(source, functions().version(), context);
-    Cached cached = cacheable ? cache.getIfPresent(key) : null;
-    if (cached == null) {
-      return planAndKeep(context, planning, cacheable ? key : null);
-    }
-    if (cached.holdsIn(context)) {
-      return cached.statement().replay();
-    }
-    // After a schema change, all sessions would make the same plan at once.
-    return cached
-        .renewal()
-        .inTurn(() ->
-            cache.getIfPresent(key) instanceof Cached renewed && renewed.holdsIn(context)
-                ? renewed.statement().replay()
-                : planAndKeep(context, planning, key));
+    return cacheable
+        ? cacheFor(context).plan(source, functions().version(), context, planning)
+        : planning.apply(context);
   }
 
-  private PlannedStatement planAndKeep(
-      PlanningContext context,
-      Function<PlanningContext, PlannedStatement> planning,
-      @Nullable Key key) {
-    var computed = context.recording(recorded -> Warnings.collect(() -> planning.apply(recorded)));
-    PlannedStatement planned = computed.value().replay();
-    PhysicalPlan plan = physicalPlan(planned);
-    if (key != null
-        && plan != null
-        && !FileReads.in(plan)
-        && (context.catalog().servers().isEmpty() || !ForeignReads.in(plan))) {
-      cache.put(
-          key,
-          new Cached(
-              computed.value(), magnitudes(planned, context), computed.reads(), new Turns()));
-    }
-    return planned;
+  /** The versions of statistics and functions say nothing across databases, unless they are 0. */
+  private PlanCache cacheFor(PlanningContext context) {
+    return shared != null && functions().version() == 0 && context.statistics().version() == 0
+        ? shared
+        : cache;
   }
 
   @Override
@@ -346,14 +269,6 @@ public final class CalcitePlanner implements StatementPlanner {
     return planAnew(sql, context, casts, new SampleValues(values));
   }
 
-  private static @Nullable PhysicalPlan physicalPlan(PlannedStatement planned) {
-    return switch (planned) {
-      case PlannedStatement.Query query -> query.plan();
-      case PlannedStatement.Modification modification -> modification.plan();
-      default -> null;
-    };
-  }
-
   @Override
   public @Nullable LiteralTemplate template(String sql, Catalog catalog, Dialect dialect) {
     return templates.template(sql, catalog, dialect);
@@ -361,29 +276,9 @@ public final class CalcitePlanner implements StatementPlanner {
 
   @Override
   public @Nullable TemplatePlan plan(LiteralTemplate template, PlanningContext context) {
-    Key key = new Key(template.key(), functions().version(), context);
-    List<CachedTemplate> kept = new ArrayList<>();
-    for (CachedTemplate cached : templatePlans.get(key, unused -> List.of())) {
-      TemplatePlan plan = cached.plan();
-      if (cached.reads().holdIn(context.catalog()) && stillFits(cached.magnitudes(), context)) {
-        if (plan == null || plan.estimates().holdFor(template.values())) {
-          return plan;
-        }
-        kept.add(cached);
-      }
-    }
-    var computed = context.recording(recorded -> planTemplate(template, recorded));
-    TemplatePlan plan = computed.value().plan();
-    // A refusal holds for all values, so it goes behind the plans that were accepted.
-    kept.add(
-        plan == null ? kept.size() : 0,
-        new CachedTemplate(
-            plan, magnitudes(computed.value().written(), context), computed.reads()));
-    templatePlans.put(key, kept.stream().limit(PLANS_A_TEMPLATE).toList());
-    return plan;
+    return cacheFor(context)
+        .planTemplate(template, functions().version(), context, now -> planTemplate(template, now));
   }
-
-  private record PlannedTemplate(PlannedStatement written, @Nullable TemplatePlan plan) {}
 
   private PlannedTemplate planTemplate(LiteralTemplate template, PlanningContext context) {
     TemplatePlanner.Planning planning =
@@ -535,7 +430,8 @@ public final class CalcitePlanner implements StatementPlanner {
       SqlNode statement, PlanningContext context, Map<String, DeclaredType.Row> tables) {
     PlannedStatement planned =
         verification.during(context.optimizer(), () -> planTree(statement, context, tables));
-    if (context.optimizer().verification() && physicalPlan(planned) instanceof PhysicalPlan plan) {
+    if (context.optimizer().verification()
+        && PlannedStatement.physicalPlan(planned) instanceof PhysicalPlan plan) {
       verification.finish(plan);
     }
     return planned;
@@ -583,40 +479,5 @@ public final class CalcitePlanner implements StatementPlanner {
             ? scope.query(statement)
             : StatementAuthorization.authorize(planned, context, scope::isAuthorized);
     return services.substitute() == null ? FragmentPlanner.plan(local, context) : local;
-  }
-
-  private static boolean stillFits(Map<Long, Integer> magnitudes, PlanningContext context) {
-    for (Map.Entry<Long, Integer> entry : magnitudes.entrySet()) {
-      int now = magnitude(context.statistics().rows(entry.getKey()));
-      if (Math.abs(now - entry.getValue()) > 1) {
-        return false;
-      }
-    }
-    return true;
-  }
-
-  /** The power of four next to a number of rows. */
-  private static int magnitude(double rows) {
-    return (int) Math.round(Math.log(Math.max(16, rows)) / Math.log(4));
-  }
-
-  private static Map<Long, Integer> magnitudes(PlannedStatement planned, PlanningContext context) {
-    Map<Long, Integer> magnitudes = new HashMap<>();
-    PhysicalPlan plan = physicalPlan(planned);
-    if (plan != null) {
-      collect(plan, context, magnitudes);
-    }
-    return magnitudes;
-  }
-
-  private static void collect(
-      PhysicalPlan plan, PlanningContext context, Map<Long, Integer> magnitudes) {
-    TableDefinition table = TableReads.table(plan);
-    // A lookup of a unique key is the best plan for a table of any size.
-    if (table != null
-        && !(plan instanceof PhysicalPlan.KeyLookup lookup && lookup.index() == null)) {
-      magnitudes.put(table.id(), magnitude(context.statistics().rows(table.id())));
-    }
-    plan.inputs().forEach(input -> collect(input, context, magnitudes));
   }
 }

@@ -27,6 +27,24 @@ final class LargeBranch {
   private static final int BATCH_ROWS = 5_000;
   private static final int BRANCHES = 3;
 
+  /** Each loads one index of the branch. */
+  private static final List<Search> SEARCHES =
+      List.of(
+          new Search(
+              "vector",
+              "SELECT id FROM doc ORDER BY embedding <-> (SELECT embedding FROM doc WHERE id = 7) LIMIT 10",
+              10),
+          new Search(
+              "text",
+              "SELECT id FROM doc WHERE MATCH (title) AGAINST ('topic7') ORDER BY MATCH (title) AGAINST ('topic7') DESC LIMIT 1",
+              1),
+          new Search(
+              "graph",
+              "SELECT * FROM GRAPH_TABLE (tree MATCH (a WHERE a.id = 7)-[]->{1,1}(b) COLUMNS (b.id))",
+              1));
+
+  private record Search(String index, String sql, int rows) {}
+
   private LargeBranch() {}
 
   /** Loads a database into an absent folder, and prints what each of a few branches takes. */
@@ -41,25 +59,27 @@ final class LargeBranch {
         Application.execute(main, "CREATE DATABASE b TEMPLATE postgres");
         long created = System.nanoTime();
         long cpu = ProcessClock.cpuNanos() - cpuStart;
-        try (Connection branch = DriverManager.getConnection(url + ";database=b")) {
-          Application.requireRows(
-              branch,
-              "SELECT id FROM doc ORDER BY embedding <=> (SELECT embedding FROM doc WHERE id = 7) LIMIT 10",
-              10);
-        }
-        long searched = System.nanoTime();
-        long temporary = temporaryBytes(directory.resolve("databases"));
         out.printf(
-                Locale.ROOT,
-                "Branch of %.2f GB on disk: %.0f ms (%.0f ms of CPU), first search %.0f ms;"
-                    + " %.4f %% more space, and %.2f %% in temporary files while it is open%n",
-                before / 1e9,
-                (created - start) / 1e6,
-                cpu / 1e6,
-                (searched - created) / 1e6,
-                100.0 * (usedBytes(directory) - before) / before,
-                100.0 * temporary / before)
-            .flush();
+            Locale.ROOT,
+            "Branch of %.2f GB on disk: %.0f ms (%.0f ms of CPU), %.4f %% more space%n",
+            before / 1e9,
+            (created - start) / 1e6,
+            cpu / 1e6,
+            100.0 * (usedBytes(directory) + temporaryBytes(directory) - before) / before);
+        try (Connection branch = DriverManager.getConnection(url + ";database=b")) {
+          for (Search search : SEARCHES) {
+            long begun = System.nanoTime();
+            Application.requireRows(branch, search.sql(), search.rows());
+            long nanos = System.nanoTime() - begun;
+            out.printf(
+                    Locale.ROOT,
+                    "  first %s search: %.0f ms, then %.2f %% in temporary files%n",
+                    search.index(),
+                    nanos / 1e6,
+                    100.0 * temporaryBytes(directory) / before)
+                .flush();
+          }
+        }
         Application.execute(main, "DROP DATABASE b");
       }
     }
@@ -96,7 +116,7 @@ final class LargeBranch {
         "CREATE VECTOR INDEX ON doc (embedding)",
         "CREATE FULLTEXT INDEX ON doc (title)",
         """
-        CREATE PROPERTY GRAPH tree VERTEX TABLES (doc KEY (id) NO PROPERTIES)
+        CREATE PROPERTY GRAPH tree VERTEX TABLES (doc KEY (id) PROPERTIES (id))
           EDGE TABLES (doc AS child KEY (id) SOURCE KEY (id) REFERENCES doc (id)
             DESTINATION KEY (parent) REFERENCES doc (id) NO PROPERTIES)\
         """,
@@ -112,8 +132,9 @@ final class LargeBranch {
     return vector;
   }
 
-  /** The bytes of the deleted files below a folder that are still mapped; 0 except on Linux. */
-  private static long temporaryBytes(Path folder) throws IOException {
+  /** The bytes of the deleted files of the branches that are still mapped; 0 except on Linux. */
+  private static long temporaryBytes(Path directory) throws IOException {
+    Path folder = directory.resolve("databases");
     Path mappings = Path.of("/proc/self/maps");
     long bytes = 0;
     for (String line : Files.exists(mappings) ? Files.readAllLines(mappings) : List.<String>of()) {

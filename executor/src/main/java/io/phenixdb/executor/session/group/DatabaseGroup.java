@@ -6,6 +6,7 @@ import io.phenixdb.executor.session.Database;
 import io.phenixdb.executor.session.DatabaseOptions;
 import io.phenixdb.executor.session.Databases;
 import io.phenixdb.executor.session.SessionRegistry;
+import io.phenixdb.planner.cache.PlanCache;
 import io.phenixdb.storage.catalog.Catalog;
 import io.phenixdb.storage.catalog.CatalogChange;
 import io.phenixdb.storage.catalog.access.ObjectOwner;
@@ -21,6 +22,7 @@ import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -56,6 +58,10 @@ public final class DatabaseGroup implements Databases {
   private final @Nullable DatabaseFolders folders;
   private final Set<String> others = new ConcurrentSkipListSet<>();
   private final Map<String, Open> open = new ConcurrentHashMap<>();
+
+  /** By template, what its branches have planned. Guarded by the lock. */
+  private final Map<Database, PlanCache> branchPlans = new IdentityHashMap<>();
+
   private final ReentrantLock lock = new ReentrantLock();
   private boolean closed;
 
@@ -64,8 +70,13 @@ public final class DatabaseGroup implements Databases {
   /** Makes another database of the group. */
   @FunctionalInterface
   public interface Opener {
-    /** The database of an engine that was opened with these options; it closes the engine. */
-    Database over(String name, StorageEngine engine, DatabaseOptions options);
+    /**
+     * The database of an engine that was opened with these options; it closes the engine.
+     *
+     * @param plans those that it shares with other branches of its template, or null
+     */
+    Database over(
+        String name, StorageEngine engine, DatabaseOptions options, @Nullable PlanCache plans);
   }
 
   /**
@@ -123,7 +134,7 @@ public final class DatabaseGroup implements Databases {
   private Database open(String name) {
     requireExists(name);
     if (!open.containsKey(name)) {
-      open.put(name, start(name, DatabaseFiles::open));
+      open.put(name, start(name, DatabaseFiles::open, null));
     }
     return requireNonNull(open.get(name)).database();
   }
@@ -135,7 +146,8 @@ public final class DatabaseGroup implements Databases {
     }
   }
 
-  private Open start(String name, Function<StorageOptions, StorageEngine> engine) {
+  private Open start(
+      String name, Function<StorageOptions, StorageEngine> engine, @Nullable PlanCache plans) {
     StorageOptions own = options.storage();
     HotShare share =
         own.hotMemory().share() instanceof HotShare first ? first.sibling() : new HotShare();
@@ -159,7 +171,10 @@ public final class DatabaseGroup implements Databases {
       started =
           new Open(
               opener.over(
-                  name, engine.apply(storage), new DatabaseOptions(storage, options.memoryBytes())),
+                  name,
+                  engine.apply(storage),
+                  new DatabaseOptions(storage, options.memoryBytes()),
+                  plans),
               share);
     } catch (RuntimeException failure) {
       share.leave();
@@ -184,6 +199,7 @@ public final class DatabaseGroup implements Databases {
     try {
       database.database().close();
     } finally {
+      branchPlans.remove(database.database());
       database.memory().leave();
       sessions.forgetDatabase(name);
     }
@@ -201,7 +217,7 @@ public final class DatabaseGroup implements Databases {
           }
           Open created =
               template == null
-                  ? start(name, DatabaseFiles::open)
+                  ? start(name, DatabaseFiles::open, null)
                   : branch(get(template), name, check);
           try {
             prepare(created.database().engine(), owner);
@@ -219,8 +235,9 @@ public final class DatabaseGroup implements Databases {
   /** Opens a new database that shares the segments and index files of another. */
   private Open branch(Database template, String name, Runnable check) {
     BranchSource source = template.engine().branches();
+    PlanCache plans = branchPlans.computeIfAbsent(template, _ -> new PlanCache());
     if (folders == null) {
-      return start(name, source::openInMemory);
+      return start(name, source::open, plans);
     }
     Path work = folders.work();
     try {
@@ -230,7 +247,7 @@ public final class DatabaseGroup implements Databases {
       folders.clear();
     }
     try {
-      return start(name, DatabaseFiles::open);
+      return start(name, source::open, plans);
     } catch (RuntimeException failure) {
       delete(name);
       throw failure;

@@ -100,4 +100,13 @@ public sealed interface PlannedStatement
       return statement.parameters();
     }
   }
+
+  /** The plan of a query or a modification; else null. */
+  static @Nullable PhysicalPlan physicalPlan(PlannedStatement planned) {
+    return switch (planned) {
+      case Query query -> query.plan();
+      case Modification modification -> modification.plan();
+      default -> null;
+    };
+  }
 }
