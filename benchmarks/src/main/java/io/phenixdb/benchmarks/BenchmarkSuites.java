@@ -57,6 +57,7 @@ import io.phenixdb.benchmarks.storage.LargeTableBenchmark;
 import io.phenixdb.benchmarks.storage.LargerThanMemoryBenchmark;
 import io.phenixdb.benchmarks.storage.LogAppendBenchmark;
 import io.phenixdb.benchmarks.storage.MixedUseBenchmark;
+import io.phenixdb.benchmarks.storage.OldSnapshotBenchmark;
 import io.phenixdb.benchmarks.storage.RecoveryBenchmark;
 import io.phenixdb.benchmarks.storage.SaturatedReadBenchmark;
 import io.phenixdb.benchmarks.storage.ShardsBenchmark;
@@ -185,6 +186,7 @@ public final class BenchmarkSuites {
             "commits across shards, online moves, and vector search in the nearest shards",
             List.of(
                 new ShardsBenchmark(),
+                new OldSnapshotBenchmark(),
                 new ShardCostBenchmark(),
                 new ShardDelayBenchmark(),
                 new ShardIdleBenchmark(),

@@ -63,7 +63,6 @@ import org.jspecify.annotations.Nullable;
  */
 final class Checkpointer {
   private static final long AGREEMENT_SECONDS = 10;
-  private static final int PURGED_ROWS = 4_096;
 
   private final @Nullable DatabaseDirectory directory;
   private final DatabaseState state;
@@ -72,6 +71,7 @@ final class Checkpointer {
   private final CommitLog log;
   private final SegmentStores depot;
   private final IndexFiles indexFiles;
+  private final VersionPurge versions;
   private final LogRetention retention;
   private final int segmentRows;
   private final @Nullable String databaseId;
@@ -140,6 +140,7 @@ final class Checkpointer {
     this.depot = depot;
     depot.shareWith(log);
     this.indexFiles = indexFiles;
+    this.versions = new VersionPurge(state, sequencer);
     this.retention = retention;
     this.segmentRows = segmentRows;
     this.databaseId = opened.databaseId();
@@ -353,7 +354,7 @@ final class Checkpointer {
       if (move != null && closing) {
         return; // The next opening finds it in the log.
       }
-      freeze(next.cut(), store -> true, purge());
+      freeze(next.cut(), store -> true, versions.run(true));
       try {
         if (move != null) {
           mover.accept(move);
@@ -379,7 +380,7 @@ final class Checkpointer {
       agreeOnCut();
       freezeAgreed();
     } else {
-      long oldest = purge();
+      long oldest = versions.run(true);
       freeze(cut(), wanted, oldest);
     }
   }
@@ -454,52 +455,27 @@ final class Checkpointer {
     store.columns().beginRewrite();
     Placement target = new Placement(TierPlace.of(Tier.HOT), HeatClass.IDLE);
     List<Segment> added = new ArrayList<>();
-    LiveSnapshots live = readers(table, oldest);
-    long[] rowIds = store.deltaRowIds(0, boundary, live, segmentRows);
+    long[] rowIds = store.deltaRowIds(0, boundary, oldest, segmentRows);
     int time = Stragglers.timeOf(table, header.catalog());
     while (rowIds.length > 0) {
       for (long[] alike : Stragglers.apart(store, table, time, rowIds)) {
         added.addAll(paced(() -> rewrite.write(alike, target)));
       }
-      rowIds = store.deltaRowIds(rowIds[rowIds.length - 1] + 1, boundary, live, segmentRows);
+      rowIds = store.deltaRowIds(rowIds[rowIds.length - 1] + 1, boundary, oldest, segmentRows);
     }
     swap(store, List.of(), boundary, added);
   }
 
-  /**
-   * For whom the versions in the delta are kept. Derived indexes may read each one until it is
-   * purged.
-   */
-  private LiveSnapshots readers(TableDefinition table, long oldest) {
-    LiveSnapshots live = state.snapshots().liveOrInspected(header.timestamp());
-    return live.allFrom() <= oldest || state.followers().follow(table.id())
-        ? LiveSnapshots.from(oldest)
-        : live;
-  }
-
-  /**
-   * Tells derived indexes about dead rows; those that end at or before the result may be dropped.
-   */
-  synchronized long purge() {
-    long oldest =
-        sequencer.betweenApplies(() -> state.snapshots().oldest(state.published().timestamp()));
-    // A long snapshot leaves many dead rows, and commits wait during each step.
-    while (true) {
-      long step =
-          state.tables().stream()
-              .mapToLong(store -> store.purgeLimit(PURGED_ROWS))
-              .reduce(oldest, Math::min);
-      var _ = sequencer.betweenApplies(() -> state.purge(step));
-      if (step == oldest) {
-        return oldest;
-      }
-    }
+  /** Removes the row versions that no snapshot sees from the derived indexes. */
+  synchronized void purge() {
+    var _ = versions.run(false);
   }
 
   private void swap(
       TableStore store, List<Segment> replaced, long frozenBelow, List<Segment> added) {
     sequencer.runBetweenApplies(store.prepareSwap(replaced, frozenBelow, added));
-    replaced.forEach(segment -> state.snapshots().whenUnpinned(segment::release));
+    store.forgetDropped();
+    replaced.forEach(segment -> state.snapshots().whenUnread(segment::release));
   }
 
   /**
@@ -540,7 +516,7 @@ final class Checkpointer {
    */
   synchronized long replace(
       TableStore store, List<Segment> replaced, LongFunction<List<Segment>> copy) {
-    long oldest = purge();
+    long oldest = versions.run(false);
     if (journal != null) {
       journal.forceFed();
     }
@@ -617,7 +593,7 @@ final class Checkpointer {
     if (directory != null) {
       OpenMappings mappings = directory.mappings();
       for (FileContent abandoned : mappings.takeAbandoned()) {
-        state.snapshots().whenUnpinned(() -> mappings.release(abandoned));
+        state.snapshots().whenUnread(() -> mappings.release(abandoned));
       }
     }
     state.snapshots().runDeferred();

@@ -45,7 +45,7 @@ final class KeyMappings {
   void releaseUnused(Runnable afterwards) {
     for (Mapped each : mapped) {
       if (each.isUnused()) {
-        snapshots.whenUnpinned(() -> {
+        snapshots.whenUnread(() -> {
           if (each.isUnused() && mapped.remove(each)) {
             owner.release(each.mapping());
             afterwards.run();

@@ -12,6 +12,8 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Consumer;
+import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -30,6 +32,7 @@ final class ListedFiles {
   private final SnapshotRegistry snapshots;
   private final List<Hold> holds = new ArrayList<>();
   private Set<FileName> listed;
+  private List<TableFiles> listedTables;
 
   /** The index files that the manifest lists, and earlier ones that are not deleted yet. */
   private final Set<FileName> indexFiles = new HashSet<>();
@@ -64,6 +67,7 @@ final class ListedFiles {
     this.stores = stores;
     this.snapshots = snapshots;
     this.listed = names(opened.tables(), opened.indexes());
+    this.listedTables = opened.tables();
     indexFiles.addAll(names(List.of(), opened.indexes()));
   }
 
@@ -95,14 +99,20 @@ final class ListedFiles {
 
   /** Takes the contents of a new manifest. */
   synchronized void replace(List<TableFiles> tables, List<IndexFile> indexes) {
-    Set<FileName> before = listed;
     listed = names(tables, indexes);
     indexFiles.addAll(names(List.of(), indexes));
-    for (FileName file : before) {
-      if (!listed.contains(file) && !indexFiles.contains(file)) {
-        snapshots.whenUnpinned(() -> delete(file));
+    Set<Long> remaining = tables.stream().map(TableFiles::tableId).collect(Collectors.toSet());
+    for (TableFiles table : listedTables) {
+      // An idle transaction may read a dropped table again, but no segment that was replaced.
+      Consumer<Runnable> later =
+          remaining.contains(table.tableId()) ? snapshots::whenUnread : snapshots::whenUnpinned;
+      for (FileName file : names(List.of(table), List.of())) {
+        if (!listed.contains(file)) {
+          later.accept(() -> delete(file));
+        }
       }
     }
+    listedTables = tables;
     indexFiles.removeIf(file ->
         !listed.contains(file)
             && holds.stream().noneMatch(hold -> hold.files.contains(file))

@@ -7,7 +7,6 @@ import io.phenixdb.storage.engine.read.RowIdSet;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
 import io.phenixdb.storage.log.effects.RowMove;
-import io.phenixdb.storage.table.LiveSnapshots;
 import io.phenixdb.storage.table.RowIdList;
 import io.phenixdb.storage.table.TableStore;
 import io.phenixdb.storage.table.segment.Segment;
@@ -103,8 +102,7 @@ final class TierMover {
     if (target == Tier.HOT) {
       return false;
     }
-    for (long rowId :
-        store.deltaRowIds(0, Long.MAX_VALUE, LiveSnapshots.UNKNOWN, Integer.MAX_VALUE)) {
+    for (long rowId : store.deltaRowIds(0, Long.MAX_VALUE, 0, Integer.MAX_VALUE)) {
       if (rowIds.accepts(rowId)) {
         return true;
       }

@@ -11,12 +11,7 @@ import java.util.NavigableSet;
  */
 public record LiveSnapshots(long allFrom, NavigableSet<Long> older) {
   /** Any timestamp may be read. */
-  public static final LiveSnapshots UNKNOWN = from(0);
-
-  /** Any timestamp from one on may be read. */
-  public static LiveSnapshots from(long oldest) {
-    return new LiveSnapshots(oldest, Collections.emptyNavigableSet());
-  }
+  public static final LiveSnapshots UNKNOWN = new LiveSnapshots(0, Collections.emptyNavigableSet());
 
   /** Whether any of them sees a row version. */
   public boolean see(long begin, long end) {

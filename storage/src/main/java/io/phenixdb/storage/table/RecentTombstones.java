@@ -1,11 +1,13 @@
 package io.phenixdb.storage.table;
 
+import io.phenixdb.storage.engine.read.RowIdSet;
 import io.phenixdb.storage.log.effects.EndedRows;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Iterator;
 import java.util.List;
+import java.util.function.Consumer;
 
 /**
  * The row versions that commits have ended and some snapshot may still see. Thread-safe.
@@ -20,9 +22,38 @@ final class RecentTombstones {
   /** In commit order. */
   private final ArrayDeque<Entry> entries = new ArrayDeque<>();
 
-  private sealed interface Entry {}
+  private sealed interface Entry {
+    /** When its last row ended, which may have been taken out since. */
+    long lastTimestamp();
 
-  private record LargeCommit(long timestamp, EndedRows rows) implements Entry {}
+    long count();
+  }
+
+  private static final class LargeCommit implements Entry {
+    final long timestamp;
+    EndedRows rows;
+
+    LargeCommit(long timestamp, EndedRows rows) {
+      this.timestamp = timestamp;
+      this.rows = rows;
+    }
+
+    @Override
+    public long lastTimestamp() {
+      return timestamp;
+    }
+
+    @Override
+    public long count() {
+      return rows.count();
+    }
+  }
+
+  /** Chooses among row versions. */
+  @FunctionalInterface
+  interface Choice {
+    boolean takes(long rowId, long end);
+  }
 
   /** The rows of consecutive small commits, at the positions {@code from} to {@code to}. */
   private static final class Pack implements Entry {
@@ -30,12 +61,24 @@ final class RecentTombstones {
     long[] rowIds = new long[4];
     int from;
     int to;
+    private long lastTimestamp;
+
+    @Override
+    public long lastTimestamp() {
+      return lastTimestamp;
+    }
+
+    @Override
+    public long count() {
+      return to - from;
+    }
 
     void add(long timestamp, long rowId) {
       if (to == rowIds.length) {
         timestamps = Arrays.copyOf(timestamps, 2 * to);
         rowIds = Arrays.copyOf(rowIds, 2 * to);
       }
+      lastTimestamp = timestamp;
       timestamps[to] = timestamp;
       rowIds[to++] = rowId;
     }
@@ -47,6 +90,25 @@ final class RecentTombstones {
         first--;
       }
       return first;
+    }
+
+    EndedRows take(Choice choice) {
+      long[] taken = new long[to - from];
+      int count = 0;
+      int kept = 0;
+      for (int i = from; i < to; i++) {
+        if (choice.takes(rowIds[i], timestamps[i])) {
+          taken[count++] = rowIds[i];
+        } else {
+          timestamps[kept] = timestamps[i];
+          rowIds[kept++] = rowIds[i];
+        }
+      }
+      from = 0;
+      to = kept;
+      timestamps = Arrays.copyOf(timestamps, kept + 1);
+      rowIds = Arrays.copyOf(rowIds, kept + 1);
+      return EndedRows.ofUnsorted(Arrays.copyOf(taken, count));
     }
 
     void copy(int first, int end, List<EndedRows> target) {
@@ -84,19 +146,9 @@ final class RecentTombstones {
   synchronized long timestampOf(int rows) {
     long count = 0;
     for (Entry entry : entries) {
-      long last;
-      switch (entry) {
-        case LargeCommit commit -> {
-          count += commit.rows().count();
-          last = commit.timestamp();
-        }
-        case Pack pack -> {
-          count += pack.to - pack.from;
-          last = pack.timestamps[pack.to - 1];
-        }
-      }
+      count += entry.count();
       if (count >= rows) {
-        return last;
+        return entry.lastTimestamp();
       }
     }
     return Long.MAX_VALUE;
@@ -108,10 +160,10 @@ final class RecentTombstones {
     while (!entries.isEmpty()) {
       switch (entries.element()) {
         case LargeCommit commit -> {
-          if (commit.timestamp() > timestamp) {
+          if (commit.timestamp > timestamp) {
             return taken;
           }
-          taken.add(commit.rows());
+          taken.add(commit.rows);
         }
         case Pack pack -> {
           int kept = pack.firstAfter(timestamp);
@@ -127,16 +179,61 @@ final class RecentTombstones {
     return taken;
   }
 
+  /**
+   * Takes out chosen rows, while commits continue. Only one thread at a time may take rows out.
+   *
+   * @param after rows that ended by this timestamp need not be offered
+   * @param taken gets them in pieces, in the order of their commits
+   */
+  void take(long after, Choice choice, Consumer<EndedRows> taken) {
+    for (Entry entry : entriesAfter(after)) {
+      switch (entry) {
+        case LargeCommit commit -> take(commit, choice, taken);
+        case Pack pack -> taken.accept(take(pack, choice));
+      }
+    }
+    synchronized (this) {
+      entries.removeIf(entry -> entry.count() == 0);
+    }
+  }
+
+  private synchronized List<Entry> entriesAfter(long timestamp) {
+    return entries.reversed().stream()
+        .takeWhile(entry -> entry.lastTimestamp() > timestamp)
+        .toList()
+        .reversed();
+  }
+
+  private synchronized EndedRows take(Pack pack, Choice choice) {
+    return pack.take(choice);
+  }
+
+  private void take(LargeCommit commit, Choice choice, Consumer<EndedRows> taken) {
+    RowIdSet chosen = new RowIdSet();
+    RowIdSet kept = new RowIdSet();
+    for (long[] rowIds : commit.rows) {
+      for (long rowId : rowIds) {
+        (choice.takes(rowId, commit.timestamp) ? chosen : kept).add(rowId);
+      }
+    }
+    if (chosen.size() > 0) {
+      synchronized (this) {
+        commit.rows = EndedRows.of(kept);
+      }
+      taken.accept(EndedRows.of(chosen));
+    }
+  }
+
   /** What ended after a timestamp, unless it has been taken out. */
   synchronized List<EndedRows> since(long timestamp) {
     List<EndedRows> recent = new ArrayList<>();
     for (Iterator<Entry> newest = entries.descendingIterator(); newest.hasNext(); ) {
       switch (newest.next()) {
         case LargeCommit commit -> {
-          if (commit.timestamp() <= timestamp) {
+          if (commit.timestamp <= timestamp) {
             return recent;
           }
-          recent.add(commit.rows());
+          recent.add(commit.rows);
         }
         case Pack pack -> {
           int first = pack.firstAfter(timestamp);

@@ -8,6 +8,7 @@ import io.phenixdb.storage.delta.ChunkFiles;
 import io.phenixdb.storage.delta.DeltaChunk;
 import io.phenixdb.storage.delta.HotBudget;
 import io.phenixdb.storage.delta.StoredColumns;
+import io.phenixdb.storage.engine.read.RowIdSet;
 import io.phenixdb.storage.engine.report.TierUsage;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
@@ -18,11 +19,13 @@ import io.phenixdb.storage.runtime.file.ScratchFiles;
 import io.phenixdb.storage.table.heat.ScanFilters;
 import io.phenixdb.storage.table.segment.Segment;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -57,6 +60,13 @@ public final class TableStore {
 
   private final RecentTombstones recentEnds = new RecentTombstones();
   private volatile long deadRows;
+
+  /**
+   * The versions that {@link #purgeBetween} has reported and that are still stored. Guarded by the
+   * maintenance lock.
+   */
+  private RowIdSet purgedEarly = new RowIdSet();
+
   private final ScanFilters filters = new ScanFilters();
 
   /**
@@ -455,6 +465,52 @@ public final class TableStore {
     return dead;
   }
 
+  /**
+   * Reports the row versions that began and ended between two snapshots, so that none sees them. No
+   * later segment gets them. Under the maintenance lock, while commits continue.
+   *
+   * @param after those that ended by this timestamp may be left out
+   */
+  public void purgeBetween(LiveSnapshots live, long after, Consumer<EndedRows> dead) {
+    recentEnds.take(
+        after,
+        (rowId, end) -> end <= live.allFrom() && isUnseen(rowId, end, live),
+        rows -> {
+          rows.forEach(rowIds -> Arrays.stream(rowIds).forEach(purgedEarly::add));
+          deadRows = deadRows() + rows.count();
+          dead.accept(rows);
+        });
+  }
+
+  /** It does not wait for the COLD tier, and keeps a row whose block cannot be read. */
+  private boolean isUnseen(long rowId, long end, LiveSnapshots live) {
+    if (!(contents.page(rowId) instanceof RowPage page
+        && page.block(rowId) instanceof RowBlock block)) {
+      return false;
+    }
+    try {
+      return !live.see(page.earliestBegin(rowId), end)
+          || (block.tier() != Tier.COLD && !live.see(page.begin(rowId), end));
+    } catch (DatabaseException e) {
+      return false;
+    }
+  }
+
+  /** Forgets the versions of {@link #purgeBetween} that a swap has dropped. */
+  public void forgetDropped() {
+    RowIdSet stored = new RowIdSet();
+    purgedEarly.forEach(rowId -> {
+      if (end(rowId) > oldestSnapshot) {
+        stored.add(rowId);
+      }
+    });
+    purgedEarly = stored;
+  }
+
+  private boolean isKept(long rowId, long end, long oldest) {
+    return end == DeltaChunk.NO_END || (end > oldest && !purgedEarly.accepts(rowId));
+  }
+
   /** Use of each tier, those without rows left out. */
   public List<TierUsage> tierUsage() {
     Map<TierPlace, TierUsage> usage = new LinkedHashMap<>();
@@ -540,13 +596,13 @@ public final class TableStore {
   }
 
   /**
-   * Rows of delta chunks that some of the snapshots see, ascending.
+   * Rows of delta chunks that some snapshot from {@code oldest} on may see, ascending.
    *
    * @param from the smallest id that is wanted
    * @param below larger than all that are wanted
    * @param most at least as many as a chunk has; the list ends with a chunk
    */
-  public long[] deltaRowIds(long from, long below, LiveSnapshots live, int most) {
+  public long[] deltaRowIds(long from, long below, long oldest, int most) {
     List<ScanUnit> units =
         ScanUnit.deltaOf(contents).stream()
             .filter(unit -> unit.lastRowId() >= from && unit.firstRowId() < below)
@@ -558,7 +614,7 @@ public final class TableStore {
         break;
       }
       for (int row = 0; row < unit.count(); row++) {
-        if (live.see(unit.begin(row), unit.end(row))
+        if (isKept(unit.rowId(row), unit.end(row), oldest)
             && unit.rowId(row) >= from
             && unit.rowId(row) < below) {
           ids.add(unit.rowId(row));
@@ -574,7 +630,7 @@ public final class TableStore {
     for (int block = 0; block < segment.blockCount(); block++) {
       long[] rowIds = segment.rowIds(block);
       for (int row = 0; row < segment.blockRows(block); row++) {
-        if (segment.ends().end(block, row) > oldest) {
+        if (isKept(rowIds[row], segment.ends().end(block, row), oldest)) {
           ids.add(rowIds[row]);
         }
       }

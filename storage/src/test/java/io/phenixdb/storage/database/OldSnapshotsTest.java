@@ -3,6 +3,7 @@ package io.phenixdb.storage.database;
 import static io.phenixdb.storage.database.Tables.row;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.phenixdb.storage.catalog.TableDefinition;
 import io.phenixdb.storage.column.type.DataType;
@@ -15,6 +16,9 @@ import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
 import io.phenixdb.storage.index.key.KeyEncoder;
 import io.phenixdb.storage.index.key.KeyIndex;
+import io.phenixdb.storage.table.segment.Segment;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.util.ArrayList;
@@ -22,6 +26,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Random;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -133,6 +138,24 @@ class OldSnapshotsTest {
     engine.close();
     engine = open(folder);
     idleReader().transaction().close();
+  }
+
+  @Test
+  void compactionFreesTheDiskBehindAnIdleSnapshot() throws IOException {
+    engine.checkpoint();
+    Reader old = idleReader();
+    for (int round = 0; round < 30; round++) {
+      IntStream.range(0, KEYS).forEach(this::increment);
+      engine.checkpoint();
+
+      check(old);
+    }
+    List<Segment> segments = engine.state().table(TABLE.id()).segments();
+    assertTrue(segments.stream().mapToLong(Segment::rows).sum() <= 3 * KEYS);
+    try (Stream<Path> files = Files.walk(folder.resolve("tables"))) {
+      assertEquals(segments.size(), files.filter(file -> file.toString().endsWith(".seg")).count());
+    }
+    old.transaction().close();
   }
 
   @Test

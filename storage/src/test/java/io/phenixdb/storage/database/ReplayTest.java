@@ -25,7 +25,6 @@ import io.phenixdb.storage.log.effects.SharedPlace;
 import io.phenixdb.storage.runtime.file.LocalDisk;
 import io.phenixdb.storage.runtime.json.JsonText;
 import io.phenixdb.storage.runtime.json.RecordJson;
-import io.phenixdb.storage.table.LiveSnapshots;
 import io.phenixdb.storage.table.TableStore;
 import io.phenixdb.storage.table.state.DatabaseState;
 import java.io.IOException;
@@ -150,8 +149,7 @@ class ReplayTest {
     text.append(JsonText.write(RecordJson.toJson(state.published().catalog().contents())));
     text.append(state.sequenceCeilings());
     for (TableStore store : state.tables()) {
-      for (long rowId :
-          store.deltaRowIds(0, Long.MAX_VALUE, LiveSnapshots.UNKNOWN, Integer.MAX_VALUE)) {
+      for (long rowId : store.deltaRowIds(0, Long.MAX_VALUE, 0, Integer.MAX_VALUE)) {
         text.append(rowId)
             .append(' ')
             .append(store.begin(rowId))

@@ -3,6 +3,7 @@ package io.phenixdb.storage.table.search;
 import io.phenixdb.storage.index.vector.RowFilter;
 import io.phenixdb.storage.index.vector.RowNumbers;
 import io.phenixdb.storage.index.vector.TableVectors;
+import java.lang.invoke.VarHandle;
 import java.util.Arrays;
 
 /**
@@ -20,6 +21,7 @@ final class RowVersions {
   private final RowNumbers keyToLatest = new RowNumbers();
   private final RowNumbers versionToKey = new RowNumbers();
   private final RowNumbers versionToPrevious = new RowNumbers();
+  private final RowNumbers versionToNext = new RowNumbers();
 
   /** Whether every row is its own key. */
   boolean isEmpty() {
@@ -30,50 +32,103 @@ final class RowVersions {
     return rowId - Math.max(0, versionToKey.find(rowId));
   }
 
-  /** The last version to be purged, so the table has its vector as long as any is visible. */
+  /** The latest version that is not purged, so the table has its vector. */
   long latest(long key) {
     return key + Math.max(0, keyToLatest.find(key));
+  }
+
+  private long previous(long rowId) {
+    int distance = versionToPrevious.find(rowId);
+    return distance < 0 ? NONE : rowId - distance;
+  }
+
+  private long next(long rowId) {
+    int distance = versionToNext.find(rowId);
+    return distance < 0 ? NONE : rowId + distance;
   }
 
   /** The latest version of an entry that a filter accepts, or {@link #NONE}. */
   long find(long key, RowFilter filter) {
     long version = latest(key);
     while (!filter.accepts(version)) {
-      int back = version == key ? -1 : versionToPrevious.find(version);
-      if (back < 0) {
+      long previous = version == key ? NONE : previous(version);
+      if (previous != NONE) {
+        version = previous;
+      } else if (key(version) == key) {
         return NONE;
+      } else { // It has just been purged, and earlier versions may remain.
+        version = latest(key);
       }
-      version -= back;
     }
     return version;
   }
 
   /** Adds the next version of an entry. Returns false if its id is too far from the key. */
   boolean add(long key, long rowId) {
-    long previous = latest(key);
+    return add(key, latest(key), rowId);
+  }
+
+  /** The same for the only version of an entry whose earlier ones are gone. */
+  boolean restore(long key, long rowId) {
+    return add(key, NONE, rowId);
+  }
+
+  private boolean add(long key, long previous, long rowId) {
     if (rowId <= previous || rowId - key >= Integer.MAX_VALUE) {
       return false;
     }
     versionToKey.put(rowId, (int) (rowId - key));
-    versionToPrevious.put(rowId, (int) (rowId - previous));
-    keyToLatest.put(key, (int) (rowId - key));
+    link(previous, rowId);
+    setLatest(key, rowId);
     return true;
   }
 
-  /** Forgets a version. Returns the key if its entry ends with it, and otherwise {@link #NONE}. */
+  /** Makes two versions neighbours, of which either may be {@link #NONE}. */
+  private void link(long earlier, long later) {
+    if (earlier == NONE) {
+      versionToPrevious.remove(later);
+    } else if (later == NONE) {
+      versionToNext.remove(earlier);
+    } else {
+      versionToNext.put(earlier, (int) (later - earlier));
+      versionToPrevious.put(later, (int) (later - earlier));
+    }
+  }
+
+  private void setLatest(long key, long version) {
+    if (version == key || version == NONE) {
+      keyToLatest.remove(key);
+    } else {
+      keyToLatest.put(key, (int) (version - key));
+    }
+  }
+
+  /**
+   * Forgets a version, in any order. Returns the key if its entry ends with it, and otherwise
+   * {@link #NONE}.
+   */
   long purge(long rowId) {
     long key = key(rowId);
-    versionToKey.remove(rowId);
-    versionToPrevious.remove(rowId);
-    if (latest(key) != rowId) {
-      return NONE;
+    long previous = previous(rowId);
+    boolean wasLatest = latest(key) == rowId;
+    link(previous, next(rowId));
+    if (wasLatest) {
+      setLatest(key, previous);
     }
-    keyToLatest.remove(key);
-    return key;
+    // In this order, so that a reader at this version notices that it must start again.
+    VarHandle.releaseFence();
+    versionToKey.remove(rowId);
+    VarHandle.releaseFence();
+    versionToPrevious.remove(rowId);
+    versionToNext.remove(rowId);
+    return wasLatest && previous == NONE ? key : NONE;
   }
 
   long memoryBytes() {
-    return keyToLatest.memoryBytes() + versionToKey.memoryBytes() + versionToPrevious.memoryBytes();
+    return keyToLatest.memoryBytes()
+        + versionToKey.memoryBytes()
+        + versionToPrevious.memoryBytes()
+        + versionToNext.memoryBytes();
   }
 
   /** The vectors of a table by key. */
@@ -81,7 +136,10 @@ final class RowVersions {
     return new TableVectors() {
       @Override
       public boolean read(long key, float[] out, int offset) {
-        return table.read(latest(key), out, offset);
+        long version = latest(key);
+        // The table may have dropped that version meanwhile, and kept an earlier one.
+        return table.read(version, out, offset)
+            || (latest(key) != version && read(key, out, offset));
       }
 
       @Override
@@ -91,7 +149,13 @@ final class RowVersions {
         }
         long[] rowIds = new long[count];
         Arrays.setAll(rowIds, i -> latest(keys[from + i]));
-        return table.read(rowIds, 0, count, dimension, out);
+        long found = table.read(rowIds, 0, count, dimension, out);
+        for (int i = 0; i < count; i++) {
+          if ((found & 1L << i) == 0 && read(keys[from + i], out, i * dimension)) {
+            found |= 1L << i;
+          }
+        }
+        return found;
       }
 
       @Override

@@ -57,7 +57,7 @@ final class SavedEntries {
       int distance = in.readInt(0, Integer.MAX_VALUE - 1);
       for (long key = firstKey; key < firstKey + length; key++) {
         if (standing.accepts(key + distance)
-            && (distance == 0 || versions.add(key, key + distance))) {
+            && (distance == 0 || versions.restore(key, key + distance))) {
           store.addStored(key, squaredNormBound);
         }
       }

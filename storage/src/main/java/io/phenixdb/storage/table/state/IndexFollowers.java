@@ -350,7 +350,7 @@ public final class IndexFollowers {
   }
 
   /** Tells the followers of a table about rows that no snapshot can see any more. */
-  void rowsPurged(long tableId, List<EndedRows> dead) {
+  public void rowsPurged(long tableId, List<EndedRows> dead) {
     if (dead.isEmpty()) {
       return;
     }

@@ -40,6 +40,9 @@ public final class SnapshotRegistry {
   private final AtomicLong rewinds = new AtomicLong();
   private final ArrayDeque<Deferred> deferred = new ArrayDeque<>();
 
+  /** Those that idle snapshots do not delay. Guarded by {@link #deferred}. */
+  private final ArrayDeque<Deferred> deferredForReads = new ArrayDeque<>();
+
   /** What closed engines release after their last readers. */
   private final Queue<Deferred> closings = new ConcurrentLinkedQueue<>();
 
@@ -283,6 +286,16 @@ public final class SnapshotRegistry {
   }
 
   /**
+   * Like {@link #whenUnpinned}, but it does not wait for a {@link Pin#narrow} one. For what a
+   * statement may be reading, and no later statement can reach.
+   */
+  public void whenUnread(Runnable action) {
+    synchronized (deferred) {
+      deferredForReads.add(new Deferred(sequence.get(), action));
+    }
+  }
+
+  /**
    * Like {@link #whenUnpinned}, for an engine whose background work has stopped: the action runs at
    * once, or on the thread that ends the last of those snapshots.
    */
@@ -304,14 +317,17 @@ public final class SnapshotRegistry {
   public void runDeferred() {
     List<Runnable> due = new ArrayList<>();
     synchronized (deferred) {
-      long oldest = least(pin -> pin.protectsFrom, Long.MAX_VALUE);
-      for (Deferred next = deferred.peek();
-          next != null && next.sequence() < oldest;
-          next = deferred.peek()) {
-        due.add(next.action());
-        deferred.remove();
-      }
+      takeDue(deferred, pin -> pin.protectsFrom, due);
+      takeDue(deferredForReads, pin -> pin.isNarrow() ? Long.MAX_VALUE : pin.protectsFrom, due);
     }
     due.forEach(Runnable::run);
+  }
+
+  private void takeDue(
+      Queue<Deferred> actions, ToLongFunction<Pin> protectsFrom, List<Runnable> due) {
+    long oldest = least(protectsFrom, Long.MAX_VALUE);
+    while (actions.peek() instanceof Deferred next && next.sequence() < oldest) {
+      due.add(actions.remove().action());
+    }
   }
 }
