@@ -353,7 +353,7 @@ public final class EmbeddedDatabase implements Database {
           BackgroundRefresh.LOOK_WITHOUT_VIEWS,
           registry.activity(),
           hurried -> {
-            if (!engine.catalog().continuousAggregates().isEmpty() || !engine.members().isEmpty()) {
+            if (refreshes.foundStale() || !engine.members().isEmpty()) {
               registry.activity().touch(); // Work also comes with time, and from other nodes.
             }
             return refreshes.run(sessions, closed::get);

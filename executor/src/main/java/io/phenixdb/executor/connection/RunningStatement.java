@@ -320,6 +320,7 @@ final class RunningStatement {
 
   private void end() {
     ended = true;
+    services.registry().activity().touchForClient(); // It may have run through a backoff.
     resources.close();
     owner.gate().ended(activity);
   }

@@ -5,6 +5,7 @@ import static io.phenixdb.executor.database.Sessions.rows;
 import static io.phenixdb.executor.database.Sessions.run;
 import static io.phenixdb.executor.database.Sessions.value;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -88,8 +89,11 @@ class ContinuousAggregateTest {
     after(Duration.ofSeconds(59));
     assertEquals("behind", value(session, STATE));
     assertEquals(59_000L, value(session, "SELECT lag_millis FROM sys.continuous_aggregates"));
+    assertTrue(background.foundStale());
     after(Duration.ofSeconds(1));
     assertEquals("current", value(session, STATE));
+    after(Duration.ofSeconds(1));
+    assertFalse(background.foundStale(), "the task may back off");
   }
 
   @Test

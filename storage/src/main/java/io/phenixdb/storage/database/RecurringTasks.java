@@ -41,7 +41,7 @@ record RecurringTasks(StorageDatabase engine, @Nullable RemoteUpkeep remote) {
         });
     JournalFeeder journal = parts.journal();
     if (journal != null) {
-      background.repeat("journal", JOURNAL_PAUSE_MILLIS, journal::feed);
+      background.poll("journal", JOURNAL_PAUSE_MILLIS, activity, journal::feed);
       background.repeat("journal-age", POLICY_PAUSE_MILLIS, journal::retain);
     }
     EdgeLearner learner = parts.learner();

@@ -2,6 +2,7 @@ package io.phenixdb.storage.database;
 
 import io.phenixdb.storage.engine.ShardControl;
 import io.phenixdb.storage.engine.report.ShardMove;
+import io.phenixdb.storage.runtime.schedule.Scheduler;
 import io.phenixdb.storage.shard.Rebalancer;
 import io.phenixdb.storage.shard.ShardCoordinator;
 import java.time.Duration;
@@ -13,6 +14,7 @@ import java.util.concurrent.locks.LockSupport;
  * Thread-safe.
  */
 final class RowMoves {
+  private static final String TASK = "rebalancing";
   private static final Duration IDLE_PAUSE = Duration.ofSeconds(1);
   private static final Duration BLOCKED_PAUSE = Duration.ofMillis(20);
 
@@ -31,8 +33,14 @@ final class RowMoves {
   }
 
   void start() {
-    if (first.parts().options().background()) {
-      first.background().schedule("rebalancing", IDLE_PAUSE, _ -> stepInBackground());
+    if (!first.parts().options().background()) {
+      return;
+    }
+    Scheduler.Task step = _ -> stepInBackground();
+    if (first.parts().log().isShared()) { // A new leader must continue a move at once.
+      first.background().schedule(TASK, IDLE_PAUSE, step);
+    } else {
+      first.background().poll(TASK, IDLE_PAUSE, first.state().snapshots().activity(), step);
     }
   }
 

@@ -62,7 +62,13 @@ final class Shards implements ShardControl, ShardSet {
     }
     engines.forEach(this::start);
     if (first.parts().options().background() && first.parts().journal() != null) {
-      first.background().repeat("shard-feeds", 1_000, feeds()::releaseOldVersions);
+      first
+          .background()
+          .poll(
+              "shard-feeds",
+              1_000,
+              first.state().snapshots().activity(),
+              feeds()::releaseOldVersions);
     }
   }
 

@@ -53,7 +53,7 @@ public final class EmbeddingBacklog implements AutoCloseable {
     this.clock = clock;
   }
 
-  /** Starts the background task, which backs off in an idle database without such columns. */
+  /** Starts the background task, which backs off in an idle database. */
   public void start(Activity activity) {
     scheduler.poll(
         "embeddings",
@@ -61,10 +61,15 @@ public final class EmbeddingBacklog implements AutoCloseable {
         activity,
         () -> {
           run();
-          if (!fills.isEmpty()) {
-            activity.touch(); // Retries become due with time.
+          if (awaitsRetry()) {
+            activity.touch();
           }
         });
+  }
+
+  /** Whether work will become due with time alone. */
+  boolean awaitsRetry() {
+    return statuses().stream().anyMatch(status -> status.retryMillis() != 0);
   }
 
   private void countFailure() {

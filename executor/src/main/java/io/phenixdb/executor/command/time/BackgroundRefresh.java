@@ -59,6 +59,8 @@ public final class BackgroundRefresh {
   private final Clock clock;
   private final Map<Long, Attempt> attempts = new ConcurrentHashMap<>();
 
+  private volatile boolean foundStale;
+
   /** The last refresh of a view; {@code error} is null unless it has failed. */
   private record Attempt(Instant ended, Duration leastPause, @Nullable String error) {}
 
@@ -88,12 +90,18 @@ public final class BackgroundRefresh {
         catalog.continuousAggregates().stream()
             .sorted(Comparator.comparingLong(TableDefinition::id))
             .toList();
+    foundStale = false;
     for (TableDefinition view : views) {
       if (!engine.defersToLeader() && isDue(view)) {
         refresh(view, sessions, closing);
       }
     }
     return views.isEmpty() ? LOOK_WITHOUT_VIEWS : LOOK;
+  }
+
+  /** Whether the last run found a stale view, so that the next one must not wait for a client. */
+  public boolean foundStale() {
+    return foundStale;
   }
 
   private boolean isDue(TableDefinition view) {
@@ -107,6 +115,7 @@ public final class BackgroundRefresh {
       staleness = Staleness.of(look.read(stale));
       var unused = look.commit();
     }
+    foundStale = foundStale() || staleness.spans() > 0;
     Attempt last = attempts.get(view.id());
     Long refreshed = staleness.state()[StaleTable.REFRESHED_AT];
     Instant since =

@@ -5,7 +5,9 @@ import static io.phenixdb.executor.database.Sessions.rows;
 import static io.phenixdb.executor.database.Sessions.run;
 import static io.phenixdb.executor.database.Sessions.value;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNull;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.phenixdb.executor.EmbeddedDatabase;
 import io.phenixdb.executor.session.Database;
@@ -124,6 +126,7 @@ class EmbeddingBacklogTest {
     now = now.plusSeconds(1);
     runRefusing(text -> true);
     assertEquals(6, status().failures());
+    assertTrue(backlog.awaitsRetry());
     assertEquals(now.toEpochMilli() + 2_000, status().retryMillis());
     for (int minutes = 0; minutes < 2; minutes++) {
       now = now.plusSeconds(60);
@@ -131,6 +134,7 @@ class EmbeddingBacklogTest {
     }
     assertEquals(20L, value(session, "SELECT COUNT(v) FROM memo"));
     assertNull(status().problem());
+    assertFalse(backlog.awaitsRetry());
   }
 
   @Test
