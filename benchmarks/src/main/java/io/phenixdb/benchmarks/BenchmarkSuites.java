@@ -37,6 +37,7 @@ import io.phenixdb.benchmarks.remote.ShardCostBenchmark;
 import io.phenixdb.benchmarks.remote.ShardDelayBenchmark;
 import io.phenixdb.benchmarks.remote.ShardFailoverBenchmark;
 import io.phenixdb.benchmarks.remote.ShardIdleBenchmark;
+import io.phenixdb.benchmarks.remote.ShardLargeCommitBenchmark;
 import io.phenixdb.benchmarks.sql.BatchInsertBenchmark;
 import io.phenixdb.benchmarks.sql.EncryptedColumnBenchmark;
 import io.phenixdb.benchmarks.sql.PointSelectBenchmark;
@@ -191,6 +192,7 @@ public final class BenchmarkSuites {
                 new ShardDelayBenchmark(),
                 new ShardIdleBenchmark(),
                 new ShardFailoverBenchmark(),
+                new ShardLargeCommitBenchmark(),
                 new ShardClusterBenchmark(),
                 new ShardBalancingBenchmark(),
                 new SimilarityShardsBenchmark())),

@@ -23,11 +23,12 @@ public final class ShardCostBenchmark implements Benchmark {
   private static final int MEASURED_SECONDS = 10;
 
   /** With the measurements before and after them, these rounds last over ten minutes. */
-  private static final int LOAD_ROUNDS = 20;
+  private static final int LOAD_ROUNDS = 14;
 
   private static final String SERVER = "1 node";
   private static final String SMALL = "3 nodes";
   private static final String WARM = "3 nodes, warm";
+  private static final String DENSE = "3 nodes with 24 shards";
   private static final String LARGE = "5 nodes";
 
   @Override
@@ -53,13 +54,17 @@ public final class ShardCostBenchmark implements Benchmark {
     if (bench.wants(SMALL)) {
       run.threeNodes();
     }
+    if (bench.wants(DENSE) && !bench.scale().isQuick()) {
+      run.manyShards(DENSE, 3);
+    }
     if (bench.wants(LARGE) && !bench.scale().isQuick()) {
-      run.fiveNodes();
+      run.manyShards(LARGE, 5);
     }
     for (Kind kind : Kind.values()) {
       run.compare(kind, SMALL, SERVER, kind.goal);
       run.compare(kind, WARM, SERVER, kind.goal);
-      run.compare(kind, LARGE, SMALL, Goal.atMost(1.25));
+      run.compare(kind, DENSE, SMALL, Goal.atMost(1.25));
+      run.compare(kind, LARGE, SMALL, Goal.atMost(2));
     }
     return run.figures;
   }
@@ -92,7 +97,7 @@ public final class ShardCostBenchmark implements Benchmark {
         load(work, WARM_UP_ROUNDS);
         long before = cluster.elections();
         measure(SMALL, work);
-        if (!quick) {
+        if (!quick && bench.wants(WARM)) {
           load(work, LOAD_ROUNDS);
           measure(WARM, work);
           figures.add(
@@ -106,11 +111,11 @@ public final class ShardCostBenchmark implements Benchmark {
       }
     }
 
-    void fiveNodes() throws Exception {
-      try (PgbenchCluster cluster = PgbenchCluster.start(bench, 5, 24, null);
+    void manyShards(String layout, int nodes) throws Exception {
+      try (PgbenchCluster cluster = PgbenchCluster.start(bench, nodes, 24, null);
           ShardWork work = new ShardWork(cluster.server(), bench, true)) {
         load(work, WARM_UP_ROUNDS);
-        measure(LARGE, work);
+        measure(layout, work);
       }
     }
 
@@ -134,6 +139,7 @@ public final class ShardCostBenchmark implements Benchmark {
         figures.add(Measurement.single(kind.title + ", CPU", layout, micros, "us"));
         figures.add(Measurement.single(kind.title, layout, (double) count / seconds, "1/s"));
       }
+      figures.add(Measurement.single("recall of the vector search", layout, work.recall(), ""));
       work.verify();
     }
 

@@ -15,6 +15,7 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 
@@ -62,7 +63,15 @@ public final class ShardFailoverBenchmark implements Benchmark {
                   quick ? 1 : FREEZES, node -> node.signal("STOP"), node -> node.signal("CONT"));
           bench.say("killing leaders");
           Summary killed = trials.run(quick ? 1 : KILLS, NodeProcess::kill, Trials::restart);
+          bench.say("killing leaders of shard 0");
+          Summary everywhere = trials.runOnAllShards(quick ? 1 : KILLS / 2);
           return List.of(
+              Measurement.of(
+                      "new connection and commit on all shards after kill -9 of shard 0's leader",
+                      SqlEngines.PHENIX,
+                      everywhere,
+                      "ms")
+                  .withGoal(Goal.atMost(500)),
               Measurement.of("next commit after kill -9", SqlEngines.PHENIX, killed, "ms")
                   .withGoal(Goal.atMost(500)),
               Measurement.of("next commit after SIGSTOP", SqlEngines.PHENIX, frozen, "ms")
@@ -74,12 +83,20 @@ public final class ShardFailoverBenchmark implements Benchmark {
     private final LocalCluster servers;
     private final boolean quick;
     private final String update;
+    private final String updateOfAllShards;
 
     Trials(LocalCluster servers, Statement admin, boolean quick) throws SQLException {
       this.servers = servers;
       this.quick = quick;
       this.update =
           TOUCH + number(admin, "SELECT MIN(id) FROM counter WHERE SHARD_OF(counter) = 1");
+      List<String> keys = new ArrayList<>();
+      for (int shard = 1; shard <= SHARDS; shard++) {
+        keys.add(
+            "" + number(admin, "SELECT MIN(id) FROM counter WHERE SHARD_OF(counter) = " + shard));
+      }
+      this.updateOfAllShards =
+          "UPDATE counter SET n = n WHERE id IN (" + String.join(", ", keys) + ")";
     }
 
     static void restart(NodeProcess node) throws IOException {
@@ -90,30 +107,58 @@ public final class ShardFailoverBenchmark implements Benchmark {
     Summary run(int count, Event failure, Event recovery) throws Exception {
       double[] millis = new double[count];
       for (int trial = 0; trial < count; trial++) {
-        int leader = awaitHealthy();
+        int leader = awaitHealthy(1);
         NodeProcess victim = servers.nodes().get(leader - 1);
         NodeProcess other = servers.nodes().get(leader % servers.nodes().size());
         try (Connection connection = DriverManager.getConnection(other.url());
             Statement client = connection.createStatement()) {
           for (int commit = 0; commit < WARM_UP_COMMITS; commit++) {
-            commit(client);
+            commit(client, update);
           }
           long start = System.nanoTime();
           failure.befall(victim);
           try {
-            commit(client);
+            commit(client, update);
             millis[trial] = (System.nanoTime() - start) / 1e6;
           } finally {
             recovery.befall(victim);
           }
         }
       }
-      var _ = awaitHealthy();
+      var _ = awaitHealthy(1);
       return Summary.of(millis);
     }
 
+    /** Kills the leader of shard 0, and then connects with the URL that names all nodes. */
+    Summary runOnAllShards(int count) throws Exception {
+      double[] millis = new double[count];
+      for (int trial = 0; trial < count; trial++) {
+        NodeProcess victim = servers.nodes().get(awaitHealthy(0) - 1);
+        connectAndCommit(WARM_UP_COMMITS);
+        long start = System.nanoTime();
+        victim.kill();
+        try {
+          connectAndCommit(1);
+          millis[trial] = (System.nanoTime() - start) / 1e6;
+        } finally {
+          restart(victim);
+        }
+      }
+      var _ = awaitHealthy(0);
+      return Summary.of(millis);
+    }
+
+    private void connectAndCommit(int commits) throws SQLException {
+      try (Connection connection = DriverManager.getConnection(servers.url());
+          Statement client = connection.createStatement()) {
+        for (int commit = 0; commit < commits; commit++) {
+          commit(client, updateOfAllShards);
+        }
+      }
+    }
+
     /** Repeats an update that changes no value until it is acknowledged. */
-    private void commit(Statement client) throws SQLException {
+    private static void commit(Statement client, String update) throws SQLException {
       long end = System.nanoTime() + PATIENCE.toNanos();
       while (true) {
         try {
@@ -128,8 +173,8 @@ public final class ShardFailoverBenchmark implements Benchmark {
       }
     }
 
-    /** Waits until every node has all its replicas, and returns the id of shard 1's leader. */
-    private int awaitHealthy() throws SQLException, InterruptedException {
+    /** Waits until every node has all its replicas, and returns the id of a shard's leader. */
+    private int awaitHealthy(int shard) throws SQLException, InterruptedException {
       if (!quick) {
         Thread.sleep(SETTLING);
       }
@@ -138,7 +183,8 @@ public final class ShardFailoverBenchmark implements Benchmark {
       for (; System.nanoTime() - end < 0; Thread.sleep(POLL)) {
         try (Connection connection = DriverManager.getConnection(servers.url());
             Statement admin = connection.createStatement()) {
-          int leader = number(admin, "SELECT CAST(leader AS INT) FROM sys.shards WHERE shard = 1");
+          int leader =
+              number(admin, "SELECT CAST(leader AS INT) FROM sys.shards WHERE shard = " + shard);
           if (leader > 0
               && number(admin, "SELECT COUNT(*) FROM sys.shard_replicas WHERE problem IS NULL")
                   == replicas) {

@@ -12,14 +12,22 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.EnumMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.postgresql.PGConnection;
 
 /** The tables and clients of {@link ShardCostBenchmark} on one server. Confined to one thread. */
 final class ShardWork implements AutoCloseable {
 
   private static final int COPIED_ROWS = 50_000;
+  private static final int DIMENSIONS = 32;
+  private static final int LINKS = 5;
+  private static final int NEAREST = 10;
+  private static final int RECALL_QUERIES = 100;
 
   /** A kind of transaction, and how many times one node's CPU time a cluster may take for it. */
   enum Kind {
@@ -58,7 +66,16 @@ final class ShardWork implements AutoCloseable {
         \\set b random(1, 4000000000000000000)
         INSERT INTO member VALUES (:a, :b);
         """),
-    COPY("COPY of 1,000 rows", 4, "");
+    COPY("COPY of 1,000 rows", 4, ""),
+    SEARCH(
+        "vector search below a join", 4, "\\set a random(1, :items)\n" + nearest(":a", "") + ";\n"),
+    HOPS(
+        "two hops",
+        5,
+        """
+        \\set a random(1, :items)
+        SELECT count(*) FROM GRAPH_TABLE (web MATCH (x WHERE x.id = :a)-[]->{2,2}(y) COLUMNS (y.id));
+        """);
 
     final String title;
     final Goal goal;
@@ -75,6 +92,7 @@ final class ShardWork implements AutoCloseable {
   private final Connection connection;
   private final Path folder;
   private final int accounts;
+  private final int items;
   private final Map<Kind, Long> done = new EnumMap<>(Kind.class);
   private long copiedRows;
 
@@ -84,6 +102,7 @@ final class ShardWork implements AutoCloseable {
     this.server = server;
     this.folder = bench.newDirectory("scripts");
     this.accounts = bench.scale().isQuick() ? 2_000 : 100_000;
+    this.items = accounts / 2;
     this.connection = DriverManager.getConnection(server.url());
     String distributed = sharded ? " DISTRIBUTED BY (id)" : "";
     try (Statement statement = connection.createStatement()) {
@@ -96,7 +115,66 @@ final class ShardWork implements AutoCloseable {
       }
       statement.execute(
           "INSERT INTO account SELECT x, 0, 0 FROM generate_series(1, " + accounts + ") g (x)");
+      createItems(statement, sharded);
     }
+  }
+
+  /** Items with a vector in one of 100 clusters, and with links to other items. */
+  private void createItems(Statement statement, boolean sharded) throws SQLException {
+    String vector =
+        IntStream.rangeClosed(1, DIMENSIONS)
+            .mapToObj(d -> "SIN(MOD(x, 100) * %1$s.0) + SIN(x * SQRT(%1$s + 0.5)) / 2".formatted(d))
+            .collect(Collectors.joining(", ", "ARRAY[", "]"));
+    for (String sql :
+        List.of(
+            "CREATE TABLE item (id INT PRIMARY KEY, account INT, embedding VECTOR(%s))%s"
+                .formatted(DIMENSIONS, sharded ? " DISTRIBUTED BY (id)" : ""),
+            "CREATE TABLE link (source INT, n INT, target INT, PRIMARY KEY (source, n))"
+                + (sharded ? " DISTRIBUTED BY (source)" : ""),
+            "INSERT INTO item SELECT x, 2 * x, %s FROM generate_series(1, %s) g (x)"
+                .formatted(vector, items),
+            "INSERT INTO link SELECT x, n, 1 + MOD(x * 7919 + n * 104729, %1$s) FROM generate_series(1, %1$s) g (x), generate_series(1, %2$s) h (n)"
+                .formatted(items, LINKS),
+            "CREATE VECTOR INDEX ON item (embedding)",
+            """
+            CREATE PROPERTY GRAPH web VERTEX TABLES (item KEY (id) PROPERTIES (id))
+              EDGE TABLES (link KEY (source, n) SOURCE KEY (source) REFERENCES item (id)
+                DESTINATION KEY (target) REFERENCES item (id) NO PROPERTIES)\
+            """)) {
+      statement.execute(sql);
+    }
+  }
+
+  private static String nearest(String id, String accuracy) {
+    return """
+    SELECT n.id, a.balance
+    FROM (SELECT id, account FROM item
+          ORDER BY embedding <-> (SELECT embedding FROM item WHERE id = %s) LIMIT %s%s) AS n
+    JOIN account AS a ON a.id = n.account\
+    """
+        .formatted(id, NEAREST, accuracy);
+  }
+
+  /** The share of the exact search's rows that {@link Kind#SEARCH} finds. */
+  double recall() throws SQLException {
+    long found = 0;
+    for (int query = 1; query <= RECALL_QUERIES; query++) {
+      String id = Integer.toString(query * 13);
+      Set<Integer> exact = ids(nearest(id, " WITH TARGET ACCURACY 100"));
+      found += ids(nearest(id, "")).stream().filter(exact::contains).count();
+    }
+    return (double) found / RECALL_QUERIES / NEAREST;
+  }
+
+  private Set<Integer> ids(String query) throws SQLException {
+    Set<Integer> ids = new HashSet<>();
+    try (Statement statement = connection.createStatement();
+        ResultSet rows = statement.executeQuery(query)) {
+      while (rows.next()) {
+        ids.add(rows.getInt(1));
+      }
+    }
+    return ids;
   }
 
   /** Runs transactions of one kind for some time, and returns their number. */
@@ -117,6 +195,7 @@ final class ShardWork implements AutoCloseable {
             "--client=" + clients,
             "--time=" + seconds,
             "--define=accounts=" + accounts,
+            "--define=items=" + items,
             "--file=" + script);
     return Pgbench.run(server, options).transactions();
   }
@@ -145,6 +224,9 @@ final class ShardWork implements AutoCloseable {
     require("SELECT SUM(visits) FROM account", done.getOrDefault(Kind.UPDATE, 0L));
     require("SELECT COUNT(DISTINCT card) FROM member", done.getOrDefault(Kind.INSERT, 0L));
     require("SELECT COUNT(*) FROM event", copiedRows);
+    require(
+        "SELECT count(*) FROM GRAPH_TABLE (web MATCH (x WHERE x.id = 7)-[]->{2,2}(y) COLUMNS (y.id))",
+        LINKS * LINKS);
   }
 
   private void require(String query, long expected) throws SQLException {
