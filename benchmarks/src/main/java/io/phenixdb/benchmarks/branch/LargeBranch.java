@@ -40,7 +40,7 @@ final class LargeBranch {
               1),
           new Search(
               "graph",
-              "SELECT * FROM GRAPH_TABLE (tree MATCH (a WHERE a.id = 7)-[]->{1,1}(b) COLUMNS (b.id))",
+              "SELECT count(*) FROM GRAPH_TABLE (tree MATCH (a WHERE a.id = 7)-[]->{1,30}(b) COLUMNS (b.id))",
               1));
 
   private record Search(String index, String sql, int rows) {}
