@@ -213,6 +213,11 @@ public final class StoredIndex {
     }
 
     @Override
+    public long end(long rowId) {
+      return store.end(rowId);
+    }
+
+    @Override
     public @Nullable ScratchFiles files() {
       return spill.files();
     }

@@ -383,7 +383,8 @@ final class TransactionReader implements TableReader, LongPredicate {
   public KeyCursor scanIndex(LookupIndex index, List<KeyRange> ranges, boolean descending) {
     transaction.checkActive();
     transaction.snapshot().requireReadable(table);
-    return scanIndex(probe(index), ranges, descending, this::visible);
+    return scanIndex(probe(index), ranges, descending, this::visible)
+        .asOf(transaction.snapshotTimestamp());
   }
 
   /** The same with another test for rows. */

@@ -14,8 +14,11 @@ import io.phenixdb.storage.engine.StorageOptions;
 import io.phenixdb.storage.engine.Transaction;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
+import io.phenixdb.storage.index.key.KeyCursor;
 import io.phenixdb.storage.index.key.KeyEncoder;
 import io.phenixdb.storage.index.key.KeyIndex;
+import io.phenixdb.storage.index.key.KeyRange;
+import io.phenixdb.storage.table.TableStore;
 import io.phenixdb.storage.table.segment.Segment;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -138,6 +141,35 @@ class OldSnapshotsTest {
     engine.close();
     engine = open(folder);
     idleReader().transaction().close();
+  }
+
+  @Test
+  void aScanPassesOnceOverTheRowsThatOnlyAnIdleSnapshotSees() {
+    Reader old = idleReader();
+    IntStream.range(0, KEYS).forEach(this::increment);
+    engine.parts().checkpointer().maintainKeys();
+    long now = engine.state().published().timestamp();
+
+    assertEquals(2 * KEYS, examinedAt(now));
+    assertEquals(KEYS, examinedAt(now));
+    assertEquals(2 * KEYS, examinedAt(old.transaction().snapshotTimestamp()));
+    old.transaction().close();
+  }
+
+  /** The entries that a scan of the whole index looks at. */
+  private int examinedAt(long snapshot) {
+    TableStore store = engine.state().table(TABLE.id());
+    List<Long> examined = new ArrayList<>();
+    KeyCursor cursor =
+        new KeyCursor(
+                store.keys().all().getFirst().index().ordered(),
+                null,
+                List.of(KeyRange.ALL),
+                false,
+                rowId -> examined.add(rowId) && store.visible(rowId, snapshot))
+            .asOf(snapshot);
+    assertEquals(KEYS, cursor.next(new long[100], 100));
+    return examined.size();
   }
 
   @Test

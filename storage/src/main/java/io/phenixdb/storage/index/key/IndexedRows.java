@@ -18,6 +18,11 @@ public interface IndexedRows {
   /** Whether no snapshot can see a row, now or later. */
   boolean isDead(long rowId);
 
+  /** When a row has ended; {@link Long#MAX_VALUE} if it has not, or that is not known. */
+  default long end(long rowId) {
+    return Long.MAX_VALUE;
+  }
+
   /** Where keys go that do not fit in memory, or null when they must stay there. */
   @Nullable ScratchFiles files();
 

@@ -37,6 +37,9 @@ public final class KeyCursor extends IndexCursor {
   /** The number of ranges that were begun. */
   private int begun;
 
+  /** No row that has ended by then is visible; 0 if that is not known. */
+  private long snapshot;
+
   /** Stands at the last entry that was read; null between ranges. */
   private @Nullable RunMerge merge;
 
@@ -64,6 +67,12 @@ public final class KeyCursor extends IndexCursor {
     if (own != null) {
       runs.addAll(own.runs());
     }
+  }
+
+  /** Tells, before the first row is read, that no row is visible that has ended by a timestamp. */
+  public KeyCursor asOf(long timestamp) {
+    snapshot = timestamp;
+    return this;
   }
 
   @Override
@@ -155,15 +164,25 @@ public final class KeyCursor extends IndexCursor {
       if (visible.test(rowId)) {
         heads[end] = heads[from + i];
         rowIds[end++] = rowId;
-      } else if (rowId > 0 && committed != null && committed.isDead(rowId)) {
-        runs.get(runNumbers[i]).markDead(entries[i]);
+      } else if (rowId > 0 && committed != null) {
+        if (committed.isDead(rowId)) {
+          runs.get(runNumbers[i]).markDead(entries[i]);
+        } else if (snapshot != 0) {
+          markIfEnded(runs.get(runNumbers[i]), entries[i], committed.end(rowId));
+        }
       }
     }
     return end;
   }
 
+  private void markIfEnded(KeyRun run, long entry, long end) {
+    if (end <= snapshot) {
+      run.markEnded(entry, end);
+    }
+  }
+
   private RunMerge open(KeyRange range) {
-    RunMerge opened = new RunMerge(runs.size(), descending);
+    RunMerge opened = new RunMerge(runs.size(), descending, snapshot);
     EncodedKey from = range.from();
     EncodedKey to = range.to();
     for (int i = 0; i < runs.size(); i++) {

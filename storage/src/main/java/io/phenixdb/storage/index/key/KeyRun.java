@@ -18,6 +18,7 @@ public abstract sealed class KeyRun permits HeapRun, MappedRun {
   private static final int SAMPLES = 64;
 
   private long @Nullable [] @Nullable [] deadMarks;
+  private volatile @Nullable EndedMarks endedMarks;
 
   /** The number of entries. */
   public abstract long entries();
@@ -119,9 +120,9 @@ public abstract sealed class KeyRun permits HeapRun, MappedRun {
     }
     // Most keys have one entry, which one more comparison shows.
     long to = seekFrom(from + 1, after, prefix.scratch());
-    for (long entry = unmarked(to - 1, from - 1, -1);
+    for (long entry = unmarked(to - 1, from - 1, -1, 0);
         entry >= from;
-        entry = unmarked(entry - 1, from - 1, -1)) {
+        entry = unmarked(entry - 1, from - 1, -1, 0)) {
       if (accepts.test(rowId(entry))) {
         return rowId(entry);
       }
@@ -155,18 +156,31 @@ public abstract sealed class KeyRun permits HeapRun, MappedRun {
     page[(int) (entry >>> 6) % MARK_PAGE_WORDS] |= 1L << entry;
   }
 
+  /** Lets the snapshots from a row's end on skip its entry. */
+  final void markEnded(long entry, long end) {
+    EndedMarks marks = endedMarks;
+    if (marks == null) {
+      marks = new EndedMarks(entries());
+      endedMarks = marks;
+    }
+    marks.mark(entry, end);
+  }
+
   /**
-   * The first entry from {@code start} on that is not marked dead, or {@code end}.
+   * The first entry from {@code start} on that is not marked, or {@code end}.
    *
    * @param end exclusive
    * @param step 1 or -1
+   * @param snapshot the rows that have ended by then are not wanted; 0 skips only dead rows
    */
-  final long unmarked(long start, long end, int step) {
+  final long unmarked(long start, long end, int step, long snapshot) {
+    EndedMarks ended = snapshot == 0 ? null : endedMarks;
     long[] @Nullable [] pages = deadMarks;
     long entry = start;
-    while (pages != null && (end - entry) * step > 0) {
-      long[] page = pages[(int) (entry >>> MARK_PAGE_BITS)];
+    while ((pages != null || ended != null) && (end - entry) * step > 0) {
+      long[] page = pages == null ? null : pages[(int) (entry >>> MARK_PAGE_BITS)];
       long word = page == null ? 0 : page[(int) (entry >>> 6) % MARK_PAGE_WORDS];
+      word |= ended == null ? 0 : ended.invisible(entry, snapshot);
       int marked =
           step > 0
               ? Long.numberOfTrailingZeros(~(word >>> entry))

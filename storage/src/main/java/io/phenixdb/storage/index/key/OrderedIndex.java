@@ -318,6 +318,10 @@ public final class OrderedIndex {
     return state.memoryBytes;
   }
 
+  long end(long rowId) {
+    return rows.end(rowId);
+  }
+
   boolean isDead(long rowId) {
     return rows.isDead(rowId);
   }

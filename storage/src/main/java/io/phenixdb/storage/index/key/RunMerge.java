@@ -14,6 +14,7 @@ final class RunMerge {
   private final Slice[] heap;
 
   private final int step;
+  private final long snapshot;
   private int size;
   private boolean started;
   private boolean skipsMarked = true;
@@ -37,7 +38,13 @@ final class RunMerge {
     }
   }
 
-  RunMerge(int runs, boolean descending) {
+  /**
+   * A merge without runs.
+   *
+   * @param snapshot as for {@link KeyRun#unmarked}
+   */
+  RunMerge(int runs, boolean descending, long snapshot) {
+    this.snapshot = snapshot;
     this.heap = new Slice[runs];
     this.step = descending ? -1 : 1;
   }
@@ -49,7 +56,7 @@ final class RunMerge {
 
   /** The same for some entries of each run, or all if {@code wanted} is null. */
   static RunMerge of(List<? extends KeyRun> runs, BitSet @Nullable [] wanted) {
-    RunMerge merge = new RunMerge(runs.size(), false);
+    RunMerge merge = new RunMerge(runs.size(), false, 0);
     merge.wanted = wanted;
     merge.skipsMarked = false;
     for (int i = 0; i < runs.size(); i++) {
@@ -72,7 +79,7 @@ final class RunMerge {
   /** Loads the next entry of a slice; false when it has none. */
   private boolean settle(Slice slice) {
     if (skipsMarked) {
-      slice.entry = slice.run.unmarked(slice.entry, slice.end, step);
+      slice.entry = slice.run.unmarked(slice.entry, slice.end, step, snapshot);
     } else if (wanted != null) {
       int next = wanted[slice.number].nextSetBit((int) slice.entry);
       slice.entry = next < 0 ? slice.end : next;
