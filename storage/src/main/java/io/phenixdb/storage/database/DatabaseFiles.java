@@ -15,6 +15,7 @@ import io.phenixdb.storage.index.vector.Accelerators;
 import io.phenixdb.storage.log.CommitLog;
 import io.phenixdb.storage.log.LogPosition;
 import io.phenixdb.storage.log.MemoryCommitLog;
+import io.phenixdb.storage.log.effects.EarlyRows;
 import io.phenixdb.storage.log.effects.SharedPlace;
 import io.phenixdb.storage.log.manifest.DatabaseDirectory;
 import io.phenixdb.storage.log.manifest.Manifest;
@@ -187,6 +188,7 @@ public final class DatabaseFiles {
             null,
             0,
             SharedPlace.NONE,
+            EarlyRows.skipped(),
             new PendingAlignments()));
   }
 

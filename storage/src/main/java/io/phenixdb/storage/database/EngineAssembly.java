@@ -9,6 +9,7 @@ import io.phenixdb.storage.engine.SharedLog;
 import io.phenixdb.storage.engine.StorageOptions;
 import io.phenixdb.storage.engine.spi.DerivedIndexFactory;
 import io.phenixdb.storage.log.CommitLog;
+import io.phenixdb.storage.log.effects.EarlyRows;
 import io.phenixdb.storage.log.effects.SharedPlace;
 import io.phenixdb.storage.log.manifest.DatabaseDirectory;
 import io.phenixdb.storage.log.manifest.Manifest;
@@ -50,6 +51,7 @@ final class EngineAssembly {
       @Nullable KeyFiles keyFiles,
       long replayedBytes,
       SharedPlace place,
+      EarlyRows early,
       PendingAlignments agreed) {
     LiveSettings settings() {
       return shard.settings();
@@ -166,6 +168,7 @@ final class EngineAssembly {
                 state,
                 sequencer,
                 opened.place(),
+                opened.early(),
                 continueAfterOthers,
                 new Replica.Gifts(
                     options.directory(),

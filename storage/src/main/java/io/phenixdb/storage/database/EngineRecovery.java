@@ -140,6 +140,7 @@ final class EngineRecovery {
               keyFiles,
               replay.bytes(),
               replay.place(),
+              replay.early(),
               agreed));
     } catch (RuntimeException | Error e) {
       log.close();

@@ -60,6 +60,11 @@ final class LogDecoder implements CommitLog.LogConsumer {
     return place;
   }
 
+  /** The rows whose commit has not come yet. */
+  EarlyRows early() {
+    return early;
+  }
+
   /** Records seen. */
   long records() {
     return records;
@@ -79,6 +84,7 @@ final class LogDecoder implements CommitLog.LogConsumer {
     }
     if (early.accept(position, content)) {
       parts.clear();
+      place = begun;
       return;
     }
     switch (content.type()) {

@@ -4,6 +4,7 @@ import io.phenixdb.storage.log.CommitLog;
 import io.phenixdb.storage.log.LogPosition;
 import io.phenixdb.storage.log.effects.CommitEffects;
 import io.phenixdb.storage.log.effects.CommitEffects.SequenceAdvance;
+import io.phenixdb.storage.log.effects.EarlyRows;
 import io.phenixdb.storage.log.effects.RowBoundaries;
 import io.phenixdb.storage.log.effects.SharedPlace;
 import io.phenixdb.storage.table.state.DatabaseState;
@@ -34,6 +35,7 @@ final class LogReplay {
   private volatile boolean cancelled;
   private long bytes;
   private SharedPlace place = SharedPlace.NONE;
+  private EarlyRows early = EarlyRows.skipped();
 
   /** The last one has {@code end} set, and the failure that ended it, if any. */
   private record Batch(List<Runnable> items, boolean end, @Nullable Throwable failure) {}
@@ -67,8 +69,13 @@ final class LogReplay {
     return place;
   }
 
+  /** The rows whose commit may still come through a shared log. */
+  EarlyRows early() {
+    return early;
+  }
+
   /**
-   * Replays every record after a position.
+   * * Replays every record after a position.
    *
    * @throws io.phenixdb.storage.error.DatabaseException XX001 when the log is damaged, 0A000 when a
    *     newer release wrote it
@@ -114,6 +121,7 @@ final class LogReplay {
     }
     bytes = decoder.bytes();
     place = decoder.place();
+    early = log.isShared() ? decoder.early() : early;
   }
 
   private void applyAll() {

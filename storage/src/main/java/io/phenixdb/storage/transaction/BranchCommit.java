@@ -19,6 +19,7 @@ public final class BranchCommit {
   private final LocalBranch branch;
   private final EngineTransaction local;
   private final CommitSequencer sequencer;
+  private volatile BulkCommit bulk = BulkCommit.NONE;
 
   /** Begins the commit of a branch. */
   public BranchCommit(LocalBranch branch) {
@@ -26,6 +27,31 @@ public final class BranchCommit {
     this.local = branch.local();
     this.sequencer = local.system().sequencer();
     sequencer.prepare(local, CommitWait.SLEEPING);
+  }
+
+  /**
+   * Logs the rows of a large branch now, while other commits overtake it. The caller has no place
+   * in the queue yet, and calls {@link #close} once the branch is appended or never will be.
+   *
+   * @param waitMillis how long it waits for another large commit, before it does without
+   */
+  public void logRowsEarly(long waitMillis) {
+    if (bulk != BulkCommit.NONE) {
+      return;
+    }
+    try {
+      bulk = sequencer.logSharedRows(local, waitMillis);
+    } catch (DatabaseException e) {
+      throw e.state() == SqlState.READ_ONLY_TRANSACTION
+              || e.state() == SqlState.TRANSACTION_RESOLUTION_UNKNOWN
+          ? leaderChanged()
+          : e;
+    }
+  }
+
+  /** Lets checkpoints and other large commits continue. Any thread may call it. */
+  public void close() {
+    bulk.close();
   }
 
   /** The queue in front of the sequencer. */
@@ -99,7 +125,7 @@ public final class BranchCommit {
   /** Appends the branch to the log, after an intent if other shards take part. */
   public Appended append(long timestamp, @Nullable LogRecord intent) {
     sequencer.timestamps().startAbove(timestamp);
-    CommitSequencer.Staged staged = sequencer.stage(local, timestamp, BulkCommit.NONE);
+    CommitSequencer.Staged staged = sequencer.stage(local, timestamp, bulk);
     branch.setEffects(staged.effects());
     InFlight flight =
         sequencer.track(

@@ -14,6 +14,7 @@ import io.phenixdb.storage.table.IndexColumns;
 import io.phenixdb.storage.table.PresortedKeys;
 import io.phenixdb.storage.table.TableStore;
 import io.phenixdb.storage.table.state.DatabaseState;
+import io.phenixdb.storage.table.state.QuorumWait;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
@@ -22,6 +23,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.locks.Lock;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -29,7 +31,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * The work of a large commit that is done before it takes the sequencer's lock, so that other
  * commits overtake it: sorting its unique keys, and logging its rows. See
- * docs/decisions/0201-a-large-transaction-writes-to-files.md. Confined to the commit.
+ * docs/decisions/0201-a-large-transaction-writes-to-files.md. Confined to the commit, but in a
+ * cluster any thread may close it.
  */
 final class BulkCommit implements AutoCloseable {
   /** A commit that is logged in one piece. */
@@ -43,7 +46,9 @@ final class BulkCommit implements AutoCloseable {
 
   private final long transactionId;
   private final Map<Long, Draft> drafts = new LinkedHashMap<>();
-  private @Nullable Lock heldLock;
+
+  /** Lets the next commit log early; null unless this one may. */
+  private final AtomicReference<@Nullable Runnable> release = new AtomicReference<>();
 
   /** The new rows of a table, with provisional ids. */
   private record Draft(TableEffects effects, EarlyRows.Reference early, PresortedKeys keys) {}
@@ -87,7 +92,7 @@ final class BulkCommit implements AutoCloseable {
     return new BulkCommit(transaction.id(), drafts);
   }
 
-  private static boolean isLarge(WriteSet writes) {
+  static boolean isLarge(WriteSet writes) {
     long bytes = 0;
     for (TableWriteSet own : writes.tables()) {
       bytes += own.hasSpilled() ? MIN_BYTES : own.heldBytes();
@@ -101,11 +106,19 @@ final class BulkCommit implements AutoCloseable {
    * @param lock held from here until {@link #close}
    */
   void logRows(CommitLog log, Lock lock) {
-    if (drafts.isEmpty()) {
-      return;
+    if (!drafts.isEmpty()) {
+      lock.lock();
+      logRows(log, lock::unlock);
     }
-    lock.lock();
-    heldLock = lock;
+  }
+
+  /**
+   * The same for a caller that has the right to log early.
+   *
+   * @param giveBack runs at {@link #close}
+   */
+  void logRows(CommitLog log, Runnable giveBack) {
+    release.set(giveBack);
     ByteWriter buffer = new ByteWriter(0);
     List<LogRecord> piece = new ArrayList<>();
     long bytes = 0;
@@ -126,6 +139,14 @@ final class BulkCommit implements AutoCloseable {
   }
 
   private static void write(List<LogRecord> piece, CommitLog log) {
+    if (log.isShared()) {
+      // Each record is a group, so that a replica that restarts continues with the next one.
+      piece.stream()
+          .map(each -> log.enqueue(List.of(each), Durability.OFF))
+          .toList()
+          .forEach(written -> QuorumWait.await(written, "a quorum to store a large commit"));
+      return;
+    }
     CompletableFuture<LogPosition> written = log.enqueue(piece, Durability.OFF);
     log.await(written, Durability.OFF);
     if (written.isCompletedExceptionally()) {
@@ -149,9 +170,8 @@ final class BulkCommit implements AutoCloseable {
   /** Called once the commit is in the log's queue, or has failed. */
   @Override
   public void close() {
-    if (heldLock != null) {
-      heldLock.unlock();
-      heldLock = null;
+    if (release.getAndSet(null) instanceof Runnable giveBack) {
+      giveBack.run();
     }
   }
 }

@@ -17,12 +17,15 @@ import io.phenixdb.storage.log.effects.RowMove;
 import io.phenixdb.storage.table.TableStore;
 import io.phenixdb.storage.table.state.DatabaseState;
 import io.phenixdb.storage.table.state.NamedCommits;
+import io.phenixdb.storage.table.state.QuorumWait;
 import io.phenixdb.storage.table.state.TimestampSource;
 import io.phenixdb.storage.tier.encryption.SchemaKeys;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.BiConsumer;
@@ -47,6 +50,9 @@ import org.jspecify.annotations.Nullable;
 public final class CommitSequencer {
   private static final int MAX_ENCODING_BYTES = 1 << 16;
 
+  /** The revision of the protocol from which on nodes read early rows. */
+  private static final int EARLY_ROWS_REVISION = 4;
+
   private final DatabaseState state;
   private final CommitLog log;
   private final TimestampSource timestamps;
@@ -54,6 +60,9 @@ public final class CommitSequencer {
 
   /** Held by the one commit that has early rows in the log. */
   private final ReentrantLock earlyRowsLock = new ReentrantLock(true);
+
+  /** The same where the log is shared, and the steps of a commit run on several threads. */
+  private final Semaphore earlyRowsPermit = new Semaphore(1, true);
 
   private final ReentrantLock sequencerLock = new ReentrantLock();
   private final CommitApplier applier;
@@ -163,7 +172,7 @@ public final class CommitSequencer {
         validator.prepareLarge(transaction, own);
       }
     }
-    // A node of an earlier release may read a shared log.
+    // With a shared log, the commit calls logSharedRows.
     return log.isShared() || !log.keepsRecords()
         ? BulkCommit.NONE
         : BulkCommit.of(transaction, state, this::runBetweenApplies);
@@ -174,6 +183,40 @@ public final class CommitSequencer {
    */
   void logRows(BulkCommit bulk) {
     bulk.logRows(log, earlyRowsLock);
+  }
+
+  /**
+   * Logs the rows of a large commit in a shared log, unless another one does so for too long. Rows
+   * of a transaction with DDL may need keys that other nodes make only at its commit.
+   */
+  BulkCommit logSharedRows(EngineTransaction transaction, long waitMillis) {
+    WriteSet writes = transaction.writeSet();
+    if (!log.isShared()
+        || !BulkCommit.isLarge(writes)
+        || writes.hasCatalogChanges()
+        || !log.isReadWith(EARLY_ROWS_REVISION)) {
+      return BulkCommit.NONE;
+    }
+    BulkCommit bulk = BulkCommit.of(transaction, state, this::runBetweenApplies);
+    if (!acquireEarlyRows(waitMillis)) {
+      return BulkCommit.NONE;
+    }
+    try {
+      bulk.logRows(log, earlyRowsPermit::release);
+      return bulk;
+    } catch (RuntimeException | Error e) {
+      bulk.close();
+      throw e;
+    }
+  }
+
+  private boolean acquireEarlyRows(long waitMillis) {
+    try {
+      return earlyRowsPermit.tryAcquire(waitMillis, TimeUnit.MILLISECONDS);
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      return earlyRowsPermit.tryAcquire();
+    }
   }
 
   /** The commits of a cluster's shard that wait for this sequencer. */
@@ -410,6 +453,10 @@ public final class CommitSequencer {
    * @return completes once that is so here; fails when it never will be
    */
   public CompletableFuture<?> alignChunks(@Nullable RowMove move) {
+    // Replay begins here, so it must not lie between early rows and their commit.
+    if (!acquireEarlyRows(QuorumWait.LIMIT_MILLIS)) {
+      return CompletableFuture.failedFuture(QuorumWait.unavailable("a large commit"));
+    }
     sequencerLock.lock();
     try {
       Map<Long, Long> nextRowIds = new HashMap<>();
@@ -428,6 +475,7 @@ public final class CommitSequencer {
       return flight.done.thenCompose(applied -> flight.future);
     } finally {
       sequencerLock.unlock();
+      earlyRowsPermit.release();
     }
   }
 

@@ -7,6 +7,7 @@ import io.phenixdb.storage.log.LogPosition;
 import io.phenixdb.storage.log.LogReader;
 import io.phenixdb.storage.log.LogRecord;
 import io.phenixdb.storage.log.LogRecordType;
+import io.phenixdb.storage.log.effects.EarlyRows;
 import io.phenixdb.storage.log.effects.SharedPlace;
 import io.phenixdb.storage.tier.encryption.Encryption;
 import java.io.IOException;
@@ -46,7 +47,7 @@ final class ReplicaLogs {
     written = frame.position();
     if (frame.content().type() == LogRecordType.PLACE) {
       begun = SharedPlace.of(encryption.open(frame.content()));
-    } else if (frame.content().type().endsGroup()) {
+    } else if (frame.completes() || EarlyRows.areIn(frame.content())) {
       reached = requireNonNullElse(begun, SharedPlace.NONE);
       begun = null;
     }

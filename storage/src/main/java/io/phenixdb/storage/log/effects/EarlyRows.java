@@ -68,7 +68,15 @@ public final class EarlyRows {
   }
 
   /**
-   * Takes a record if it has early rows, and returns whether it has. May be repeated after a
+   * Whether a record has early rows, judging by its header, which is not encrypted. In a cluster,
+   * such a record is a group by itself.
+   */
+  public static boolean areIn(LogRecord content) {
+    return content.type() == LogRecordType.PART && content.commitTimestamp() == 0;
+  }
+
+  /**
+   * * Takes a record if it has early rows, and returns whether it has. May be repeated after a
    * failure.
    */
   public boolean accept(LogPosition position, LogRecord content) {

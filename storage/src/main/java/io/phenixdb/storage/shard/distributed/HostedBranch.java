@@ -207,6 +207,7 @@ final class HostedBranch implements BranchService, Conversation.Owned {
         throw e;
       }
     }
+    attempt.steps().close();
     commit = null;
     return null;
   }

@@ -31,6 +31,8 @@ import org.jspecify.annotations.Nullable;
 final class HostedCommit {
   private static final CompletableFuture<Void> DONE = CompletableFuture.completedFuture(null);
 
+  private static final long BRIEF_WAIT_MILLIS = 100;
+
   private final ClusterNode node;
   private final ShardParticipant participant;
   private final long term;
@@ -52,6 +54,7 @@ final class HostedCommit {
     this.branch = branch;
     this.steps = new BranchCommit(branch);
     this.queue = steps.queue();
+    var _ = appended.whenComplete((_, _) -> steps.close());
   }
 
   // ---- Without other participants ----
@@ -109,6 +112,8 @@ final class HostedCommit {
   /** As {@link BranchService#propose}. */
   CommitProtocol.@Nullable Vote propose(long intentId) {
     participant.requireProgress(term);
+    // The other shards of a commit may already hold their queues for it.
+    steps.logRowsEarly(intentId == 0 ? QuorumWait.LIMIT_MILLIS : BRIEF_WAIT_MILLIS);
     pending = branch.changesCatalog() ? null : participant.enter(steps, intentId, node.threads());
     // The catalog cannot change while the queue has a ticket.
     return pending == null ? null : vote(participant.state().published().catalog().version());

@@ -10,6 +10,7 @@ import io.phenixdb.storage.log.LogRecord;
 import io.phenixdb.storage.log.LogRecordType;
 import io.phenixdb.storage.log.effects.CommitEffects;
 import io.phenixdb.storage.log.effects.CommitParts;
+import io.phenixdb.storage.log.effects.EarlyRows;
 import io.phenixdb.storage.log.effects.EffectsCodec;
 import io.phenixdb.storage.log.effects.InsertedRows;
 import io.phenixdb.storage.log.effects.Participants;
@@ -59,6 +60,10 @@ public final class Replica implements SharedLog.Reader {
   private final Runnable continueAfterOthers;
   private final Gifts gifts;
   private final DistributedCommits distributed;
+
+  /** Used in the order of the {@link ApplyQueue}. */
+  private final EarlyRows early;
+
   private final EntryReader records = new EntryReader();
   private final Executor later =
       CompletableFuture.delayedExecutor(PATIENCE_SECONDS, TimeUnit.SECONDS);
@@ -92,6 +97,7 @@ public final class Replica implements SharedLog.Reader {
    * The reader of a database.
    *
    * @param applied what its own log has of the shared one
+   * @param early those at the end of its own log
    * @param continueAfterOthers raises object ids and commit timestamps above those that other nodes
    *     have assigned; called while no commit runs
    */
@@ -101,6 +107,7 @@ public final class Replica implements SharedLog.Reader {
       DatabaseState state,
       CommitSequencer sequencer,
       SharedPlace applied,
+      EarlyRows early,
       Runnable continueAfterOthers,
       Gifts gifts) {
     this.log = log;
@@ -108,6 +115,7 @@ public final class Replica implements SharedLog.Reader {
     this.state = state;
     this.sequencer = sequencer;
     this.applied = applied;
+    this.early = early;
     this.continueAfterOthers = continueAfterOthers;
     this.gifts = gifts;
     this.parts = new CommitParts(state.scratchFiles());
@@ -209,7 +217,7 @@ public final class Replica implements SharedLog.Reader {
       // The sequencer applies it, on this thread or on another that is about to.
       LogPosition written;
       try {
-        written = log.write(heading, unit);
+        written = write(heading, unit);
       } catch (RuntimeException | Error e) {
         log.endTerm(log.leadingTerm()); // It must serve no snapshot without this commit.
         proposed.completeExceptionally(ReplicatedLog.unknown());
@@ -219,18 +227,31 @@ public final class Replica implements SharedLog.Reader {
     } else if (unit.last().type() == LogRecordType.COMMIT) {
       follow(unit, heading);
     } else {
-      sequencer.follow(() -> log.write(heading, unit), effect(unit.last()));
+      sequencer.follow(() -> write(heading, unit), effect(unit.last()));
     }
+  }
+
+  /** Writes a group into the local log, and keeps early rows until their commit or a checkpoint. */
+  private LogPosition write(List<LogRecord> heading, CommitParts unit) {
+    LogPosition position = log.write(heading, unit);
+    LogRecord last = unit.last();
+    if (last.type() == LogRecordType.ALIGN) {
+      early.releaseBefore(position);
+    } else if (!early.accept(position, last) && last.type() == LogRecordType.COMMIT) {
+      early.release(position, last);
+    }
+    return position;
   }
 
   /** Decodes first: what this release cannot read must not get into its own log. */
   private void follow(CommitParts unit, List<LogRecord> heading) {
-    CommitEffects effects = sequencer.quiesced(() -> unit.effects(state.published().catalog()));
+    CommitEffects effects =
+        sequencer.quiesced(() -> unit.effects(state.published().catalog(), early));
     Runnable afterwards = sequencer.prepareKeys(effects.catalogChanges());
     sequencer.follow(
         () -> {
           effects.tables().forEach(this::requireUnfrozenRowIds);
-          return log.write(heading, unit);
+          return write(heading, unit);
         },
         position -> commit(effects));
     if (afterwards != null) {
@@ -259,6 +280,9 @@ public final class Replica implements SharedLog.Reader {
 
   private Consumer<LogPosition> effect(LogRecord content) {
     LogRecordType type = content.type();
+    if (EarlyRows.areIn(content)) {
+      return _ -> {};
+    }
     return switch (type) {
       case SEQUENCE -> position -> state.restoreSequence(EffectsCodec.decodeSequence(content));
       case ALIGN -> position -> sequencer.aligned(position, RowBoundaries.of(content));
