@@ -145,14 +145,15 @@ final class ShardWork implements AutoCloseable {
     }
   }
 
-  private static String nearest(String id, String accuracy) {
+  private static String nearest(String id, String exactness) {
     return """
     SELECT n.id, a.balance
     FROM (SELECT id, account FROM item
-          ORDER BY embedding <-> (SELECT embedding FROM item WHERE id = %s) LIMIT %s%s) AS n
+          ORDER BY embedding <-> (SELECT embedding FROM item WHERE id = %s)
+              FETCH %s FIRST %s ROWS ONLY) AS n
     JOIN account AS a ON a.id = n.account\
     """
-        .formatted(id, NEAREST, accuracy);
+        .formatted(id, exactness, NEAREST);
   }
 
   /** The share of the exact search's rows that {@link Kind#SEARCH} finds. */
@@ -160,7 +161,7 @@ final class ShardWork implements AutoCloseable {
     long found = 0;
     for (int query = 1; query <= RECALL_QUERIES; query++) {
       String id = Integer.toString(query * 13);
-      Set<Integer> exact = ids(nearest(id, " WITH TARGET ACCURACY 100"));
+      Set<Integer> exact = ids(nearest(id, "EXACT"));
       found += ids(nearest(id, "")).stream().filter(exact::contains).count();
     }
     return (double) found / RECALL_QUERIES / NEAREST;
