@@ -3,6 +3,7 @@ package io.phenixdb.cluster;
 import static io.phenixdb.cluster.LocalNodes.run;
 import static io.phenixdb.cluster.LocalNodes.waitUntil;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.phenixdb.executor.session.Session;
 import java.util.stream.IntStream;
@@ -69,6 +70,33 @@ class ShardGraphsTest extends ShardedClusterFixture {
     nodes.write("DELETE FROM star_e WHERE id = " + removed);
     restartAllBut(reader);
     assertEquals(18, cluster.read(reader, paths));
+  }
+
+  @Test
+  void anUnchangedGraphCostsOneRequestForEachNodeAndChangesAreSeen() {
+    createStar("kept", "DISTRIBUTED BY (id)", "");
+    String paths =
+        "SELECT COUNT(*) FROM GRAPH_TABLE (kept MATCH ANY SHORTEST (x WHERE x.id = 1)-[e]->+(y) COLUMNS (1 AS one))";
+    int reader = cluster.leadingNone(1, 2, 3);
+    try (Session session = cluster.connect(reader);
+        Session old = cluster.connect(reader, "BEGIN ISOLATION LEVEL REPEATABLE READ", paths)) {
+      int fewest =
+          IntStream.range(0, 20)
+              .map(_ -> cluster.faults(reader).count(() -> assertEquals(19, run(session, paths))))
+              .min()
+              .orElseThrow();
+      // A request and its end for each of up to three leaders, and six to find the start vertex.
+      assertTrue(fewest <= 2 * 3 + 6, fewest + " messages");
+
+      run(session, "BEGIN");
+      run(session, "DELETE FROM kept_e WHERE id = 7");
+      assertEquals(18, run(session, paths));
+      assertEquals(19, cluster.read(reader, paths));
+      run(session, "COMMIT");
+      assertEquals(18, run(session, paths));
+      assertEquals(19, run(old, paths));
+      assertEquals(18, run(session, paths));
+    }
   }
 
   private void restartAllBut(int survivor) {

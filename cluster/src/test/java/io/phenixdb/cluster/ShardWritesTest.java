@@ -379,6 +379,35 @@ class ShardWritesTest extends ShardedClusterFixture {
   }
 
   @Test
+  void freeRowsAreLockedTogetherAndBusyOnesInTheirOrder() {
+    cluster.createAccounts("held");
+    String lockAll = "SELECT id::BIGINT FROM held ORDER BY id FOR UPDATE";
+    String lockOne = "SELECT id::BIGINT FROM held WHERE id = %s FOR UPDATE NOWAIT";
+    int node = cluster.leadingNone(1, 2, 3);
+    try (Session all = cluster.connect(node, "BEGIN");
+        Session other = cluster.connect(node)) {
+      int messages = cluster.faults(node).count(() -> LocalNodes.run(all, lockAll));
+      assertTrue(messages < 40, messages + " messages for 60 rows");
+      for (int id : List.of(1, 30, 60)) {
+        assertEquals("55P03", ShardedCluster.state(other, lockOne.formatted(id)));
+      }
+      LocalNodes.run(all, "COMMIT");
+
+      LocalNodes.run(other, "BEGIN");
+      LocalNodes.run(other, lockOne.formatted(30));
+      CompletableFuture<String> waiting =
+          ShardedCluster.inThread(() -> ShardedCluster.state(all, lockAll));
+      LocalNodes.waitUntil(
+          () -> nodes.run(node, "SELECT COUNT(*) FROM pg_locks WHERE NOT granted") == 1);
+      for (int id = 31; id <= 60; id++) {
+        assertEquals("", ShardedCluster.state(other, lockOne.formatted(id)));
+      }
+      LocalNodes.run(other, "COMMIT");
+      assertEquals("", waiting.join());
+    }
+  }
+
+  @Test
   void aSessionThatForwardsWritesMayCoordinateItsOwnTransactions() {
     ForwardingDatabase follower = new ForwardingDatabase(nodes.database(cluster.leadingNone(0)));
     try (TransactionalSession session = (TransactionalSession) follower.connect("me")) {

@@ -19,6 +19,7 @@ import io.phenixdb.storage.engine.read.TextReader;
 import io.phenixdb.storage.engine.read.VectorReader;
 import io.phenixdb.storage.runtime.protocol.MethodId;
 import io.phenixdb.storage.runtime.protocol.Since;
+import java.util.Arrays;
 import java.util.BitSet;
 import java.util.List;
 import java.util.function.Supplier;
@@ -356,6 +357,17 @@ public interface Transaction extends AutoCloseable {
       share(table, new long[] {rowId});
     }
     return locked;
+  }
+
+  /**
+   * Tries to lock rows as {@link #lockRow} does, in one call for each shard. If it returns false,
+   * the caller locks them one by one. A transaction over shards then holds none of the new locks,
+   * so that it waits for the rows in the caller's order.
+   */
+  @MethodId(2411)
+  @Since(4)
+  default boolean tryLockRows(TableDefinition table, long[] rowIds, RowLockMode mode) {
+    return Arrays.stream(rowIds).allMatch(rowId -> lockRow(table, rowId, mode, false));
   }
 
   /**

@@ -20,6 +20,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.IntToLongFunction;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
@@ -86,25 +87,51 @@ final class GatheredGraph {
   /** Adds the committed rows that a transaction sees, and returns them by the id of their table. */
   Map<Long, VisibleRows> catchUp(ShardedTransaction transaction) {
     Map<Long, VisibleRows> visible = new HashMap<>();
-    tables.forEach(table -> visible.put(table.id(), catchUp(table, transaction)));
+    Map<Integer, long[]> versions =
+        transaction
+            .branches()
+            .tableVersions(
+                tables.stream()
+                    .flatMapToInt(
+                        table -> Arrays.stream(transaction.readByShard(table).versionedShards()))
+                    .distinct()
+                    .toArray(),
+                tables.stream().mapToLong(TableDefinition::id).toArray());
+    for (int i = 0; i < tables.size(); i++) {
+      int position = i;
+      IntToLongFunction versionOn =
+          shard ->
+              versions.get(shard) instanceof long[] known
+                  ? known[position]
+                  : TableReader.NO_VERSION;
+      visible.put(tables.get(i).id(), catchUp(tables.get(i), versionOn, transaction));
+    }
     settle(
         transaction.snapshotTimestamp(),
         visible.values().stream().mapToLong(VisibleRows::size).sum());
     return visible;
   }
 
-  private VisibleRows catchUp(TableDefinition table, ShardedTransaction transaction) {
+  /** Only the shards whose versions are new or unknown get a branch. */
+  private VisibleRows catchUp(
+      TableDefinition table, IntToLongFunction versionOn, ShardedTransaction transaction) {
     ShardedTableReader reader = transaction.readByShard(table);
     int[] shards = reader.versionedShards();
-    transaction.connectTo(shards);
     VisibleRows.@Nullable Part[] parts = new VisibleRows.Part[shards[shards.length - 1] + 1];
     for (int shard : shards) {
-      parts[shard] =
-          shardRows
-              .computeIfAbsent(new Place(table.id(), shard), _ -> new ShardRows(table, shard))
-              .catchUp(reader.on(shard));
+      parts[shard] = rowsOn(table, shard).ofVersion(versionOn.applyAsLong(shard));
+    }
+    int[] changed = Arrays.stream(shards).filter(shard -> parts[shard] == null).toArray();
+    transaction.connectTo(changed);
+    for (int shard : changed) {
+      parts[shard] = rowsOn(table, shard).catchUp(reader.on(shard));
     }
     return new VisibleRows(parts);
+  }
+
+  private ShardRows rowsOn(TableDefinition table, int shard) {
+    return shardRows.computeIfAbsent(
+        new Place(table.id(), shard), _ -> new ShardRows(table, shard));
   }
 
   private synchronized void settle(long snapshot, long visibleRows) {
@@ -135,9 +162,13 @@ final class GatheredGraph {
               .toArray();
     }
 
+    VisibleRows.@Nullable Part ofVersion(long version) {
+      return latest instanceof VisibleRows.Part known && known.version() == version ? known : null;
+    }
+
     VisibleRows.Part catchUp(TableReader reader) {
       long version = reader.version();
-      if (latest instanceof VisibleRows.Part known && known.version() == version) {
+      if (ofVersion(version) instanceof VisibleRows.Part known) {
         return known;
       }
       RowIdSet visible = new RowIdSet();

@@ -64,7 +64,7 @@ final class GatheredGraphs {
           ShardedTableReader.gather(
               transaction.routing().of(table).shards(),
               shard ->
-                  transaction.branches().on(shard).status().writes()
+                  transaction.branches().hasWritten(shard)
                       ? transaction.branches().on(shard).operations().ownRowIds(table)
                       : new long[0]);
       return rowIds.length == 0

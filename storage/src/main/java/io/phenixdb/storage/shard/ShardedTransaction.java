@@ -272,6 +272,19 @@ final class ShardedTransaction implements Transaction {
   }
 
   @Override
+  public boolean tryLockRows(TableDefinition table, long[] rowIds, RowLockMode mode) {
+    branches.lockAtHome(table, mode.strength());
+    int mark = markLocks();
+    for (RowGroup group : RowGroup.of(rowIds, rowIds.length)) {
+      if (!on(group.shard()).tryLockRows(table, group.localIds(rowIds), mode)) {
+        releaseLocks(mark);
+        return false;
+      }
+    }
+    return true;
+  }
+
+  @Override
   public void lockForWrite(TableDefinition table, long[] rowIds, boolean deletes) {
     branches.lockAtHome(table, LockStrength.EXCLUSIVE);
     RowGroup.of(rowIds, rowIds.length)

@@ -9,6 +9,7 @@ import io.phenixdb.storage.delta.DeltaChunk;
 import io.phenixdb.storage.delta.HotBudget;
 import io.phenixdb.storage.delta.StoredColumns;
 import io.phenixdb.storage.engine.read.RowIdSet;
+import io.phenixdb.storage.engine.read.TableReader;
 import io.phenixdb.storage.engine.report.TierUsage;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
@@ -116,6 +117,13 @@ public final class TableStore {
    */
   public long unchangedSince() {
     return Math.max(lastCommitTimestamp, restoredTimestamp);
+  }
+
+  /** As {@link TableReader#version}, for a snapshot without own writes. */
+  public long versionAt(long snapshot) {
+    // A commit that is being applied now is behind the snapshot: what it changes is not seen.
+    long last = unchangedSince();
+    return last <= snapshot ? last : TableReader.NO_VERSION;
   }
 
   /** Rows that the newest snapshot sees. */

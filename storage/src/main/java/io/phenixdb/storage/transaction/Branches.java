@@ -320,6 +320,26 @@ public final class Branches {
     return on(shard).operations();
   }
 
+  /**
+   * As {@link ShardAccess#tableVersions} in the current snapshot, for the shards where it has not
+   * written. Empty for a serializable transaction, whose branches must know what it reads.
+   */
+  public Map<Integer, long[]> tableVersions(int[] shards, long[] tableIds) {
+    resume();
+    checkActive();
+    return mode.isolation() == IsolationLevel.SERIALIZABLE
+        ? Map.of()
+        : access.tableVersions(
+            Snapshot.of(snapshot),
+            Arrays.stream(shards).filter(shard -> !hasWritten(shard)).toArray(),
+            tableIds);
+  }
+
+  /** Whether it has written on a shard. */
+  public boolean hasWritten(int shard) {
+    return byShard.get(shard) instanceof Branch branch && branch.status().writes();
+  }
+
   /** Whether it has a branch on a shard. */
   public boolean hasBegun(int shard) {
     return byShard.containsKey(shard);

@@ -6,6 +6,7 @@ import io.phenixdb.storage.engine.LockWait;
 import io.phenixdb.storage.engine.Transaction;
 import io.phenixdb.storage.table.state.DatabaseState;
 import java.util.List;
+import java.util.Map;
 import java.util.function.Consumer;
 import java.util.function.IntConsumer;
 
@@ -28,6 +29,15 @@ public interface ShardAccess {
   default Branch beginForWrite(
       int shard, BranchOperations.Start start, Branches transaction, boolean mayLag) {
     return begin(shard, start, transaction);
+  }
+
+  /**
+   * By shard, the versions of the committed rows of some tables in a snapshot. It leaves out the
+   * shards for which that is no cheaper to learn than through a branch.
+   */
+  default Map<Integer, long[]> tableVersions(
+      BranchOperations.Snapshot snapshot, int[] shards, long[] tableIds) {
+    return Map.of();
   }
 
   /** Whether a branch that moves to a new snapshot may have to wait for pending commits. */

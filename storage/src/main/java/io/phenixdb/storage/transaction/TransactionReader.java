@@ -563,9 +563,7 @@ final class TransactionReader implements TableReader, LongPredicate {
     if (committed == null || (own != null && !own.untouched())) {
       return NO_VERSION;
     }
-    // A commit that is being applied now is behind the snapshot: what it changes is not seen.
-    long last = committed.unchangedSince();
-    return last <= transaction.snapshotTimestamp() ? last : NO_VERSION;
+    return committed.versionAt(transaction.snapshotTimestamp());
   }
 
   @Override

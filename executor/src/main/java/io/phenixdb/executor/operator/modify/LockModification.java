@@ -10,6 +10,7 @@ import io.phenixdb.storage.column.batch.LongColumn;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -18,6 +19,9 @@ import org.jspecify.annotations.Nullable;
  * locks.
  */
 public final class LockModification extends Modification {
+
+  /** Fewer rows are locked one by one. */
+  private static final int MIN_BATCH_ROWS = 8;
 
   private final ModifyPlan.Lock plan;
   private final List<TableDefinition> tables;
@@ -72,8 +76,9 @@ public final class LockModification extends Modification {
     public void add(Batch batch) {
       int[] positions = new int[batch.size()];
       int taken = 0;
+      boolean claimed = claimAll(batch);
       for (int i = 0; i < batch.size() && left > 0; i++) {
-        if (!claim(batch, i)) {
+        if (!claimed && !claim(batch, i)) {
           continue;
         }
         if (skipped > 0) {
@@ -92,6 +97,25 @@ public final class LockModification extends Modification {
     private LongColumn rowIdsOf(Batch batch, int table) {
       return (LongColumn)
           batch.column(plan.joined().isEmpty() ? 0 : batch.width() - tables.size() + table);
+    }
+
+    /**
+     * Locks the rows that are wanted of a batch if none of them is busy, which saves round trips.
+     */
+    private boolean claimAll(Batch batch) {
+      int wanted =
+          (int)
+              Math.min(
+                  batch.size(), Math.min(batch.size(), skipped) + Math.min(batch.size(), left));
+      LongColumn rowIds = rowIdsOf(batch, 0);
+      return wanted >= MIN_BATCH_ROWS
+          && plan.locked() != ModifyPlan.Locked.SKIP
+          && tables.size() == 1
+          && !rowIds.mayHaveNulls()
+          && context.transaction().catalog().sharding().hasShards()
+          && context
+              .transaction()
+              .tryLockRows(tables.getFirst(), Arrays.copyOf(rowIds.values(), wanted), plan.mode());
     }
 
     /** Locks a row of the input in each table; false when it is to be skipped. */

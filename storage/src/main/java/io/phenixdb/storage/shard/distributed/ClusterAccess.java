@@ -96,6 +96,12 @@ final class ClusterAccess implements ShardAccess {
     return start.readOnly() ? branch : forWriting(branch);
   }
 
+  @Override
+  public Map<Integer, long[]> tableVersions(
+      BranchOperations.Snapshot snapshot, int[] shards, long[] tableIds) {
+    return readsFollowers ? Map.of() : new TableVersions(node).ask(snapshot, shards, tableIds);
+  }
+
   private Branch forWriting(Branch branch) {
     holdsLocks = true;
     tellCaller(service(branch));

@@ -7,9 +7,11 @@ import io.phenixdb.storage.runtime.protocol.MethodId;
 import io.phenixdb.storage.runtime.protocol.WireName;
 import io.phenixdb.storage.shard.replication.CommitLedger;
 import io.phenixdb.storage.shard.replication.Intent;
+import io.phenixdb.storage.transaction.BranchOperations;
 import io.phenixdb.storage.transaction.PointLookup;
 import io.phenixdb.storage.transaction.SequenceUse;
 import io.phenixdb.storage.transaction.journal.AccessRecorder;
+import java.util.Arrays;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -79,6 +81,10 @@ interface PeerService {
   @MethodId(2304)
   List<@Nullable Long> useSequences(List<SequenceUse> uses);
 
+  /** For each shard, the versions of some tables in a snapshot. */
+  @MethodId(2410)
+  List<long[]> tableVersions(BranchOperations.Snapshot snapshot, int[] shards, long[] tableIds);
+
   /** Takes reads that graphs learn from, as the leader of shard 0, and returns true. */
   @MethodId(-1210508170)
   boolean learnFrom(List<AccessEvent> reads);
@@ -132,6 +138,14 @@ interface PeerService {
     @Override
     public List<@Nullable Long> useSequences(List<SequenceUse> uses) {
       return node.sequences().answer(uses);
+    }
+
+    @Override
+    public List<long[]> tableVersions(
+        BranchOperations.Snapshot snapshot, int[] shards, long[] tableIds) {
+      return Arrays.stream(shards)
+          .mapToObj(shard -> TableVersions.at(participant(shard), snapshot, tableIds))
+          .toList();
     }
 
     @Override
