@@ -36,7 +36,13 @@ public final class CallOrder {
 
   /** Whether a call in a plan can affect another one, or must not be made for surplus rows. */
   public static boolean matters(PhysicalPlan plan) {
-    return interact(plan) || hasLimitedEffect(plan, false);
+    return interact(plan) || hasLimitedEffect(plan, false) || readsOwnSetting(plan);
+  }
+
+  /** Row policies read settings, and must not go row by row merely because of a trigger. */
+  private static boolean readsOwnSetting(PhysicalPlan plan) {
+    return Effects.callsFunction(plan, function -> function == SessionFunction.SET_CONFIG)
+        && Effects.callsFunction(plan, function -> function == SessionFunction.CURRENT_SETTING);
   }
 
   /** Whether a call with an effect is in a plan whose reader may stop early, as EXISTS does. */
