@@ -191,6 +191,9 @@ SELECT %s('0/10', '0/1')
 pg_blocking_pids
 SELECT %s(pg_backend_pid())
 
+pg_isolation_test_session_is_blocked
+SELECT %s(pg_backend_pid(), ARRAY[pg_backend_pid()])
+
 pg_cancel_backend pg_terminate_backend
 SELECT %s(2147483647)
 

@@ -37,7 +37,7 @@ record MentionedNames(DdlScope scope) {
     if (scope.context().dialect().isPostgres()) {
       statement.mentions().forEach(mention -> Warnings.insteadOfError(() -> require(mention)));
     }
-    return DdlScope.skipped(statement.title(), statement.reason());
+    return DdlScope.ignored(statement.title(), statement.reason());
   }
 
   private void require(NoEffect.Mention mention) {

@@ -79,7 +79,7 @@ public final class CommentPlanner {
           case TIER -> null;
         };
     return change == null
-        ? DdlScope.skipped(statement.title(), "comments are not kept for this kind of object")
+        ? DdlScope.ignored(statement.title(), "comments are not kept for this kind of object")
         : DdlScope.changed(statement.title(), List.of(change));
   }
 

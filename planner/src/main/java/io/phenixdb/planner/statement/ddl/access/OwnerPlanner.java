@@ -59,7 +59,7 @@ public final class OwnerPlanner {
     // Earlier releases accepted any role for a type or a server.
     if (founder
         || (access.isOpen() && (object.kind() == Kind.TYPE || object.kind() == Kind.SERVER))) {
-      return DdlScope.skipped(
+      return DdlScope.ignored(
           statement.title(), role + " is no role here and the owner stays as it is");
     }
     String owner = newOwner(statement.role());

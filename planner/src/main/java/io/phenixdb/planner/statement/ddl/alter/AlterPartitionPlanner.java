@@ -91,7 +91,7 @@ final class AlterPartitionPlanner {
     own.checks.addAll(relation.checks());
     new ConstraintPlanner(scope).add(own, constraint, null);
     if (!own.newIndexes.isEmpty() && own.newIndexes.stream().allMatch(this::isInherited)) {
-      return DdlScope.skipped(statement.title(), "the partition has such a constraint");
+      return DdlScope.ignored(statement.title(), "the partition has such a constraint");
     }
     return switch (constraint.constraintKind()) {
       case CHECK -> addCheck(constraint, own.checks.getLast());

@@ -169,4 +169,9 @@ public record DdlScope(PlanningContext context, QueryPlanning queries, CatalogNa
   public static Command skipped(String tag, String notice) {
     return new Command.ChangeCatalog(tag, List.of(), null).skipping(List.of(notice));
   }
+
+  /** A definition without effect, which the client has not asked to skip and so is warned of. */
+  public static Command ignored(String tag, String reason) {
+    return new Command.ChangeCatalog(tag, List.of(), reason + ", skipping");
+  }
 }

@@ -196,7 +196,7 @@ public final class InheritedIndexes {
         return DdlScope.changed(statement.title(), List.of());
       } else if (wanted.condition() != null
           || partition.path().stream().anyMatch(Partitioning.Partition::isDefault)) {
-        return DdlScope.skipped(
+        return DdlScope.ignored(
             statement.title(), "partition \"" + partition.name().name() + "\" has such an index");
       }
     }
