@@ -75,7 +75,7 @@ final class LogReplay {
   }
 
   /**
-   * * Replays every record after a position.
+   * Replays every record after a position.
    *
    * @throws io.phenixdb.storage.error.DatabaseException XX001 when the log is damaged, 0A000 when a
    *     newer release wrote it

@@ -76,7 +76,7 @@ public final class EarlyRows {
   }
 
   /**
-   * * Takes a record if it has early rows, and returns whether it has. May be repeated after a
+   * Takes a record if it has early rows, and returns whether it has. May be repeated after a
    * failure.
    */
   public boolean accept(LogPosition position, LogRecord content) {
