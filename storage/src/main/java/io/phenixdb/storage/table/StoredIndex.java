@@ -82,7 +82,7 @@ public final class StoredIndex {
         spill.moveToFiles(index, below);
       } else if (index.isHashed()) {
         hash(from, below);
-      } else if (store.liveRows() >= TableKeys.MIN_SORTED_ROWS) {
+      } else {
         ordered.sortNewRows();
       }
       builtBelow = below;

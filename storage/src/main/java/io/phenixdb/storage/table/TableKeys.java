@@ -37,7 +37,7 @@ public final class TableKeys {
   private static final Logger LOGGER = LoggerFactory.getLogger(TableKeys.class);
 
   /** Fewer unsorted rows are left to the next reader. */
-  static final int MIN_SORTED_ROWS = 1_024;
+  private static final int MIN_SORTED_ROWS = 1_024;
 
   /**
    * While a table is written, an index that is not read sorts at least this many rows at a time.
@@ -140,7 +140,10 @@ public final class TableKeys {
    */
   public List<StoredIndex> needed(TableDefinition table, Collection<IndexDefinition> definitions) {
     List<StoredIndex> needed = planned(table, definitions, List.of());
-    needed.stream().filter(index -> !index.wasAdopted()).forEach(index -> index.build(_ -> {}));
+    boolean small = store.liveRows() < MIN_SORTED_ROWS; // Its first reader sorts it.
+    needed.stream()
+        .filter(index -> !index.wasAdopted() && (index.index().isHashed() || !small))
+        .forEach(index -> index.build(_ -> {}));
     return needed;
   }
 
