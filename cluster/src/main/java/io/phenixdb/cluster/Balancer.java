@@ -1,19 +1,26 @@
 package io.phenixdb.cluster;
 
+import static java.util.Objects.requireNonNull;
+
 import io.phenixdb.cluster.balance.BalancePolicy;
 import io.phenixdb.cluster.balance.ClusterState;
 import io.phenixdb.cluster.balance.ShardState;
 import io.phenixdb.cluster.balance.Step;
+import io.phenixdb.storage.catalog.ShardLayout;
 import io.phenixdb.storage.engine.NodeChange;
 import io.phenixdb.storage.engine.PlacementChange;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
 import java.time.Clock;
 import java.time.Duration;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Consumer;
+import java.util.stream.IntStream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -64,7 +71,7 @@ final class Balancer {
   Duration balance() {
     turn.lock();
     try {
-      if (host.engines().shardCount() == 0 || !host.engines().mayWrite(0)) {
+      if (host.engines().groupCount() == 0 || !host.engines().mayWrite(0)) {
         policy = new BalancePolicy();
         idleMillis = nowMillis();
       }
@@ -118,22 +125,82 @@ final class Balancer {
 
   void move(PlacementChange.Move move, Runnable statement) {
     int shard = move.shard();
-    if (shard < 1 || shard > host.engines().shardCount()) {
+    int count = host.engines().sharding().layout().shards().count();
+    if (shard < 1 || shard > count) {
       throw new DatabaseException(
           SqlState.INVALID_ARGUMENT,
           "shard %s cannot be moved: only the shards 1 to %s can, and shard 0 is on every node"
-              .formatted(shard, host.engines().shardCount()));
+              .formatted(shard, count));
     }
     host.first().knownNodes().require(move.to());
     inTurn(
         statement,
         alive -> {
-          mover.run(checked(move, awaitLeader(shard, alive)), alive);
-          policy.hold(shard, nowMillis());
+          ShardLayout layout = host.engines().sharding().layout();
+          int group = layout.groupsByShard()[shard];
+          if (group < 0) {
+            return;
+          } // A merge has left the shard without rows and replicas.
+          GroupState state = awaitLeader(group, alive);
+          Step step = checked(move, group, state);
+          boolean movesGroup =
+              layout.shardsIn(group).length == 1
+                  || Objects.equals(step.to(), step.from())
+                  || state.listeners().contains(step.from());
+          if (movesGroup) {
+            mover.run(step, alive);
+          }
+          policy.hold(
+              movesGroup ? group : moveAlone(shard, layout, state, step, alive), nowMillis());
         });
   }
 
-  private Step checked(PlacementChange.Move move, GroupState group) {
+  /**
+   * Takes a step for one shard of a group: the shard changes to a group that lies where its own
+   * would after the step. If there is none, it gets a new one. Returns that group.
+   */
+  private int moveAlone(int shard, ShardLayout layout, GroupState own, Step step, Runnable alive) {
+    String to = requireNonNull(step.to());
+    boolean ofLeader = step.action() == Step.Action.MOVE_LEADER;
+    List<String> voters =
+        own.voters().stream()
+            .map(node -> !ofLeader && node.equals(step.from()) ? to : node)
+            .sorted()
+            .toList();
+    String leader = own.node().equals(step.from()) ? to : own.node();
+    int group =
+        IntStream.of(layout.groups().owners())
+            .filter(each ->
+                directory.group(each) instanceof GroupState other
+                    && other.voters().equals(voters)
+                    && leader.equals(directory.leader(each)))
+            .findFirst()
+            .orElse(layout.firstEmptyGroup());
+    host.engines().moveShard(shard, group, step.reason());
+    List<String> present = awaitLeader(group, alive).voters();
+    Iterator<String> surplus = present.stream().filter(node -> !voters.contains(node)).iterator();
+    for (String node : voters.stream().filter(node -> !present.contains(node)).toList()) {
+      mover.run(
+          new Step(
+              Step.Action.MOVE_REPLICA,
+              group,
+              surplus.hasNext() ? surplus.next() : null,
+              node,
+              step.reason()),
+          alive);
+    }
+    mover.run(
+        new Step(
+            Step.Action.MOVE_LEADER,
+            group,
+            ofLeader ? own.node() : awaitLeader(group, alive).node(),
+            leader,
+            step.reason()),
+        alive);
+    return group;
+  }
+
+  private Step checked(PlacementChange.Move move, int number, GroupState group) {
     int shard = move.shard();
     String from = move.from();
     String to = move.to();
@@ -152,7 +219,7 @@ final class Balancer {
     }
     return new Step(
         from == null ? Step.Action.MOVE_LEADER : Step.Action.MOVE_REPLICA,
-        shard,
+        number,
         from == null ? group.node() : from,
         to,
         "MOVE SHARD " + shard);
@@ -195,7 +262,7 @@ final class Balancer {
                   new NodeChange(null, change.added(), change.address(), null), alive);
               directory.survey();
             }
-            for (int shard = 1; shard <= host.engines().shardCount(); shard++) {
+            for (int shard = 1; shard <= host.engines().groupCount(); shard++) {
               evacuate(shard, node, alive);
             }
             first.changeMembers(new NodeChange(node, null, "", null), alive);
@@ -223,7 +290,7 @@ final class Balancer {
     }
     directory.ask(node, new ShardRequest.Drain(), Duration.ofMillis(LEADER_WAIT_MILLIS), alive);
     directory.survey(); // A poll that overtook the request has hidden its reply.
-    for (int shard = 1; shard <= host.engines().shardCount(); shard++) {
+    for (int shard = 1; shard <= host.engines().groupCount(); shard++) {
       ClusterState state = survey.state(null);
       ShardState led = state.shards().get(shard - 1);
       if (node.equals(led.leader())) {

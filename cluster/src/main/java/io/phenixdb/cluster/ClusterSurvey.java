@@ -19,12 +19,16 @@ final class ClusterSurvey {
   /** Counters in reports may be a second old, so rates are taken over a longer time. */
   private static final double WINDOW_SECONDS = 5;
 
+  private static final long ASKING_PAUSE_NANOS = 5_000_000_000L;
+
   private final ShardHost host;
   private final ShardDirectory directory;
   private Map<String, NodeReport> earlier = Map.of();
   private Map<String, NodeReport> later = Map.of();
   private long laterNanos = System.nanoTime();
   private double windowSeconds = WINDOW_SECONDS;
+  private long nextAskingNanos = System.nanoTime();
+  private boolean mayShareGroups;
 
   ClusterSurvey(ShardHost host) {
     this.host = host;
@@ -47,14 +51,26 @@ final class ClusterSurvey {
                     directory.report(id).drained()))
             .toList();
     Sharding sharding = host.engines().sharding();
-    ShardMap map = sharding.map();
+    ShardMap map = sharding.groups();
     return new ClusterState(
         nodes,
-        IntStream.rangeClosed(1, map.count())
+        IntStream.rangeClosed(1, sharding.groupCount())
             .mapToObj(shard -> shard(shard, (double) map.positions(shard) / ShardMap.RING))
             .toList(),
         sharding.settings(),
-        sharding.distributions().stream().anyMatch(table -> table.moving() != null));
+        sharding.isMoving(),
+        sharding.hasShards() && mayShareGroups() ? sharding.layout() : null);
+  }
+
+  /** Asking the nodes takes a connection to each, so an answer counts for some time. */
+  private boolean mayShareGroups() {
+    long now = System.nanoTime();
+    if (!mayShareGroups && now - nextAskingNanos >= 0) {
+      nextAskingNanos = now + ASKING_PAUSE_NANOS;
+      mayShareGroups =
+          directory.nodes().stream().allMatch(directory::isUp) && host.engines().mayShareGroups();
+    }
+    return mayShareGroups;
   }
 
   private ShardState shard(int shard, double ringShare) {

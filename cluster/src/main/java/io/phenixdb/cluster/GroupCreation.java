@@ -46,7 +46,7 @@ final class GroupCreation {
   void adoptExisting() throws IOException {
     ClusterOptions options = host.first().membership().options();
     List<Node> others = new ArrayList<>(options.others());
-    for (int shard = 1; shard <= host.engines().shardCount(); shard++) {
+    for (int shard = 1; shard <= host.engines().groupCount(); shard++) {
       host.found(
           shard,
           0,

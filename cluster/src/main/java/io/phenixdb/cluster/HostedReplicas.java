@@ -7,6 +7,7 @@ import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
 import java.nio.file.Files;
 import java.time.Duration;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -43,12 +44,24 @@ final class HostedReplicas {
     }
   }
 
-  /** Starts keepers for the shards whose groups want a replica here. */
+  /** Starts keepers for the groups that want a replica here, and stops those of removed groups. */
   void adoptWanted() {
-    for (int shard = host.engines().shardCount(); shard > 0; shard--) {
+    stopUnused();
+    for (int shard = host.engines().groupCount(); shard > 0; shard--) {
       if (host.directory().group(shard) instanceof GroupState group
           && (group.has(host.self()) || group.invitationFor(host.self()) != null)) {
         keeper(shard);
+      }
+    }
+  }
+
+  private synchronized void stopUnused() {
+    for (Iterator<ReplicaKeeper> all = keepers.values().iterator(); all.hasNext(); ) {
+      ReplicaKeeper keeper = all.next();
+      if (keeper.isUnused()) {
+        keeper.stop();
+        keeper.awaitStop();
+        all.remove();
       }
     }
   }
@@ -58,13 +71,14 @@ final class HostedReplicas {
     if (shard < 1 || shard > ShardMap.MAX_SHARDS) {
       throw new IllegalArgumentException("no shard " + shard);
     }
-    return keepers.computeIfAbsent(
-        shard,
-        _ -> {
-          ReplicaKeeper keeper = new ReplicaKeeper(host, shard);
-          keeper.start();
-          return keeper;
-        });
+    ReplicaKeeper keeper = keepers.get(shard);
+    if (keeper == null) {
+      keeper = new ReplicaKeeper(host, shard);
+      keepers.put(shard, keeper);
+      keeper.start();
+    }
+    keeper.want();
+    return keeper;
   }
 
   private void requireOpen() {

@@ -123,7 +123,7 @@ final class RaftShards implements ShardHosting {
   }
 
   boolean hasShards() {
-    return parts().host().engines().shardCount() > 0;
+    return parts().host().engines().groupCount() > 0;
   }
 
   private boolean isActive() {
@@ -206,7 +206,7 @@ final class RaftShards implements ShardHosting {
   @Override
   public List<ShardReplica> survey() {
     directory.survey();
-    return IntStream.rangeClosed(0, parts().host().engines().shardCount())
+    return IntStream.rangeClosed(0, parts().host().engines().groupCount())
         .mapToObj(directory::replicas)
         .flatMap(List::stream)
         .toList();

@@ -26,7 +26,7 @@ import org.slf4j.LoggerFactory;
  *   <li>A replica on disk is opened. One that fails is closed and renewed by its {@link Recovery}.
  *   <li>A member or an invited node without a replica copies one.
  *   <li>A replica is deleted when its leader confirms that it is neither, or when a later
- *       generation of the group exists.
+ *       generation of the group exists, or when the group was removed.
  * </ul>
  *
  * <p>Thread-safe.
@@ -52,6 +52,7 @@ final class ReplicaKeeper {
   private volatile @Nullable RaftLog log;
   private volatile @Nullable DatabaseException problem;
   private volatile long invitationId;
+  private volatile boolean removed;
 
   // Guarded by this object.
   private @Nullable Recovery failed;
@@ -83,6 +84,15 @@ final class ReplicaKeeper {
     return problem instanceof DatabaseException why ? why.getMessage() : null;
   }
 
+  /** Whether it has deleted the replica of a removed group, and was not wanted since. */
+  boolean isUnused() {
+    return removed;
+  }
+
+  void want() {
+    removed = false;
+  }
+
   private void run() {
     Runnable wake = () -> LockSupport.unpark(thread);
     while (!closed) {
@@ -95,7 +105,11 @@ final class ReplicaKeeper {
 
   private synchronized void look() {
     try {
-      if (isObsolete()) {
+      if (host.engines().isRemoved(shard)) {
+        host.engines().endArchive(shard);
+        delete();
+        removed = true;
+      } else if (isObsolete()) {
         delete();
       }
       if (log instanceof RaftLog open) {
@@ -264,6 +278,7 @@ final class ReplicaKeeper {
     }
     failed = null;
     problem = null;
+    removed = false;
     log = next;
     host.first().changes().touch();
   }

@@ -54,7 +54,8 @@ final class ShardMover {
     String failure = null;
     try {
       switch (step.action()) {
-        case SPLIT -> host.engines().split(step.shard(), step.reason());
+        case SPLIT -> host.engines().splitGroup(step.shard(), step.reason());
+        case REGROUP -> host.engines().regroup(step.reason());
         case RESHARD -> host.engines().reshard(step.shard(), step.reason());
         case MOVE_REPLICA, ADD_VOTER, ADD_LISTENER, DROP_REPLICA, MOVE_LEADER -> drive(step, alive);
       }

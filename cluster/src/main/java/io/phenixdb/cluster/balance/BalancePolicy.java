@@ -14,7 +14,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Chooses the next change of placement. The first rule that applies wins:
+ * Chooses the next change of placement. It places groups, which are called shards here. The first
+ * rule that applies wins:
  *
  * <ol>
  *   <li>Replace a replica whose node has left, or that has stayed out of service.
@@ -23,7 +24,7 @@ import org.jspecify.annotations.Nullable;
  *   <li>Spread each shard's voters over the zones.
  *   <li>Add and remove listeners by read load.
  *   <li>Level the voters, then the leaders, by number and by load.
- *   <li>Reshard if the nodes have changed and whole shards cannot level them.
+ *   <li>Regroup or reshard if the nodes have changed.
  *   <li>Split a shard that is large or hot with writes.
  * </ol>
  *
@@ -55,8 +56,8 @@ public final class BalancePolicy {
       if (occupancy.room(node) < 0) {
         throw new DatabaseException(
             SqlState.PROGRAM_LIMIT_EXCEEDED,
-            "cannot add %s shards: node %s would hold %s replicas, and the limit is %s; add nodes to its zone first"
-                .formatted(count, node, occupancy.replicas(node), ShardMap.MAX_SHARDS_PER_NODE));
+            "cannot add %s groups of shards: node %s would hold %s replicas, and the limit is %s; add nodes to its zone first"
+                .formatted(count, node, occupancy.replicas(node), ShardMap.MAX_GROUPS_PER_NODE));
       }
     }
     return groups;

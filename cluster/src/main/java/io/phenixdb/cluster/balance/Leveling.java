@@ -69,7 +69,7 @@ final class Leveling {
   }
 
   void failed(Step step, long nowMillis) {
-    if (step.action() == Step.Action.RESHARD) {
+    if (step.action() == Step.Action.RESHARD || step.action() == Step.Action.REGROUP) {
       resharding.postpone();
     } else if (lastSwap.contains(step)) {
       planned.clear();

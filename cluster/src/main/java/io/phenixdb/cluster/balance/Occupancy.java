@@ -81,7 +81,7 @@ final class Occupancy {
 
   /** How many more replicas a node may get. Repairs and moves may make it negative. */
   int room(String node) {
-    return ShardMap.MAX_SHARDS_PER_NODE - replicas(node);
+    return ShardMap.MAX_GROUPS_PER_NODE - replicas(node);
   }
 
   int leaders(String node) {

@@ -4,7 +4,7 @@ import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One change of a shard's placement.
+ * One change of a group's placement.
  *
  * @param from the node that loses a replica or the leadership, or null
  * @param to the node that gains it, or null
@@ -19,9 +19,12 @@ public record Step(
     ADD_LISTENER,
     DROP_REPLICA,
     MOVE_LEADER,
+    /** A new group takes half of this one. */
     SPLIT,
     /** The shards up to this one get equal parts of the hash ring. Missing ones are created. */
-    RESHARD;
+    RESHARD,
+    /** The shards are spread over the groups up to this one. */
+    REGROUP;
 
     /** As {@code sys.shard_moves} shows it. */
     public String text() {

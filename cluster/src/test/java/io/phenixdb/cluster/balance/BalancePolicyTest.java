@@ -192,10 +192,10 @@ class BalancePolicyTest extends ClusterModel {
 
   @Test
   void fullNodesGetNoFurtherShard() {
-    start(3, 3, ShardMap.MAX_SHARDS_PER_NODE);
+    start(3, 3, ShardMap.MAX_GROUPS_PER_NODE);
     load(0, new ShardState.Load(0.5, 400L << 30, 0, 0));
     after(60);
-    assertEquals(ShardMap.MAX_SHARDS_PER_NODE, shards.size());
+    assertEquals(ShardMap.MAX_GROUPS_PER_NODE, shards.size());
     assertEquals(
         SqlState.PROGRAM_LIMIT_EXCEEDED,
         assertThrows(DatabaseException.class, () -> BalancePolicy.place(state(), 1)).state());

@@ -4,6 +4,7 @@ import static java.util.Objects.requireNonNull;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.phenixdb.storage.catalog.ShardLayout;
 import java.util.ArrayList;
 import java.util.DoubleSummaryStatistics;
 import java.util.HashMap;
@@ -14,6 +15,7 @@ import java.util.function.BiPredicate;
 import java.util.function.Predicate;
 import java.util.function.ToDoubleFunction;
 import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
 
 /** A model of a cluster that carries out the steps of a {@link BalancePolicy} in virtual time. */
 abstract class ClusterModel {
@@ -24,6 +26,7 @@ abstract class ClusterModel {
   final List<ShardState> shards = new ArrayList<>();
   final Map<String, String> settings = new HashMap<>();
   boolean rowsAreMoving;
+  @Nullable ShardLayout sharing;
   long now;
 
   void start(int nodeCount, int zones, int shardCount) {
@@ -81,7 +84,7 @@ abstract class ClusterModel {
   }
 
   ClusterState state() {
-    return new ClusterState(nodes, shards, settings, rowsAreMoving);
+    return new ClusterState(nodes, shards, settings, rowsAreMoving, sharing);
   }
 
   int count(Predicate<ShardState> condition) {
@@ -131,7 +134,7 @@ abstract class ClusterModel {
     switch (step.action()) {
       case MOVE_REPLICA, ADD_VOTER -> voters.add(requireNonNull(step.to()));
       case ADD_LISTENER -> listeners.add(requireNonNull(step.to()));
-      case DROP_REPLICA, RESHARD -> {}
+      case DROP_REPLICA, RESHARD, REGROUP -> {}
       case MOVE_LEADER -> {
         voters = old.voters();
         leader = step.to();

@@ -2,12 +2,15 @@ package io.phenixdb.cluster.balance;
 
 import static java.util.Objects.requireNonNull;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.phenixdb.storage.catalog.ShardLayout;
 import io.phenixdb.storage.catalog.ShardMap;
 import java.util.List;
 import java.util.Random;
 import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -140,7 +143,7 @@ class ReshardingTest extends ClusterModel {
 
   @Test
   void fullNodesGetNoFurtherShard() {
-    start(3, 3, ShardMap.MAX_SHARDS_PER_NODE);
+    start(3, 3, ShardMap.MAX_GROUPS_PER_NODE);
     IntStream.range(3, 10).forEach(i -> nodes.add(new NodeState("n" + i, "z0", true, true, false)));
     assertEquals(List.of(), reshardingsAfter(3_600));
   }
@@ -164,5 +167,50 @@ class ReshardingTest extends ClusterModel {
   private void assertLevel(String label) {
     assertEquals(0, deviation(LEADS, ShardState.Load::ringShare), 0.15, label);
     assertEquals(0, deviation(ShardState::has, ShardState.Load::ringShare), 0.15, label);
+  }
+
+  /** The layout that the cluster's own shards would have, chosen for some nodes. */
+  private void share(int shardCount, int plannedNodes) {
+    sharing =
+        ShardLayout.NONE.spreading(
+            ShardMap.NONE.adding(shardCount), new ShardLayout.Target(shards.size(), plannedNodes));
+  }
+
+  private @Nullable Step nextAfterAMinute() {
+    while (policy.next(state(), now) instanceof Step step) {
+      apply(step);
+    }
+    now += 60_000;
+    return policy.next(state(), now);
+  }
+
+  @Test
+  void shardsWithGroupsOfTheirOwnAreRegroupedOnceAllNodesAreUpgraded() {
+    start(3, 3, 24);
+    assertNull(nextAfterAMinute());
+    sharing = ShardLayout.NONE.spreading(ShardMap.NONE.adding(24), null);
+    assertEquals(
+        new Step(Step.Action.REGROUP, 3, null, null, "3 nodes need 3 groups instead of 24"),
+        policy.next(state(), now));
+    settings.put("shard_groups", "24");
+    assertNull(policy.next(state(), now));
+  }
+
+  @Test
+  void aNewNodeGetsAGroupAndMoreShardsOnlyIfThoseAreFew() {
+    start(3, 3, 3);
+    share(24, 3);
+    addNode();
+    assertEquals(Step.Action.REGROUP, requireNonNull(nextAfterAMinute()).action());
+    share(6, 3);
+    Step step = requireNonNull(policy.next(state(), now));
+    assertEquals(List.of(Step.Action.RESHARD, 8), List.of(step.action(), step.shard()));
+  }
+
+  @Test
+  void aGroupThatWasSplitOffStaysWhileTheNodesDo() {
+    start(3, 3, 4);
+    share(24, 3);
+    assertNull(nextAfterAMinute());
   }
 }

@@ -11,6 +11,8 @@ import io.phenixdb.planner.plan.command.Command;
 import io.phenixdb.storage.catalog.Catalog;
 import io.phenixdb.storage.catalog.CatalogChange;
 import io.phenixdb.storage.catalog.Distribution;
+import io.phenixdb.storage.catalog.ShardMap;
+import io.phenixdb.storage.catalog.ShardSetting;
 import io.phenixdb.storage.catalog.TableDefinition;
 import io.phenixdb.storage.engine.PlacementChange;
 import io.phenixdb.storage.engine.ShardControl;
@@ -61,8 +63,18 @@ public final class ShardCommands {
 
   static Outcome place(PlacementChange change, CommandContext context) {
     DatabaseCommands.requireNoTransaction("ALTER DATABASE", context);
-    context.engine().shards().place(change, context.activity().cancellation()::check);
+    ShardControl shards = context.engine().shards();
+    ShardMap before = context.engine().catalog().sharding().groups();
+    if (change instanceof PlacementChange.Configure(ShardSetting setting, int value)
+        && setting == ShardSetting.SHARD_GROUPS) {
+      shards.setGroups(value);
+    } else {
+      shards.place(change, context.activity().cancellation()::check);
+    }
     audit(context);
+    if (!context.engine().catalog().sharding().groups().equals(before)) {
+      awaitRows(context);
+    }
     return Outcome.DONE;
   }
 

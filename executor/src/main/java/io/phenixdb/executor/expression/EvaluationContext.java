@@ -6,6 +6,7 @@ import io.phenixdb.storage.engine.SequencePlace;
 import io.phenixdb.storage.engine.read.LearnedEdges;
 import io.phenixdb.storage.engine.read.TextReader;
 import io.phenixdb.storage.index.text.QueryText;
+import io.phenixdb.storage.shard.ShardNumbers;
 import java.time.Instant;
 import java.time.ZoneId;
 import java.util.function.Supplier;
@@ -110,6 +111,9 @@ public interface EvaluationContext {
 
   /** How likely edges of a graph's edge table are to lead on, by the id of the graph. */
   LearnedEdges learnedEdges(long graphId, int edgeTable);
+
+  /** The shards of a partitioned table's rows. */
+  ShardNumbers shardNumbers(long tableId);
 
   /** What an evaluator remembers from one batch to the next; by default nothing. */
   default DictionaryMemo memo(Evaluator evaluator) {

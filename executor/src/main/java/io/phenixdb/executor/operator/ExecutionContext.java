@@ -34,6 +34,7 @@ import io.phenixdb.storage.engine.read.TextReader;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
 import io.phenixdb.storage.index.text.QueryText;
+import io.phenixdb.storage.shard.ShardNumbers;
 import java.time.Instant;
 import java.time.ZoneId;
 import java.util.HashMap;
@@ -616,6 +617,11 @@ public final class ExecutionContext implements EvaluationContext {
   @Override
   public VectorIndexProbe vectorIndex(String name) {
     return NamedVectorIndex.of(name, session.schema(), transaction);
+  }
+
+  @Override
+  public ShardNumbers shardNumbers(long tableId) {
+    return new ShardNumbers(transaction.catalog(), tableId);
   }
 
   @Override

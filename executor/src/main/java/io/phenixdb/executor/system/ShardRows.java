@@ -3,6 +3,7 @@ package io.phenixdb.executor.system;
 import io.phenixdb.executor.system.SystemRows.Reading;
 import io.phenixdb.executor.value.codec.DateTimes;
 import io.phenixdb.storage.catalog.Distribution;
+import io.phenixdb.storage.catalog.ShardLayout;
 import io.phenixdb.storage.catalog.ShardSetting;
 import io.phenixdb.storage.catalog.Sharding;
 import io.phenixdb.storage.catalog.TableDefinition;
@@ -11,42 +12,58 @@ import io.phenixdb.storage.engine.report.ShardDecision;
 import io.phenixdb.storage.engine.report.ShardInfo;
 import io.phenixdb.storage.engine.report.ShardMove;
 import io.phenixdb.storage.engine.report.ShardReplica;
+import io.phenixdb.storage.engine.report.ShardUsage;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /** The rows of the system tables about shards. */
 record ShardRows(StorageEngine engine) {
   void shards(Reading reading, RowSink sink) {
     Path directory = engine.directory();
     for (ShardInfo shard : engine.shards().list()) {
-      List<String> nodes = engine.shards().replicas(shard.shard());
-      boolean here = !(engine.shards().self() instanceof String self) || nodes.contains(self);
+      List<String> nodes = shard.group() < 0 ? List.of() : engine.shards().replicas(shard.group());
+      boolean here =
+          shard.group() >= 0
+              && (!(engine.shards().self() instanceof String self) || nodes.contains(self));
       sink.add(
           shard.shard(),
           shard.ringShare(),
           shard.rows(),
           shard.bytes(),
-          directory == null || !here ? null : Sharding.folder(directory, shard.shard()).toString(),
-          engine.shards().leader(shard.shard()),
-          nodes.isEmpty() ? null : String.join(", ", nodes));
+          directory == null || !here ? null : Sharding.folder(directory, shard.group()).toString(),
+          shard.group() < 0 ? null : engine.shards().leader(shard.group()),
+          nodes.isEmpty() ? null : String.join(", ", nodes),
+          shard.group() < 0 ? null : shard.group());
     }
   }
 
   void replicas(Reading reading, RowSink sink) {
+    ShardLayout layout = engine.catalog().sharding().layout();
     for (ShardReplica replica : engine.shards().survey()) {
-      sink.add(
-          replica.shard(),
-          replica.node(),
-          replica.zone().isEmpty() ? null : replica.zone(),
-          replica.role(),
-          replica.appliedIndex(),
-          replica.usage().rows(),
-          replica.usage().bytes(),
-          replica.problem());
+      Map<Integer, ShardUsage> shards = replica.usage().byShard(layout, replica.shard());
+      shards.forEach((shard, usage) -> add(shard, usage, replica, sink));
+      if (shards.isEmpty()) {
+        add(null, replica.usage(), replica, sink);
+      }
     }
+  }
+
+  private static void add(
+      @Nullable Integer shard, ShardUsage usage, ShardReplica replica, RowSink sink) {
+    sink.add(
+        shard,
+        replica.node(),
+        replica.zone().isEmpty() ? null : replica.zone(),
+        replica.role(),
+        replica.appliedIndex(),
+        usage.rows(),
+        usage.bytes(),
+        replica.problem(),
+        replica.shard());
   }
 
   void settings(Reading reading, RowSink sink) {

@@ -15,6 +15,7 @@ import io.phenixdb.storage.engine.read.TextReader;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
 import io.phenixdb.storage.index.text.QueryText;
+import io.phenixdb.storage.shard.ShardNumbers;
 import java.time.Instant;
 import java.time.ZoneId;
 import java.time.ZoneOffset;
@@ -53,6 +54,11 @@ final class ExpressionTester {
       @Override
       public Instant statementStart() {
         return Instant.parse("2026-03-04T05:06:07.891234Z");
+      }
+
+      @Override
+      public ShardNumbers shardNumbers(long tableId) {
+        throw new UnsupportedOperationException();
       }
 
       @Override

@@ -17,7 +17,14 @@ record Shards(Draw draw) {
 
   /** A statement that moves rows. */
   Sql move(Table table) {
+    if (draw.chance(25)) {
+      return groups();
+    }
     return draw.chance(30) ? own("ALTER DATABASE ADD SHARDS 1") : distribution(table);
+  }
+
+  private Sql groups() {
+    return own("ALTER DATABASE SET shard_groups = " + draw.of(List.of(1, 2, 3)));
   }
 
   private Sql distribution(Table table) {

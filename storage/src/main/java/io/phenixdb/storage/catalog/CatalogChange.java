@@ -7,8 +7,10 @@ import io.phenixdb.storage.catalog.access.RoleDefinition;
 import io.phenixdb.storage.catalog.access.RowPolicy;
 import io.phenixdb.storage.catalog.access.RowSecurity;
 import io.phenixdb.storage.catalog.access.TokenDefinition;
+import io.phenixdb.storage.runtime.protocol.NotSent;
 import io.phenixdb.storage.runtime.protocol.WireName;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * One change of the catalog, with every id and name resolved: what DDL commits through the log.
@@ -187,7 +189,17 @@ public sealed interface CatalogChange {
    * @param reason for {@code sys.shard_moves}
    */
   @WireName("SetShardMap")
-  record SetShardMap(ShardMap map, String reason) implements CatalogChange {}
+  record SetShardMap(ShardMap map, String reason, @NotSent ShardLayout.@Nullable Grouping grouping)
+      implements CatalogChange {
+    public SetShardMap(ShardLayout layout, String reason) {
+      this(layout.groups(), reason, layout.grouping());
+    }
+
+    /** The shards and their groups. */
+    public ShardLayout layout() {
+      return new ShardLayout(map, grouping);
+    }
+  }
 
   /** Sets how a table is distributed. It moves no rows. */
   @WireName("SetDistribution")

@@ -320,7 +320,7 @@ final class CatalogEditor {
       case CatalogChange.DropServer drop -> ForeignObjects.drop(this, drop.serverId());
       case CatalogChange.SetShardSetting set ->
           sharding = sharding.with(set.setting(), set.value());
-      case CatalogChange.SetShardMap set -> sharding = sharding.with(set.map(), set.reason());
+      case CatalogChange.SetShardMap set -> sharding = sharding.with(set.layout(), set.reason());
       case CatalogChange.SetDistribution set ->
           ShardedTables.set(this, requireTable(set.distribution().tableId()), set.distribution());
     }

@@ -128,7 +128,7 @@ public final class CatalogVersion implements Catalog {
         collations.valueList(),
         servers,
         access.tokens(),
-        sharding.hasShards() ? sharding : null,
+        sharding.equals(Sharding.NONE) ? null : sharding,
         access.restricted().stream()
             .filter(each -> each.kind() != SecuredObject.Kind.FUNCTION)
             .toList(),

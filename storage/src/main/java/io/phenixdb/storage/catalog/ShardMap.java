@@ -5,12 +5,14 @@ import io.phenixdb.storage.error.SqlState;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 import java.util.stream.IntStream;
 
 /**
  * Assigns the positions of the hash ring to the shards 1 to {@link #count}. Shard 0 owns no
  * position: it holds the tables that are not distributed. A shard that was merged into another owns
- * none either, until it is used again.
+ * none either, until it is used again. A {@link ShardLayout} also has such a map for its groups.
  *
  * @param ranges ascending and starting at position 0; empty for a database without shards
  */
@@ -24,8 +26,8 @@ public record ShardMap(List<Range> ranges) {
   /** The most shards of a database. */
   public static final int MAX_SHARDS = 1_023;
 
-  /** The most shards in one process. Each is a storage engine with its own threads. */
-  public static final int MAX_SHARDS_PER_NODE = 32;
+  /** The most groups in one process. Each is a storage engine with its own threads. */
+  public static final int MAX_GROUPS_PER_NODE = 32;
 
   /** The positions from {@code first} up to the next range. */
   public record Range(long first, int shard) {}
@@ -57,7 +59,7 @@ public record ShardMap(List<Range> ranges) {
   }
 
   /** The shard that owns a position, in logarithmic time. */
-  public int shardAt(long position) {
+  public int ownerAt(long position) {
     int low = 0;
     int high = ranges.size() - 1;
     while (low < high) {
@@ -77,6 +79,40 @@ public record ShardMap(List<Range> ranges) {
         .filter(i -> ranges.get(i).shard() == shard)
         .mapToLong(i -> end(i) - ranges.get(i).first())
         .sum();
+  }
+
+  /** The map in which another number stands for each owner. */
+  ShardMap renumbered(int[] numbers) {
+    List<Range> joined = new ArrayList<>();
+    for (Range range : ranges) {
+      if (joined.isEmpty() || joined.getLast().shard() != numbers[range.shard()]) {
+        joined.add(new Range(range.first(), numbers[range.shard()]));
+      }
+    }
+    return new ShardMap(joined);
+  }
+
+  /** For each owner, how many of its positions the owners of another map have. */
+  Map<Integer, Map<Integer, Long>> overlaps(ShardMap other) {
+    Map<Integer, Map<Integer, Long>> overlaps = new TreeMap<>();
+    int own = 0;
+    int theirs = 0;
+    for (long at = 0; at < RING && !other.ranges.isEmpty(); ) {
+      long next = Math.min(end(own), other.end(theirs));
+      overlaps
+          .computeIfAbsent(ranges.get(own).shard(), _ -> new TreeMap<>())
+          .merge(other.ranges.get(theirs).shard(), next - at, Long::sum);
+      own += end(own) == next ? 1 : 0;
+      theirs += other.end(theirs) == next ? 1 : 0;
+      at = next;
+    }
+    return overlaps;
+  }
+
+  /** Whether all shards up to the last own the same share. */
+  public boolean hasEqualShares() {
+    return IntStream.rangeClosed(1, count())
+        .allMatch(shard -> Math.abs(positions(shard) - RING / count()) <= 1);
   }
 
   private long end(int range) {

@@ -7,19 +7,19 @@ import java.util.Map;
 import java.util.stream.Stream;
 
 /**
- * A setting of a cluster's balancer, changed by {@code ALTER DATABASE SET}. The catalog holds the
- * values.
+ * A setting of the shards or of a cluster's balancer, changed by {@code ALTER DATABASE SET}. The
+ * catalog holds the values.
  */
 public enum ShardSetting {
   /** 1 (on) if the balancer runs, else 0 (off). */
   SHARD_BALANCING(1, 0, 1),
-  /** The most replicas that reads may give a shard. */
+  /** The most replicas that reads may give a group. */
   MAX_COPIES(10, 3, 10),
   /** The reads a second that one replica should serve. */
   SHARD_COPY_READS(20_000, 1, Integer.MAX_VALUE),
-  /** The size above which a shard is split. */
+  /** The size above which a group is split. */
   SHARD_SPLIT_MIB(65_536, 1, Integer.MAX_VALUE),
-  /** The row versions written a second above which a shard is split. */
+  /** The row versions written a second above which a group is split. */
   SHARD_SPLIT_WRITES(50_000, 1, Integer.MAX_VALUE),
   /** How long a replica may be out of service before another node gets one in its place. */
   SHARD_REPLACE_SECONDS(300, 1, Integer.MAX_VALUE),
@@ -28,7 +28,9 @@ public enum ShardSetting {
   /**
    * The number of voting nodes at the last {@code ADD SHARDS}, merge or resharding, which set it.
    */
-  SHARD_PLANNED_NODES(1, 1, Integer.MAX_VALUE);
+  SHARD_PLANNED_NODES(1, 1, Integer.MAX_VALUE),
+  /** The number of groups that store the shards; 0 leaves it to the database. */
+  SHARD_GROUPS(0, 0, ShardMap.MAX_SHARDS);
 
   private final int standard;
   private final int min;

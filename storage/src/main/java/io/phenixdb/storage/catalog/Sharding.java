@@ -1,5 +1,6 @@
 package io.phenixdb.storage.catalog;
 
+import io.phenixdb.storage.runtime.protocol.WireName;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -11,15 +12,19 @@ import org.jspecify.annotations.Nullable;
 /**
  * The shards of a database and the tables that are distributed over them.
  *
+ * @param groups with {@code grouping}, the {@link #layout}
  * @param distributions in ascending order of their table ids
  * @param settings the {@link ShardSetting}s that were set, by their labels
  */
 public record Sharding(
-    ShardMap map, List<Distribution> distributions, Map<String, String> settings) {
+    @WireName("map") ShardMap groups,
+    List<Distribution> distributions,
+    Map<String, String> settings,
+    ShardLayout.@Nullable Grouping grouping) {
   /** A database without shards. */
-  public static final Sharding NONE = new Sharding(ShardMap.NONE, List.of(), Map.of());
+  public static final Sharding NONE = new Sharding(ShardMap.NONE, List.of(), Map.of(), null);
 
-  /** The folder of a database, a backup or a log archive that has one folder for each shard. */
+  /** The folder of a database, a backup or a log archive that has one folder for each group. */
   public static final String FOLDER = "shards";
 
   public Sharding {
@@ -28,14 +33,34 @@ public record Sharding(
         distributions.stream().sorted(Comparator.comparingLong(Distribution::tableId)).toList();
   }
 
-  /** The folder of a shard, given the corresponding folder of shard 0. */
+  /** The folder of a group, given the corresponding folder of shard 0. */
   public static Path folder(Path root, int shard) {
     return shard == 0 ? root : root.resolve(FOLDER).resolve(Integer.toString(shard));
   }
 
   /** Whether shards were added to the database. */
   public boolean hasShards() {
-    return !map.ranges().isEmpty();
+    return !groups.ranges().isEmpty();
+  }
+
+  /** The shards and their groups. */
+  public ShardLayout layout() {
+    return new ShardLayout(groups, grouping);
+  }
+
+  /** The number of groups besides group 0. */
+  public int groupCount() {
+    return layout().groupCount();
+  }
+
+  /** Whether rows of some table may be in the wrong group. */
+  public boolean isMoving() {
+    return distributions.stream().anyMatch(each -> each.moving() != null);
+  }
+
+  /** Whether it has something that releases without groups of shards lack. */
+  public boolean knowsGroups() {
+    return grouping != null || settings.containsKey(ShardSetting.SHARD_GROUPS.label());
   }
 
   /** The distribution of a table, or null if shard 0 holds it alone. */
@@ -56,22 +81,32 @@ public record Sharding(
   Sharding with(Distribution distribution) {
     List<Distribution> all = new ArrayList<>(without(distribution.tableId()).distributions);
     all.add(distribution);
-    return new Sharding(map, all, settings);
+    return new Sharding(groups, all, settings, grouping);
   }
 
   Sharding without(long tableId) {
     return new Sharding(
-        map, distributions.stream().filter(each -> each.tableId() != tableId).toList(), settings);
+        groups,
+        distributions.stream().filter(each -> each.tableId() != tableId).toList(),
+        settings,
+        grouping);
   }
 
-  Sharding with(ShardMap other, String reason) {
+  /** Older nodes mark the tables after any change, so only one with a grouping may skip that. */
+  Sharding with(ShardLayout other, String reason) {
+    boolean rowsStay = other.grouping() != null && other.groups().equals(groups);
     return new Sharding(
-        other, distributions.stream().map(each -> each.movingFor(reason)).toList(), settings);
+        other.groups(),
+        rowsStay
+            ? distributions
+            : distributions.stream().map(each -> each.movingFor(reason)).toList(),
+        settings,
+        other.grouping());
   }
 
   Sharding with(ShardSetting setting, int value) {
     Map<String, String> all = new HashMap<>(settings);
     all.put(setting.label(), setting.text(value));
-    return new Sharding(map, distributions, all);
+    return new Sharding(groups, distributions, all, grouping);
   }
 }

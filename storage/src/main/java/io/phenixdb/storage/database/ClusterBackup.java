@@ -83,7 +83,7 @@ record ClusterBackup(ClusterShardSet shards) {
                   if (shards.count() != count) {
                     throw new DatabaseException(
                         SqlState.SERIALIZATION_FAILURE,
-                        "shards were added during the backup; take it again");
+                        "groups of shards were added or removed during the backup; take it again");
                   }
                   return end;
                 });

@@ -3,6 +3,7 @@ package io.phenixdb.storage.database;
 import static java.util.Objects.requireNonNull;
 
 import com.github.benmanes.caffeine.cache.LoadingCache;
+import io.phenixdb.storage.catalog.ShardLayout;
 import io.phenixdb.storage.engine.BranchSource;
 import io.phenixdb.storage.engine.MovableSegments;
 import io.phenixdb.storage.engine.ShardControl;
@@ -101,9 +102,9 @@ final class ClusterShardSet implements ShardSet, LocalReplica.Source {
     return moves;
   }
 
-  /** The number of shards besides shard 0. */
+  /** The number of groups besides group 0. */
   int count() {
-    return first.catalog().sharding().map().count();
+    return first.catalog().sharding().groupCount();
   }
 
   /** The state of shard 0 once no earlier change of the shard map is in doubt. */
@@ -216,6 +217,11 @@ final class ClusterShardSet implements ShardSet, LocalReplica.Source {
 
   private long countRows(long tableId) {
     return report(engine -> engine.rowCount(tableId)).stream().mapToLong(Long::longValue).sum();
+  }
+
+  @Override
+  public void removeDrained(ShardLayout layout) {
+    shards.removeDrained(layout);
   }
 
   @Override

@@ -1,6 +1,9 @@
 package io.phenixdb.storage.database;
 
+import static java.util.Objects.requireNonNull;
+
 import io.phenixdb.storage.catalog.CatalogChange;
+import io.phenixdb.storage.catalog.ShardLayout;
 import io.phenixdb.storage.catalog.ShardMap;
 import io.phenixdb.storage.catalog.ShardSetting;
 import io.phenixdb.storage.engine.PlacementChange;
@@ -63,12 +66,12 @@ final class ClusterShards implements ShardControl {
   }
 
   private @Nullable Duration fetchHistoryOnceSharded() {
-    return map().count() > 0 && history.fetchDecisions() ? null : HISTORY_PAUSE;
+    return hasShards() && history.fetchDecisions() ? null : HISTORY_PAUSE;
   }
 
   /** An older release refuses the directory once its manifest names shards. */
   private @Nullable Duration checkpointOnceSharded() {
-    if (map().count() == 0) {
+    if (!hasShards()) {
       return MANIFEST_PAUSE;
     }
     first.parts().checkpointer().checkpoint();
@@ -108,8 +111,12 @@ final class ClusterShards implements ShardControl {
     return hosting.leader(shard);
   }
 
-  private ShardMap map() {
-    return first.catalog().sharding().map();
+  private boolean hasShards() {
+    return first.catalog().sharding().hasShards();
+  }
+
+  private ShardLayout layout() {
+    return first.catalog().sharding().layout();
   }
 
   @Override
@@ -119,11 +126,51 @@ final class ClusterShards implements ShardControl {
 
   @Override
   public void split(int shard) {
-    split(shard, "SPLIT SHARD " + shard);
+    remap(layout -> layout.splitting(shard, target()), "SPLIT SHARD " + shard, List.of());
   }
 
-  void split(int shard, String reason) {
-    remap(map -> map.splitting(shard), reason, List.of());
+  void splitGroup(int group, String reason) {
+    remap(layout -> layout.splittingGroup(group, target()), reason, List.of());
+  }
+
+  /** Only a layout that has a grouping has groups with several shards. */
+  void moveShard(int shard, int group, String reason) {
+    remap(layout -> layout.moving(shard, group, requireNonNull(target())), reason, List.of());
+  }
+
+  void removeDrained(ShardLayout drained) {
+    remap(layout -> layout.equals(drained) ? layout.withoutDrained() : layout, "", List.of());
+  }
+
+  @Override
+  public void setGroups(int count) {
+    if (!mayShareGroups()) {
+      throw new DatabaseException(
+          SqlState.FEATURE_NOT_SUPPORTED,
+          "shard_groups cannot be set until all nodes are known to be upgraded");
+    }
+    remap(
+        layout -> hasShards() ? layout.spreading(layout.shards(), target(count)) : layout,
+        "SET shard_groups = " + count,
+        List.of(new CatalogChange.SetShardSetting(ShardSetting.SHARD_GROUPS, count)));
+  }
+
+  /** Whether all nodes know groups with several shards. It may ask them. */
+  boolean mayShareGroups() {
+    return first.catalog().sharding().knowsGroups()
+        || first.parts().log().isReadWith(ShardLayout.REVISION);
+  }
+
+  private ShardLayout.@Nullable Target target() {
+    return mayShareGroups()
+        ? target(ShardSetting.SHARD_GROUPS.in(first.catalog().sharding().settings()))
+        : null;
+  }
+
+  private ShardLayout.Target target(int setGroups) {
+    long bytes = list().stream().skip(1).mapToLong(ShardInfo::bytes).sum();
+    return ShardLayout.Target.of(
+        setGroups, hosting.votingNodes(), bytes, first.catalog().sharding().settings());
   }
 
   @Override
@@ -135,10 +182,14 @@ final class ClusterShards implements ShardControl {
   void remapForNodes(UnaryOperator<ShardMap> change, String reason) {
     CatalogChange planned =
         new CatalogChange.SetShardSetting(ShardSetting.SHARD_PLANNED_NODES, hosting.votingNodes());
-    remap(change, reason, List.of(planned));
+    remap(
+        layout -> layout.spreading(change.apply(layout.shards()), target()),
+        reason,
+        List.of(planned));
   }
 
-  private void remap(UnaryOperator<ShardMap> change, String reason, List<CatalogChange> settings) {
+  private void remap(
+      UnaryOperator<ShardLayout> change, String reason, List<CatalogChange> settings) {
     synchronized (remapping) {
       for (int attempt = 1; ; attempt++) {
         try {
@@ -155,26 +206,34 @@ final class ClusterShards implements ShardControl {
 
   /** Creates groups with the current catalog, and commits the map on the old and the new ones. */
   private void tryRemap(
-      UnaryOperator<ShardMap> change, String reason, List<CatalogChange> settings) {
+      UnaryOperator<ShardLayout> change, String reason, List<CatalogChange> settings) {
     first.checkWritable();
     first.cluster().requireLeader();
     DatabaseState.Published start = set.settledState();
-    ShardMap before = start.catalog().sharding().map();
-    ShardMap after = change.apply(before);
-    hosting.create(before.count() + 1, after.count(), local.seed(start));
-    set.coordinated(() -> commit(new CatalogChange.SetShardMap(after, reason), settings, start));
+    ShardLayout before = start.catalog().sharding().layout();
+    ShardLayout after = change.apply(before);
+    if (after.groupCount() > before.groupCount()) {
+      hosting.create(before.groupCount() + 1, after.groupCount(), local.seed(start));
+    }
+    List<CatalogChange> changes = new ArrayList<>(settings);
+    if (!after.equals(before)) {
+      changes.addFirst(new CatalogChange.SetShardMap(after, reason));
+    }
+    if (after.groupCount() == 0) {
+      commit(changes, start);
+    } else {
+      set.coordinated(() -> commit(changes, start));
+    }
   }
 
-  private void commit(
-      CatalogChange change, List<CatalogChange> settings, DatabaseState.Published start) {
+  private void commit(List<CatalogChange> changes, DatabaseState.Published start) {
     try (Transaction transaction = first.parts().transactions().beginUnrecorded(false)) {
       if (transaction.catalog().version() != start.catalog().version()) {
         throw new DatabaseException(
             SqlState.SERIALIZATION_FAILURE,
             "the catalog was changed while the shards were created; run the statement again");
       }
-      transaction.change(change);
-      settings.forEach(transaction::change);
+      changes.forEach(transaction::change);
       transaction.commit();
     }
   }
@@ -187,27 +246,19 @@ final class ClusterShards implements ShardControl {
 
   @Override
   public List<ShardInfo> list() {
-    ShardMap map = map();
     Map<Integer, ShardUsage> usages = new HashMap<>();
     // The leader's figures count, or else those of the most recent replica.
     survey().stream()
         .sorted(
             Comparator.comparing(ShardReplica::leads).thenComparingLong(ShardReplica::appliedIndex))
         .forEachOrdered(replica -> usages.put(replica.shard(), replica.usage()));
-    List<ShardInfo> shards = new ArrayList<>();
-    for (int shard = 0; map.count() > 0 && shard <= map.count(); shard++) {
-      ShardUsage usage = usages.getOrDefault(shard, ShardUsage.NONE);
-      shards.add(
-          new ShardInfo(
-              shard, (double) map.positions(shard) / ShardMap.RING, usage.rows(), usage.bytes()));
-    }
-    return shards;
+    return ShardReports.list(layout(), group -> usages.getOrDefault(group, ShardUsage.NONE));
   }
 
   @Override
   public void place(PlacementChange change, Runnable alive) {
     first.cluster().requireLeader();
-    if (map().count() == 0) {
+    if (!hasShards()) {
       throw new DatabaseException(
           SqlState.OBJECT_NOT_IN_PREREQUISITE_STATE,
           "the database has no shards; run ALTER DATABASE ADD SHARDS first");
@@ -225,17 +276,17 @@ final class ClusterShards implements ShardControl {
 
   @Override
   public List<ShardDecision> decisions() {
-    return map().count() == 0 ? List.of() : history.decisions();
+    return !hasShards() ? List.of() : history.decisions();
   }
 
   @Override
   public List<ShardReplica> survey() {
-    return map().count() == 0 ? List.of() : hosting.survey();
+    return !hasShards() ? List.of() : hosting.survey();
   }
 
   @Override
   public List<ShardMove> moves() {
-    return map().count() == 0 ? List.of() : history.moves();
+    return !hasShards() ? List.of() : history.moves();
   }
 
   /** Closes the replicas from shard 1 on; shard 0 closes afterwards. */

@@ -237,9 +237,13 @@ public final class DatabaseFiles {
 
   /** The first manifest of an engine that starts with a catalog. */
   static Manifest withoutRows(DatabaseState.Published start) {
+    // The log of a removed group with the same number may be in the archive, and must not overlap.
+    boolean mayFollowAnother = start.catalog().sharding().layout().feedStart() != 0;
     return new Manifest(
         1,
-        LogPosition.START,
+        mayFollowAnother
+            ? new LogPosition(0, start.catalog().version() << Integer.SIZE)
+            : LogPosition.START,
         start.timestamp(),
         1,
         start.catalog().contents(),

@@ -17,7 +17,7 @@ record GroupFeeds(ShardGroup group, Supplier<List<StorageDatabase>> engines)
     implements FeedSources {
   /** The engines that the committed shard map names. */
   private List<StorageDatabase> committed() {
-    int count = engines.get().getFirst().catalog().sharding().map().count();
+    int count = engines.get().getFirst().catalog().sharding().groupCount();
     return engines.get().subList(0, count + 1);
   }
 

@@ -2,6 +2,7 @@ package io.phenixdb.storage.database;
 
 import static java.util.Objects.requireNonNull;
 
+import io.phenixdb.storage.catalog.Catalog;
 import io.phenixdb.storage.catalog.Sharding;
 import io.phenixdb.storage.database.backup.BackupRestore;
 import io.phenixdb.storage.engine.ReplicaEngines;
@@ -18,9 +19,11 @@ import io.phenixdb.storage.table.state.DatabaseState;
 import io.phenixdb.storage.tier.encryption.Encryption;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /** The open replicas of shards on one node of a cluster. Thread-safe. */
@@ -60,8 +63,23 @@ final class LocalReplicas implements ReplicaEngines {
   }
 
   @Override
-  public void split(int shard, String reason) {
-    shards.split(shard, reason);
+  public boolean mayShareGroups() {
+    return shards.mayShareGroups();
+  }
+
+  @Override
+  public void splitGroup(int group, String reason) {
+    shards.splitGroup(group, reason);
+  }
+
+  @Override
+  public void moveShard(int shard, int group, String reason) {
+    shards.moveShard(shard, group, reason);
+  }
+
+  @Override
+  public void regroup(String reason) {
+    shards.remapForNodes(UnaryOperator.identity(), reason);
   }
 
   @Override
@@ -69,13 +87,30 @@ final class LocalReplicas implements ReplicaEngines {
     shards.remapForNodes(map -> map.resharding(count), reason);
   }
 
-  private static int shardCount(StorageDatabase engine) {
-    return engine.catalog().sharding().map().count();
+  private Catalog newestCatalog() {
+    return open.values().stream()
+        .map(StorageDatabase::catalog)
+        .max(Comparator.comparingLong(Catalog::version))
+        .orElseThrow();
   }
 
   @Override
   public boolean isCommitted(int shard) {
-    return open.values().stream().anyMatch(engine -> shard <= shardCount(engine));
+    return shard <= newestCatalog().sharding().groupCount();
+  }
+
+  /** A new group starts with the catalog just before the one that names it. */
+  @Override
+  public boolean isRemoved(int shard) {
+    Catalog newest = newestCatalog();
+    return shard > newest.sharding().groupCount()
+        && get(shard) instanceof StorageDatabase engine
+        && engine.catalog().version() < newest.version();
+  }
+
+  @Override
+  public void endArchive(int shard) {
+    ShardFiles.endArchive(requireNonNull(get(shard)));
   }
 
   /** What {@link #create} needs on any node: a manifest, encrypted if the database is. */

@@ -38,6 +38,11 @@ final class NoShards implements ShardControl {
   }
 
   @Override
+  public void setGroups(int count) {
+    throw refusal();
+  }
+
+  @Override
   public void rebalance(Progress progress) {}
 
   @Override

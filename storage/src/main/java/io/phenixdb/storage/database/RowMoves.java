@@ -21,10 +21,12 @@ final class RowMoves {
   private final StorageDatabase first;
   private final ShardCoordinator coordinator;
   private final Rebalancer rebalancer;
+  private final GroupRemoval removal;
 
   RowMoves(StorageDatabase first, ShardSet shards) {
     this.first = first;
     this.coordinator = shards.coordinator();
+    this.removal = new GroupRemoval(first, shards);
     this.rebalancer =
         new Rebalancer(
             coordinator,
@@ -51,7 +53,10 @@ final class RowMoves {
       return IDLE_PAUSE;
     }
     return switch (rebalancer.step()) {
-      case DONE -> IDLE_PAUSE;
+      case DONE -> {
+        removal.removeIfDue();
+        yield IDLE_PAUSE;
+      }
       case ADVANCED -> Duration.ZERO;
       case BLOCKED -> BLOCKED_PAUSE;
     };
@@ -64,6 +69,7 @@ final class RowMoves {
         && progress.moved(rebalancer.history().rows() - before)) {
       switch (rebalancer.step()) {
         case DONE -> {
+          removal.removeIfDue();
           return;
         }
         case ADVANCED -> {}

@@ -65,13 +65,14 @@ record ShardFeeds(StorageDatabase first, FeedSources sources) {
     Sharding sharding = first.catalog().sharding();
     List<Long> all = List.copyOf(request.tableIds());
     List<Long> partitioned = all.stream().filter(sharding::isPartitioned).toList();
-    int lastShard = partitioned.isEmpty() ? 0 : sharding.map().count();
+    int lastShard = partitioned.isEmpty() ? 0 : sharding.groupCount();
     List<Feed> holders =
         IntStream.rangeClosed(0, lastShard)
             .mapToObj(shard -> sources.feed(shard, horizon))
             .toList();
     long position = toTimestamp(request.afterIndex());
-    requireKept(position, horizon, holders);
+    long start = partitioned.isEmpty() ? 0 : sharding.layout().feedStart();
+    requireKept(position, start, horizon, holders);
     long since =
         Math.min(request.sinceMillis(), CommitTimestamp.millis(Long.MAX_VALUE))
             << CommitTimestamp.COUNTER_BITS;
@@ -81,7 +82,7 @@ record ShardFeeds(StorageDatabase first, FeedSources sources) {
                 new Cursor(
                     holders.get(shard),
                     shard == 0 ? all : partitioned,
-                    Math.max(position, since - 1)))
+                    Math.max(Math.max(position, start), since - 1)))
             .toList();
     while (!request.enough().getAsBoolean()) {
       long timestamp = cursors.stream().mapToLong(Cursor::peek).min().orElseThrow();
@@ -101,7 +102,7 @@ record ShardFeeds(StorageDatabase first, FeedSources sources) {
         }
       }
     }
-    requireKept(position, horizon, holders); // Retention may have overtaken the cursors.
+    requireKept(position, start, horizon, holders); // Retention may have overtaken the cursors.
   }
 
   private static TableChanges merged(List<TableChanges> parts) {
@@ -121,9 +122,10 @@ record ShardFeeds(StorageDatabase first, FeedSources sources) {
             .readFeed(feed -> feed.timestampAt(position));
   }
 
-  private static void requireKept(long position, long horizon, List<Feed> holders) {
+  private static void requireKept(long position, long start, long horizon, List<Feed> holders) {
     if (position != 0
-        && (position > horizon
+        && (position < start
+            || position > horizon
             || holders.stream().anyMatch(feed -> position < feed.completeAfter()))) {
       throw new DatabaseException(
           SqlState.OBJECT_NOT_IN_PREREQUISITE_STATE,

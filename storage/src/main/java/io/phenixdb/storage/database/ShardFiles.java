@@ -3,6 +3,7 @@ package io.phenixdb.storage.database;
 import static java.util.Objects.requireNonNull;
 
 import io.phenixdb.storage.catalog.Sharding;
+import io.phenixdb.storage.database.backup.BackupRestore;
 import io.phenixdb.storage.delta.HotShare;
 import io.phenixdb.storage.engine.HotMemory;
 import io.phenixdb.storage.engine.JournalOptions;
@@ -11,7 +12,9 @@ import io.phenixdb.storage.engine.SharedLog;
 import io.phenixdb.storage.engine.StorageOptions;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
+import io.phenixdb.storage.log.FileCommitLog;
 import io.phenixdb.storage.log.manifest.DatabaseDirectory;
+import io.phenixdb.storage.log.manifest.DurableFiles;
 import io.phenixdb.storage.log.manifest.Manifest;
 import io.phenixdb.storage.log.manifest.ManifestFile;
 import io.phenixdb.storage.runtime.file.Disk;
@@ -97,6 +100,9 @@ record ShardFiles(StorageDatabase.Parts first) {
       root.disk().syncFolder(root.path().resolve(Sharding.FOLDER));
       root.disk().syncFolder(root.path());
       DatabaseDirectory.explain(root.disk(), folder);
+      if (manifest.applied().index() > 0) {
+        FileCommitLog.startAfter(root.disk(), folder.resolve("wal"), manifest.applied());
+      }
       ManifestFile.write(root.disk(), folder, manifest);
     } catch (IOException e) {
       throw DiskFailure.of("cannot create " + folder, e);
@@ -123,12 +129,24 @@ record ShardFiles(StorageDatabase.Parts first) {
     Path folder = requireExists(root.disk(), root.path(), shard.number());
     DatabaseDirectory directory = DatabaseDirectory.open(shard.encryption().disk(), folder, false);
     try {
+      continueArchive(root.disk(), options);
       return EngineRecovery.recover(
           options, first.factory(), directory, shard, requireNonNull(directory.manifest()));
     } catch (RuntimeException | Error e) {
       releaseMemory(options);
       directory.close();
       throw e;
+    }
+  }
+
+  /** A group may get the number of one that was removed. */
+  private static void continueArchive(Disk disk, StorageOptions options) {
+    if (!options.readOnly() && options.operations().logArchive() instanceof Path archive) {
+      try {
+        delete(disk, archive.resolve(BackupRestore.END_OF_LOG));
+      } catch (IOException e) {
+        throw DiskFailure.of("cannot write to " + archive, e);
+      }
     }
   }
 
@@ -144,6 +162,34 @@ record ShardFiles(StorageDatabase.Parts first) {
   private static void releaseMemory(StorageOptions options) {
     if (options.hotMemory().share() instanceof HotShare share) {
       share.leave();
+    }
+  }
+
+  /** Archives the whole log of a group that was removed, and marks that archive as complete. */
+  static void endArchive(StorageDatabase group) {
+    if (group.parts().options().operations().logArchive() instanceof Path archive
+        && group.parts().directory() instanceof DatabaseDirectory directory) {
+      group.releaseLog();
+      try {
+        DurableFiles.replace(
+            directory.disk(), archive.resolve(BackupRestore.END_OF_LOG), new byte[0]);
+      } catch (IOException e) {
+        throw DiskFailure.of("cannot write to " + archive, e);
+      }
+    }
+  }
+
+  /** Deletes the files of a group that was removed, and is closed. */
+  void delete(int number) {
+    if (first.directory() instanceof DatabaseDirectory root) {
+      try {
+        delete(root.disk(), Sharding.folder(root.path(), number));
+        if (folder(first.options().coldDirectory(), number) instanceof Path cold) {
+          delete(root.disk(), cold);
+        }
+      } catch (IOException e) {
+        throw DiskFailure.of("cannot delete the files of group " + number, e);
+      }
     }
   }
 

@@ -1,18 +1,24 @@
 package io.phenixdb.storage.database;
 
+import io.phenixdb.storage.catalog.ShardLayout;
+import io.phenixdb.storage.catalog.ShardMap;
 import io.phenixdb.storage.engine.report.CheckReport;
 import io.phenixdb.storage.engine.report.ColumnCompression;
 import io.phenixdb.storage.engine.report.EngineMetrics;
 import io.phenixdb.storage.engine.report.RemoteUsage;
+import io.phenixdb.storage.engine.report.ShardInfo;
+import io.phenixdb.storage.engine.report.ShardUsage;
 import io.phenixdb.storage.index.key.DerivedIndexInfo;
 import io.phenixdb.storage.index.vector.MeasuredRecall;
 import io.phenixdb.storage.index.vector.VectorIndexStatus;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.IntFunction;
 import java.util.function.ToLongFunction;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -53,6 +59,30 @@ final class ShardReports {
   static EngineMetrics.CacheUse cacheUse(List<EngineMetrics.CacheUse> shards) {
     return new EngineMetrics.CacheUse(
         sum(shards, EngineMetrics.CacheUse::hits), sum(shards, EngineMetrics.CacheUse::misses));
+  }
+
+  /** All shards from 0 on, given the usage of each group; none for a database without shards. */
+  static List<ShardInfo> list(ShardLayout layout, IntFunction<ShardUsage> usageOfGroup) {
+    if (layout.groupCount() == 0) {
+      return List.of();
+    }
+    Map<Integer, ShardUsage> usages = new HashMap<>();
+    for (int group = 0; group <= layout.groups().count(); group++) {
+      usages.putAll(usageOfGroup.apply(group).byShard(layout, group));
+    }
+    int[] groups = layout.groupsByShard();
+    List<ShardInfo> shards = new ArrayList<>();
+    for (int shard = 0; shard < groups.length; shard++) {
+      ShardUsage usage = usages.getOrDefault(shard, ShardUsage.NONE);
+      shards.add(
+          new ShardInfo(
+              shard,
+              groups[shard],
+              (double) layout.shards().positions(shard) / ShardMap.RING,
+              usage.rows(),
+              usage.bytes()));
+    }
+    return shards;
   }
 
   static CheckReport check(List<CheckReport> shards) {

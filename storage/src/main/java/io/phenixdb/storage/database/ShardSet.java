@@ -1,5 +1,6 @@
 package io.phenixdb.storage.database;
 
+import io.phenixdb.storage.catalog.ShardLayout;
 import io.phenixdb.storage.engine.BranchSource;
 import io.phenixdb.storage.engine.ShardControl;
 import io.phenixdb.storage.engine.report.BackupProgress;
@@ -35,6 +36,9 @@ interface ShardSet {
 
   /** About how many rows a table has on all shards. It is cheap enough for planning. */
   long rowCount(long tableId);
+
+  /** Removes the drained groups, unless the layout has changed. */
+  void removeDrained(ShardLayout layout);
 
   /** Checkpoints the engines in this process. */
   void checkpoint();

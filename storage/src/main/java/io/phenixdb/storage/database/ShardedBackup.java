@@ -46,6 +46,13 @@ final class ShardedBackup {
     return engines.get(shard).parts().backup();
   }
 
+  /** The folder of a group may hold the backup of a removed one with the same number. */
+  private BackupMode modeOfGroups() {
+    return engines.getFirst().catalog().sharding().layout().feedStart() == 0
+        ? BackupMode.CONTINUING
+        : new BackupMode.OfReplica(null);
+  }
+
   private LogEnd logEnd(int shard, Disk disk, Path root) {
     int next = shard + 1;
     if (next < engines.size()) {
@@ -54,7 +61,7 @@ final class ShardedBackup {
               .writeShard(
                   disk,
                   Sharding.folder(root, next),
-                  BackupMode.CONTINUING,
+                  modeOfGroups(),
                   progress,
                   () -> logEnd(next, disk, root)));
     } else {

@@ -99,7 +99,7 @@ final class ShardedEngine extends ForwardingEngine {
   }
 
   private void runOnAll(Consumer<ShardEngine> work) {
-    IntStream.rangeClosed(0, catalog().sharding().map().count())
+    IntStream.rangeClosed(0, catalog().sharding().groupCount())
         .forEach(shard -> shards.runOn(shard, work));
   }
 
@@ -196,7 +196,7 @@ final class ShardedEngine extends ForwardingEngine {
   public List<MovableSegments> movableSegments(long tableId) {
     return isAtHome(tableId)
         ? first.movableSegments(tableId)
-        : IntStream.rangeClosed(0, catalog().sharding().map().count())
+        : IntStream.rangeClosed(0, catalog().sharding().groupCount())
             .<MovableSegments>mapToObj(shard -> new LeaderSegments(shards, shard, tableId))
             .toList();
   }

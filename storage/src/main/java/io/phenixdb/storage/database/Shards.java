@@ -1,7 +1,9 @@
 package io.phenixdb.storage.database;
 
 import io.phenixdb.storage.catalog.CatalogChange;
+import io.phenixdb.storage.catalog.ShardLayout;
 import io.phenixdb.storage.catalog.ShardMap;
+import io.phenixdb.storage.catalog.ShardSetting;
 import io.phenixdb.storage.engine.BranchSource;
 import io.phenixdb.storage.engine.ShardControl;
 import io.phenixdb.storage.engine.Transaction;
@@ -22,7 +24,9 @@ import java.util.concurrent.locks.ReentrantReadWriteLock;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** The open shards of one database, and how more are added. Thread-safe. */
 final class Shards implements ShardControl, ShardSet {
@@ -53,7 +57,7 @@ final class Shards implements ShardControl, ShardSet {
 
   /** Opens the shards that the catalog names, and starts all engines. */
   void start() {
-    int count = map().count();
+    int count = layout().groupCount();
     for (int shard = 1; shard <= count; shard++) {
       join(files.open(shard));
     }
@@ -83,8 +87,9 @@ final class Shards implements ShardControl, ShardSet {
   }
 
   @Override
-  public StorageDatabase engine(int shard) {
-    return engines.get(shard);
+  public @Nullable StorageDatabase engine(int shard) {
+    List<StorageDatabase> all = engines;
+    return shard < all.size() ? all.get(shard) : null;
   }
 
   @Override
@@ -94,7 +99,9 @@ final class Shards implements ShardControl, ShardSet {
 
   @Override
   public void runOn(int shard, Consumer<ShardEngine> work) {
-    work.accept(engine(shard));
+    if (engine(shard) instanceof StorageDatabase engine) {
+      work.accept(engine);
+    }
   }
 
   @Override
@@ -122,8 +129,8 @@ final class Shards implements ShardControl, ShardSet {
     return new GroupFeeds(group, this::engines);
   }
 
-  private ShardMap map() {
-    return first.catalog().sharding().map();
+  private ShardLayout layout() {
+    return first.catalog().sharding().layout();
   }
 
   private void join(StorageDatabase shard) {
@@ -143,20 +150,61 @@ final class Shards implements ShardControl, ShardSet {
 
   @Override
   public void add(int count) {
-    remap(map -> map.adding(count), "ADD SHARDS " + count);
+    spread(shards -> shards.adding(count), "ADD SHARDS " + count);
   }
 
   @Override
   public void split(int shard) {
-    remap(map -> map.splitting(shard), "SPLIT SHARD " + shard);
+    remap(
+        layout -> layout.splitting(shard, target(setGroups())), "SPLIT SHARD " + shard, List.of());
   }
 
   @Override
   public void merge(int one, int other) {
-    remap(map -> map.merging(one, other), "MERGE SHARDS " + one + ", " + other);
+    spread(shards -> shards.merging(one, other), "MERGE SHARDS " + one + ", " + other);
   }
 
-  private void remap(UnaryOperator<ShardMap> change, String reason) {
+  @Override
+  public void setGroups(int count) {
+    remap(
+        layout ->
+            layout.groupCount() == 0 ? layout : layout.spreading(layout.shards(), target(count)),
+        "SET shard_groups = " + count,
+        List.of(new CatalogChange.SetShardSetting(ShardSetting.SHARD_GROUPS, count)));
+  }
+
+  @Override
+  public void removeDrained(ShardLayout drained) {
+    remap(layout -> layout.equals(drained) ? layout.withoutDrained() : layout, "", List.of());
+  }
+
+  private void spread(UnaryOperator<ShardMap> change, String reason) {
+    remap(
+        layout -> layout.spreading(change.apply(layout.shards()), target(setGroups())),
+        reason,
+        List.of());
+  }
+
+  private int setGroups() {
+    return ShardSetting.SHARD_GROUPS.in(first.catalog().sharding().settings());
+  }
+
+  /**
+   * Unless their number is set, shared groups stay as many as they are, and others stay unshared.
+   */
+  private ShardLayout.@Nullable Target target(int setGroups) {
+    ShardLayout layout = layout();
+    if (setGroups > 0) {
+      return new ShardLayout.Target(setGroups, 0);
+    }
+    return layout.grouping() == null
+        ? null
+        : new ShardLayout.Target(
+            layout.sharesGroups() ? layout.groups().count() : ShardMap.MAX_SHARDS, 0);
+  }
+
+  private void remap(
+      UnaryOperator<ShardLayout> change, String reason, List<CatalogChange> settings) {
     first.checkWritable();
     changing.writeLock().lock();
     try {
@@ -164,36 +212,50 @@ final class Shards implements ShardControl, ShardSet {
       if (first.parts().sequencer().broken() instanceof DatabaseException broken) {
         throw broken;
       }
-      CatalogChange.SetShardMap set = new CatalogChange.SetShardMap(change.apply(map()), reason);
-      if (set.map().count() > ShardMap.MAX_SHARDS_PER_NODE) {
+      ShardLayout after = change.apply(layout());
+      if (after.groupCount() > ShardMap.MAX_GROUPS_PER_NODE) {
         throw new DatabaseException(
             SqlState.PROGRAM_LIMIT_EXCEEDED,
-            "one process holds at most %s shards, not %s; more need a cluster"
-                .formatted(ShardMap.MAX_SHARDS_PER_NODE, set.map().count()));
+            "one process holds at most %s shards, not %s; more need a cluster, or the setting shard_groups"
+                .formatted(ShardMap.MAX_GROUPS_PER_NODE, after.groupCount()));
       }
-      coordinate();
-      for (int attempt = 1; !tryRemap(set, attempt == ATTEMPTS); attempt++) {
-        closeAbove(map().count());
+      List<CatalogChange> changes = new ArrayList<>(settings);
+      if (!after.equals(layout())) {
+        changes.addFirst(new CatalogChange.SetShardMap(after, reason));
+        coordinate();
+      }
+      for (int attempt = 1; !tryCommit(changes, after, attempt == ATTEMPTS); attempt++) {
+        closeAbove(layout().groupCount());
       }
       // From here on an older release refuses the directory for its manifest.
       first.parts().checkpointer().checkpoint();
-    } catch (RuntimeException e) {
-      closeAbove(map().count());
-      throw e;
+      deleteAbove(after.groupCount());
     } finally {
+      closeAbove(layout().groupCount());
       changing.writeLock().unlock();
     }
   }
 
-  /** Creates shards with the current catalog, and commits the map on the old and the new ones. */
-  private boolean tryRemap(CatalogChange.SetShardMap set, boolean lastAttempt) {
+  /** Recovery reads the log of each group that a commit since the last checkpoints names. */
+  private void deleteAbove(int count) {
+    List<StorageDatabase> all = engines;
+    if (all.size() > count + 1) {
+      all.subList(0, count + 1).forEach(StorageDatabase::checkpoint);
+      all.subList(count + 1, all.size()).forEach(ShardFiles::endArchive);
+      closeAbove(count);
+      IntStream.range(count + 1, all.size()).forEach(files::delete);
+    }
+  }
+
+  /** Creates groups with the current catalog, and commits on the old and the new ones. */
+  private boolean tryCommit(List<CatalogChange> changes, ShardLayout after, boolean lastAttempt) {
     DatabaseState.Published start = first.state().published();
-    for (int shard = engines.size(); shard <= set.map().count(); shard++) {
+    for (int shard = engines.size(); shard <= after.groupCount(); shard++) {
       join(files.create(shard, start));
       start(engines.getLast());
     }
     try (Transaction transaction = first.parts().transactions().beginUnrecorded(false)) {
-      transaction.change(set);
+      changes.forEach(transaction::change);
       transaction.commit();
       return true;
     } catch (DatabaseException e) {
@@ -219,15 +281,11 @@ final class Shards implements ShardControl, ShardSet {
 
   @Override
   public List<ShardInfo> list() {
-    ShardMap map = map();
-    List<ShardInfo> shards = new ArrayList<>();
-    for (int shard = 0; map.count() > 0 && shard <= map.count(); shard++) {
-      ShardUsage usage = LocalReplicas.usage(engines.get(shard));
-      shards.add(
-          new ShardInfo(
-              shard, (double) map.positions(shard) / ShardMap.RING, usage.rows(), usage.bytes()));
-    }
-    return shards;
+    ShardLayout layout = layout();
+    List<StorageDatabase> all = engines;
+    return ShardReports.list(
+        layout,
+        group -> group < all.size() ? LocalReplicas.usage(all.get(group)) : ShardUsage.NONE);
   }
 
   @Override

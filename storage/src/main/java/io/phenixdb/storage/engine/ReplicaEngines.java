@@ -11,22 +11,41 @@ import org.jspecify.annotations.Nullable;
  * only one thread at a time creates, opens or closes a given shard.
  */
 public interface ReplicaEngines {
-  /** The number of shards besides shard 0 in the committed shard map. */
-  default int shardCount() {
-    return sharding().map().count();
+  /** The number of groups besides group 0 in the committed catalog. */
+  default int groupCount() {
+    return sharding().groupCount();
   }
 
   /** The committed shards and their settings. */
   Sharding sharding();
 
-  /** Splits a shard as {@link ShardControl#split} does, with a reason for the rows that move. */
-  void split(int shard, String reason);
+  /** Whether all nodes know groups with several shards. It may ask them. */
+  boolean mayShareGroups();
 
-  /** Gives all shards equal parts of the hash ring, and adds shards up to a number. */
+  /** Gives half of a group to a new one, with a reason for the rows that move. */
+  void splitGroup(int group, String reason);
+
+  /**
+   * Moves a shard that shares its group to another group, which may be the first without shards.
+   */
+  void moveShard(int shard, int group, String reason);
+
+  /** Spreads the shards over as many groups as the nodes need. */
+  void regroup(String reason);
+
+  /**
+   * Gives all shards equal parts of the hash ring, adds shards up to a number, and regroups them.
+   */
   void reshard(int count, String reason);
 
-  /** Whether a committed shard map on this node names a shard, so that it may hold rows. */
+  /** Whether the newest catalog on this node names a group, so that it may hold rows. */
   boolean isCommitted(int shard);
+
+  /** Whether an open replica belongs to a group that was removed, or whose creation has failed. */
+  boolean isRemoved(int shard);
+
+  /** Completes the log archive of such a replica. */
+  void endArchive(int shard);
 
   /** Replaces the folder of a shard by an engine without rows. */
   void create(int shard, byte[] seed);

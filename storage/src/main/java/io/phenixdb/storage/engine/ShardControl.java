@@ -33,6 +33,12 @@ public interface ShardControl {
    */
   void merge(int one, int other);
 
+  /**
+   * Sets {@link ShardSetting#SHARD_GROUPS}, and spreads the shards accordingly. Fails as {@link
+   * #add} does.
+   */
+  void setGroups(int count);
+
   /** Returns when all rows are on their shards. A background thread moves them, too. */
   void rebalance(Progress progress);
 
@@ -48,17 +54,17 @@ public interface ShardControl {
   }
 
   /**
-   * The last known leader of a shard; null if none is known, or outside a cluster. It does not
+   * The last known leader of a group; null if none is known, or outside a cluster. It does not
    * block.
    */
-  default @Nullable String leader(int shard) {
+  default @Nullable String leader(int group) {
     return null;
   }
 
   /**
-   * The nodes last known to have a replica of a shard; none outside a cluster. It does not block.
+   * The nodes last known to have a replica of a group; none outside a cluster. It does not block.
    */
-  default List<String> replicas(int shard) {
+  default List<String> replicas(int group) {
     return List.of();
   }
 

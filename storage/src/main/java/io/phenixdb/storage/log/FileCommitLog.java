@@ -67,6 +67,12 @@ public final class FileCommitLog implements CommitLog {
         folder.toString());
   }
 
+  /** Creates the folder of a log whose first record will follow a position. */
+  public static void startAfter(Disk disk, Path folder, LogPosition applied) throws IOException {
+    disk.createFolders(folder);
+    new DirectoryLogFiles(disk, folder).create(applied.index() + 1).close();
+  }
+
   static FileCommitLog open(LogFiles files, Settings settings, LogPosition applied, String name) {
     try {
       SortedMap<Long, Long> listing = files.list();

@@ -27,7 +27,7 @@ final class CellUpkeep {
     Catalog catalog = transaction.catalog();
     TableDefinition table = requireNonNull(catalog.table(distribution.tableId()));
     int column = distribution.ordinals(table)[0];
-    int shards = catalog.sharding().map().owners().length;
+    int shards = catalog.sharding().groups().owners().length;
     boolean normalized =
         catalog.vectorIndexesOf(table.id()).stream()
             .anyMatch(index ->

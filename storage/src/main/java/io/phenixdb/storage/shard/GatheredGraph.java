@@ -47,6 +47,10 @@ final class GatheredGraph {
 
   private final PropertyGraphDefinition graph;
   private final List<TableDefinition> tables;
+
+  /** A group that is created again uses the row ids of the one that was removed. */
+  private final long drainedAt;
+
   private final DerivedIndex adjacency;
   private final Map<Place, ShardRows> shardRows = new ConcurrentHashMap<>();
 
@@ -60,6 +64,7 @@ final class GatheredGraph {
   GatheredGraph(PropertyGraphDefinition graph, Catalog catalog, DerivedIndex adjacency) {
     this.graph = graph;
     this.tables = tablesOf(graph, catalog);
+    this.drainedAt = catalog.sharding().layout().drainedAt();
     this.adjacency = adjacency;
   }
 
@@ -69,7 +74,9 @@ final class GatheredGraph {
 
   /** Whether it was built for these definitions of a graph and its tables. */
   boolean isOf(PropertyGraphDefinition other, Catalog catalog) {
-    return graph.equals(other) && tables.equals(tablesOf(other, catalog));
+    return graph.equals(other)
+        && tables.equals(tablesOf(other, catalog))
+        && drainedAt == catalog.sharding().layout().drainedAt();
   }
 
   boolean isIn(Catalog catalog) {

@@ -7,7 +7,7 @@ import com.dynatrace.hash4j.hashing.Hashing;
 import io.phenixdb.storage.catalog.CatalogVersion;
 import io.phenixdb.storage.catalog.Distribution;
 import io.phenixdb.storage.catalog.LookupIndex;
-import io.phenixdb.storage.catalog.ShardMap;
+import io.phenixdb.storage.catalog.ShardLayout;
 import io.phenixdb.storage.catalog.TableDefinition;
 import io.phenixdb.storage.column.batch.Batch;
 import io.phenixdb.storage.column.batch.ColumnBuilder;
@@ -34,7 +34,7 @@ final class Router {
   private static final int[] HOME = {0};
 
   private final TableDefinition table;
-  private final ShardMap map;
+  private final ShardLayout layout;
   private final @Nullable Distribution distribution;
   private final @Nullable CellIndex cells;
   private final boolean pinned;
@@ -45,15 +45,15 @@ final class Router {
   Router(TableDefinition table, CatalogVersion catalog, CellIndexes cellIndexes) {
     TableDefinition owner = requireNonNullElse(catalog.ownerOfHistory(table.id()), table);
     this.table = table;
-    this.map = catalog.sharding().map();
+    this.layout = catalog.sharding().layout();
     this.distribution = catalog.sharding().of(owner.id());
-    this.cells = distribution == null ? null : cellIndexes.of(distribution, map);
-    // History and stale spans are written where their cause is, and stay there.
+    this.cells = distribution == null ? null : cellIndexes.of(distribution, layout.groups());
+    // History and stale spans are written where their cause is, and stay until that is drained.
     this.pinned = owner.id() == table.id() ? catalog.isStaleTable(table.id()) : isPartitioned();
     if (pinned || (isPartitioned() && isMoving())) {
-      this.shards = IntStream.rangeClosed(0, map.count()).toArray();
+      this.shards = IntStream.rangeClosed(0, layout.usedGroups()).toArray();
     } else {
-      this.shards = isPartitioned() ? map.owners() : HOME;
+      this.shards = isPartitioned() ? layout.groups().owners() : HOME;
     }
     this.key =
         distribution == null
@@ -68,7 +68,7 @@ final class Router {
   /** A router for an equal definition of another's table. */
   Router(TableDefinition table, Router other) {
     this.table = table;
-    this.map = other.map;
+    this.layout = other.layout;
     this.distribution = other.distribution;
     this.cells = other.cells;
     this.pinned = other.pinned;
@@ -104,14 +104,14 @@ final class Router {
     return distribution != null && distribution.moving() != null;
   }
 
-  /** The highest number of a shard. */
+  /** The highest number of a shard that can have rows of its own. */
   int lastShard() {
-    return map.count();
+    return layout.usedGroups();
   }
 
   /** The shards besides shard 0. */
   IntStream others() {
-    return IntStream.rangeClosed(1, map.count());
+    return IntStream.rangeClosed(1, layout.groupCount());
   }
 
   /** The ordinals of the distribution key. */
@@ -153,7 +153,12 @@ final class Router {
   }
 
   private int shardOfEncoded(byte[] encodedKey) {
-    return map.shardAt(HASH.hashBytesToLong(encodedKey) >>> Integer.SIZE);
+    return layout.groups().ownerAt(position(encodedKey));
+  }
+
+  /** The position of a distribution key on the hash ring. */
+  static long position(byte[] encodedKey) {
+    return HASH.hashBytesToLong(encodedKey) >>> Integer.SIZE;
   }
 
   /** Whether the values of some columns determine the shard of a row. */

@@ -70,9 +70,12 @@ final class Routing {
   void validate(CatalogVersion latest) {
     CatalogVersion base = branches.get().committedCatalog();
     boolean changesCatalog = branches.get().catalog().version() != base.version();
+    if (latest.version() > base.version() && !changesCatalog) {
+      require(branches.get().lastShard() <= latest.sharding().groupCount());
+    }
     if (changesCatalog && latest.version() != base.version()) {
       // It stays with its own catalog, and so with the old place of every table.
-      require(base.sharding().map().equals(latest.sharding().map()));
+      require(base.sharding().layout().equals(latest.sharding().layout()));
       latest
           .sharding()
           .distributions()
@@ -105,7 +108,7 @@ final class Routing {
     }
     return was != null
         && (is.equals(was) || is.equals(was.settled()))
-        && before.sharding().map().equals(after.sharding().map());
+        && before.sharding().groups().equals(after.sharding().groups());
   }
 
   private static void require(boolean unchanged) {

@@ -242,7 +242,7 @@ final class ShardedTransaction implements Transaction {
 
   @Override
   public SchemaChange beginSchemaChange(SchemaChange.Watcher watcher) {
-    LocalBranch home = branches.beginOnAll(catalog().sharding().map());
+    LocalBranch home = branches.beginOnAll(catalog().sharding().layout());
     return branches.begun().stream().allMatch(branch -> branch.revision() >= ChangePart.REVISION)
         ? home.coordinateChange(new ShardedChange(this, writes, access), branches.begun(), watcher)
         : this::change;

@@ -99,8 +99,8 @@ record ShardedWrites(Branches branches, Routing routing, @Nullable KeyProbing pr
     change.run();
     Sharding after = branches.catalog().sharding();
     for (Distribution distribution : after.distributions()) {
-      int copies = before.of(distribution.tableId()) == null ? 0 : before.map().count();
-      if (!distribution.isPartitioned() && copies < after.map().count()) {
+      int copies = before.of(distribution.tableId()) == null ? 0 : before.groupCount();
+      if (!distribution.isPartitioned() && copies < after.groupCount()) {
         TableDefinition table = requireNonNull(branches.catalog().table(distribution.tableId()));
         new ReplicatedWrites(branches, routing.relyingOn(table)).fill(copies + 1);
       }

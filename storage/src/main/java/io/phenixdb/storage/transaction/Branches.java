@@ -4,7 +4,7 @@ import static java.util.Objects.requireNonNull;
 
 import io.phenixdb.storage.catalog.CatalogChange;
 import io.phenixdb.storage.catalog.CatalogVersion;
-import io.phenixdb.storage.catalog.ShardMap;
+import io.phenixdb.storage.catalog.ShardLayout;
 import io.phenixdb.storage.catalog.TableDefinition;
 import io.phenixdb.storage.engine.CommitWait;
 import io.phenixdb.storage.engine.IsolationLevel;
@@ -335,6 +335,12 @@ public final class Branches {
             tableIds);
   }
 
+  /** The highest shard on which it has a branch, or 0. */
+  public int lastShard() {
+    List<Branch> all = begun;
+    return all.isEmpty() ? 0 : all.getLast().shard();
+  }
+
   /** Whether it has written on a shard. */
   public boolean hasWritten(int shard) {
     return byShard.get(shard) instanceof Branch branch && branch.status().writes();
@@ -372,8 +378,8 @@ public final class Branches {
     LocalBranch home =
         beginOnAll(
             change instanceof CatalogChange.SetShardMap set
-                ? set.map()
-                : catalog().sharding().map());
+                ? set.layout()
+                : catalog().sharding().layout());
     home.transaction().change(change);
     begun.stream()
         .skip(1)
@@ -384,13 +390,13 @@ public final class Branches {
    * Begins the branches for a catalog change, and returns that of shard 0. It fails like {@link
    * #change}.
    */
-  public LocalBranch beginOnAll(ShardMap map) {
+  public LocalBranch beginOnAll(ShardLayout layout) {
     if (!system.sequencer().log().isLeading() || !(on(0) instanceof LocalBranch home)) {
       throw new DatabaseException(
           SqlState.READ_ONLY_TRANSACTION,
           "this node can change rows but not definitions; connect to the leader that sys.nodes names, or start the nodes with --forward-writes and leave forward_transactions on");
     }
-    beginOn(IntStream.rangeClosed(1, map.count()).toArray());
+    beginOn(IntStream.rangeClosed(1, layout.groupCount()).toArray());
     return home;
   }
 
@@ -561,7 +567,7 @@ public final class Branches {
   }
 
   private int[] positionsAt(int position) {
-    return positions.at(position, Math.max(begun.size(), catalog().sharding().map().count() + 1));
+    return positions.at(position, Math.max(begun.size(), catalog().sharding().groupCount() + 1));
   }
 
   /** As {@link Transaction#rollbackTo}. */

@@ -1,6 +1,7 @@
 package io.phenixdb.storage.transaction;
 
 import io.phenixdb.storage.error.DatabaseException;
+import io.phenixdb.storage.error.SqlState;
 import io.phenixdb.storage.log.effects.CommitTimestamp;
 import io.phenixdb.storage.table.state.DatabaseState;
 import io.phenixdb.storage.table.state.TimestampSource;
@@ -62,7 +63,18 @@ public final class ShardGroup implements ShardDirectory {
   }
 
   Member member(int shard) {
-    return members.get(shard);
+    List<Member> all = members;
+    if (shard >= all.size()) {
+      throw removed(shard);
+    }
+    return all.get(shard);
+  }
+
+  /** The error of a transaction that needs a group which the newest catalog lacks. */
+  public static DatabaseException removed(int group) {
+    return new DatabaseException(
+        SqlState.SERIALIZATION_FAILURE,
+        "group " + group + " of the shards has been removed; run the transaction again");
   }
 
   @Override

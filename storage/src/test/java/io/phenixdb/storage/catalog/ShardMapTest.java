@@ -26,7 +26,7 @@ class ShardMapTest {
             .toArray();
     return IntStream.range(0, bounds.length - 1)
         .filter(
-            i -> bounds[i] < ShardMap.RING && before.shardAt(bounds[i]) != after.shardAt(bounds[i]))
+            i -> bounds[i] < ShardMap.RING && before.ownerAt(bounds[i]) != after.ownerAt(bounds[i]))
         .mapToLong(i -> bounds[i + 1] - bounds[i])
         .sum();
   }
@@ -36,7 +36,7 @@ class ShardMapTest {
     Random random = new Random(SEED);
     for (int round = 0; round < 200; round++) {
       ShardMap map = ShardMap.NONE.adding(random.nextInt(1, 6));
-      while (map.count() + 5 <= ShardMap.MAX_SHARDS_PER_NODE) {
+      while (map.count() + 5 <= ShardMap.MAX_GROUPS_PER_NODE) {
         ShardMap grown = map.adding(random.nextInt(1, 6));
         for (int shard = 1; shard <= grown.count(); shard++) {
           assertEquals(

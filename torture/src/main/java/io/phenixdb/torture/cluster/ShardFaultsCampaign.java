@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Five nodes in three zones suffer each {@link ShardFault}, while clients on all nodes write across
- * shards, and shards move and split. Required:
+ * shards, and shards move, split, merge and change their groups. Required:
  *
  * <ul>
  *   <li>the bank is consistent in every snapshot, and the list histories have no anomaly;
@@ -28,6 +28,7 @@ import org.jspecify.annotations.Nullable;
  * </ul>
  *
  * <p>With an earlier release, three nodes begin with that one, and the faults are their upgrades.
+ * Their shards then come to share groups.
  */
 public final class ShardFaultsCampaign implements Campaign {
   private static final List<String> ZONES = List.of("a", "b", "c", "a", "b");
@@ -76,7 +77,7 @@ public final class ShardFaultsCampaign implements Campaign {
 
   @Override
   public String description() {
-    return "nodes and zones of a cluster fail while shards move and split and programs write";
+    return "nodes and zones of a cluster fail while shards move, split and merge and programs write";
   }
 
   @Override

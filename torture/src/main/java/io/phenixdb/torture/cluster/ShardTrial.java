@@ -22,6 +22,9 @@ final class ShardTrial {
   private static final int MAX_ONSET_MILLIS = 100;
   private static final long PATIENCE_NANOS = 120_000_000_000L;
 
+  /** A shard that was merged into another has no replicas. */
+  private static final String STORED = " WHERE shard = 0 OR ring_share > 0";
+
   private final Laboratory laboratory;
   private final List<String> zones;
   private final Tally tally;
@@ -51,19 +54,26 @@ final class ShardTrial {
   /** Injects the faults one by one, until it is late or a check has failed. */
   void run(List<ShardFault> faults, int crowd, BooleanSupplier isLate) throws Exception {
     long failedBefore = tally.failed();
-    create();
+    boolean isUpgrade = faults.getFirst() instanceof ShardFault.Upgrade;
+    create(isUpgrade ? ShardWorkload.UPGRADED_SHARDS : ShardWorkload.FIRST_SHARDS);
     ClusterCounters counters = new ClusterCounters(tally, crowd);
     atLeader(counters.schema());
     List<String> urls = nodeUrls.stream().map(url -> url + SqlClient.TIMEOUTS).toList();
     history.begin(urls.subList(0, LIST_WRITERS), urls.subList(LIST_WRITERS, urls.size()));
-    try (ShardWorkload workload = new ShardWorkload(laboratory, bank, tickets, tally, random)) {
+    try (ShardWorkload workload =
+        new ShardWorkload(laboratory, bank, tickets, tally, random, isUpgrade)) {
       workload.addCrowd(counters, random);
+      int suffered = 0;
       for (ShardFault fault : faults) {
         suffer(fault, workload);
+        suffered++;
         tally.count(fault.text());
         if (isLate.getAsBoolean() || tally.failed() > failedBefore) {
           break;
         }
+      }
+      if (isUpgrade && suffered == faults.size()) {
+        awaitConversion();
       }
       workload.finish();
     } finally {
@@ -83,13 +93,29 @@ final class ShardTrial {
     return await(statements[0], () -> SqlClient.runAt(leaderUrl, statements));
   }
 
-  private void create() throws SQLException, InterruptedException {
+  private void create(int shards) throws SQLException, InterruptedException {
     await("the lists are created", history::create);
-    atLeader("ALTER DATABASE ADD SHARDS IF NOT EXISTS " + ShardWorkload.FIRST_SHARDS);
+    atLeader("ALTER DATABASE ADD SHARDS IF NOT EXISTS " + shards);
     atLeader("ALTER TABLE lists SET DISTRIBUTED BY (k)");
     atLeader(ClusterBank.schema());
     atLeader(ClusterTickets.schema());
     awaitProgress();
+  }
+
+  /** The balancer gives the shards of an upgraded cluster one group for each node. */
+  private void awaitConversion() throws SQLException, InterruptedException {
+    atLeader("ALTER DATABASE SET shard_reshard_seconds = 1");
+    await(
+        "the shards share groups",
+        () -> {
+          List<String> groups =
+              SqlClient.runAt(leaderUrl, "SELECT MAX(shard_group) FROM sys.shard_replicas");
+          if (!groups.equals(List.of("" + zones.size()))) {
+            throw new SQLException("the last group is " + groups);
+          }
+          return groups;
+        });
+    tally.count("conversions");
   }
 
   private void suffer(ShardFault fault, ShardWorkload workload) throws Exception {
@@ -116,7 +142,8 @@ final class ShardTrial {
 
   private int[] victims(ShardFault fault) throws SQLException {
     try (SqlClient client = new SqlClient(leaderUrl)) {
-      List<String> leaders = client.run("SELECT leader FROM sys.shards ORDER BY shard");
+      List<String> leaders =
+          client.run("SELECT leader FROM sys.shards" + STORED + " ORDER BY shard");
       if (leaders.contains("null")) {
         throw new SQLException("the leaders are " + leaders);
       }
@@ -133,7 +160,10 @@ final class ShardTrial {
                 .filter(other -> zones.get(other).equals(zones.get(node)))
                 .toArray();
         case ShardFault.Outage.MAJORITY -> {
-          int[] replicas = ShardWorkload.replicas(client, random.nextInt(1, leaders.size()));
+          List<String> shards = client.run("SELECT shard FROM sys.shards WHERE ring_share > 0");
+          int[] replicas =
+              ShardWorkload.replicas(
+                  client, Integer.parseInt(shards.get(random.nextInt(shards.size()))));
           yield Arrays.copyOf(replicas, replicas.length / 2 + 1);
         }
       };
@@ -174,7 +204,7 @@ final class ShardTrial {
     List<String> counts =
         SqlClient.runAt(
             leaderUrl,
-            "SELECT STRING_AGG(DISTINCT CAST(row_count AS VARCHAR), '/') FROM sys.shard_replicas GROUP BY shard ORDER BY shard");
+            "SELECT STRING_AGG(DISTINCT CAST(row_count AS VARCHAR), '/') FROM sys.shard_replicas WHERE shard IS NOT NULL GROUP BY shard ORDER BY shard");
     if (counts.stream().anyMatch(shard -> shard.contains("/"))) {
       throw new SQLException("the row counts of the shards' replicas are " + counts);
     }

@@ -4,17 +4,23 @@ import io.phenixdb.server.demo.NodeProcess;
 import io.phenixdb.torture.campaign.Tally;
 import java.sql.SQLException;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Random;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
+import java.util.stream.Collectors;
 
 /**
  * A bank client and a ticket client on each node, and an administrator who changes shards and
  * definitions. Thread-safe.
  */
 final class ShardWorkload implements AutoCloseable {
-  static final int FIRST_SHARDS = 2;
+  static final int FIRST_SHARDS = 3;
+
+  /** The shards before an upgrade, after which they share three groups. */
+  static final int UPGRADED_SHARDS = 6;
+
   private static final int MAX_SPLIT_SHARDS = 4;
   private static final int MAX_RETRY_PAUSE_MILLIS = 600;
   private static final int MAX_PAUSE_MILLIS = 6_000;
@@ -28,15 +34,24 @@ final class ShardWorkload implements AutoCloseable {
   private final ClusterBank bank;
   private final Tally tally;
   private final List<Thread> threads = new ArrayList<>();
+  private final boolean isUpgrade;
   private volatile boolean ended;
 
   private interface Step {
     void run(SqlClient client, Random random) throws SQLException;
   }
 
-  /** Starts the clients. */
+  /**
+   * Starts the clients. During an upgrade, they use only what the first release with shards has.
+   */
   ShardWorkload(
-      Laboratory laboratory, ClusterBank bank, ClusterTickets tickets, Tally tally, Random seeds) {
+      Laboratory laboratory,
+      ClusterBank bank,
+      ClusterTickets tickets,
+      Tally tally,
+      Random seeds,
+      boolean isUpgrade) {
+    this.isUpgrade = isUpgrade;
     this.laboratory = laboratory;
     this.bank = bank;
     this.tally = tally;
@@ -117,9 +132,13 @@ final class ShardWorkload implements AutoCloseable {
   }
 
   private void administer(SqlClient client, Random random) throws SQLException {
-    int shards = Integer.parseInt(client.run("SELECT MAX(shard) FROM sys.shards").getFirst());
-    int shard = random.nextInt(1, shards + 1);
-    switch (random.nextInt(shards <= MAX_SPLIT_SHARDS ? 9 : 8)) {
+    List<Integer> owners =
+        client.run("SELECT shard FROM sys.shards WHERE ring_share > 0").stream()
+            .map(Integer::valueOf)
+            .collect(Collectors.toCollection(ArrayList::new));
+    Collections.shuffle(owners, random);
+    int shard = owners.getFirst();
+    switch (random.nextInt(isUpgrade ? 8 : 15)) {
       case 0, 1 -> move(client, shard, random);
       case 2 -> run(client, "checkpoints", "CHECKPOINT");
       case 3 ->
@@ -139,9 +158,21 @@ final class ShardWorkload implements AutoCloseable {
                       ? "ADD COLUMN IF NOT EXISTS extra INT DEFAULT 1"
                       : "DROP COLUMN IF EXISTS extra"));
       case 7 -> run(client, "replicated writes", "UPDATE currency SET rate = rate + 1");
-      default -> grow(client, shard, shards);
+      case 8, 9 ->
+          run(client, "regroupings", "ALTER DATABASE SET shard_groups = " + random.nextInt(4));
+      case 10, 11 -> merge(client, owners);
+      default -> grow(client, shard, owners.size());
     }
     pause(random, MAX_PAUSE_MILLIS);
+  }
+
+  private void merge(SqlClient client, List<Integer> owners) throws SQLException {
+    if (owners.size() > 2) {
+      run(
+          client,
+          "merges",
+          "ALTER DATABASE MERGE SHARDS %s, %s".formatted(owners.get(0), owners.get(1)));
+    }
   }
 
   /** Splits a shard. After the last split, it makes the balancer reshard as after a new node. */

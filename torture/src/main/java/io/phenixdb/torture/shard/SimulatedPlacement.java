@@ -64,7 +64,7 @@ final class SimulatedPlacement {
   }
 
   ClusterState state() {
-    return new ClusterState(nodes, shards, FIXED_SHARDS, false);
+    return new ClusterState(nodes, shards, FIXED_SHARDS, false, null);
   }
 
   private void join() {

@@ -100,7 +100,7 @@ final class SimulatedTraffic {
   }
 
   private SimulatedShard shardOfNextKey() {
-    return shards.get(map.shardAt(KEY.position(List.of(random.nextLong(load.rows())))) - 1);
+    return shards.get(map.ownerAt(KEY.position(List.of(random.nextLong(load.rows())))) - 1);
   }
 
   /** The leader of the first row coordinates. */

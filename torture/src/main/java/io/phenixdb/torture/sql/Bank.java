@@ -52,7 +52,7 @@ final class Bank {
   /** A statement that changes the shards or a distribution, or makes a checkpoint. */
   static String administration(Random random, int[] owners) {
     int shards = owners.length;
-    return switch (shards == 0 ? 0 : random.nextInt(shards > 1 ? 10 : 9)) {
+    return switch (shards == 0 ? 0 : random.nextInt(shards > 1 ? 12 : 9)) {
       case 0 -> "ALTER DATABASE ADD SHARDS " + (shards == 0 ? 2 : 1);
       case 1 -> "ALTER DATABASE SPLIT SHARD " + owners[random.nextInt(shards)];
       case 2, 3 ->
@@ -66,6 +66,7 @@ final class Bank {
           "ALTER TABLE note SET DISTRIBUTED BY " + (random.nextBoolean() ? "(id)" : "(topic)");
       case 7 -> "ALTER TABLE tag SET DISTRIBUTED REPLICATED";
       case 8 -> "CHECKPOINT";
+      case 9, 10 -> "ALTER DATABASE SET shard_groups = " + random.nextInt(1, shards + 1);
       default ->
           "ALTER DATABASE MERGE SHARDS %s, %s"
               .formatted(owners[0], owners[random.nextInt(1, shards)]);

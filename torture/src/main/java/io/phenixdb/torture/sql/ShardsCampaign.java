@@ -143,7 +143,7 @@ final class ShardsCampaign implements Campaign {
         workers.add(Thread.ofPlatform().start(() -> work(own)));
       }
       for (int step = 0; step < 6 && !crash.isDone(); step++) {
-        int[] owners = database.engine().catalog().sharding().map().owners();
+        int[] owners = database.engine().catalog().sharding().layout().shards().owners();
         String sql = Bank.administration(random, owners);
         if (owners.length < MOST_SHARDS || !sql.matches("ALTER DATABASE (ADD|SPLIT).*")) {
           attempt(session, "administration", () -> SessionRows.of(session, sql));

@@ -86,7 +86,7 @@ final class RoutedCall {
               ? SessionImages.of(session)
               : null;
       Catalog catalog = engine.catalog();
-      ShardMap map = catalog.sharding().map();
+      ShardMap map = catalog.sharding().groups();
       boolean outdated = route.catalogVersion() < catalog.version();
       return new RouteReport(
           node,

@@ -4,6 +4,7 @@ import io.phenixdb.planner.plan.physical.PhysicalPlan;
 import io.phenixdb.planner.plan.physical.ShardGather;
 import io.phenixdb.storage.catalog.Distribution;
 import io.phenixdb.storage.catalog.LookupIndex;
+import io.phenixdb.storage.catalog.ShardMap;
 import io.phenixdb.storage.catalog.Sharding;
 import io.phenixdb.storage.catalog.TableDefinition;
 import io.phenixdb.storage.catalog.VectorCells;
@@ -32,14 +33,18 @@ public record ShardRemarks(Sharding sharding) {
           nearestShards(search).or(() -> of(search.table(), List.of()));
       case PhysicalPlan.PathExpand expand
           when expand.graph().tableIds().stream().anyMatch(sharding::isPartitioned) ->
-          Optional.of("shards: the edges are gathered from all " + sharding.map().count());
+          Optional.of("shards: the edges are gathered from all " + shards().count());
       case ShardGather gather -> Optional.of(of(gather.routes()));
       default -> Optional.empty();
     };
   }
 
+  private ShardMap shards() {
+    return sharding.layout().shards();
+  }
+
   private String of(List<ShardGather.Route> routes) {
-    int shards = sharding.map().owners().length;
+    int shards = shards().owners().length;
     int most = shards;
     for (ShardGather.Route route : routes) {
       most = route instanceof ShardGather.ByKey byKey ? Math.min(most, byKey.keys().size()) : most;
@@ -60,14 +65,14 @@ public record ShardRemarks(Sharding sharding) {
     } else if (!distribution.isPartitioned()) {
       return Optional.of("shards: the copy on shard 0");
     } else if (distribution.moving() != null) {
-      return Optional.of("shards: all " + sharding.map().count() + " and shard 0, while rows move");
+      return Optional.of("shards: all " + shards().count() + " and shard 0, while rows move");
     }
     boolean routed =
         distribution.kind() == Distribution.Kind.HASH
             && Arrays.stream(distribution.ordinals(table)).allMatch(fixed::contains);
     return Optional.of(
         (routed ? "shards: 1 of %s, by the distribution key" : "shards: all %s")
-            .formatted(sharding.map().owners().length));
+            .formatted(shards().owners().length));
   }
 
   private static List<Integer> keyColumns(
@@ -85,7 +90,7 @@ public record ShardRemarks(Sharding sharding) {
   }
 
   private Optional<String> nearestShards(PhysicalPlan.VectorSearch search) {
-    int shards = sharding.map().owners().length;
+    int shards = sharding.groups().owners().length;
     VectorIndexDefinition index = search.index();
     if (index != null
         && search.filter() == null
@@ -98,7 +103,11 @@ public record ShardRemarks(Sharding sharding) {
       int accuracy =
           search.accuracyPercent() == 0 ? index.targetAccuracyPercent() : search.accuracyPercent();
       return Optional.of(
-              "shards: the nearest %s of %s".formatted(cells.shardsFor(accuracy), shards))
+              "shards: the nearest %s of %s%s"
+                  .formatted(
+                      cells.shardsFor(accuracy),
+                      shards,
+                      sharding.layout().sharesGroups() ? " groups" : ""))
           .filter(_ -> accuracy < 100);
     }
     return Optional.empty();

@@ -11,11 +11,13 @@ import io.phenixdb.executor.value.Columns;
 import io.phenixdb.planner.catalog.builtin.ShardFunction;
 import io.phenixdb.planner.plan.physical.ShardGather;
 import io.phenixdb.storage.column.batch.Batch;
+import io.phenixdb.storage.column.batch.ColumnBuilder;
 import io.phenixdb.storage.column.batch.ColumnVector;
 import io.phenixdb.storage.column.batch.LongColumn;
 import io.phenixdb.storage.column.type.DataType;
 import io.phenixdb.storage.engine.read.ShardRowIds;
 import io.phenixdb.storage.error.DatabaseException;
+import io.phenixdb.storage.shard.ShardNumbers;
 import java.util.Collections;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -66,6 +68,7 @@ public final class FragmentParameters {
               type,
               true,
               true);
+      case SHARD_OF_KEY -> new ShardOfKey(arguments, type);
       case GLOBAL_ROW_ID -> new GlobalRowId(arguments.getFirst(), type);
       case LOCAL_ROW_ID ->
           new RowCall(
@@ -76,6 +79,29 @@ public final class FragmentParameters {
               true);
       case GATHER_VALUE -> new GatherValue(arguments.getFirst(), type);
     };
+  }
+
+  private record ShardOfKey(List<Evaluator> arguments, DataType type) implements Evaluator {
+    @Override
+    public ColumnVector evaluate(Batch input, EvaluationContext context) {
+      ShardNumbers numbers =
+          context.shardNumbers((Long) requireNonNull(arguments.get(1).value(context)));
+      ColumnVector rowIds = arguments.getFirst().evaluate(input, context);
+      ColumnVector[] key =
+          arguments.stream()
+              .skip(2)
+              .map(each -> each.evaluate(input, context))
+              .toArray(ColumnVector[]::new);
+      ColumnBuilder shards = new ColumnBuilder(type, input.size());
+      for (int row = 0; row < input.size(); row++) {
+        if (rowIds.isNull(row)) {
+          shards.appendNull();
+        } else {
+          shards.appendLong(numbers.of(((LongColumn) rowIds).get(row), key, row));
+        }
+      }
+      return shards.build();
+    }
   }
 
   /** Its operand is a column of row ids, which has NULLs after an outer join. */

@@ -6,6 +6,7 @@ import io.phenixdb.planner.plan.physical.Expression;
 import io.phenixdb.planner.plan.physical.ShardGather;
 import io.phenixdb.storage.catalog.Catalog;
 import io.phenixdb.storage.catalog.Distribution;
+import io.phenixdb.storage.catalog.ShardLayout;
 import io.phenixdb.storage.column.batch.Batch;
 import io.phenixdb.storage.column.batch.LongColumn;
 import io.phenixdb.storage.column.type.DataType;
@@ -39,7 +40,7 @@ final class ShardSelector {
     return switch (route) {
       case ShardGather.ByNumber byNumber -> {
         Evaluator condition = compiler.apply(byNumber.condition());
-        yield (shards, context) -> shards.and(passing(shards, condition, context));
+        yield (shards, context) -> shards.and(passing(condition, context));
       }
       case ShardGather.ByKey byKey -> {
         List<List<Evaluator>> keys =
@@ -91,14 +92,18 @@ final class ShardSelector {
     }
   }
 
-  private static BitSet passing(BitSet shards, Evaluator condition, ExecutionContext context) {
-    long[] numbers = shards.stream().asLongStream().toArray();
+  /** The groups of the shards whose numbers pass a condition. */
+  private static BitSet passing(Evaluator condition, ExecutionContext context) {
+    ShardLayout layout = context.transaction().catalog().sharding().layout();
+    int[] groups = layout.groupsByShard();
+    long[] numbers = IntStream.of(layout.shards().owners()).asLongStream().toArray();
     Batch rows =
         Batch.of(numbers.length, new LongColumn(DataType.INTEGER, numbers, null, numbers.length));
     int[] positions = IntStream.range(0, numbers.length).toArray();
     int count = condition.filter(rows, positions, numbers.length, context);
     BitSet passing = new BitSet();
-    Arrays.stream(positions, 0, count).forEach(position -> passing.set((int) numbers[position]));
+    Arrays.stream(positions, 0, count)
+        .forEach(position -> passing.set(groups[(int) numbers[position]]));
     return passing;
   }
 

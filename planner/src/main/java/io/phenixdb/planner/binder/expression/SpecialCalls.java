@@ -1,5 +1,7 @@
 package io.phenixdb.planner.binder.expression;
 
+import static java.util.Objects.requireNonNull;
+
 import io.phenixdb.parser.expression.MatchFunction;
 import io.phenixdb.parser.vector.DistanceFunction;
 import io.phenixdb.planner.binder.scope.Scope;
@@ -17,9 +19,11 @@ import io.phenixdb.planner.logical.type.TypeMapping;
 import io.phenixdb.planner.rewrite.routine.InterpretedCall;
 import io.phenixdb.planner.rewrite.tiering.TierRules;
 import io.phenixdb.planner.syntax.DomainValue;
-import io.phenixdb.planner.syntax.Trees;
 import io.phenixdb.planner.syntax.error.StatementErrors;
 import io.phenixdb.planner.syntax.stored.StoredSql;
+import io.phenixdb.storage.catalog.Distribution;
+import io.phenixdb.storage.catalog.Sharding;
+import io.phenixdb.storage.catalog.TableDefinition;
 import io.phenixdb.storage.column.type.DataType;
 import io.phenixdb.storage.error.SqlState;
 import io.phenixdb.storage.index.text.QueryMode;
@@ -217,10 +221,13 @@ final class SpecialCalls {
       throw StatementErrors.at(call, state, function + " takes the name of a base table in FROM");
     }
     SqlParserPos position = call.getParserPosition();
+    if (function.equals("SHARD_OF")) {
+      return shardOf(call, source, binder.bind(alias.plus(HiddenColumns.ROW_ID, position), scope));
+    }
     return binder.bind(
         switch (function) {
           case "TIER_OF" -> alias.plus(HiddenColumns.TIER, position);
-          case "SHARD_OF" -> Trees.call("$SHARD_OF", alias.plus(HiddenColumns.ROW_ID, position));
+
           case "LAST_READ" -> alias.plus(HiddenColumns.LAST_READ, position);
           case "LAST_WRITTEN" -> alias.plus(HiddenColumns.WRITTEN, position);
           default ->
@@ -231,6 +238,22 @@ final class SpecialCalls {
                   .reason();
         },
         scope);
+  }
+
+  private RexNode shardOf(SqlCall call, Source source, RexNode rowId) {
+    TableDefinition table = requireNonNull(source.table());
+    Sharding sharding = binder.relations().context().catalog().sharding();
+    Distribution distribution = sharding.of(table.id());
+    if (sharding.grouping() == null || distribution == null || !distribution.isPartitioned()) {
+      return binder.call("$SHARD_OF", call, rowId);
+    }
+    List<RexNode> arguments = new ArrayList<>(List.of(rowId, make.integer(table.id())));
+    if (distribution.kind() == Distribution.Kind.HASH) {
+      for (int ordinal : distribution.ordinals(table)) {
+        arguments.add(requireNonNull(source.stored(table.columns().get(ordinal).name())));
+      }
+    }
+    return binder.call("$SHARD_OF_KEY", call, arguments.toArray(RexNode[]::new));
   }
 
   /** What SEARCH or CYCLE keeps of one column. Only the PostgreSQL dialect makes it a row. */

@@ -88,9 +88,9 @@ final class SysTables {
       heat_map_segment: schema_name text, table_name text, segment_id int8, tier text,
         row_count int8, bytes int8, lookups int8, scans int8, last_read timestamp, heat text
       shards: shard int4, ring_share float8, row_count int8, bytes int8, directory text,
-        leader text, replicas text
+        leader text, replicas text, shard_group int4
       shard_replicas: shard int4, node_id text, zone_name text, role text, applied_index int8,
-        row_count int8, bytes int8, problem text
+        row_count int8, bytes int8, problem text, shard_group int4
       shard_settings open: name text, setting text, default_setting text
       distributed_tables open: schema_name text, table_name text, method text,
         distribution_key text, moving text

@@ -142,7 +142,7 @@ public final class FragmentPlanner {
 
   /** A join in the shards of its left input, which get all rows of the right one; or null. */
   private @Nullable Placement withBroadcast(PhysicalPlan join, Placement left, Placement right) {
-    if (!BroadcastInputs.pays(left, right, context.catalog().sharding().map().owners().length)
+    if (!BroadcastInputs.pays(left, right, context.catalog().sharding().groups().owners().length)
         || !ShardSafety.allows(join)) {
       return null;
     }
@@ -268,7 +268,7 @@ public final class FragmentPlanner {
       }
       return input.below(aggregate, input.partitioning().picked(inAllSets), true);
     }
-    int shards = context.catalog().sharding().map().count();
+    int shards = context.catalog().sharding().groups().count();
     PhysicalPlan merged = partial.split(shards, fragment -> gather(fragment, input));
     return merged == null ? null : Placement.atCoordinator(merged);
   }
@@ -296,7 +296,7 @@ public final class FragmentPlanner {
     double rows =
         Math.min(
             input.plan().notes().estimatedRows(),
-            first.notes().estimatedRows() * context.catalog().sharding().map().count());
+            first.notes().estimatedRows() * context.catalog().sharding().groups().count());
     PlanNotes notes = new PlanNotes(rows, rows, List.of());
     PhysicalPlan all =
         gather(

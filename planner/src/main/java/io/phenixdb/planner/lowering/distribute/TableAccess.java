@@ -256,7 +256,8 @@ record TableAccess(
 
   private Expression withShard(Expression expression, Expression number) {
     return expression instanceof Expression.Call call
-            && call.function() == ShardFunction.SHARD_OF
+            && (call.function() == ShardFunction.SHARD_OF
+                || call.function() == ShardFunction.SHARD_OF_KEY)
             && isColumn(call.arguments().getFirst(), ScanRequest.ROW_ID)
         ? number
         : Operands.replaced(expression, operand -> withShard(operand, number));

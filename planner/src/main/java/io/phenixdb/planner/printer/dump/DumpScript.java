@@ -188,7 +188,9 @@ public final class DumpScript {
 
   private void definitions() {
     if (catalog.sharding().hasShards()) {
-      add("ALTER DATABASE ADD SHARDS IF NOT EXISTS " + catalog.sharding().map().owners().length);
+      add(
+          "ALTER DATABASE ADD SHARDS IF NOT EXISTS "
+              + catalog.sharding().layout().shards().owners().length);
     }
     for (String name : catalog.schemas()) {
       if (isPermanent(name) && !name.equals(Catalog.DEFAULT_SCHEMA)) {

@@ -34,6 +34,11 @@ import org.jspecify.annotations.Nullable;
  * failed one would cost what was left.
  */
 public final class BackupRestore {
+  /**
+   * An empty file in the log archive of a group that was removed: the archive has all of its log.
+   */
+  public static final String END_OF_LOG = "END";
+
   private final Encryption encryption;
   private final Disk disk;
   private final Request request;

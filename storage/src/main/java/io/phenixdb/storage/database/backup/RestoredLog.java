@@ -128,7 +128,9 @@ final class RestoredLog {
     }
     boolean toItsEnd = request.untilMillis() == null;
     for (Path folder : request.logFolders()) {
-      toItsEnd |= folder.endsWith("wal") && !LogReader.list(disk, folder).isEmpty();
+      toItsEnd |=
+          (folder.endsWith("wal") && !LogReader.list(disk, folder).isEmpty())
+              || disk.exists(folder.resolve(BackupRestore.END_OF_LOG));
     }
     return toItsEnd && !gap;
   }

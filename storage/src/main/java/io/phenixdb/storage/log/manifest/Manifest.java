@@ -178,6 +178,6 @@ public record Manifest(
 
   /** The number of shards besides shard 0 that its catalog names. */
   public int shards() {
-    return catalog.sharding() == null ? 0 : catalog.sharding().map().count();
+    return catalog.sharding() == null ? 0 : catalog.sharding().groupCount();
   }
 }

@@ -11,6 +11,7 @@ import io.phenixdb.storage.catalog.IndexDefinition;
 import io.phenixdb.storage.catalog.KeyDefinition;
 import io.phenixdb.storage.catalog.PropertyGraphDefinition;
 import io.phenixdb.storage.catalog.SearchIndexDefinition;
+import io.phenixdb.storage.catalog.Sharding;
 import io.phenixdb.storage.catalog.TableDefinition;
 import io.phenixdb.storage.catalog.TriggerDefinition;
 import io.phenixdb.storage.catalog.TypeDefinition;
@@ -50,7 +51,10 @@ public final class ManifestFile {
   public static final long SEALED_VERSION = 4;
 
   private static final String FORMAT = "phenixdb";
-  private static final long FORMAT_VERSION = 17;
+  private static final long FORMAT_VERSION = 18;
+
+  /** The version of a catalog without groups of shards, which came with version 18. */
+  private static final long SEVENTEENTH_VERSION = 17;
 
   /**
    * The version of a catalog without partial search indexes, text options and sparse indexes, which
@@ -142,13 +146,16 @@ public final class ManifestFile {
    * know, so a release without triggers would open a database with some and not run them.
    */
   private static long versionOf(CatalogContents catalog) {
+    if (catalog.sharding() instanceof Sharding sharding && sharding.knowsGroups()) {
+      return FORMAT_VERSION;
+    }
     if (Stream.<SearchIndexDefinition>concat(
                 catalog.vectorIndexes().stream(), catalog.textIndexes().stream())
             .anyMatch(index -> index.predicate() != null)
         || catalog.textIndexes().stream().anyMatch(index -> index.options() != null)
         || catalog.indexes().stream().anyMatch(IndexDefinition::isSparse)
         || hasRoleOptions(catalog)) {
-      return FORMAT_VERSION;
+      return SEVENTEENTH_VERSION;
     }
     if (catalog.graphs().stream().anyMatch(PropertyGraphDefinition::unindexed)) {
       return SIXTEENTH_VERSION;

@@ -3,6 +3,7 @@ package io.phenixdb.storage.shard.distributed;
 import static java.util.Objects.requireNonNull;
 
 import io.phenixdb.storage.catalog.CatalogVersion;
+import io.phenixdb.storage.catalog.ShardLayout;
 import io.phenixdb.storage.column.batch.ColumnVector;
 import io.phenixdb.storage.engine.AccessEvent;
 import io.phenixdb.storage.engine.LockInfo;
@@ -95,8 +96,13 @@ public final class ClusterNode implements ShardDirectory, AutoCloseable {
                 .toList(),
             clock,
             threads);
-    this.peers = new Peers(nodes, rpc, answers, threads);
+    this.peers = new Peers(nodes, rpc, answers, threads, this::isRemoved);
     this.coordinator = new ShardCoordinator(this);
+  }
+
+  private boolean isRemoved(int group) {
+    ShardLayout layout = catalog().sharding().layout();
+    return group > layout.groupCount() && layout.feedStart() != 0;
   }
 
   /** Answers other nodes, and coordinates shard 0's transactions once the database has shards. */
@@ -158,7 +164,7 @@ public final class ClusterNode implements ShardDirectory, AutoCloseable {
       return;
     }
     List<Integer> shards =
-        IntStream.rangeClosed(0, catalog().sharding().map().count()).boxed().toList();
+        IntStream.rangeClosed(0, catalog().sharding().groupCount()).boxed().toList();
     peers
         .inParallel(
             shards, shard -> peers.askPatiently(shard, leader -> leader.confirmedClock(shard)))

@@ -7,6 +7,7 @@ import io.phenixdb.storage.engine.ShardNodes;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
 import io.phenixdb.storage.table.state.QuorumWait;
+import io.phenixdb.storage.transaction.ShardGroup;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -16,6 +17,7 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Function;
+import java.util.function.IntPredicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -36,8 +38,15 @@ public final class Peers {
   private final NodeCalls rpc;
   private final PeerService answers;
   private final Executor threads;
+  private final IntPredicate isRemoved;
 
-  Peers(ShardNodes nodes, NodeCalls rpc, PeerService answers, Executor threads) {
+  Peers(
+      ShardNodes nodes,
+      NodeCalls rpc,
+      PeerService answers,
+      Executor threads,
+      IntPredicate isRemoved) {
+    this.isRemoved = isRemoved;
     this.nodes = nodes;
     this.rpc = rpc;
     this.answers = answers;
@@ -68,6 +77,9 @@ public final class Peers {
 
       if (rpc.isClosed()) {
         throw new DatabaseException(SqlState.SHUTTING_DOWN, "the database is being closed");
+      }
+      if (isRemoved.test(shard)) {
+        throw ShardGroup.removed(shard);
       }
       // New leaders announce themselves. Frequent retries would take the CPU from their elections.
       long pause = Math.max(RETRY_NANOS, (System.nanoTime() - start) / BACKOFF_DIVISOR);

@@ -58,7 +58,7 @@ public final class TableIndexes {
   /** The interval indexes. The protocol between shards cannot name them. */
   static Stream<IndexPrefix> intervals(TableDefinition table, Catalog catalog) {
     return IndexPrefix.intervals(table, catalog.indexesOf(table.id()))
-        .filter(_ -> catalog.sharding().map().count() == 0);
+        .filter(_ -> !catalog.sharding().hasShards());
   }
 
   /** Whether an index has only the rows that satisfy a condition, which its last column keeps. */
