@@ -5,6 +5,7 @@ import io.phenixdb.storage.catalog.IndexDefinition;
 import io.phenixdb.storage.catalog.IndexPrefix;
 import io.phenixdb.storage.catalog.KeyDefinition;
 import io.phenixdb.storage.catalog.TableDefinition;
+import io.phenixdb.storage.column.batch.Batch;
 import io.phenixdb.storage.column.batch.BytesColumn;
 import io.phenixdb.storage.column.batch.ColumnVector;
 import io.phenixdb.storage.column.type.FigureKey;
@@ -23,13 +24,17 @@ import io.phenixdb.storage.table.IndexColumns;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.function.BiFunction;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -39,6 +44,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class ExclusionCheck {
   private static final int FETCHED_ROWS = 2_048;
+  private static final int GROUPS_AT_ONCE = 128;
 
   /** A search for the neighbours of a row costs about as much as comparing this many rows. */
   private static final int ROWS_A_SEARCH = 32;
@@ -56,6 +62,17 @@ final class ExclusionCheck {
   interface Rows {
     /** Finds those that have the key of a row in some columns. */
     BiFunction<ColumnVector[], Integer, long[]> byKey(List<Integer> ordinals);
+
+    /** The same for several keys at once. */
+    default Function<Batch, long[][]> byKeys(List<Integer> ordinals) {
+      BiFunction<ColumnVector[], Integer, long[]> one = byKey(ordinals);
+      return keys -> {
+        ColumnVector[] values = TransactionReader.columns(keys);
+        return IntStream.range(0, keys.size())
+            .mapToObj(row -> one.apply(values, row))
+            .toArray(long[][]::new);
+      };
+    }
 
     /** Finds those in some ranges of an index; null if that index cannot be read here. */
     @Nullable Function<List<KeyRange>, IndexCursor> inRanges(IndexColumns columns);
@@ -146,20 +163,45 @@ final class ExclusionCheck {
       checkGroup(rowIds.length == 0 ? rowIds : rows.all(), rows);
       return;
     }
-    BiFunction<ColumnVector[], Integer, long[]> groups = rows.byKey(equal);
+    Function<Batch, long[][]> lookup = rows.byKeys(equal);
     Set<Long> checked = new HashSet<>();
     for (int from = 0; from < rowIds.length; from += FETCHED_ROWS) {
       long[] part = part(rowIds, from);
-      ColumnVector[] key = fetch(part, equal);
-      for (int row = 0; row < part.length; row++) {
-        if (!ForeignKeys.anyNull(key, row) && !checked.remove(part[row])) {
-          long[] group = groups.apply(key, row);
-          if (group.length > 1) {
-            checkGroup(group, rows);
-            Arrays.stream(group).forEach(checked::add);
-          }
-        }
+      Batch keys = Batch.of(part.length, fetch(part, equal));
+      ColumnVector[] values = TransactionReader.columns(keys);
+      Set<List<ByteBuffer>> distinct = new HashSet<>();
+      int[] asked =
+          IntStream.range(0, part.length)
+              .filter(row ->
+                  !ForeignKeys.anyNull(values, row)
+                      && !checked.remove(part[row])
+                      && distinct.add(keys(values, row)))
+              .toArray();
+      for (int first = 0; first < asked.length; first += GROUPS_AT_ONCE) {
+        int[] some =
+            Arrays.copyOfRange(asked, first, Math.min(asked.length, first + GROUPS_AT_ONCE));
+        List<long[]> groups =
+            Stream.of(lookup.apply(keys.select(some, some.length)))
+                .filter(group -> group.length > 1)
+                .toList();
+        checkGroups(groups, rows);
+        groups.stream().flatMapToLong(Arrays::stream).forEach(checked::add);
       }
+    }
+  }
+
+  /** Reads the rows of all groups together, since they may be on other nodes. */
+  private void checkGroups(List<long[]> groups, Rows rows) {
+    Map<Long, Member> members = new HashMap<>();
+    members(groups.stream().flatMapToLong(Arrays::stream).toArray())
+        .forEach(member -> members.put(member.rowId(), member));
+    for (long[] group : groups) {
+      compare(
+          Arrays.stream(group)
+              .mapToObj(members::get)
+              .filter(Objects::nonNull)
+              .collect(Collectors.toCollection(ArrayList::new)),
+          rows);
     }
   }
 
@@ -191,7 +233,10 @@ final class ExclusionCheck {
   }
 
   private void checkGroup(long[] rowIds, Rows rows) {
-    List<Member> members = members(rowIds);
+    compare(members(rowIds), rows);
+  }
+
+  private void compare(List<Member> members, Rows rows) {
     members.sort(Member::compareStart);
     for (int i = 0; i < members.size(); i++) {
       Member first = members.get(i);

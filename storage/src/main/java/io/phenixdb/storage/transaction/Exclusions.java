@@ -234,6 +234,11 @@ final class Exclusions {
     }
 
     @Override
+    public Function<Batch, long[][]> byKeys(List<Integer> ordinals) {
+      return scope.rows().lookup(table, ordinals)::findAll;
+    }
+
+    @Override
     public @Nullable Function<List<KeyRange>, IndexCursor> inRanges(IndexColumns columns) {
       KeyProbe probe = new KeyProbe(columns);
       return scope.rows().reader(table) instanceof TransactionReader reader

@@ -1,5 +1,7 @@
 package io.phenixdb.storage.transaction;
 
+import static java.util.Objects.requireNonNull;
+
 import io.phenixdb.storage.catalog.CatalogVersion;
 import io.phenixdb.storage.catalog.ForeignKeyDefinition;
 import io.phenixdb.storage.catalog.ForeignKeyDefinition.ReferentialAction;
@@ -26,10 +28,14 @@ import io.phenixdb.storage.transaction.WriteSet.Operation;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.BitSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Objects;
+import java.util.SequencedMap;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -382,17 +388,32 @@ final class ForeignKeys {
         reference
             .children(scope)
             .findChildren(reference.asChildKey(keys.select(released, released.length)), changes);
-    return IntStream.range(0, released.length)
-        .filter(i -> users[i].length > 0)
-        .<Runnable>mapToObj(i ->
-            () ->
-                act(
-                    reference,
-                    firstNew < 0 ? -1 : firstNew + released[i],
-                    users[i],
-                    columns,
-                    released[i]))
-        .toList();
+    List<Users> all =
+        IntStream.range(0, released.length)
+            .filter(i -> users[i].length > 0)
+            .mapToObj(
+                i -> new Users(released[i], firstNew < 0 ? -1 : firstNew + released[i], users[i]))
+            .toList();
+    // Triggers and rules see one action for each parent. Without them, one action serves all
+    // parents.
+    Stream<List<Users>> parts =
+        all.isEmpty() || hasRules(reference, action) ? all.stream().map(List::of) : Stream.of(all);
+    return parts.<Runnable>map(part -> () -> act(reference, action, part, columns)).toList();
+  }
+
+  /**
+   * The rows that refer to one ended row.
+   *
+   * @param row its position in the release
+   * @param successor the ordinal of its new version, or -1
+   */
+  private record Users(int row, int successor, long[] rowIds) {}
+
+  private boolean hasRules(Reference reference, ReferentialAction action) {
+    return action == ReferentialAction.SET_DEFAULT
+        || reference.key().columns().stream()
+            .anyMatch(i -> reference.child().columns().get(i).isGenerated())
+        || !transaction.catalog().triggersOf(reference.child().id()).isEmpty();
   }
 
   private static ReferentialAction onUpdate(Reference reference) {
@@ -400,20 +421,34 @@ final class ForeignKeys {
   }
 
   private void act(
-      Reference reference, int successor, long[] users, ColumnVector[] columns, int row) {
+      Reference reference, ReferentialAction action, List<Users> parts, ColumnVector[] columns) {
     ForeignKeyDefinition key = reference.key();
-    ReferentialAction action = successor < 0 ? key.onDelete() : onUpdate(reference);
+    int row = parts.getFirst().row();
+    boolean deleted = parts.getFirst().successor() < 0;
+    // Rows with equal keys, which a deferred key allows, have the same users.
+    SequencedMap<Long, Long> successors = new LinkedHashMap<>();
+    for (Users part : parts) {
+      for (long user : part.rowIds()) {
+        successors.putIfAbsent(user, TableWriteSet.rowId(part.successor()));
+      }
+    }
+    long[] users = successors.keySet().stream().mapToLong(Long::longValue).toArray();
     switch (action) {
       case NO_ACTION, RESTRICT -> throw reference.stillUsed(columns, row);
       case CASCADE -> {
-        if (successor < 0) {
+        if (deleted) {
           scope.rows().delete(reference.child(), users);
         } else {
           refer(
               reference,
               users,
               key.columns(),
-              keyOf(reference, TableWriteSet.rowId(successor)),
+              some ->
+                  keysOf(
+                      reference,
+                      Arrays.stream(some)
+                          .map(user -> requireNonNull(successors.get(user)))
+                          .toArray()),
               false);
         }
       }
@@ -421,17 +456,12 @@ final class ForeignKeys {
           refer(
               reference,
               users,
-              successor < 0 ? key.columnsSetOnDelete() : key.columns(),
-              null,
+              deleted ? key.columnsSetOnDelete() : key.columns(),
+              _ -> null,
               action == ReferentialAction.SET_DEFAULT);
     }
-    boolean updates = successor >= 0 || action != ReferentialAction.CASCADE;
-    if (updates
-        && isDue(reference)
-        && (action == ReferentialAction.SET_DEFAULT
-            || key.columns().stream()
-                .anyMatch(i -> reference.child().columns().get(i).isGenerated())
-            || !transaction.catalog().triggersOf(reference.child().id()).isEmpty())) {
+    boolean updates = !deleted || action != ReferentialAction.CASCADE;
+    if (updates && isDue(reference) && hasRules(reference, action)) {
       requireUnused(reference, Batch.of(columns[0].size(), columns).select(new int[] {row}, 1));
     }
   }
@@ -448,35 +478,35 @@ final class ForeignKeys {
 
   /** Whether an update has changed a key, if only to an equal one that is spelled differently. */
   private boolean isChanged(Reference reference, long rowId, int successor) {
-    ColumnVector[] before = keyOf(reference, rowId);
-    ColumnVector[] after = keyOf(reference, TableWriteSet.rowId(successor));
+    ColumnVector[] before = keysOf(reference, rowId);
+    ColumnVector[] after = keysOf(reference, TableWriteSet.rowId(successor));
     return IntStream.range(0, before.length).anyMatch(i -> !SameValues.at(before[i], after[i], 0));
   }
 
-  /** The referenced columns of a row version. */
-  private ColumnVector[] keyOf(Reference reference, long rowId) {
+  /** The referenced columns of some row versions. */
+  private ColumnVector[] keysOf(Reference reference, long... rowIds) {
     Batch keys =
         transaction
             .reader(reference.parent())
             .fetch(
-                new long[] {rowId},
-                1,
+                rowIds,
+                rowIds.length,
                 toArray(reference.key().referencedColumns()),
                 new ScanStatistics());
     return TransactionReader.columns(keys);
   }
 
   /**
-   * Lets rows refer to another key.
+   * Lets rows refer to other keys.
    *
-   * @param key one row, or null for NULL
+   * @param keys gives one for each of some rows, or null for NULL
    * @param toDefaults whether the defaults of the columns take the place of the key
    */
   private void refer(
       Reference reference,
       long[] users,
       List<Integer> ordinals,
-      ColumnVector @Nullable [] key,
+      Function<long[], ColumnVector @Nullable []> keys,
       boolean toDefaults) {
     TableDefinition child = reference.child();
     int[] all = new int[child.columns().size()];
@@ -487,7 +517,11 @@ final class ForeignKeys {
     TableReader reader = scope.rows().reader(child);
     for (long[] some : reader.batches(users, users.length, all, new ScanStatistics())) {
       Batch rows =
-          withKey(child, reader.fetch(some, some.length, all, new ScanStatistics()), ordinals, key);
+          withKey(
+              child,
+              reader.fetch(some, some.length, all, new ScanStatistics()),
+              ordinals,
+              keys.apply(some));
       scope
           .rows()
           .update(change, some, change.hasRules() ? scope.rows().applyRules(change, rows) : rows);
@@ -506,7 +540,7 @@ final class ForeignKeys {
       ColumnVector value = PaddedTexts.converted(key[i], type);
       ColumnBuilder column = new ColumnBuilder(type, old.size());
       for (int user = 0; user < old.size(); user++) {
-        column.appendFrom(value, 0);
+        column.appendFrom(value, user);
       }
       changed[ordinals.get(i)] = column.build();
     }
