@@ -1,13 +1,18 @@
 package io.phenixdb.cluster;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import io.phenixdb.storage.engine.NodeRecovery.Health;
 import io.phenixdb.storage.engine.SharedLog;
+import io.phenixdb.storage.engine.StorageEngine;
+import io.phenixdb.storage.engine.Transaction;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.Set;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
@@ -110,5 +115,38 @@ class ReaderFailureTest {
               (called, with, reader) -> fault.call(called, with, reader));
     }
     return log.get();
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {"SELECT COUNT(*) FROM t WHERE id > 0", "SELECT CAST(id AS BIGINT) FROM t"})
+  void aQueryRunsAgainIfItsNodeReopensBeforeItsFirstRows(String query) {
+    Thread test = Thread.currentThread();
+    AtomicBoolean armed = new AtomicBoolean();
+    Interceptor reopening =
+        (method, _, target) -> {
+          if (Set.of("read", "partition", "readElsewhere").contains(method)
+              && armed.getAndSet(false)) {
+            nodes.log(0).recovery().halt(diskFailure());
+            LocalNodes.waitUntil(() -> nodes.database(0).engine().health().renewals() > 0);
+          }
+          return target.get();
+        };
+    nodes.close(0);
+    nodes.wrapEngines(engine ->
+        Interceptor.intercept(
+            StorageEngine.class,
+            engine,
+            (_, _, target) -> {
+              Object result = target.get();
+              return result instanceof Transaction begun && Thread.currentThread().equals(test)
+                  ? Interceptor.intercept(Transaction.class, begun, reopening)
+                  : result;
+            }));
+    nodes.openTogether(0);
+    nodes.write("DELETE FROM t WHERE id < 0");
+    armed.set(true);
+    assertEquals(1, nodes.run(0, query));
+    assertFalse(armed.get());
   }
 }

@@ -89,6 +89,14 @@ final class QueryResult implements Result, TransactionBound {
     return this;
   }
 
+  /** Computes the first rows now, while a failure can still run the query again. */
+  QueryResult readFirst() {
+    if (pull() instanceof Batch batch) {
+      ahead.add(batch);
+    }
+    return this;
+  }
+
   @Override
   public @Nullable Batch next() {
     statement.time().resume();

@@ -42,6 +42,8 @@ final class StatementExecutor {
   /** The maximum number of attempts of a statement in an open transaction. */
   private static final int MAX_RUNS = 1_000;
 
+  private static final int MAX_QUERY_RUNS = 3;
+
   /** After this many lost races a statement pauses the moves of rows between shards. */
   private static final int RUNS_DURING_MOVES = 2;
 
@@ -94,7 +96,9 @@ final class StatementExecutor {
     runs = 0;
     try {
       if (!races(plan)) {
-        return statement.get();
+        return ownTransaction && onlyReads(plan)
+            ? rereading(statement, cancellation)
+            : statement.get();
       }
       return ownTransaction ? racingAlone(plan, cancellation, statement) : racingWithin(statement);
     } catch (DatabaseException failure) {
@@ -114,6 +118,30 @@ final class StatementExecutor {
           body.command() instanceof Command.LockTables
               || (plan.writes() && !(body.command() instanceof Command.CopyFrom));
     };
+  }
+
+  private static boolean onlyReads(PreparedPlan plan) {
+    return plan.body() instanceof QueryBody query && !query.effective();
+  }
+
+  private boolean isClustered() {
+    return services.engine().shards().self() != null;
+  }
+
+  /**
+   * A query of its own transaction loses that when its node reopens, or a shard's leader changes.
+   */
+  private <T> T rereading(Supplier<T> query, Cancellation cancellation) {
+    for (int run = 1; ; run++) {
+      try {
+        return query.get();
+      } catch (DatabaseException failure) {
+        if (run == MAX_QUERY_RUNS || !lostRace(failure) || !isClustered()) {
+          throw failure;
+        }
+        cancellation.check();
+      }
+    }
   }
 
   /** A step of the open transaction. */
@@ -205,7 +233,10 @@ final class StatementExecutor {
                       parameters, statement.profile(query.plan().plan(), plan.corrections())),
                   plan.columns(),
                   limits.maxRows());
-          yield query.effective() ? rows.runAhead() : rows;
+          if (query.effective()) {
+            yield rows.runAhead();
+          }
+          yield transactions.eachCommits() && isClustered() ? rows.readFirst() : rows;
         }
         case ModificationBody modification -> {
           CompiledModification change = modification.modification();
