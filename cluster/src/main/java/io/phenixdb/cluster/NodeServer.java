@@ -69,7 +69,7 @@ final class NodeServer implements AutoCloseable {
     this.peers = new PeerConnections(tls);
     this.service = new NodeService(options.directory(), options.nodeId());
     this.replicator =
-        new Replicator(this::callForAppends, Duration.ofMillis(options.electionMillis() / 2));
+        new Replicator(new AppendDialer(), Duration.ofMillis(options.electionMillis() / 2));
     RaftProperties properties = properties(options);
     Parameters parameters = new Parameters();
     SharedStreams.install(replicator, properties, parameters);
@@ -100,15 +100,27 @@ final class NodeServer implements AutoCloseable {
             .build();
   }
 
-  private @Nullable NodeChannel callForAppends(RaftPeer node, NodeChannel.Receiver receiver) {
-    PeerClient connection = peers.to(NodeList.node(node.getId().toString(), node.getAddress()));
-    if (connection == null) {
-      return null;
+  private final class AppendDialer implements Replicator.Dialer {
+    private @Nullable PeerClient connection(RaftPeer node) {
+      return peers.to(NodeList.node(node.getId().toString(), node.getAddress()));
     }
-    StreamChannel channel = new StreamChannel(() -> true);
-    channel.receiveWith(receiver);
-    connection.connect(channel, NodeService.APPEND);
-    return channel;
+
+    @Override
+    public boolean isUnreachable(RaftPeer node) {
+      return connection(node) instanceof PeerClient client && client.isUnreachable();
+    }
+
+    @Override
+    public @Nullable NodeChannel call(RaftPeer node, NodeChannel.Receiver receiver) {
+      PeerClient connection = connection(node);
+      if (connection == null) {
+        return null;
+      }
+      StreamChannel channel = new StreamChannel(() -> true);
+      channel.receiveWith(receiver);
+      connection.connect(channel, NodeService.APPEND);
+      return channel;
+    }
   }
 
   private static final class CallExecutors implements ServerCallExecutorSupplier {

@@ -108,6 +108,11 @@ final class PeerClient implements AutoCloseable {
     }
   }
 
+  /** Whether its last attempt to connect has failed. */
+  boolean isUnreachable() {
+    return channel.getState(true) == ConnectivityState.TRANSIENT_FAILURE;
+  }
+
   /** Starts connecting if it is not. */
   boolean isConnected() {
     return channel.getState(true) == ConnectivityState.READY;

@@ -17,6 +17,10 @@ import org.jspecify.annotations.Nullable;
  * leader it tries again, as long as a connection may take.
  */
 final class ServerChoice {
+  /** Most elections end within the first second, which therefore has the shorter pauses. */
+  private static final long EARLY_MILLIS = 1_000;
+
+  private static final long EARLY_PAUSE_MILLIS = 25;
   private static final long PAUSE_MILLIS = 100;
   private static final String READ_ONLY = "25006";
 
@@ -64,7 +68,7 @@ final class ServerChoice {
   }
 
   PhenixConnection connect(Connector connector) throws SQLException {
-    long end = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(patienceMillis);
+    long start = System.nanoTime();
     while (true) {
       List<SQLException> failures = new ArrayList<>();
       PhenixConnection found = tryAll(connector, target, failures);
@@ -74,15 +78,17 @@ final class ServerChoice {
       if (found != null) {
         return found;
       }
-      if (System.nanoTime() - end >= 0 || !pause()) {
+      long waitedMillis = TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - start);
+      if (waitedMillis >= patienceMillis
+          || !pause(waitedMillis < EARLY_MILLIS ? EARLY_PAUSE_MILLIS : PAUSE_MILLIS)) {
         throw failure(failures);
       }
     }
   }
 
-  private static boolean pause() {
+  private static boolean pause(long millis) {
     try {
-      Thread.sleep(PAUSE_MILLIS);
+      Thread.sleep(millis);
       return true;
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();

@@ -38,6 +38,9 @@ public final class Replicator implements AutoCloseable {
 
   /** Opens the channels to the {@link AppendReceiver}s of other nodes. */
   public interface Dialer {
+    /** Whether the last attempt to connect to a node has failed. */
+    boolean isUnreachable(RaftPeer node);
+
     /** Null if this node is closing. */
     @Nullable NodeChannel call(RaftPeer node, NodeChannel.Receiver receiver);
   }
@@ -56,6 +59,10 @@ public final class Replicator implements AutoCloseable {
   /** Starts its thread. */
   public void start() {
     thread.start();
+  }
+
+  boolean isUnreachable(RaftPeer node) {
+    return dialer.isUnreachable(node);
   }
 
   /** The stream to a node if it is ready. The first call opens it. */

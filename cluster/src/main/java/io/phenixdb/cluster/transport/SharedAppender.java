@@ -3,6 +3,7 @@ package io.phenixdb.cluster.transport;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.locks.LockSupport;
 import org.apache.ratis.grpc.server.GrpcLogAppender;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
@@ -23,6 +24,9 @@ import org.jspecify.annotations.Nullable;
 final class SharedAppender extends GrpcLogAppender {
   /** A larger request would delay the heartbeats of other groups. */
   private static final int MAX_SHARED_BYTES = 256 << 10;
+
+  /** Without a pause, Ratis's thread for a node that is down takes a core from the failover. */
+  private static final long LOST_PAUSE_MILLIS = 50;
 
   private final Replicator replicator;
   private final AtomicLong callIds = new AtomicLong();
@@ -51,8 +55,15 @@ final class SharedAppender extends GrpcLogAppender {
         current.end();
         attachment = null;
       }
+    } else if (hasLostFollower()) {
+      LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(LOST_PAUSE_MILLIS));
     }
     return super.getWaitTimeMs();
+  }
+
+  private boolean hasLostFollower() {
+    return getFollower().getLastRpcResponseTime().elapsedTimeMs() > LOST_PAUSE_MILLIS
+        && replicator.isUnreachable(getFollower().getPeer());
   }
 
   private boolean isUpToDate() {

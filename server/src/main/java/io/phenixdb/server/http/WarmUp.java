@@ -31,6 +31,13 @@ final class WarmUp {
           "SELECT SUM(n) FROM item WHERE n > ?",
           "DELETE FROM item WHERE id = ?");
 
+  /** They have literals, and write both shards. */
+  private static final List<String> WIDE_STATEMENTS =
+      List.of(
+          "INSERT INTO item VALUES (1, 1), (2, 2), (3, 3), (4, 4), (5, 5), (6, 6)",
+          "UPDATE item SET n = n + 1 WHERE id IN (1, 2, 3, 4, 5)",
+          "DELETE FROM item WHERE n > 0");
+
   private WarmUp() {}
 
   /** A failure is only logged. */
@@ -63,13 +70,18 @@ final class WarmUp {
 
   private static void runStatements(Connection connection) throws SQLException {
     try (Statement statement = connection.createStatement()) {
-      statement.execute("ALTER DATABASE ADD SHARDS 1");
+      statement.execute("ALTER DATABASE ADD SHARDS 2");
       statement.execute("CREATE TABLE item (id INT PRIMARY KEY, n BIGINT) DISTRIBUTED BY (id)");
     }
     for (String sql : KEYED_STATEMENTS) {
       try (PreparedStatement statement = connection.prepareStatement(sql)) {
         statement.setInt(1, 1);
         statement.execute();
+      }
+    }
+    try (Statement statement = connection.createStatement()) {
+      for (String sql : WIDE_STATEMENTS) {
+        statement.execute(sql);
       }
     }
   }
