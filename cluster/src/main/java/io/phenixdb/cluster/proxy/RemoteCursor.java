@@ -128,5 +128,10 @@ public final class RemoteCursor implements BatchCursor {
     public void release() {
       close();
     }
+
+    @Override
+    public boolean isReleased() {
+      return closed;
+    }
   }
 }

@@ -10,19 +10,28 @@ import io.phenixdb.storage.index.text.TextScorer;
 import io.phenixdb.storage.index.text.postings.TextMatches;
 import io.phenixdb.storage.index.vector.BatchFilter;
 import io.phenixdb.storage.runtime.protocol.MethodId;
+import io.phenixdb.storage.runtime.protocol.Since;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /** A full-text index on another node. Queries are prepared here, and travel with their weights. */
-record RemoteTextReader(Service service) implements TextReader {
+public record RemoteTextReader(Service service) implements TextReader {
   /** The index as it is called over the network. */
-  interface Service extends QueryWeights.Counts {
+  public interface Service extends QueryWeights.Counts {
     /** A query without weights. */
     @MethodId(1963624610)
     Prepared parse(QueryText text);
 
     @MethodId(858361403)
     Size size();
+
+    @MethodId(2509)
+    @Since(5)
+    default Counted count(QueryText text) {
+      return new Counted(size(), Map.of());
+    }
 
     @MethodId(286872955)
     TextMatches best(Prepared query, int limit, @Nullable RowIdSet filter);
@@ -34,7 +43,11 @@ record RemoteTextReader(Service service) implements TextReader {
     TextMatches all(Prepared query);
   }
 
-  record Size(long texts, long words) {}
+  /** The numbers of texts and of their words. */
+  public record Size(long texts, long words) {}
+
+  /** With it, how many texts have each word of a query. */
+  public record Counted(Size size, Map<String, Long> textsWith) {}
 
   @Override
   public Prepared prepare(QueryText text, CorpusStatistics corpus) {
@@ -50,6 +63,27 @@ record RemoteTextReader(Service service) implements TextReader {
   public CorpusStatistics statistics() {
     Size size = service.size();
     return new CorpusStatistics(size.texts(), size.words(), service);
+  }
+
+  @Override
+  public CorpusStatistics statisticsFor(QueryText text) {
+    Counted counted = service.count(text);
+    return new CorpusStatistics(
+        counted.size().texts(),
+        counted.size().words(),
+        new QueryWeights.Counts() {
+          @Override
+          public long textsWith(String word) {
+            return counted.textsWith().get(word) instanceof Long known
+                ? known
+                : service.textsWith(word);
+          }
+
+          @Override
+          public long textsWith(Spellings spellings) {
+            return service.textsWith(spellings);
+          }
+        });
   }
 
   @Override
@@ -77,6 +111,19 @@ record RemoteTextReader(Service service) implements TextReader {
     public Size size() {
       CorpusStatistics corpus = reader.statistics();
       return new Size(corpus.texts(), corpus.words());
+    }
+
+    @Override
+    public Counted count(QueryText text) {
+      CorpusStatistics corpus = reader.statistics();
+      Map<String, Long> counts = new HashMap<>();
+      parse(text)
+          .weights()
+          .values()
+          .words()
+          .keySet()
+          .forEach(word -> counts.put(word, corpus.counts().textsWith(word)));
+      return new Counted(new Size(corpus.texts(), corpus.words()), counts);
     }
 
     @Override

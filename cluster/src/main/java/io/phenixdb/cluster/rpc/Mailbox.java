@@ -92,6 +92,11 @@ final class Mailbox {
     return !inbox.isEmpty() || hasEnded();
   }
 
+  /** Whether a message waits, other than the end. */
+  boolean hasMessages() {
+    return inbox.peek() instanceof Optional<ByteReader> next && next.isPresent();
+  }
+
   /** Runs an action once, as soon as the mailbox is ready. The action must not wait. */
   void whenReady(Runnable action) {
     wakeUp.set(action);

@@ -53,6 +53,16 @@ final class ObjectTable {
   }
 
   /** Releases all objects, the newest first. */
+  /** Whether {@link #releaseAll} has something to do. */
+  boolean needsRelease() {
+    for (Object value : exported.values()) {
+      if (value instanceof RpcConversation.Owned owned && !owned.isReleased()) {
+        return true;
+      }
+    }
+    return false;
+  }
+
   void releaseAll() {
     while (!exported.isEmpty()) {
       close(exported.pollLastEntry().getValue());

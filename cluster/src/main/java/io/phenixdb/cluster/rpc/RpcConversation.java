@@ -140,17 +140,28 @@ public final class RpcConversation implements Conversation {
 
   /** Answers the calls of a root object until the conversation ends. */
   void serve(Supplier<?> root, Executor threads) {
-    mailbox.whenReady(() -> threads.execute(() -> answerArrived(root, threads)));
+    serve(root, threads, false);
+  }
+
+  /** An end that leaves nothing to do wakes no thread. */
+  private void serve(Supplier<?> root, Executor threads, boolean needsRelease) {
+    mailbox.whenReady(() -> {
+      if (needsRelease || mailbox.hasMessages()) {
+        threads.execute(() -> answerArrived(root, threads));
+      }
+    });
   }
 
   private void answerArrived(Supplier<?> root, Executor threads) {
     boolean isOver = true;
+    boolean needsRelease = false;
     lock.lock();
     try {
       if (!objects.has(ROOT)) {
         objects.export(ROOT, root.get());
       }
       isOver = !answerUntilIdle();
+      needsRelease = objects.needsRelease();
     } catch (RuntimeException | Error e) {
       mailbox.close(RemoteError.of(e).exception());
     } finally {
@@ -160,7 +171,7 @@ public final class RpcConversation implements Conversation {
       lock.unlock();
     }
     if (!isOver) {
-      serve(root, threads);
+      serve(root, threads, needsRelease);
     }
   }
 

@@ -204,7 +204,7 @@ public final class ExecutionContext implements EvaluationContext {
   }
 
   /** Called by an operator that skips rows, before it opens its input. */
-  void noteOffset() {
+  public void noteOffset() {
     belowOffset = true;
   }
 

@@ -62,7 +62,7 @@ public final class TextQueries {
     TextReader first = readers.getFirst();
     CorpusStatistics statistics =
         readers.size() == 1
-            ? first.statistics()
+            ? first.statisticsFor(text)
             : CorpusStatistics.sum(readers.stream().map(TextReader::statistics).toList());
     TextIndexDefinition index = corpus.getFirst();
     if (latest instanceof Analyzed known && known.fits(text, index)) {

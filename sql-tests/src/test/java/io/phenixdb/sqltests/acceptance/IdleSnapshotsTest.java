@@ -1,6 +1,7 @@
 package io.phenixdb.sqltests.acceptance;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -20,6 +21,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Search indexes and files keep what an idle transaction sees, and not the versions after it. */
@@ -47,7 +49,17 @@ class IdleSnapshotsTest {
   }
 
   private Connection create(String method) throws SQLException {
+    return create(method, 0);
+  }
+
+  private Connection create(String method, int shards) throws SQLException {
     Connection writer = open();
+    if (shards > 0) {
+      Answers.run(
+          writer,
+          "ALTER DATABASE ADD SHARDS " + shards,
+          "ALTER SYSTEM SET distribute_new_tables = on");
+    }
     Answers.run(
         writer,
         "SET synchronous_commit = off",
@@ -109,9 +121,10 @@ class IdleSnapshotsTest {
     }
   }
 
-  @Test
-  void anIndexDoesNotGrowBehindAnIdleTransaction() throws SQLException {
-    Connection writer = create("RPI");
+  @ParameterizedTest
+  @ValueSource(ints = {0, 3})
+  void anIndexDoesNotGrowBehindAnIdleTransaction(int shards) throws SQLException {
+    Connection writer = create("RPI", shards);
     Reader old = idleReader();
     for (int round = 1; round <= 12; round++) {
       Answers.run(writer, "UPDATE job SET version = version + 100");
@@ -123,6 +136,40 @@ class IdleSnapshotsTest {
         List.of(KEYS + " | "), Answers.rows(writer, "SELECT entries FROM sys.vector_indexes"));
 
     check(old);
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {0, 1})
+  void aSerializableTransactionKeepsFewVersionsAndFailsOnceItHasLostSome(int shards)
+      throws SQLException {
+    Connection writer = create("RPI", shards);
+    Connection early = open();
+    Connection late = open();
+    Answers.run(writer, "CREATE TABLE log (n INT PRIMARY KEY)");
+    String[] begin = {
+      "BEGIN ISOLATION LEVEL SERIALIZABLE", "SELECT COUNT(*) FROM job WHERE id < 0"
+    };
+    String churn =
+        "INSERT INTO job SELECT x, x, 'job', ARRAY[x, 0] FROM generate_series(%s, %s) g (x)";
+    Answers.run(early, begin);
+    Answers.run(
+        writer,
+        churn.formatted(-1, -1),
+        churn.formatted(100, 10_100),
+        "DELETE FROM job WHERE id NOT BETWEEN 0 AND 99");
+    Answers.run(late, begin);
+    Answers.run(writer, churn.formatted(100, 199), "DELETE FROM job WHERE id >= 100", "CHECKPOINT");
+
+    assertEquals(
+        List.of(KEYS + 100 + " | "),
+        Answers.rows(writer, "SELECT entries FROM sys.vector_indexes"));
+    Answers.run(late, "INSERT INTO log VALUES (1)", "COMMIT");
+    assertEquals(
+        "40001",
+        assertThrows(
+                SQLException.class,
+                () -> Answers.run(early, "INSERT INTO log VALUES (2)", "COMMIT"))
+            .getSQLState());
   }
 
   @Test
@@ -139,10 +186,10 @@ class IdleSnapshotsTest {
 
   @ParameterizedTest
   @Tag("long")
-  @ValueSource(strings = {"RPI", "HNSW"})
-  void randomReadersKeepTheirRows(String method) throws SQLException {
+  @CsvSource({"RPI, 0", "HNSW, 0", "RPI, 3"})
+  void randomReadersKeepTheirRows(String method, int shards) throws SQLException {
     Random random = new Random(Long.getLong("phenix.seed", 1));
-    Connection writer = create(method);
+    Connection writer = create(method, shards);
     List<Reader> readers = new ArrayList<>(List.of(idleReader(), idleReader(), idleReader()));
     for (int step = KEYS; step < 3_000; step++) {
       int id = random.nextInt(KEYS);

@@ -2,6 +2,7 @@ package io.phenixdb.storage.database;
 
 import static java.util.Objects.requireNonNullElse;
 
+import io.phenixdb.storage.engine.Conversation;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
 import io.phenixdb.storage.runtime.protocol.MethodId;
@@ -9,6 +10,7 @@ import io.phenixdb.storage.runtime.protocol.WireName;
 import java.time.Duration;
 import java.util.List;
 import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The change feeds of a cluster's shards. Each replica keeps its own from the time that it was
@@ -16,16 +18,34 @@ import java.util.function.Function;
  */
 record ClusterFeeds(ClusterShardSet shards) implements FeedSources {
   /** The feeds of a node, as other nodes call them. */
-  @FunctionalInterface
   @WireName("Replicas")
   interface Replicas {
     /** The feed of the node's replica of a shard, once it is complete up to a timestamp. */
     @MethodId(-1806449838)
     Feed of(int shard, long horizon);
+
+    /** The same feed, a batch at a time. */
+    @MethodId(2506)
+    PagedFeed paged(int shard, long horizon);
+  }
+
+  /** Answers other nodes. */
+  Replicas replicas() {
+    return new Replicas() {
+      @Override
+      public Feed of(int shard, long horizon) {
+        return local(shard, horizon);
+      }
+
+      @Override
+      public PagedFeed paged(int shard, long horizon) {
+        return new PagedFeed.Server(local(shard, horizon));
+      }
+    };
   }
 
   /** As {@link Replicas#of}. */
-  Feed local(int shard, long horizon) {
+  private Feed local(int shard, long horizon) {
     shards.node().awaitComplete(shard, horizon);
     if (shards.engine(shard) instanceof StorageDatabase engine
         && engine.parts().journal() instanceof JournalFeeder feeder
@@ -81,6 +101,8 @@ record ClusterFeeds(ClusterShardSet shards) implements FeedSources {
       return local(shard, horizon);
     }
     return new Feed() {
+      private @Nullable Conversation conversation;
+
       @Override
       public List<Part> readAfter(long tableId, long timestamp) {
         return ask(feed -> feed.readAfter(tableId, timestamp));
@@ -88,6 +110,12 @@ record ClusterFeeds(ClusterShardSet shards) implements FeedSources {
 
       @Override
       public List<Part> readAllAfter(List<Long> tableIds, long timestamp) {
+        if (shards.node().rpc().revisionOf(node) >= PagedFeed.REVISION) {
+          release();
+          conversation = shards.node().rpc().open(node, Replicas.class);
+          return PagedFeed.readAllAfter(
+              conversation.service(Replicas.class).paged(shard, horizon), tableIds, timestamp);
+        }
         if (tableIds.size() == 1) {
           return readAfter(tableIds.getFirst(), timestamp);
         }
@@ -104,6 +132,13 @@ record ClusterFeeds(ClusterShardSet shards) implements FeedSources {
       @Override
       public long completeAfter() {
         return ask(Feed::completeAfter);
+      }
+
+      @Override
+      public void release() {
+        if (conversation != null) {
+          conversation.close();
+        }
       }
 
       private <T> T ask(Function<Feed, T> call) {

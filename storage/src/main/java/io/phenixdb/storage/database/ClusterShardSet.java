@@ -69,7 +69,8 @@ final class ClusterShardSet implements ShardSet, LocalReplica.Source {
                 ClusterBackup.Source.class,
                 ClusterBackup.Sink.class,
                 ClusterFeeds.Replicas.class,
-                FeedSources.Feed.class));
+                FeedSources.Feed.class,
+                PagedFeed.class));
     this.moves = new RowMoves(first, this);
   }
 
@@ -89,7 +90,7 @@ final class ClusterShardSet implements ShardSet, LocalReplica.Source {
   void start() {
     node.rpc().offer(Leaders.class, _ -> this::led);
     node.rpc().offer(ClusterBackup.Source.class, _ -> new ClusterBackup(this).source());
-    node.rpc().offer(ClusterFeeds.Replicas.class, _ -> feeds()::local);
+    node.rpc().offer(ClusterFeeds.Replicas.class, _ -> feeds().replicas());
     node.start(first.background());
     moves.start();
   }

@@ -70,6 +70,10 @@ interface FeedSources {
     /** A timestamp after which it has every commit. */
     @MethodId(746734644)
     long completeAfter();
+
+    /** Ends the reading. Other nodes do not call it. */
+    @MethodId(2507)
+    default void release() {}
   }
 
   /** The feed of an engine in this process. */

@@ -84,6 +84,16 @@ record ShardFeeds(StorageDatabase first, FeedSources sources) {
                     shard == 0 ? all : partitioned,
                     Math.max(Math.max(position, start), since - 1)))
             .toList();
+    try {
+      merge(cursors, horizon, request, consumer);
+    } finally {
+      holders.forEach(Feed::release);
+    }
+    requireKept(position, start, horizon, holders); // Retention may have overtaken the cursors.
+  }
+
+  private static void merge(
+      List<Cursor> cursors, long horizon, FeedRequest request, ChangeConsumer consumer) {
     while (!request.enough().getAsBoolean()) {
       long timestamp = cursors.stream().mapToLong(Cursor::peek).min().orElseThrow();
       if (timestamp > horizon) {
@@ -102,7 +112,6 @@ record ShardFeeds(StorageDatabase first, FeedSources sources) {
         }
       }
     }
-    requireKept(position, start, horizon, holders); // Retention may have overtaken the cursors.
   }
 
   private static TableChanges merged(List<TableChanges> parts) {

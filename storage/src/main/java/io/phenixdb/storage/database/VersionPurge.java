@@ -6,7 +6,9 @@ import io.phenixdb.storage.table.TableStore;
 import io.phenixdb.storage.table.state.DatabaseState;
 import io.phenixdb.storage.transaction.CommitSequencer;
 import java.util.Arrays;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 
 /**
  * The garbage collection of row versions. It finds those that no snapshot sees and removes them
@@ -20,12 +22,18 @@ final class VersionPurge {
   /** Commits wait while this many rows are removed from the indexes. */
   private static final int ROWS_A_STEP = 4_096;
 
+  /**
+   * A serializable transaction keeps this many versions of a table that it cannot see. Beyond that,
+   * its commit takes the whole table for changed.
+   */
+  private static final int MAX_INSPECTED = 10_000;
+
   private final DatabaseState state;
   private final CommitSequencer sequencer;
   private long lastOldest;
 
-  /** The versions that ended by this timestamp have been compared with the snapshots. */
-  private long examinedUntil;
+  /** By table: the versions that ended by this timestamp have been compared with the snapshots. */
+  private final Map<Long, Long> examinedUntil = new HashMap<>();
 
   VersionPurge(DatabaseState state, CommitSequencer sequencer) {
     this.state = state;
@@ -42,7 +50,10 @@ final class VersionPurge {
         sequencer.betweenApplies(() -> state.snapshots().oldest(state.published().timestamp()));
     purgeUntil(oldest);
     if (thorough || oldest == lastOldest) {
-      purgeBetween(oldest, thorough ? oldest : examinedUntil);
+      if (thorough) {
+        examinedUntil.clear();
+      }
+      purgeBetween(oldest);
     }
     lastOldest = oldest;
     return oldest;
@@ -61,14 +72,29 @@ final class VersionPurge {
     }
   }
 
-  private void purgeBetween(long oldest, long after) {
-    LiveSnapshots live = state.snapshots().liveOrInspected(state.published().timestamp());
-    if (live.allFrom() > Math.max(oldest, after)) {
-      for (TableStore store : state.tables()) {
-        store.purgeBetween(live, after, rows -> unindex(store, rows));
-      }
-      examinedUntil = live.allFrom();
+  private void purgeBetween(long oldest) {
+    LiveSnapshots all = state.snapshots().live(state.published().timestamp());
+    examinedUntil.values().removeIf(until -> until <= oldest);
+    if (all.allFrom() <= oldest) {
+      return;
     }
+    for (TableStore store : state.tables()) {
+      LiveSnapshots live = all.and(LiveSnapshots.from(inspectedFrom(store, all)));
+      long after = examinedUntil.getOrDefault(store.tableId(), oldest);
+      if (live.allFrom() > after) {
+        store.purgeBetween(live, after, rows -> unindex(store, rows));
+        examinedUntil.put(store.tableId(), live.allFrom());
+      }
+    }
+  }
+
+  /** The oldest snapshot for which all later versions of a table are kept. */
+  private long inspectedFrom(TableStore store, LiveSnapshots live) {
+    return live.serializable().stream()
+        .filter(snapshot ->
+            sequencer.betweenApplies(() -> store.knowsChangesSince(snapshot, MAX_INSPECTED)))
+        .findFirst()
+        .orElse(live.allFrom());
   }
 
   private void unindex(TableStore store, EndedRows rows) {

@@ -14,6 +14,11 @@ public interface Conversation extends AutoCloseable {
   interface Owned {
     /** The other side no longer uses the object, or the conversation has ended. */
     void release();
+
+    /** Whether {@link #release} has nothing left to do. */
+    default boolean isReleased() {
+      return false;
+    }
   }
 
   /** Names the catalog whose tables travel as their ids. It must equal the other side's. */

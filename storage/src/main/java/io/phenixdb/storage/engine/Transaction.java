@@ -218,7 +218,16 @@ public interface Transaction extends AutoCloseable {
     return new int[] {0};
   }
 
-  /** Contacts shards that are about to be read, all at once instead of one after the other. */
+  /**
+   * Tells the row ids of this transaction from those of the other groups of shards, for caches that
+   * their fragments share. Other nodes do not call it.
+   */
+  @MethodId(2508)
+  default long rowIdSpace() {
+    return 0;
+  }
+
+  /** Contacts shards that are about to run a task, all at once instead of one after the other. */
   @MethodId(-214327957)
   default void connectTo(int[] shards) {}
 

@@ -15,6 +15,7 @@ import io.phenixdb.storage.engine.read.ScanRequest;
 import io.phenixdb.storage.engine.read.ShardRowIds;
 import io.phenixdb.storage.engine.read.TableReader;
 import io.phenixdb.storage.engine.spi.DerivedIndex;
+import io.phenixdb.storage.transaction.SnapshotRead;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
@@ -94,16 +95,7 @@ final class GatheredGraph {
   /** Adds the committed rows that a transaction sees, and returns them by the id of their table. */
   Map<Long, VisibleRows> catchUp(ShardedTransaction transaction) {
     Map<Long, VisibleRows> visible = new HashMap<>();
-    Map<Integer, long[]> versions =
-        transaction
-            .branches()
-            .tableVersions(
-                tables.stream()
-                    .flatMapToInt(
-                        table -> Arrays.stream(transaction.readByShard(table).versionedShards()))
-                    .distinct()
-                    .toArray(),
-                tables.stream().mapToLong(TableDefinition::id).toArray());
+    Map<Integer, long[]> versions = versions(transaction);
     for (int i = 0; i < tables.size(); i++) {
       int position = i;
       IntToLongFunction versionOn =
@@ -119,6 +111,25 @@ final class GatheredGraph {
     return visible;
   }
 
+  /** The versions of the tables, for the shards that tell them without a branch. */
+  private Map<Integer, long[]> versions(ShardedTransaction transaction) {
+    long[] tableIds = tables.stream().mapToLong(TableDefinition::id).toArray();
+    List<SnapshotRead> reads =
+        tables.stream()
+            .flatMapToInt(table -> Arrays.stream(transaction.readByShard(table).versionedShards()))
+            .distinct()
+            .<SnapshotRead>mapToObj(shard -> new SnapshotRead.Versions(shard, tableIds))
+            .toList();
+    List<SnapshotRead.@Nullable Answer> answers = transaction.branches().branchless().read(reads);
+    Map<Integer, long[]> versions = new HashMap<>();
+    for (int i = 0; i < reads.size(); i++) {
+      if (answers.get(i) instanceof SnapshotRead.Answer answer) {
+        versions.put(reads.get(i).shard(), answer.numbers());
+      }
+    }
+    return versions;
+  }
+
   /** Only the shards whose versions are new or unknown get a branch. */
   private VisibleRows catchUp(
       TableDefinition table, IntToLongFunction versionOn, ShardedTransaction transaction) {
@@ -129,7 +140,7 @@ final class GatheredGraph {
       parts[shard] = rowsOn(table, shard).ofVersion(versionOn.applyAsLong(shard));
     }
     int[] changed = Arrays.stream(shards).filter(shard -> parts[shard] == null).toArray();
-    transaction.connectTo(changed);
+    transaction.branches().beginOn(changed);
     for (int shard : changed) {
       parts[shard] = rowsOn(table, shard).catchUp(reader.on(shard));
     }

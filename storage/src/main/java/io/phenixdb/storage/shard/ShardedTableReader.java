@@ -18,6 +18,7 @@ import io.phenixdb.storage.index.key.IndexCursor;
 import io.phenixdb.storage.index.key.KeyRange;
 import io.phenixdb.storage.index.key.MergedCursor;
 import io.phenixdb.storage.table.ColumnSelection;
+import io.phenixdb.storage.transaction.BranchlessReads;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -36,6 +37,8 @@ final class ShardedTableReader implements TableReader {
   private final IntFunction<TableReader> open;
   private final @Nullable TableReader[] readers;
   private @Nullable VisibleRows committed;
+  private @Nullable BranchlessReads branchless;
+  private @Nullable RowsAhead ahead;
 
   /** A reader that opens a shard's reader when it first needs it. */
   ShardedTableReader(Router router, IntFunction<TableReader> open) {
@@ -48,6 +51,18 @@ final class ShardedTableReader implements TableReader {
   ShardedTableReader seeing(VisibleRows rows) {
     committed = rows;
     return this;
+  }
+
+  /** Lets it look keys up without branches. */
+  ShardedTableReader asking(BranchlessReads reads) {
+    branchless = reads;
+    return this;
+  }
+
+  @Override
+  public void expect(int[] columns) {
+    ahead =
+        branchless != null && branchless.arePossible() ? new RowsAhead(branchless, columns) : null;
   }
 
   /** The part on one shard, with its local row ids. */
@@ -96,9 +111,16 @@ final class ShardedTableReader implements TableReader {
   }
 
   private void lookup(int key, Batch keys, int[] shards, long[] rowIds) {
-    for (RowGroup group : RowGroup.of(shards)) {
-      long[] found = new long[group.size()];
-      on(group.shard()).lookup(key, group.select(keys), found);
+    List<RowGroup> groups = RowGroup.of(shards);
+    List<long @Nullable []> asked =
+        ahead == null ? List.of() : ahead.lookUp(table().id(), key, keys, groups);
+    for (int i = 0; i < groups.size(); i++) {
+      RowGroup group = groups.get(i);
+      long[] found = asked.isEmpty() ? null : asked.get(i);
+      if (found == null) {
+        found = new long[group.size()];
+        on(group.shard()).lookup(key, group.select(keys), found);
+      }
       group.scatter(found, rowIds);
     }
   }
@@ -108,6 +130,11 @@ final class ShardedTableReader implements TableReader {
     List<Integer> ordinals = table().key(key).columns();
     DataType type = table().columns().get(ordinals.getFirst()).type();
     ColumnVector[] values = {new LongColumn(type, new long[] {value}, null, 1)};
+    if (ahead != null) {
+      long[] rowId = new long[1];
+      lookup(key, Batch.of(1, values), rowId);
+      return rowId[0];
+    }
     for (int shard : router.shardsOf(ordinals, values, 0)) {
       long found = on(shard).lookupLong(key, value);
       if (found != NO_ROW) {
@@ -205,7 +232,10 @@ final class ShardedTableReader implements TableReader {
         rowIds,
         count,
         columns,
-        (reader, local) -> reader.fetch(local, local.length, columns, statistics));
+        (shard, local) ->
+            ahead != null && ahead.has(shard, local, columns)
+                ? ahead.take(shard, statistics)
+                : on(shard).fetch(local, local.length, columns, statistics));
   }
 
   @Override
@@ -216,8 +246,11 @@ final class ShardedTableReader implements TableReader {
     }
     int[] sizes = new int[count];
     for (RowGroup group : RowGroup.of(rowIds, count)) {
+      long[] local = group.localIds(rowIds);
       int[] part =
-          on(group.shard()).rowSizes(group.localIds(rowIds), group.size(), columns, statistics);
+          ahead != null && ahead.has(group.shard(), local, columns)
+              ? null
+              : on(group.shard()).rowSizes(local, group.size(), columns, statistics);
       for (int i = 0; part != null && i < part.length; i++) {
         sizes[group.positions()[i]] = part[i];
       }
@@ -231,20 +264,20 @@ final class ShardedTableReader implements TableReader {
         rowIds,
         count,
         columns,
-        (reader, local) -> reader.peek(local, local.length, columns, statistics));
+        (shard, local) -> on(shard).peek(local, local.length, columns, statistics));
   }
 
   private Batch fetch(
-      long[] rowIds, int count, int[] columns, BiFunction<TableReader, long[], Batch> read) {
+      long[] rowIds, int count, int[] columns, BiFunction<Integer, long[], Batch> read) {
     if (count == 0) {
-      return read.apply(on(0), new long[0]);
+      return read.apply(0, new long[0]);
     }
     List<RowGroup> groups = RowGroup.of(rowIds, count);
     List<Batch> parts = new ArrayList<>(groups.size());
     for (RowGroup group : groups) {
       parts.add(
           Batches.withGlobalIds(
-              group.shard(), read.apply(on(group.shard()), group.localIds(rowIds)), columns));
+              group.shard(), read.apply(group.shard(), group.localIds(rowIds)), columns));
     }
     return parts.size() == 1 ? parts.getFirst() : Batches.interleave(groups, parts, count);
   }

@@ -28,6 +28,12 @@ final class ShardedTextReader implements TextReader {
   }
 
   @Override
+  public CorpusStatistics statisticsFor(QueryText text) {
+    return CorpusStatistics.sum(
+        readers.stream().map(reader -> reader.statisticsFor(text)).toList());
+  }
+
+  @Override
   public Prepared prepare(QueryText text, CorpusStatistics corpus) {
     return readers.getFirst().prepare(text, corpus);
   }

@@ -42,6 +42,7 @@ import io.phenixdb.storage.runtime.protocol.Since;
 import io.phenixdb.storage.table.state.DatabaseState;
 import io.phenixdb.storage.transaction.BranchOperations.Settings;
 import io.phenixdb.storage.transaction.Branches;
+import io.phenixdb.storage.transaction.BranchlessReads;
 import io.phenixdb.storage.transaction.ChangePart;
 import io.phenixdb.storage.transaction.LocalBranch;
 import io.phenixdb.storage.transaction.SequenceUse;
@@ -125,7 +126,8 @@ final class ShardedTransaction implements Transaction {
 
   /** A reader that gives access to the table's part on each shard. */
   ShardedTableReader readByShard(TableDefinition table) {
-    return new ShardedTableReader(forReading(table), shard -> on(shard).read(table));
+    return new ShardedTableReader(forReading(table), shard -> on(shard).read(table))
+        .asking(branches.branchless());
   }
 
   @Override
@@ -168,7 +170,7 @@ final class ShardedTransaction implements Transaction {
 
   @Override
   public BatchCursor run(int shard, ShardTask task) {
-    return branches.on(shard).run(task);
+    return branches.branchless().run(shard, task);
   }
 
   private boolean readsCommitted(TableDefinition table) {
@@ -409,12 +411,17 @@ final class ShardedTransaction implements Transaction {
 
   @Override
   public void connectTo(int[] shards) {
-    branches.beginOn(shards);
+    branches.beginOn(needingBranches(shards).toArray());
+  }
+
+  private IntStream needingBranches(int[] shards) {
+    BranchlessReads branchless = branches.branchless();
+    return Arrays.stream(shards).filter(shard -> !branchless.runsAlone(shard));
   }
 
   @Override
   public int revisionOf(int[] shards) {
-    return Arrays.stream(shards)
+    return needingBranches(shards)
         .map(shard -> branches.on(shard).revision())
         .min()
         .orElse(Since.CURRENT);

@@ -75,6 +75,9 @@ public final class TableStore {
    */
   private volatile long oldestSnapshot;
 
+  /** The last end of a version that {@link #purgeBetween} has taken. */
+  private volatile long purgedEarlyUntil;
+
   private volatile long frozenBelow = 1;
 
   /** Behind the last row that is applied; commits in flight have larger ids. */
@@ -268,8 +271,16 @@ public final class TableStore {
    * there are very many of them. Only while no commit is being applied.
    */
   public boolean anyChangeSince(long snapshot, RowTest test) {
+    // A purge may take versions away during the search, so it is asked for afterwards.
     return new ChangedRows(contents, snapshot, test)
-        .any(nextRowId.get() - 1, recentEnds.since(snapshot));
+            .any(nextRowId.get() - 1, recentEnds.since(snapshot))
+        || snapshot < purgedEarlyUntil;
+  }
+
+  /** Whether it has all versions that have ended after a snapshot, and they are at most so many. */
+  public boolean knowsChangesSince(long snapshot, int most) {
+    return snapshot >= purgedEarlyUntil
+        && recentEnds.since(snapshot).stream().mapToLong(EndedRows::count).sum() <= most;
   }
 
   /** Looks at a row. */
@@ -482,7 +493,13 @@ public final class TableStore {
   public void purgeBetween(LiveSnapshots live, long after, Consumer<EndedRows> dead) {
     recentEnds.take(
         after,
-        (rowId, end) -> end <= live.allFrom() && isUnseen(rowId, end, live),
+        (rowId, end) -> {
+          boolean taken = end <= live.allFrom() && isUnseen(rowId, end, live);
+          if (taken && end > purgedEarlyUntil) {
+            purgedEarlyUntil = end;
+          }
+          return taken;
+        },
         rows -> {
           rows.forEach(rowIds -> Arrays.stream(rowIds).forEach(purgedEarly::add));
           deadRows = deadRows() + rows.count();

@@ -33,6 +33,7 @@ import java.util.function.IntFunction;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -209,7 +210,7 @@ public final class Branches {
     }
   }
 
-  private BranchOperations.Start start() {
+  BranchOperations.Start start() {
     checkActive();
     return new BranchOperations.Start(
         mode.isolation(),
@@ -320,19 +321,9 @@ public final class Branches {
     return on(shard).operations();
   }
 
-  /**
-   * As {@link ShardAccess#tableVersions} in the current snapshot, for the shards where it has not
-   * written. Empty for a serializable transaction, whose branches must know what it reads.
-   */
-  public Map<Integer, long[]> tableVersions(int[] shards, long[] tableIds) {
-    resume();
-    checkActive();
-    return mode.isolation() == IsolationLevel.SERIALIZABLE
-        ? Map.of()
-        : access.tableVersions(
-            Snapshot.of(snapshot),
-            Arrays.stream(shards).filter(shard -> !hasWritten(shard)).toArray(),
-            tableIds);
+  /** The reads that need no branch. */
+  public BranchlessReads branchless() {
+    return new BranchlessReads(this, access);
   }
 
   /** The highest shard on which it has a branch, or 0. */
@@ -454,28 +445,47 @@ public final class Branches {
 
   /** As {@link Transaction#releaseSnapshot}. */
   public void releaseSnapshot() {
-    if (mode.isolation().hasStatementSnapshots()
-        && !pin.isSuspended()
-        && !ended
-        && begun.stream()
-            .noneMatch(
-                branch -> branch.status().participates() || branch.status().position() > 0)) {
-      begun.stream()
-          .filter(LocalBranch.class::isInstance)
-          .forEach(branch -> branch.operations().releaseSnapshot());
-      pin.suspend();
-      access.setIdle(true);
+    boolean renews = mode.isolation().hasStatementSnapshots();
+    if (pin.isSuspended()
+        || pin.isNarrow()
+        || ended
+        || begun.stream()
+            .map(Branch::status)
+            .anyMatch(status -> status.position() > 0 || (renews && status.participates()))) {
+      return;
     }
+    localOperations().forEach(BranchOperations::releaseSnapshot);
+    if (renews) {
+      pin.suspend();
+    } else {
+      pin.narrow(mode.isolation() == IsolationLevel.SERIALIZABLE);
+    }
+    access.setIdle(true);
+  }
+
+  private Stream<BranchOperations> localOperations() {
+    return begun.stream().filter(LocalBranch.class::isInstance).map(Branch::operations);
   }
 
   /** Takes a new snapshot if the last one was released. */
   private void resume() {
     if (pin.isSuspended()) {
       moveToNewest(_ -> {});
+    } else {
+      widenPin();
+    }
+  }
+
+  private void widenPin() {
+    if (pin.isNarrow()) {
+      pin.widen(() -> system.state().published().timestamp());
+      localOperations().forEach(BranchOperations::retainSnapshots);
+      access.setIdle(false);
     }
   }
 
   private void resumePin() {
+    widenPin();
     if (pin.isSuspended()) {
       access.setIdle(false);
       system.state().snapshots().resume(pin);
@@ -623,6 +633,7 @@ public final class Branches {
       return shipped.commitTimestamp();
     }
     checkOpen();
+    widenPin();
     try {
       recordReads();
       stack.catchUp();

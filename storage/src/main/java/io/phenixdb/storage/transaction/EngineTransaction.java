@@ -148,6 +148,11 @@ final class EngineTransaction implements Transaction, LockingTransaction {
   }
 
   @Override
+  public long rowIdSpace() {
+    return system.instanceId();
+  }
+
+  @Override
   public long id() {
     return id;
   }
@@ -413,7 +418,7 @@ final class EngineTransaction implements Transaction, LockingTransaction {
     if (isolation.hasStatementSnapshots()) {
       privateIndexes.close();
       pin.suspend();
-    } else if (!branch && snapshot.timestamp() == pin.snapshot()) {
+    } else if (snapshot.timestamp() == pin.snapshot()) {
       pin.narrow(isolation == IsolationLevel.SERIALIZABLE);
     }
   }

@@ -1,14 +1,19 @@
 package io.phenixdb.storage.transaction;
 
+import io.phenixdb.storage.catalog.Catalog;
 import io.phenixdb.storage.catalog.CatalogVersion;
+import io.phenixdb.storage.column.batch.BatchCursor;
 import io.phenixdb.storage.engine.CommitWait;
 import io.phenixdb.storage.engine.LockWait;
+import io.phenixdb.storage.engine.ShardTask;
 import io.phenixdb.storage.engine.Transaction;
 import io.phenixdb.storage.table.state.DatabaseState;
+import java.util.Collections;
 import java.util.List;
-import java.util.Map;
 import java.util.function.Consumer;
 import java.util.function.IntConsumer;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /**
  * How one transaction reaches the shards: in this process, or across a cluster. Confined to the
@@ -32,12 +37,32 @@ public interface ShardAccess {
   }
 
   /**
-   * By shard, the versions of the committed rows of some tables in a snapshot. It leaves out the
-   * shards for which that is no cheaper to learn than through a branch.
+   * Does some reads at once. The answer is null for a shard that is better read through a branch,
+   * or that has failed to answer.
    */
-  default Map<Integer, long[]> tableVersions(
-      BranchOperations.Snapshot snapshot, int[] shards, long[] tableIds) {
-    return Map.of();
+  default List<SnapshotRead.@Nullable Answer> read(
+      BranchOperations.Snapshot snapshot, List<SnapshotRead> reads) {
+    return Collections.nCopies(reads.size(), null);
+  }
+
+  /** Whether a shard can {@link #runAlone} now. */
+  default boolean runsAlone(int shard) {
+    return false;
+  }
+
+  /**
+   * Runs a task of a read-only transaction without a lasting branch, which saves the requests that
+   * begin and end one.
+   *
+   * @param otherwise runs it instead if it fails with 40001 before its first rows
+   */
+  default BatchCursor runAlone(
+      int shard,
+      BranchOperations.Start start,
+      Catalog catalog,
+      ShardTask task,
+      Supplier<BatchCursor> otherwise) {
+    return otherwise.get();
   }
 
   /** Whether a branch that moves to a new snapshot may have to wait for pending commits. */

@@ -22,6 +22,7 @@ import io.phenixdb.storage.transaction.journal.AccessRecorder;
 import io.phenixdb.storage.transaction.lock.LockTable;
 import java.util.List;
 import java.util.Objects;
+import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.stream.Stream;
@@ -29,6 +30,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Begins transactions and holds what they share: the sequencer, ids, counters. Thread-safe. */
 public final class TransactionSystem {
+  private final long instanceId = ThreadLocalRandom.current().nextLong();
   private final DatabaseState state;
   private final CommitSequencer sequencer;
   private final DerivedIndexFactory factory;
@@ -378,5 +380,10 @@ public final class TransactionSystem {
   /** Paces long schema changes and the background work that they cause. */
   public Pacer pacer() {
     return pacer;
+  }
+
+  /** A random number that tells this engine from all others, also from its own earlier openings. */
+  long instanceId() {
+    return instanceId;
   }
 }

@@ -75,6 +75,7 @@ public final class KeyLookupJoinOperator implements Operator {
       this.cursor = cursor;
       this.context = context;
       this.reader = reader;
+      reader.expect(columns);
       this.fetch =
           new FetchJoin(plan.kind(), reader, columns, condition, context.statistics(plan), context);
     }

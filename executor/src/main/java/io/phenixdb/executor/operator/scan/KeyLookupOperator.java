@@ -42,6 +42,7 @@ public final class KeyLookupOperator implements Operator {
   @Override
   public BatchCursor open(ExecutionContext context) {
     TableReader reader = context.transaction().read(plan.table());
+    reader.expect(columns);
     ScanStatistics statistics = context.statistics(plan);
     long[] rowIds;
     if (singleLong) {

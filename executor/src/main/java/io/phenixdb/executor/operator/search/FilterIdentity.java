@@ -2,6 +2,7 @@ package io.phenixdb.executor.operator.search;
 
 import io.phenixdb.executor.expression.Evaluator;
 import io.phenixdb.executor.operator.ExecutionContext;
+import io.phenixdb.planner.catalog.builtin.ShardFunction;
 import io.phenixdb.planner.catalog.builtin.Stability;
 import io.phenixdb.planner.plan.physical.Expression;
 import io.phenixdb.planner.plan.physical.Immutability;
@@ -57,7 +58,7 @@ final class FilterIdentity {
 
   /** The key for one statement, or null when an input has no value, such as an unset setting. */
   @Nullable Asked asked(ExecutionContext context) {
-    List<Object> values = new ArrayList<>(inputs.size() + 1);
+    List<Object> values = new ArrayList<>(inputs.size() + 2);
     try {
       for (Evaluator input : inputs) {
         values.add(new Expression.Constant(input.value(context), input.type()));
@@ -66,6 +67,7 @@ final class FilterIdentity {
       return null; // the filter raises the error itself if a row reaches that input
     }
     values.add(context.zone());
+    values.add(context.transaction().rowIdSpace());
     return new Asked(this, values);
   }
 
@@ -103,6 +105,8 @@ final class FilterIdentity {
                 && filterColumns.get(column.index() - inputWidth) >= ScanRequest.ROW_ID;
         case Expression.Constant constant -> true;
         case Expression.Parameter parameter -> inputs.add(parameter);
+        case Expression.Call call when call.function() == ShardFunction.GATHER_VALUE ->
+            inputs.add(call);
         case Expression.Call call when call.function().isSteadyFor(Stability.IMMUTABLE) ->
             areConstant(call.arguments());
         case Expression.Call call ->

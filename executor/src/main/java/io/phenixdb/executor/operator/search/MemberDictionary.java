@@ -40,10 +40,10 @@ final class MemberDictionary {
   private static final int MAX_MARKS = 256;
 
   /** What a dictionary is of. */
-  record Key(TableDefinition table, int column, Set<String> members) {
+  record Key(TableDefinition table, long rowIdSpace, int column, Set<String> members) {
     @Override
     public int hashCode() {
-      return Objects.hash(table.id(), column, members);
+      return Objects.hash(table.id(), rowIdSpace, column, members);
     }
   }
 

@@ -112,7 +112,11 @@ public record MemberFilter(
         return null;
       }
     }
-    return new MemberDictionary.Key(plan.table(), plan.filterColumns().get(position), names);
+    return new MemberDictionary.Key(
+        plan.table(),
+        context.transaction().rowIdSpace(),
+        plan.filterColumns().get(position),
+        names);
   }
 
   /** The rows of a dictionary that pass the conditions on members, or null. */

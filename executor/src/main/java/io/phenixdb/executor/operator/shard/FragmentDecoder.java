@@ -122,6 +122,9 @@ public final class FragmentDecoder implements ShardTask.Decoder {
                 StatementProgress.NONE,
                 resources,
                 message.options().newProfile());
+        if (message.session().isBelowOffset()) {
+          context.noteOffset();
+        }
         for (int i = 0; i < tables; i++) {
           ((BroadcastRows) values.get(i)).install(fragment.broadcasts().get(i), context);
         }

@@ -52,6 +52,9 @@ record FragmentTask(
     for (PhysicalPlan.WorkingTable table : fragment.broadcasts()) {
       context.setWorkingTable(table.name(), requireNonNull(coordinator.workingTable(table.name())));
     }
+    if (coordinator.isBelowOffset()) {
+      context.noteOffset();
+    }
     return fragment.open(options, context);
   }
 
@@ -73,7 +76,8 @@ record FragmentTask(
             fragment.encode(catalog),
             values,
             options,
-            SessionFacts.of(coordinator.session(), fragment.settings()),
+            SessionFacts.of(
+                coordinator.session(), fragment.settings(), coordinator.isBelowOffset()),
             coordinator.statementStart(),
             coordinator.cancellation().remainingMillis(),
             coordinator.resources().files().limitBytes())

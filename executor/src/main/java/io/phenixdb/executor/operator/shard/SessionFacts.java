@@ -1,6 +1,7 @@
 package io.phenixdb.executor.operator.shard;
 
 import io.phenixdb.executor.function.contrib.ContribFunction;
+import io.phenixdb.executor.operator.ExecutionContext;
 import io.phenixdb.executor.operator.SequenceValues;
 import io.phenixdb.executor.operator.SessionView;
 import io.phenixdb.executor.setting.SearchEffort;
@@ -39,6 +40,9 @@ record SessionFacts(
           SettingDefinition.INTERVAL_STYLE,
           SettingDefinition.BYTEA_OUTPUT);
 
+  /** No setting of users: its presence says that the statement skips rows. */
+  private static final String BELOW_OFFSET = "$below_offset";
+
   /** Most sessions have no value for these, and asking then costs an exception. */
   private static final List<String> TRIGRAM_SETTINGS =
       List.of(
@@ -53,7 +57,7 @@ record SessionFacts(
         : SETTINGS;
   }
 
-  static SessionFacts of(SessionView session, List<String> names) {
+  static SessionFacts of(SessionView session, List<String> names, boolean isBelowOffset) {
     Map<String, String> settings = new LinkedHashMap<>();
     for (String name : names) {
       try {
@@ -63,6 +67,9 @@ record SessionFacts(
           throw e;
         }
       }
+    }
+    if (isBelowOffset) {
+      settings.put(BELOW_OFFSET, "");
     }
     if (session.searchEffort() > 0) {
       settings.put(SearchEffort.EF_SEARCH, Integer.toString(session.searchEffort()));
@@ -74,6 +81,11 @@ record SessionFacts(
         session.dateOrder(),
         settings,
         session.sessions().transactionStart());
+  }
+
+  /** As {@link ExecutionContext#isBelowOffset} at the coordinator. */
+  boolean isBelowOffset() {
+    return settings.containsKey(BELOW_OFFSET);
   }
 
   /** The session as a fragment on another node sees it. */

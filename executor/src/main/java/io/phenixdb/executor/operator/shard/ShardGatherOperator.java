@@ -23,6 +23,7 @@ public final class ShardGatherOperator implements Operator {
 
   private final ShardGather plan;
   private final Fragment fragment;
+  private final int revision;
   private final List<Evaluator> values;
   private final ShardSelector selector;
   private final List<RunOptions.Narrowing> narrowings;
@@ -36,6 +37,7 @@ public final class ShardGatherOperator implements Operator {
       ShardGather plan, CompiledPlan fragment, Function<Expression, Evaluator> compiler) {
     this.plan = plan;
     this.fragment = new Fragment(fragment);
+    this.revision = this.fragment.revision();
     this.values = plan.values().stream().map(compiler).toList();
     this.selector = new ShardSelector(plan, compiler);
     this.narrowings = List.of();
@@ -44,6 +46,7 @@ public final class ShardGatherOperator implements Operator {
   private ShardGatherOperator(ShardGatherOperator wider, RunOptions.Narrowing more) {
     this.plan = wider.plan;
     this.fragment = wider.fragment;
+    this.revision = wider.revision;
     this.values = wider.values;
     this.selector = wider.selector;
     this.narrowings = Stream.concat(wider.narrowings.stream(), Stream.of(more)).toList();
@@ -76,7 +79,7 @@ public final class ShardGatherOperator implements Operator {
     if (broadcasts != null && selector.isCurrent(transaction.catalog())) {
       int[] shards = selector.select(parameters, context);
       transaction.connectTo(shards);
-      if (broadcasts.isEmpty() || transaction.revisionOf(shards) >= BroadcastRows.REVISION) {
+      if (revision == 0 || transaction.revisionOf(shards) >= revision) {
         RunOptions options = options(Math.max(1, shards.length), readsAhead, context);
         FragmentTask task = new FragmentTask(fragment, parameters, broadcasts, options, context);
         assert task.survivesEncoding(transaction.catalog()) : "cannot send " + plan.input();

@@ -40,7 +40,9 @@ record TaskMessage(
     PhysicalPlan plan = FragmentCodecs.ALL.decode(PhysicalPlan.class, fragment, catalog);
     PhysicalPlan query = plan instanceof ModifyPlan.OfTable change ? change.input() : plan;
     for (PhysicalPlan operator : Footprint.operators(query)) {
-      if (!ShardSafety.allowsKind(operator) && !(operator instanceof PhysicalPlan.WorkingTable)) {
+      if (!ShardSafety.allowsKind(operator)
+          && !(operator instanceof PhysicalPlan.WorkingTable)
+          && !(operator instanceof PhysicalPlan.VectorSearch)) {
         throw new DatabaseException(
             SqlState.DATA_CORRUPTED,
             "a plan fragment has the operator " + operator.getClass().getSimpleName());

@@ -103,6 +103,7 @@ final class IndexMatcher implements VectorMatcher {
     long key =
         Fingerprint.hash(query)
             + Fingerprint.hash(List.of(requireNonNull(plan.index()).id(), accuracy, effort))
+            + context.transaction().rowIdSpace()
             + filter.fingerprint()
             + (goal == null ? 0 : goal.fingerprint());
     return new StagedRanking(

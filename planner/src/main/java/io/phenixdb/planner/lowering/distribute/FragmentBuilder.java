@@ -94,6 +94,7 @@ final class FragmentBuilder {
     Function<Expression.Column, Expression> global =
         column ->
             column.index() >= first
+                    && column.index() < first + access.columns().size()
                     && access.columns().get(column.index() - first) == ScanRequest.ROW_ID
                 ? new Expression.Call(ShardFunction.GLOBAL_ROW_ID, List.of(column), column.type())
                 : column;
@@ -101,8 +102,11 @@ final class FragmentBuilder {
     for (PlanColumn column : reader.columns()) {
       output.add(global.apply(new Expression.Column(output.size(), column.type())));
     }
+    // The filter of a search has columns of its own.
     return new PhysicalPlan.Project(
-        OperatorCopy.withExpressions(reader, each -> ColumnPositions.replaced(each, global)),
+        reader instanceof PhysicalPlan.VectorSearch
+            ? reader
+            : OperatorCopy.withExpressions(reader, each -> ColumnPositions.replaced(each, global)),
         output,
         reader.columns(),
         estimateOf(reader));

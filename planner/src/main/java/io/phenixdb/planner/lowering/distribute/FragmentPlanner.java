@@ -90,8 +90,12 @@ public final class FragmentPlanner {
   }
 
   private PhysicalPlan gather(PhysicalPlan fragment, Placement source) {
+    return gather(fragment, source.routes());
+  }
+
+  private PhysicalPlan gather(PhysicalPlan fragment, List<ShardGather.Route> routes) {
     Rule.SHARD_FRAGMENT.count();
-    return broadcasts.before(FragmentBuilder.gather(fragment, source.routes(), context));
+    return broadcasts.before(FragmentBuilder.gather(fragment, routes, context));
   }
 
   private Expression withSubqueriesCut(Expression expression) {
@@ -120,6 +124,11 @@ public final class FragmentPlanner {
     PhysicalPlan plan =
         OperatorCopy.withExpressions(
             OperatorCopy.withFallbacks(original, this::cut), this::withSubqueriesCut);
+    if (plan instanceof PhysicalPlan.VectorSearch search
+        && SearchFragment.of(search, context.catalog(), this::gather)
+            instanceof PhysicalPlan merged) {
+      return Placement.atCoordinator(merged);
+    }
     List<Placement> inputs = new ArrayList<>();
     for (PhysicalPlan input : plan.inputs()) {
       inputs.add(place(input));
@@ -311,7 +320,7 @@ public final class FragmentPlanner {
   }
 
   /** NULL, which is no limit, if the sum overflows. The coordinator refuses negative numbers. */
-  private static Expression sum(Expression limit, Expression offset) {
+  static Expression sum(Expression limit, Expression offset) {
     if (limit instanceof Expression.Constant(Long rows, DataType _)
         && offset instanceof Expression.Constant(Long skipped, DataType _)) {
       return bigint(rows + skipped < 0 ? null : rows + skipped);

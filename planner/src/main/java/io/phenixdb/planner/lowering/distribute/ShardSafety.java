@@ -8,6 +8,7 @@ import io.phenixdb.planner.catalog.builtin.RegisteredFunction;
 import io.phenixdb.planner.catalog.builtin.ScalarFunction;
 import io.phenixdb.planner.catalog.builtin.SearchFunction;
 import io.phenixdb.planner.catalog.builtin.SessionFunction;
+import io.phenixdb.planner.catalog.builtin.ShardFunction;
 import io.phenixdb.planner.catalog.builtin.Stability;
 import io.phenixdb.planner.plan.physical.Effects;
 import io.phenixdb.planner.plan.physical.Expression;
@@ -47,6 +48,7 @@ public final class ShardSafety {
   public static boolean runsInShards(ScalarFunction function) {
     return switch (function) {
       case SessionFunction _, CatalogFunction _, LockFunction _, InterpretedFunction _ -> false;
+      case ShardFunction.SHARD_OF_KEY -> true;
       case SearchFunction.EMBED, SearchFunction.EMBED_LATER -> false; // A node may lack the model.
       // Nodes of release fa9bea57 lack them.
       case ArrayFunction.ARRAY_UNPADDED, ArrayFunction.ARRAY_TRUNCATED -> false;

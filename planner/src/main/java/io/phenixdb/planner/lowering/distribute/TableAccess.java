@@ -76,8 +76,29 @@ record TableAccess(
               join.index(),
               keyColumns(join.table(), join.key(), join.index()),
               join.keyValues());
+      case PhysicalPlan.VectorSearch search -> ofSearch(search, search.tableColumns(), null);
       default -> null;
     };
+  }
+
+  /** The access of the filter of a search without input columns. */
+  static TableAccess ofFilter(PhysicalPlan.VectorSearch search) {
+    return ofSearch(search, search.filterColumns(), search.filter());
+  }
+
+  private static TableAccess ofSearch(
+      PhysicalPlan.VectorSearch search, List<Integer> columns, @Nullable Expression filter) {
+    return new TableAccess(
+        search.table(), columns, search.tiers(), filter, null, List.of(), List.of());
+  }
+
+  /** The route by the values that the filter allows for the distribution key, if there is one. */
+  List<ShardGather.Route> routesByKey(Distribution distribution) {
+    List<Integer> ordinals = keyOrdinals(distribution);
+    List<List<Expression>> keys = keys(ordinals);
+    return !keys.isEmpty() && ordinals.stream().map(this::type).allMatch(Distribution::routesScans)
+        ? List.of(new ShardGather.ByKey(table, ordinals, keys))
+        : List.of();
   }
 
   private static List<Integer> keyColumns(
@@ -109,15 +130,11 @@ record TableAccess(
     } else if (!distribution.isPartitioned()) {
       return order == null ? Placement.onAnyShard(plan) : Placement.atCoordinator(plan);
     }
-    List<ShardGather.Route> routes = new ArrayList<>();
-    List<Integer> ordinals = keyOrdinals(distribution);
-    List<List<Expression>> keys = keys(ordinals);
-    if (!keys.isEmpty()) {
-      if (ordinals.stream().map(this::type).allMatch(Distribution::routesScans)) {
-        routes.add(new ShardGather.ByKey(table, ordinals, keys));
-      } else if (!(plan instanceof PhysicalPlan.SegmentScan)) {
-        return Placement.atCoordinator(plan); // The readers route index accesses of any type.
-      }
+    List<ShardGather.Route> routes = new ArrayList<>(routesByKey(distribution));
+    if (routes.isEmpty()
+        && !(plan instanceof PhysicalPlan.SegmentScan)
+        && !keys(keyOrdinals(distribution)).isEmpty()) {
+      return Placement.atCoordinator(plan); // The readers route index accesses of any type.
     }
     for (Expression condition : Operands.terms(LogicOperator.AND, filter)) {
       if (overShardNumber(condition) instanceof Expression route) {

@@ -246,6 +246,42 @@ public sealed interface PhysicalPlan
       List<PlanColumn> columns,
       PlanNotes notes)
       implements Unary, FilteredSearch {
+    /** A search that comes from another node shows by its columns that it has a distance. */
+    public VectorSearch {
+      if (ranked == null && columns.size() > input.columns().size() + tableColumns.size()) {
+        ranked = NullOrder.LAST;
+      }
+    }
+
+    /** The same search with its distance, and without what only chooses among partial indexes. */
+    public VectorSearch withDistance() {
+      List<PlanColumn> all = new ArrayList<>(columns);
+      if (ranked == null) {
+        all.add(new PlanColumn("$distance", DataType.DOUBLE, true));
+      }
+      return new VectorSearch(
+          input,
+          table,
+          index,
+          vectorColumn,
+          distance,
+          query,
+          limit,
+          offset,
+          radius,
+          radiusInclusive,
+          outer,
+          accuracyPercent,
+          tiers,
+          filterColumns,
+          filter,
+          new FilterAccess(filterAccess.ranges(), filterAccess.lookup(), List.of()),
+          tableColumns,
+          ranked,
+          List.copyOf(all),
+          notes);
+    }
+
     /** The same search with a filter that accepts only the rows without a vector. */
     public VectorSearch ofNullVectors() {
       Expression vector =

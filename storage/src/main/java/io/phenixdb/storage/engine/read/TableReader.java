@@ -52,6 +52,12 @@ public interface TableReader {
   long lookupLong(int key, long value);
 
   /**
+   * Says which columns will be fetched of the rows that lookups by a unique key find. A reader of
+   * other nodes then asks for both at once.
+   */
+  default void expect(int[] columns) {}
+
+  /**
    * The visible rows whose index columns equal one row of {@code keys}, ascending by row id.
    *
    * @param index one of the table's

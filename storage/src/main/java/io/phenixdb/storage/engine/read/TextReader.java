@@ -48,7 +48,7 @@ public interface TextReader {
    *     io.phenixdb.storage.index.text.QueryReader} says
    */
   default Prepared prepare(QueryText text) {
-    return prepare(text, statistics());
+    return prepare(text, statisticsFor(text));
   }
 
   /** Prepares a query with the weights of other texts, such as those of all shards. */
@@ -56,6 +56,11 @@ public interface TextReader {
 
   /** The statistics of the indexed texts at this moment. */
   CorpusStatistics statistics();
+
+  /** The same, for one query. Another node sends the counts of its words along. */
+  default CorpusStatistics statisticsFor(QueryText text) {
+    return statistics();
+  }
 
   /**
    * The visible rows that match best, best first, fewer only when fewer match.

@@ -2,8 +2,11 @@ package io.phenixdb.storage.shard.distributed;
 
 import static java.util.Objects.requireNonNull;
 
+import io.phenixdb.storage.catalog.Catalog;
+import io.phenixdb.storage.column.batch.BatchCursor;
 import io.phenixdb.storage.engine.Conversation;
 import io.phenixdb.storage.engine.LockWait;
+import io.phenixdb.storage.engine.ShardTask;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
 import io.phenixdb.storage.table.state.DatabaseState;
@@ -15,6 +18,7 @@ import io.phenixdb.storage.transaction.Branches;
 import io.phenixdb.storage.transaction.ConstraintRows;
 import io.phenixdb.storage.transaction.LocalBranch;
 import io.phenixdb.storage.transaction.ShardAccess;
+import io.phenixdb.storage.transaction.SnapshotRead;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -25,6 +29,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.function.Function;
 import java.util.function.IntConsumer;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** One transaction's access to the shards of a cluster. */
@@ -97,9 +102,41 @@ final class ClusterAccess implements ShardAccess {
   }
 
   @Override
-  public Map<Integer, long[]> tableVersions(
-      BranchOperations.Snapshot snapshot, int[] shards, long[] tableIds) {
-    return readsFollowers ? Map.of() : new TableVersions(node).ask(snapshot, shards, tableIds);
+  public List<SnapshotRead.@Nullable Answer> read(
+      BranchOperations.Snapshot snapshot, List<SnapshotRead> reads) {
+    return readsFollowers
+        ? ShardAccess.super.read(snapshot, reads)
+        : node.reads().ask(snapshot, reads);
+  }
+
+  @Override
+  public boolean runsAlone(int shard) {
+    return !readsFollowers && node.reads().isElsewhere(node.nodes().leader(shard));
+  }
+
+  @Override
+  public BatchCursor runAlone(
+      int shard,
+      BranchOperations.Start start,
+      Catalog catalog,
+      ShardTask task,
+      Supplier<BatchCursor> otherwise) {
+    String leader = node.nodes().leader(shard);
+    if (leader == null || !node.reads().isElsewhere(leader)) {
+      return otherwise.get();
+    }
+    byte[] encoded = task.encode(catalog);
+    Conversation conversation = node.rpc().open(leader, PeerService.class);
+    try {
+      PeerService peer = conversation.service(PeerService.class);
+      return new LoneTask(
+          conversation,
+          new RemoteTask(conversation, task, unwanted -> peer.run(shard, start, encoded, unwanted)),
+          otherwise);
+    } catch (DatabaseException lost) {
+      conversation.close();
+      return otherwise.get();
+    }
   }
 
   private Branch forWriting(Branch branch) {

@@ -2,6 +2,7 @@ package io.phenixdb.storage.shard.distributed;
 
 import static java.util.Objects.requireNonNull;
 
+import io.phenixdb.storage.catalog.Catalog;
 import io.phenixdb.storage.catalog.CatalogVersion;
 import io.phenixdb.storage.catalog.ShardLayout;
 import io.phenixdb.storage.column.batch.ColumnVector;
@@ -64,6 +65,7 @@ public final class ClusterNode implements ShardDirectory, AutoCloseable {
   private final ClusterSnapshots snapshots = new ClusterSnapshots(this);
   private final SnapshotHorizon horizon = new SnapshotHorizon(this);
   private final RemoteLookups lookups = new RemoteLookups(this);
+  private final SnapshotReads reads = new SnapshotReads(this);
   private final KeyProbes probes = new KeyProbes(this);
   private final RemoteSequences sequences = new RemoteSequences(this);
   private final ClusterExports exports = new ClusterExports(this);
@@ -89,7 +91,7 @@ public final class ClusterNode implements ShardDirectory, AutoCloseable {
     this.nodes = nodes;
     this.replicas = replicas;
     this.clock = new HybridClock(wall);
-    this.first = new ShardParticipant(0, requireNonNull(replicas.replica(0)), clock);
+    this.first = participantOf(0, requireNonNull(replicas.replica(0)));
     this.rpc =
         nodes.newCalls(
             Stream.concat(Stream.of(BranchService.class, PeerService.class), services.stream())
@@ -112,7 +114,7 @@ public final class ClusterNode implements ShardDirectory, AutoCloseable {
     rpc.offer(PeerService.class, _ -> answers);
     rpc.listen();
     background.repeat("shard-heartbeats", NodeCalls.HEARTBEAT_MILLIS, rpc::beat);
-    background.schedule("shard-recovery", IntentRecovery.PAUSE, _ -> recovery.sweep());
+    recovery.start(background);
     background.repeat("shard-horizon", SnapshotHorizon.INTERVAL_MILLIS, this::advanceHorizon);
     background.schedule(
         "shard-reads",
@@ -312,8 +314,20 @@ public final class ClusterNode implements ShardDirectory, AutoCloseable {
     return callers;
   }
 
-  ShardTask.Decoder tasks() {
-    return QuorumWait.await(tasks, "node " + nodes.self() + " to start");
+  /** The task of another node, which is cancelled when a future completes. */
+  ShardTask decode(byte[] task, Catalog catalog, CompletableFuture<Void> unwanted) {
+    ShardTask decoded =
+        QuorumWait.await(tasks, "node " + nodes.self() + " to start").decode(task, catalog);
+    var _ =
+        unwanted.handle((_, _) -> {
+          decoded.cancel();
+          return true;
+        });
+    return decoded;
+  }
+
+  SnapshotReads reads() {
+    return reads;
   }
 
   /** This node's replica of shard 0. */
@@ -340,7 +354,12 @@ public final class ClusterNode implements ShardDirectory, AutoCloseable {
     if (replica == null) {
       return null;
     }
-    return isOf(replica, known) ? known : new ShardParticipant(shard, replica, clock);
+    return isOf(replica, known) ? known : participantOf(shard, replica);
+  }
+
+  private ShardParticipant participantOf(int shard, LocalReplica replica) {
+    replica.commits().onElection(recovery::hurry);
+    return new ShardParticipant(shard, replica, clock);
   }
 
   List<ShardParticipant> participants() {

@@ -4,6 +4,7 @@ import static java.util.Objects.requireNonNullElse;
 
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.shard.replication.DistributedCommits;
+import io.phenixdb.storage.table.LiveSnapshots;
 import io.phenixdb.storage.table.state.DatabaseState;
 import io.phenixdb.storage.table.state.DatabaseState.Published;
 import io.phenixdb.storage.table.state.HybridClock;
@@ -198,8 +199,8 @@ final class ClusterSnapshots {
     lastCommit.accumulateAndGet(timestamp, Math::max);
   }
 
-  /** The oldest snapshot that this node uses, or may still hand out. */
-  synchronized long oldest() {
+  /** The snapshots that this node uses, or may still hand out. */
+  synchronized LiveSnapshots live() {
     if (shared != null
         && !shared.isYoungerThan(REFRESH_MILLIS + (hasStaleReaders() ? allowance.value() : 0))) {
       shared = null;
@@ -208,6 +209,6 @@ final class ClusterSnapshots {
     // A transaction pins a shared snapshot just after it has got it.
     Timed<Published> inUse = replaced != null ? replaced : shared;
     long bound = inUse != null ? inUse.value().timestamp() : node.clock().now();
-    return node.home().state().snapshots().oldestPinned(bound);
+    return node.home().state().snapshots().pinned(bound);
   }
 }

@@ -2,7 +2,6 @@ package io.phenixdb.storage.shard.distributed;
 
 import static java.util.Objects.requireNonNull;
 
-import io.phenixdb.storage.catalog.CatalogVersion;
 import io.phenixdb.storage.column.batch.BatchCursor;
 import io.phenixdb.storage.engine.Conversation;
 import io.phenixdb.storage.engine.LockWait;
@@ -47,20 +46,6 @@ final class HostedBranch implements BranchService, Conversation.Owned {
     @Override
     public boolean hasTimeout() {
       return branch().areWaitsTimed();
-    }
-  }
-
-  private record Snapshots(ShardParticipant participant, long term)
-      implements LocalBranch.SnapshotSource {
-    @Override
-    public CatalogVersion await(BranchOperations.Snapshot snapshot) {
-      participant.awaitSnapshot(snapshot.timestamp(), term);
-      return participant.catalogOf(snapshot);
-    }
-
-    @Override
-    public long newestComplete(BranchOperations.Snapshot snapshot) {
-      return participant.newestComplete(snapshot.timestamp(), term);
     }
   }
 
@@ -114,7 +99,7 @@ final class HostedBranch implements BranchService, Conversation.Owned {
       return false;
     }
     try {
-      Snapshots snapshots = new Snapshots(participant, participant.term());
+      ShardParticipant.Snapshots snapshots = participant.snapshots();
       LocalBranch branch =
           new LocalBranch(
               shard,
@@ -155,13 +140,7 @@ final class HostedBranch implements BranchService, Conversation.Owned {
   }
 
   private ShardTask decode(byte[] task, CompletableFuture<Void> unwanted) {
-    ShardTask decoded = node.tasks().decode(task, branch().catalog());
-    var unused =
-        unwanted.handle((_, _) -> {
-          decoded.cancel();
-          return true;
-        });
-    return decoded;
+    return node.decode(task, branch().catalog(), unwanted);
   }
 
   @Override
@@ -335,6 +314,11 @@ final class HostedBranch implements BranchService, Conversation.Owned {
       unused =
           logged.thenRunAsync(() -> node.recovery().decideNow(participant, intent), node.threads());
     }
+  }
+
+  @Override
+  public boolean isReleased() {
+    return released;
   }
 
   /** Releases its locks and its snapshot. Any thread may do that once the commit is settled. */

@@ -2,6 +2,7 @@ package io.phenixdb.storage.shard.distributed;
 
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
+import io.phenixdb.storage.runtime.schedule.Scheduler;
 import io.phenixdb.storage.shard.replication.DistributedCommits;
 import io.phenixdb.storage.shard.replication.Intent;
 import io.phenixdb.storage.table.state.QuorumWait;
@@ -13,6 +14,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.LockSupport;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Decides commits across shards without their coordinator, by asking the participants' leaders. An
@@ -21,7 +23,12 @@ import java.util.concurrent.locks.LockSupport;
  */
 final class IntentRecovery {
   /** The interval of {@link #sweep} while a replica has an undecided intent. */
-  static final Duration PAUSE = Duration.ofMillis(100);
+  private static final Duration PAUSE = Duration.ofMillis(100);
+
+  /** The same while a new leader accepts no transactions because of one. */
+  private static final Duration ELECTED_PAUSE = Duration.ofMillis(15);
+
+  private static final String TASK = "shard-recovery";
 
   private static final Duration IDLE_PAUSE = Duration.ofMillis(500);
 
@@ -30,6 +37,7 @@ final class IntentRecovery {
 
   private final ClusterNode node;
   private final Map<Integer, Watch> watches = new ConcurrentHashMap<>();
+  private volatile @Nullable Scheduler scheduler;
 
   /** What the participants say together; a later constant overrides an earlier one. */
   private enum Finding {
@@ -55,10 +63,23 @@ final class IntentRecovery {
     this.node = node;
   }
 
+  void start(Scheduler background) {
+    background.schedule(TASK, PAUSE, _ -> sweep());
+    scheduler = background;
+  }
+
+  /** Looks at the intents now, because a replica was elected. */
+  void hurry() {
+    if (scheduler instanceof Scheduler background) {
+      background.hurry(TASK);
+    }
+  }
+
   /**
    * Starts to decide the overdue intents of the shards that this node leads, and returns the pause.
    */
-  Duration sweep() {
+  private Duration sweep() {
+    boolean delaysLeader = false;
     Duration pause = IDLE_PAUSE;
     for (ShardParticipant participant : node.participants()) {
       List<Intent> undecided = participant.commits().ledger().undecided();
@@ -69,12 +90,13 @@ final class IntentRecovery {
         continue;
       }
       Watch watch = watch(participant, undecided.getFirst());
+      delaysLeader |= !participant.leads() && watch.ageMillis() < Peers.BRIEF_MILLIS;
       if ((watch.ageMillis() >= GRACE_MILLIS || !participant.leads())
           && watch.busy().compareAndSet(false, true)) {
         node.threads().execute(() -> decide(participant, undecided, watch));
       }
     }
-    return pause;
+    return delaysLeader ? ELECTED_PAUSE : pause;
   }
 
   /** Makes one attempt to decide a logged intent whose coordinator has given up. */

@@ -1,6 +1,7 @@
 package io.phenixdb.storage.shard.distributed;
 
 import io.phenixdb.storage.column.batch.Batch;
+import io.phenixdb.storage.column.batch.BatchCursor;
 import io.phenixdb.storage.engine.AccessEvent;
 import io.phenixdb.storage.engine.LockInfo;
 import io.phenixdb.storage.runtime.protocol.MethodId;
@@ -8,15 +9,17 @@ import io.phenixdb.storage.runtime.protocol.WireName;
 import io.phenixdb.storage.shard.replication.CommitLedger;
 import io.phenixdb.storage.shard.replication.Intent;
 import io.phenixdb.storage.transaction.BranchOperations;
+import io.phenixdb.storage.transaction.LocalBranch;
 import io.phenixdb.storage.transaction.PointLookup;
 import io.phenixdb.storage.transaction.SequenceUse;
+import io.phenixdb.storage.transaction.SnapshotRead;
 import io.phenixdb.storage.transaction.journal.AccessRecorder;
-import java.util.Arrays;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -36,6 +39,10 @@ interface PeerService {
   /** No transaction of the node has an older snapshot, or will take one. */
   @MethodId(-385295649)
   long oldestSnapshot();
+
+  /** The snapshots that the node's transactions have, or may take. */
+  @MethodId(2503)
+  SnapshotHorizon.Snapshots liveSnapshots();
 
   /** For each caller that waits for a lock on the node, the callers in its way. */
   @MethodId(1415914713)
@@ -81,9 +88,14 @@ interface PeerService {
   @MethodId(2304)
   List<@Nullable Long> useSequences(List<SequenceUse> uses);
 
-  /** For each shard, the versions of some tables in a snapshot. */
-  @MethodId(2410)
-  List<long[]> tableVersions(BranchOperations.Snapshot snapshot, int[] shards, long[] tableIds);
+  /** The answer to each read, or null. */
+  @MethodId(2501)
+  List<SnapshotRead.@Nullable Answer> read(List<SnapshotReads.Request> requests);
+
+  /** Runs an encoded task in a read-only branch that ends with it. A future cancels it. */
+  @MethodId(2502)
+  BatchCursor run(
+      int shard, BranchOperations.Start start, byte[] task, CompletableFuture<Void> unwanted);
 
   /** Takes reads that graphs learn from, as the leader of shard 0, and returns true. */
   @MethodId(-1210508170)
@@ -141,11 +153,36 @@ interface PeerService {
     }
 
     @Override
-    public List<long[]> tableVersions(
-        BranchOperations.Snapshot snapshot, int[] shards, long[] tableIds) {
-      return Arrays.stream(shards)
-          .mapToObj(shard -> TableVersions.at(participant(shard), snapshot, tableIds))
-          .toList();
+    public List<SnapshotRead.@Nullable Answer> read(List<SnapshotReads.Request> requests) {
+      return node.reads().answer(requests);
+    }
+
+    @Override
+    public BatchCursor run(
+        int shard, BranchOperations.Start start, byte[] task, CompletableFuture<Void> unwanted) {
+      ShardParticipant leader = participant(shard);
+      LocalBranch branch = new LocalBranch(shard, leader.system(), start, leader.snapshots());
+      try {
+        BatchCursor rows = branch.run(node.decode(task, branch.catalog(), unwanted));
+        return new BatchCursor() {
+          @Override
+          public @Nullable Batch next() {
+            return rows.next();
+          }
+
+          @Override
+          public void close() {
+            try {
+              rows.close();
+            } finally {
+              branch.end();
+            }
+          }
+        };
+      } catch (RuntimeException | Error e) {
+        branch.end();
+        throw e;
+      }
     }
 
     @Override
@@ -169,7 +206,12 @@ interface PeerService {
 
     @Override
     public long oldestSnapshot() {
-      return node.snapshots().oldest();
+      return node.snapshots().live().oldest();
+    }
+
+    @Override
+    public SnapshotHorizon.Snapshots liveSnapshots() {
+      return SnapshotHorizon.Snapshots.of(node.snapshots().live());
     }
 
     @Override

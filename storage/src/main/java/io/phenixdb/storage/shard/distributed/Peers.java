@@ -93,7 +93,11 @@ public final class Peers {
 
   /** Whether a node is known to have the calls that {@link RequestBatches} send. */
   boolean takesBatches(String node) {
-    return node.equals(nodes.self()) || rpc.revisionOf(node) >= RequestBatches.REVISION;
+    return has(node, RequestBatches.REVISION);
+  }
+
+  private boolean has(String node, int revision) {
+    return node.equals(nodes.self()) || rpc.revisionOf(node) >= revision;
   }
 
   <T extends @Nullable Object> T ask(String node, Function<PeerService, T> call) {
@@ -140,6 +144,12 @@ public final class Peers {
   /** The answers of those nodes, this one included, that give one soon. */
   <T> Map<String, T> askAll(Function<PeerService, T> call) {
     return answersOf(nodes.nodes().stream(), node -> ask(node, call));
+  }
+
+  /** The same with another call for the nodes that are not known to have a revision. */
+  <T> Map<String, T> askAll(
+      int revision, Function<PeerService, T> call, Function<PeerService, T> older) {
+    return answersOf(nodes.nodes().stream(), node -> ask(node, has(node, revision) ? call : older));
   }
 
   /** The answers of a service on those other nodes that give one soon. */

@@ -1,7 +1,6 @@
 package io.phenixdb.storage.shard.distributed;
 
 import io.phenixdb.storage.catalog.CatalogVersion;
-import io.phenixdb.storage.column.batch.Batch;
 import io.phenixdb.storage.column.batch.BatchCursor;
 import io.phenixdb.storage.engine.Conversation;
 import io.phenixdb.storage.engine.ShardTask;
@@ -77,34 +76,10 @@ final class RemoteBranch implements Branch {
     return Status.of(conversation.peerStatus());
   }
 
-  /** The task starts at once, so that the nodes work in parallel. */
   @Override
   public BatchCursor run(ShardTask task) {
-    CompletableFuture<Void> unwanted = new CompletableFuture<>();
-    BatchCursor rows = service.run(task.encode(catalog.get()), unwanted);
-    conversation.flush();
-    return new BatchCursor() {
-      @Override
-      public @Nullable Batch next() {
-        watch(task, unwanted);
-        return rows.next();
-      }
-
-      @Override
-      public void close() {
-        unwanted.complete(null);
-        rows.close();
-      }
-    };
-  }
-
-  /** Passes the cancellation of a statement on while its thread waits for a task. */
-  private void watch(ShardTask task, CompletableFuture<Void> unwanted) {
-    conversation.whileWaiting(() -> {
-      if (task.isCancelled()) {
-        unwanted.complete(null);
-      }
-    });
+    return new RemoteTask(
+        conversation, task, unwanted -> service.run(task.encode(catalog.get()), unwanted));
   }
 
   @Override
@@ -134,7 +109,7 @@ final class RemoteBranch implements Branch {
       case BranchWrite.Insert insert -> service.insert(insert, options);
       case BranchWrite.Task(ShardTask task) -> {
         CompletableFuture<Void> unwanted = new CompletableFuture<>();
-        watch(task, unwanted);
+        RemoteTask.watch(conversation, task, unwanted);
         yield service.modify(task.encode(catalog.get()), unwanted, options);
       }
     };

@@ -68,6 +68,20 @@ final class ShardParticipant {
       CommitQueue.@Nullable Ticket ticket,
       CompletableFuture<Void> settled) {}
 
+  /** The snapshots that a leader serves in one term. */
+  record Snapshots(ShardParticipant participant, long term) implements LocalBranch.SnapshotSource {
+    @Override
+    public CatalogVersion await(BranchOperations.Snapshot snapshot) {
+      participant.awaitSnapshot(snapshot.timestamp(), term);
+      return participant.catalogOf(snapshot);
+    }
+
+    @Override
+    public long newestComplete(BranchOperations.Snapshot snapshot) {
+      return participant.newestComplete(snapshot.timestamp(), term);
+    }
+  }
+
   ShardParticipant(int shard, LocalReplica replica, HybridClock clock) {
     this.shard = shard;
     this.replica = replica;
@@ -104,6 +118,11 @@ final class ShardParticipant {
       readyTerm = term;
     }
     return term;
+  }
+
+  /** Those of the current term; 40001 unless it leads. */
+  Snapshots snapshots() {
+    return new Snapshots(this, term());
   }
 
   void requireTerm(long term) {

@@ -1,8 +1,11 @@
 package io.phenixdb.storage.shard.distributed;
 
+import io.phenixdb.storage.table.LiveSnapshots;
 import io.phenixdb.storage.table.state.SnapshotRegistry;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.concurrent.TimeUnit;
 
 /**
@@ -21,27 +24,48 @@ final class SnapshotHorizon {
   private final ClusterNode node;
   private final Map<String, Report> reports = new HashMap<>();
 
-  private record Report(long oldestSnapshot, long nanos) {}
+  private record Report(LiveSnapshots snapshots, long nanos) {}
+
+  /** {@link LiveSnapshots} as they travel. */
+  record Snapshots(long allFrom, Set<Long> older, Set<Long> serializable) {
+    private static final int REVISION = 5;
+
+    static Snapshots of(LiveSnapshots live) {
+      return new Snapshots(live.allFrom(), live.older(), live.serializable());
+    }
+
+    LiveSnapshots live() {
+      return new LiveSnapshots(allFrom, new TreeSet<>(older), new TreeSet<>(serializable));
+    }
+  }
 
   SnapshotHorizon(ClusterNode node) {
     this.node = node;
   }
 
   synchronized void advance() {
-    long oldest = node.clock().now();
-    Map<String, Long> answers = node.peers().askAll(PeerService::oldestSnapshot);
+    LiveSnapshots live = LiveSnapshots.from(node.clock().now());
+    Map<String, LiveSnapshots> answers =
+        node.peers()
+            .askAll(
+                Snapshots.REVISION,
+                peer -> peer.liveSnapshots().live(),
+                peer -> LiveSnapshots.from(peer.oldestSnapshot()));
     long nanos = System.nanoTime();
-    answers.forEach((peer, snapshot) -> reports.put(peer, new Report(snapshot, nanos)));
-    node.nodes().nodes().forEach(peer -> reports.putIfAbsent(peer, new Report(0, nanos)));
+    answers.forEach((peer, snapshots) -> reports.put(peer, new Report(snapshots, nanos)));
+    node.nodes()
+        .nodes()
+        .forEach(peer -> reports.putIfAbsent(peer, new Report(LiveSnapshots.UNKNOWN, nanos)));
     for (Report report : reports.values()) {
       if (nanos - report.nanos() < SILENCE_NANOS) {
-        oldest = Math.min(oldest, report.oldestSnapshot());
+        live = live.and(report.snapshots());
       }
     }
     for (ShardParticipant replica : node.participants()) {
       SnapshotRegistry snapshots = replica.state().snapshots();
       if (snapshots.hasHorizon()) {
-        snapshots.advanceHorizon(Math.min(oldest, replica.state().published().timestamp()));
+        snapshots.advanceHorizon(
+            live.and(LiveSnapshots.from(replica.state().published().timestamp())));
       }
     }
   }

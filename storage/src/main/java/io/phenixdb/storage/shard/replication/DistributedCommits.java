@@ -27,6 +27,8 @@ public final class DistributedCommits {
   private final ApplyQueue queue = new ApplyQueue();
   private final Map<Long, CompletableFuture<Void>> awaited = new ConcurrentHashMap<>();
 
+  private volatile Runnable onElection = () -> {};
+
   DistributedCommits(ReplicatedLog log) {
     this.log = log;
   }
@@ -58,6 +60,15 @@ public final class DistributedCommits {
    */
   public boolean isElected() {
     return log.isElected();
+  }
+
+  /** Names an action that runs whenever this replica is elected. It must not wait. */
+  public void onElection(Runnable action) {
+    onElection = action;
+  }
+
+  void elected() {
+    onElection.run();
   }
 
   /**

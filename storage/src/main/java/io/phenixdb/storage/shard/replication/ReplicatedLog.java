@@ -355,6 +355,7 @@ public final class ReplicatedLog implements CommitLog {
         proposer = Thread.ofPlatform().daemon().name("phenix-propose").start(this::proposeAll);
       }
     }
+    distributed.elected();
   }
 
   /** This machine may not append any more; what the shared log has not seen fails now. */

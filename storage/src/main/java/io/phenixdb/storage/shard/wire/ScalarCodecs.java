@@ -1,14 +1,15 @@
 package io.phenixdb.storage.shard.wire;
 
-import static java.util.Objects.requireNonNull;
-
 import io.phenixdb.storage.catalog.Catalog;
 import io.phenixdb.storage.column.codec.ByteReader;
 import io.phenixdb.storage.column.codec.ByteWriter;
 import io.phenixdb.storage.runtime.protocol.WireNames;
 import java.lang.reflect.Array;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.function.BiConsumer;
 import java.util.function.Function;
@@ -67,15 +68,15 @@ final class ScalarCodecs {
 
   private static Codec ofEnum(Class<?> type) {
     Map<String, Object> constants = new HashMap<>();
-    Map<Object, String> tags = new HashMap<>();
+    List<byte[]> tags = new ArrayList<>();
     for (Object constant : type.getEnumConstants()) {
       String tag = WireNames.of((Enum<?>) constant);
       constants.put(tag, constant);
-      tags.put(constant, tag);
+      tags.add(tag.getBytes(StandardCharsets.UTF_8));
     }
     return codec(
         Object.class,
-        (out, constant) -> out.putString(requireNonNull(tags.get(constant))),
+        (out, constant) -> out.putSizedBytes(tags.get(((Enum<?>) constant).ordinal())),
         in -> {
           String name = in.getString();
           Object constant = constants.get(name);

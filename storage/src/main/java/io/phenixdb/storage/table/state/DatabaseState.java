@@ -18,6 +18,7 @@ import io.phenixdb.storage.log.effects.EndedRows;
 import io.phenixdb.storage.log.effects.TableEffects;
 import io.phenixdb.storage.runtime.file.ScratchFiles;
 import io.phenixdb.storage.table.KeySpill;
+import io.phenixdb.storage.table.LiveSnapshots;
 import io.phenixdb.storage.table.PresortedKeys;
 import io.phenixdb.storage.table.StoredIndex;
 import io.phenixdb.storage.table.TableStore;
@@ -343,7 +344,7 @@ public final class DatabaseState {
     if (log.isShared()) {
       catalogs.add(timestamp, catalog, oldestSnapshot);
       if (catalog.sharding().hasShards() && !snapshots.hasHorizon()) {
-        snapshots.advanceHorizon(timestamp);
+        snapshots.advanceHorizon(LiveSnapshots.from(timestamp));
       }
     }
   }

@@ -14,6 +14,7 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReferenceArray;
 import java.util.function.LongSupplier;
+import java.util.function.Predicate;
 import java.util.function.ToLongFunction;
 import org.jspecify.annotations.Nullable;
 
@@ -46,8 +47,8 @@ public final class SnapshotRegistry {
   /** What closed engines release after their last readers. */
   private final Queue<Deferred> closings = new ConcurrentLinkedQueue<>();
 
-  /** The oldest snapshot that another node may still bring. */
-  private volatile long horizon = Long.MAX_VALUE;
+  /** The snapshots that other nodes may still bring; null outside a cluster with shards. */
+  private volatile @Nullable LiveSnapshots horizon;
 
   private record Deferred(long sequence, Runnable action) {}
 
@@ -202,36 +203,44 @@ public final class SnapshotRegistry {
 
   /** The oldest live snapshot, or the given newest timestamp when there is none. */
   public long oldest(long newest) {
-    return oldest(pin -> pin.snapshot, Math.min(newest, horizon));
-  }
-
-  /** As {@link #oldest}, without the snapshots of other nodes and those of {@link #pinLocally}. */
-  public long oldestPinned(long newest) {
-    return oldest(pin -> pin.local ? newest : pin.snapshot, newest);
+    return oldest(
+        pin -> pin.snapshot,
+        horizon instanceof LiveSnapshots others ? Math.min(newest, others.oldest()) : newest);
   }
 
   /** The snapshots that may be read, given the newest timestamp from before this call. */
   public LiveSnapshots live(long newest) {
-    return live(newest, false);
+    // A snapshot of another node is pinned before it is compared with the horizon.
+    LiveSnapshots others = horizon;
+    LiveSnapshots own = live(newest, _ -> true);
+    return others == null ? own : own.and(others);
   }
 
-  /** The same, with all timestamps whose rows a serializable transaction may inspect. */
-  public LiveSnapshots liveOrInspected(long newest) {
-    return live(newest, true);
+  /** As {@link #live}, without the snapshots of other nodes and those of {@link #pinLocally}. */
+  public LiveSnapshots pinned(long newest) {
+    return live(newest, pin -> !pin.local);
   }
 
-  private LiveSnapshots live(long newest, boolean inspected) {
+  private LiveSnapshots live(long newest, Predicate<Pin> counts) {
     NavigableSet<Long> snapshots = new TreeSet<>();
+    NavigableSet<Long> serializable = new TreeSet<>();
     long allFrom =
         oldest(
             pin -> {
+              if (!counts.test(pin)) {
+                return newest;
+              }
               long skipsUntil = pin.skipsUntil;
               long snapshot = pin.snapshot;
               snapshots.add(snapshot);
-              return inspected && pin.inspectsChanges ? snapshot : Math.max(snapshot, skipsUntil);
+              if (pin.inspectsChanges) {
+                serializable.add(snapshot);
+              }
+              return Math.max(snapshot, skipsUntil);
             },
-            Math.min(newest, horizon));
-    return new LiveSnapshots(allFrom, snapshots.headSet(allFrom, false));
+            newest);
+    return new LiveSnapshots(
+        allFrom, snapshots.headSet(allFrom, false), serializable.headSet(allFrom, false));
   }
 
   private long oldest(ToLongFunction<Pin> snapshot, long newest) {
@@ -247,19 +256,19 @@ public final class SnapshotRegistry {
 
   /** Whether row versions are kept for the snapshots of other nodes. */
   public boolean hasHorizon() {
-    return horizon != Long.MAX_VALUE;
+    return horizon != null;
   }
 
   /**
-   * Keeps what snapshots from a timestamp on can see, even before they are pinned. It never falls.
+   * Keeps what some snapshots can see, even before they are pinned. None that it gave up returns.
    */
-  public synchronized void advanceHorizon(long timestamp) {
-    horizon = hasHorizon() ? Math.max(horizon, timestamp) : timestamp;
+  public synchronized void advanceHorizon(LiveSnapshots snapshots) {
+    horizon = horizon instanceof LiveSnapshots kept ? kept.within(snapshots) : snapshots;
   }
 
   /** Whether row versions of another node's snapshot may be gone. It must be pinned before. */
   public boolean isBehindHorizon(long snapshot) {
-    return hasHorizon() && snapshot < horizon;
+    return horizon instanceof LiveSnapshots kept && !kept.contains(snapshot);
   }
 
   /** The least value of any live pin, or a bound if that is less. */

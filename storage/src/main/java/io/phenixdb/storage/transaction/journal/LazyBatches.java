@@ -4,6 +4,7 @@ import io.phenixdb.storage.engine.EventJournal.ChangedRows;
 import java.util.AbstractList;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.IntFunction;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
 
@@ -15,6 +16,15 @@ public final class LazyBatches extends AbstractList<ChangedRows> {
   LazyBatches(List<Supplier<ChangedRows>> batches, long rows) {
     this.rows = rows;
     this.batches = batches;
+  }
+
+  /** Some batches with so many rows together, which a function reads by their positions. */
+  public static List<ChangedRows> of(int count, long rows, IntFunction<ChangedRows> read) {
+    return new LazyBatches(
+        IntStream.range(0, count)
+            .<Supplier<ChangedRows>>mapToObj(index -> () -> read.apply(index))
+            .toList(),
+        rows);
   }
 
   /** Concatenates lists without reading their batches. */

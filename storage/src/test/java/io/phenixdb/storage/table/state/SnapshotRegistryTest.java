@@ -38,7 +38,7 @@ final class SnapshotRegistryTest {
     SnapshotRegistry snapshots = new SnapshotRegistry();
     snapshots.pinLocally(3);
     assertEquals(3, snapshots.oldest(9));
-    assertEquals(9, snapshots.oldestPinned(9));
+    assertEquals(9, snapshots.pinned(9).oldest());
   }
 
   @Test

@@ -1,0 +1,161 @@
+package io.phenixdb.cluster;
+
+import static io.phenixdb.cluster.LocalNodes.run;
+import static io.phenixdb.cluster.LocalNodes.waitUntil;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.phenixdb.executor.session.Session;
+import io.phenixdb.storage.column.batch.Batch;
+import java.util.List;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** What searches, constraints and the change feed cost when their rows are on other nodes. */
+@Tag("long")
+class ShardReadsTest extends ShardedClusterFixture {
+  private static final int ITEMS = 30_000;
+  private static final String NEAREST =
+      "SELECT SUM(id) FROM (SELECT id FROM item %s ORDER BY v <-> '[500.2,0]' FETCH %s FIRST 10 ROWS ONLY) n";
+
+  private int remote;
+
+  @BeforeAll
+  void createItems() {
+    remote = cluster.leadingNone(1, 2, 3);
+    nodes.write(
+        "CREATE TABLE item (id INT PRIMARY KEY, kind INT, v VECTOR(2)) DISTRIBUTED BY (id)");
+    nodes.write(
+        "INSERT INTO item SELECT x, x % 7, ARRAY[x, 0] FROM generate_series(1, "
+            + ITEMS
+            + ") g (x)");
+    nodes.write("CREATE VECTOR INDEX ON item (v) DISTANCE EUCLIDEAN");
+  }
+
+  /** The fewest messages of a session's thread for a query with a known result. */
+  private int messages(long expected, String query) {
+    try (Session session = cluster.connect(remote)) {
+      return IntStream.range(0, 20)
+          .map(_ -> cluster.faults(remote).count(() -> assertEquals(expected, run(session, query))))
+          .min()
+          .orElseThrow();
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"", "WHERE kind = 3", "WHERE kind = (SELECT 2 + 2) AND id > 400"})
+  void aSearchAsksEachShardOnceWithItsFilter(String filter) {
+    int startFetchAndClose = 3;
+    assertEquals(
+        startFetchAndClose * ShardedCluster.SHARDS,
+        messages(
+            cluster.read(0, NEAREST.formatted(filter, "EXACT")), NEAREST.formatted(filter, "")));
+  }
+
+  @Test
+  void aJoinByKeysBeginsNoBranch() {
+    String join =
+        "SELECT CAST(SUM(kind) AS BIGINT) FROM (VALUES (1), (2), (3), (4), (5), (6), (-1)) k (id) JOIN item USING (id)";
+    assertEquals(0, messages(21, join));
+  }
+
+  @Test
+  void aQueryOutlivesAConnectionThatIsLostBeforeItsFirstRows() {
+    for (String query :
+        List.of(
+            "SELECT COUNT(*) FROM item", "SELECT COUNT(DISTINCT id + RANDOM() * 0) FROM item")) {
+      for (int message = 1; message <= 6; message++) {
+        try (Session session = cluster.connect(remote)) {
+          FaultyCalls faults = cluster.faults(remote);
+          faults.beforeMessage(
+              message,
+              () -> {
+                faults.cut();
+                faults.heal();
+              });
+          assertEquals(ITEMS, run(session, query), query + ", message " + message);
+        }
+      }
+    }
+  }
+
+  private int messagesOfWrite(String statement) {
+    try (Session session = cluster.connect(remote)) {
+      return cluster.faults(remote).count(() -> run(session, statement));
+    }
+  }
+
+  @Test
+  void cascadesAndExclusionConstraintsAskForManyRowsAtOnce() {
+    int rows = 600;
+    String series = " FROM generate_series(1, " + rows + ") g (x)";
+    List.of(
+            "CREATE TABLE room (id INT PRIMARY KEY, code INT UNIQUE) DISTRIBUTED BY (id)",
+            "CREATE TABLE stay (id INT PRIMARY KEY, room INT REFERENCES room (code) ON UPDATE CASCADE ON DELETE CASCADE, days INT4RANGE, EXCLUDE (room WITH =, days WITH &&)) DISTRIBUTED BY (id)",
+            "CREATE TABLE note (id INT PRIMARY KEY, room INT REFERENCES room ON DELETE SET NULL) DISTRIBUTED BY (id)",
+            "INSERT INTO room SELECT x, x" + series,
+            "INSERT INTO note SELECT -x, x" + series,
+            "INSERT INTO stay SELECT -x, x, '[1,2)'" + series)
+        .forEach(nodes::write);
+
+    assertTrue(messagesOfWrite("INSERT INTO stay SELECT x + 7, x, '[2,3)'" + series) < rows);
+    assertTrue(messagesOfWrite("UPDATE room SET code = -code") < rows);
+    assertEquals(rows, cluster.read(0, "SELECT COUNT(*) FROM stay WHERE id = room"));
+    try (Session session = cluster.connect(remote)) {
+      assertEquals(
+          "23P01",
+          ShardedCluster.state(
+              session, "INSERT INTO stay SELECT x + 1000, -x, int4range(3 - x / 600, 4)" + series));
+    }
+    assertTrue(messagesOfWrite("DELETE FROM room WHERE id > 1") < rows);
+    assertEquals(2, cluster.read(0, "SELECT COUNT(*) FROM stay"));
+    assertEquals(1, cluster.read(0, "SELECT COUNT(room) FROM note"));
+  }
+
+  @Test
+  void theChangeFeedFetchesALargeCommitInBatches() {
+    String changes = "SELECT CAST(SUM(id) AS BIGINT) FROM TABLE(CHANGES('item'))";
+    assertEquals(ITEMS * (ITEMS + 1L) / 2, cluster.read(remote, changes));
+    int batchesOfAShard = ITEMS / ShardedCluster.SHARDS / Batch.TARGET_ROWS;
+    assertTrue(messagesOfWrite(changes) > 2 * batchesOfAShard);
+  }
+
+  @Test
+  void replicasDropTheVersionsThatAnIdleTransactionOnAnotherNodeCannotSee() {
+    nodes.write("CREATE TABLE job (id INT PRIMARY KEY, n INT, v VECTOR(2)) DISTRIBUTED BY (id)");
+    nodes.write("CREATE VECTOR INDEX waiting ON job (v) DISTANCE EUCLIDEAN");
+    nodes.write("INSERT INTO job SELECT x, 1, ARRAY[x, 0] FROM generate_series(1, 60) g (x)");
+    String sum =
+        "SELECT CAST(SUM(n) AS BIGINT) FROM (SELECT n FROM job ORDER BY v <-> '[0,0]' LIMIT 99) j";
+    String entries = "SELECT entries FROM sys.vector_indexes WHERE index_name = 'waiting'";
+    String repeatable = "BEGIN ISOLATION LEVEL REPEATABLE READ";
+    try (Session reader = cluster.connect(remote, repeatable + " READ ONLY", sum);
+        Session writer = cluster.connect(remote, repeatable, sum)) {
+      for (int round = 0; round < 10; round++) {
+        nodes.write("UPDATE job SET n = n + 1, v = ARRAY[id, n]");
+      }
+      nodes.write("DELETE FROM job");
+      waitUntil(() -> {
+        IntStream.range(0, ShardedCluster.NODES).forEach(node -> nodes.run(node, "CHECKPOINT"));
+        return cluster.read(0, entries) == 60;
+      });
+      assertEquals(60, run(reader, sum));
+      assertEquals(60, run(writer, sum));
+      assertEquals("40001", ShardedCluster.state(writer, "UPDATE job SET n = 0 WHERE id = 1"));
+    }
+  }
+
+  @Test
+  void aTextSearchCostsTheSameRequestsForAnyNumberOfWords() {
+    nodes.write("CREATE TABLE doc (id INT PRIMARY KEY, words TEXT) DISTRIBUTED BY (id)");
+    nodes.write("INSERT INTO doc SELECT x, 'w' || x FROM generate_series(1, 60) g (x)");
+    nodes.write("CREATE FULLTEXT INDEX ON doc (words)");
+    String search = "SELECT COUNT(*) FROM doc WHERE MATCH (words) AGAINST ('%s')";
+    assertEquals(
+        messages(1, search.formatted("w1")), messages(1, search.formatted("w1 x1 x2 x3 x4")));
+  }
+}

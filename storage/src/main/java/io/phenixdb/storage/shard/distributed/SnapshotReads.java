@@ -1,0 +1,137 @@
+package io.phenixdb.storage.shard.distributed;
+
+import static java.util.Objects.requireNonNull;
+
+import io.phenixdb.storage.column.batch.Batch;
+import io.phenixdb.storage.column.batch.RowSizes;
+import io.phenixdb.storage.engine.Durability;
+import io.phenixdb.storage.engine.IsolationLevel;
+import io.phenixdb.storage.engine.read.ScanStatistics;
+import io.phenixdb.storage.engine.read.TableReader;
+import io.phenixdb.storage.error.DatabaseException;
+import io.phenixdb.storage.error.SqlState;
+import io.phenixdb.storage.table.TableStore;
+import io.phenixdb.storage.transaction.BranchOperations.Settings;
+import io.phenixdb.storage.transaction.BranchOperations.Snapshot;
+import io.phenixdb.storage.transaction.BranchOperations.Start;
+import io.phenixdb.storage.transaction.LocalBranch;
+import io.phenixdb.storage.transaction.SnapshotRead;
+import io.phenixdb.storage.transaction.SnapshotRead.Answer;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Sends {@link SnapshotRead}s to the leaders of their shards, and answers those of other nodes. Any
+ * failure or delay leaves a read to a branch, which finds the new leader or reports the error.
+ * Thread-safe.
+ */
+final class SnapshotReads {
+  private static final long MAX_REPLY_BYTES = 1 << 20;
+  private static final Settings SETTINGS = new Settings(0, true, null, Durability.ON);
+
+  private final ClusterNode node;
+  private final RequestBatches<String, Request, Answer> requests;
+
+  /** A read in a snapshot. */
+  record Request(Snapshot snapshot, SnapshotRead read) {}
+
+  SnapshotReads(ClusterNode node) {
+    this.node = node;
+    this.requests =
+        new RequestBatches<>(
+            node.threads(), (leader, batch) -> node.peers().ask(leader, peer -> peer.read(batch)));
+  }
+
+  /** Whether another node leads a shard that is known to take reads without a branch. */
+  boolean isElsewhere(@Nullable String leader) {
+    return leader != null
+        && !leader.equals(node.nodes().self())
+        && node.home().recorder() == null
+        && node.rpc().revisionOf(leader) >= SnapshotRead.REVISION;
+  }
+
+  /** As {@link io.phenixdb.storage.transaction.ShardAccess#read}. */
+  List<@Nullable Answer> ask(Snapshot snapshot, List<SnapshotRead> reads) {
+    List<CompletableFuture<@Nullable Answer>> sent = new ArrayList<>();
+    for (SnapshotRead read : reads) {
+      Request request = new Request(snapshot, read);
+      String leader = node.nodes().leader(read.shard());
+      if (leader != null && isElsewhere(leader)) {
+        sent.add(requests.submit(leader, request));
+      } else {
+        boolean savesBranch = read instanceof SnapshotRead.Versions;
+        sent.add(CompletableFuture.completedFuture(savesBranch ? tryRead(request, 0) : null));
+      }
+    }
+    List<@Nullable Answer> answers = new ArrayList<>();
+    sent.forEach(answer -> answers.add(RequestBatches.await(answer)));
+    return answers;
+  }
+
+  /** Answers another node. */
+  List<@Nullable Answer> answer(List<Request> batch) {
+    List<@Nullable Answer> answers = new ArrayList<>();
+    long roomBytes = MAX_REPLY_BYTES;
+    for (Request request : batch) {
+      Answer answer = roomBytes > 0 ? tryRead(request, roomBytes) : null;
+      roomBytes -= answer != null && answer.rows() instanceof Batch rows ? RowSizes.bytes(rows) : 0;
+      answers.add(answer);
+    }
+    return answers;
+  }
+
+  private @Nullable Answer tryRead(Request request, long roomBytes) {
+    if (!(node.participant(request.read().shard()) instanceof ShardParticipant leader)
+        || !leader.leads()) {
+      return null;
+    }
+    try {
+      return switch (request.read()) {
+        case SnapshotRead.Versions read -> versions(leader, request.snapshot(), read.tableIds());
+        case SnapshotRead.Keys read -> rows(leader, request.snapshot(), read, roomBytes);
+      };
+    } catch (DatabaseException e) {
+      if (e.state() == SqlState.QUERY_CANCELED) {
+        throw e;
+      }
+      return null;
+    }
+  }
+
+  private static Answer versions(ShardParticipant leader, Snapshot snapshot, long[] tableIds) {
+    var _ = leader.snapshots().await(snapshot);
+    long[] versions = new long[tableIds.length];
+    Arrays.setAll(
+        versions,
+        i ->
+            leader.state().table(tableIds[i]) instanceof TableStore store
+                ? store.versionAt(snapshot.timestamp())
+                : TableReader.NO_VERSION);
+    return new Answer(versions, null, null);
+  }
+
+  private static @Nullable Answer rows(
+      ShardParticipant leader, Snapshot snapshot, SnapshotRead.Keys read, long roomBytes) {
+    Start start =
+        new Start(IsolationLevel.SNAPSHOT, true, false, snapshot.timestamp(), snapshot, SETTINGS);
+    LocalBranch branch = new LocalBranch(read.shard(), leader.system(), start, leader.snapshots());
+    try {
+      TableReader reader =
+          branch.transaction().read(requireNonNull(branch.catalog().table(read.tableId())));
+      long[] rowIds = new long[read.values().size()];
+      reader.lookup(read.key(), read.values(), rowIds);
+      long[] found = Arrays.stream(rowIds).filter(id -> id != TableReader.NO_ROW).toArray();
+      ScanStatistics statistics = new ScanStatistics();
+      if (reader.batchRows(found, found.length, read.columns(), statistics) < found.length) {
+        return null;
+      }
+      Batch rows = reader.fetch(found, found.length, read.columns(), statistics);
+      return RowSizes.bytes(rows) > roomBytes ? null : new Answer(rowIds, rows, statistics);
+    } finally {
+      branch.end();
+    }
+  }
+}
