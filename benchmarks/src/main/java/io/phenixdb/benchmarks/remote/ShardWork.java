@@ -69,6 +69,13 @@ final class ShardWork implements AutoCloseable {
     COPY("COPY of 1,000 rows", 4, ""),
     SEARCH(
         "vector search below a join", 4, "\\set a random(1, :items)\n" + nearest(":a", "") + ";\n"),
+    WORDS(
+        "text search",
+        4,
+"""
+\\set a random(1, 1000)
+SELECT id FROM item WHERE MATCH (words) AGAINST ('w' || :a) ORDER BY MATCH (words) AGAINST ('w' || :a) DESC LIMIT 10;
+"""),
     HOPS(
         "two hops",
         5,
@@ -127,15 +134,16 @@ final class ShardWork implements AutoCloseable {
             .collect(Collectors.joining(", ", "ARRAY[", "]"));
     for (String sql :
         List.of(
-            "CREATE TABLE item (id INT PRIMARY KEY, account INT, embedding VECTOR(%s))%s"
+            "CREATE TABLE item (id INT PRIMARY KEY, account INT, words TEXT, embedding VECTOR(%s))%s"
                 .formatted(DIMENSIONS, sharded ? " DISTRIBUTED BY (id)" : ""),
             "CREATE TABLE link (source INT, n INT, target INT, PRIMARY KEY (source, n))"
                 + (sharded ? " DISTRIBUTED BY (source)" : ""),
-            "INSERT INTO item SELECT x, 2 * x, %s FROM generate_series(1, %s) g (x)"
+            "INSERT INTO item SELECT x, 2 * x, 'item w' || (1 + MOD(x, 1000)), %s FROM generate_series(1, %s) g (x)"
                 .formatted(vector, items),
             "INSERT INTO link SELECT x, n, 1 + MOD(x * 7919 + n * 104729, %1$s) FROM generate_series(1, %1$s) g (x), generate_series(1, %2$s) h (n)"
                 .formatted(items, LINKS),
             "CREATE VECTOR INDEX ON item (embedding)",
+            "CREATE FULLTEXT INDEX ON item (words)",
             """
             CREATE PROPERTY GRAPH web VERTEX TABLES (item KEY (id) PROPERTIES (id))
               EDGE TABLES (link KEY (source, n) SOURCE KEY (source) REFERENCES item (id)

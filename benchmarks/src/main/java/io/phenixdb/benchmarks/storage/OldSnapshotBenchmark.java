@@ -17,16 +17,19 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.SplittableRandom;
+import java.util.stream.Stream;
 
 /**
  * A job queue with a vector and a text index, alone and beside an idle {@code REPEATABLE READ}
  * transaction. Each job is inserted, claimed and deleted, and every hundredth searches both
- * indexes. The two databases take turns, and commits do not wait for the disk.
+ * indexes. The two databases take turns, and commits do not wait for the disk. It runs without
+ * shards, and with shards in one process.
  */
 public final class OldSnapshotBenchmark implements Benchmark {
   private static final int JOBS = 200_000;
   private static final int QUICK_JOBS = 2_000;
   private static final int ROUNDS = 10;
+  private static final int SHARDS = 3;
   private static final int BACKLOG = 1_000;
   private static final int DIMENSIONS = 64;
   private static final int JOBS_A_SEARCH = 100;
@@ -40,12 +43,17 @@ public final class OldSnapshotBenchmark implements Benchmark {
 
   @Override
   public List<Measurement> run(Workbench bench) throws Exception {
+    return Stream.concat(run(bench, 0).stream(), run(bench, SHARDS).stream()).toList();
+  }
+
+  private static List<Measurement> run(Workbench bench, int shards) throws Exception {
     int jobs = bench.scale().isQuick() ? QUICK_JOBS : JOBS;
-    try (Queue warmUp = new Queue(bench.newDirectory("queue"))) {
+    String layout = shards == 0 ? "" : ", " + shards + " shards";
+    try (Queue warmUp = new Queue(bench.newDirectory("queue"), shards)) {
       warmUp.round(jobs / 4);
     }
-    try (Queue alone = new Queue(bench.newDirectory("queue"));
-        Queue beside = new Queue(bench.newDirectory("queue"));
+    try (Queue alone = new Queue(bench.newDirectory("queue"), shards);
+        Queue beside = new Queue(bench.newDirectory("queue"), shards);
         Connection idle = DriverManager.getConnection(beside.url)) {
       idle.setAutoCommit(false);
       idle.setTransactionIsolation(Connection.TRANSACTION_REPEATABLE_READ);
@@ -58,14 +66,15 @@ public final class OldSnapshotBenchmark implements Benchmark {
       double first = beside.megabytes.getFirst();
       double last = beside.megabytes.getLast();
       return List.of(
-          Measurement.single("jobs", ALONE, jobs / alone.seconds, "1/s"),
-          Measurement.single("jobs", BESIDE, jobs / beside.seconds, "1/s"),
-          Measurement.single("jobs, ratio", BESIDE, alone.seconds / beside.seconds, "x")
+          Measurement.single("jobs", ALONE + layout, jobs / alone.seconds, "1/s"),
+          Measurement.single("jobs", BESIDE + layout, jobs / beside.seconds, "1/s"),
+          Measurement.single("jobs, ratio", BESIDE + layout, alone.seconds / beside.seconds, "x")
               .withGoal(Goal.atLeast(0.9)),
-          Measurement.single("disk at the end", ALONE, alone.megabytes.getLast(), "MB"),
-          Measurement.single("disk after a tenth", BESIDE, first, "MB"),
-          Measurement.single("disk at most", BESIDE, Collections.max(beside.megabytes), "MB"),
-          Measurement.single("disk at the end", BESIDE, last, "MB"));
+          Measurement.single("disk at the end", ALONE + layout, alone.megabytes.getLast(), "MB"),
+          Measurement.single("disk after a tenth", BESIDE + layout, first, "MB"),
+          Measurement.single(
+              "disk at most", BESIDE + layout, Collections.max(beside.megabytes), "MB"),
+          Measurement.single("disk at the end", BESIDE + layout, last, "MB"));
     }
   }
 
@@ -97,11 +106,15 @@ public final class OldSnapshotBenchmark implements Benchmark {
     private final SplittableRandom random = new SplittableRandom(1);
     private int lastId;
 
-    Queue(Path directory) throws SQLException {
+    Queue(Path directory, int shards) throws SQLException {
       this.directory = directory;
       this.url = "jdbc:phenix:" + directory;
       this.connection = DriverManager.getConnection(url);
       execute("SET synchronous_commit = off");
+      if (shards > 0) {
+        execute("ALTER DATABASE ADD SHARDS " + shards);
+        execute("ALTER SYSTEM SET distribute_new_tables = on");
+      }
       execute(
           "CREATE TABLE job (id INT PRIMARY KEY, state VARCHAR, words VARCHAR, v VECTOR(%s))"
               .formatted(DIMENSIONS));

@@ -32,6 +32,7 @@ import java.util.stream.Stream;
 final class Calibration {
   static final int NODES = 5;
   static final int SHARDS = 10;
+  private static final int GROUPS = NODES;
 
   /** Enough to saturate a small machine. */
   static final int CLIENTS = 16;
@@ -97,7 +98,7 @@ final class Calibration {
         Connection connection = DriverManager.getConnection(cluster.url());
         Statement admin = connection.createStatement()) {
       admin.execute("ALTER DATABASE ADD SHARDS " + SHARDS);
-      AccountClient.createTable(admin);
+      AccountClient.createTables(admin);
       Calibration calibration = new Calibration(admin);
       Properties routed = new Properties();
       routed.setProperty("routing", "transactions");
@@ -160,8 +161,16 @@ final class Calibration {
         statement,
         entry,
         Math.max(0, call),
+        forEachGroup(samples, Workload.SEARCH, idleCores, statement),
+        forEachGroup(samples, Workload.HOPS, idleCores, statement),
         syncMicros,
-        idleCores / (NODES + 3 * SHARDS));
+        idleCores / (NODES + 3 * GROUPS));
+  }
+
+  private static double forEachGroup(
+      Map<Workload, Sample> samples, Workload workload, double idleCores, double statement) {
+    return Math.max(0, requireNonNull(samples.get(workload)).cpuEach(idleCores) - statement)
+        / GROUPS;
   }
 
   private Sample sample(Workload workload, int clientCount, Duration phase) throws Exception {
@@ -200,7 +209,7 @@ final class Calibration {
   private long entries() throws SQLException {
     try (ResultSet sum =
         admin.executeQuery(
-            "SELECT SUM(n) FROM (SELECT MAX(applied_index) AS n FROM sys.shard_replicas GROUP BY shard) AS s")) {
+            "SELECT SUM(n) FROM (SELECT MAX(applied_index) AS n FROM sys.shard_replicas GROUP BY shard_group) AS s")) {
       sum.next();
       return sum.getLong(1);
     }

@@ -7,6 +7,8 @@ package io.phenixdb.torture.shard;
  * @param statementMicros CPU time of one request in the server
  * @param entryMicros CPU time of one Raft entry, on its three voters together
  * @param callMicros CPU time of one call between nodes, on both together
+ * @param searchMicros CPU time of a vector search for each group, with its call
+ * @param hopsMicros the same for two hops
  * @param syncMicros the wait for one synced write
  * @param idleCoresPerReplica the CPU that a replica takes without any request
  */
@@ -15,5 +17,7 @@ record Costs(
     double statementMicros,
     double entryMicros,
     double callMicros,
+    double searchMicros,
+    double hopsMicros,
     double syncMicros,
     double idleCoresPerReplica) {}

@@ -77,6 +77,13 @@ final class SimulatedNodes {
     }
   }
 
+  /** One group's part of a search or a traversal. The caller bears half of a call at most. */
+  void askGroup(String from, String to, Workload kind, Runnable done) {
+    double micros = kind == Workload.SEARCH ? costs.searchMicros() : costs.hopsMicros();
+    double own = from.equals(to) ? micros : Math.min(micros, costs.callMicros()) / 2;
+    work(from, own, from.equals(to) ? done : () -> visit(to, micros - own, Runnable::run, done));
+  }
+
   /** A second reply to a call, whose cost includes it. */
   void signal(String from, String to, Runnable arrived) {
     time.after(from.equals(to) ? 0 : hardware.hopMicros(), arrived);

@@ -7,6 +7,7 @@ import io.phenixdb.cluster.balance.ClusterState;
 import io.phenixdb.cluster.balance.NodeState;
 import io.phenixdb.cluster.balance.ShardState;
 import io.phenixdb.cluster.balance.Step;
+import io.phenixdb.storage.catalog.ShardLayout;
 import io.phenixdb.storage.catalog.ShardMap;
 import io.phenixdb.storage.catalog.ShardSetting;
 import java.time.Duration;
@@ -21,8 +22,8 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Nodes in three zones, whose shards the real {@link BalancePolicy} places and moves in virtual
- * time. Confined to one thread.
+ * Nodes in three zones, whose groups of shards the real {@link BalancePolicy} places and moves in
+ * virtual time. Confined to one thread.
  */
 final class SimulatedPlacement {
   private static final int ZONES = 3;
@@ -44,10 +45,16 @@ final class SimulatedPlacement {
   record Rebalancing(int copies, int transfers, Duration time) {}
 
   SimulatedPlacement(int nodeCount, int shardCount, long bytes) {
-    this.map = ShardMap.NONE.adding(shardCount);
+    this.map =
+        ShardLayout.NONE
+            .spreading(
+                ShardMap.NONE.adding(shardCount),
+                ShardLayout.Target.of(0, nodeCount, bytes, Map.of()))
+            .groups();
     IntStream.range(0, nodeCount).forEach(_ -> join());
-    ShardState.Load load = new ShardState.Load(1.0 / shardCount, bytes / shardCount, 0, 0);
-    for (List<String> voters : BalancePolicy.place(state(), shardCount)) {
+    for (List<String> voters : BalancePolicy.place(state(), map.count())) {
+      double share = (double) map.positions(shards.size() + 1) / ShardMap.RING;
+      ShardState.Load load = new ShardState.Load(share, Math.round(bytes * share), 0, 0);
       shards.add(
           new ShardState(shards.size() + 1, voters.getFirst(), voters, List.of(), Set.of(), load));
     }
@@ -59,6 +66,7 @@ final class SimulatedPlacement {
     return "zone" + node % ZONES;
   }
 
+  /** The group of each position. */
   ShardMap map() {
     return map;
   }
@@ -137,7 +145,7 @@ final class SimulatedPlacement {
         shards.set(index, with(shard, voters, shard.leader()));
         nowMillis += shard.load().bytes() / COPY_BYTES_PER_MILLI;
       }
-      case ADD_VOTER, ADD_LISTENER, DROP_REPLICA, SPLIT, RESHARD ->
+      case ADD_VOTER, ADD_LISTENER, DROP_REPLICA, SPLIT, RESHARD, REGROUP ->
           throw new IllegalStateException("three voters without load call for no " + step);
     }
   }

@@ -51,7 +51,11 @@ final class SimulatedTraffic {
             .toList();
     this.load = load;
     this.random = new Random(load.seed());
-    this.warmUp = Math.max(MIN_TRANSACTIONS, TRANSACTIONS * load.clients()) / 3;
+    this.warmUp =
+        Math.max(
+                MIN_TRANSACTIONS / (load.workload().fansOut() ? shards.size() : 1),
+                TRANSACTIONS * load.clients())
+            / 3;
     this.latencies = new double[2 * warmUp];
   }
 
@@ -79,6 +83,8 @@ final class SimulatedTraffic {
     } else if (kind == Workload.UPDATE) {
       nodes.request(
           shard.leader(), reply -> readInSnapshot(shard, () -> shard.commitAlone(reply)), done);
+    } else if (kind.fansOut()) {
+      nodes.request(shard.leader(), reply -> askAll(shard, kind, reply), done);
     } else {
       transfer(shard, shardOfNextKey(), done);
     }
@@ -101,6 +107,17 @@ final class SimulatedTraffic {
 
   private SimulatedShard shardOfNextKey() {
     return shards.get(map.ownerAt(KEY.position(List.of(random.nextLong(load.rows())))) - 1);
+  }
+
+  /** The leader of the row that the query starts from coordinates. */
+  private void askAll(SimulatedShard first, Workload kind, Runnable done) {
+    Runnable answered = SimulatedNodes.atCall(shards.size(), done);
+    readInSnapshot(
+        first,
+        () ->
+            shards.forEach(group ->
+                nodes.askGroup(
+                    first.leader(), group.leader(), kind, () -> group.awaitSnapshot(answered))));
   }
 
   /** The leader of the first row coordinates. */

@@ -33,11 +33,13 @@ public final class Simulation {
     Costs costs = real.costs();
     out.printf(
         Locale.ROOT,
-        "Measured CPU: client %.0f us, statement %.0f us, Raft entry %.0f us, call %.0f us, idle replica %.2f %% of a core. Sync: %.0f us.%n",
+        "Measured CPU: client %.0f us, statement %.0f us, Raft entry %.0f us, call %.0f us, search %.0f us and two hops %.0f us a group, idle replica %.2f %% of a core. Sync: %.0f us.%n",
         costs.clientMicros(),
         costs.statementMicros(),
         costs.entryMicros(),
         costs.callMicros(),
+        costs.searchMicros(),
+        costs.hopsMicros(),
         100 * costs.idleCoresPerReplica(),
         costs.syncMicros());
     double predicted =
@@ -61,7 +63,13 @@ public final class Simulation {
       out.println(
           "The model misses by more than 30 %, so do not rely on the throughput below. Is the machine idle?");
     }
-    out.printf(Locale.ROOT, "%nSimulated: %d nodes, %d shards, %,d rows.%n", NODES, SHARDS, ROWS);
+    out.printf(
+        Locale.ROOT,
+        "%nSimulated: %d nodes, %d shards in %d groups, %,d rows.%n",
+        NODES,
+        SHARDS,
+        largeCluster().map().count(),
+        ROWS);
     printTraffic(costs, seed, out);
     printRebalancing(out);
     out.flush();
@@ -81,7 +89,8 @@ public final class Simulation {
                   placement,
                   Hardware.DATA_CENTRE,
                   costs,
-                  new SimulatedTraffic.Load(workload, NODES * CLIENTS_PER_NODE, ROWS, seed))
+                  new SimulatedTraffic.Load(
+                      workload, workload.fansOut() ? NODES : NODES * CLIENTS_PER_NODE, ROWS, seed))
               .run();
       out.printf(
           Locale.ROOT,
@@ -95,7 +104,7 @@ public final class Simulation {
 
   private static void printRebalancing(PrintWriter out) {
     out.printf(
-        "%n| Event | Unavailable shards | Replicas copied | Leaders moved | Minutes until level | Replicas a node |%n|---|---|---|---|---|---|%n");
+        "%n| Event | Unavailable groups | Replicas copied | Leaders moved | Minutes until level | Replicas a node |%n|---|---|---|---|---|---|%n");
     printEvent("A node is added", SimulatedPlacement::addNode, out);
     printEvent("A node is lost", cluster -> cluster.lose(node -> node.id().equals("node0")), out);
     printEvent(

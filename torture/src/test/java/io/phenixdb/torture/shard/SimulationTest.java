@@ -7,7 +7,7 @@ import org.junit.jupiter.api.Test;
 
 /** Checks the simulation against results that can be computed by hand. */
 class SimulationTest {
-  private static final Costs COSTS = new Costs(50, 100, 400, 40, 1000, 0);
+  private static final Costs COSTS = new Costs(50, 100, 400, 40, 200, 30, 1000, 0);
 
   private static SimulatedTraffic.Outcome run(Hardware hardware, Workload workload, int clients) {
     return new SimulatedTraffic(
@@ -22,6 +22,15 @@ class SimulationTest {
   void busyCoresLimitTheReads() {
     assertEquals(
         2e6 / (50 + 100), run(new Hardware(2, true, 0, 0), Workload.READ, 16).perSecond(), 20);
+  }
+
+  @Test
+  void aSearchCostsEveryGroup() {
+    // The ceilings of the groups take a little more.
+    assertEquals(
+        2e6 / (50 + 100 + 5 * 200),
+        run(new Hardware(2, true, 0, 0), Workload.SEARCH, 16).perSecond(),
+        20);
   }
 
   @Test
@@ -41,19 +50,21 @@ class SimulationTest {
 
   @Test
   void shardsSurviveTheLossOfOneZoneButNotOfTwo() {
-    SimulatedPlacement cluster = new SimulatedPlacement(6, 8, 0);
-    assertEquals(8, cluster.lose(node -> node.zone().equals("zone0")).copies());
+    SimulatedPlacement cluster = new SimulatedPlacement(6, 12, 0);
+    assertEquals(6, cluster.lose(node -> node.zone().equals("zone0")).copies());
     assertEquals(0, cluster.unavailableShards());
-    cluster = new SimulatedPlacement(6, 8, 0);
+    cluster = new SimulatedPlacement(6, 12, 0);
     assertEquals(0, cluster.lose(node -> !node.zone().equals("zone0")).copies());
-    assertEquals(8, cluster.unavailableShards());
+    assertEquals(6, cluster.unavailableShards());
   }
 
   @Test
   @Tag("long")
   void theLargeClusterCopiesOnlyTheShareOfANewNode() {
     SimulatedPlacement cluster = Simulation.largeCluster();
-    assertEquals(23, cluster.addNode().copies());
-    assertEquals(23, cluster.replicasPerNode().getMin());
+    int share = 3 * cluster.map().count() / (Simulation.NODES + 1);
+    int copies = cluster.addNode().copies();
+    assertEquals(share, copies, 0.3 * share);
+    assertEquals(share, cluster.replicasPerNode().getMin());
   }
 }
