@@ -4,7 +4,7 @@ import {panel, percentText, showFailure, table} from './panels.js';
 const queries = {
   shards: 'SELECT shard, ring_share, row_count, bytes FROM sys.shards ORDER BY shard',
   replicas: `SELECT shard, node_id, zone_name, role, row_count, bytes, problem FROM sys.shard_replicas
-    ORDER BY zone_name, node_id, shard`,
+    WHERE shard IS NOT NULL ORDER BY zone_name, node_id, shard`,
   moves: `SELECT last_moved_at, from_shard, to_shard, action, from_node, to_node, reason, failure
     FROM sys.shard_moves ORDER BY last_moved_at DESC LIMIT 10`,
 };
@@ -54,12 +54,12 @@ function sizes(shards) {
 }
 
 function history(moves) {
-  return moves.length === 0 ? [] : [table(['When', 'Shard', 'Action', 'From', 'To', 'Why'], moves.map(row => [
+  return moves.length === 0 ? [] : [table(['When', 'Group', 'Action', 'From', 'To', 'Why'], moves.map(row => [
     row.last_moved_at.slice(11, 19),
     row.from_shard,
     row.failure === null ? row.action : h('b', {class: 'failed', title: row.failure}, `${row.action} failed`),
     row.from_node,
-    row.to_shard === null ? row.to_node : `shard ${row.to_shard}`,
+    row.to_shard === null ? row.to_node : `group ${row.to_shard}`,
     row.reason,
   ]))];
 }
