@@ -47,13 +47,37 @@ class ShardReadsTest extends ShardedClusterFixture {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"", "WHERE kind = 3", "WHERE kind = (SELECT 2 + 2) AND id > 400"})
+  @ValueSource(strings = {"WHERE kind = 3", "WHERE kind = (SELECT 2 + 2) AND id > 400"})
   void aSearchAsksEachShardOnceWithItsFilter(String filter) {
     int startFetchAndClose = 3;
     assertEquals(
         startFetchAndClose * ShardedCluster.SHARDS,
         messages(
             cluster.read(0, NEAREST.formatted(filter, "EXACT")), NEAREST.formatted(filter, "")));
+  }
+
+  @Test
+  void aShortSearchReadsTheNodesOwnReplicas() {
+    String search = NEAREST.formatted("", "");
+    long expected = cluster.read(0, NEAREST.formatted("", "EXACT"));
+    waitUntil(() -> messages(expected, search) < 3 * ShardedCluster.SHARDS);
+  }
+
+  @Test
+  void aSearchOfOwnReplicasSeesEveryCommitOfItsSession() {
+    nodes.write("CREATE TABLE spot (id INT PRIMARY KEY, n INT, v VECTOR(2)) DISTRIBUTED BY (id)");
+    nodes.write("INSERT INTO spot SELECT x, 0, ARRAY[x, 0] FROM generate_series(1, 3000) g (x)");
+    nodes.write("CREATE VECTOR INDEX ON spot (v) DISTANCE EUCLIDEAN");
+    String sum =
+        "SELECT CAST(SUM(a.n + b.n) AS BIGINT) FROM (SELECT id, n FROM spot ORDER BY v <-> '[0,0]' LIMIT 10) a JOIN spot b ON b.id = 11 - a.id";
+    for (int node = 0; node < ShardedCluster.NODES; node++) {
+      try (Session session = cluster.connect(node)) {
+        for (int round = 1; round <= 20; round++) {
+          run(session, "UPDATE spot SET n = %s WHERE id <= 10".formatted(round));
+          assertEquals(20L * round, run(session, sum));
+        }
+      }
+    }
   }
 
   @Test

@@ -18,6 +18,11 @@ public interface ShardTask {
     return false;
   }
 
+  /** Whether it costs less than the request that would take it to another node. */
+  default boolean isShort() {
+    return false;
+  }
+
   /** At the coordinator, whether the task's statement was cancelled. Any thread may ask. */
   default boolean isCancelled() {
     return false;

@@ -25,6 +25,7 @@ import java.util.Arrays;
 import java.util.BitSet;
 import java.util.List;
 import java.util.function.LongSupplier;
+import java.util.function.Supplier;
 import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
 
@@ -109,6 +110,34 @@ public final class LocalBranch implements Branch, BranchOperations {
   private void requireRetained(Snapshot snapshot) {
     if (isBehindHorizon(snapshot)) {
       throw tooOld(shard);
+    }
+  }
+
+  /**
+   * Runs a task as the branch's only work. Closing the cursor ends the branch, as a failure to
+   * start does.
+   */
+  public BatchCursor runAndEnd(Supplier<ShardTask> task) {
+    try {
+      BatchCursor rows = run(task.get());
+      return new BatchCursor() {
+        @Override
+        public @Nullable Batch next() {
+          return rows.next();
+        }
+
+        @Override
+        public void close() {
+          try {
+            rows.close();
+          } finally {
+            end();
+          }
+        }
+      };
+    } catch (RuntimeException | Error e) {
+      end();
+      throw e;
     }
   }
 

@@ -20,6 +20,9 @@ import org.jspecify.annotations.Nullable;
 final class Fragment {
   private static final int SEARCH_REVISION = 5;
 
+  /** A search of longer vectors gains more from running on several nodes at once. */
+  private static final int MAX_SHORT_DIMENSION = 256;
+
   private final BiFunction<RunOptions, ExecutionContext, BatchCursor> run;
   private final List<PhysicalPlan> operators;
   private final List<String> settings;
@@ -73,6 +76,15 @@ final class Fragment {
   /** As {@link io.phenixdb.storage.engine.ShardTask#writesOneRow}. */
   boolean writesOneRow() {
     return operators.getFirst() instanceof ModifyPlan.OfTable change && isOneRow(change.input());
+  }
+
+  /** As {@link io.phenixdb.storage.engine.ShardTask#isShort}. */
+  boolean isShort() {
+    return operators.getFirst() instanceof PhysicalPlan.VectorSearch search
+        && search.filter() == null
+        && search.accuracyPercent() < 100
+        && search.table().columns().get(search.vectorColumn()).type().precision()
+            <= MAX_SHORT_DIMENSION;
   }
 
   private static boolean isOneRow(PhysicalPlan plan) {

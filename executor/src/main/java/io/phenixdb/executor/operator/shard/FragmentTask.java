@@ -64,6 +64,11 @@ record FragmentTask(
   }
 
   @Override
+  public boolean isShort() {
+    return fragment.isShort();
+  }
+
+  @Override
   public boolean isCancelled() {
     return coordinator.cancellation().requested();
   }

@@ -87,7 +87,7 @@ final class ClusterAccess implements ShardAccess {
   public Branch begin(int shard, BranchOperations.Start start, Branches transaction) {
     if (readsFollowers
         && start.readOnly()
-        && new FollowerReads(node).begin(shard, start) instanceof Branch follower) {
+        && node.followerReads().begin(shard, start) instanceof Branch follower) {
       return follower;
     }
     Branch branch =
@@ -116,6 +116,20 @@ final class ClusterAccess implements ShardAccess {
 
   @Override
   public BatchCursor runAlone(
+      int shard,
+      BranchOperations.Start start,
+      Catalog catalog,
+      ShardTask task,
+      Supplier<BatchCursor> otherwise) {
+    Supplier<BatchCursor> atLeader = () -> runAtLeader(shard, start, catalog, task, otherwise);
+    FollowerReads reads = node.followerReads();
+    if (task.isShort() && reads.substitute(shard) instanceof ShardParticipant replica) {
+      return ReplicaTask.start(reads, replica, start, task, atLeader);
+    }
+    return atLeader.get();
+  }
+
+  private BatchCursor runAtLeader(
       int shard,
       BranchOperations.Start start,
       Catalog catalog,

@@ -66,6 +66,7 @@ public final class ClusterNode implements ShardDirectory, AutoCloseable {
   private final SnapshotHorizon horizon = new SnapshotHorizon(this);
   private final RemoteLookups lookups = new RemoteLookups(this);
   private final SnapshotReads reads = new SnapshotReads(this);
+  private final FollowerReads followerReads = new FollowerReads(this);
   private final KeyProbes probes = new KeyProbes(this);
   private final RemoteSequences sequences = new RemoteSequences(this);
   private final ClusterExports exports = new ClusterExports(this);
@@ -194,7 +195,7 @@ public final class ClusterNode implements ShardDirectory, AutoCloseable {
     if (!(participant(shard) instanceof ShardParticipant replica)) {
       throw Peers.noLeader(shard);
     }
-    new FollowerReads(this).await(replica, timestamp);
+    followerReads.await(replica, timestamp);
   }
 
   /** Sends a message to the other nodes, and waits briefly until they have it. */
@@ -324,6 +325,10 @@ public final class ClusterNode implements ShardDirectory, AutoCloseable {
           return true;
         });
     return decoded;
+  }
+
+  FollowerReads followerReads() {
+    return followerReads;
   }
 
   SnapshotReads reads() {

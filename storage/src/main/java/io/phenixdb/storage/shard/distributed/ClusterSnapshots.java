@@ -113,7 +113,7 @@ final class ClusterSnapshots {
     try {
       Published fresh = take();
       node.participants()
-          .forEach(replica -> new FollowerReads(node).prepare(replica, fresh.timestamp()));
+          .forEach(replica -> node.followerReads().prepare(replica, fresh.timestamp()));
       share(new Timed<>(fresh, nanos));
     } catch (DatabaseException unavailable) {
       // The next call tries again.

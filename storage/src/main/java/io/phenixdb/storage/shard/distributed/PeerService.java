@@ -162,27 +162,7 @@ interface PeerService {
         int shard, BranchOperations.Start start, byte[] task, CompletableFuture<Void> unwanted) {
       ShardParticipant leader = participant(shard);
       LocalBranch branch = new LocalBranch(shard, leader.system(), start, leader.snapshots());
-      try {
-        BatchCursor rows = branch.run(node.decode(task, branch.catalog(), unwanted));
-        return new BatchCursor() {
-          @Override
-          public @Nullable Batch next() {
-            return rows.next();
-          }
-
-          @Override
-          public void close() {
-            try {
-              rows.close();
-            } finally {
-              branch.end();
-            }
-          }
-        };
-      } catch (RuntimeException | Error e) {
-        branch.end();
-        throw e;
-      }
+      return branch.runAndEnd(() -> node.decode(task, branch.catalog(), unwanted));
     }
 
     @Override

@@ -21,6 +21,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -60,7 +61,11 @@ final class SnapshotReads {
       Request request = new Request(snapshot, read);
       String leader = node.nodes().leader(read.shard());
       if (leader != null && isElsewhere(leader)) {
-        sent.add(requests.submit(leader, request));
+        Answer own = tryOwnReplica(request);
+        sent.add(
+            own != null
+                ? CompletableFuture.completedFuture(own)
+                : requests.submit(leader, request));
       } else {
         boolean savesBranch = read instanceof SnapshotRead.Versions;
         sent.add(CompletableFuture.completedFuture(savesBranch ? tryRead(request, 0) : null));
@@ -83,16 +88,43 @@ final class SnapshotReads {
     return answers;
   }
 
+  /** Null unless this node's replica is known to have the snapshot, as it is after a search. */
+  private @Nullable Answer tryOwnReplica(Request request) {
+    FollowerReads reads = node.followerReads();
+    if (request.read() instanceof SnapshotRead.Keys keys
+        && reads.substitute(keys.shard()) instanceof ShardParticipant replica
+        && replica.isComplete(request.snapshot().timestamp())
+        && reads.beginOn(replica, start(request.snapshot())) instanceof LocalBranch branch) {
+      return unlessFailed(() -> rows(branch, keys, MAX_REPLY_BYTES));
+    }
+    return null;
+  }
+
+  private static Start start(Snapshot snapshot) {
+    return new Start(
+        IsolationLevel.SNAPSHOT, true, false, snapshot.timestamp(), snapshot, SETTINGS);
+  }
+
   private @Nullable Answer tryRead(Request request, long roomBytes) {
     if (!(node.participant(request.read().shard()) instanceof ShardParticipant leader)
         || !leader.leads()) {
       return null;
     }
+    return unlessFailed(() ->
+        switch (request.read()) {
+          case SnapshotRead.Versions read -> versions(leader, request.snapshot(), read.tableIds());
+          case SnapshotRead.Keys read ->
+              rows(
+                  new LocalBranch(
+                      read.shard(), leader.system(), start(request.snapshot()), leader.snapshots()),
+                  read,
+                  roomBytes);
+        });
+  }
+
+  private static @Nullable Answer unlessFailed(Supplier<@Nullable Answer> read) {
     try {
-      return switch (request.read()) {
-        case SnapshotRead.Versions read -> versions(leader, request.snapshot(), read.tableIds());
-        case SnapshotRead.Keys read -> rows(leader, request.snapshot(), read, roomBytes);
-      };
+      return read.get();
     } catch (DatabaseException e) {
       if (e.state() == SqlState.QUERY_CANCELED) {
         throw e;
@@ -113,11 +145,8 @@ final class SnapshotReads {
     return new Answer(versions, null, null);
   }
 
-  private static @Nullable Answer rows(
-      ShardParticipant leader, Snapshot snapshot, SnapshotRead.Keys read, long roomBytes) {
-    Start start =
-        new Start(IsolationLevel.SNAPSHOT, true, false, snapshot.timestamp(), snapshot, SETTINGS);
-    LocalBranch branch = new LocalBranch(read.shard(), leader.system(), start, leader.snapshots());
+  /** Ends the branch. */
+  private static @Nullable Answer rows(LocalBranch branch, SnapshotRead.Keys read, long roomBytes) {
     try {
       TableReader reader =
           branch.transaction().read(requireNonNull(branch.catalog().table(read.tableId())));
