@@ -13,6 +13,7 @@ import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.Map;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -85,6 +86,13 @@ class FourthReleaseDataTest {
               .formatted(all.resolve("backup"), all.resolve("restored")));
     }
     use(all.resolve("restored"), ANSWERS + IN_BACKUP);
+  }
+
+  @Test
+  void itsShardsMoveIntoOneGroup() throws Exception {
+    use(
+        ReleasedDataTest.regrouped(unzipped("sharded-fa9bea57.zip", folder).resolve("database")),
+        ANSWERS + AFTER_BACKUP);
   }
 
   /** The answers stay the same once new files have replaced the old ones. */

@@ -92,6 +92,22 @@ class ReleasedDataTest {
     return String.join(" ", rows);
   }
 
+  /** Adds shards, distributes some tables by their ids, and moves all shards into one group. */
+  static Path regrouped(Path directory, String... tables) throws SQLException {
+    try (Connection connection = DriverManager.getConnection("jdbc:phenix:" + directory);
+        Statement statement = connection.createStatement()) {
+      statement.execute("ALTER DATABASE ADD SHARDS 2");
+      for (String table : tables) {
+        statement.execute("ALTER TABLE " + table + " SET DISTRIBUTED BY (id)");
+      }
+      statement.execute("ALTER DATABASE SET shard_groups = 1");
+      statement.execute("ALTER DATABASE REBALANCE SHARDS");
+      assertEquals(
+          "0 1", answer(statement, "SELECT DISTINCT shard_group FROM sys.shards ORDER BY 1"));
+    }
+    return directory;
+  }
+
   private static void checkAnswers(Statement statement) throws SQLException {
     for (Map.Entry<String, String> each : ANSWERS.entrySet()) {
       assertEquals(each.getValue(), answer(statement, each.getKey()), each.getKey());
@@ -269,6 +285,12 @@ class ReleasedDataTest {
         assertEquals("1", answer(statement, "SELECT COUNT(*) FROM aged"));
       }
     }
+  }
+
+  @Test
+  @Tag("long")
+  void aDirectoryGetsAGroupOfShards() throws Exception {
+    use(regrouped(unzipped("database-835ff1d5.zip", folder.resolve("database")), "shop.sale"), 302);
   }
 
   @Test

@@ -14,6 +14,7 @@ import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.SQLException;
 import java.sql.Statement;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -37,6 +38,13 @@ class SecondReleaseDataTest {
   void anEncryptedDirectoryOpensWithItsLastCommit() throws Exception {
     Path all = unzipped("encrypted-0cf23f79.zip", folder);
     use("jdbc:phenix:" + all.resolve("database") + key(all), SALES_IN_BACKUP + 1);
+  }
+
+  @Test
+  @Tag("long")
+  void aDirectoryGetsAGroupOfShards() throws Exception {
+    Path directory = unzipped("plain-0cf23f79.zip", folder).resolve("database");
+    use("jdbc:phenix:" + ReleasedDataTest.regrouped(directory, "shop.sale"), SALES_IN_BACKUP + 1);
   }
 
   @Test

@@ -12,6 +12,7 @@ import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.Map;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -70,6 +71,14 @@ class ThirdReleaseDataTest {
               .formatted(all.resolve("backup"), all.resolve("restored")));
     }
     use(all.resolve("restored"), 0, "1 2");
+  }
+
+  @Test
+  void itsShardsMoveIntoOneGroup() throws Exception {
+    use(
+        ReleasedDataTest.regrouped(unzipped("sharded-7e9813f1.zip", folder).resolve("database")),
+        1,
+        "11 12");
   }
 
   private static void use(Path directory, int laterSales, String posts) throws Exception {
