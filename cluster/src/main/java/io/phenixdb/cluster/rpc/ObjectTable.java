@@ -52,7 +52,6 @@ final class ObjectTable {
     close(exported.remove(id));
   }
 
-  /** Releases all objects, the newest first. */
   /** Whether {@link #releaseAll} has something to do. */
   boolean needsRelease() {
     for (Object value : exported.values()) {
@@ -63,6 +62,7 @@ final class ObjectTable {
     return false;
   }
 
+  /** Releases all objects, the newest first. */
   void releaseAll() {
     while (!exported.isEmpty()) {
       close(exported.pollLastEntry().getValue());

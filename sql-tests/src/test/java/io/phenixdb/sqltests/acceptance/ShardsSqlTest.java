@@ -213,6 +213,8 @@ class ShardsSqlTest {
     try (Connection connection = open("db");
         Connection copy = open("copy")) {
       fill(connection);
+      Answers.run(
+          connection, "ALTER DATABASE SET shard_groups = 2", "ALTER DATABASE ADD SHARDS 40");
       for (String step :
           Answers.rows(
               connection,
@@ -222,7 +224,8 @@ class ShardsSqlTest {
       for (String sql :
           List.of(
               "SELECT * FROM sys.distributed_tables ORDER BY 2",
-              "SELECT shard, ring_share FROM sys.shards")) {
+              "SELECT shard, ring_share FROM sys.shards",
+              "SELECT MAX(shard_group) FROM sys.shards")) {
         assertEquals(Answers.rows(connection, sql), Answers.rows(copy, sql));
       }
     }

@@ -29,6 +29,7 @@ import io.phenixdb.storage.catalog.QualifiedName;
 import io.phenixdb.storage.catalog.Reference;
 import io.phenixdb.storage.catalog.SchemaMember;
 import io.phenixdb.storage.catalog.SequenceDefinition;
+import io.phenixdb.storage.catalog.ShardSetting;
 import io.phenixdb.storage.catalog.StoredText;
 import io.phenixdb.storage.catalog.StoredTexts;
 import io.phenixdb.storage.catalog.TableDefinition;
@@ -187,6 +188,11 @@ public final class DumpScript {
   }
 
   private void definitions() {
+    int groups = ShardSetting.SHARD_GROUPS.in(catalog.sharding().settings());
+    if (groups > 0) {
+      add("ALTER DATABASE SET shard_groups = " + groups);
+    }
+
     if (catalog.sharding().hasShards()) {
       add(
           "ALTER DATABASE ADD SHARDS IF NOT EXISTS "
