@@ -19,6 +19,6 @@ class ShardsSuiteTest {
   void allBenchmarksRunAndTheirAnswersAreRight() throws IOException {
     SuiteRun run = SuiteRun.of("shards", folder);
     run.assertPositive();
-    assertEquals(ShardCostBenchmark.canRun() ? 99 : 62, run.measurements().size());
+    assertEquals(ShardCostBenchmark.canRun() ? 111 : 69, run.measurements().size());
   }
 }

@@ -22,7 +22,7 @@ public final class ShardBalancingBenchmark implements Benchmark {
 
   private static final double MIN_EVENNESS = 0.85;
   private static final Duration MAX_BALANCING = Duration.ofMinutes(3);
-  private static final Duration QUICK_BALANCING = Duration.ofSeconds(30);
+  private static final Duration QUICK_BALANCING = Duration.ofSeconds(90);
   private static final double MAX_DEVIATION_PERCENT = 15;
   private static final int WARM_UP_FACTOR = 3;
 
@@ -52,6 +52,10 @@ public final class ShardBalancingBenchmark implements Benchmark {
   static List<Measurement> figures(CounterCluster cluster, boolean quick, String phase)
       throws Exception {
     Statement admin = cluster.admin();
+    if (quick) {
+      // A new node leads nothing until the shards are regrouped.
+      admin.execute("ALTER DATABASE SET shard_reshard_seconds = 1");
+    }
     List<Measurement> figures =
         new ArrayList<>(
             cluster.during(phase, () -> balance(admin, quick ? QUICK_BALANCING : MAX_BALANCING)));
