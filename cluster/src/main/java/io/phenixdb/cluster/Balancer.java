@@ -139,8 +139,8 @@ final class Balancer {
           ShardLayout layout = host.engines().sharding().layout();
           int group = layout.groupsByShard()[shard];
           if (group < 0) {
-            return;
-          } // A merge has left the shard without rows and replicas.
+            return; // A merge has left the shard without rows and replicas.
+          }
           GroupState state = awaitLeader(group, alive);
           Step step = checked(move, group, state);
           boolean movesGroup =
@@ -150,8 +150,12 @@ final class Balancer {
           if (movesGroup) {
             mover.run(step, alive);
           }
-          policy.hold(
-              movesGroup ? group : moveAlone(shard, layout, state, step, alive), nowMillis());
+          int placed = movesGroup ? group : moveAlone(shard, layout, state, step, alive);
+          if (step.action() == Step.Action.MOVE_LEADER) {
+            policy.holdLeader(placed, nowMillis());
+          } else {
+            policy.hold(placed, nowMillis());
+          }
         });
   }
 

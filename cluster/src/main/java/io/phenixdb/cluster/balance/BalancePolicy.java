@@ -8,6 +8,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
@@ -41,6 +42,7 @@ public final class BalancePolicy {
   private final Leveling leveling = new Leveling();
   private final Map<Integer, Long> pausedUntil = new HashMap<>();
   private final Map<Integer, Long> heldUntil = new HashMap<>();
+  private final Map<Integer, Long> leaderHeldUntil = new HashMap<>();
   private final Map<String, Long> avoidedUntil = new HashMap<>();
 
   private record Member(int shard, String node) {}
@@ -68,7 +70,7 @@ public final class BalancePolicy {
    * can take over.
    */
   public static @Nullable Step evacuate(ClusterState state, ShardState shard, String node) {
-    return new ReplicaRules(new Occupancy(state), targets(state, NodeState::votes))
+    return new ReplicaRules(new Occupancy(state), targets(state, NodeState::votes), Set.of())
         .replace(shard, node, "node " + node + " leaves the cluster")
         .orElse(null);
   }
@@ -102,16 +104,18 @@ public final class BalancePolicy {
     Predicate<NodeState> welcome = node -> !avoidedUntil.containsKey(node.id());
     List<String> readers = targets(state, welcome.and(node -> occupancy.room(node.id()) > 0));
     ReplicaRules replicas =
-        new ReplicaRules(occupancy, targets(state, welcome.and(NodeState::votes)));
+        new ReplicaRules(
+            occupancy, targets(state, welcome.and(NodeState::votes)), leaderHeldUntil.keySet());
     LeaderRules leaders = new LeaderRules(occupancy);
-    Leveling.Movable movable = new Leveling.Movable(notHeld(led), notHeld(healthy));
+    Leveling.Movable movable =
+        new Leveling.Movable(without(leaderHeldUntil, led), without(heldUntil, healthy));
     int patience = ShardSetting.SHARD_REPLACE_SECONDS.in(state.settings());
     int maxCopies = ShardSetting.MAX_COPIES.in(state.settings());
     return first(
             led, shard -> first(shard.members(), node -> repair(shard, node, replicas, patience)))
         .or(() -> first(led, replicas::complete))
         .or(() -> first(led, leaders::drain))
-        .or(() -> first(movable.healthy(), replicas::spread))
+        .or(() -> first(without(leaderHeldUntil, healthy), replicas::spread))
         .or(() -> first(healthy, shard -> load.copy(shard, maxCopies, occupancy, readers)))
         .or(() -> leveling.next(state, replicas, leaders, movable))
         .or(() ->
@@ -133,10 +137,16 @@ public final class BalancePolicy {
   /** Leaves a shard where an administrator has put it for ten minutes, unless it needs repair. */
   public void hold(int shard, long nowMillis) {
     heldUntil.put(shard, nowMillis + HOLD_MILLIS);
+    holdLeader(shard, nowMillis);
+  }
+
+  /** As {@link #hold}, but its followers may move. */
+  public void holdLeader(int shard, long nowMillis) {
+    leaderHeldUntil.put(shard, nowMillis + HOLD_MILLIS);
   }
 
   private void observe(ClusterState state, Occupancy occupancy, long nowMillis) {
-    Stream.of(pausedUntil, heldUntil, avoidedUntil)
+    Stream.of(pausedUntil, heldUntil, leaderHeldUntil, avoidedUntil)
         .forEach(ends -> ends.values().removeIf(end -> end <= nowMillis));
     outOfService.observe(
         state.shards().stream()
@@ -163,8 +173,8 @@ public final class BalancePolicy {
         : Optional.empty();
   }
 
-  private List<ShardState> notHeld(List<ShardState> shards) {
-    return shards.stream().filter(shard -> !heldUntil.containsKey(shard.shard())).toList();
+  private static List<ShardState> without(Map<Integer, Long> held, List<ShardState> shards) {
+    return shards.stream().filter(shard -> !held.containsKey(shard.shard())).toList();
   }
 
   private static List<String> targets(ClusterState state, Predicate<NodeState> condition) {

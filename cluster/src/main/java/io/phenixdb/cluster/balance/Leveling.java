@@ -28,7 +28,7 @@ final class Leveling {
    * The shards that may be moved.
    *
    * @param led those with a leader; their leadership may move
-   * @param healthy those whose voters are also all in service; their replicas may move
+   * @param healthy those with a leader whose voters are all in service; their replicas may move
    */
   record Movable(List<ShardState> led, List<ShardState> healthy) {}
 
@@ -55,7 +55,10 @@ final class Leveling {
         .level(shards.healthy(), data)
         .or(() -> beginSwap(data, shards.healthy()))
         .or(() -> leaders.level(shards.led()))
-        .or(() -> beginSwap(traffic, shards.healthy()));
+        .or(() ->
+            beginSwap(
+                traffic,
+                shards.healthy().stream().filter(Set.copyOf(shards.led())::contains).toList()));
   }
 
   /** Call it when {@link #next} has no step. It waits for swaps, which are cheaper. */

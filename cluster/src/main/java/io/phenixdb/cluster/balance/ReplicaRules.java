@@ -6,6 +6,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
@@ -13,8 +14,10 @@ import org.jspecify.annotations.Nullable;
  * The steps that keep the voters of shards complete, in different zones, and level.
  *
  * @param targets the nodes that may get another voter
+ * @param heldLeaders the shards whose leader's replica must not move for the sake of leveling
  */
-record ReplicaRules(Occupancy occupancy, List<String> targets) implements Role {
+record ReplicaRules(Occupancy occupancy, List<String> targets, Set<Integer> heldLeaders)
+    implements Role {
   @Override
   public Step.Action move() {
     return Step.Action.MOVE_REPLICA;
@@ -32,7 +35,10 @@ record ReplicaRules(Occupancy occupancy, List<String> targets) implements Role {
 
   @Override
   public boolean mayMove(ShardState shard, String from, String to) {
-    return !shard.has(to) && crowding(shard, from, to) <= 0 && targets.contains(to);
+    return !shard.has(to)
+        && crowding(shard, from, to) <= 0
+        && targets.contains(to)
+        && !(from.equals(shard.leader()) && heldLeaders.contains(shard.shard()));
   }
 
   /** None: a third copy costs too much, and replicas can move between most nodes directly. */

@@ -80,6 +80,18 @@ class BalancePolicyTest extends ClusterModel {
   }
 
   @Test
+  void aNewNodeGetsFollowersOfShardsWhoseLeadersAreHeld() {
+    start(3, 3, 4);
+    settle();
+    List<String> leaders = shards.stream().map(ShardState::leader).toList();
+    shards.forEach(shard -> policy.holdLeader(shard.shard(), now));
+    nodes.add(new NodeState("new", "", true, true, false));
+    settle();
+    assertEquals(3, count(shard -> shard.has("new")));
+    assertEquals(leaders, shards.stream().map(ShardState::leader).toList());
+  }
+
+  @Test
   void aSwapThatFailedIsNeitherCompletedNorRepeatedSoon() {
     startWithNarrowShardsOnOneLeader();
     policy.failed(requireNonNull(policy.next(state(), now)), now);
