@@ -5,14 +5,20 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Carries a cancel to the statement that a client waits for, whether it comes while the statement
- * is planned, waits for its turn or runs. Thread-safe.
+ * is planned, waits for its turn or runs. An interrupt of the requesting thread counts as a cancel.
+ * Thread-safe.
  */
 final class RequestCancel {
   private volatile boolean requested;
   private volatile @Nullable Cancellation latest;
 
+  /** Null if it was interrupted before its request, so that a program can clean up afterwards. */
+  private volatile @Nullable Thread requester;
+
   /** A new request of the client begins: a cancel that came before was not meant for it. */
   void begin() {
+    Thread current = Thread.currentThread();
+    requester = current.isInterrupted() ? null : current;
     if (requested) {
       requested = false;
     }
@@ -29,7 +35,8 @@ final class RequestCancel {
 
   /** Raises 57014 when the request was cancelled. */
   void check() {
-    if (requested) {
+    Thread current = Thread.currentThread();
+    if (requested || (current.isInterrupted() && current.equals(requester))) {
       Cancellation cancelled = Cancellation.withoutDeadline();
       cancelled.cancel();
       cancelled.check();

@@ -70,12 +70,16 @@ public final class Cancellation {
     }
   }
 
-  private boolean isCancelled() {
-    // A later page of the result may be read by another thread, while the first one does other
-    // work.
+  /** Cancels the statement on all its threads if the caller started it and has been interrupted. */
+  public void noticeInterrupt() {
+    // Another thread may read a later page of the result while the first one does other work.
     if (Thread.currentThread().equals(starter) && Thread.currentThread().isInterrupted()) {
       cancelled = true;
     }
+  }
+
+  private boolean isCancelled() {
+    noticeInterrupt();
     return cancelled;
   }
 

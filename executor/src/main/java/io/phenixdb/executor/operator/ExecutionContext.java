@@ -315,7 +315,7 @@ public final class ExecutionContext implements EvaluationContext {
             progress.helped(clock.nanos() - start);
           }
         };
-    resources.workers().run(count, parallelism(), measured);
+    resources.workers().run(count, parallelism(), measured, cancellation()::noticeInterrupt);
   }
 
   /** The transaction that the statement reads and writes under. */

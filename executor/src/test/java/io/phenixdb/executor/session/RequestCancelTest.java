@@ -2,6 +2,7 @@ package io.phenixdb.executor.session;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.phenixdb.executor.EmbeddedDatabase;
 import io.phenixdb.storage.error.DatabaseException;
@@ -28,6 +29,23 @@ class RequestCancelTest {
         assertCancelled(() -> statement.execute(List.of(), 0, 0));
         session.beginRequest();
         statement.execute(List.of(), 0, 0).close();
+      }
+    }
+  }
+
+  @Test
+  void anInterruptBetweenPlanningAndExecutionCancelsOnlyItsRequest() {
+    try (Database database = EmbeddedDatabase.open(DatabaseOptions.inMemory());
+        Session session = database.connect("")) {
+      session.beginRequest();
+      try (PreparedStatement statement = session.prepare("SELECT 1")) {
+        Thread.currentThread().interrupt();
+        assertCancelled(() -> statement.execute(List.of(), 0, 0));
+        assertCancelled(() -> session.prepareOnce("SELECT 2"));
+        session.beginRequest();
+        statement.execute(List.of(), 0, 0).close();
+      } finally {
+        assertTrue(Thread.interrupted());
       }
     }
   }

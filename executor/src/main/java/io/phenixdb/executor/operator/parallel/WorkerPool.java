@@ -58,8 +58,10 @@ public final class WorkerPool implements AutoCloseable {
    * failure of the lowest number is thrown.
    *
    * @param most threads at a time
+   * @param onInterrupt stops the other threads' tasks; runs on the calling thread, with its
+   *     interrupt status set
    */
-  public void run(int count, int most, IntConsumer task) {
+  public void run(int count, int most, IntConsumer task, Runnable onInterrupt) {
     Work work = new Work(count, task);
     for (int i = 1; i < Math.min(Math.min(count, most), threads); i++) {
       try {
@@ -69,7 +71,7 @@ public final class WorkerPool implements AutoCloseable {
       }
     }
     work.help();
-    work.await();
+    work.await(onInterrupt);
   }
 
   private static final class Work {
@@ -103,15 +105,17 @@ public final class WorkerPool implements AutoCloseable {
       }
     }
 
-    /** Waits for what other threads have begun: it ends soon after an interrupt, too. */
-    void await() {
+    /** Waits for the tasks that other threads have begun, even after an interrupt. */
+    void await(Runnable onInterrupt) {
       boolean interrupted = false;
       while (true) {
         try {
           open.await();
           break;
         } catch (InterruptedException e) {
-          interrupted = true;
+          Thread.currentThread().interrupt();
+          onInterrupt.run();
+          interrupted = Thread.interrupted();
         }
       }
       if (interrupted) {

@@ -3,19 +3,50 @@ package io.phenixdb.executor.operator.parallel;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertSame;
 import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.junit.jupiter.api.Assertions.fail;
 
+import io.phenixdb.executor.operator.Cancellation;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicIntegerArray;
+import java.util.function.IntConsumer;
 import org.junit.jupiter.api.Test;
 
 class WorkerPoolTest {
+  private static void run(WorkerPool pool, int count, int most, IntConsumer task) {
+    pool.run(count, most, task, () -> fail("nobody interrupts the caller"));
+  }
+
+  @Test
+  void anInterruptOfTheWaitingCallerCancelsTheOtherThreads() {
+    try (WorkerPool pool = new WorkerPool(2)) {
+      Thread caller = Thread.currentThread();
+      Cancellation cancellation = Cancellation.withoutDeadline();
+      CountDownLatch both = new CountDownLatch(2);
+      IntConsumer task =
+          _ -> {
+            both.countDown();
+            await(both);
+            if (Thread.currentThread().equals(caller)) {
+              caller.interrupt();
+              return;
+            }
+            while (!cancellation.requested()) {
+              Thread.yield();
+            }
+          };
+      pool.run(2, 2, task, cancellation::noticeInterrupt);
+      assertTrue(Thread.interrupted());
+    }
+  }
+
   @Test
   void everyNumberIsRunOnce() {
     try (WorkerPool pool = new WorkerPool(4)) {
       AtomicIntegerArray runs = new AtomicIntegerArray(1_000);
-      pool.run(1_000, 4, runs::incrementAndGet);
+      run(pool, 1_000, 4, runs::incrementAndGet);
       for (int i = 0; i < runs.length(); i++) {
         assertEquals(1, runs.get(i));
       }
@@ -26,7 +57,8 @@ class WorkerPoolTest {
   void numbersAreRunAtTheSameTime() {
     try (WorkerPool pool = new WorkerPool(3)) {
       CountDownLatch all = new CountDownLatch(3);
-      pool.run(
+      run(
+          pool,
           3,
           3,
           i -> {
@@ -49,7 +81,7 @@ class WorkerPoolTest {
   void oneThreadMeansTheCallersOwn() {
     try (WorkerPool pool = new WorkerPool(4)) {
       Set<Thread> threads = ConcurrentHashMap.newKeySet();
-      pool.run(100, 1, i -> threads.add(Thread.currentThread()));
+      run(pool, 100, 1, i -> threads.add(Thread.currentThread()));
       assertEquals(Set.of(Thread.currentThread()), threads);
     }
   }
@@ -63,7 +95,8 @@ class WorkerPoolTest {
           assertThrows(
               IllegalStateException.class,
               () ->
-                  pool.run(
+                  run(
+                      pool,
                       10_000,
                       1,
                       i -> {
@@ -79,7 +112,7 @@ class WorkerPoolTest {
   void workWithinWorkDoesNotWaitForThreadsThatAreBusy() {
     try (WorkerPool pool = new WorkerPool(2)) {
       AtomicIntegerArray runs = new AtomicIntegerArray(1);
-      pool.run(8, 2, outer -> pool.run(8, 2, inner -> runs.incrementAndGet(0)));
+      run(pool, 8, 2, outer -> run(pool, 8, 2, inner -> runs.incrementAndGet(0)));
       assertEquals(64, runs.get(0));
     }
   }
@@ -89,7 +122,7 @@ class WorkerPoolTest {
     WorkerPool pool = new WorkerPool(2);
     pool.close();
     AtomicIntegerArray runs = new AtomicIntegerArray(1);
-    pool.run(8, 2, i -> runs.incrementAndGet(0));
+    run(pool, 8, 2, i -> runs.incrementAndGet(0));
     assertEquals(8, runs.get(0));
   }
 }
