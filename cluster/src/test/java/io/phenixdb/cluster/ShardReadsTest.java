@@ -2,17 +2,21 @@ package io.phenixdb.cluster;
 
 import static io.phenixdb.cluster.LocalNodes.run;
 import static io.phenixdb.cluster.LocalNodes.waitUntil;
+import static java.util.Objects.requireNonNullElse;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.phenixdb.executor.session.Session;
 import io.phenixdb.storage.column.batch.Batch;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** What searches, constraints and the change feed cost when their rows are on other nodes. */
@@ -22,6 +26,8 @@ class ShardReadsTest extends ShardedClusterFixture {
   private static final String NEAREST =
       "SELECT SUM(id) FROM (SELECT id FROM item %s ORDER BY v <-> '[500.2,0]' FETCH %s FIRST 10 ROWS ONLY) n";
 
+  private static final String BEST =
+      "SELECT CAST(COALESCE(SUM(id * ROUND(1e6 * score)), 0) + COUNT(*) AS BIGINT) FROM (SELECT id, MATCH (words) AGAINST (%s) AS score FROM %s %s ORDER BY score DESC %s) b";
   private int remote;
 
   @BeforeAll
@@ -34,6 +40,15 @@ class ShardReadsTest extends ShardedClusterFixture {
             + ITEMS
             + ") g (x)");
     nodes.write("CREATE VECTOR INDEX ON item (v) DISTANCE EUCLIDEAN");
+    for (String table : List.of("spread", "whole")) {
+      nodes.write(
+          "CREATE TABLE %s (id INT PRIMARY KEY, kind INT, words TEXT)%s"
+              .formatted(table, table.equals("spread") ? " DISTRIBUTED BY (id)" : ""));
+      nodes.write(
+          "INSERT INTO %s SELECT x, MOD(x, 7), 'walking w' || MOD(x, 11) || REPEAT(' filler', x) FROM generate_series(1, 200) g (x)"
+              .formatted(table));
+      nodes.write("CREATE FULLTEXT INDEX ON %s (words)".formatted(table));
+    }
   }
 
   /** The fewest messages of a session's thread for a query with a known result. */
@@ -56,11 +71,60 @@ class ShardReadsTest extends ShardedClusterFixture {
             cluster.read(0, NEAREST.formatted(filter, "EXACT")), NEAREST.formatted(filter, "")));
   }
 
+  @ParameterizedTest
+  @ValueSource(strings = {"", "WHERE MATCH (words) AGAINST ('w3')"})
+  void aShortSearchNeedsNoRequestOfItsOwn(String match) {
+    String search =
+        match.isEmpty()
+            ? NEAREST.formatted("", "")
+            : BEST.formatted("'w3'", "spread", match, "LIMIT 10");
+    long expected =
+        cluster.read(
+            0,
+            match.isEmpty() ? NEAREST.formatted("", "EXACT") : search.replace("spread", "whole"));
+    assertEquals(0, messages(expected, search));
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      quoteCharacter = '`',
+      textBlock =
+          """
+          'w3' | | LIMIT 10
+          'w3 w4 filler' | | LIMIT 10 OFFSET 15
+          'w3' | WHERE kind = 3 AND MATCH (words) AGAINST ('w3') | LIMIT 2
+          'w3' | WHERE id IN (3, 14, 15) | LIMIT 3
+          'w3' | WHERE kind = (SELECT MAX(kind) FROM whole) | LIMIT 300
+          'w1* -w10 "walking w1"' IN BOOLEAN MODE | | LIMIT 7
+          'absent' | WHERE MATCH (words) AGAINST ('absent') | LIMIT 5
+          """)
+  void aTextSearchHasTheScoresOfAnUndistributedTable(
+      String query, @Nullable String filter, String limit) {
+    String search = BEST.formatted(query, "spread", requireNonNullElse(filter, ""), limit);
+    for (int node = 0; node < ShardedCluster.NODES; node++) {
+      assertEquals(cluster.read(0, search.replace("spread", "whole")), cluster.read(node, search));
+      try (Session session = cluster.connect(node, "BEGIN")) {
+        for (String table : List.of("spread", "whole")) {
+          run(
+              session,
+              "INSERT INTO " + table + " VALUES (1001, 3, 'w3 w3'), (1002, 6, 'walking w1')");
+        }
+        assertEquals(run(session, search.replace("spread", "whole")), run(session, search));
+      }
+    }
+  }
+
   @Test
-  void aShortSearchReadsTheNodesOwnReplicas() {
-    String search = NEAREST.formatted("", "");
-    long expected = cluster.read(0, NEAREST.formatted("", "EXACT"));
-    waitUntil(() -> messages(expected, search) < 3 * ShardedCluster.SHARDS);
+  void theSearchesOfManySessionsGetTheirOwnRows() {
+    IntStream.range(0, 11)
+        .mapToObj(word ->
+            ShardedCluster.inThread(() -> {
+              String search = BEST.formatted("'w" + word + "'", "spread", "", "LIMIT 5");
+              return messages(cluster.read(0, search.replace("spread", "whole")), search);
+            }))
+        .toList()
+        .forEach(CompletableFuture::join);
   }
 
   @Test

@@ -6,7 +6,6 @@ import io.phenixdb.storage.index.text.CorpusStatistics;
 import io.phenixdb.storage.index.text.QueryText;
 import io.phenixdb.storage.index.text.QueryWeights;
 import io.phenixdb.storage.index.text.Spellings;
-import io.phenixdb.storage.index.text.TextScorer;
 import io.phenixdb.storage.index.text.postings.TextMatches;
 import io.phenixdb.storage.index.vector.BatchFilter;
 import io.phenixdb.storage.runtime.protocol.MethodId;
@@ -51,12 +50,7 @@ public record RemoteTextReader(Service service) implements TextReader {
 
   @Override
   public Prepared prepare(QueryText text, CorpusStatistics corpus) {
-    Prepared parsed = service.parse(text);
-    QueryWeights weights = corpus.weights(parsed.query());
-    return new Prepared(
-        parsed.query(),
-        weights,
-        new TextScorer(parsed.query(), parsed.scorer().analyzer(), weights));
+    return service.parse(text).among(corpus);
   }
 
   @Override
@@ -71,19 +65,7 @@ public record RemoteTextReader(Service service) implements TextReader {
     return new CorpusStatistics(
         counted.size().texts(),
         counted.size().words(),
-        new QueryWeights.Counts() {
-          @Override
-          public long textsWith(String word) {
-            return counted.textsWith().get(word) instanceof Long known
-                ? known
-                : service.textsWith(word);
-          }
-
-          @Override
-          public long textsWith(Spellings spellings) {
-            return service.textsWith(spellings);
-          }
-        });
+        QueryWeights.Counts.known(counted.textsWith(), () -> service));
   }
 
   @Override
@@ -117,11 +99,7 @@ public record RemoteTextReader(Service service) implements TextReader {
     public Counted count(QueryText text) {
       CorpusStatistics corpus = reader.statistics();
       Map<String, Long> counts = new HashMap<>();
-      parse(text)
-          .weights()
-          .values()
-          .words()
-          .keySet()
+      QueryWeights.wordsOf(parse(text).query())
           .forEach(word -> counts.put(word, corpus.counts().textsWith(word)));
       return new Counted(new Size(corpus.texts(), corpus.words()), counts);
     }

@@ -16,7 +16,6 @@ import io.phenixdb.storage.engine.read.VectorReader;
 import io.phenixdb.storage.engine.spi.IndexBuildWait;
 import io.phenixdb.storage.index.key.PagedCursor;
 import io.phenixdb.storage.index.text.QueryWeights;
-import io.phenixdb.storage.index.text.Spellings;
 import io.phenixdb.storage.index.text.TextAnalyzer;
 import io.phenixdb.storage.index.text.TextLanguage;
 import io.phenixdb.storage.index.text.TextQuery;
@@ -129,8 +128,6 @@ public final class StorageProtocol {
             TextLanguage.class,
             TextAnalyzer::language,
             language -> analyzers.computeIfAbsent(language, TextLanguage::analyzer)),
-        new Surrogate<>(
-            Spellings.class, TextQuery.Variants.class, Spellings::variants, Spellings::new),
         new Surrogate<>(
             TextReader.Prepared.class,
             Query.class,

@@ -626,7 +626,7 @@ public final class ExecutionContext implements EvaluationContext {
 
   @Override
   public TextReader.Prepared textQuery(long indexId, QueryText text) {
-    return once(TextQueries.class, TextQueries::new).prepared(indexId, text, transaction);
+    return TextQueries.of(this).prepared(indexId, text, transaction);
   }
 
   @Override

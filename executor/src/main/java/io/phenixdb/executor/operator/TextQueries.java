@@ -8,7 +8,12 @@ import io.phenixdb.storage.engine.read.TextReader;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
 import io.phenixdb.storage.index.text.CorpusStatistics;
+import io.phenixdb.storage.index.text.QueryReader;
 import io.phenixdb.storage.index.text.QueryText;
+import io.phenixdb.storage.index.text.QueryWeights;
+import io.phenixdb.storage.index.text.TextAnalyzer;
+import io.phenixdb.storage.index.text.TextQuery;
+import io.phenixdb.storage.index.text.TextScorer;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -38,6 +43,13 @@ public final class TextQueries {
     }
   }
 
+  private TextQueries() {}
+
+  /** The queries of a statement. */
+  public static TextQueries of(ExecutionContext context) {
+    return context.once(TextQueries.class, TextQueries::new);
+  }
+
   /** A query of the index with an id. */
   public TextReader.Prepared prepared(long indexId, QueryText text, Transaction transaction) {
     Query query = new Query(indexId, text);
@@ -54,6 +66,15 @@ public final class TextQueries {
             new Query(corpus.getFirst().id(), text), _ -> prepare(text, corpus, transaction));
     queries.putIfAbsent(query, prepared);
     return prepared;
+  }
+
+  /** Prepares a query with given weights, such as those of all shards. */
+  public void adopt(long indexId, QueryText text, QueryWeights weights, Catalog catalog) {
+    TextAnalyzer analyzer = index(indexId, catalog).analyzer();
+    TextQuery query = QueryReader.read(text, analyzer);
+    queries.put(
+        new Query(indexId, text),
+        new TextReader.Prepared(query, weights, new TextScorer(query, analyzer, weights)));
   }
 
   private TextReader.Prepared prepare(

@@ -20,6 +20,8 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Searches over several full-text indexes. The oracle combines, filters and sorts in Java what a
@@ -100,10 +102,14 @@ class TextFieldsTest {
     }
   }
 
-  @Test
-  void pagesNeitherRepeatNorSkipRowsAmongTies() throws SQLException {
+  @ParameterizedTest
+  @ValueSource(strings = {"", " DISTRIBUTED BY (id)"})
+  void pagesNeitherRepeatNorSkipRowsAmongTies(String distribution) throws SQLException {
     try (Connection connection = DriverManager.getConnection("jdbc:phenix:" + folder)) {
-      create(connection, "");
+      if (!distribution.isEmpty()) {
+        Sql.execute(connection, "ALTER DATABASE ADD SHARDS 3");
+      }
+      create(connection, distribution);
       Sql.execute(
           connection,
           """

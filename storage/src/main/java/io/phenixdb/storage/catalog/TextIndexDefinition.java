@@ -78,7 +78,7 @@ public record TextIndexDefinition(
     return columns.size() == 1 && (isOfWordLists() || TextOptions.DEFAULT.equals(options));
   }
 
-  /** A new analyzer of its texts and queries. */
+  /** The analyzer of its texts and queries. */
   public TextAnalyzer analyzer() {
     return TextAnalyzer.ofIndex(TextLanguage.of(language), options);
   }

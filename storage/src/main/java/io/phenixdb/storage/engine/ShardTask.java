@@ -18,7 +18,7 @@ public interface ShardTask {
     return false;
   }
 
-  /** Whether it costs less than the request that would take it to another node. */
+  /** Whether it returns few rows, and costs less than a request of its own to another node. */
   default boolean isShort() {
     return false;
   }

@@ -192,7 +192,8 @@ final class ShardedTransaction implements Transaction {
     Router router = forReading(index.tableId());
     return router.isAtHome()
         ? on(0).read(index)
-        : new ShardedTextReader(router.shards(), shard -> on(shard).read(index));
+        : new ShardedTextReader(
+            index, router.shards(), shard -> on(shard).read(index), branches.branchless());
   }
 
   @Override

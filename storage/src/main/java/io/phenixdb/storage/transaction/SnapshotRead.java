@@ -4,6 +4,7 @@ import io.phenixdb.storage.column.batch.Batch;
 import io.phenixdb.storage.engine.read.ScanStatistics;
 import io.phenixdb.storage.engine.read.TableReader;
 import io.phenixdb.storage.runtime.protocol.WireName;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -27,10 +28,19 @@ public sealed interface SnapshotRead {
   record Versions(int shard, long[] tableIds) implements SnapshotRead {}
 
   /**
+   * The statistics of a full-text index: its numbers of texts and words, then the texts with each
+   * word.
+   */
+  @WireName("WordCounts")
+  record WordCounts(int shard, long tableId, long indexId, List<String> words)
+      implements SnapshotRead {}
+
+  /**
    * What a read has found.
    *
-   * @param numbers for each key the id of its row or {@link TableReader#NO_ROW}; or the versions
-   * @param rows those that were found; null for versions
+   * @param numbers for each key the id of its row or {@link TableReader#NO_ROW}; the versions; or
+   *     the statistics
+   * @param rows those that were found; null unless keys were read
    * @param read what reading them took
    */
   record Answer(long[] numbers, @Nullable Batch rows, @Nullable ScanStatistics read) {}

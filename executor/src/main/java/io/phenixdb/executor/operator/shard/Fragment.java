@@ -13,15 +13,13 @@ import io.phenixdb.storage.catalog.Catalog;
 import io.phenixdb.storage.column.batch.BatchCursor;
 import io.phenixdb.storage.engine.read.ScanStatistics;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.BiFunction;
 import org.jspecify.annotations.Nullable;
 
 /** A compiled plan fragment. Thread-safe. */
 final class Fragment {
   private static final int SEARCH_REVISION = 5;
-
-  /** A search of longer vectors gains more from running on several nodes at once. */
-  private static final int MAX_SHORT_DIMENSION = 256;
 
   private final BiFunction<RunOptions, ExecutionContext, BatchCursor> run;
   private final List<PhysicalPlan> operators;
@@ -52,7 +50,7 @@ final class Fragment {
 
   /** The oldest revision of the protocol whose nodes can run it. */
   int revision() {
-    if (operators.stream().anyMatch(PhysicalPlan.VectorSearch.class::isInstance)) {
+    if (search().isPresent()) {
       return SEARCH_REVISION;
     }
     return broadcasts.isEmpty() ? 0 : BroadcastRows.REVISION;
@@ -78,13 +76,12 @@ final class Fragment {
     return operators.getFirst() instanceof ModifyPlan.OfTable change && isOneRow(change.input());
   }
 
-  /** As {@link io.phenixdb.storage.engine.ShardTask#isShort}. */
-  boolean isShort() {
-    return operators.getFirst() instanceof PhysicalPlan.VectorSearch search
-        && search.filter() == null
-        && search.accuracyPercent() < 100
-        && search.table().columns().get(search.vectorColumn()).type().precision()
-            <= MAX_SHORT_DIMENSION;
+  /** Its vector or text search, if it has one. */
+  Optional<PhysicalPlan.FilteredSearch> search() {
+    return operators.stream()
+        .filter(PhysicalPlan.FilteredSearch.class::isInstance)
+        .map(PhysicalPlan.FilteredSearch.class::cast)
+        .findFirst();
   }
 
   private static boolean isOneRow(PhysicalPlan plan) {

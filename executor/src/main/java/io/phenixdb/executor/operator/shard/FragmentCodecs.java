@@ -62,7 +62,10 @@ final class FragmentCodecs {
 
   private record TypedValue(Value value, DataType type) {}
 
-  /** A constant or parameter in the layout of its type, the failure to compute one, or rows. */
+  /**
+   * A constant or parameter in the layout of its type, the failure to compute one, rows, or a
+   * query.
+   */
   sealed interface Value
       permits Value.Null,
           Value.Whole,
@@ -71,7 +74,8 @@ final class FragmentCodecs {
           Value.Vector,
           Value.Elements,
           Value.Failure,
-          BroadcastRows {
+          BroadcastRows,
+          WeightedQuery {
     @WireName("Null")
     record Null() implements Value {}
 
@@ -118,7 +122,7 @@ final class FragmentCodecs {
     default @Nullable Object boxed() {
       return switch (this) {
         case Null _ -> null;
-        case BroadcastRows rows -> rows;
+        case BroadcastRows _, WeightedQuery _ -> this;
         case Whole whole -> whole.value();
         case Real real -> real.value();
         case Bytes bytes -> bytes.value();

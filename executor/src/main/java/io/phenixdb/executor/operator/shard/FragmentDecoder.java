@@ -108,13 +108,16 @@ public final class FragmentDecoder implements ShardTask.Decoder {
     public BatchCursor open(Transaction branch, int shard) {
       List<FragmentCodecs.Value> values = message.parameters();
       int tables = fragment.broadcasts().size();
+      WeightedQuery query =
+          tables < values.size() && values.get(tables) instanceof WeightedQuery sent ? sent : null;
+      int first = query == null ? tables : tables + 1;
       StatementResources resources = newResources();
       try {
         ExecutionContext context =
             new ExecutionContext(
                 branch,
                 FragmentParameters.onShard(
-                    FragmentCodecs.Value.boxed(values.subList(tables, values.size())), shard),
+                    FragmentCodecs.Value.boxed(values.subList(first, values.size())), shard),
                 message.statementStart(),
                 message.session().view(),
                 new AbsentSession(null),
@@ -127,6 +130,9 @@ public final class FragmentDecoder implements ShardTask.Decoder {
         }
         for (int i = 0; i < tables; i++) {
           ((BroadcastRows) values.get(i)).install(fragment.broadcasts().get(i), context);
+        }
+        if (query != null) {
+          query.install(context);
         }
         return Cursors.closing(fragment.open(message.options(), context), resources::close);
       } catch (RuntimeException | Error failure) {

@@ -25,6 +25,7 @@ record FragmentTask(
     Fragment fragment,
     @Nullable Object[] parameters,
     List<BroadcastRows> broadcasts,
+    ShardSearch.Run search,
     RunOptions options,
     ExecutionContext coordinator)
     implements ShardTask {
@@ -52,6 +53,9 @@ record FragmentTask(
     for (PhysicalPlan.WorkingTable table : fragment.broadcasts()) {
       context.setWorkingTable(table.name(), requireNonNull(coordinator.workingTable(table.name())));
     }
+    if (search.query() instanceof WeightedQuery query) {
+      query.install(context);
+    }
     if (coordinator.isBelowOffset()) {
       context.noteOffset();
     }
@@ -65,7 +69,7 @@ record FragmentTask(
 
   @Override
   public boolean isShort() {
-    return fragment.isShort();
+    return search.isShort();
   }
 
   @Override
@@ -76,6 +80,9 @@ record FragmentTask(
   @Override
   public byte[] encode(Catalog catalog) {
     List<FragmentCodecs.Value> values = new ArrayList<>(broadcasts);
+    if (search.query() instanceof WeightedQuery query) {
+      values.add(query);
+    }
     values.addAll(FragmentCodecs.Value.allOf(parameters));
     return new TaskMessage(
             fragment.encode(catalog),

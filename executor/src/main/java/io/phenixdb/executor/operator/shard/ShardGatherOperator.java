@@ -26,6 +26,7 @@ public final class ShardGatherOperator implements Operator {
   private final int revision;
   private final List<Evaluator> values;
   private final ShardSelector selector;
+  private final @Nullable ShardSearch search;
   private final List<RunOptions.Narrowing> narrowings;
 
   /**
@@ -40,6 +41,8 @@ public final class ShardGatherOperator implements Operator {
     this.revision = this.fragment.revision();
     this.values = plan.values().stream().map(compiler).toList();
     this.selector = new ShardSelector(plan, compiler);
+    this.search =
+        this.fragment.search().map(found -> new ShardSearch(found, compiler)).orElse(null);
     this.narrowings = List.of();
   }
 
@@ -49,6 +52,7 @@ public final class ShardGatherOperator implements Operator {
     this.revision = wider.revision;
     this.values = wider.values;
     this.selector = wider.selector;
+    this.search = wider.search;
     this.narrowings = Stream.concat(wider.narrowings.stream(), Stream.of(more)).toList();
   }
 
@@ -75,20 +79,24 @@ public final class ShardGatherOperator implements Operator {
   private ShardRuns start(ExecutionContext context, boolean readsAhead) {
     Transaction transaction = context.transaction();
     @Nullable Object[] parameters = FragmentParameters.of(plan.parameters(), values, context);
+    ShardSearch.Run run =
+        search == null ? ShardSearch.Run.NONE : search.prepare(parameters, context);
     List<BroadcastRows> broadcasts = BroadcastRows.collect(fragment.broadcasts(), context);
     if (broadcasts != null && selector.isCurrent(transaction.catalog())) {
       int[] shards = selector.select(parameters, context);
       transaction.connectTo(shards);
       if (revision == 0 || transaction.revisionOf(shards) >= revision) {
         RunOptions options = options(Math.max(1, shards.length), readsAhead, context);
-        FragmentTask task = new FragmentTask(fragment, parameters, broadcasts, options, context);
+        FragmentTask task =
+            new FragmentTask(fragment, parameters, broadcasts, run, options, context);
         assert task.survivesEncoding(transaction.catalog()) : "cannot send " + plan.input();
         return ShardRuns.start(
             task, shards.length, splits(context), part -> transaction.run(shards[part], task));
       }
     }
     FragmentTask whole =
-        new FragmentTask(fragment, parameters, List.of(), options(1, readsAhead, context), context);
+        new FragmentTask(
+            fragment, parameters, List.of(), run, options(1, readsAhead, context), context);
     return ShardRuns.start(whole, 1, false, _ -> whole.open(transaction, 0));
   }
 

@@ -61,7 +61,8 @@ public final class ShardModification {
     }
     RunOptions options =
         new RunOptions(List.of(), false, false, context.parallelism(), context.workMemoryBytes());
-    FragmentTask task = new FragmentTask(fragment, parameters, List.of(), options, context);
+    FragmentTask task =
+        new FragmentTask(fragment, parameters, List.of(), ShardSearch.Run.NONE, options, context);
     assert task.survivesEncoding(transaction.catalog()) : "cannot send " + plan.input();
     return transaction.modify(table(), shards[0], task, isLast) instanceof List<Batch> output
         ? ModificationOutput.read(output, table(), plan.input(), context)

@@ -14,7 +14,8 @@ import java.util.List;
  * A task as it travels to another node.
  *
  * @param fragment the encoded plan, which is the same for all shards and executions
- * @param parameters the rows of each working table of the fragment, then its parameters
+ * @param parameters the rows of each working table of the fragment, the query of its text search,
+ *     then its parameters
  * @param timeoutMillis what is left of the statement's time; 0 for no limit
  */
 record TaskMessage(
@@ -42,7 +43,7 @@ record TaskMessage(
     for (PhysicalPlan operator : Footprint.operators(query)) {
       if (!ShardSafety.allowsKind(operator)
           && !(operator instanceof PhysicalPlan.WorkingTable)
-          && !(operator instanceof PhysicalPlan.VectorSearch)) {
+          && !(operator instanceof PhysicalPlan.FilteredSearch)) {
         throw new DatabaseException(
             SqlState.DATA_CORRUPTED,
             "a plan fragment has the operator " + operator.getClass().getSimpleName());

@@ -17,22 +17,27 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /** A query of a full-text index, whose text is known once the statement runs. Thread-safe. */
-record CompiledMatch(MatchCombination.Match plan, Evaluator text, @Nullable Evaluator synonyms) {
+public record CompiledMatch(
+    MatchCombination.Match plan, Evaluator text, @Nullable Evaluator synonyms) {
   /** A query with the values of one run. */
-  record Bound(TextIndexDefinition index, QueryText query) {
-    TextReader.Prepared prepared(ExecutionContext context) {
+  public record Bound(TextIndexDefinition index, QueryText query) {
+    /** The query with the weights that the statement uses. */
+    public TextReader.Prepared prepared(ExecutionContext context) {
       return context.textQuery(index.id(), query);
     }
   }
 
-  static CompiledMatch of(MatchCombination.Match plan, Function<Expression, Evaluator> constants) {
+  /** Compiles the text and the synonyms of a query. */
+  public static CompiledMatch of(
+      MatchCombination.Match plan, Function<Expression, Evaluator> constants) {
     return new CompiledMatch(
         plan,
         constants.apply(plan.query().text()),
         Optional.ofNullable(plan.query().synonyms()).map(constants).orElse(null));
   }
 
-  Bound bind(ExecutionContext context) {
+  /** Evaluates the text and the synonyms. */
+  public Bound bind(ExecutionContext context) {
     String query = value(text, context);
     if (plan.query().mode() == QueryMode.LEXEMES && !plan.index().hasExactLexemes()) {
       query = IndexQueries.relaxed(TsQueries.read(query)).text();

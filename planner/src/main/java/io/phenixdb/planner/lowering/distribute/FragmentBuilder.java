@@ -104,7 +104,7 @@ final class FragmentBuilder {
     }
     // The filter of a search has columns of its own.
     return new PhysicalPlan.Project(
-        reader instanceof PhysicalPlan.VectorSearch
+        reader instanceof PhysicalPlan.FilteredSearch
             ? reader
             : OperatorCopy.withExpressions(reader, each -> ColumnPositions.replaced(each, global)),
         output,

@@ -124,7 +124,7 @@ public final class FragmentPlanner {
     PhysicalPlan plan =
         OperatorCopy.withExpressions(
             OperatorCopy.withFallbacks(original, this::cut), this::withSubqueriesCut);
-    if (plan instanceof PhysicalPlan.VectorSearch search
+    if (plan instanceof PhysicalPlan.FilteredSearch search
         && SearchFragment.of(search, context.catalog(), this::gather)
             instanceof PhysicalPlan merged) {
       return Placement.atCoordinator(merged);

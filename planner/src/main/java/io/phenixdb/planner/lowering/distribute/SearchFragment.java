@@ -6,6 +6,8 @@ import io.phenixdb.planner.plan.physical.Expression;
 import io.phenixdb.planner.plan.physical.NullOrder;
 import io.phenixdb.planner.plan.physical.Operands;
 import io.phenixdb.planner.plan.physical.PhysicalPlan;
+import io.phenixdb.planner.plan.physical.PhysicalPlan.FilteredSearch;
+import io.phenixdb.planner.plan.physical.PhysicalPlan.TextSearch;
 import io.phenixdb.planner.plan.physical.PhysicalPlan.VectorSearch;
 import io.phenixdb.planner.plan.physical.ShardGather;
 import io.phenixdb.planner.plan.physical.SortKey;
@@ -19,8 +21,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Runs a search for the nearest rows to one vector in the shards, with its filter, and merges their
- * results. Stateless.
+ * Runs a search for the nearest rows to one vector, or for the best matches of one text query, in
+ * the shards, with its filter, and merges their results. Stateless.
  *
  * <pre>
  * VectorSearch k   =&gt;   Project without the distance
@@ -42,20 +44,23 @@ final class SearchFragment {
    * @param gather makes the gather of a fragment with some routes
    */
   static @Nullable PhysicalPlan of(
-      VectorSearch search,
+      FilteredSearch search,
       Catalog catalog,
       BiFunction<PhysicalPlan, List<ShardGather.Route>, PhysicalPlan> gather) {
     TableAccess filtered = TableAccess.ofFilter(search);
     if (!(filtered.distribution(catalog) instanceof Distribution distribution)
-        || distribution.kind() != Distribution.Kind.HASH
-        || !isOfOneVector(search)
-        || search.filterColumns().contains(ScanRequest.ROW_ID)
-        || catalog.vectorIndexesOf(search.table().id()).stream()
-            .anyMatch(index -> index.predicate() != null)) {
+        || !isLimited(search)
+        || search.filterColumns().contains(ScanRequest.ROW_ID)) {
       return null;
     }
-    VectorSearch ranked = search.withDistance();
-    if (!OperatorCopy.expressions(ranked).stream().allMatch(ShardSafety::allows)
+    FilteredSearch ranked =
+        switch (search) {
+          case VectorSearch vectors ->
+              distribution.kind() == Distribution.Kind.HASH ? inShard(vectors, catalog) : null;
+          case TextSearch texts -> distribution.isPartitioned() ? inShard(texts, catalog) : null;
+        };
+    if (ranked == null
+        || !OperatorCopy.expressions(ranked).stream().allMatch(ShardSafety::allows)
         || !readsOnlyItsTable(ranked.filterAccess().lookup())) {
       return null;
     }
@@ -64,12 +69,12 @@ final class SearchFragment {
     PhysicalPlan merged =
         new PhysicalPlan.Sort(
             gather.apply(ranked, filtered.routesByKey(distribution)),
-            List.of(new SortKey(width, false, false)),
+            List.of(new SortKey(width, search instanceof TextSearch, false)),
             search.offset() == null ? limit : FragmentPlanner.sum(limit, search.offset()),
             null,
             ranked.columns(),
             FragmentBuilder.estimateOf(search));
-    if (search.ranked() != null) {
+    if (search.columns().size() > width) {
       return merged;
     }
     List<Expression> columns =
@@ -80,6 +85,22 @@ final class SearchFragment {
         merged, columns, search.columns(), FragmentBuilder.estimateOf(search));
   }
 
+  private static @Nullable VectorSearch inShard(VectorSearch search, Catalog catalog) {
+    return isOfOneVector(search)
+            && catalog.vectorIndexesOf(search.table().id()).stream()
+                .allMatch(index -> index.predicate() == null)
+        ? search.withDistance()
+        : null;
+  }
+
+  private static @Nullable TextSearch inShard(TextSearch search, Catalog catalog) {
+    return search.combination() == null
+            && catalog.textIndexesOf(search.table().id()).stream()
+                .allMatch(index -> index.predicate() == null)
+        ? search.ofWholeIndex()
+        : null;
+  }
+
   private static boolean isOfOneVector(VectorSearch search) {
     return search.input() instanceof PhysicalPlan.Values values
         && values.rows().size() == 1
@@ -87,8 +108,11 @@ final class SearchFragment {
         && search.index() != null
         && search.radius() == null
         && !search.outer()
-        && search.ranked() != NullOrder.FIRST
-        && search.limit() != null
+        && search.ranked() != NullOrder.FIRST;
+  }
+
+  private static boolean isLimited(FilteredSearch search) {
+    return search.limit() != null
         && Stream.of(search.limit(), search.offset())
             .allMatch(count -> count == null || isKnownBeforehand(count));
   }

@@ -76,18 +76,18 @@ record TableAccess(
               join.index(),
               keyColumns(join.table(), join.key(), join.index()),
               join.keyValues());
-      case PhysicalPlan.VectorSearch search -> ofSearch(search, search.tableColumns(), null);
+      case PhysicalPlan.FilteredSearch search -> ofSearch(search, search.tableColumns(), null);
       default -> null;
     };
   }
 
   /** The access of the filter of a search without input columns. */
-  static TableAccess ofFilter(PhysicalPlan.VectorSearch search) {
+  static TableAccess ofFilter(PhysicalPlan.FilteredSearch search) {
     return ofSearch(search, search.filterColumns(), search.filter());
   }
 
   private static TableAccess ofSearch(
-      PhysicalPlan.VectorSearch search, List<Integer> columns, @Nullable Expression filter) {
+      PhysicalPlan.FilteredSearch search, List<Integer> columns, @Nullable Expression filter) {
     return new TableAccess(
         search.table(), columns, search.tiers(), filter, null, List.of(), List.of());
   }

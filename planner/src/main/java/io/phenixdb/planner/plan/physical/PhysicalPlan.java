@@ -372,6 +372,25 @@ public sealed interface PhysicalPlan
       List<PlanColumn> columns,
       PlanNotes notes)
       implements Leaf, FilteredSearch {
+    /** The same search without what only chooses among partial indexes. */
+    public TextSearch ofWholeIndex() {
+      return new TextSearch(
+          table,
+          index,
+          query,
+          combination,
+          limit,
+          offset,
+          matchesOnly,
+          tiers,
+          filterColumns,
+          filter,
+          new FilterAccess(filterAccess.ranges(), filterAccess.lookup(), List.of()),
+          tableColumns,
+          columns,
+          notes);
+    }
+
     /** All queries that it searches for. */
     public List<MatchCombination.Match> matches() {
       return combination == null
@@ -393,6 +412,12 @@ public sealed interface PhysicalPlan
 
     /** How many rows are wanted, or null for all. */
     @Nullable Expression limit();
+
+    /** Rows wanted beyond the limit, because this many are skipped above, or null. */
+    @Nullable Expression offset();
+
+    /** Ordinals (or pseudo-columns) of the table that it returns. */
+    List<Integer> tableColumns();
 
     /** Ordinals (or pseudo-columns) that the filter reads. */
     List<Integer> filterColumns();

@@ -1,6 +1,7 @@
 package io.phenixdb.storage.engine.read;
 
 import io.phenixdb.storage.index.text.CorpusStatistics;
+import io.phenixdb.storage.index.text.QueryReader;
 import io.phenixdb.storage.index.text.QueryText;
 import io.phenixdb.storage.index.text.QueryWeights;
 import io.phenixdb.storage.index.text.TextAnalyzer;
@@ -29,6 +30,13 @@ public interface TextReader {
    * @param scorer puts the query to single texts
    */
   record Prepared(TextQuery query, QueryWeights weights, TextScorer scorer) {
+    /** Parses a query, and weighs its terms. */
+    public static Prepared of(QueryText text, TextAnalyzer analyzer, CorpusStatistics corpus) {
+      TextQuery query = QueryReader.read(text, analyzer);
+      QueryWeights weights = corpus.weights(query);
+      return new Prepared(query, weights, new TextScorer(query, analyzer, weights));
+    }
+
     /** The same query with the weights of other texts. */
     public Prepared among(CorpusStatistics corpus) {
       QueryWeights others = corpus.weights(query);
@@ -44,8 +52,7 @@ public interface TextReader {
   /**
    * Prepares a query.
    *
-   * @throws io.phenixdb.storage.error.DatabaseException as {@link
-   *     io.phenixdb.storage.index.text.QueryReader} says
+   * @throws io.phenixdb.storage.error.DatabaseException as {@link QueryReader} says
    */
   default Prepared prepare(QueryText text) {
     return prepare(text, statisticsFor(text));

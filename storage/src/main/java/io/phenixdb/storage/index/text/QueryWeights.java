@@ -2,19 +2,24 @@ package io.phenixdb.storage.index.text;
 
 import io.phenixdb.storage.runtime.protocol.MethodId;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.TreeMap;
 import java.util.function.LongToDoubleFunction;
+import java.util.function.Supplier;
 
 /**
  * The term weights of a query in a corpus. The same weights always give the same scores. Immutable.
  */
 public final class QueryWeights {
   private final Map<String, Double> weights = new HashMap<>();
-  private final Map<TextQuery.Variants, Weighted> variants = new HashMap<>();
+  private final Map<TextQuery.Variants, Weighted> variants = new LinkedHashMap<>();
   private final double averageLength;
   private final Bm25 bm25;
+  private long postings;
+  private boolean postingsAreKnown;
 
   /** How many texts have words. */
   @FunctionalInterface
@@ -26,6 +31,21 @@ public final class QueryWeights {
     @MethodId(-1317682282)
     default long textsWith(Spellings spellings) {
       return 0;
+    }
+
+    /** The counts of some words that are known, and a source of all others. */
+    static Counts known(Map<String, Long> known, Supplier<Counts> others) {
+      return new Counts() {
+        @Override
+        public long textsWith(String word) {
+          return known.get(word) instanceof Long count ? count : others.get().textsWith(word);
+        }
+
+        @Override
+        public long textsWith(Spellings spellings) {
+          return others.get().textsWith(spellings);
+        }
+      };
     }
   }
 
@@ -46,6 +66,7 @@ public final class QueryWeights {
   private QueryWeights(
       TextQuery query, Counts counts, LongToDoubleFunction weight, double averageLength) {
     this(new Values(Map.of(), List.of(), averageLength));
+    postingsAreKnown = true;
     collect(query, counts, weight);
   }
 
@@ -71,9 +92,19 @@ public final class QueryWeights {
   }
 
   private void collect(TextQuery query, Counts counts, LongToDoubleFunction weight) {
+    postingsAreKnown &=
+        query instanceof TextQuery.Word
+            || query instanceof TextQuery.Phrase
+            || query instanceof TextQuery.Clauses;
     switch (query) {
       case TextQuery.Word word ->
-          weights.computeIfAbsent(word.word(), its -> weight.applyAsDouble(counts.textsWith(its)));
+          weights.computeIfAbsent(
+              word.word(),
+              its -> {
+                long texts = counts.textsWith(its);
+                postings += texts;
+                return weight.applyAsDouble(texts);
+              });
       case TextQuery.Phrase phrase ->
           phrase.words().forEach(word -> collect(new TextQuery.Word(word), counts, weight));
       case TextQuery.Variants alike ->
@@ -97,7 +128,20 @@ public final class QueryWeights {
 
   /** These weights as plain values. */
   public Values values() {
-    return new Values(Map.copyOf(weights), List.copyOf(variants.values()), averageLength);
+    return new Values(new TreeMap<>(weights), List.copyOf(variants.values()), averageLength);
+  }
+
+  /**
+   * Whether a search is known to read at most so many postings. Only the node that has counted the
+   * words can tell.
+   */
+  public boolean readsAtMost(long most) {
+    return postingsAreKnown && postings <= most;
+  }
+
+  /** The words of a query whose counts its weights need. */
+  public static List<String> wordsOf(TextQuery query) {
+    return List.copyOf(plain(query).weights.keySet());
   }
 
   /** Whether a word is one of the query's. */

@@ -1,8 +1,10 @@
 package io.phenixdb.storage.index.text;
 
+import com.github.benmanes.caffeine.cache.Cache;
 import io.phenixdb.storage.index.text.analysis.Markup;
 import io.phenixdb.storage.index.text.analysis.TextNormalizer;
 import io.phenixdb.storage.index.text.analysis.TextOptions;
+import io.phenixdb.storage.runtime.memory.Caches;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.Arrays;
@@ -17,6 +19,12 @@ import org.jspecify.annotations.Nullable;
 
 /** Splits texts of one language into words. Thread-safe. */
 public final class TextAnalyzer {
+  /** A new analyzer costs more than a search, and queries of other nodes' indexes need one. */
+  private static final Cache<Definition, TextAnalyzer> OF_INDEXES =
+      Caches.builder().maximumSize(64).build();
+
+  private record Definition(TextLanguage language, @Nullable TextOptions options) {}
+
   /** The distance between the words of two texts of a row. No phrase spans it. */
   static final int GAP = 100;
 
@@ -48,8 +56,11 @@ public final class TextAnalyzer {
    * @param options null for an index of an earlier release, in which markup is words
    */
   public static TextAnalyzer ofIndex(TextLanguage language, @Nullable TextOptions options) {
-    return new TextAnalyzer(
-        language, options != null, options == null ? null : new TextNormalizer(options));
+    return OF_INDEXES.get(
+        new Definition(language, options),
+        _ ->
+            new TextAnalyzer(
+                language, options != null, options == null ? null : new TextNormalizer(options)));
   }
 
   /** Whether it equals {@link #ofIndex} for its language and some options. */

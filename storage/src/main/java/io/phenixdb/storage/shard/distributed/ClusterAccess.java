@@ -122,11 +122,9 @@ final class ClusterAccess implements ShardAccess {
       ShardTask task,
       Supplier<BatchCursor> otherwise) {
     Supplier<BatchCursor> atLeader = () -> runAtLeader(shard, start, catalog, task, otherwise);
-    FollowerReads reads = node.followerReads();
-    if (task.isShort() && reads.substitute(shard) instanceof ShardParticipant replica) {
-      return ReplicaTask.start(reads, replica, start, task, atLeader);
-    }
-    return atLeader.get();
+    return task.isShort()
+        ? node.shortTasks().start(shard, start, catalog, task, atLeader)
+        : atLeader.get();
   }
 
   private BatchCursor runAtLeader(

@@ -67,6 +67,7 @@ public final class ClusterNode implements ShardDirectory, AutoCloseable {
   private final RemoteLookups lookups = new RemoteLookups(this);
   private final SnapshotReads reads = new SnapshotReads(this);
   private final FollowerReads followerReads = new FollowerReads(this);
+  private final ShortTasks shortTasks = new ShortTasks(this);
   private final KeyProbes probes = new KeyProbes(this);
   private final RemoteSequences sequences = new RemoteSequences(this);
   private final ClusterExports exports = new ClusterExports(this);
@@ -325,6 +326,10 @@ public final class ClusterNode implements ShardDirectory, AutoCloseable {
           return true;
         });
     return decoded;
+  }
+
+  ShortTasks shortTasks() {
+    return shortTasks;
   }
 
   FollowerReads followerReads() {

@@ -97,6 +97,10 @@ interface PeerService {
   BatchCursor run(
       int shard, BranchOperations.Start start, byte[] task, CompletableFuture<Void> unwanted);
 
+  /** The rows of each task, or null. */
+  @MethodId(2510)
+  List<@Nullable List<Batch>> runShort(List<ShortTasks.Request> requests);
+
   /** Takes reads that graphs learn from, as the leader of shard 0, and returns true. */
   @MethodId(-1210508170)
   boolean learnFrom(List<AccessEvent> reads);
@@ -163,6 +167,11 @@ interface PeerService {
       ShardParticipant leader = participant(shard);
       LocalBranch branch = new LocalBranch(shard, leader.system(), start, leader.snapshots());
       return branch.runAndEnd(() -> node.decode(task, branch.catalog(), unwanted));
+    }
+
+    @Override
+    public List<@Nullable List<Batch>> runShort(List<ShortTasks.Request> requests) {
+      return node.shortTasks().answer(requests);
     }
 
     @Override

@@ -2,6 +2,7 @@ package io.phenixdb.storage.shard.distributed;
 
 import static java.util.Objects.requireNonNull;
 
+import io.phenixdb.storage.catalog.TextIndexDefinition;
 import io.phenixdb.storage.column.batch.Batch;
 import io.phenixdb.storage.column.batch.RowSizes;
 import io.phenixdb.storage.engine.Durability;
@@ -10,6 +11,7 @@ import io.phenixdb.storage.engine.read.ScanStatistics;
 import io.phenixdb.storage.engine.read.TableReader;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
+import io.phenixdb.storage.index.text.CorpusStatistics;
 import io.phenixdb.storage.table.TableStore;
 import io.phenixdb.storage.transaction.BranchOperations.Settings;
 import io.phenixdb.storage.transaction.BranchOperations.Snapshot;
@@ -22,6 +24,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
+import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -56,24 +59,42 @@ final class SnapshotReads {
 
   /** As {@link io.phenixdb.storage.transaction.ShardAccess#read}. */
   List<@Nullable Answer> ask(Snapshot snapshot, List<SnapshotRead> reads) {
-    List<CompletableFuture<@Nullable Answer>> sent = new ArrayList<>();
-    for (SnapshotRead read : reads) {
-      Request request = new Request(snapshot, read);
-      String leader = node.nodes().leader(read.shard());
-      if (leader != null && isElsewhere(leader)) {
-        Answer own = tryOwnReplica(request);
-        sent.add(
-            own != null
-                ? CompletableFuture.completedFuture(own)
-                : requests.submit(leader, request));
-      } else {
-        boolean savesBranch = read instanceof SnapshotRead.Versions;
-        sent.add(CompletableFuture.completedFuture(savesBranch ? tryRead(request, 0) : null));
+    List<Supplier<@Nullable Answer>> sent =
+        reads.stream().map(read -> send(new Request(snapshot, read))).toList();
+    List<@Nullable Answer> answers = new ArrayList<>();
+    sent.forEach(answer -> answers.add(answer.get()));
+    return answers;
+  }
+
+  /** Starts a read, and returns what waits for its answer. */
+  private Supplier<@Nullable Answer> send(Request request) {
+    SnapshotRead read = request.read();
+    String leader = node.nodes().leader(read.shard());
+    if (leader == null || !isElsewhere(leader)) {
+      return () -> read instanceof SnapshotRead.Versions ? tryRead(request, 0) : null;
+    }
+    FollowerReads reads = node.followerReads();
+    // The search that follows needs the same confirmation.
+    if (read instanceof SnapshotRead.WordCounts
+        && reads.substitute(read.shard()) instanceof ShardParticipant replica) {
+      CompletableFuture<@Nullable Boolean> confirmed =
+          reads.confirm(replica, request.snapshot().timestamp());
+      if (!confirmed.isDone()) {
+        return () -> {
+          var _ = RequestBatches.await(confirmed);
+          return sendToReplicaOr(leader, request).get();
+        };
       }
     }
-    List<@Nullable Answer> answers = new ArrayList<>();
-    sent.forEach(answer -> answers.add(RequestBatches.await(answer)));
-    return answers;
+    return sendToReplicaOr(leader, request);
+  }
+
+  private Supplier<@Nullable Answer> sendToReplicaOr(String leader, Request request) {
+    if (tryOwnReplica(request) instanceof Answer own) {
+      return () -> own;
+    }
+    CompletableFuture<@Nullable Answer> answer = requests.submit(leader, request);
+    return () -> RequestBatches.await(answer);
   }
 
   /** Answers another node. */
@@ -91,11 +112,11 @@ final class SnapshotReads {
   /** Null unless this node's replica is known to have the snapshot, as it is after a search. */
   private @Nullable Answer tryOwnReplica(Request request) {
     FollowerReads reads = node.followerReads();
-    if (request.read() instanceof SnapshotRead.Keys keys
-        && reads.substitute(keys.shard()) instanceof ShardParticipant replica
+    if (!(request.read() instanceof SnapshotRead.Versions)
+        && reads.substitute(request.read().shard()) instanceof ShardParticipant replica
         && replica.isComplete(request.snapshot().timestamp())
         && reads.beginOn(replica, start(request.snapshot())) instanceof LocalBranch branch) {
-      return unlessFailed(() -> rows(branch, keys, MAX_REPLY_BYTES));
+      return unlessFailed(() -> readAndEnd(branch, request.read(), MAX_REPLY_BYTES));
     }
     return null;
   }
@@ -111,15 +132,13 @@ final class SnapshotReads {
       return null;
     }
     return unlessFailed(() ->
-        switch (request.read()) {
-          case SnapshotRead.Versions read -> versions(leader, request.snapshot(), read.tableIds());
-          case SnapshotRead.Keys read ->
-              rows(
-                  new LocalBranch(
-                      read.shard(), leader.system(), start(request.snapshot()), leader.snapshots()),
-                  read,
-                  roomBytes);
-        });
+        request.read() instanceof SnapshotRead.Versions read
+            ? versions(leader, request.snapshot(), read.tableIds())
+            : readAndEnd(
+                new LocalBranch(
+                    leader.shard(), leader.system(), start(request.snapshot()), leader.snapshots()),
+                request.read(),
+                roomBytes));
   }
 
   private static @Nullable Answer unlessFailed(Supplier<@Nullable Answer> read) {
@@ -145,22 +164,42 @@ final class SnapshotReads {
     return new Answer(versions, null, null);
   }
 
-  /** Ends the branch. */
-  private static @Nullable Answer rows(LocalBranch branch, SnapshotRead.Keys read, long roomBytes) {
+  private static @Nullable Answer readAndEnd(
+      LocalBranch branch, SnapshotRead read, long roomBytes) {
     try {
-      TableReader reader =
-          branch.transaction().read(requireNonNull(branch.catalog().table(read.tableId())));
-      long[] rowIds = new long[read.values().size()];
-      reader.lookup(read.key(), read.values(), rowIds);
-      long[] found = Arrays.stream(rowIds).filter(id -> id != TableReader.NO_ROW).toArray();
-      ScanStatistics statistics = new ScanStatistics();
-      if (reader.batchRows(found, found.length, read.columns(), statistics) < found.length) {
-        return null;
-      }
-      Batch rows = reader.fetch(found, found.length, read.columns(), statistics);
-      return RowSizes.bytes(rows) > roomBytes ? null : new Answer(rowIds, rows, statistics);
+      return read instanceof SnapshotRead.WordCounts counts
+          ? wordCounts(branch, counts)
+          : rows(branch, (SnapshotRead.Keys) read, roomBytes);
     } finally {
       branch.end();
     }
+  }
+
+  private static @Nullable Answer wordCounts(LocalBranch branch, SnapshotRead.WordCounts read) {
+    for (TextIndexDefinition index : branch.catalog().textIndexesOf(read.tableId())) {
+      if (index.id() == read.indexId()) {
+        CorpusStatistics corpus = branch.transaction().read(index).statistics();
+        LongStream counts = read.words().stream().mapToLong(corpus.counts()::textsWith);
+        return new Answer(
+            LongStream.concat(LongStream.of(corpus.texts(), corpus.words()), counts).toArray(),
+            null,
+            null);
+      }
+    }
+    return null;
+  }
+
+  private static @Nullable Answer rows(LocalBranch branch, SnapshotRead.Keys read, long roomBytes) {
+    TableReader reader =
+        branch.transaction().read(requireNonNull(branch.catalog().table(read.tableId())));
+    long[] rowIds = new long[read.values().size()];
+    reader.lookup(read.key(), read.values(), rowIds);
+    long[] found = Arrays.stream(rowIds).filter(id -> id != TableReader.NO_ROW).toArray();
+    ScanStatistics statistics = new ScanStatistics();
+    if (reader.batchRows(found, found.length, read.columns(), statistics) < found.length) {
+      return null;
+    }
+    Batch rows = reader.fetch(found, found.length, read.columns(), statistics);
+    return RowSizes.bytes(rows) > roomBytes ? null : new Answer(rowIds, rows, statistics);
   }
 }

@@ -2,6 +2,7 @@ package io.phenixdb.storage.shard.wire;
 
 import io.phenixdb.storage.catalog.Catalog;
 import io.phenixdb.storage.catalog.TableDefinition;
+import io.phenixdb.storage.catalog.TextIndexDefinition;
 import io.phenixdb.storage.column.batch.ColumnVector;
 import io.phenixdb.storage.column.codec.ByteReader;
 import io.phenixdb.storage.column.codec.ByteWriter;
@@ -128,6 +129,8 @@ public final class Codecs {
       return new ColumnVectorCodec(of(DataType.class));
     } else if (type == TableDefinition.class) {
       return new TableCodec(new RecordCodec(type, this));
+    } else if (type == TextIndexDefinition.class) {
+      return new TextIndexCodec(new RecordCodec(type, this));
     } else if (type.isArray()) {
       Class<?> element = type.getComponentType();
       return new CollectionCodec(

@@ -6,6 +6,8 @@ import io.phenixdb.storage.engine.read.ColumnRange;
 import io.phenixdb.storage.engine.read.RowIdSet;
 import io.phenixdb.storage.engine.read.TimeSpans;
 import io.phenixdb.storage.index.key.KeyRange;
+import io.phenixdb.storage.index.text.Spellings;
+import io.phenixdb.storage.index.text.TextQuery;
 import java.util.Arrays;
 import java.util.BitSet;
 import java.util.List;
@@ -57,6 +59,8 @@ final class StorageSurrogates {
         new Surrogate<>(BitSet.class, long[].class, BitSet::toLongArray, BitSet::valueOf),
         new Surrogate<>(RowIdSet.class, long[].class, RowIdSet::toArray, StorageSurrogates::set),
         new Surrogate<>(TimeSpans.class, long[].class, TimeSpans::bounds, TimeSpans::ofBounds),
+        new Surrogate<>(
+            Spellings.class, TextQuery.Variants.class, Spellings::variants, Spellings::new),
         new Surrogate<>(ColumnRange.class, Bounds.class, Bounds::of, Bounds::range),
         new Surrogate<>(
             KeyRange.class,

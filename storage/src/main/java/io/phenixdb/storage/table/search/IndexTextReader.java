@@ -7,10 +7,7 @@ import io.phenixdb.storage.engine.read.TableReader;
 import io.phenixdb.storage.engine.read.TextReader;
 import io.phenixdb.storage.engine.read.UncommittedRows;
 import io.phenixdb.storage.index.text.CorpusStatistics;
-import io.phenixdb.storage.index.text.QueryReader;
 import io.phenixdb.storage.index.text.QueryText;
-import io.phenixdb.storage.index.text.QueryWeights;
-import io.phenixdb.storage.index.text.TextQuery;
 import io.phenixdb.storage.index.text.TextScorer;
 import io.phenixdb.storage.index.text.postings.HighestScores;
 import io.phenixdb.storage.index.text.postings.ScoredList;
@@ -46,9 +43,7 @@ final class IndexTextReader implements TextReader {
 
   @Override
   public Prepared prepare(QueryText text, CorpusStatistics corpus) {
-    TextQuery query = QueryReader.read(text, index.analyzer());
-    QueryWeights weights = corpus.weights(query);
-    return new Prepared(query, weights, new TextScorer(query, index.analyzer(), weights));
+    return Prepared.of(text, index.analyzer(), corpus);
   }
 
   @Override
