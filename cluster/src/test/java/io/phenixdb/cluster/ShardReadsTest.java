@@ -185,7 +185,9 @@ class ShardReadsTest extends ShardedClusterFixture {
             "CREATE TABLE room (id INT PRIMARY KEY, code INT UNIQUE) DISTRIBUTED BY (id)",
             "CREATE TABLE stay (id INT PRIMARY KEY, room INT REFERENCES room (code) ON UPDATE CASCADE ON DELETE CASCADE, days INT4RANGE, EXCLUDE (room WITH =, days WITH &&)) DISTRIBUTED BY (id)",
             "CREATE TABLE note (id INT PRIMARY KEY, room INT REFERENCES room ON DELETE SET NULL) DISTRIBUTED BY (id)",
+            "CREATE TABLE sign (id INT PRIMARY KEY, room INT DEFAULT 1 REFERENCES room ON DELETE SET DEFAULT, next INT GENERATED ALWAYS AS (room + 1) STORED) DISTRIBUTED BY (id)",
             "INSERT INTO room SELECT x, x" + series,
+            "INSERT INTO sign SELECT -x, x" + series,
             "INSERT INTO note SELECT -x, x" + series,
             "INSERT INTO stay SELECT -x, x, '[1,2)'" + series)
         .forEach(nodes::write);
@@ -202,6 +204,10 @@ class ShardReadsTest extends ShardedClusterFixture {
     assertTrue(messagesOfWrite("DELETE FROM room WHERE id > 1") < rows);
     assertEquals(2, cluster.read(0, "SELECT COUNT(*) FROM stay"));
     assertEquals(1, cluster.read(0, "SELECT COUNT(room) FROM note"));
+    assertEquals(rows, cluster.read(0, "SELECT COUNT(*) FROM sign WHERE room = 1 AND next = 2"));
+    try (Session session = cluster.connect(remote)) {
+      assertEquals("23503", ShardedCluster.state(session, "DELETE FROM room"));
+    }
   }
 
   @Test

@@ -21,6 +21,8 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Writes that take one request, unique keys that are probed, and commits through the queues. */
 @Tag("long")
@@ -404,6 +406,34 @@ class ShardWritesTest extends ShardedClusterFixture {
       }
       LocalNodes.run(other, "COMMIT");
       assertEquals("", waiting.join());
+    }
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          queue  | queue q ORDER BY id LIMIT 300 FOR UPDATE SKIP LOCKED | 101 | 400
+          paired | paired q JOIN account a ON a.id = 1 + q.id / 100 ORDER BY q.id OFFSET 5 LIMIT 295 FOR UPDATE SKIP LOCKED | 106 | 400
+          later  | later q JOIN account a ON a.id = 1 + q.id / 100 WHERE q.id BETWEEN 101 AND 400 ORDER BY q.id FOR UPDATE | 101 | 400
+          """)
+  void joinsAndQueuesLockManyRowsInOneCallAndNoMoreThanTheyReturn(
+      String table, String from, long first, int last) {
+    nodes.write("CREATE TABLE %s (id INT PRIMARY KEY) DISTRIBUTED BY (id)".formatted(table));
+    nodes.write("INSERT INTO %s SELECT generate_series(1, 600)".formatted(table));
+    String lock = "SELECT id::BIGINT FROM " + table + " WHERE id %s FOR UPDATE NOWAIT";
+    int node = cluster.leadingNone(1, 2, 3);
+    try (Session other = cluster.connect(node, "BEGIN", lock.formatted("<= 100"));
+        Session worker = cluster.connect(node, "BEGIN")) {
+      int messages =
+          cluster
+              .faults(node)
+              .count(() ->
+                  assertEquals(first, LocalNodes.run(worker, "SELECT q.id::BIGINT FROM " + from)));
+      assertTrue(messages < 75, messages + " messages for 300 rows");
+      assertEquals("", ShardedCluster.state(other, lock.formatted("> " + last)));
+      assertEquals("55P03", ShardedCluster.state(other, lock.formatted(">= " + last)));
     }
   }
 

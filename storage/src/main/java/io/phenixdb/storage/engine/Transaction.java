@@ -19,7 +19,6 @@ import io.phenixdb.storage.engine.read.TextReader;
 import io.phenixdb.storage.engine.read.VectorReader;
 import io.phenixdb.storage.runtime.protocol.MethodId;
 import io.phenixdb.storage.runtime.protocol.Since;
-import java.util.Arrays;
 import java.util.BitSet;
 import java.util.List;
 import java.util.function.Supplier;
@@ -369,14 +368,18 @@ public interface Transaction extends AutoCloseable {
   }
 
   /**
-   * Tries to lock rows as {@link #lockRow} does, in one call for each shard. If it returns false,
-   * the caller locks them one by one. A transaction over shards then holds none of the new locks,
-   * so that it waits for the rows in the caller's order.
+   * Locks rows as {@link #lockRow} does without waiting, in one call for each shard.
+   *
+   * @return the positions of those that it has locked
    */
-  @MethodId(2411)
-  @Since(4)
-  default boolean tryLockRows(TableDefinition table, long[] rowIds, RowLockMode mode) {
-    return Arrays.stream(rowIds).allMatch(rowId -> lockRow(table, rowId, mode, false));
+  @MethodId(2511)
+  @Since(5)
+  default BitSet lockFreeRows(TableDefinition table, long[] rowIds, RowLockMode mode) {
+    BitSet locked = new BitSet();
+    for (int i = 0; i < rowIds.length; i++) {
+      locked.set(i, lockRow(table, rowIds[i], mode, false));
+    }
+    return locked;
   }
 
   /**

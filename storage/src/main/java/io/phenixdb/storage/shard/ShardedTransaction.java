@@ -275,16 +275,14 @@ final class ShardedTransaction implements Transaction {
   }
 
   @Override
-  public boolean tryLockRows(TableDefinition table, long[] rowIds, RowLockMode mode) {
+  public BitSet lockFreeRows(TableDefinition table, long[] rowIds, RowLockMode mode) {
     branches.lockAtHome(table, mode.strength());
-    int mark = markLocks();
+    BitSet locked = new BitSet();
     for (RowGroup group : RowGroup.of(rowIds, rowIds.length)) {
-      if (!on(group.shard()).tryLockRows(table, group.localIds(rowIds), mode)) {
-        releaseLocks(mark);
-        return false;
-      }
+      on(group.shard()).lockFreeRows(table, group.localIds(rowIds), mode).stream()
+          .forEach(i -> locked.set(group.positions()[i]));
     }
-    return true;
+    return locked;
   }
 
   @Override

@@ -394,10 +394,9 @@ final class ForeignKeys {
             .mapToObj(
                 i -> new Users(released[i], firstNew < 0 ? -1 : firstNew + released[i], users[i]))
             .toList();
-    // Triggers and rules see one action for each parent. Without them, one action serves all
-    // parents.
+    // Triggers see one action for each parent. Without them, one action serves all parents.
     Stream<List<Users>> parts =
-        all.isEmpty() || hasRules(reference, action) ? all.stream().map(List::of) : Stream.of(all);
+        all.isEmpty() || hasTriggers(reference) ? all.stream().map(List::of) : Stream.of(all);
     return parts.<Runnable>map(part -> () -> act(reference, action, part, columns)).toList();
   }
 
@@ -413,7 +412,11 @@ final class ForeignKeys {
     return action == ReferentialAction.SET_DEFAULT
         || reference.key().columns().stream()
             .anyMatch(i -> reference.child().columns().get(i).isGenerated())
-        || !transaction.catalog().triggersOf(reference.child().id()).isEmpty();
+        || hasTriggers(reference);
+  }
+
+  private boolean hasTriggers(Reference reference) {
+    return !transaction.catalog().triggersOf(reference.child().id()).isEmpty();
   }
 
   private static ReferentialAction onUpdate(Reference reference) {
@@ -423,7 +426,7 @@ final class ForeignKeys {
   private void act(
       Reference reference, ReferentialAction action, List<Users> parts, ColumnVector[] columns) {
     ForeignKeyDefinition key = reference.key();
-    int row = parts.getFirst().row();
+    int[] rows = parts.stream().mapToInt(Users::row).toArray();
     boolean deleted = parts.getFirst().successor() < 0;
     // Rows with equal keys, which a deferred key allows, have the same users.
     SequencedMap<Long, Long> successors = new LinkedHashMap<>();
@@ -434,7 +437,7 @@ final class ForeignKeys {
     }
     long[] users = successors.keySet().stream().mapToLong(Long::longValue).toArray();
     switch (action) {
-      case NO_ACTION, RESTRICT -> throw reference.stillUsed(columns, row);
+      case NO_ACTION, RESTRICT -> throw reference.stillUsed(columns, rows[0]);
       case CASCADE -> {
         if (deleted) {
           scope.rows().delete(reference.child(), users);
@@ -462,7 +465,7 @@ final class ForeignKeys {
     }
     boolean updates = !deleted || action != ReferentialAction.CASCADE;
     if (updates && isDue(reference) && hasRules(reference, action)) {
-      requireUnused(reference, Batch.of(columns[0].size(), columns).select(new int[] {row}, 1));
+      requireUnused(reference, Batch.of(columns[0].size(), columns).select(rows, rows.length));
     }
   }
 
@@ -470,9 +473,11 @@ final class ForeignKeys {
    * A default, a generation expression or a trigger may give a row its old reference again, which
    * its update does not check.
    */
-  private void requireUnused(Reference reference, Batch key) {
-    if (reference.children(scope).findAll(reference.asChildKey(key))[0].length > 0) {
-      reference.require(reference.parents(scope), key);
+  private void requireUnused(Reference reference, Batch keys) {
+    long[][] children = reference.children(scope).findAll(reference.asChildKey(keys));
+    int[] used = IntStream.range(0, keys.size()).filter(row -> children[row].length > 0).toArray();
+    if (used.length > 0) {
+      reference.require(reference.parents(scope), keys.select(used, used.length));
     }
   }
 

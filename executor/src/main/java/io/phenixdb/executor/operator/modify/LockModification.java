@@ -7,11 +7,14 @@ import io.phenixdb.planner.plan.physical.ModifyPlan;
 import io.phenixdb.storage.catalog.TableDefinition;
 import io.phenixdb.storage.column.batch.Batch;
 import io.phenixdb.storage.column.batch.LongColumn;
+import io.phenixdb.storage.engine.Transaction;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.BitSet;
 import java.util.List;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -76,17 +79,18 @@ public final class LockModification extends Modification {
     public void add(Batch batch) {
       int[] positions = new int[batch.size()];
       int taken = 0;
-      boolean claimed = claimAll(batch);
-      for (int i = 0; i < batch.size() && left > 0; i++) {
-        if (!claimed && !claim(batch, i)) {
-          continue;
+      for (int from = 0; from < batch.size() && left > 0; ) {
+        int rest = batch.size() - from;
+        int to = from + (int) Math.min(rest, Math.min(rest, skipped) + Math.min(rest, left));
+        for (int row : claim(batch, from, to)) {
+          if (skipped > 0) {
+            skipped--;
+          } else {
+            positions[taken++] = row;
+            left--;
+          }
         }
-        if (skipped > 0) {
-          skipped--;
-          continue;
-        }
-        positions[taken++] = i;
-        left--;
+        from = to;
       }
       if (taken > 0) {
         locked.add(batch.select(positions, taken));
@@ -99,23 +103,59 @@ public final class LockModification extends Modification {
           batch.column(plan.joined().isEmpty() ? 0 : batch.width() - tables.size() + table);
     }
 
+    /** Locks some rows of a batch, and returns those that are not to be skipped. */
+    private int[] claim(Batch batch, int from, int to) {
+      Transaction transaction = context.transaction();
+      if (to - from < MIN_BATCH_ROWS || !transaction.catalog().sharding().hasShards()) {
+        return IntStream.range(from, to).filter(row -> claim(batch, row)).toArray();
+      } else if (plan.locked() == ModifyPlan.Locked.SKIP) {
+        return claimFree(batch, from, to);
+      }
+      int mark = transaction.markLocks();
+      int[] free = claimFree(batch, from, to);
+      if (free.length < to - from) {
+        // To hold later rows while it waits for an earlier one could cause a deadlock.
+        transaction.releaseLocks(mark);
+        claimInOrder(batch, from, to, free);
+      }
+      return IntStream.range(from, to).toArray();
+    }
+
+    /** Locks each row that was busy on its own, and the free rows between them together. */
+    private void claimInOrder(Batch batch, int from, int to, int[] free) {
+      int next = from;
+      for (int row = from; row < to; row++) {
+        if (Arrays.binarySearch(free, row) < 0) {
+          var _ = claim(batch, next, row);
+          var _ = claim(batch, row);
+          next = row + 1;
+        }
+      }
+      var _ = claim(batch, next, to);
+    }
+
     /**
-     * Locks the rows that are wanted of a batch if none of them is busy, which saves round trips.
+     * Locks without waiting, in one call for each table and shard. Returns the rows that have all
+     * their locks.
      */
-    private boolean claimAll(Batch batch) {
-      int wanted =
-          (int)
-              Math.min(
-                  batch.size(), Math.min(batch.size(), skipped) + Math.min(batch.size(), left));
-      LongColumn rowIds = rowIdsOf(batch, 0);
-      return wanted >= MIN_BATCH_ROWS
-          && plan.locked() != ModifyPlan.Locked.SKIP
-          && tables.size() == 1
-          && !rowIds.mayHaveNulls()
-          && context.transaction().catalog().sharding().hasShards()
-          && context
-              .transaction()
-              .tryLockRows(tables.getFirst(), Arrays.copyOf(rowIds.values(), wanted), plan.mode());
+    private int[] claimFree(Batch batch, int from, int to) {
+      BitSet free = new BitSet();
+      free.set(from, to);
+      for (int table = 0; table < tables.size(); table++) {
+        LongColumn rowIds = rowIdsOf(batch, table);
+        int[] rows = free.stream().filter(row -> !rowIds.isNull(row)).toArray();
+        BitSet got =
+            context
+                .transaction()
+                .lockFreeRows(
+                    tables.get(table),
+                    Arrays.stream(rows).mapToLong(rowIds::get).toArray(),
+                    plan.mode());
+        for (int i = 0; i < rows.length; i++) {
+          free.set(rows[i], got.get(i));
+        }
+      }
+      return free.stream().toArray();
     }
 
     /** Locks a row of the input in each table; false when it is to be skipped. */
