@@ -55,10 +55,29 @@ final class SharedAppender extends GrpcLogAppender {
         current.end();
         attachment = null;
       }
-    } else if (hasLostFollower()) {
-      LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(LOST_PAUSE_MILLIS));
+    } else {
+      if (hasLostFollower()) {
+        LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(LOST_PAUSE_MILLIS));
+      }
+      repeatUnacknowledgedEntry();
     }
     return super.getWaitTimeMs();
+  }
+
+  /**
+   * After a broken stream, Ratis sends only heartbeats until there is a new entry, and their
+   * replies acknowledge nothing. A new leader takes no entry before its first is committed, so it
+   * would wait forever.
+   */
+  private void repeatUnacknowledgedEntry() {
+    FollowerInfo follower = getFollower();
+    long last = follower.getNextIndex() - 1;
+    if (!hasPendingDataRequests()
+        && !hasAppendEntries()
+        && follower.getMatchIndex() < last
+        && getRaftLog().getLastCommittedIndex() < last) {
+      follower.setNextIndex(last);
+    }
   }
 
   private boolean hasLostFollower() {
