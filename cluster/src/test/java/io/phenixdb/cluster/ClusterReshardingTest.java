@@ -6,10 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import io.phenixdb.storage.error.DatabaseException;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Base64;
-import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -33,21 +30,7 @@ class ClusterReshardingTest {
 
   @BeforeEach
   void start(@TempDir Path folder) throws IOException {
-    nodes = new LocalNodes(folder, 4, 4096);
-    nodes.useElectionMillis(1500);
-    String key = Base64.getEncoder().encodeToString(new byte[32]);
-    for (int node = 0; node < 4; node++) {
-      nodes.useKey(node, Files.writeString(folder.resolve(node + ".key"), key));
-    }
-    nodes.openTogether(0, 1, 2);
-    List.of(
-            "ALTER DATABASE ADD SHARDS 3",
-            "ALTER DATABASE SET shard_reshard_seconds = 1",
-            "CREATE TABLE kind (id INT PRIMARY KEY) DISTRIBUTED REPLICATED",
-            "INSERT INTO kind VALUES (1)",
-            "CREATE TABLE item (id INT PRIMARY KEY, code INT UNIQUE, kind INT REFERENCES kind, n INT) WITH SYSTEM VERSIONING DISTRIBUTED BY (id)",
-            "INSERT INTO item SELECT x, -x, 1, 0 FROM generate_series(1, " + ROWS + ") g (x)")
-        .forEach(nodes::write);
+    nodes = ShardedItems.open(folder, 3, ROWS);
   }
 
   @AfterEach

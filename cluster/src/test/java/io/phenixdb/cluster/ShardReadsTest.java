@@ -129,15 +129,25 @@ class ShardReadsTest extends ShardedClusterFixture {
 
   @Test
   void aSearchOfOwnReplicasSeesEveryCommitOfItsSession() {
-    nodes.write("CREATE TABLE spot (id INT PRIMARY KEY, n INT, v VECTOR(2)) DISTRIBUTED BY (id)");
-    nodes.write("INSERT INTO spot SELECT x, 0, ARRAY[x, 0] FROM generate_series(1, 3000) g (x)");
+    nodes.write(
+        "CREATE TABLE spot (id INT PRIMARY KEY, n INT, v VECTOR(2), words TEXT) DISTRIBUTED BY (id)");
+    nodes.write(
+        "INSERT INTO spot SELECT x, 0, ARRAY[x, 0], 'new' FROM generate_series(1, 3000) g (x)");
+    nodes.write("CREATE FULLTEXT INDEX ON spot (words)");
     nodes.write("CREATE VECTOR INDEX ON spot (v) DISTANCE EUCLIDEAN");
     String sum =
         "SELECT CAST(SUM(a.n + b.n) AS BIGINT) FROM (SELECT id, n FROM spot ORDER BY v <-> '[0,0]' LIMIT 10) a JOIN spot b ON b.id = 11 - a.id";
     for (int node = 0; node < ShardedCluster.NODES; node++) {
       try (Session session = cluster.connect(node)) {
         for (int round = 1; round <= 20; round++) {
-          run(session, "UPDATE spot SET n = %s WHERE id <= 10".formatted(round));
+          String word = "'w%sx%s'".formatted(node, round);
+          run(session, "UPDATE spot SET n = %s, words = %s WHERE id <= 10".formatted(round, word));
+          assertEquals(
+              55,
+              run(
+                  session,
+                  "SELECT CAST(SUM(id) AS BIGINT) FROM (SELECT id FROM spot WHERE MATCH (words) AGAINST (%1$s) ORDER BY MATCH (words) AGAINST (%1$s) DESC LIMIT 10) b"
+                      .formatted(word)));
           assertEquals(20L * round, run(session, sum));
         }
       }

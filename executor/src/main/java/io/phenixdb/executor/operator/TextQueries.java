@@ -8,12 +8,7 @@ import io.phenixdb.storage.engine.read.TextReader;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
 import io.phenixdb.storage.index.text.CorpusStatistics;
-import io.phenixdb.storage.index.text.QueryReader;
 import io.phenixdb.storage.index.text.QueryText;
-import io.phenixdb.storage.index.text.QueryWeights;
-import io.phenixdb.storage.index.text.TextAnalyzer;
-import io.phenixdb.storage.index.text.TextQuery;
-import io.phenixdb.storage.index.text.TextScorer;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -68,13 +63,9 @@ public final class TextQueries {
     return prepared;
   }
 
-  /** Prepares a query with given weights, such as those of all shards. */
-  public void adopt(long indexId, QueryText text, QueryWeights weights, Catalog catalog) {
-    TextAnalyzer analyzer = index(indexId, catalog).analyzer();
-    TextQuery query = QueryReader.read(text, analyzer);
-    queries.put(
-        new Query(indexId, text),
-        new TextReader.Prepared(query, weights, new TextScorer(query, analyzer, weights)));
+  /** Takes a query that was prepared with the weights of all shards. */
+  public void adopt(long indexId, QueryText text, TextReader.Prepared prepared) {
+    queries.put(new Query(indexId, text), prepared);
   }
 
   private TextReader.Prepared prepare(
@@ -115,7 +106,8 @@ public final class TextQueries {
         .orElse(alike);
   }
 
-  private static TextIndexDefinition index(long id, Catalog catalog) {
+  /** The full-text index with an id; 0A000 if there is none. */
+  public static TextIndexDefinition index(long id, Catalog catalog) {
     if (catalog.tableOfIndex(id) instanceof TableDefinition table) {
       for (TextIndexDefinition index : catalog.textIndexesOf(table.id())) {
         if (index.id() == id) {

@@ -5,6 +5,7 @@ import io.phenixdb.executor.operator.ExecutionContext;
 import io.phenixdb.executor.operator.text.CompiledMatch;
 import io.phenixdb.planner.plan.physical.Expression;
 import io.phenixdb.planner.plan.physical.PhysicalPlan;
+import io.phenixdb.storage.engine.read.TextReader;
 import io.phenixdb.storage.index.text.QueryWeights;
 import java.util.List;
 import java.util.Objects;
@@ -60,9 +61,10 @@ final class ShardSearch {
       return new Run(null, isShort && isOfShortVectors((PhysicalPlan.VectorSearch) plan));
     }
     CompiledMatch.Bound bound = match.bind(fragment);
-    QueryWeights weights = bound.prepared(coordinator).weights();
+    TextReader.Prepared query = bound.prepared(coordinator);
+    QueryWeights weights = query.weights();
     return new Run(
-        new WeightedQuery(bound.index().id(), bound.query(), weights.values()),
+        new WeightedQuery(bound.index().id(), bound.query(), weights.values(), query),
         isShort && weights.readsAtMost(MAX_SHORT_POSTINGS));
   }
 

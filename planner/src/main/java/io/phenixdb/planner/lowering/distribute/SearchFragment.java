@@ -6,14 +6,18 @@ import io.phenixdb.planner.plan.physical.Expression;
 import io.phenixdb.planner.plan.physical.NullOrder;
 import io.phenixdb.planner.plan.physical.Operands;
 import io.phenixdb.planner.plan.physical.PhysicalPlan;
+import io.phenixdb.planner.plan.physical.PhysicalPlan.FilterAccess;
 import io.phenixdb.planner.plan.physical.PhysicalPlan.FilteredSearch;
 import io.phenixdb.planner.plan.physical.PhysicalPlan.TextSearch;
 import io.phenixdb.planner.plan.physical.PhysicalPlan.VectorSearch;
+import io.phenixdb.planner.plan.physical.PlanColumn;
 import io.phenixdb.planner.plan.physical.ShardGather;
 import io.phenixdb.planner.plan.physical.SortKey;
 import io.phenixdb.storage.catalog.Catalog;
 import io.phenixdb.storage.catalog.Distribution;
+import io.phenixdb.storage.column.type.DataType;
 import io.phenixdb.storage.engine.read.ScanRequest;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.function.BiFunction;
 import java.util.stream.IntStream;
@@ -89,7 +93,7 @@ final class SearchFragment {
     return isOfOneVector(search)
             && catalog.vectorIndexesOf(search.table().id()).stream()
                 .allMatch(index -> index.predicate() == null)
-        ? search.withDistance()
+        ? withDistance(search)
         : null;
   }
 
@@ -97,8 +101,59 @@ final class SearchFragment {
     return search.combination() == null
             && catalog.textIndexesOf(search.table().id()).stream()
                 .allMatch(index -> index.predicate() == null)
-        ? search.ofWholeIndex()
+        ? ofWholeIndex(search)
         : null;
+  }
+
+  private static VectorSearch withDistance(VectorSearch search) {
+    List<PlanColumn> columns = new ArrayList<>(search.columns());
+    if (search.ranked() == null) {
+      columns.add(new PlanColumn("$distance", DataType.DOUBLE, true));
+    }
+    return new VectorSearch(
+        search.input(),
+        search.table(),
+        search.index(),
+        search.vectorColumn(),
+        search.distance(),
+        search.query(),
+        search.limit(),
+        search.offset(),
+        search.radius(),
+        search.radiusInclusive(),
+        search.outer(),
+        search.accuracyPercent(),
+        search.tiers(),
+        search.filterColumns(),
+        search.filter(),
+        ofWholeIndex(search.filterAccess()),
+        search.tableColumns(),
+        search.ranked(),
+        List.copyOf(columns),
+        search.notes());
+  }
+
+  private static TextSearch ofWholeIndex(TextSearch search) {
+    return new TextSearch(
+        search.table(),
+        search.index(),
+        search.query(),
+        null,
+        search.limit(),
+        search.offset(),
+        search.matchesOnly(),
+        search.tiers(),
+        search.filterColumns(),
+        search.filter(),
+        ofWholeIndex(search.filterAccess()),
+        search.tableColumns(),
+        search.columns(),
+        search.notes());
+  }
+
+  /** Drops what only chooses among partial indexes. */
+  private static FilterAccess ofWholeIndex(FilterAccess access) {
+    return new FilterAccess(access.ranges(), access.lookup(), List.of());
   }
 
   private static boolean isOfOneVector(VectorSearch search) {

@@ -253,35 +253,6 @@ public sealed interface PhysicalPlan
       }
     }
 
-    /** The same search with its distance, and without what only chooses among partial indexes. */
-    public VectorSearch withDistance() {
-      List<PlanColumn> all = new ArrayList<>(columns);
-      if (ranked == null) {
-        all.add(new PlanColumn("$distance", DataType.DOUBLE, true));
-      }
-      return new VectorSearch(
-          input,
-          table,
-          index,
-          vectorColumn,
-          distance,
-          query,
-          limit,
-          offset,
-          radius,
-          radiusInclusive,
-          outer,
-          accuracyPercent,
-          tiers,
-          filterColumns,
-          filter,
-          new FilterAccess(filterAccess.ranges(), filterAccess.lookup(), List.of()),
-          tableColumns,
-          ranked,
-          List.copyOf(all),
-          notes);
-    }
-
     /** The same search with a filter that accepts only the rows without a vector. */
     public VectorSearch ofNullVectors() {
       Expression vector =
@@ -372,24 +343,6 @@ public sealed interface PhysicalPlan
       List<PlanColumn> columns,
       PlanNotes notes)
       implements Leaf, FilteredSearch {
-    /** The same search without what only chooses among partial indexes. */
-    public TextSearch ofWholeIndex() {
-      return new TextSearch(
-          table,
-          index,
-          query,
-          combination,
-          limit,
-          offset,
-          matchesOnly,
-          tiers,
-          filterColumns,
-          filter,
-          new FilterAccess(filterAccess.ranges(), filterAccess.lookup(), List.of()),
-          tableColumns,
-          columns,
-          notes);
-    }
 
     /** All queries that it searches for. */
     public List<MatchCombination.Match> matches() {

@@ -112,7 +112,9 @@ public enum TextLanguage {
   }
 
   private static @Nullable TextLanguage find(String name) {
-    String wanted = name.toLowerCase(Locale.ROOT).replaceFirst("^pg_catalog\\.", "");
+    String lower = name.toLowerCase(Locale.ROOT);
+    String schema = "pg_catalog.";
+    String wanted = lower.startsWith(schema) ? lower.substring(schema.length()) : lower;
     for (TextLanguage language : values()) {
       if (language.title().equals(wanted)) {
         return language;
