@@ -97,6 +97,8 @@ class ShardReadsTest extends ShardedClusterFixture {
           'w3' | WHERE id IN (3, 14, 15) | LIMIT 3
           'w3' | WHERE kind = (SELECT MAX(kind) FROM whole) | LIMIT 300
           'w1* -w10 "walking w1"' IN BOOLEAN MODE | | LIMIT 7
+          'fillor w4' WITH TYPOS | | LIMIT 6
+          'other' WITH SYNONYMS (SELECT 'other, w5') | | LIMIT 6
           'absent' | WHERE MATCH (words) AGAINST ('absent') | LIMIT 5
           """)
   void aTextSearchHasTheScoresOfAnUndistributedTable(
