@@ -20,16 +20,26 @@ public final class ShardCostBenchmark implements Benchmark {
   private static final int WARM_UP_ROUNDS = 4;
   private static final int ROUND_SECONDS = 5;
   private static final int CLIENTS = 32;
+  private static final int MANY_SHARDS = 24;
   private static final int MEASURED_SECONDS = 10;
 
   /** With the measurements before and after them, these rounds last over ten minutes. */
   private static final int LOAD_ROUNDS = 14;
+
+  /**
+   * A table's key index moves to files once, at about seven million rows on a node, and that costs
+   * seconds. A fixed time would include it by chance, so every layout loads the same rows.
+   */
+  private static final int MEASURED_COPY_ROWS = 16_000_000;
+
+  private static final int QUICK_COPY_ROWS = 100_000;
 
   private static final String SERVER = "1 node";
   private static final String SMALL = "3 nodes";
   private static final String WARM = "3 nodes, warm";
   private static final String DENSE = "3 nodes with 24 shards";
   private static final String LARGE = "5 nodes";
+  private static final String LARGE_WARM = "5 nodes, warm";
 
   @Override
   public String name() {
@@ -55,16 +65,17 @@ public final class ShardCostBenchmark implements Benchmark {
       run.threeNodes();
     }
     if (bench.wants(DENSE) && !bench.scale().isQuick()) {
-      run.manyShards(DENSE, 3);
+      run.manyShards();
     }
     if (bench.wants(LARGE) && !bench.scale().isQuick()) {
-      run.manyShards(LARGE, 5);
+      run.fiveNodes();
     }
     for (Kind kind : Kind.values()) {
       run.compare(kind, SMALL, SERVER, kind.goal);
       run.compare(kind, WARM, SERVER, kind.goal);
       run.compare(kind, DENSE, SMALL, Goal.atMost(1.25));
       run.compare(kind, LARGE, SMALL, Goal.atMost(2));
+      run.compare(kind, LARGE_WARM, WARM, Goal.atMost(2));
     }
     return run.figures;
   }
@@ -111,11 +122,23 @@ public final class ShardCostBenchmark implements Benchmark {
       }
     }
 
-    void manyShards(String layout, int nodes) throws Exception {
-      try (PgbenchCluster cluster = PgbenchCluster.start(bench, nodes, 24, null);
+    void manyShards() throws Exception {
+      try (PgbenchCluster cluster = PgbenchCluster.start(bench, 3, MANY_SHARDS, null);
           ShardWork work = new ShardWork(cluster.server(), bench, true)) {
         load(work, WARM_UP_ROUNDS);
-        measure(layout, work);
+        measure(DENSE, work);
+      }
+    }
+
+    void fiveNodes() throws Exception {
+      try (PgbenchCluster cluster = PgbenchCluster.start(bench, 5, MANY_SHARDS, null);
+          ShardWork work = new ShardWork(cluster.server(), bench, true)) {
+        load(work, WARM_UP_ROUNDS);
+        measure(LARGE, work);
+        if (bench.wants(LARGE_WARM)) {
+          load(work, LOAD_ROUNDS);
+          measure(LARGE_WARM, work);
+        }
       }
     }
 
@@ -128,16 +151,21 @@ public final class ShardCostBenchmark implements Benchmark {
     }
 
     private void measure(String layout, ShardWork work) throws Exception {
-      int seconds = quick ? 1 : MEASURED_SECONDS;
+      work.truncateCopied();
       ServerCpu cpu = new ServerCpu();
       for (Kind kind : Kind.values()) {
         long before = cpu.micros();
-        long count = work.run(kind, CLIENTS, seconds);
+        long start = System.nanoTime();
+        long count =
+            kind == Kind.COPY
+                ? work.copyUpTo(quick ? QUICK_COPY_ROWS : MEASURED_COPY_ROWS)
+                : work.run(kind, CLIENTS, quick ? 1 : MEASURED_SECONDS);
+        double seconds = (System.nanoTime() - start) / 1e9;
         double micros = (double) (cpu.micros() - before) / count;
         bench.say(String.format(Locale.ROOT, "%s, %s: %.0f us", layout, kind.title, micros));
         costs.computeIfAbsent(layout, _ -> new EnumMap<>(Kind.class)).put(kind, micros);
         figures.add(Measurement.single(kind.title + ", CPU", layout, micros, "us"));
-        figures.add(Measurement.single(kind.title, layout, (double) count / seconds, "1/s"));
+        figures.add(Measurement.single(kind.title, layout, count / seconds, "1/s"));
       }
       figures.add(Measurement.single("recall of the vector search", layout, work.recall(), ""));
       work.verify();

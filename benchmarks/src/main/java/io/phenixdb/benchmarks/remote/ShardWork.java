@@ -16,6 +16,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.postgresql.PGConnection;
@@ -209,11 +210,27 @@ SELECT id FROM item WHERE MATCH (words) AGAINST ('w' || :a) ORDER BY MATCH (word
     return Pgbench.run(server, options).transactions();
   }
 
-  /** Returns the thousands of rows. */
+  /** Empties the table of {@link Kind#COPY}. */
+  void truncateCopied() throws SQLException {
+    try (Statement statement = connection.createStatement()) {
+      statement.execute("TRUNCATE event");
+    }
+    copiedRows = 0;
+  }
+
+  /** Copies until the table has some rows, and returns the thousands that were added. */
+  long copyUpTo(long rows) throws IOException, SQLException {
+    return copyWhile(() -> copiedRows < rows);
+  }
+
   private long copy(int seconds) throws IOException, SQLException {
-    long first = copiedRows;
     long end = System.nanoTime() + seconds * 1_000_000_000L;
-    while (System.nanoTime() - end < 0) {
+    return copyWhile(() -> System.nanoTime() - end < 0);
+  }
+
+  private long copyWhile(BooleanSupplier condition) throws IOException, SQLException {
+    long first = copiedRows;
+    while (condition.getAsBoolean()) {
       StringBuilder rows = new StringBuilder();
       for (int row = 0; row < COPIED_ROWS; row++, copiedRows++) {
         rows.append(copiedRows).append('\t').append(copiedRows % accounts);
