@@ -7,10 +7,12 @@ import io.phenixdb.benchmarks.suite.Benchmark;
 import io.phenixdb.benchmarks.suite.Workbench;
 import java.util.ArrayList;
 import java.util.EnumMap;
+import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.concurrent.Callable;
 
 /**
  * The CPU time of a transaction on all nodes of a cluster together, beside that on one server. 32
@@ -150,25 +152,28 @@ public final class ShardCostBenchmark implements Benchmark {
       }
     }
 
+    /** {@code COPY} comes last, because its checkpoints go on after it. */
     private void measure(String layout, ShardWork work) throws Exception {
-      work.truncateCopied();
-      ServerCpu cpu = new ServerCpu();
-      for (Kind kind : Kind.values()) {
-        long before = cpu.micros();
-        long start = System.nanoTime();
-        long count =
-            kind == Kind.COPY
-                ? work.copyUpTo(quick ? QUICK_COPY_ROWS : MEASURED_COPY_ROWS)
-                : work.run(kind, CLIENTS, quick ? 1 : MEASURED_SECONDS);
-        double seconds = (System.nanoTime() - start) / 1e9;
-        double micros = (double) (cpu.micros() - before) / count;
-        bench.say(String.format(Locale.ROOT, "%s, %s: %.0f us", layout, kind.title, micros));
-        costs.computeIfAbsent(layout, _ -> new EnumMap<>(Kind.class)).put(kind, micros);
-        figures.add(Measurement.single(kind.title + ", CPU", layout, micros, "us"));
-        figures.add(Measurement.single(kind.title, layout, count / seconds, "1/s"));
+      for (Kind kind : EnumSet.complementOf(EnumSet.of(Kind.COPY))) {
+        measure(layout, kind, () -> work.run(kind, CLIENTS, quick ? 1 : MEASURED_SECONDS));
       }
       figures.add(Measurement.single("recall of the vector search", layout, work.recall(), ""));
+      work.startCopyTable();
+      measure(layout, Kind.COPY, () -> work.copyUpTo(quick ? QUICK_COPY_ROWS : MEASURED_COPY_ROWS));
       work.verify();
+    }
+
+    private void measure(String layout, Kind kind, Callable<Long> transactions) throws Exception {
+      ServerCpu cpu = new ServerCpu();
+      long before = cpu.micros();
+      long start = System.nanoTime();
+      long count = transactions.call();
+      double seconds = (System.nanoTime() - start) / 1e9;
+      double micros = (double) (cpu.micros() - before) / count;
+      bench.say(String.format(Locale.ROOT, "%s, %s: %.0f us", layout, kind.title, micros));
+      costs.computeIfAbsent(layout, _ -> new EnumMap<>(Kind.class)).put(kind, micros);
+      figures.add(Measurement.single(kind.title + ", CPU", layout, micros, "us"));
+      figures.add(Measurement.single(kind.title, layout, count / seconds, "1/s"));
     }
 
     void compare(Kind kind, String layout, String base, Goal goal) {

@@ -99,9 +99,11 @@ SELECT id FROM item WHERE MATCH (words) AGAINST ('w' || :a) ORDER BY MATCH (word
   private final DatabaseServer server;
   private final Connection connection;
   private final Path folder;
+  private final String distributed;
   private final int accounts;
   private final int items;
   private final Map<Kind, Long> done = new EnumMap<>(Kind.class);
+  private int copyTables;
   private long copiedRows;
 
   /** Creates the tables. */
@@ -112,19 +114,19 @@ SELECT id FROM item WHERE MATCH (words) AGAINST ('w' || :a) ORDER BY MATCH (word
     this.accounts = bench.scale().isQuick() ? 2_000 : 100_000;
     this.items = accounts / 2;
     this.connection = DriverManager.getConnection(server.url());
-    String distributed = sharded ? " DISTRIBUTED BY (id)" : "";
+    this.distributed = sharded ? " DISTRIBUTED BY (id)" : "";
     try (Statement statement = connection.createStatement()) {
       for (String table :
           List.of(
               "account (id INT PRIMARY KEY, balance BIGINT, visits BIGINT)",
-              "member (id BIGINT PRIMARY KEY, card BIGINT UNIQUE)",
-              "event (id BIGINT PRIMARY KEY, account INT, note TEXT)")) {
+              "member (id BIGINT PRIMARY KEY, card BIGINT UNIQUE)")) {
         statement.execute("CREATE TABLE " + table + distributed);
       }
       statement.execute(
           "INSERT INTO account SELECT x, 0, 0 FROM generate_series(1, " + accounts + ") g (x)");
       createItems(statement, sharded);
     }
+    startCopyTable();
   }
 
   /** Items with a vector in one of 100 clusters, and with links to other items. */
@@ -210,12 +212,19 @@ SELECT id FROM item WHERE MATCH (words) AGAINST ('w' || :a) ORDER BY MATCH (word
     return Pgbench.run(server, options).transactions();
   }
 
-  /** Empties the table of {@link Kind#COPY}. */
-  void truncateCopied() throws SQLException {
-    try (Statement statement = connection.createStatement()) {
-      statement.execute("TRUNCATE event");
-    }
+  /** Creates an empty table, which {@link Kind#COPY} fills from now on. */
+  void startCopyTable() throws SQLException {
+    copyTables++;
     copiedRows = 0;
+    try (Statement statement = connection.createStatement()) {
+      statement.execute(
+          "CREATE TABLE %s (id BIGINT PRIMARY KEY, account INT, note TEXT)%s"
+              .formatted(copyTable(), distributed));
+    }
+  }
+
+  private String copyTable() {
+    return "event" + copyTables;
   }
 
   /** Copies until the table has some rows, and returns the thousands that were added. */
@@ -239,7 +248,7 @@ SELECT id FROM item WHERE MATCH (words) AGAINST ('w' || :a) ORDER BY MATCH (word
       connection
           .unwrap(PGConnection.class)
           .getCopyAPI()
-          .copyIn("COPY event FROM STDIN", new StringReader(rows.toString()));
+          .copyIn("COPY " + copyTable() + " FROM STDIN", new StringReader(rows.toString()));
     }
     return (copiedRows - first) / 1_000;
   }
@@ -249,7 +258,7 @@ SELECT id FROM item WHERE MATCH (words) AGAINST ('w' || :a) ORDER BY MATCH (word
     require("SELECT SUM(balance) FROM account", 0);
     require("SELECT SUM(visits) FROM account", done.getOrDefault(Kind.UPDATE, 0L));
     require("SELECT COUNT(DISTINCT card) FROM member", done.getOrDefault(Kind.INSERT, 0L));
-    require("SELECT COUNT(*) FROM event", copiedRows);
+    require("SELECT COUNT(*) FROM " + copyTable(), copiedRows);
     require(
         "SELECT count(*) FROM GRAPH_TABLE (web MATCH (x WHERE x.id = 7)-[]->{2,2}(y) COLUMNS (y.id))",
         LINKS * LINKS);
