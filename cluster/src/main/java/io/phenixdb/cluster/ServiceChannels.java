@@ -6,12 +6,16 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Channels to named services of other nodes. The first message of a channel names the caller and
  * the service. Thread-safe.
  */
 final class ServiceChannels {
+  private static final Logger LOGGER = LoggerFactory.getLogger(ServiceChannels.class);
+
   private final String self;
   private final Map<String, Function<NodeChannel, NodeChannel.Receiver>> services =
       new ConcurrentHashMap<>();
@@ -55,6 +59,9 @@ final class ServiceChannels {
 
   /** Ends the channels from and to a node that does not respond. */
   void endAll(String node) {
+    if (open.containsValue(node)) {
+      LOGGER.warn("closing the connections to node {}, which does not respond", node);
+    }
     open.forEach((channel, other) -> {
       if (other.equals(node)) {
         channel.end("node " + node + " does not respond");

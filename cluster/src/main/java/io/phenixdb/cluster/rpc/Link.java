@@ -18,12 +18,15 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * One side of a channel between two nodes, which carries the conversations that one of them opens.
  * Every message carries its sender's clock. Thread-safe.
  */
 final class Link implements NodeChannel.Receiver {
+  private static final Logger LOGGER = LoggerFactory.getLogger(Link.class);
   private static final int VERSION = 1;
 
   /** The first revision whose channels take several messages in one chunk. */
@@ -173,6 +176,8 @@ final class Link implements NodeChannel.Receiver {
   /** Silence is counted in beats, so that a pause of this process is not blamed on the other. */
   void beat() {
     if (silentBeats.incrementAndGet() > MAX_SILENT_BEATS) {
+      LOGGER.warn(
+          "closing the connection to {}, which has missed {} heartbeats", peer, MAX_SILENT_BEATS);
       end("it does not respond");
     } else {
       send(Kind.HEARTBEAT, 0, _ -> {});
@@ -192,6 +197,9 @@ final class Link implements NodeChannel.Receiver {
       node.clock().observe(in.getLong());
       dispatch(kind, in.getVarLong(), in);
     } catch (RuntimeException e) {
+      if (!node.isClosed()) {
+        LOGGER.warn("closing the connection to {}, whose message cannot be processed", peer, e);
+      }
       end(String.valueOf(e.getMessage()));
     }
   }

@@ -16,6 +16,8 @@ import io.phenixdb.storage.runtime.protocol.WireName;
 import io.phenixdb.storage.shard.wire.Codecs;
 import io.phenixdb.storage.table.state.HybridClock;
 import io.phenixdb.storage.table.state.QuorumWait;
+import java.io.ByteArrayOutputStream;
+import java.nio.charset.Charset;
 import java.time.Clock;
 import java.util.Arrays;
 import java.util.HexFormat;
@@ -26,6 +28,10 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
+import java.util.logging.Handler;
+import java.util.logging.Logger;
+import java.util.logging.SimpleFormatter;
+import java.util.logging.StreamHandler;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -250,6 +256,27 @@ class ConversationTest {
     assertEquals(SqlState.SERIALIZATION_FAILURE, stateOf(() -> service.plusOne(() -> 1)));
     released.join();
     assertEquals(2, open().plusOne(() -> 1));
+  }
+
+  @Test
+  void theNodeThatDropsAConnectionLogsWhy() {
+    ByteArrayOutputStream log = new ByteArrayOutputStream();
+    Handler handler = new StreamHandler(log, new SimpleFormatter());
+    Logger logger = Logger.getLogger(Link.class.getName());
+    logger.addHandler(handler);
+    try (NodeChannel channel = wire.call("server", "rpc", new Link(client, "server"))) {
+      channel.send(new byte[] {99});
+      assertEquals(2, open().plusOne(() -> 1));
+      for (int beat = 0; beat < 10; beat++) {
+        client.beat();
+      }
+    } finally {
+      logger.removeHandler(handler);
+      handler.close();
+    }
+    String text = log.toString(Charset.defaultCharset());
+    assertTrue(text.contains("an unknown protocol version"), text);
+    assertTrue(text.contains("which has missed 8 heartbeats"), text);
   }
 
   @Test
