@@ -12,8 +12,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Removes what a power failure has left of an unfinished write at the end of the Raft log. Ratis
- * fills its files with zeros in advance, and takes a partial entry before them for corruption.
+ * Removes what a crash has left after the last entry of the Raft log. Ratis fills its files with
+ * zeros in advance, and takes a partial entry before them for corruption.
  *
  * <p>A file is an 8-byte header and entries: a varint length, the entry, and a big-endian CRC-32C
  * of both. An entry is acknowledged only after it was synced, so a torn one can be removed. The
@@ -25,7 +25,10 @@ import org.slf4j.LoggerFactory;
  *       the sectors of one write in any order.
  * </ul>
  *
- * <p>Everything else is damage and stays for Ratis to report. Stateless.
+ * <p>Everything else is damage and stays for Ratis to report.
+ *
+ * <p>The zeros after the last entry are removed too. Ratis reads them with the buffer of its
+ * largest entry, and fails when they overrun the mark of its stream. Stateless.
  */
 final class TornTail {
   private static final Logger LOGGER = LoggerFactory.getLogger(TornTail.class);
@@ -41,7 +44,8 @@ final class TornTail {
   private TornTail() {}
 
   /**
-   * Truncates the open file of a log that is not in use, if its end is torn.
+   * Truncates the open file of a log that is not in use, to its valid entries, unless it is
+   * damaged.
    *
    * @param appliedIndex the last entry that the database has applied
    */
@@ -68,14 +72,17 @@ final class TornTail {
       offset = end;
       index++;
     }
-    if (isZero(bytes, offset, bytes.length) || index <= appliedIndex || !isTorn(bytes, offset)) {
+    boolean padded = isZero(bytes, offset, bytes.length);
+    if (offset >= bytes.length || (!padded && (index <= appliedIndex || !isTorn(bytes, offset)))) {
       return;
     }
     try (FileChannel channel = FileChannel.open(file, StandardOpenOption.WRITE)) {
       channel.truncate(offset);
       channel.force(true);
     }
-    LOGGER.warn("removed a torn write from {}: entry {} at offset {}", file, index, offset);
+    if (!padded) {
+      LOGGER.warn("removed a torn write from {}: entry {} at offset {}", file, index, offset);
+    }
   }
 
   private static boolean isTorn(byte[] bytes, int invalid) {

@@ -10,6 +10,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.Arrays;
+import java.util.List;
+import java.util.OptionalInt;
 import java.util.Random;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 import org.apache.ratis.proto.RaftProtos.StateMachineLogEntryProto;
@@ -70,18 +72,55 @@ class TornTailTest {
               log, Math.max(synced, sector * SECTOR_BYTES), (sector + 1) * SECTOR_BYTES, (byte) 0);
         }
       }
-      boolean nothingArrived = lost == synced / SECTOR_BYTES && seed % 2 == 0;
-      assertEquals(
-          nothingArrived ? log.length : synced,
-          sizeAfterRemoval(log, FIRST_INDEX + 1),
-          "seed " + seed);
+      assertEquals(synced, sizeAfterRemoval(log, FIRST_INDEX + 1), "seed " + seed);
+    }
+  }
+
+  @Test
+  void theZerosAfterTheLastEntryAreRemovedEvenIfAllEntriesAreApplied() throws IOException {
+    byte[] entries = log(new Random(1), 900, NodeServer.MAX_ENTRY_BYTES);
+    byte[] padded = Arrays.copyOf(entries, entries.length + (2 << 20));
+    assertEquals(entries.length, sizeAfterRemoval(padded, FIRST_INDEX + 1));
+  }
+
+  @Test
+  @Tag("long")
+  void everyGroupStartsWithZerosAfterALargeEntryAndIsReadyOnlyOnceItIsOpen() throws IOException {
+    try (LocalNodes nodes = new LocalNodes(folder, 1, 4096)) {
+      nodes.openTogether(0);
+      nodes.write("ALTER DATABASE ADD SHARDS 1");
+      nodes.write("CREATE TABLE t (id INT PRIMARY KEY, body TEXT) DISTRIBUTED BY (id)");
+      nodes.write("CREATE TABLE home (body TEXT)");
+      nodes.write("INSERT INTO t VALUES (1, repeat('x', 1600000))");
+      nodes.write("INSERT INTO home VALUES (repeat('x', 1600000))");
+      nodes.close();
+      List<Path> open =
+          nodes.files(0, "").stream()
+              .filter(file -> file.toString().contains("log_inprogress_"))
+              .toList();
+      assertEquals(2, open.size());
+      for (Path file : open) {
+        Files.write(file, new byte[5 << 20], StandardOpenOption.APPEND);
+      }
+      nodes.openTogether(0);
+      LocalNodes.waitUntil(() -> nodes.shards(0).unavailableGroup().isEmpty());
+      nodes.waitForCount(0, "t, home WHERE t.body = home.body", 1);
+
+      nodes.close();
+      for (Path file : nodes.files(0, "")) {
+        if (file.startsWith(nodes.data(0).resolve("shards")) && file.endsWith("MANIFEST.json")) {
+          Files.writeString(file, "damaged");
+        }
+      }
+      nodes.openTogether(0);
+      LocalNodes.waitUntil(() -> nodes.database(0).engine().isCurrent());
+      assertEquals(OptionalInt.of(1), nodes.shards(0).unavailableGroup());
     }
   }
 
   @Test
   void damageIsLeftForRatisToReport() throws IOException {
     byte[] whole = Arrays.copyOf(log(new Random(1), 900, 2000, 900), 8_192);
-    assertEquals(whole.length, sizeAfterRemoval(whole, -1));
     for (int offset : new int[] {8, 9, 100, 1500}) {
       byte[] flipped = whole.clone();
       flipped[offset] ^= 0x20;

@@ -3,6 +3,7 @@ package io.phenixdb.server.monitoring;
 import io.phenixdb.storage.engine.NodeRecovery;
 import io.phenixdb.storage.engine.StorageEngine;
 import io.phenixdb.storage.error.DatabaseException;
+import java.util.OptionalInt;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -40,7 +41,14 @@ public final class HealthChecks {
     if (notHealthy() instanceof String why) {
       return why;
     }
-    return engine.isCurrent() ? null : "this node has no leader, or has not caught up with it";
+    if (!engine.isCurrent()) {
+      return "this node has no leader, or has not caught up with it";
+    }
+    OptionalInt group = engine.shards().unavailableGroup();
+    return group.isEmpty()
+        ? null
+        : "group %s has no leader, or its replica on this node has not caught up"
+            .formatted(group.getAsInt());
   }
 
   private @Nullable String failedLog() {

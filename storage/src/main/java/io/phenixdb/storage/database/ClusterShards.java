@@ -24,7 +24,9 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalInt;
 import java.util.function.UnaryOperator;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /** The shards of a database in a cluster, for one opening of a node's shard 0. Thread-safe. */
@@ -109,6 +111,17 @@ final class ClusterShards implements ShardControl {
   @Override
   public @Nullable String leader(int shard) {
     return hosting.leader(shard);
+  }
+
+  @Override
+  public OptionalInt unavailableGroup() {
+    return IntStream.rangeClosed(1, set.count()).filter(group -> !isAvailable(group)).findFirst();
+  }
+
+  private boolean isAvailable(int group) {
+    return leader(group) != null
+        && (!replicas(group).contains(self())
+            || (replica(group) instanceof StorageDatabase engine && engine.isCurrent()));
   }
 
   private boolean hasShards() {

@@ -7,6 +7,7 @@ import io.phenixdb.storage.engine.report.ShardReplica;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
 import java.util.List;
+import java.util.OptionalInt;
 import org.jspecify.annotations.Nullable;
 
 /** Adds shards to a database and moves rows between them. Thread-safe. */
@@ -66,6 +67,14 @@ public interface ShardControl {
    */
   default List<String> replicas(int group) {
     return List.of();
+  }
+
+  /**
+   * The first group from 1 on that has no leader, or whose replica on this node is not open or has
+   * not caught up; none outside a cluster. It may wait briefly for the leaders.
+   */
+  default OptionalInt unavailableGroup() {
+    return OptionalInt.empty();
   }
 
   /** Asks the nodes for the state of all replicas; none outside a cluster or without shards. */
