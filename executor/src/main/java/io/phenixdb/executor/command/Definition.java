@@ -63,6 +63,7 @@ final class Definition {
   /** Changes the transaction's catalog. */
   void apply(List<CatalogChange> changes) {
     changes.forEach(context.activity()::begins);
+    context.lockRoles(changes);
     changes.forEach(this::add);
 
     ShardCommands.follow(changes, context);

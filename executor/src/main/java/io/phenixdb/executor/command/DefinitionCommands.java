@@ -105,14 +105,6 @@ final class DefinitionCommands {
     boolean keepsKey = dropsSchemaWithoutShredding(change, context);
     AccessControl before = context.transaction().catalog().access();
     definition.apply(change.changes().stream().map(this::asked).toList());
-    List<CatalogChange> ofRoles =
-        change.changes().stream()
-            .filter(each ->
-                each instanceof CatalogChange.PutRole || each instanceof CatalogChange.DropRole)
-            .toList();
-    if (!ofRoles.isEmpty()) {
-      context.afterCommit(context.databases().share(context.databaseName(), ofRoles));
-    }
     AccessControl after = context.transaction().catalog().access();
     if ((before.isOpen() && !after.isOpen()) || (!before.needsLogin() && after.needsLogin())) {
       context.createdFirstRole();

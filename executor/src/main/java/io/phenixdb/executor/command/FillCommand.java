@@ -50,6 +50,7 @@ final class FillCommand {
   /** Existing rows hold NULL until they are filled, so a NOT NULL column is nullable in between. */
   void run(Command.ChangeAndFill command) {
     command.changes().forEach(context.activity()::begins);
+    context.lockRoles(command.changes());
     if (command.constants().isEmpty() || !addWithoutFilling(command)) {
       boolean relaxed = false;
       for (CatalogChange each : command.changes()) {

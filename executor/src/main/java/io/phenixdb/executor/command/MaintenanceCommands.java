@@ -143,7 +143,7 @@ final class MaintenanceCommands {
   }
 
   Outcome rotateEncryptionKey(CommandContext context) {
-    context.engine().rotateEncryptionKey();
+    context.databases().rotateEncryptionKeys(context.databaseName());
     return Outcome.DONE;
   }
 

@@ -87,23 +87,21 @@ final class TokenCommands {
       // A token is a way to log in, so the first one turns authentication on.
       CatalogChange change =
           new CatalogChange.PutRole(Objects.requireNonNull(access.role(role)).requiringLogin());
-      context.transaction().change(change);
-      context.afterCommit(context.databases().share(context.databaseName(), List.of(change)));
+      change(change, context);
       context.createdFirstRole();
     }
     SignedTokens.Signed signed = SignedTokens.sign(name, role, expires, random);
-    context
-        .transaction()
-        .change(
-            new CatalogChange.PutToken(
-                new TokenDefinition(
-                    name,
-                    role,
-                    parent,
-                    expires,
-                    limits,
-                    signed.publicKey(),
-                    scram(signed.text(), role, access))));
+    change(
+        new CatalogChange.PutToken(
+            new TokenDefinition(
+                name,
+                role,
+                parent,
+                expires,
+                limits,
+                signed.publicKey(),
+                scram(signed.text(), role, access))),
+        context);
     return Outcome.rows(
         ResultRows.ofText(
             COLUMNS.size(),
@@ -136,6 +134,11 @@ final class TokenCommands {
     return user.equals(role)
         || access.isSuperuser(user)
         || (access.role(role) instanceof RoleDefinition managed && access.manages(user, managed));
+  }
+
+  private static void change(CatalogChange change, CommandContext context) {
+    context.lockRoles(List.of(change));
+    context.transaction().change(change);
   }
 
   private List<Object> values(Command.CreateToken create, ExecutionContext execution) {

@@ -18,10 +18,13 @@ import io.phenixdb.planner.catalog.context.PlanningContext;
 import io.phenixdb.planner.plan.command.Command;
 import io.phenixdb.planner.plan.command.PlannedStatement;
 import io.phenixdb.planner.plan.command.Substatement;
+import io.phenixdb.storage.catalog.CatalogChange;
 import io.phenixdb.storage.catalog.ConstraintModes;
 import io.phenixdb.storage.engine.IsolationLevel;
+import io.phenixdb.storage.engine.LockWait;
 import io.phenixdb.storage.engine.StorageEngine;
 import io.phenixdb.storage.engine.Transaction;
+import java.util.List;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
@@ -236,5 +239,15 @@ final class SessionCommandContext implements CommandContext {
   @Override
   public void afterCommit(Runnable step) {
     transactions.afterCommit(step);
+  }
+
+  @Override
+  public void lockRoles(List<CatalogChange> changes) {
+    LockWait wait = session.resources().lockWaits().ofRunning(activity().cancellation());
+    if (databases().lockRoles(databaseName(), session.id(), changes, wait)
+        instanceof Databases.RoleLock lock) {
+      transactions.kept().onRelease(lock::release);
+      transactions.afterCommit(lock::share);
+    }
   }
 }

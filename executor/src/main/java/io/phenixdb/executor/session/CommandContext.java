@@ -11,9 +11,11 @@ import io.phenixdb.planner.plan.command.Command;
 import io.phenixdb.planner.plan.command.PlannedStatement;
 import io.phenixdb.planner.plan.command.Substatement;
 import io.phenixdb.planner.statement.definition.ConstantTexts;
+import io.phenixdb.storage.catalog.CatalogChange;
 import io.phenixdb.storage.engine.IsolationLevel;
 import io.phenixdb.storage.engine.StorageEngine;
 import io.phenixdb.storage.engine.Transaction;
+import java.util.List;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
@@ -42,6 +44,12 @@ public interface CommandContext {
 
   /** Has a step taken when the transaction has committed. */
   void afterCommit(Runnable step);
+
+  /**
+   * Locks the roles that some changes alter or use until the transaction ends. Its commit repeats
+   * the changes of roles in the other databases of the server.
+   */
+  void lockRoles(List<CatalogChange> changes);
 
   /** What is set for all sessions. */
   SystemSettings systemSettings();

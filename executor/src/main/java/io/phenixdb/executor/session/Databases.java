@@ -1,6 +1,7 @@
 package io.phenixdb.executor.session;
 
 import io.phenixdb.storage.catalog.CatalogChange;
+import io.phenixdb.storage.engine.LockWait;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -34,10 +35,29 @@ public interface Databases {
   void drop(String name, boolean force, Runnable check);
 
   /**
-   * Prepares to repeat changes of roles in all databases but one; 2BP01 when one of them needs a
-   * role that is dropped.
+   * Locks the roles that some catalog changes of a session alter or use, against the sessions of
+   * other databases.
    *
-   * @return what repeats them, once they are committed
+   * @return null if the changes concern no role
+   * @throws DatabaseException 55P03 when the wait is too long, 2BP01 when another database needs a
+   *     role that is dropped
    */
-  Runnable share(String source, List<CatalogChange> changes);
+  @Nullable RoleLock lockRoles(
+      String database, long sessionId, List<CatalogChange> changes, LockWait wait);
+
+  /** The roles that a transaction has locked. */
+  interface RoleLock {
+    /** Repeats the changes of roles in all other databases, once they are committed. */
+    void share();
+
+    /** Releases the roles. Called once, when the changes are shared or undone. */
+    void release();
+  }
+
+  /**
+   * Has the newest master key take over in a database, and in all others with the same master keys.
+   *
+   * @throws DatabaseException 55000 when it is not encrypted, or all use the newest key already
+   */
+  void rotateEncryptionKeys(String database);
 }

@@ -210,4 +210,46 @@ class SeveralDatabasesTest {
       assertFilled(twin);
     }
   }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"", ";database=shop"})
+  void rotatingTheMasterKeyCoversAllDatabases(String where) throws Exception {
+    Path file = Files.writeString(folder.resolve("master.key"), "A".repeat(43) + "=\n");
+    String newer = "B".repeat(42) + "A=\n";
+    String rotate = "ALTER DATABASE ROTATE ENCRYPTION KEY";
+    try (Connection main = open(";encryptionKey=" + file)) {
+      fill(main);
+      Answers.run(main, "CREATE SCHEMA s", "CREATE DATABASE shop TEMPLATE db");
+      Answers.run(main, "CREATE DATABASE closed TEMPLATE shop");
+    }
+    Files.writeString(file, Files.readString(file) + newer);
+    try (Connection connection = open(where)) {
+      Answers.run(connection, rotate);
+      assertEquals("55000", state(connection, rotate));
+    }
+    Files.writeString(file, newer);
+    for (String name : List.of("db", "shop", "closed")) {
+      try (Connection each = open(";database=" + name)) {
+        assertFilled(each);
+      }
+    }
+  }
+
+  @Test
+  void aRestoredFolderIsNeitherAdoptedNorReplacedByANewDatabase() throws SQLException {
+    Path backup = folder.resolve("backup");
+    try (Connection main = open("")) {
+      fill(main);
+      Answers.run(
+          main,
+          "BACKUP DATABASE TO '%s'".formatted(backup),
+          "RESTORE DATABASE FROM '%s' TO '%s'"
+              .formatted(backup, folder.resolve("db/databases/shop")));
+      assertEquals("42P04", state(main, "CREATE DATABASE shop"));
+      assertEquals("42P04", state(main, "CREATE DATABASE shop TEMPLATE db"));
+    }
+    try (Connection shop = open(";database=shop")) {
+      assertFilled(shop);
+    }
+  }
 }

@@ -243,6 +243,11 @@ abstract class ForwardingEngine implements StorageEngine {
   }
 
   @Override
+  public boolean hasOlderMasterKey() {
+    return call(engine -> engine.hasOlderMasterKey());
+  }
+
+  @Override
   public void rotateEncryptionKey() {
     run(engine -> engine.rotateEncryptionKey());
   }

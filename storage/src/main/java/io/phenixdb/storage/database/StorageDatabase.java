@@ -580,6 +580,11 @@ final class StorageDatabase implements StorageEngine, ShardEngine {
   }
 
   @Override
+  public boolean hasOlderMasterKey() {
+    return parts.encryption().hasOlderMasterKey();
+  }
+
+  @Override
   public void rotateEncryptionKey() {
     checkWritable();
     parts.encryption().rotate();

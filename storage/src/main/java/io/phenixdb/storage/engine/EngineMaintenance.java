@@ -68,6 +68,9 @@ public interface EngineMaintenance {
    */
   void rotateEncryptionKey();
 
+  /** Whether the database is encrypted, and a newer master key than its own exists. */
+  boolean hasOlderMasterKey();
+
   /**
    * Hurries the background until a vector index has arranged as many vectors as it holds now, so
    * that searches no longer rank them one by one. Commits continue meanwhile. Returns earlier when

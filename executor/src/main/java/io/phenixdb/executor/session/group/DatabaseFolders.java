@@ -2,6 +2,8 @@ package io.phenixdb.executor.session.group;
 
 import static java.util.Objects.requireNonNull;
 
+import io.phenixdb.storage.error.DatabaseException;
+import io.phenixdb.storage.error.SqlState;
 import io.phenixdb.storage.log.manifest.ManifestFile;
 import io.phenixdb.storage.runtime.file.DiskFailure;
 import io.phenixdb.storage.runtime.file.LocalDisk;
@@ -56,6 +58,16 @@ record DatabaseFolders(Path root) {
         .filter(folder -> !isWork(folder) && Files.exists(folder.resolve(ManifestFile.NAME)))
         .map(folder -> URLDecoder.decode(folder.getFileName().toString(), StandardCharsets.UTF_8))
         .toList();
+  }
+
+  /** Raises 42P04 if the folder of a name has a database, such as one that was restored into it. */
+  void requireUnused(String name) {
+    if (Files.exists(of(name).resolve(ManifestFile.NAME))) {
+      throw new DatabaseException(
+          SqlState.DUPLICATE_DATABASE,
+          "%s holds a database already; restart the server to open it, or remove the folder"
+              .formatted(of(name)));
+    }
   }
 
   private static boolean isWork(Path folder) {

@@ -14,6 +14,7 @@ import io.phenixdb.storage.catalog.access.SecuredObject;
 import io.phenixdb.storage.database.DatabaseFiles;
 import io.phenixdb.storage.delta.HotShare;
 import io.phenixdb.storage.engine.BranchSource;
+import io.phenixdb.storage.engine.LockWait;
 import io.phenixdb.storage.engine.OperationOptions;
 import io.phenixdb.storage.engine.StorageEngine;
 import io.phenixdb.storage.engine.StorageOptions;
@@ -21,6 +22,7 @@ import io.phenixdb.storage.engine.report.EncryptionState;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.IdentityHashMap;
 import java.util.List;
@@ -50,6 +52,8 @@ public final class DatabaseGroup implements Databases {
 
   private static final long PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(10);
 
+  private static final Duration ROLE_PATIENCE = Duration.ofSeconds(10);
+
   private final Database main;
   private final String mainName;
   private final SessionRegistry sessions;
@@ -62,6 +66,7 @@ public final class DatabaseGroup implements Databases {
   /** By template, what its branches have planned. Guarded by the lock. */
   private final Map<Database, PlanCache> branchPlans = new IdentityHashMap<>();
 
+  private final RoleLocks roleLocks = new RoleLocks(() -> !others.isEmpty(), ROLE_PATIENCE);
   private final ReentrantLock lock = new ReentrantLock();
   private boolean closed;
 
@@ -151,7 +156,8 @@ public final class DatabaseGroup implements Databases {
     StorageOptions own = options.storage();
     HotShare share =
         own.hotMemory().share() instanceof HotShare first ? first.sibling() : new HotShare();
-    OperationOptions operations = OperationOptions.defaults().withEncryptionKey(masterKeys());
+    OperationOptions operations =
+        OperationOptions.defaults().withEncryptionKey(masterKeys(main.engine()));
 
     StorageOptions storage =
         new StorageOptions(
@@ -191,8 +197,8 @@ public final class DatabaseGroup implements Databases {
     }
   }
 
-  private String masterKeys() {
-    return main.engine().encryption() instanceof EncryptionState state ? state.masterKeys() : "";
+  private static String masterKeys(StorageEngine engine) {
+    return engine.encryption() instanceof EncryptionState state ? state.masterKeys() : "";
   }
 
   private void stop(String name, Open database) {
@@ -209,27 +215,44 @@ public final class DatabaseGroup implements Databases {
   public void create(
       String name, @Nullable String template, @Nullable String owner, Runnable check) {
     requireChangeable();
-    var unused =
-        locked(() -> {
-          if (isMain(name) || others.contains(name)) {
-            throw new DatabaseException(
-                SqlState.DUPLICATE_DATABASE, "database \"" + name + "\" already exists");
-          }
-          Open created =
-              template == null
-                  ? start(name, DatabaseFiles::open, null)
-                  : branch(get(template), name, check);
-          try {
-            prepare(created.database().engine(), owner);
-          } catch (RuntimeException failure) {
-            stop(name, created);
-            delete(name);
-            throw failure;
-          }
-          open.put(name, created);
-          others.add(name);
-          return created;
-        });
+    // The owner must not be dropped meanwhile.
+    RoleLocks.Request request = new RoleLocks.Request(List.of(), Stream.ofNullable(owner).toList());
+    RoleLocks.Owner creator = ownerBesideSessions(name);
+    roleLocks.take(creator, request, LockWait.SLEEPING);
+    try {
+      var unused = locked(() -> add(name, template, owner, check));
+    } finally {
+      roleLocks.release(creator, request);
+    }
+  }
+
+  /** For the statement that creates or drops a database. No session has a negative id. */
+  private static RoleLocks.Owner ownerBesideSessions(String database) {
+    return new RoleLocks.Owner(database, -1);
+  }
+
+  private Open add(String name, @Nullable String template, @Nullable String owner, Runnable check) {
+    if (isMain(name) || others.contains(name)) {
+      throw new DatabaseException(
+          SqlState.DUPLICATE_DATABASE, "database \"" + name + "\" already exists");
+    }
+    if (folders != null) {
+      folders.requireUnused(name);
+    }
+    Open created =
+        template == null
+            ? start(name, DatabaseFiles::open, null)
+            : branch(get(template), name, check);
+    try {
+      prepare(created.database().engine(), owner);
+    } catch (RuntimeException failure) {
+      stop(name, created);
+      delete(name);
+      throw failure;
+    }
+    open.put(name, created);
+    others.add(name);
+    return created;
   }
 
   /** Opens a new database that shares the segments and index files of another. */
@@ -320,49 +343,99 @@ public final class DatabaseGroup implements Databases {
           others.remove(name);
           return name;
         });
-    // A later database of that name must not get the privileges on this one.
-    List<CatalogChange> changes =
-        main.engine().catalog().access().roles().stream()
-            .filter(role -> !role.traits().without(name).equals(role.traits()))
-            .<CatalogChange>map(
-                role -> new CatalogChange.PutRole(role.with(role.traits().without(name))))
-            .toList();
+    revokePrivilegesOn(name);
+  }
+
+  /** A later database of the same name must not get the privileges on a dropped one. */
+  private void revokePrivilegesOn(String name) {
+    RoleLocks.Request request = RoleLocks.Request.of(withoutPrivilegesOn(name));
+    RoleLocks.Owner dropper = ownerBesideSessions(name);
+    roleLocks.take(dropper, request, LockWait.SLEEPING);
+    try {
+      share(name, withoutPrivilegesOn(name)); // The roles may have changed during the wait.
+    } finally {
+      roleLocks.release(dropper, request);
+    }
+  }
+
+  private List<CatalogChange> withoutPrivilegesOn(String name) {
+    return main.engine().catalog().access().roles().stream()
+        .filter(role -> !role.traits().without(name).equals(role.traits()))
+        .<CatalogChange>map(
+            role -> new CatalogChange.PutRole(role.with(role.traits().without(name))))
+        .toList();
+  }
+
+  @Override
+  public @Nullable RoleLock lockRoles(
+      String database, long sessionId, List<CatalogChange> changes, LockWait wait) {
+    RoleLocks.Request request = RoleLocks.Request.of(changes);
+    if (request.isEmpty()) {
+      return null;
+    }
+    RoleLocks.Owner owner = new RoleLocks.Owner(database, sessionId);
+    roleLocks.take(owner, request, wait);
+    try {
+      requireDroppable(database, changes);
+    } catch (RuntimeException | Error failure) {
+      roleLocks.release(owner, request);
+      throw failure;
+    }
+    return new RoleLock() {
+      @Override
+      public void share() {
+        DatabaseGroup.this.share(database, SharedRoles.ofRoles(changes));
+      }
+
+      @Override
+      public void release() {
+        roleLocks.release(owner, request);
+      }
+    };
+  }
+
+  private void requireDroppable(String source, List<CatalogChange> changes) {
+    for (CatalogChange change : changes) {
+      if (change instanceof CatalogChange.DropRole drop) {
+        names().stream()
+            .filter(name -> !name.equals(source))
+            .forEach(name -> SharedRoles.requireDroppable(get(name), drop));
+      }
+    }
+  }
+
+  /** A database that is not open adopts the roles of the main one when it is opened. */
+  private void share(String source, List<CatalogChange> changes) {
     if (!changes.isEmpty()) {
-      SharedRoles.commit(main.engine(), changes);
-      share(mainName, changes).run();
+      var unused =
+          locked(() -> {
+            SharedRoles.repeat(
+                Stream.concat(Stream.of(main), open.values().stream().map(Open::database))
+                    .filter(database -> !database.name().equals(source))
+                    .toList(),
+                changes);
+            return source;
+          });
     }
   }
 
   @Override
-  public Runnable share(String source, List<CatalogChange> changes) {
-    if (changes.stream().anyMatch(CatalogChange.DropRole.class::isInstance)) {
-      for (String name : names()) {
-        try {
-          if (!name.equals(source)) {
-            var unused = get(name).engine().catalog().after(changes);
-          }
-        } catch (DatabaseException needed) {
-          throw new DatabaseException(
-              needed.state(), "in database " + name + ": " + needed.getMessage(), needed);
-        }
-      }
-    }
-    return others.isEmpty()
-        ? () -> {}
-        : () -> {
-          if (!source.equals(mainName)) {
-            SharedRoles.commit(main.engine(), changes);
-          }
-          // A database that is not open adopts the roles when it is opened.
-          var unused =
-              locked(() -> {
-                open.values()
-                    .forEach(other ->
-                        SharedRoles.adopt(
-                            other.database().engine(), main.engine().catalog().access()));
-                return source;
-              });
-        };
+  public void rotateEncryptionKeys(String database) {
+    StorageEngine own = get(database).engine();
+    String location = masterKeys(own);
+    var unused =
+        locked(() -> {
+          List<StorageEngine> outdated =
+              names().stream()
+                  .map(name -> get(name).engine())
+                  .filter(engine -> masterKeys(engine).equals(location))
+                  .filter(StorageEngine::hasOlderMasterKey)
+                  .toList();
+          // With nothing to do, the session's own engine raises the reason.
+          (outdated.isEmpty() ? List.of(own) : outdated)
+              .forEach(StorageEngine::rotateEncryptionKey);
+          return outdated;
+        });
   }
 
   /** Closes all databases but the main one. */

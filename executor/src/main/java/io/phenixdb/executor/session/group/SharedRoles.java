@@ -1,5 +1,6 @@
 package io.phenixdb.executor.session.group;
 
+import io.phenixdb.executor.session.Database;
 import io.phenixdb.storage.catalog.Catalog;
 import io.phenixdb.storage.catalog.CatalogChange;
 import io.phenixdb.storage.catalog.access.AccessControl;
@@ -51,11 +52,69 @@ final class SharedRoles {
     }
   }
 
+  /** Those of some changes that all databases share. */
+  static List<CatalogChange> ofRoles(List<CatalogChange> changes) {
+    return changes.stream()
+        .filter(
+            each -> each instanceof CatalogChange.PutRole || each instanceof CatalogChange.DropRole)
+        .toList();
+  }
+
+  /** Raises 2BP01 if a database needs a role. */
+  static void requireDroppable(Database database, CatalogChange.DropRole drop) {
+    Catalog catalog = database.engine().catalog();
+    try {
+      if (applies(drop, catalog)) {
+        var _ = catalog.access().withoutRole(drop.name()); // Raises 2BP01 for any owner.
+        var _ = catalog.after(List.of(drop));
+      }
+    } catch (DatabaseException needed) {
+      throw new DatabaseException(
+          needed.state(), "in database " + database.name() + ": " + needed.getMessage(), needed);
+    }
+  }
+
+  /** A role that is created and dropped in one transaction may be unknown to a database. */
+  private static boolean applies(CatalogChange change, Catalog catalog) {
+    return !(change instanceof CatalogChange.DropRole drop)
+        || catalog.access().role(drop.name()) != null;
+  }
+
+  /**
+   * Repeats committed changes in some databases. One that fails does not keep them from the others.
+   *
+   * @throws DatabaseException 08007, since any other SQLSTATE says that nothing was committed
+   */
+  static void repeat(List<Database> databases, List<CatalogChange> changes) {
+    DatabaseException first = null;
+    for (Database database : databases) {
+      try {
+        commit(database.engine(), changes);
+      } catch (DatabaseException failure) {
+        if (first == null) {
+          first =
+              new DatabaseException(
+                  SqlState.TRANSACTION_RESOLUTION_UNKNOWN,
+                  "the transaction is committed, but database %s lacks its changes of roles (%s); restart the server, and check pg_roles"
+                      .formatted(database.name(), failure.getMessage()),
+                  failure);
+        }
+      }
+    }
+    if (first != null) {
+      throw first;
+    }
+  }
+
   /** Makes changes in a transaction of their own. */
   static void commit(StorageEngine engine, List<CatalogChange> changes) {
     for (int run = 1; !changes.isEmpty(); run++) {
       try (Transaction transaction = engine.begin(IsolationLevel.SNAPSHOT, false)) {
-        changes.forEach(transaction::change);
+        for (CatalogChange change : changes) {
+          if (applies(change, transaction.catalog())) {
+            transaction.change(change);
+          }
+        }
         transaction.commit();
         return;
       } catch (DatabaseException failure) {

@@ -85,15 +85,18 @@ public final class TransactionEffects {
       return;
     }
     List<Notification> sent = new ArrayList<>();
-    if (committed) {
-      for (Effect effect : List.copyOf(effects)) {
-        effect.commit();
-        if (effect instanceof Sending sending) {
-          sent.add(sending.notification());
+    try {
+      if (committed) {
+        for (Effect effect : List.copyOf(effects)) {
+          effect.commit();
+          if (effect instanceof Sending sending) {
+            sent.add(sending.notification());
+          }
         }
       }
+    } finally {
+      rollbackTo(0); // Locks are released even if an effect of the commit has failed.
     }
-    rollbackTo(0);
     if (!sent.isEmpty()) {
       channels.send(sent);
     }

@@ -289,6 +289,11 @@ public final class Encryption {
     keys.rotate();
   }
 
+  /** Whether {@link #rotate} has something to do. */
+  public boolean hasOlderMasterKey() {
+    return keys != null && keys.hasOlderMasterKey();
+  }
+
   /** What people may know of it; null for a plain database. */
   public @Nullable EncryptionState state() {
     return keys == null

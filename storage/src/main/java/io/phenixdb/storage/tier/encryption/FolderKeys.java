@@ -168,6 +168,15 @@ final class FolderKeys {
     file = next;
   }
 
+  /** Whether the master keys have a newer one than that in use. */
+  boolean hasOlderMasterKey() {
+    return !isWrappedWith(MasterKeySources.open(location).wrap(data.shared()).masterKey());
+  }
+
+  private boolean isWrappedWith(String masterKey) {
+    return file.keys().stream().allMatch(key -> key.masterKey().equals(masterKey));
+  }
+
   /** Wraps everything again with the newest master key, unless that is in use already. */
   synchronized void rotate() {
     MasterKeys masterKeys = MasterKeySources.open(location);
@@ -176,7 +185,7 @@ final class FolderKeys {
             .map(key -> masterKeys.wrap(data.get((int) key.id(), EncryptionFile.NAME)))
             .toList();
     String newest = wrapped.getLast().masterKey();
-    if (file.keys().stream().allMatch(key -> key.masterKey().equals(newest))) {
+    if (isWrappedWith(newest)) {
       throw new DatabaseException(
           SqlState.OBJECT_NOT_IN_PREREQUISITE_STATE,
           "master key "
