@@ -41,6 +41,9 @@ import org.jspecify.annotations.Nullable;
  * {@link SessionEnvironment} and the {@link SessionResources}.
  */
 public final class EmbeddedSession implements TransactionalSession {
+  private static final String NOTIFICATIONS_LOST =
+      "the session was ended as it has missed notifications of another node";
+
   private final long id;
   private final SessionServices services;
   private final SessionStatus status;
@@ -101,6 +104,7 @@ public final class EmbeddedSession implements TransactionalSession {
     environment.options().begin();
     services.registry().add(status);
     token.watch();
+    inbox().onLoss(() -> Thread.ofVirtual().start(() -> status.end(NOTIFICATIONS_LOST)));
     requirePlace(identity.user());
   }
 
@@ -134,8 +138,13 @@ public final class EmbeddedSession implements TransactionalSession {
         new StatementRecorder(status, settings, services.registry().history()));
   }
 
+  @Override
+  public boolean holdsAdvisoryLocks() {
+    return resources.locks().holdsAny();
+  }
+
   private boolean hasStateAtLeader() {
-    return resources.temporaryTables().areCommitted() || resources.locks().holdsAny();
+    return resources.temporaryTables().areCommitted() || holdsAdvisoryLocks();
   }
 
   private void beforeCommit(Transaction transaction) {

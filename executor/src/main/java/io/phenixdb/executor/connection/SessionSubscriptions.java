@@ -5,7 +5,9 @@ import io.phenixdb.executor.expression.notification.Channels;
 import io.phenixdb.executor.expression.notification.Inbox;
 import io.phenixdb.executor.expression.notification.Notification;
 import io.phenixdb.executor.session.transaction.TransactionEffects;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** LISTEN and NOTIFY of one session; what they do waits for the transaction to commit. */
@@ -14,6 +16,9 @@ final class SessionSubscriptions implements SessionChannels {
   private final TransactionEffects effects;
   private final long sessionId;
   private final Inbox inbox = new Inbox();
+
+  /** What the open transaction sends. An equal notification is sent once. */
+  private final Set<Notification> pending = new HashSet<>();
 
   SessionSubscriptions(Channels channels, TransactionEffects effects, long sessionId) {
     this.channels = channels;
@@ -45,7 +50,18 @@ final class SessionSubscriptions implements SessionChannels {
 
   @Override
   public void send(String channel, String payload) {
-    effects.add(new TransactionEffects.Sending(new Notification(channel, payload, sessionId)));
+    Notification notification = new Notification(channel, payload, sessionId);
+    if (!pending.contains(notification)) {
+      long bytes = channels.reserve(notification);
+      pending.add(notification);
+      effects.add(
+          new TransactionEffects.Sending(
+              notification,
+              () -> {
+                pending.remove(notification);
+                channels.release(bytes);
+              }));
+    }
   }
 
   @Override
@@ -61,5 +77,6 @@ final class SessionSubscriptions implements SessionChannels {
   /** The session has ended. */
   void close() {
     channels.unlisten(null, inbox);
+    inbox.close();
   }
 }

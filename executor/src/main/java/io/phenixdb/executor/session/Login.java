@@ -52,7 +52,7 @@ public final class Login {
     this.rule = rule;
   }
 
-  /** Accepts the tokens of an identity provider from now on. */
+  /** Accepts the tokens of an identity provider. Called before the first client can log in. */
   public void trust(IdentityProvider trusted) {
     provider = trusted;
   }

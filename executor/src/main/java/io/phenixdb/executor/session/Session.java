@@ -160,6 +160,11 @@ public interface Session extends AutoCloseable {
     return new Inbox();
   }
 
+  /** Whether it holds an advisory lock on this node; callable from any thread. */
+  default boolean holdsAdvisoryLocks() {
+    return false;
+  }
+
   /** What runs now, open results included; callable from any thread. */
   Collection<StatementActivity> running();
 

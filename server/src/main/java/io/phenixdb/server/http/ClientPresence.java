@@ -57,6 +57,11 @@ final class ClientPresence {
     }
   }
 
+  /** Whether the client of a connection is known to be alive. */
+  boolean isPresent(String connectionId) {
+    return links.containsKey(connectionId);
+  }
+
   /** A request is being handled for the connection of an id. */
   void begins(SteadyConnection link, String connectionId) {
     answering.put(link, connectionId);

@@ -62,6 +62,7 @@ final class FlightPort {
         now.limits().statementMillis(),
         Math.min(now.maxRequestBytes(), HeapLimits.REQUEST_BYTES),
         now.idleConnection(),
+        now.silence(),
         now.drain());
   }
 

@@ -29,6 +29,7 @@ import io.phenixdb.storage.error.SqlState;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.net.URI;
+import java.time.Duration;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
@@ -96,6 +97,7 @@ public final class PhenixServer implements AutoCloseable {
   private final @Nullable Tracing tracing;
   private final ScheduledExecutorService expiry;
   private final @Nullable CertificateWatch certificates;
+  private final ClientPresence clients = new ClientPresence(this::endAbandoned, System::nanoTime);
   private final ClientRates rates = new ClientRates(System::nanoTime);
   private final SslContextFactory.@Nullable Server tlsContext;
   private final HeaderLogin login;
@@ -104,13 +106,17 @@ public final class PhenixServer implements AutoCloseable {
   private volatile @Nullable PostgresServer postgres;
   private final AtomicBoolean closed = new AtomicBoolean();
 
-  private PhenixServer(Database database, ServerOptions options) {
+  private PhenixServer(
+      Database database, ServerOptions options, OpenIdProvider.@Nullable Options provider) {
     this.database = database;
     this.settings = new ServerSettings(database.settings(), options, this::followSettings);
     this.host = options.host();
     this.secure = options.tls() != null;
     LoginRule rule = options.isLocal() ? LoginRule.SERVER : LoginRule.NETWORK;
     this.meta = new PhenixMeta(database, rule, this::connectionLimits);
+    if (provider != null) {
+      meta.login().trust(new OpenIdProvider(provider, database.clock()));
+    }
     this.login = new HeaderLogin(database, meta.login());
     this.flight =
         new FlightPort(settings::options, () -> meta.connectionCount() + postgresConnections());
@@ -130,7 +136,6 @@ public final class PhenixServer implements AutoCloseable {
     HttpConfiguration http = new HttpConfiguration();
     http.setSendServerVersion(false);
     http.setRequestHeaderSize(REQUEST_HEADER_BYTES);
-    ClientPresence clients = new ClientPresence(this::endAbandoned, System::nanoTime);
     ServerTls tls = options.tls();
     SslContextFactory.Server context = tls == null ? null : tls.contextFactory();
     this.tlsContext = context;
@@ -142,10 +147,7 @@ public final class PhenixServer implements AutoCloseable {
         new HandlerList(
             new FrameHandler(frames),
             new ConsoleApi(
-                database,
-                meta,
-                () -> settings.options().idleConnection(),
-                PhenixServer::watchBrowser),
+                database, meta, () -> settings.options().silence(), PhenixServer::watchBrowser),
             new SqlEndpoint(login, timeoutMillis),
             graphQl,
             new AvaticaEndpoint(new LocalService(meta))));
@@ -195,9 +197,9 @@ public final class PhenixServer implements AutoCloseable {
         Executors.newSingleThreadScheduledExecutor(
             runnable -> Thread.ofPlatform().daemon().name("phenix-expiry").unstarted(runnable));
     long periodMillis =
-        Math.clamp(options.idleConnection().toMillis() / 10, PRESENCE_MILLIS, MAX_EXPIRY_MILLIS);
+        Math.clamp(options.silence().toMillis() / 10, PRESENCE_MILLIS, MAX_EXPIRY_MILLIS);
     expiry.scheduleWithFixedDelay(
-        lasting(() -> meta.expireIdle(settings.options().idleConnection())),
+        lasting(() -> expireIdle(settings.options().silence())),
         periodMillis,
         periodMillis,
         TimeUnit.MILLISECONDS);
@@ -222,6 +224,14 @@ public final class PhenixServer implements AutoCloseable {
         Math.max(0, limits.connections() - postgresConnections() - flight.sessionCount()),
         limits.statements(),
         limits.statementMillis());
+  }
+
+  /** Without an idle limit, only connections end whose client may be gone and that hold no lock. */
+  void expireIdle(Duration silence) {
+    boolean unlimited = settings.options().idleConnection().isZero();
+    meta.expireIdle(
+        silence,
+        (id, session) -> unlimited && (clients.isPresent(id) || session.holdsAdvisoryLocks()));
   }
 
   private void checkPostgres() {
@@ -302,23 +312,28 @@ public final class PhenixServer implements AutoCloseable {
   /**
    * Starts a server with options that a program has chosen.
    *
-   * @throws DatabaseException as {@link #start(Database, ServerOptions, Function)}
+   * @throws DatabaseException as {@link #start(Database, ServerOptions, OpenIdProvider.Options,
+   *     Function)}
    */
   public static PhenixServer start(Database database, ServerOptions options) {
-    return start(database, options, name -> SettingSource.PROGRAM);
+    return start(database, options, null, name -> SettingSource.PROGRAM);
   }
 
   /**
-   * Starts a server.
+   * Starts a server. Its login is complete before any port opens.
    *
+   * @param provider whose OpenID Connect tokens all ports accept, or null
    * @param sources tells where an option comes from, by its name in the configuration file
    * @throws DatabaseException 28000 when it would listen to the network without TLS, or without a
    *     user in the database; 08006 when it cannot listen, such as on a port that is taken
    */
-  static PhenixServer start(
-      Database database, ServerOptions options, Function<String, SettingSource> sources) {
+  public static PhenixServer start(
+      Database database,
+      ServerOptions options,
+      OpenIdProvider.@Nullable Options provider,
+      Function<String, SettingSource> sources) {
     requireSafe(database, options);
-    PhenixServer started = new PhenixServer(database, options);
+    PhenixServer started = new PhenixServer(database, options, provider);
     try {
       started.settings.publish(sources);
       started.listen();
@@ -374,11 +389,6 @@ public final class PhenixServer implements AutoCloseable {
     return HttpConnection.getCurrentConnection() instanceof SteadyConnection link
         ? link.watch(connectionId)
         : () -> {};
-  }
-
-  /** Accepts the tokens of an OpenID Connect provider on all ports. */
-  public void trust(OpenIdProvider.Options provider) {
-    meta.login().trust(new OpenIdProvider(provider, database.clock()));
   }
 
   /** The port that it listens on. */

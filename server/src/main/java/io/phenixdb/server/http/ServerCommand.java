@@ -116,8 +116,8 @@ public final class ServerCommand implements Callable<Integer> {
 
   @Option(
       names = "--idle-minutes",
-      defaultValue = "60",
-      description = "when an unused connection is closed (default: ${DEFAULT-VALUE})")
+      defaultValue = "0",
+      description = "when an unused connection is closed, 0 for never (default: ${DEFAULT-VALUE})")
   private int idleMinutes;
 
   @Option(
@@ -296,10 +296,7 @@ public final class ServerCommand implements Callable<Integer> {
                 opener.apply(
                     new DatabaseOptions(
                         cluster.join(alone.storage(), enrolment), alone.memoryBytes())));
-        PhenixServer server = PhenixServer.start(database, options, this::source)) {
-      if (provider != null) {
-        server.trust(provider);
-      }
+        PhenixServer server = PhenixServer.start(database, options, provider, this::source)) {
       if (enrolment != null) {
         enrolment.countFailuresWith(() -> database.engine().upkeep().countFailure());
         enrolment.auditTo(

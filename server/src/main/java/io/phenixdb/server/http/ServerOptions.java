@@ -13,7 +13,8 @@ import org.jspecify.annotations.Nullable;
  * @param port 0 for any free one, up to 65,535
  * @param postgresPort for PostgreSQL's clients: 0 for any free one, {@link #NO_PORT} for none
  * @param maxRequestBytes longest request, 1 KiB to 2 GiB
- * @param idleConnection when a connection that is not heard of is closed, at least a second
+ * @param idleConnection when an unused connection is closed: at least a second, or zero to keep it
+ *     while its client is alive
  * @param drain how long running requests may take to end when the server stops
  * @param tls null for plain HTTP
  * @param limits what clients may take together
@@ -93,7 +94,7 @@ public record ServerOptions(
         "127.0.0.1",
         port,
         DEFAULT_MAX_REQUEST_BYTES,
-        Duration.ofHours(1),
+        Duration.ZERO,
         Duration.ofSeconds(10),
         null,
         ServerLimits.DEFAULT,
@@ -155,6 +156,11 @@ public record ServerOptions(
   public ServerOptions withIdleConnection(Duration wanted) {
     return new ServerOptions(
         host, port, postgresPort, maxRequestBytes, wanted, drain, tls, limits, traces, interfaces);
+  }
+
+  /** How long a client is waited for if the server cannot tell whether it is alive. */
+  Duration silence() {
+    return idleConnection.isZero() ? Duration.ofHours(1) : idleConnection;
   }
 
   /** The same with another time to end running requests. */
@@ -247,7 +253,8 @@ public record ServerOptions(
       throw new IllegalArgumentException(
           "a request limit of " + maxRequestBytes + " bytes is not between 1 KiB and 2 GiB");
     }
-    if (idleConnection.compareTo(Duration.ofSeconds(1)) < 0 || drain.isNegative()) {
+    if ((!idleConnection.isZero() && idleConnection.compareTo(Duration.ofSeconds(1)) < 0)
+        || drain.isNegative()) {
       throw new IllegalArgumentException("bad durations: " + idleConnection + ", " + drain);
     }
   }

@@ -32,8 +32,8 @@ final class ServerSettings implements AutoCloseable {
               (options, value) -> options.withMaxRequestBytes((long) value << 20)),
           new Bounded(
               "idle_minutes",
-              "Minutes after which an unused connection is closed.",
-              new Bounds(1, MANY),
+              "Minutes after which an unused connection is closed; 0 keeps it while its client is alive.",
+              new Bounds(0, MANY),
               options -> options.idleConnection().toMinutes(),
               (options, value) -> options.withIdleConnection(Duration.ofMinutes(value))),
           new Bounded(

@@ -137,7 +137,7 @@ final class ClientConnection implements Runnable {
   private void converse(ClientSession served) throws IOException, InterruptedException {
     boolean goesOn = true;
     while (goesOn && !stopping) {
-      if (!link.input().await(Math.clamp(server.limits().idle().toMillis(), 1, MAX_MILLIS))) {
+      if (!link.input().await(Math.clamp(server.limits().idle().toMillis(), 0, MAX_MILLIS))) {
         throw new DatabaseException(
             SqlState.IDLE_SESSION_TIMEOUT, "the connection was not used for a long time");
       }
@@ -189,7 +189,10 @@ final class ClientConnection implements Runnable {
   void check(long nowNanos) throws IOException {
     ClientSession served = session;
     long waitsSince = link.output().waitsSinceNanos();
-    boolean stalled = waitsSince != 0 && nowNanos - waitsSince > STALLED_NANOS;
+    boolean stalled =
+        waitsSince != 0
+            && nowNanos - waitsSince > STALLED_NANOS
+            && !(served != null && served.isNotifying());
     if (stalled || served == null && nowNanos - openedNanos > LOGIN_NANOS) {
       LOG.log(Level.INFO, "a connection ends whose client does not move");
       link.close();

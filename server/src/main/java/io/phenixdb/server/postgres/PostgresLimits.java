@@ -9,7 +9,7 @@ import java.time.Duration;
  * @param connections open at a time
  * @param requests handled at a time; more wait for their turn
  * @param clientRequestsPerSecond of one client address, 0 for any number
- * @param idle how long a connection may be unused
+ * @param idle how long a connection may be unused; zero for any time
  * @param session what each of them may take
  */
 public record PostgresLimits(

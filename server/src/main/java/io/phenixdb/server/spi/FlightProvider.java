@@ -62,7 +62,8 @@ public interface FlightProvider {
    * @param statements prepared statements of one session
    * @param statementMillis the longest time for a statement, 0 for the session's timeout
    * @param requestBytes the largest message of a client
-   * @param idle the time after which an unused session ends
+   * @param idle the time after which an unused session ends; zero for never
+   * @param silence the longest pause of a client within an upload
    * @param drain the time that running calls get at shutdown
    */
   record Limits(
@@ -71,6 +72,7 @@ public interface FlightProvider {
       long statementMillis,
       long requestBytes,
       Duration idle,
+      Duration silence,
       Duration drain) {}
 
   /** The server's limits on concurrent requests and on the request rate. */

@@ -41,6 +41,7 @@ class ServerSettingsTest {
     return PhenixServer.start(
         database,
         ServerOptions.onLoopback(0).withLimits(ServerLimits.DEFAULT.withConnections(50)),
+        null,
         name -> name.equals("max_connections") ? ofConnections : SettingSource.DEFAULT);
   }
 

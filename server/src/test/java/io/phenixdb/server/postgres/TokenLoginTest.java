@@ -23,6 +23,7 @@ import io.phenixdb.executor.session.DatabaseOptions;
 import io.phenixdb.executor.session.Login;
 import io.phenixdb.executor.session.LoginRule;
 import io.phenixdb.executor.session.Session;
+import io.phenixdb.executor.setting.SettingSource;
 import io.phenixdb.server.http.PhenixServer;
 import io.phenixdb.server.http.ServerOptions;
 import io.phenixdb.server.oidc.OpenIdProvider;
@@ -383,11 +384,7 @@ class TokenLoginTest {
         });
     provider.start();
     try {
-      running
-          .server()
-          .trust(
-              new OpenIdProvider.Options(
-                  URI.create(issuer), "phenix", "realm.roles", Map.of("app.tenant", "org")));
+      restartTrusting(running.database(), issuer);
       JWTClaimsSet claims =
           new JWTClaimsSet.Builder()
               .issuer(issuer)
@@ -421,6 +418,34 @@ class TokenLoginTest {
     } finally {
       provider.stop(0);
     }
+  }
+
+  private void restartTrusting(Database database, String issuer) {
+    running.server().close();
+    running =
+        new RunningServer(
+            database,
+            PhenixServer.start(
+                database,
+                ServerOptions.onLoopback(0).withPostgresPort(0),
+                new OpenIdProvider.Options(
+                    URI.create(issuer), "phenix", "realm.roles", Map.of("app.tenant", "org")),
+                _ -> SettingSource.PROGRAM));
+  }
+
+  /** No token is sent, so the provider is never asked. */
+  @Test
+  void aServerWithAProviderStartsWithItsLoginRequired() {
+    running.close();
+    running = RunningServer.start();
+    running.run("CREATE ROLE app LOGIN");
+    restartTrusting(running.database(), running.server().httpUrl());
+    assertEquals("28000", assertThrows(SQLException.class, () -> jdbc("", "")).getSQLState());
+    assertEquals("28P01", assertThrows(SQLException.class, () -> jdbc("app", "")).getSQLState());
+    assertEquals(
+        "28P01",
+        assertThrows(SQLException.class, () -> running.connect("user", "app", "password", "x"))
+            .getSQLState());
   }
 
   private static String signed(JWTClaimsSet claims, ECKey key) throws Exception {

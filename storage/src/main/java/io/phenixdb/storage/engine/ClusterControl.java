@@ -98,7 +98,7 @@ public interface ClusterControl {
    */
   void broadcast(Supplier<byte[]> message);
 
-  /** Names who takes the messages that other nodes broadcast. */
+  /** Names who takes the messages that other nodes broadcast. An empty one stands for lost ones. */
   void onBroadcast(Consumer<byte[]> receiver);
 
   /** Names this node's exported snapshots, for which other nodes may ask. */

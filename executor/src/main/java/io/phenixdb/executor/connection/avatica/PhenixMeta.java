@@ -24,6 +24,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.BiPredicate;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import org.apache.calcite.avatica.Meta;
@@ -89,16 +90,18 @@ public final class PhenixMeta extends StandardMeta implements DatabaseMeta {
     return connections.size();
   }
 
-  /** Closes connections that have been idle for longer; returns how many. */
-  public int expireIdle(Duration longest) {
-    int expired = 0;
+  /**
+   * Closes connections that have been idle for longer than a limit.
+   *
+   * @param kept selects those that stay open, by their id and their session
+   */
+  public void expireIdle(Duration longest, BiPredicate<String, Session> kept) {
     for (Map.Entry<String, MetaConnection> entry : connections.entrySet()) {
-      if (entry.getValue().idleNanos() > longest.toNanos()) {
+      if (entry.getValue().idleNanos() > longest.toNanos()
+          && !kept.test(entry.getKey(), entry.getValue().session())) {
         closeConnection(new ConnectionHandle(entry.getKey()));
-        expired++;
       }
     }
-    return expired;
   }
 
   /** Cancels what a connection runs and closes it; one that is not open is no error. */

@@ -335,6 +335,11 @@ final class ForwardingSession implements TransactionalSession {
   }
 
   @Override
+  public boolean holdsAdvisoryLocks() {
+    return local.holdsAdvisoryLocks();
+  }
+
+  @Override
   public Inbox inbox() {
     route.takeNotifications();
     return local.inbox();

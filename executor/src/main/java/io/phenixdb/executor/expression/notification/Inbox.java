@@ -5,80 +5,100 @@ import io.phenixdb.storage.error.SqlState;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
 
 /** The pending notifications of one session. Thread-safe. */
 public final class Inbox {
-  /** Notifications that wait at most; a session that leaves more hears of no other. */
-  static final int CAPACITY = 10_000;
-
   /** The interval at which a waiter checks for cancellation. */
   private static final long CHECK_NANOS = TimeUnit.MILLISECONDS.toNanos(50);
 
   private final ReentrantLock lock = new ReentrantLock();
   private final Condition arrived = lock.newCondition();
   private final List<Notification> waiting = new ArrayList<>();
+
+  /** Each gives the room of some waiting notifications back to their queue. */
+  private final List<Runnable> releases = new ArrayList<>();
+
   private volatile Runnable onArrival = () -> {};
-  private boolean full;
+  private volatile Runnable onLoss = () -> {};
+  private final AtomicLong waitingBytes = new AtomicLong();
+  private boolean closed;
 
   /** Has something called when notifications come; it must not block. */
   public void onArrival(Runnable action) {
     onArrival = action;
   }
 
-  void put(Notification notification) {
+  /**
+   * Names what ends the session when it loses notifications of another node, whose senders this
+   * node cannot refuse. It must not block.
+   */
+  public void onLoss(Runnable action) {
+    onLoss = action;
+  }
+
+  /** Adds notifications; {@code release} runs when they are taken or dropped. */
+  void put(List<Notification> notifications, Runnable release) {
     lock.lock();
     try {
-      full |= waiting.size() == CAPACITY;
-      if (!full) {
-        waiting.add(notification);
+      if (closed) {
+        release.run();
+        return;
       }
+      waiting.addAll(notifications);
+      releases.add(release);
+      waitingBytes.addAndGet(notifications.stream().mapToLong(Notification::sizeBytes).sum());
       arrived.signalAll();
     } finally {
       lock.unlock();
     }
+    onArrival.run();
   }
 
   /** Adds what another node has received for this session. */
   public void deliver(List<Notification> notifications) {
-    notifications.forEach(this::put);
-    arrived();
+    if (isFull()) {
+      lose();
+    }
+    put(notifications, () -> {});
+  }
+
+  boolean isFull() {
+    return waitingBytes.get() > Channels.CAPACITY_BYTES;
+  }
+
+  void lose() {
+    close();
+    onLoss.run();
   }
 
   /** Drops what has arrived. */
   public void clear() {
+    var _ = take();
+  }
+
+  /** Drops what has arrived, and all that comes later. */
+  public void close() {
     lock.lock();
     try {
-      waiting.clear();
-      full = false;
+      closed = true;
+      clear();
     } finally {
       lock.unlock();
     }
   }
 
-  void arrived() {
-    onArrival.run();
-  }
-
-  /**
-   * Takes what has arrived, in its order.
-   *
-   * @throws DatabaseException 53400 once when some were lost, since too many had been left here
-   */
+  /** Takes what has arrived, in its order. */
   public List<Notification> take() {
     lock.lock();
     try {
       List<Notification> taken = List.copyOf(waiting);
-      if (taken.isEmpty() && full) {
-        full = false;
-        throw new DatabaseException(
-            SqlState.CONFIGURATION_LIMIT_EXCEEDED,
-            "notifications were lost, since this session had left "
-                + CAPACITY
-                + " of them; take them more often");
-      }
       waiting.clear();
+      waitingBytes.set(0);
+      releases.forEach(Runnable::run);
+      releases.clear();
       return taken;
     } finally {
       lock.unlock();
@@ -95,7 +115,7 @@ public final class Inbox {
     lock.lock();
     try {
       long left = TimeUnit.MILLISECONDS.toNanos(millis);
-      while (waiting.isEmpty() && !full && left > 0) {
+      while (waiting.isEmpty() && left > 0) {
         check.run();
         long turn = Math.min(left, CHECK_NANOS);
         left -= turn - Math.max(0, arrived.awaitNanos(turn));

@@ -14,6 +14,7 @@ import java.nio.charset.StandardCharsets;
 public record Notification(String channel, String payload, long sessionId) {
   private static final int MAX_CHANNEL_BYTES = 63;
   private static final int MAX_PAYLOAD_BYTES = 8000;
+  private static final int OVERHEAD_BYTES = 64;
 
   /** 22023 for a name or text that is too long, and for no name. */
   public Notification {
@@ -28,6 +29,11 @@ public record Notification(String channel, String payload, long sessionId) {
               + MAX_PAYLOAD_BYTES
               + "; store the text and send its key");
     }
+  }
+
+  /** About how much of the heap it takes. */
+  long sizeBytes() {
+    return OVERHEAD_BYTES + channel.length() + (long) payload.length();
   }
 
   /** Raises 22023 for a text that is no channel's name. */

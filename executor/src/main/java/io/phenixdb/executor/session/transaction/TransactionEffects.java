@@ -36,8 +36,17 @@ public final class TransactionEffects {
     }
   }
 
-  /** A notification; those of a transaction are sent together. */
-  public record Sending(Notification notification) implements Effect {}
+  /**
+   * A notification; those of a transaction are sent together.
+   *
+   * @param release gives its room in the queue back
+   */
+  public record Sending(Notification notification, Runnable release) implements Effect {
+    @Override
+    public void end() {
+      release.run();
+    }
+  }
 
   public void add(Effect effect) {
     effects.add(effect);

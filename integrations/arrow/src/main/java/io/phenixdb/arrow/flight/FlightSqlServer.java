@@ -55,9 +55,11 @@ public final class FlightSqlServer implements FlightProvider {
             .maxInboundMessageSize(
                 Math.clamp(server.limits().get().requestBytes(), 1, Integer.MAX_VALUE))
             .maxConcurrentCallsPerConnection(CALLS_PER_CONNECTION)
-            .maxConnectionIdle(server.limits().get().idle().toSeconds(), TimeUnit.SECONDS)
             .keepAliveTime(KEEP_ALIVE_SECONDS, TimeUnit.SECONDS)
             .keepAliveTimeout(KEEP_ALIVE_SECONDS, TimeUnit.SECONDS);
+    if (server.limits().get().idle().isPositive()) {
+      builder.maxConnectionIdle(server.limits().get().idle().toSeconds(), TimeUnit.SECONDS);
+    }
     if (server.tls() instanceof Tls tls) {
       builder.sslContext(new CurrentTls(tls));
     }

@@ -152,7 +152,9 @@ final class Sessions {
     long idleNanos = server.limits().get().idle().toNanos();
     end(entry ->
         !entry.session.isOpen()
-            || (entry.calls == 0 && System.nanoTime() - entry.usedNanos > idleNanos));
+            || (idleNanos > 0
+                && entry.calls == 0
+                && System.nanoTime() - entry.usedNanos > idleNanos));
   }
 
   /** Closes sessions on threads of their own, because each waits for its running statement. */

@@ -249,7 +249,7 @@ final class SqlProducer extends SessionActions {
   }
 
   private Upload upload(FlightStream stream) {
-    return new Upload(stream, threads, CallInterceptor.session().limits().idle());
+    return new Upload(stream, threads, CallInterceptor.session().limits().silence());
   }
 
   @Override

@@ -3,7 +3,6 @@ package io.phenixdb.server.postgres.session;
 import io.phenixdb.executor.expression.notification.Inbox;
 import io.phenixdb.executor.expression.notification.Notification;
 import io.phenixdb.server.postgres.message.ServerOutput;
-import io.phenixdb.storage.error.DatabaseException;
 import java.io.UncheckedIOException;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
@@ -23,6 +22,7 @@ final class Arrivals {
   private final BooleanSupplier idle;
   private final AtomicBoolean called = new AtomicBoolean();
   private final ReentrantLock turn = new ReentrantLock();
+  private volatile boolean telling;
 
   /**
    * Tells what comes into an inbox from now on.
@@ -57,28 +57,31 @@ final class Arrivals {
     called.set(false);
     try {
       if (idle.getAsBoolean()) {
+        telling = true;
         tell();
         out.flush();
       }
     } catch (UncheckedIOException e) {
       LOG.log(Level.DEBUG, "a client has gone before it was told: {0}", e.getMessage());
     } finally {
+      telling = false;
       turn.unlock();
     }
   }
 
   /** Writes what has arrived; the caller has the turn. */
   void tell() {
-    try {
-      for (Notification each : inbox.take()) {
-        out.begin('A')
-            .int32((int) each.sessionId())
-            .string(each.channel())
-            .string(each.payload())
-            .end();
-      }
-    } catch (DatabaseException lost) {
-      ErrorReport.notice(out, String.valueOf(lost.getMessage()));
+    for (Notification each : inbox.take()) {
+      out.begin('A')
+          .int32((int) each.sessionId())
+          .string(each.channel())
+          .string(each.payload())
+          .end();
     }
+  }
+
+  /** Whether notifications are being sent to an idle client, which need not read them soon. */
+  boolean isTellingIdleClient() {
+    return telling;
   }
 }

@@ -267,6 +267,11 @@ public final class ClientSession implements AutoCloseable {
     requests.fail();
   }
 
+  /** Whether it sends notifications to a client that waits for nothing. */
+  public boolean isNotifying() {
+    return arrivals.isTellingIdleClient();
+  }
+
   private void ready() {
     settings.tellChanges(out);
     if (!inTransaction()) {

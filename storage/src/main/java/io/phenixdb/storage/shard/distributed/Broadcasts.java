@@ -69,9 +69,15 @@ final class Broadcasts {
     receiver.accept(message);
   }
 
-  /** Takes consecutive messages, except those that it has got before. */
+  /**
+   * Takes consecutive messages, except those that it has got before. An empty message tells the
+   * receiver that the sender has dropped some.
+   */
   void receive(String stream, long firstNumber, List<byte[]> messages) {
     synchronized (expected) {
+      if (firstNumber > expected.getOrDefault(stream, firstNumber)) {
+        receive(new byte[0]);
+      }
       for (int i = 0; i < messages.size(); i++) {
         if (firstNumber + i >= expected.getOrDefault(stream, 0L)) {
           expected.put(stream, firstNumber + i + 1);
