@@ -1,5 +1,9 @@
 -- Questions and changes that a database made by features.sql and its reloaded dump answer alike.
-INSERT INTO reading (at, v) VALUES ('2090-01-01', 2), ('2020-01-05', 2) RETURNING id, lv, p;
+INSERT INTO reading (at, v) VALUES ('2090-01-01', 2) RETURNING id, lv, p;
+INSERT INTO reading (at, v) VALUES ('2020-01-05', 2);
+SELECT * FROM unfilled;
+SELECT * FROM pings ORDER BY 1;
+INSERT INTO ping VALUES ('2020-01-05');
 SELECT * FROM z_daily ORDER BY 1;
 SELECT * FROM a_monthly ORDER BY 1;
 SHOW CREATE TABLE reading;

@@ -11,3 +11,4 @@ SELECT *, pg_has_role(oid, 'pg_checkpoint', 'usage'), pg_has_role(oid, 'pg_check
 SELECT defaclobjtype, defaclacl FROM pg_default_acl ORDER BY 1;
 SET ROLE bob;
 SELECT * FROM "Other One"."a.b";
+SELECT * FROM price FOR SYSTEM_TIME AS OF '2020-01-01 00:00+00';

@@ -166,7 +166,8 @@ ContinuousRefresh ContinuousRefresh() :
 {
     <REFRESH> { s = span(); } option = SimpleIdentifier() { ContinuousRefresh.requireWord(option); }
     [ <EVERY> every = Interval() ]
-    [ <FINAL> <AFTER> finalAfter = Interval() [ <FINAL> <BEFORE> finalBefore = StringLiteral() ] ]
+    [ LOOKAHEAD(2) <FINAL> <AFTER> finalAfter = Interval() ]
+    [ <FINAL> <BEFORE> finalBefore = StringLiteral() ]
     { return new ContinuousRefresh(s.end(this), every, finalAfter, finalBefore); }
 |
     <WITH> { s = span(); } <LPAREN>

@@ -4,13 +4,17 @@ import io.phenixdb.executor.session.CommandContext;
 import io.phenixdb.executor.session.GuardedChange;
 import io.phenixdb.executor.session.StatementActivity;
 import io.phenixdb.executor.value.Errors;
+import io.phenixdb.executor.value.codec.DateTimes;
 import io.phenixdb.planner.statement.ddl.table.PartitionViews;
+import io.phenixdb.storage.catalog.AggregateRetention;
 import io.phenixdb.storage.catalog.Catalog;
 import io.phenixdb.storage.catalog.CatalogChange;
+import io.phenixdb.storage.catalog.ContinuousAggregate;
 import io.phenixdb.storage.catalog.TableDefinition;
 import io.phenixdb.storage.catalog.TextIndexDefinition;
 import io.phenixdb.storage.engine.SchemaChange;
 import io.phenixdb.storage.index.text.analysis.TextOptions;
+import java.time.Instant;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
@@ -21,6 +25,9 @@ final class Definition {
   private final CommandContext context;
 
   private final Set<Long> partitioned = new TreeSet<>();
+
+  /** The tables that have become system-versioned since the changes were last completed. */
+  private final Set<Long> versioned = new TreeSet<>();
 
   /** Null until it is needed, since it involves every shard. */
   private @Nullable SchemaChange change;
@@ -71,6 +78,15 @@ final class Definition {
 
   /** As {@link SchemaChange#add}. */
   void add(CatalogChange next) {
+    if (next instanceof CatalogChange.AlterTable(var table)
+        && context.transaction().catalog().table(table.id()) instanceof TableDefinition before) {
+      if (before.versioning() == null && table.versioning() != null) {
+        versioned.add(table.id());
+      }
+      if (before.retention() != null && table.retention() == null) {
+        keepFinalBuckets(table.id());
+      }
+    }
     change()
         .add(
             next instanceof CatalogChange.CreateTextIndex(var index)
@@ -78,6 +94,21 @@ final class Definition {
                 : next);
     if (next instanceof CatalogChange.AlterTable alter && alter.table().partitioning() != null) {
       partitioned.add(alter.table().id());
+    }
+  }
+
+  /**
+   * The buckets that a retention rule has made final stay so without it, since their rows are gone.
+   */
+  private void keepFinalBuckets(long sourceId) {
+    Catalog catalog = context.transaction().catalog();
+    for (TableDefinition view : catalog.continuousAggregates()) {
+      if (view.continuous() instanceof ContinuousAggregate continuous
+          && continuous.timed().tableId() == sourceId
+          && continuous.finalAfter() == null
+          && AggregateRetention.finalAge(view, catalog) != null) {
+        change().add(new CatalogChange.AlterTable(view.keepingFinalBuckets()));
+      }
     }
   }
 
@@ -99,7 +130,18 @@ final class Definition {
   void complete() {
     if (change != null) {
       partitioned.forEach(this::storePartitionViews);
+      versioned.forEach(this::beginHistory);
+      versioned.clear();
       change.complete();
+    }
+  }
+
+  /** What the table held before it became system-versioned is unknown. */
+  private void beginHistory(long tableId) {
+    if (context.transaction().catalog().table(tableId) instanceof TableDefinition table
+        && table.versioning() != null) {
+      Instant now = context.execution(new @Nullable Object[0], null).sessions().currentTime();
+      change().add(new CatalogChange.AlterTable(table.withHistorySince(DateTimes.micros(now))));
     }
   }
 

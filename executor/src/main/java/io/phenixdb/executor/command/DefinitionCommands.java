@@ -228,6 +228,10 @@ final class DefinitionCommands {
     context.transaction().lock(refresh.view(), LockMode.ACCESS_EXCLUSIVE, false);
     context.transaction().truncate(refresh.view());
     Substatement insert = refresh.insert();
+    TableDefinition refreshed = refresh.view().populated(insert != null);
+    if (!refreshed.equals(refresh.view())) {
+      context.transaction().change(new AlterTable(refreshed));
+    }
     if (insert == null) {
       return Outcome.count(0);
     }

@@ -15,6 +15,7 @@ import io.phenixdb.executor.function.registered.BundledFunction;
 import io.phenixdb.executor.function.row.RowImageFunction;
 import io.phenixdb.executor.function.standard.AdministrationFunction;
 import io.phenixdb.executor.function.standard.BitsFunction;
+import io.phenixdb.executor.function.standard.CompletenessFunction;
 import io.phenixdb.executor.function.standard.PostgresFunction;
 import io.phenixdb.executor.function.standard.TransitionFunction;
 import io.phenixdb.executor.function.text.BitStringFunction;
@@ -43,6 +44,7 @@ public final class BuiltInLibrary implements FunctionLibrary {
             PaillierFunction.values(),
             PostgresFunction.values(),
             TransitionFunction.values(),
+            CompletenessFunction.values(),
             RowImageFunction.values(),
             MultirangeFunction.values(),
             LtreeFunction.values(),

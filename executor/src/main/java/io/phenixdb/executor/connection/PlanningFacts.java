@@ -8,6 +8,7 @@ import io.phenixdb.storage.catalog.access.AccessControl;
 import io.phenixdb.storage.column.type.DataType;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
+import java.time.ZoneId;
 import org.jspecify.annotations.Nullable;
 
 /** Answers the planner's questions about a session. Confined to the session. */
@@ -44,6 +45,11 @@ record PlanningFacts(SessionEnvironment environment, SessionServices services)
       }
       throw failure;
     }
+  }
+
+  @Override
+  public ZoneId zone() {
+    return environment.zone();
   }
 
   @Override

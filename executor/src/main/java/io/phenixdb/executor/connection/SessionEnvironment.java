@@ -12,6 +12,7 @@ import io.phenixdb.storage.catalog.Catalog;
 import io.phenixdb.storage.engine.Transaction;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.Violation;
+import java.time.ZoneId;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -78,6 +79,10 @@ final class SessionEnvironment {
 
   SessionSchemas schemas() {
     return schemas;
+  }
+
+  ZoneId zone() {
+    return settings.zone();
   }
 
   SessionOptions options() {

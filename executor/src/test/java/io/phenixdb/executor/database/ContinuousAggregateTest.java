@@ -116,7 +116,7 @@ class ContinuousAggregateTest {
   }
 
   @Test
-  void itLosesWhatItsSourceLosesUnlessItsBucketsAreFinal() {
+  void finalBucketsOutliveTheirRowsAndRefuseLateOnes() {
     run(session, "CREATE MATERIALIZED VIEW following REFRESH CONTINUOUS AS " + DAILY);
     run(
         session,
@@ -129,10 +129,13 @@ class ContinuousAggregateTest {
     after(Duration.ZERO);
     run(session, "CHECKPOINT");
     assertEquals(1L, value(session, "SELECT COUNT(*) FROM reading"));
-    assertEquals(List.of(2L), column("SELECT total FROM following"));
+    assertEquals(List.of(1L, 2L), column("SELECT total FROM following ORDER BY day"));
     assertEquals(List.of(1L, 2L), column(TOTALS));
 
-    run(session, "INSERT INTO reading VALUES ('2026-01-15 23:59', 4), ('2026-01-16 00:00', 8)");
+    assertState(
+        SqlState.OBJECT_NOT_IN_PREREQUISITE_STATE,
+        () -> run(session, "INSERT INTO reading VALUES ('2026-01-14 23:59', 4)"));
+    run(session, "INSERT INTO reading VALUES ('2026-01-15 00:00', 8)");
     assertEquals(List.of(1L, 8L, 2L), column(TOTALS));
     run(session, "REFRESH MATERIALIZED VIEW daily WITH NO DATA");
     database.close();

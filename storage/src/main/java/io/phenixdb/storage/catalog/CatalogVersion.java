@@ -292,7 +292,7 @@ public final class CatalogVersion implements Catalog {
   public List<StaleTable.Follower> followersOf(long tableId) {
     Map<Long, List<StaleTable.Follower>> all = followers;
     if (all == null) {
-      all = StaleTable.followers(continuousAggregates(), sharding);
+      all = StaleTable.followers(this);
       followers = all;
     }
     return all.isEmpty() ? List.of() : all.getOrDefault(tableId, List.of());

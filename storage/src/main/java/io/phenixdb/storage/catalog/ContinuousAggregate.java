@@ -14,7 +14,8 @@ import org.jspecify.annotations.Nullable;
  * @param additive for each column of the view how new rows are added to it; empty when a bucket is
  *     recomputed for them
  * @param everyMicros the pause between refreshes in the background; 0 for the usual one
- * @param finalAfter the age from which on a bucket stays as it is, or null for never
+ * @param finalAfter the age from which on a bucket stays as it is, or null if the view names none
+ * @param keepsFinalBuckets whether it may have final buckets from a retention rule that is gone
  */
 public record ContinuousAggregate(
     long staleTableId,
@@ -22,7 +23,8 @@ public record ContinuousAggregate(
     List<Source> sources,
     List<AdditiveColumn> additive,
     long everyMicros,
-    @Nullable Age finalAfter) {
+    @Nullable Age finalAfter,
+    boolean keepsFinalBuckets) {
 
   public ContinuousAggregate {
     sources = List.copyOf(sources);
@@ -57,5 +59,10 @@ public record ContinuousAggregate(
   /** The table whose time makes the buckets. */
   public Source timed() {
     return sources.getFirst();
+  }
+
+  ContinuousAggregate keepingFinalBuckets() {
+    return new ContinuousAggregate(
+        staleTableId, bucketColumnId, sources, additive, everyMicros, finalAfter, true);
   }
 }

@@ -10,6 +10,8 @@ import org.jspecify.annotations.Nullable;
  * listed. Columns have the same ids and ordinals in both. Stateless.
  */
 public final class HistoryTable {
+  private static final String PREFIX = "$history_of_";
+
   private HistoryTable() {}
 
   /** The definition for a table; null when it keeps no history. */
@@ -21,14 +23,27 @@ public final class HistoryTable {
     int end = table.ordinalOf(versioning.endColumnId());
     return new TableDefinition(
         versioning.historyTableId(),
-        new QualifiedName(table.name().schema(), "$history_of_" + table.name().name()),
+        new QualifiedName(table.name().schema(), PREFIX + table.name().name()),
         table.columns().stream().map(HistoryTable::column).toList(),
         null,
         List.of(),
         List.of(),
         List.of(),
-        versioning.ages().isEmpty() ? null : new TieringDefinition(end, versioning.ages()),
+        versioning.ages().isEmpty() ? null : new TieringDefinition(end, versioning.ages(), null),
         null);
+  }
+
+  /** The table whose old versions another table holds; null if that is no history table. */
+  public static @Nullable TableDefinition ownerOf(TableDefinition history, Catalog catalog) {
+    QualifiedName name = history.name();
+    return name.name().startsWith(PREFIX)
+            && catalog.table(
+                    new QualifiedName(name.schema(), name.name().substring(PREFIX.length())))
+                instanceof TableDefinition owner
+            && owner.versioning() instanceof SystemVersioning versioning
+            && versioning.historyTableId() == history.id()
+        ? owner
+        : null;
   }
 
   /** The columns of a version as INSERT HISTORY takes them: the visible ones, then hidden times. */

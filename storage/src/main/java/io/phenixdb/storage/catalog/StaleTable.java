@@ -5,7 +5,6 @@ import io.phenixdb.storage.column.batch.ColumnBuilder;
 import io.phenixdb.storage.column.batch.ColumnVector;
 import io.phenixdb.storage.column.type.DataType;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -63,13 +62,16 @@ public final class StaleTable {
    * A continuous aggregate as the writers of one of its sources see it.
    *
    * @param additive whether inserted rows are {@link Kind#ADDED}, or else {@link Kind#CHANGED}
-   * @param becomesFinal whether it needs the source's rows until their buckets are final
+   * @param finalAge as {@link AggregateRetention#finalAge}; it needs the source's rows until then
+   * @param hasFinalBuckets as {@link AggregateRetention#mayHaveFinalBuckets}
    */
   public record Follower(
+      QualifiedName view,
       TableDefinition stale,
       ContinuousAggregate.Source source,
       boolean additive,
-      boolean becomesFinal) {}
+      ContinuousAggregate.@Nullable Age finalAge,
+      boolean hasFinalBuckets) {}
 
   private StaleTable() {}
 
@@ -104,11 +106,10 @@ public final class StaleTable {
     return new ColumnDefinition(id, name, type, true, null, IdentityKind.NONE, 0, null);
   }
 
-  /** The continuous aggregates among some tables, by the ids of the tables that they follow. */
-  static Map<Long, List<Follower>> followers(
-      Collection<TableDefinition> tables, Sharding sharding) {
+  /** The continuous aggregates of a catalog, by the ids of the tables that they follow. */
+  static Map<Long, List<Follower>> followers(Catalog catalog) {
     Map<Long, List<Follower>> followers = new HashMap<>();
-    for (TableDefinition view : tables) {
+    for (TableDefinition view : catalog.continuousAggregates()) {
       ContinuousAggregate continuous = view.continuous();
       if (continuous != null) {
         TableDefinition stale = Objects.requireNonNull(of(view));
@@ -116,11 +117,18 @@ public final class StaleTable {
         boolean additive =
             !continuous.additive().isEmpty()
                 && continuous.sources().stream()
-                    .noneMatch(source -> sharding.isPartitioned(source.tableId()));
+                    .noneMatch(source -> catalog.sharding().isPartitioned(source.tableId()));
         for (ContinuousAggregate.Source source : continuous.sources()) {
           followers
               .computeIfAbsent(source.tableId(), id -> new ArrayList<>())
-              .add(new Follower(stale, source, additive, continuous.finalAfter() != null));
+              .add(
+                  new Follower(
+                      view.name(),
+                      stale,
+                      source,
+                      additive,
+                      AggregateRetention.finalAge(view, catalog),
+                      AggregateRetention.mayHaveFinalBuckets(view, catalog)));
         }
       }
     }

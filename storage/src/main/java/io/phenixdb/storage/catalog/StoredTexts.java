@@ -202,7 +202,8 @@ public record StoredTexts(Function<StoredText, String> replacement) {
         table.continuous(),
         partitioning(table, table.partitioning()),
         table.lineage(),
-        table.foreign());
+        table.foreign(),
+        table.unpopulated());
   }
 
   private ColumnDefinition column(TableDefinition table, ColumnDefinition column) {

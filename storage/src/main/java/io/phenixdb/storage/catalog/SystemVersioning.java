@@ -13,9 +13,23 @@ import org.jspecify.annotations.Nullable;
  * @param endColumnId id of the column that holds when it was replaced or deleted
  * @param ages the tiers that old versions go to by the time since they ended, and when they are
  *     deleted; empty when they stay where the engine puts them, for ever
+ * @param completeSince the time from which on no version is missing, in microseconds since 1970;
+ *     {@link #ALWAYS} or {@link #NOT_RECORDED}
  */
 public record SystemVersioning(
-    long historyTableId, int startColumnId, int endColumnId, List<TieringDefinition.Step> ages) {
+    long historyTableId,
+    int startColumnId,
+    int endColumnId,
+    List<TieringDefinition.Step> ages,
+    long completeSince) {
+  /** The start of a history that has all versions of its table. */
+  public static final long ALWAYS = Long.MIN_VALUE;
+
+  /**
+   * The start of a history of release 0.5.0 or earlier. Its retention rule, if it has one, may have
+   * deleted all versions of that age.
+   */
+  public static final long NOT_RECORDED = 0;
 
   /**
    * The end of versions that are current, and both times of those that are not committed yet:
@@ -32,6 +46,26 @@ public record SystemVersioning(
 
   public SystemVersioning {
     ages = List.copyOf(ages);
+  }
+
+  /** This definition with a history that is complete from another time on. */
+  public SystemVersioning since(long micros) {
+    return new SystemVersioning(
+        historyTableId,
+        startColumnId,
+        endColumnId,
+        ages,
+        micros == NOT_RECORDED ? micros - 1 : micros);
+  }
+
+  /** The time from which on the history is complete, or {@link #ALWAYS} if it records none. */
+  public long recordedStart() {
+    return completeSince == NOT_RECORDED ? ALWAYS : completeSince;
+  }
+
+  /** The rule that may have deleted versions without a record of it, or null. */
+  public TieringDefinition.@Nullable Step unrecordedRetention() {
+    return completeSince == NOT_RECORDED ? TieringDefinition.retention(ages) : null;
   }
 
   /** The value that one of the two columns begins with, as canonical SQL. */

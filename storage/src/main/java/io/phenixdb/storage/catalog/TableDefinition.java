@@ -22,6 +22,7 @@ import org.jspecify.annotations.Nullable;
  * @param partitioning for a table with partitions, which they are; else null
  * @param lineage for a table that inherits others or is of a type, which they are; else null
  * @param foreign for a foreign table, where its rows are; else null
+ * @param unpopulated whether it is a materialized view WITH NO DATA, which cannot be read
  */
 public record TableDefinition(
     long id,
@@ -40,7 +41,8 @@ public record TableDefinition(
     @Nullable ContinuousAggregate continuous,
     @Nullable Partitioning partitioning,
     @Nullable Lineage lineage,
-    @Nullable ForeignTable foreign)
+    @Nullable ForeignTable foreign,
+    boolean unpopulated)
     implements SchemaMember {
   public TableDefinition {
     foreign = foreign == null ? null : foreign.retaining(columns);
@@ -79,7 +81,8 @@ public record TableDefinition(
         null,
         null,
         null,
-        null);
+        null,
+        false);
   }
 
   /** The table with other columns in the place of its own. */
@@ -101,7 +104,8 @@ public record TableDefinition(
         continuous,
         partitioning,
         lineage,
-        foreign);
+        foreign,
+        unpopulated);
   }
 
   /** The table with other foreign keys in the place of its own. */
@@ -123,7 +127,53 @@ public record TableDefinition(
         continuous,
         partitioning,
         lineage,
-        foreign);
+        foreign,
+        unpopulated);
+  }
+
+  /** A system-versioned table whose history is complete from another time on. */
+  public TableDefinition withHistorySince(long micros) {
+    return with(Objects.requireNonNull(versioning).since(micros), continuous, unpopulated);
+  }
+
+  /** A continuous aggregate whose final buckets outlast the retention rule of its source. */
+  public TableDefinition keepingFinalBuckets() {
+    return with(versioning, Objects.requireNonNull(continuous).keepingFinalBuckets(), unpopulated);
+  }
+
+  /** A materialized view after a refresh with or without data. */
+  public TableDefinition populated(boolean withData) {
+    return with(versioning, continuous, !withData);
+  }
+
+  private TableDefinition with(
+      @Nullable SystemVersioning history,
+      @Nullable ContinuousAggregate aggregate,
+      boolean withoutData) {
+    return new TableDefinition(
+        id,
+        name,
+        columns,
+        primaryKey,
+        uniqueKeys,
+        foreignKeys,
+        checks,
+        tiering,
+        comment,
+        query,
+        onCommit,
+        history,
+        validTime,
+        aggregate,
+        partitioning,
+        lineage,
+        foreign,
+        withoutData);
+  }
+
+  /** The step of its TIERING clause that deletes rows, or null. */
+  public TieringDefinition.@Nullable Step retention() {
+    return tiering == null ? null : TieringDefinition.retention(tiering.steps());
   }
 
   /** The ordinal of a column, or -1. Linear in the number of columns. */
@@ -248,7 +298,8 @@ public record TableDefinition(
         continuous,
         Objects.requireNonNull(partitioning).with(others),
         lineage,
-        foreign);
+        foreign,
+        unpopulated);
   }
 
   /** Its foreign keys that refer to a table. */

@@ -1,8 +1,12 @@
 package io.phenixdb.storage.database;
 
+import io.phenixdb.storage.catalog.AggregateRetention;
+import io.phenixdb.storage.catalog.CatalogChange;
 import io.phenixdb.storage.catalog.ColumnDefinition;
 import io.phenixdb.storage.catalog.ContinuousAggregate;
+import io.phenixdb.storage.catalog.HistoryTable;
 import io.phenixdb.storage.catalog.StaleTable;
+import io.phenixdb.storage.catalog.SystemVersioning;
 import io.phenixdb.storage.catalog.TableDefinition;
 import io.phenixdb.storage.catalog.Tier;
 import io.phenixdb.storage.catalog.TierPlace;
@@ -26,9 +30,8 @@ import io.phenixdb.storage.table.RowIdList;
 import io.phenixdb.storage.table.state.DatabaseState;
 import io.phenixdb.storage.transaction.TransactionSystem;
 import java.time.Clock;
-import java.time.LocalDateTime;
+import java.time.ZoneId;
 import java.time.ZoneOffset;
-import java.time.temporal.ChronoUnit;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Objects;
@@ -42,7 +45,6 @@ import java.util.function.ToLongFunction;
  * the tier of their age. Rows move outwards alone: what a user has moved further out stays there.
  */
 final class AgeRules {
-  private static final long MICROS_PER_DAY = 86_400_000_000L;
 
   private final DatabaseState state;
   private final TransactionSystem transactions;
@@ -76,7 +78,7 @@ final class AgeRules {
       if (tiering == null) {
         continue;
       }
-      if (tiering.steps().getLast().tier() == null) {
+      if (table.retention() != null) {
         upkeep.run(table, "retention", () -> retain(table, changed));
       }
       if (tiering.steps().getFirst().tier() != null) {
@@ -100,23 +102,26 @@ final class AgeRules {
   }
 
   private long deleteExpired(TableDefinition table, boolean onlyUnreferenced) {
-    TieringDefinition tiering = Objects.requireNonNull(table.tiering());
     try (Transaction transaction = transactions.beginUnrecorded(false)) {
       if (!table.equals(transaction.catalog().table(table.id()))) {
         return 0; // Altered or dropped meanwhile.
       }
       transaction.setRowRules(rowRules);
+      AggregateRetention.requireKept(table, transaction.catalog());
+      TableDefinition owner = HistoryTable.ownerOf(table, transaction.catalog());
       long latest =
-          Math.min(
-              threshold(table, tiering.steps().getLast()), latestNotNeeded(table, transaction));
+          Math.min(latestExpired(table, owner != null), latestNotNeeded(table, transaction));
       RowIdList expired = new RowIdList();
-      scan(table, transaction, EnumSet.allOf(Tier.class), latest, expired::add);
+      long newest = scan(table, transaction, EnumSet.allOf(Tier.class), latest, expired::add);
       long[] rowIds =
           onlyUnreferenced ? transaction.unreferenced(table, expired.toArray()) : expired.toArray();
+      boolean recorded = owner != null && recordGap(owner, newest, latest, transaction);
       if (rowIds.length > 0) {
         int position = transaction.position();
         transaction.delete(table, rowIds, rowIds.length);
         transaction.completeStatement(position);
+      }
+      if (rowIds.length > 0 || recorded) {
         transaction.commit();
       }
       return rowIds.length;
@@ -131,10 +136,29 @@ final class AgeRules {
     }
   }
 
+  /**
+   * Notes from when on a history is complete without its expired versions.
+   *
+   * @param newest the latest end of the versions that are deleted now
+   * @param latest the latest end that has expired
+   * @return whether the table's definition has changed
+   */
+  private static boolean recordGap(
+      TableDefinition table, long newest, long latest, Transaction transaction) {
+    SystemVersioning versioning = Objects.requireNonNull(table.versioning());
+    long since = versioning.unrecordedRetention() == null ? newest : latest;
+    if (since <= versioning.recordedStart()) {
+      return false;
+    }
+    transaction.change(new CatalogChange.AlterTable(table.withHistorySince(since)));
+    return true;
+  }
+
   private long move(TableDefinition table) {
+    TieringDefinition tiering = Objects.requireNonNull(table.tiering());
     long moved = 0;
     // The outermost tier first: a row that belongs there is moved once.
-    for (TieringDefinition.Step step : Objects.requireNonNull(table.tiering()).steps().reversed()) {
+    for (TieringDefinition.Step step : tiering.steps().reversed()) {
       Tier target = step.tier();
       if (target == null || target == Tier.HOT) {
         continue;
@@ -143,7 +167,13 @@ final class AgeRules {
       try (Transaction transaction = transactions.beginUnrecorded(true)) {
         if (table.equals(transaction.catalog().table(table.id()))) {
           Set<Tier> nearer = EnumSet.range(Tier.HOT, Tier.values()[target.ordinal() - 1]);
-          scan(table, transaction, nearer, threshold(table, step), due::add);
+          var _ =
+              scan(
+                  table,
+                  transaction,
+                  nearer,
+                  threshold(table, step, tiering.zoneOfMoves()),
+                  due::add);
         }
       }
       if (due.size() > 0) {
@@ -161,8 +191,10 @@ final class AgeRules {
 
   /**
    * Finds the rows of some tiers whose time is at most {@code latest}; other blocks are not read.
+   *
+   * @return the latest of their times, or the least long if there is none
    */
-  private static void scan(
+  private static long scan(
       TableDefinition table,
       Transaction transaction,
       Set<Tier> tiers,
@@ -174,6 +206,7 @@ final class AgeRules {
             new int[] {column, ScanRequest.ROW_ID},
             List.of(new ColumnRange(column, null, latest)),
             tiers);
+    long newest = Long.MIN_VALUE;
     try (BatchCursor cursor = transaction.read(table).scan(request, new ScanStatistics())) {
       for (Batch batch = cursor.next(); batch != null; batch = cursor.next()) {
         LongColumn times = (LongColumn) batch.column(0);
@@ -181,32 +214,48 @@ final class AgeRules {
         for (int row = 0; row < batch.size(); row++) {
           if (!times.isNull(row) && times.get(row) <= latest) {
             found.accept(rowIds.get(row));
+            newest = Math.max(newest, times.get(row));
           }
         }
       }
     }
+    return newest;
   }
 
   /** Continuous aggregates whose buckets become final need the rows of those that are not yet. */
   private long latestNotNeeded(TableDefinition table, Transaction transaction) {
     long latest = Long.MAX_VALUE;
     for (StaleTable.Follower follower : state.published().catalog().followersOf(table.id())) {
-      if (follower.becomesFinal()
+      if (follower.finalAge() != null
           && follower.source().timeColumnId() != ContinuousAggregate.Source.NO_TIME) {
         // One that is newer than the transaction keeps it from committing.
         TableDefinition stale = transaction.catalog().table(follower.stale().id());
-        Long before =
-            stale == null
-                ? null
-                : Staleness.of(transaction.read(stale)).state()[StaleTable.FINAL_BEFORE];
+        Long before = stale == null ? null : Staleness.finalBefore(transaction.read(stale));
         latest = Math.min(latest, before == null ? Long.MIN_VALUE : before - 1);
       }
     }
     return latest;
   }
 
-  /** The largest value of the age column that a step's age has reached by now. */
-  private long threshold(TableDefinition table, TieringDefinition.Step step) {
+  /**
+   * The largest value of the age column that has expired in every time zone. A date expires when
+   * its whole day has. The times of a history are in UTC.
+   */
+  private long latestExpired(TableDefinition table, boolean isHistory) {
+    long reached =
+        threshold(
+            table,
+            Objects.requireNonNull(table.retention()),
+            isHistory ? ZoneOffset.UTC : TieringDefinition.LAST_ZONE);
+    return ageColumn(table).type().kind() == TypeKind.DATE ? reached - 1 : reached;
+  }
+
+  /** The largest value of the age column that has a step's age by now in a time zone. */
+  private long threshold(TableDefinition table, TieringDefinition.Step step, ZoneId zone) {
+    return TieringDefinition.timeAt(step.before(clock.instant()), ageColumn(table).type(), zone);
+  }
+
+  private static ColumnDefinition ageColumn(TableDefinition table) {
     ColumnDefinition column = table.columns().get(Objects.requireNonNull(table.tiering()).column());
     if (!TieringDefinition.givesAge(column.type())) {
       throw new DatabaseException(
@@ -214,11 +263,6 @@ final class AgeRules {
           "the TIERING column %s is %s; change its type to DATE or TIMESTAMP, or SET TIERING NONE"
               .formatted(column.name(), column.type()));
     }
-    LocalDateTime now = LocalDateTime.ofInstant(clock.instant(), ZoneOffset.UTC);
-    LocalDateTime then =
-        now.minusMonths(step.afterMonths()).minus(step.afterMicros(), ChronoUnit.MICROS);
-    long micros =
-        ChronoUnit.MICROS.between(LocalDateTime.ofEpochSecond(0, 0, ZoneOffset.UTC), then);
-    return column.type().kind() == TypeKind.DATE ? Math.floorDiv(micros, MICROS_PER_DAY) : micros;
+    return column;
   }
 }

@@ -35,11 +35,20 @@ final class RowChanges {
     if (writes.catalog().versioningOfHistory(table.id()) != null) {
       return insertVersions(table, rows);
     }
-    return append(
-        table,
-        table.versioning() == null ? rows : new RowVersions(transaction, table).begin(rows),
-        null,
-        false);
+    return insertNew(
+        table, table.versioning() == null ? rows : new RowVersions(transaction, table).begin(rows));
+  }
+
+  private long[] insertNew(TableDefinition table, Batch rows) {
+    refuseLate(table, rows, null);
+    return append(table, rows, null, false);
+  }
+
+  private void refuseLate(TableDefinition table, Batch rows, long @Nullable [] replaced) {
+    List<StaleTable.Follower> followers = writes.catalog().followersOf(table.id());
+    if (!followers.isEmpty()) {
+      new LateRows(transaction, table).refuse(followers, rows, replaced);
+    }
   }
 
   /** Loads versions with their times; returns the ids of those that are current. */
@@ -50,7 +59,7 @@ final class RowChanges {
             .load(
                 Batch.of(versions.size(), RowChecks.check(history, versions)),
                 system.sequencer().clockMicros());
-    return current.size() == 0 ? new long[0] : append(table, current, null, false);
+    return current.size() == 0 ? new long[0] : insertNew(table, current);
   }
 
   /**
@@ -164,6 +173,7 @@ final class RowChanges {
         .rowLocks()
         .lockForWrite(
             table, rowIds, rows.size(), !redefined && ChangedKeys.removesKeys(table, changed));
+    refuseLate(table, rows, rowIds);
     RowVersions versions = table.versioning() == null ? null : new RowVersions(transaction, table);
     RowVersions.Replacement replaced =
         versions == null ? null : versions.replace(rowIds, rows, changed);

@@ -1,6 +1,7 @@
 package io.phenixdb.storage.transaction;
 
 import io.phenixdb.storage.catalog.Partitioning;
+import io.phenixdb.storage.catalog.SystemVersioning;
 import io.phenixdb.storage.catalog.TableDefinition;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
@@ -11,7 +12,8 @@ final class WriteRules {
 
   /**
    * Whether rows that were written under one definition are valid under a later one. They are if
-   * only comments and tiering differ, or partitions were added for keys that had none.
+   * only comments, tiering and the start of the history differ, or partitions were added for keys
+   * that had none.
    */
   static boolean stillHold(TableDefinition before, @Nullable TableDefinition after) {
     return before.equals(after)
@@ -33,12 +35,13 @@ final class WriteRules {
         null,
         table.query(),
         table.onCommit(),
-        table.versioning(),
+        table.versioning() == null ? null : table.versioning().since(SystemVersioning.ALWAYS),
         table.validTime(),
         table.continuous(),
         null,
         table.lineage(),
-        table.foreign());
+        table.foreign(),
+        table.unpopulated());
   }
 
   private static boolean onlyGrows(@Nullable Partitioning before, @Nullable Partitioning after) {

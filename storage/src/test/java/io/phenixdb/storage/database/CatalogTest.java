@@ -267,7 +267,8 @@ class CatalogTest {
                         new TieringDefinition.Step(Tier.HOT, 0, 0),
                         new TieringDefinition.Step(Tier.WARM, 0, 30 * DAY),
                         new TieringDefinition.Step(Tier.COLD, 12, 0),
-                        new TieringDefinition.Step(null, 60, 0))))
+                        new TieringDefinition.Step(null, 60, 0)),
+                    null))
             .define();
     change(new CatalogChange.CreateTable(aging));
     long micros = now.toEpochMilli() * 1000;

@@ -3,6 +3,7 @@ package io.phenixdb.executor.command.time;
 import io.phenixdb.executor.session.PreparedStatement;
 import io.phenixdb.executor.session.Session;
 import io.phenixdb.planner.statement.ddl.scope.ObjectText;
+import io.phenixdb.storage.catalog.AggregateRetention;
 import io.phenixdb.storage.catalog.Catalog;
 import io.phenixdb.storage.catalog.ContinuousAggregate;
 import io.phenixdb.storage.catalog.StaleTable;
@@ -107,12 +108,14 @@ public final class BackgroundRefresh {
   private boolean isDue(TableDefinition view) {
     ContinuousAggregate continuous = Objects.requireNonNull(view.continuous());
     Staleness staleness;
+    boolean becomesFinal;
     try (Transaction look = engine.beginUnrecorded()) {
       TableDefinition stale = look.catalog().table(continuous.staleTableId());
       if (stale == null) {
         return false;
       }
       staleness = Staleness.of(look.read(stale));
+      becomesFinal = AggregateRetention.finalAge(view, look.catalog()) != null;
       var unused = look.commit();
     }
     foundStale = foundStale() || staleness.spans() > 0;
@@ -132,7 +135,9 @@ public final class BackgroundRefresh {
             : Duration.of(continuous.everyMicros(), ChronoUnit.MICROS);
     boolean wanted =
         staleness.spans() > 0
-            || (continuous.finalAfter() != null && paused.compareTo(LONGEST_PAUSE_OF_FINAL) >= 0);
+            || (becomesFinal
+                && (staleness.state()[StaleTable.FINAL_BEFORE] == null
+                    || paused.compareTo(LONGEST_PAUSE_OF_FINAL) >= 0));
     return staleness.spans() >= MANY_SPANS || (wanted && paused.compareTo(pause) >= 0);
   }
 

@@ -8,6 +8,7 @@ import io.phenixdb.planner.plan.physical.ModifyPlan;
 import io.phenixdb.planner.plan.physical.ModifyPlan.Check.Rule;
 import io.phenixdb.planner.plan.physical.PhysicalPlan;
 import io.phenixdb.storage.catalog.Catalog;
+import io.phenixdb.storage.catalog.HistoryTable;
 import io.phenixdb.storage.column.batch.Batch;
 import io.phenixdb.storage.column.batch.LongColumn;
 import io.phenixdb.storage.engine.Transaction;
@@ -66,7 +67,9 @@ public final class InsertModification extends Modification {
 
   @Override
   public boolean takesParameterRows(Catalog catalog) {
-    return parameterRows != null && catalog.triggersOf(evaluators.table().id()).isEmpty();
+    return parameterRows != null
+        && catalog.triggersOf(evaluators.table().id()).isEmpty()
+        && HistoryTable.ownerOf(evaluators.table(), catalog) == null;
   }
 
   @Override

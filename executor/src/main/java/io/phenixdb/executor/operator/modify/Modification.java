@@ -13,6 +13,7 @@ import io.phenixdb.executor.operator.explain.OperatorProfile;
 import io.phenixdb.executor.value.Columns;
 import io.phenixdb.planner.plan.physical.ModifyPlan;
 import io.phenixdb.planner.plan.physical.PlanColumn;
+import io.phenixdb.storage.catalog.HistoryTable;
 import io.phenixdb.storage.catalog.TableDefinition;
 import io.phenixdb.storage.catalog.TriggerDefinition.Event;
 import io.phenixdb.storage.column.batch.Batch;
@@ -113,7 +114,10 @@ public abstract sealed class Modification implements CompiledModification
       Triggers triggers = scope.triggers();
       boolean triggered = begin(triggers);
       RowEvaluators.Output output = evaluators.output(context);
-      Run run = start(context, output, writer.apply(triggers));
+      Run run =
+          HistoryTable.ownerOf(plan.table(), transaction.catalog()) instanceof TableDefinition owner
+              ? new HistoryRun(plan, owner, transaction, new DirectWriter(context, triggers))
+              : start(context, output, writer.apply(triggers));
       Operator rows = input.rows(triggered && context.dialect().isPostgres());
       feed(run, rows, context, isWrittenByRow(rows, context) || (streams && !triggered));
       scope.complete(transaction, position);

@@ -73,7 +73,7 @@ final class ListedRows {
             "matviewowner", objects.principals().owner(relation.secured()),
             "hasindexes",
                 !objects.indexesOf(Objects.requireNonNull(relation.table()).id()).isEmpty(),
-            "ispopulated", true,
+            "ispopulated", !Objects.requireNonNull(relation.table()).unpopulated(),
             "definition", DefinitionTexts.view(relation, objects, false, naming));
       }
     }

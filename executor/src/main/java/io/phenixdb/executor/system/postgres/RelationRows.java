@@ -103,7 +103,7 @@ final class RelationRows {
           "relforcerowsecurity",
           security.forced(),
           "relispopulated",
-          true,
+          table == null || !table.unpopulated(),
           "relreplident",
           stored ? 'd' : 'n',
           "relacl",

@@ -22,7 +22,7 @@ public record SnapshotState(Transaction transaction) implements DumpState {
   @Override
   public @Nullable String finalBefore(TableDefinition view) {
     TableDefinition stale = AggregateRefresh.staleTable(view, transaction.catalog());
-    Long time = Staleness.of(transaction.read(stale)).state()[StaleTable.FINAL_BEFORE];
+    Long time = Staleness.finalBefore(transaction.read(stale));
     return time == null
         ? null
         : ValueText.standard(

@@ -37,6 +37,15 @@ import org.jspecify.annotations.Nullable;
  */
 record GraphSource(
     PropertyGraphDefinition graph, @Nullable PastGraph past, SqlNode place, Relations relations) {
+  GraphSource {
+    // A search reads the graph's index, and scans no table that would make this check.
+    for (long tableId : graph.tableIds()) {
+      if (relations.context().catalog().table(tableId) instanceof TableDefinition table) {
+        relations.requirePopulated(table);
+      }
+    }
+  }
+
   /** Whether the graph's own index shows the state that is read. */
   boolean isIndexed() {
     return past == null && !graph.unindexed();

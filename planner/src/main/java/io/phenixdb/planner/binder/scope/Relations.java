@@ -84,4 +84,11 @@ public interface Relations {
 
   /** Binds something only to learn its types. The result needs no privileges and must not run. */
   <T> T describing(Supplier<T> binding);
+
+  /**
+   * Makes the statement raise 55000 if a table that it reads is a materialized view without data.
+   * It does so when it starts, whichever plan it gets, so it can still be prepared and explained.
+   * An expression outside of a query fails at once.
+   */
+  void requirePopulated(TableDefinition table);
 }

@@ -2,6 +2,8 @@ package io.phenixdb.planner.catalog.context;
 
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
+import java.time.ZoneId;
+import java.time.ZoneOffset;
 import org.jspecify.annotations.Nullable;
 
 /** What statements about roles and databases ask of their session. */
@@ -27,6 +29,11 @@ public interface SessionFacts {
   /** The owner of a database's default schema; null for an unknown database. */
   default @Nullable String ownerOf(String database) {
     throw withoutSession();
+  }
+
+  /** The session's time zone. */
+  default ZoneId zone() {
+    return ZoneOffset.UTC;
   }
 
   /** The microseconds since 1970 of a text, as the session reads a timestamp with time zone. */

@@ -308,12 +308,18 @@ public final class DumpScript {
     for (QualifiedName name : DumpOrder.ofGraphsAndViews(catalog)) {
       switch (requireNonNull(SchemaMember.relation(catalog, name))) {
         case PropertyGraphDefinition graph -> graph(graph);
-        case TableDefinition table ->
-            add(table, new TableStatements(table, catalog).materialization(state));
+        case TableDefinition table -> materializedView(table);
         case SchemaMember view -> add(view, text.of((ViewDefinition) view));
       }
     }
     tables.stream().filter(table -> table.continuous() != null).forEach(this::indexes);
+  }
+
+  private void materializedView(TableDefinition view) {
+    add(view, new TableStatements(view, catalog).materialization(state));
+    if (view.unpopulated()) {
+      add("REFRESH MATERIALIZED VIEW " + ObjectText.name(view.name()) + " WITH NO DATA");
+    }
   }
 
   private void graph(PropertyGraphDefinition graph) {

@@ -3,9 +3,9 @@ package io.phenixdb.planner.printer.dump;
 import io.phenixdb.planner.statement.ddl.scope.ObjectText;
 import io.phenixdb.planner.statement.ddl.session.DdlText;
 import io.phenixdb.planner.syntax.stored.DialectComment;
+import io.phenixdb.storage.catalog.AggregateRetention;
 import io.phenixdb.storage.catalog.Catalog;
 import io.phenixdb.storage.catalog.ColumnDefinition;
-import io.phenixdb.storage.catalog.ContinuousAggregate;
 import io.phenixdb.storage.catalog.Partitioning;
 import io.phenixdb.storage.catalog.SequenceDefinition;
 import io.phenixdb.storage.catalog.StoredText;
@@ -49,8 +49,7 @@ public record PostgresSupplement(TableDefinition table, Catalog catalog) {
    * Whether pg_dump must copy the rows of a materialized view, since no refresh brings them back.
    */
   public boolean isDumpedAsTable() {
-    return table.continuous() instanceof ContinuousAggregate continuous
-        && continuous.finalAfter() != null;
+    return AggregateRetention.mayHaveFinalBuckets(table, catalog);
   }
 
   /** Whether there is anything to add. */

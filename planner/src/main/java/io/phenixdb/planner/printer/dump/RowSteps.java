@@ -7,8 +7,13 @@ import io.phenixdb.storage.catalog.ColumnDefinition;
 import io.phenixdb.storage.catalog.ContinuousAggregate;
 import io.phenixdb.storage.catalog.HistoryTable;
 import io.phenixdb.storage.catalog.Inheritance;
+import io.phenixdb.storage.catalog.SystemVersioning;
 import io.phenixdb.storage.catalog.TableDefinition;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.StringJoiner;
 import java.util.stream.Collectors;
 
@@ -20,7 +25,7 @@ final class RowSteps {
 
   /** All versions of a table with history, the final buckets of an aggregate, or else its rows. */
   static List<DumpStep> of(TableDefinition table, Catalog catalog, DumpState state) {
-    if (table.isForeign()) {
+    if (table.isForeign() || table.unpopulated()) {
       return List.of();
     } else if (table.versioning() != null) {
       return versions(table);
@@ -63,11 +68,22 @@ final class RowSteps {
       items.add(Identifiers.text(columns.get(i).name()) + " AS c" + i);
     }
     String name = ObjectText.name(table.name());
-    return List.of(
-        DumpStep.of("CREATE TEMPORARY TABLE " + VERSIONS + " (" + definitions + ")"),
-        copy(VERSIONS, "SELECT " + items + " FROM " + name + " FOR SYSTEM_TIME ALL"),
-        DumpStep.of("INSERT HISTORY INTO " + name + " SELECT * FROM " + VERSIONS),
-        DumpStep.of("DROP TABLE " + VERSIONS));
+    List<DumpStep> steps =
+        new ArrayList<>(
+            List.of(
+                DumpStep.of("CREATE TEMPORARY TABLE " + VERSIONS + " (" + definitions + ")"),
+                copy(VERSIONS, "SELECT " + items + " FROM " + name + " FOR SYSTEM_TIME ALL"),
+                DumpStep.of("INSERT HISTORY INTO " + name + " SELECT * FROM " + VERSIONS),
+                DumpStep.of("DROP TABLE " + VERSIONS)));
+    long since = Objects.requireNonNull(table.versioning()).recordedStart();
+    if (since != SystemVersioning.ALWAYS) {
+      // No version ends by then, so this only records where the complete history begins.
+      steps.add(
+          DumpStep.of(
+              "DELETE HISTORY FROM %s BEFORE SYSTEM_TIME '%s'"
+                  .formatted(name, Instant.EPOCH.plus(since, ChronoUnit.MICROS))));
+    }
+    return steps;
   }
 
   private static DumpStep copy(String target, String query) {

@@ -1,7 +1,13 @@
 package io.phenixdb.planner.rewrite.tiering;
 
+import io.phenixdb.parser.expression.FunctionOperator;
 import io.phenixdb.parser.expression.IntervalLiterals;
+import io.phenixdb.planner.syntax.Trees;
+import io.phenixdb.storage.column.type.DataType;
+import io.phenixdb.storage.column.type.TypeKind;
 import java.math.BigDecimal;
+import java.time.ZoneId;
+import java.time.ZoneOffset;
 import org.apache.calcite.avatica.util.TimeUnit;
 import org.apache.calcite.sql.SqlIntervalQualifier;
 import org.apache.calcite.sql.SqlNode;
@@ -39,6 +45,28 @@ public record TierAge(long months, long micros) {
     SqlIntervalQualifier unit =
         new SqlIntervalQualifier(TimeUnit.valueOf(amount().unit()), null, position);
     return IntervalLiterals.qualified(position, 1, amount().number(), unit);
+  }
+
+  /**
+   * An expression for the time that has this age now, as a column has it that is written in a zone.
+   */
+  public SqlNode timeIn(DataType type, ZoneId zone) {
+    SqlNode inUtc = Trees.minus(at(Trees.call("now"), "UTC"), interval());
+    if (type.kind() == TypeKind.TIMESTAMP_TZ) {
+      return at(inUtc, "UTC");
+    }
+    // As a text, an offset would have the sign of POSIX.
+    return Trees.cast(
+        zone.normalized() instanceof ZoneOffset offset
+            ? Trees.plus(
+                inUtc,
+                Trees.cast(Trees.text(offset.getTotalSeconds() + " seconds"), DataType.INTERVAL))
+            : at(at(inUtc, "UTC"), zone.getId()),
+        type);
+  }
+
+  private static SqlNode at(SqlNode time, String zone) {
+    return Trees.apply(FunctionOperator.AT_TIME_ZONE, time, Trees.text(zone));
   }
 
   /** It in words, such as "30 days". */

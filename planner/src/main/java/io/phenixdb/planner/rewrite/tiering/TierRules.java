@@ -20,6 +20,7 @@ import io.phenixdb.parser.tier.TieredTable;
 import io.phenixdb.parser.tree.OnlyName;
 import io.phenixdb.planner.logical.table.HiddenColumns;
 import io.phenixdb.planner.syntax.SelectBuilder;
+import io.phenixdb.storage.catalog.ColumnDefinition;
 import io.phenixdb.storage.catalog.TableDefinition;
 import io.phenixdb.storage.catalog.Tier;
 import io.phenixdb.storage.catalog.TierPlace;
@@ -98,7 +99,7 @@ public record TierRules(TableDefinition table, List<TierPolicy> policies, String
         if (step.tier() != null && step.tier() != Tier.HOT) {
           String tier = step.tier().name();
           TierAge age = new TierAge(step.afterMonths(), step.afterMicros());
-          rules.add(and(isIn(tier), isOlder(column, age)));
+          rules.add(and(isIn(tier), hasAge(tiering, age)));
           reasons.add(
               text(
                   tier + ": TIERING moves rows whose " + column + " is older than " + age.words()));
@@ -121,6 +122,11 @@ public record TierRules(TableDefinition table, List<TierPolicy> policies, String
 
   private SqlNode isIn(String tier) {
     return equal(name(alias, HiddenColumns.TIER), text(tier));
+  }
+
+  private SqlNode hasAge(TieringDefinition tiering, TierAge age) {
+    ColumnDefinition column = table.columns().get(tiering.column());
+    return atMost(name(alias, column.name()), age.timeIn(column.type(), tiering.zoneOfMoves()));
   }
 
   private SqlNode isOlder(String column, TierAge age) {

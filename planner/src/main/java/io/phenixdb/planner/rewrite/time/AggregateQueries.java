@@ -2,32 +2,28 @@ package io.phenixdb.planner.rewrite.time;
 
 import static io.phenixdb.planner.syntax.SelectBuilder.select;
 import static io.phenixdb.planner.syntax.Trees.and;
-import static io.phenixdb.planner.syntax.Trees.apply;
 import static io.phenixdb.planner.syntax.Trees.as;
 import static io.phenixdb.planner.syntax.Trees.call;
-import static io.phenixdb.planner.syntax.Trees.cast;
-import static io.phenixdb.planner.syntax.Trees.minus;
 import static io.phenixdb.planner.syntax.Trees.name;
 import static io.phenixdb.planner.syntax.Trees.not;
 import static io.phenixdb.planner.syntax.Trees.nullOf;
 import static io.phenixdb.planner.syntax.Trees.number;
-import static io.phenixdb.planner.syntax.Trees.text;
 import static io.phenixdb.planner.syntax.Trees.unionAll;
 
-import io.phenixdb.parser.expression.FunctionOperator;
 import io.phenixdb.planner.logical.table.HiddenColumns;
 import io.phenixdb.planner.plan.command.Command;
 import io.phenixdb.planner.rewrite.spi.StatementTree;
 import io.phenixdb.planner.rewrite.tiering.TierAge;
 import io.phenixdb.planner.syntax.Trees;
 import io.phenixdb.planner.syntax.stored.StoredSql;
+import io.phenixdb.storage.catalog.AggregateRetention;
 import io.phenixdb.storage.catalog.Catalog;
 import io.phenixdb.storage.catalog.ContinuousAggregate;
 import io.phenixdb.storage.catalog.ContinuousAggregate.AdditiveColumn;
 import io.phenixdb.storage.catalog.StaleTable.Kind;
 import io.phenixdb.storage.catalog.TableDefinition;
+import io.phenixdb.storage.catalog.TieringDefinition;
 import io.phenixdb.storage.column.type.DataType;
-import io.phenixdb.storage.column.type.TypeKind;
 import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
@@ -36,6 +32,7 @@ import java.util.function.IntPredicate;
 import java.util.stream.IntStream;
 import org.apache.calcite.sql.SqlIdentifier;
 import org.apache.calcite.sql.SqlNode;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The queries that read and refresh one continuous aggregate. Confined to one thread.
@@ -76,6 +73,7 @@ public final class AggregateQueries {
   private final ContinuousAggregate continuous;
   private final AggregateQuery query;
   private final SqlNode bucket;
+  private final ContinuousAggregate.@Nullable Age finalAge;
 
   /** The queries of a view in a catalog. */
   public AggregateQueries(TableDefinition view, Catalog catalog) {
@@ -83,6 +81,7 @@ public final class AggregateQueries {
     this.continuous = Objects.requireNonNull(view.continuous());
     this.query = AggregateQuery.of(view, catalog);
     this.bucket = column(query.bucketOrdinal());
+    this.finalAge = AggregateRetention.finalAge(view, catalog);
   }
 
   /** The tables in the FROM of the view's query. */
@@ -167,21 +166,15 @@ public final class AggregateQueries {
             .build();
   }
 
-  /** Times without a zone count as UTC, as they do for tiers. */
+  /** A bucket of times without a zone is final when it has its age in every zone. */
   private SqlNode finalBefore() {
-    ContinuousAggregate.Age age = continuous.finalAfter();
-    if (age == null) {
-      return nullOf(DataType.BIGINT);
-    }
-    SqlNode then = minus(inUtc(call("now")), new TierAge(age.months(), age.micros()).interval());
-    DataType type = query.time().type();
-    return query
-        .buckets()
-        .bucketOf(type.kind() == TypeKind.TIMESTAMP_TZ ? inUtc(then) : cast(then, type));
-  }
-
-  private static SqlNode inUtc(SqlNode moment) {
-    return apply(FunctionOperator.AT_TIME_ZONE, moment, text("UTC"));
+    return finalAge == null
+        ? nullOf(DataType.BIGINT)
+        : query
+            .buckets()
+            .bucketOf(
+                new TierAge(finalAge.months(), finalAge.micros())
+                    .timeIn(query.time().type(), TieringDefinition.LAST_ZONE));
   }
 
   private SqlNode rowIsNew() {

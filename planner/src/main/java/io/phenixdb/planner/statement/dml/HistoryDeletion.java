@@ -2,7 +2,9 @@ package io.phenixdb.planner.statement.dml;
 
 import static io.phenixdb.planner.syntax.Trees.atMost;
 import static io.phenixdb.planner.syntax.Trees.name;
+import static io.phenixdb.planner.syntax.Trees.nullOf;
 import static io.phenixdb.planner.syntax.Trees.truth;
+import static io.phenixdb.planner.syntax.Trees.unionAll;
 
 import io.phenixdb.parser.time.DeleteHistory;
 import io.phenixdb.planner.logical.lookup.CatalogNames;
@@ -18,13 +20,17 @@ import io.phenixdb.storage.catalog.ColumnDefinition;
 import io.phenixdb.storage.catalog.SystemVersioning;
 import io.phenixdb.storage.catalog.TableDefinition;
 import io.phenixdb.storage.catalog.access.SecuredObject;
+import io.phenixdb.storage.column.type.DataType;
 import io.phenixdb.storage.error.SqlState;
 import java.util.List;
 import java.util.Objects;
 import org.apache.calcite.sql.SqlIdentifier;
 import org.apache.calcite.sql.SqlNode;
 
-/** Plans DELETE HISTORY, which is for the owner of a table alone. Stateless. */
+/**
+ * Plans DELETE HISTORY, which is for the owner of a table alone. Its input has the id and the end
+ * of each version, and one row without an id for the time of BEFORE. Stateless.
+ */
 final class HistoryDeletion {
   private static final String ROWS = "v";
 
@@ -39,9 +45,22 @@ final class HistoryDeletion {
         statement.before() == null
             ? truth(true)
             : atMost(name(ROWS, end.name()), before.earliest(end));
+    SqlNode versions =
+        Selects.of(
+            List.of(ChangePlanner.rowId(ROWS), name(ROWS, end.name())),
+            scope.history(table, ROWS),
+            condition);
     Query rows =
         scope.query(
-            Selects.of(List.of(ChangePlanner.rowId(ROWS)), scope.history(table, ROWS), condition));
+            statement.before() == null
+                ? versions
+                : unionAll(
+                    List.of(
+                        versions,
+                        Selects.of(
+                            List.of(nullOf(DataType.BIGINT), before.earliestPast(end)),
+                            null,
+                            null))));
     ModifyPlan.Delete plan =
         new ModifyPlan.Delete(
             Objects.requireNonNull(scope.context().catalog().table(versioning.historyTableId())),

@@ -142,7 +142,8 @@ final class ActingUser {
     return policies.apply(view, rows.get());
   }
 
-  private boolean isKnown(TableDefinition table) {
+  /** Whether the next scan of a table stands for rows that the statement has already. */
+  boolean isKnown(TableDefinition table) {
     return knownScans > 0 && known != null && known.id() == table.id();
   }
 

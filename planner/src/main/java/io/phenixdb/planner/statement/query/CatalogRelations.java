@@ -30,6 +30,7 @@ import io.phenixdb.planner.rewrite.time.AggregateQueries;
 import io.phenixdb.planner.rewrite.time.PartitionConditions;
 import io.phenixdb.planner.statement.definition.Definitions;
 import io.phenixdb.planner.syntax.Calls;
+import io.phenixdb.planner.syntax.Selects;
 import io.phenixdb.planner.syntax.Trees;
 import io.phenixdb.planner.syntax.error.StatementErrors;
 import io.phenixdb.planner.syntax.stored.StoredSql;
@@ -41,6 +42,7 @@ import io.phenixdb.storage.catalog.Reference;
 import io.phenixdb.storage.catalog.SequenceDefinition;
 import io.phenixdb.storage.catalog.TableDefinition;
 import io.phenixdb.storage.catalog.ViewDefinition;
+import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -286,7 +288,9 @@ final class CatalogRelations implements Relations {
 
   /** The rows of a base table that a guard lets be seen, under a name. */
   BoundQuery scan(TableDefinition table, QualifiedName name, ReadGuard guard, List<RelHint> hints) {
+
     guard.read(table);
+    requirePopulated(table);
     readsOfChangedTables += changedTables.contains(table.id()) ? 1 : 0;
     LogicalTableScan scan =
         table.isForeign()
@@ -297,6 +301,26 @@ final class CatalogRelations implements Relations {
                 new BaseTable(table, context().statistics()),
                 hints);
     return from(name, guard.visible(table, scan));
+  }
+
+  @Override
+  public void requirePopulated(TableDefinition view) {
+    if (!view.unpopulated()
+        || user.isDescribing()
+        || user.isKnown(view)
+        || changedTables.contains(view.id())) {
+      return;
+    }
+    SqlNode refusal =
+        Trees.call(
+            Trees.name("pg_catalog", "refuse_unpopulated"),
+            List.of(Trees.text(view.name().toString())));
+    if (computeAs("unpopulated$" + view.id(), bind(Selects.of(List.of(refusal), null, null)).rel())
+        == null) {
+      throw new DatabaseException(
+          SqlState.OBJECT_NOT_IN_PREREQUISITE_STATE,
+          "materialized view " + view.name() + " has not been populated");
+    }
   }
 
   static BoundQuery from(QualifiedName name, RelNode rows) {

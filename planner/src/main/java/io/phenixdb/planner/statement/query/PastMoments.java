@@ -4,14 +4,25 @@ import static io.phenixdb.planner.syntax.SelectBuilder.select;
 import static io.phenixdb.planner.syntax.Trees.apply;
 import static io.phenixdb.planner.syntax.Trees.call;
 import static io.phenixdb.planner.syntax.Trees.cast;
+import static io.phenixdb.planner.syntax.Trees.greater;
+import static io.phenixdb.planner.syntax.Trees.name;
 import static io.phenixdb.planner.syntax.Trees.plus;
 import static io.phenixdb.planner.syntax.Trees.text;
+import static io.phenixdb.planner.syntax.Trees.when;
 
 import io.phenixdb.parser.expression.FunctionOperator;
+import io.phenixdb.planner.rewrite.tiering.TierAge;
 import io.phenixdb.planner.syntax.Calls;
 import io.phenixdb.planner.syntax.error.StatementErrors;
 import io.phenixdb.storage.catalog.ColumnDefinition;
+import io.phenixdb.storage.catalog.SystemVersioning;
+import io.phenixdb.storage.catalog.TableDefinition;
+import io.phenixdb.storage.catalog.TieringDefinition;
 import io.phenixdb.storage.column.type.DataType;
+import java.time.Instant;
+import java.time.ZoneOffset;
+import java.time.temporal.ChronoUnit;
+import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
 import java.util.Set;
@@ -58,25 +69,59 @@ public final class PastMoments {
 
   /** The first moment as a column has it. */
   public SqlNode earliest(ColumnDefinition column) {
-    return moment(Objects.requireNonNull(first), column);
+    return stored(moment(Objects.requireNonNull(first)), column);
   }
 
   /** The last moment, or the only one, as a column has it. */
   public SqlNode latest(ColumnDefinition column) {
-    return last == null ? earliest(column) : moment(last, column);
+    return last == null ? earliest(column) : stored(moment(last), column);
   }
 
-  /** A text such as '-10s' counts from now, as in CockroachDB; times without a zone are in UTC. */
-  private static SqlNode moment(SqlNode given, ColumnDefinition column) {
+  /**
+   * The first moment as a column has it. It raises 55000 if the table lacks versions of that time.
+   */
+  SqlNode earliestKept(TableDefinition table, ColumnDefinition column) {
+    SystemVersioning versioning = Objects.requireNonNull(table.versioning());
+    SqlNode since;
+    if (versioning.unrecordedRetention() instanceof TieringDefinition.Step rule) {
+      since =
+          new TierAge(rule.afterMonths(), rule.afterMicros())
+              .timeIn(DataType.TIMESTAMP_TZ, ZoneOffset.UTC);
+    } else if (versioning.recordedStart() == SystemVersioning.ALWAYS) {
+      return earliest(column);
+    } else {
+      since =
+          cast(
+              text(Instant.EPOCH.plus(versioning.recordedStart(), ChronoUnit.MICROS).toString()),
+              DataType.TIMESTAMP_TZ);
+    }
+    return stored(
+        call(
+            name("pg_catalog", "within_history"),
+            List.of(moment(Objects.requireNonNull(first)), since, text(table.name().toString()))),
+        column);
+  }
+
+  /** The first moment as a column has it, or the present if that is earlier. */
+  public SqlNode earliestPast(ColumnDefinition column) {
+    SqlNode given = Objects.requireNonNull(first);
+    return stored(when(greater(moment(given), call("now")), call("now"), moment(given)), column);
+  }
+
+  /** A text such as '-10s' counts from now, as in CockroachDB. */
+  private static SqlNode moment(SqlNode given) {
     boolean ago =
         given instanceof SqlLiteral literal
             && literal.getKind() == SqlKind.LITERAL
             && literal.toValue() instanceof String text
             && text.startsWith("-");
-    SqlNode moment =
-        ago
-            ? plus(call("now"), cast(given, DataType.INTERVAL))
-            : cast(given, DataType.TIMESTAMP_TZ);
+    return ago
+        ? plus(call("now"), cast(given, DataType.INTERVAL))
+        : cast(given, DataType.TIMESTAMP_TZ);
+  }
+
+  /** A column without a zone has its times in UTC. */
+  private static SqlNode stored(SqlNode moment, ColumnDefinition column) {
     // A query of its own is computed once, and its result tells which segments to skip.
     return select(
             column.type().equals(DataType.TIMESTAMP_TZ)

@@ -212,7 +212,9 @@ final class PastRows extends SqlShuttle {
         present = and(present, before.apply(moments.earliest(start), moments.latest(start)));
       }
       old =
-          and(CopyingShuttle.copy(present), greater(name(ROWS, end.name()), moments.earliest(end)));
+          and(
+              CopyingShuttle.copy(present),
+              greater(name(ROWS, end.name()), moments.earliestKept(table, end)));
     }
     return SqlStdOperatorTable.UNION_ALL.createCall(
         past.getParserPosition(),

@@ -1,9 +1,12 @@
 package io.phenixdb.storage.engine.read;
 
 import io.phenixdb.storage.catalog.StaleTable;
+import io.phenixdb.storage.catalog.Tier;
 import io.phenixdb.storage.column.batch.Batch;
 import io.phenixdb.storage.column.batch.BatchCursor;
 import io.phenixdb.storage.column.batch.LongColumn;
+import java.util.EnumSet;
+import java.util.List;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
@@ -40,6 +43,27 @@ public record Staleness(
     }
     return new Staleness(
         stateRowId, row(stale, stateRowId), spans, since == Long.MAX_VALUE ? null : since);
+  }
+
+  /** The time before which buckets are final, or null. It reads no further than the state. */
+  public static @Nullable Long finalBefore(TableReader stale) {
+    long state = StaleTable.Kind.STATE.ordinal();
+    ScanRequest request =
+        new ScanRequest(
+            new int[] {StaleTable.KIND, StaleTable.FINAL_BEFORE},
+            List.of(new ColumnRange(StaleTable.KIND, state, state)),
+            EnumSet.allOf(Tier.class));
+    try (BatchCursor cursor = stale.scan(request, new ScanStatistics())) {
+      for (Batch batch = cursor.next(); batch != null; batch = cursor.next()) {
+        LongColumn times = (LongColumn) batch.column(1);
+        for (int row = 0; row < batch.size(); row++) {
+          if (((LongColumn) batch.column(0)).get(row) == state) {
+            return times.isNull(row) ? null : times.get(row);
+          }
+        }
+      }
+    }
+    return null;
   }
 
   /** The values of one row by ordinal. */

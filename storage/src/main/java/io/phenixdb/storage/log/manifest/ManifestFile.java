@@ -12,6 +12,7 @@ import io.phenixdb.storage.catalog.KeyDefinition;
 import io.phenixdb.storage.catalog.PropertyGraphDefinition;
 import io.phenixdb.storage.catalog.SearchIndexDefinition;
 import io.phenixdb.storage.catalog.Sharding;
+import io.phenixdb.storage.catalog.SystemVersioning;
 import io.phenixdb.storage.catalog.TableDefinition;
 import io.phenixdb.storage.catalog.TriggerDefinition;
 import io.phenixdb.storage.catalog.TypeDefinition;
@@ -51,7 +52,10 @@ public final class ManifestFile {
   public static final long SEALED_VERSION = 4;
 
   private static final String FORMAT = "phenixdb";
-  private static final long FORMAT_VERSION = 18;
+  private static final long FORMAT_VERSION = 19;
+
+  /** The version of a catalog without any of the members that came with version 19. */
+  private static final long EIGHTEENTH_VERSION = 18;
 
   /** The version of a catalog without groups of shards, which came with version 18. */
   private static final long SEVENTEENTH_VERSION = 17;
@@ -146,8 +150,11 @@ public final class ManifestFile {
    * know, so a release without triggers would open a database with some and not run them.
    */
   private static long versionOf(CatalogContents catalog) {
-    if (catalog.sharding() instanceof Sharding sharding && sharding.knowsGroups()) {
+    if (hasMemberOfNineteenthVersion(catalog)) {
       return FORMAT_VERSION;
+    }
+    if (catalog.sharding() instanceof Sharding sharding && sharding.knowsGroups()) {
+      return EIGHTEENTH_VERSION;
     }
     if (Stream.<SearchIndexDefinition>concat(
                 catalog.vectorIndexes().stream(), catalog.textIndexes().stream())
@@ -229,7 +236,15 @@ public final class ManifestFile {
     return isNewer ? SECOND_VERSION : FIRST_VERSION;
   }
 
-  /** Whether an owner, a grant or a comment is for a kind of object that version 14 lacks. */
+  private static boolean hasMemberOfNineteenthVersion(CatalogContents catalog) {
+    return catalog.tables().stream()
+        .anyMatch(table ->
+            table.unpopulated()
+                || (table.continuous() != null && table.continuous().keepsFinalBuckets())
+                || (table.versioning() != null
+                    && table.versioning().recordedStart() != SystemVersioning.ALWAYS));
+  }
+
   private static boolean hasRoleOptions(CatalogContents catalog) {
     List<RoleDefinition.Membership> memberships =
         catalog.roles().stream().flatMap(role -> role.memberOf().stream()).toList();
@@ -246,6 +261,7 @@ public final class ManifestFile {
                     && catalog.roles().stream().noneMatch(role -> role.name().equals(name)));
   }
 
+  /** Whether an owner, a grant or a comment is for a kind of object that version 14 lacks. */
   private static boolean hasNewKindOfObject(CatalogContents catalog) {
     return Stream.concat(
                 catalog.owners().stream().map(ObjectOwner::object),

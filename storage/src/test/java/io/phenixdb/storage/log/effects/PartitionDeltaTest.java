@@ -41,7 +41,8 @@ class PartitionDeltaTest {
         null,
         new Partitioning(List.of(2), true, null, partitions, false, List.of()),
         null,
-        null);
+        null,
+        false);
   }
 
   @Test

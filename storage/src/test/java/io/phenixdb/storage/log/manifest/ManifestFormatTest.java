@@ -190,14 +190,17 @@ class ManifestFormatTest {
         continuous,
         partitioning,
         null,
-        null);
+        null,
+        false);
   }
 
   @Test
   void aTableWithHistoryNeedsTheVersionThatItCameWithAndIsReadAsItWas() throws IOException {
     TableDefinition table =
         table(
-            new SystemVersioning(9, 2, 3, List.of(new TieringDefinition.Step(null, 12, 0))), null);
+            new SystemVersioning(
+                9, 2, 3, List.of(new TieringDefinition.Step(null, 12, 0)), SystemVersioning.ALWAYS),
+            null);
     CatalogVersion catalog = CatalogVersion.empty().apply(new CatalogChange.CreateTable(table), 1);
     assertEquals(8L, writtenVersion(catalog));
     CatalogVersion read = CatalogVersion.of(ManifestFile.read(new LocalDisk(), folder).catalog());
@@ -225,7 +228,8 @@ class ManifestFormatTest {
             List.of(new ContinuousAggregate.Source(7, 0, 60, 0)),
             List.of(new ContinuousAggregate.AdditiveColumn("a", null)),
             5,
-            new ContinuousAggregate.Age(1, 0));
+            new ContinuousAggregate.Age(1, 0),
+            false);
     Partitioning partitioning =
         new Partitioning(
             List.of(1),

@@ -39,7 +39,6 @@ import io.phenixdb.planner.statement.ddl.scope.DdlScope;
 import io.phenixdb.planner.statement.ddl.table.ColumnChanges;
 import io.phenixdb.planner.statement.ddl.table.ColumnPlanner;
 import io.phenixdb.planner.statement.ddl.table.ConstraintPlanner;
-import io.phenixdb.planner.statement.ddl.table.ContinuousAggregatePlanner;
 import io.phenixdb.planner.statement.ddl.table.DistributionPlanner;
 import io.phenixdb.planner.statement.ddl.table.GenerationPlanner;
 import io.phenixdb.planner.statement.ddl.table.LineagePlanner;
@@ -51,6 +50,7 @@ import io.phenixdb.planner.syntax.Calls;
 import io.phenixdb.planner.syntax.Selects;
 import io.phenixdb.planner.syntax.Trees;
 import io.phenixdb.planner.syntax.error.StatementErrors;
+import io.phenixdb.storage.catalog.AggregateRetention;
 import io.phenixdb.storage.catalog.CatalogChange;
 import io.phenixdb.storage.catalog.ColumnDefinition;
 import io.phenixdb.storage.catalog.IdentityKind;
@@ -484,8 +484,8 @@ public record AlterTablePlanner(DdlScope scope) {
 
   private void setTiering(TableDraft draft, SetTiering set) {
     TieringClause clause = set.clause();
-    draft.tiering = clause == null ? null : TieringPlanner.plan(draft, clause);
-    ContinuousAggregatePlanner.requireRetentionByTime(set, draft.definition(), scope.catalog());
+    draft.tiering = clause == null ? null : TieringPlanner.plan(draft, clause, scope);
+    AggregateRetention.requireKept(draft.definition(), scope.catalog());
   }
 
   private static void addPeriod(Alteration alteration, PeriodDefinition period) {

@@ -179,7 +179,7 @@ public record DropColumnPlanner(DdlScope scope) {
       requireCascade(drop, "the TIERING clause of the table");
       draft.tiering = null;
     } else if (tiering != null) {
-      draft.tiering = new TieringDefinition(shift.moved(tiering.column()), tiering.steps());
+      draft.tiering = tiering.on(shift.moved(tiering.column()));
     }
     draft.columns.remove(shift.dropped());
   }

@@ -41,7 +41,10 @@ record HistoryPlanner(DdlScope scope) {
               versioning.historyTableId(),
               versioning.startColumnId(),
               versioning.endColumnId(),
-              TieringPlanner.steps(alter.clause().ages()));
+              TieringPlanner.steps(alter.clause().ages()),
+              versioning.unrecordedRetention() == null
+                  ? versioning.recordedStart()
+                  : versioning.completeSince());
     }
   }
 

@@ -50,6 +50,7 @@ public record MaterializedViewPlanner(DdlScope scope) {
     TableDraft draft = new TableDraft(scope.newId(), name);
     draft.addColumns(query.names(clauses.columns(), clauses.query()), query.columns());
     draft.query = query.sql();
+    draft.unpopulated = !clauses.withData();
     ContinuousRefresh refresh = clauses.refresh();
     if (refresh != null) {
       new ContinuousAggregatePlanner(scope, query.sql()).plan(draft, refresh);

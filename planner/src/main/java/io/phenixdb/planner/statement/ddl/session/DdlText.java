@@ -70,7 +70,8 @@ public record DdlText(Catalog catalog) {
               .collect(Collectors.joining(", ", " (", ")"))
           + refresh(table.continuous())
           + " AS "
-          + table.query();
+          + table.query()
+          + (table.unpopulated() ? " WITH NO DATA" : "");
     }
     List<String> elements = new ArrayList<>();
     for (ColumnDefinition column : table.columns()) {

@@ -9,7 +9,7 @@ import io.phenixdb.planner.rewrite.time.AggregateQuery;
 import io.phenixdb.planner.statement.ddl.scope.DdlScope;
 import io.phenixdb.planner.syntax.error.StatementErrors;
 import io.phenixdb.planner.syntax.stored.StoredExpression;
-import io.phenixdb.storage.catalog.Catalog;
+import io.phenixdb.storage.catalog.AggregateRetention;
 import io.phenixdb.storage.catalog.ColumnDefinition;
 import io.phenixdb.storage.catalog.ContinuousAggregate;
 import io.phenixdb.storage.catalog.ContinuousAggregate.AdditiveColumn;
@@ -64,13 +64,14 @@ public final class ContinuousAggregatePlanner {
             query.sources(),
             additive,
             every == null ? 0 : every.micros(),
-            length(refresh.finalAfter()));
-    if (continuous.finalAfter() != null) {
-      TableDefinition source =
-          Objects.requireNonNull(scope.catalog().table(continuous.timed().tableId()));
-      requireRetentionByTime(refresh, source, continuous.timed());
-    }
+            length(refresh.finalAfter()),
+            refresh.finalAfter() == null && refresh.finalBefore() != null);
     draft.continuous = continuous;
+    draft.unpopulated = false;
+    for (ContinuousAggregate.Source read : continuous.sources()) {
+      TableDefinition source = Objects.requireNonNull(scope.catalog().table(read.tableId()));
+      AggregateRetention.requireKept(source, draft.definition(), query.tables().contains(source));
+    }
   }
 
   /** A continuous aggregate whose query has other names in it, with the parts of that query. */
@@ -86,7 +87,8 @@ public final class ContinuousAggregatePlanner {
             old.sources(),
             old.additive().isEmpty() ? List.of() : AdditiveColumns.of(planner.query, planner::type),
             old.everyMicros(),
-            old.finalAfter());
+            old.finalAfter(),
+            old.keepsFinalBuckets());
     return draft.definition();
   }
 
@@ -120,31 +122,6 @@ public final class ContinuousAggregatePlanner {
           "depends on its tables alone, not on the moment, the session's time zone or chance",
           "name zones with AT TIME ZONE or as an argument of TIME_BUCKET, and leave conditions on"
               + " the present to the queries that read it");
-    }
-  }
-
-  /** Refuses a retention (0A000) that the aggregates over a table could not wait for. */
-  public static void requireRetentionByTime(SqlNode place, TableDefinition table, Catalog catalog) {
-    for (TableDefinition view : catalog.continuousAggregates()) {
-      if (view.continuous() instanceof ContinuousAggregate continuous
-          && continuous.finalAfter() != null
-          && continuous.timed().tableId() == table.id()) {
-        requireRetentionByTime(place, table, continuous.timed());
-      }
-    }
-  }
-
-  /** Rows are kept until their buckets are final, which takes both ages to be of one column. */
-  private static void requireRetentionByTime(
-      SqlNode place, TableDefinition table, ContinuousAggregate.Source source) {
-    TieringDefinition tiering = table.tiering();
-    if (tiering != null
-        && tiering.steps().getLast().tier() == null
-        && table.columns().get(tiering.column()).id() != source.timeColumnId()) {
-      throw StatementErrors.unsupported(
-          place,
-          "FINAL AFTER is not supported where " + table.name() + " deletes rows by another column",
-          "make the buckets of the column in its TIERING clause");
     }
   }
 

@@ -134,10 +134,10 @@ public final class CreateTablePlanner {
     draft.partitioning = PartitionKeys.plan(clause, draft.definition(), scope);
   }
 
-  private static void addTiering(TableDraft draft, CreateTable statement) {
+  private void addTiering(TableDraft draft, CreateTable statement) {
     TieringClause tiering = statement.tiering();
     if (tiering != null) {
-      draft.tiering = TieringPlanner.plan(draft, tiering);
+      draft.tiering = TieringPlanner.plan(draft, tiering, scope);
     }
   }
 

@@ -76,6 +76,9 @@ public final class TableDraft {
   /** Where the rows of a foreign table are, or null. */
   public @Nullable ForeignTable foreign;
 
+  /** Whether a materialized view has no data yet. */
+  public boolean unpopulated;
+
   public @Nullable String comment;
   @Nullable OnCommit onCommit;
 
@@ -108,6 +111,7 @@ public final class TableDraft {
     this.partitioning = table.partitioning();
     this.lineage = Lineage.of(table);
     this.foreign = table.foreign();
+    this.unpopulated = table.unpopulated();
   }
 
   /** The definition as it stands. */
@@ -129,7 +133,8 @@ public final class TableDraft {
         continuous,
         partitioning,
         lineage,
-        foreign);
+        foreign,
+        unpopulated);
   }
 
   /** Appends columns that hold a query's results; an untyped NULL becomes text. */

@@ -3,6 +3,7 @@ package io.phenixdb.planner.statement.ddl.table;
 import io.phenixdb.parser.ddl.TierStep;
 import io.phenixdb.parser.ddl.TieringClause;
 import io.phenixdb.planner.logical.lookup.CatalogNames;
+import io.phenixdb.planner.statement.ddl.scope.DdlScope;
 import io.phenixdb.planner.syntax.error.StatementErrors;
 import io.phenixdb.storage.catalog.Catalog;
 import io.phenixdb.storage.catalog.CatalogChange;
@@ -33,7 +34,7 @@ public final class TieringPlanner {
   private TieringPlanner() {}
 
   /** The clause over the columns of a draft. */
-  public static TieringDefinition plan(TableDraft draft, TieringClause clause) {
+  public static TieringDefinition plan(TableDraft draft, TieringClause clause, DdlScope scope) {
     int column = CatalogNames.column(draft.definition(), clause.column());
     DataType type = draft.columns.get(column).type();
     switch (type.kind()) {
@@ -45,7 +46,8 @@ public final class TieringPlanner {
               "rows are tiered by a DATE or TIMESTAMP column; \"%s\" is %s"
                   .formatted(draft.columns.get(column).name(), type));
     }
-    return new TieringDefinition(column, steps(clause.steps()));
+    return new TieringDefinition(
+        column, steps(clause.steps()), scope.context().session().zone().getId());
   }
 
   /** Steps that grow in age. */
@@ -150,7 +152,7 @@ public final class TieringPlanner {
     for (TableDefinition parent : parents) {
       if (draft.tiering == null && parent.tiering() instanceof TieringDefinition tiering) {
         String column = parent.columns().get(tiering.column()).name();
-        draft.tiering = new TieringDefinition(table.columnOrdinal(column), tiering.steps());
+        draft.tiering = tiering.on(table.columnOrdinal(column));
       }
       for (TierPolicy policy : catalog.tierPolicies()) {
         if (policy.tableId() == parent.id() && names.add(policy.name())) {

@@ -92,7 +92,11 @@ public record VersioningPlanner(DdlScope scope) {
       TableDraft draft, VersioningClause clause, int startColumnId, int endColumnId) {
     draft.versioning =
         new SystemVersioning(
-            scope.newId(), startColumnId, endColumnId, TieringPlanner.steps(clause.ages()));
+            scope.newId(),
+            startColumnId,
+            endColumnId,
+            TieringPlanner.steps(clause.ages()),
+            SystemVersioning.ALWAYS);
   }
 
   /**
