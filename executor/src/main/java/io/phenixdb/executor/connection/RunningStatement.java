@@ -13,8 +13,6 @@ import io.phenixdb.executor.session.StatementActivity;
 import io.phenixdb.planner.catalog.context.Warnings;
 import io.phenixdb.planner.catalog.statistics.Corrections;
 import io.phenixdb.planner.plan.command.Command;
-import io.phenixdb.planner.plan.command.PlannedStatement;
-import io.phenixdb.planner.plan.physical.FileReads;
 import io.phenixdb.planner.plan.physical.PhysicalPlan;
 import io.phenixdb.storage.engine.CommitWait;
 import io.phenixdb.storage.engine.RemoteWait;
@@ -175,23 +173,6 @@ final class RunningStatement {
 
   StatementUnit unit() {
     return unit;
-  }
-
-  /** Notes the warnings of the files that the statement, or a part of it, reads. */
-  void warnOfFiles(PlannedStatement planned) {
-    PhysicalPlan reading =
-        switch (planned) {
-          case PlannedStatement.Query query -> query.plan();
-          case PlannedStatement.Modification modification -> modification.plan();
-          case Command.CopyTo copy -> copy.query().plan();
-          default -> null;
-        };
-    if (reading != null) {
-      warnings =
-          Stream.concat(warnings.stream(), FileReads.warnings(reading).stream())
-              .distinct()
-              .toList();
-    }
   }
 
   List<String> warnings() {

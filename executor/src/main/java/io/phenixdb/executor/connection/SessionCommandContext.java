@@ -94,7 +94,7 @@ final class SessionCommandContext implements CommandContext {
     PlannedStatement planned =
         planner()
             .plan(part, scope.apply(preparer.internalContext(session.schema(), transaction())));
-    statement.warnOfFiles(planned);
+
     return planned;
   }
 

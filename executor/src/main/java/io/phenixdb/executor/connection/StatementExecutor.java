@@ -220,9 +220,8 @@ final class StatementExecutor {
       @Nullable Object[] parameters = parameters(plan, values, statement);
       statement.track(values, 1);
       plan.warnings().forEach(statement::warnOnce);
-      if (plan.readsFiles() || plan.body() instanceof CommandBody) {
-        statement.warnOfFiles(plan.planned());
-      }
+      if (plan.readsFiles() || plan.body() instanceof CommandBody) {}
+
       return switch (plan.body()) {
         case QueryBody query -> {
           QueryResult rows =

@@ -29,6 +29,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class CopyTest {
   @TempDir private Path folder;
@@ -263,5 +265,88 @@ class CopyTest {
             SqlState.BAD_COPY_FILE_FORMAT,
             () -> run(session, "COPY thing (id, name) FROM '" + source + "'"));
     assertTrue(failure.getMessage().contains("delimiter ';'"), failure.getMessage());
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {"a.csv'", "a.csv' (HEADER)", "a.txt' (FORMAT text)", "a.json'", "a.parquet'"})
+  void identitiesComeBack(String end) {
+    for (String table : List.of("saved", "loaded")) {
+      run(
+          session,
+          "CREATE TABLE "
+              + table
+              + " (id INT GENERATED ALWAYS AS IDENTITY (START WITH "
+              + table.length()
+              + "), name TEXT, twice INT GENERATED ALWAYS AS (2 * id) STORED)");
+    }
+    run(session, "INSERT INTO saved (name) VALUES ('a')");
+    run(session, "COPY saved TO '" + folder + "/" + end);
+    run(session, "COPY loaded FROM '" + folder + "/" + end);
+    assertEquals(List.of(List.of(5, "a", 10)), rows(session, "SELECT * FROM loaded"));
+    run(session, "COPY saved (name) TO '" + folder + "/" + end);
+    run(session, "COPY loaded FROM '" + folder + "/" + end);
+    assertEquals(6, value(session, "SELECT MAX(id) FROM loaded"));
+  }
+
+  @Test
+  void aShortFirstRecordDoesNotMoveTheFieldsOfAllOthers() throws IOException {
+    run(session, "CREATE TABLE t (id INT GENERATED ALWAYS AS IDENTITY, a TEXT, b TEXT)");
+    String source = file("a.csv", "7,x\n");
+    assertState(
+        SqlState.BAD_COPY_FILE_FORMAT,
+        () -> run(session, "COPY t FROM '" + source + "' (NULL_PADDING)"));
+  }
+
+  @Test
+  void aMemberWithoutAColumnIsLeftOutOnlyByAColumnList() throws IOException {
+    run(session, "CREATE TABLE t (id INT)");
+    String source = file("a.json", "{\"id\": 1, \"refund\": 50}");
+    assertState(SqlState.BAD_COPY_FILE_FORMAT, () -> run(session, "COPY t FROM '" + source + "'"));
+    assertEquals(1, run(session, "COPY t (id) FROM '" + source + "'"));
+  }
+
+  @Test
+  void aTitleIsNotTakenForTheHeader() throws IOException {
+    run(session, "CREATE TABLE t (name TEXT, city TEXT)");
+    String copy =
+        "COPY t FROM '" + file("a.csv", "People,\n,\nname, city\nAnn, Bern\n,\n") + "' (HEADER";
+    assertTrue(
+        assertState(SqlState.BAD_COPY_FILE_FORMAT, () -> run(session, copy + ")"))
+            .getMessage()
+            .contains("skip 2"));
+    assertEquals(1, run(session, copy + ", SKIP 2, SKIP_EMPTY_ROWS)"));
+    assertEquals("Bern", value(session, "SELECT city FROM t"));
+    assertEquals(2, run(session, copy + ", SKIP 2)"));
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"csv", "text", "csv, ON_ERROR ignore"})
+  void rowsAfterTheEndMarkerAreAnError(String format) {
+    String copy = "COPY thing (id) FROM STDIN (FORMAT " + format + ");\n1\n\\.\n";
+    assertState(SqlState.BAD_COPY_FILE_FORMAT, () -> run(session, copy + "2\n"));
+    assertEquals(1, run(session, copy + "\n"));
+  }
+
+  @Test
+  void anOptionIsAppliedOrRefused() throws IOException {
+    String source = file("a.csv", "1.250\n");
+    for (String option :
+        List.of(
+            "ALL_VARCHAR", "NAMES (a)", "SAMPLE_SIZE 5", "ESCAPE_FORMULAS", "FORCE_NULL (nme)")) {
+      assertState(
+          SqlState.INVALID_ARGUMENT,
+          () -> run(session, "COPY thing (id) FROM '" + source + "' (" + option + ")"));
+    }
+    run(session, "COPY thing (id) FROM '" + source + "' (THOUSANDS '.')");
+    assertEquals(1250, value(session, "SELECT id FROM thing"));
+    run(session, "COPY thing (id) TO '" + source + "' (COMPRESSION gzip)");
+    assertEquals(0x1F, Files.readAllBytes(Path.of(source))[0]);
+    assertState(
+        SqlState.INVALID_ARGUMENT,
+        () -> run(session, "COPY thing TO '" + source + "' (FORCE_QUOTE (nme))"));
+    assertState(
+        SqlState.FEATURE_NOT_SUPPORTED,
+        () -> rows(session, "COPY thing TO STDOUT (ENCODING 'latin1')"));
   }
 }

@@ -102,11 +102,7 @@ class FileTableTest {
     assertPeople(all(file("wide.csv", "\uFEFF" + PEOPLE, StandardCharsets.UTF_16LE)));
     assertPeople(all(file("unmarked.csv", PEOPLE, StandardCharsets.UTF_16LE)));
     assertPeople(all(file("comments.csv", "# made by hand\n# today\n" + PEOPLE)));
-    assertPeople(all(file("title.csv", "Our people\n\n" + PEOPLE)));
-    assertPeople(all(file("padded.csv", "Our people,,,\n,,,\n" + PEOPLE)));
     assertPeople(all(file("lines.csv", PEOPLE.replace("\n", "\r\n"))));
-    assertPeople(all(file("groups.csv", "Person,,Details,\n" + PEOPLE)));
-    assertPeople(all(file("end.csv", PEOPLE + ",,,\n,,,\n")));
     assertPeople(all(file("blanks.csv", PEOPLE.replace("\n", "\n  \n"))));
     assertPeople(all(file("trailing.csv", PEOPLE.replace("\n", ",\n"))));
   }

@@ -11,8 +11,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.phenixdb.executor.EmbeddedDatabase;
 import io.phenixdb.executor.session.Database;
 import io.phenixdb.executor.session.DatabaseOptions;
-import io.phenixdb.executor.session.PreparedStatement;
-import io.phenixdb.executor.session.Result;
 import io.phenixdb.executor.session.Session;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
@@ -25,6 +23,8 @@ import java.nio.file.Path;
 import java.time.LocalDate;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -72,11 +72,9 @@ class FileValuesTest {
     return rows(session, "SELECT * FROM " + table).toString();
   }
 
-  private List<String> warnings(String sql) {
-    try (PreparedStatement statement = session.prepare(sql);
-        Result result = statement.execute(List.of(), 0, 0)) {
-      return result.warnings();
-    }
+  private void assertRefused(String table, String option) {
+    String message = assertThrows(DatabaseException.class, () -> all(table)).getMessage();
+    assertTrue(message.contains(option), message);
   }
 
   @ParameterizedTest
@@ -86,7 +84,16 @@ class FileValuesTest {
     "1.5, 01.5, 22P02",
     "1.5, 12E3, 22P02",
     "1.5, 1.25, 22003",
-    "1 000, 12abc, 22P02",
+    "1 000.5, 12abc, 22P02",
+    "1 000.5, 12 34, 22P02",
+    "3.1, 3.10, 22003",
+    "1e-5, 9007199254740993, 22003",
+    "1e-5, 0.12345678901234567891, 22003",
+    "7, 7.5, 22P02",
+    "10:00:00, 10:00:00.123456789, 22007",
+    "2023-01-01 10:00:00, 2023-01-01 10:00:00.123456789, 22007",
+    "2023-01-01 10:00:00Z, 2023-01-01 10:00:00.123456789Z, 22007",
+    "2023-01-01 10:00:00, 2023-01-01 10:00:00 EST, 22007",
     "2023-01-01, 2023-01-02 10:30:00, 22007",
     "2023-01-01 10:00:00, 2023-01-02 10:30:00+02, 22007",
     "true, 1, 22P02"
@@ -119,7 +126,20 @@ class FileValuesTest {
         "12E3 45E2 1001 | [[12E3], [45E2], [1001]]",
         "12E3 0.5 | [[12000.0], [0.5]]",
         "(3.5) 1.0 2.5- | [[-3.5], [1.0], [-2.5]]",
-        "(1) (2) | [[(1)], [(2)]]",
+        "(1) 2 | [[(1)], [2]]",
+        "192.168.100.101 10.100.200.123 | [[192.168.100.101], [10.100.200.123]]",
+        "1.200.300 1.250 | [[1.200.300], [1.250]]",
+        "3.1 3.10 | [[3.1], [3.10]]",
+        "3.9 3.10 3.11 | [[3.9], [3.10], [3.11]]",
+        "12.50 3 | [[12.50], [3.00]]",
+        "1.0 2.25 | [[1.00], [2.25]]",
+        "+49 +1 | [[+49], [+1]]",
+        "+49 -1 | [[49], [-1]]",
+        "1e-5 9007199254740993 | [[1e-5], [9007199254740993]]",
+        "0.12345678901234567 | [[0.12345678901234567]]",
+        "0.30000000000000004 1e-3 | [[0.30000000000000004], [0.001]]",
+        "1234567890123456789012345678901234567.891 | [[1234567890123456789012345678901234567.891]]",
+        "2024-01-31T10:00:00.123456789 | [[2024-01-31T10:00:00.123456789]]",
         "\uFF11\uFF12 3 | [[12], [3]]",
         "0.123456789012345678 | [[0.123456789012345678]]"
       })
@@ -128,26 +148,101 @@ class FileValuesTest {
   }
 
   @Test
-  void unitsAndTotalsAreLeftOutWithAWarning() throws IOException {
-    String file = file("o.csv", "id,name,amount\n,,$\n" + ORDERS + "Total,,20.00\n");
-    assertEquals("[[1, Ann, 10.50], [2, Ben, 7.25], [3, Cy, 2.25]]", all(file));
-    for (String start :
-        List.of("SELECT * FROM ", "CREATE TABLE t AS FROM ", "INSERT INTO t FROM ")) {
-      List<String> warnings = warnings(start.replace("t FROM", "t SELECT * FROM") + file);
-      assertEquals(2, warnings.size(), start);
-      assertTrue(warnings.get(0).startsWith("line 2 ") && warnings.get(1).startsWith("line 6 "));
-    }
+  void noColumnDecidesForAnother() throws IOException {
     assertEquals(
-        5L, value(session, "SELECT COUNT(*) FROM read_csv(" + file + ", all_varchar = true)"));
+        "[[192.168.100.101, 1.250]]", all(file("a.csv", "ip,load\n192.168.100.101,1.250\n")));
+    String commas = file("b.tsv", "a\tb\n12,5\t1.250\n");
+    assertRefused(commas, "decimal_separator");
+    assertEquals("[[12.5, 1250]]", all("read_csv(" + commas + ", thousands = '.')"));
+    assertRefused(file("c.csv", "a;b\n12.5;1.250\n"), "decimal_separator");
   }
 
   @Test
-  void aRowNamedTotalStaysUnlessItHoldsTheSum() throws IOException {
-    String companies = "name,sales\nShell,5\nEni,3\n";
-    assertEquals("[[Shell, 5], [Eni, 3], [Total, 7]]", all(file("a.csv", companies + "Total,7\n")));
-    assertEquals("[[Shell, 5], [Eni, 3]]", all(file("b.csv", companies + "Total,8\n")));
+  void groupsOfDigitsAreNumbersBesideFractionsOrByAnOption() throws IOException {
+    String groups = file("a.csv", "a;b;c\n1.234.567;123 456 789;101,102,103\n");
+    assertEquals("[[1.234.567, 123 456 789, 101,102,103]]", all(groups));
     assertEquals(
-        4L, value(session, "SELECT COUNT(*) FROM " + file("c.csv", companies + "Total,8\nBP,1\n")));
+        1234567L, value(session, "SELECT a FROM read_csv(" + groups + ", thousands = '.')"));
+    assertEquals("[[x, 1234567.0], [y, 2.5]]", all(file("b.csv", "a;b\nx;1.234.567\ny;2,5\n")));
+  }
+
+  @Test
+  void aRowNamedTotalStays() throws IOException {
+    assertEquals(
+        "[[Shell, 10], [BP, 20], [Total, 30]]",
+        all(file("a.csv", "name,sales\nShell,10\nBP,20\nTotal,30\n")));
+    assertEquals(
+        4L,
+        value(
+            session,
+            "SELECT COUNT(*) FROM "
+                + file("b.csv", "id,name,amount\n" + ORDERS + "Total,,20.00\n")));
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      quoteCharacter = '`',
+      value = {
+        "Orders//id,name/1,Ann/2,Ben | skip 2",
+        "Orders,,/,,/id,name,amount/1,Ann,5/2,Ben,6 | skip 2",
+        "Date:,2024-01-31,/id,name,amount/1,Ann,5/2,Ben,6 | skip 1",
+        "Person,,Money/id,name,amount/1,Ann,5/2,Ben,6 | skip 1",
+        "id,name,amount/,,$/1,Ann,5/2,Ben,6 | skip 2 and names",
+        "People,,/name,city,country/Ann,Bern,CH | header",
+        "Person,Place,Place/name,city,country/Ann,Bern,CH | header",
+        "name,city/a,Ann,Bern/b,Ben,Basel | names",
+        "Ann,CH/Ben,CH | header",
+        "Ann,/Ben,5/Cy,7 | header",
+        "Ann,1999/Ben,2500 | header",
+        "x1,5/2,6/3,7 | header",
+        "# a,b/# c,d/id,n/1,2 | comment",
+        "a,b/1,2/,/3,4 | skip_empty_rows"
+      })
+  void aRecordThatMayBeNoRowIsAnErrorThatNamesTheOption(String lines, String option)
+      throws IOException {
+    assertRefused(file("a.csv", lines.replace('/', '\n')), option);
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      quoteCharacter = '`',
+      value = {
+        "name,email/ann,a@x.org,/ben,b@x.org, | | [[ann, a@x.org], [ben, b@x.org]]",
+        "ann,a@x.org/ben,b@x.org | | [[ann, a@x.org], [ben, b@x.org]]",
+        "web,10.0.0.1/db,10.0.0.2 | | [[web, 10.0.0.1], [db, 10.0.0.2]]",
+        "a,a/1,2 | | [[1, 2]]",
+        "name,2023,2024/ann,5,6 | | [[ann, 5, 6]]",
+        "name,n/ann,none/ben,5/cy,6 | | [[ann, none], [ben, 5], [cy, 6]]",
+        "# colours/tag,n/a,1/#b,2 | | [[a, 1], [#b, 2]]",
+        "Orders//id,name/1,Ann | , skip = 2 | [[1, Ann]]",
+        "a,b/1,2/, | , skip_empty_rows = true | [[1, 2]]",
+        "a,b/1,2/, | , skip_empty_rows = false | [[1, 2], [null, null]]",
+        "a,b/1,/2,x | , force_not_null = ['b'] | [[1, ], [2, x]]"
+      })
+  void everyRowIsRead(String lines, @Nullable String options, String rows) throws IOException {
+    String file = file("a.csv", lines.replace('/', '\n'));
+    assertEquals(rows, all("read_csv(" + file + Objects.toString(options, "") + ")"));
+  }
+
+  @Test
+  void noJsonMemberIsLost() throws IOException {
+    String late = file("a.jsonl", "{\"id\": 1}\n{\"id\": 2, \"refund\": 50}\n");
+    assertRefused("read_json(" + late + ", sample_size = 1)", "sample_size -1");
+    assertEquals(
+        "[[1], [2]]", all("read_json(" + late + ", sample_size = 1, columns = {'id': 'INT'})"));
+    assertRefused(
+        "read_json(" + file("b.jsonl", "{\"id\": 1}\n7\n") + ", sample_size = 1)",
+        "sample_size -1");
+    assertRefused(file("c.jsonl", "{\"id\": 1, \"id\": 2}"), "Duplicate");
+    assertEquals("[[3.10], [3.10]]", all(file("d.jsonl", "{\"v\": 3.1}\n{\"v\": 3.10}")));
+    assertEquals(
+        "0.1234567890123456789012",
+        value(
+            session,
+            "SELECT CAST(v[1] AS VARCHAR) FROM "
+                + file("e.jsonl", "{\"v\": [0.1234567890123456789012]}")));
   }
 
   @Test

@@ -182,7 +182,7 @@ class ParquetCopyTest {
     for (String column :
         "flag small big r d money wide day clock moment instant u".split(" ", -1)) {
       run(session, "CREATE TABLE texts (id INT, " + column + " VARCHAR)");
-      run(session, "COPY texts FROM " + file);
+      run(session, "COPY texts (id, " + column + ") FROM " + file);
       assertEquals(
           rows(session, "SELECT id, CAST(" + column + " AS VARCHAR) FROM thing ORDER BY id"),
           rows(session, "SELECT * FROM texts ORDER BY id"),
@@ -202,7 +202,9 @@ class ParquetCopyTest {
     run(session, "COPY thing TO " + file);
     run(session, "CREATE TABLE other (" + column + " " + type + ")");
     DatabaseException error =
-        assertThrows(DatabaseException.class, () -> run(session, "COPY other FROM " + file));
+        assertThrows(
+            DatabaseException.class,
+            () -> run(session, "COPY other (" + column + ") FROM " + file));
     assertEquals(state, error.state().code());
     assertTrue(
         error.getMessage().matches("row 1 of .*, column " + column + ": .*"), error::getMessage);

@@ -213,20 +213,20 @@ class CopyProtocolTest {
   }
 
   @Test
-  void binaryDataWithoutAColumnListLeavesOutIdentitiesThatAreAlwaysGenerated() throws Exception {
+  void binaryDataHasIdentitiesToo() throws Exception {
     try (Connection connection = server.connect()) {
       connection
           .createStatement()
           .execute("CREATE TABLE numbered (id INT GENERATED ALWAYS AS IDENTITY, n INT)");
       ByteArrayOutputStream data = new ByteArrayOutputStream();
-      copy(connection).copyOut("COPY (SELECT 7) TO STDOUT (FORMAT binary)", data);
+      copy(connection).copyOut("COPY (SELECT 5, 7) TO STDOUT (FORMAT binary)", data);
       copy(connection)
           .copyIn(
               "COPY numbered FROM STDIN (FORMAT binary)",
               new ByteArrayInputStream(data.toByteArray()));
       StringWriter text = new StringWriter();
       copy(connection).copyOut("COPY numbered TO STDOUT", text);
-      assertEquals("1\t7\n", text.toString());
+      assertEquals("5\t7\n", text.toString());
       ByteArrayOutputStream saved = new ByteArrayOutputStream();
       copy(connection).copyOut("COPY numbered TO STDOUT (FORMAT binary)", saved);
       assertArrayEquals(data.toByteArray(), saved.toByteArray());

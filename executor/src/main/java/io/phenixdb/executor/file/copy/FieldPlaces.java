@@ -1,6 +1,7 @@
 package io.phenixdb.executor.file.copy;
 
 import io.phenixdb.executor.file.text.FieldValues;
+import io.phenixdb.executor.file.text.OnError;
 import io.phenixdb.executor.file.text.RecordReader;
 import io.phenixdb.executor.file.text.TextColumn;
 import io.phenixdb.executor.file.text.TextColumn.Nulls;
@@ -34,8 +35,8 @@ record FieldPlaces(Command.CopyFrom copy, List<Integer> columns) {
   static FieldPlaces of(RecordReader records, Command.CopyFrom copy, boolean tabbed, String name) {
     FileOptions options = copy.options();
     boolean matches = "match".equalsIgnoreCase(options.text(FileOption.HEADER));
-    boolean header = matches || options.flag(FileOption.HEADER, false);
-    FieldPlaces usual = new FieldPlaces(copy, usualColumns(records, copy));
+    boolean header = options.wantsHeader();
+    FieldPlaces usual = new FieldPlaces(copy, usualColumns(records, copy, header));
     boolean none = !header && (tabbed || options.has(FileOption.HEADER));
     if (none || !records.next()) {
       return usual;
@@ -64,14 +65,24 @@ record FieldPlaces(Command.CopyFrom copy, List<Integer> columns) {
   }
 
   /** The first record tells whether the text leaves out the GENERATED ALWAYS identities. */
-  private static List<Integer> usualColumns(RecordReader records, Command.CopyFrom copy) {
+  private static List<Integer> usualColumns(
+      RecordReader records, Command.CopyFrom copy, boolean header) {
     List<Integer> fewer = withoutIdentities(copy);
     if (fewer.size() == copy.columns().size() || !records.next()) {
       return copy.columns();
     }
-    boolean leavesOut = records.record().size() == fewer.size();
+    int fields = records.record().size();
     records.again();
-    return leavesOut ? fewer : copy.columns();
+    FileOptions options = copy.options();
+    boolean irregular =
+        options.flag(FileOption.NULL_PADDING, false)
+            || OnError.skips(options.text(FileOption.ON_ERROR));
+    if (irregular && !header && fields < copy.columns().size()) {
+      throw new DatabaseException(
+          SqlState.BAD_COPY_FILE_FORMAT,
+          "the first record has fewer fields than the table has columns, so it may or may not hold the identity; list the columns, as in COPY t (a, b) FROM ...");
+    }
+    return fields == fewer.size() ? fewer : copy.columns();
   }
 
   /** The columns of a statement without the GENERATED ALWAYS identities that it does not list. */
@@ -161,25 +172,21 @@ record FieldPlaces(Command.CopyFrom copy, List<Integer> columns) {
   List<FieldValues> values(List<DataType> types, DatetimeInput datetimes) {
     ValueStyle style = ValueStyle.of(copy.options());
     List<String> names = names();
+    Nulls.requireKnown(copy.options(), names);
     List<FieldValues> values = new ArrayList<>();
     for (int i = 0; i < names.size(); i++) {
       values.add(
           new FieldValues(
               new TextColumn(
-                  names.get(i), i, types.get(i), style, nulls(names.get(i)), false, null),
+                  names.get(i),
+                  i,
+                  types.get(i),
+                  style,
+                  Nulls.of(copy.options(), names.get(i)),
+                  false,
+                  null),
               datetimes));
     }
     return values;
-  }
-
-  private Nulls nulls(String column) {
-    return isForced(FileOption.FORCE_NOT_NULL, column)
-        ? Nulls.NEVER
-        : isForced(FileOption.FORCE_NULL, column) ? Nulls.ALWAYS : Nulls.UNQUOTED;
-  }
-
-  private boolean isForced(FileOption option, String column) {
-    List<String> forced = copy.options().list(option);
-    return forced.contains("*") || forced.contains(column);
   }
 }

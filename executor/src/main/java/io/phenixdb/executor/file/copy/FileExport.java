@@ -9,6 +9,8 @@ import io.phenixdb.executor.operator.ExecutionContext;
 import io.phenixdb.executor.operator.PlanRunner;
 import io.phenixdb.executor.session.CommandContext;
 import io.phenixdb.planner.catalog.file.FileColumn;
+import io.phenixdb.planner.catalog.file.FileOption;
+import io.phenixdb.planner.catalog.file.FileOptions;
 import io.phenixdb.planner.plan.command.Command;
 import io.phenixdb.storage.column.batch.Batch;
 import io.phenixdb.storage.column.batch.BatchCursor;
@@ -37,22 +39,37 @@ public final class FileExport {
   public long run(Command.CopyTo copy, @Nullable Object[] parameters, CommandContext context) {
     Path path = FileNames.path(copy.file());
     FileFormat format = FileFormats.ofCopy(copy.format(), new SourceFile(path));
+    String compression = compression(path, copy.options());
     return CopyFiles.write(
         path,
         out -> {
           // A stream that compresses is closed for its end; what is below it stays open.
-          OutputStream compressed = compressed(path, new Unclosed(out));
+          OutputStream compressed = compressed(compression, new Unclosed(out));
           long rows = writeAll(copy, format, compressed, parameters, context);
           compressed.close();
           return rows;
         });
   }
 
-  private static OutputStream compressed(Path path, OutputStream out) throws IOException {
+  /** The compression that the option names, or else the file's extension. */
+  private static String compression(Path path, FileOptions options) {
+    String given = options.text(FileOption.COMPRESSION);
+    if (given != null && !given.equalsIgnoreCase("auto")) {
+      return given.toLowerCase(Locale.ROOT);
+    }
     String name = path.toString().toLowerCase(Locale.ROOT);
-    return name.endsWith(".gz")
-        ? new GZIPOutputStream(out)
-        : name.endsWith(".zst") ? new ZstdOutputStream(out) : out;
+    return name.endsWith(".gz") ? "gzip" : name.endsWith(".zst") ? "zstd" : "none";
+  }
+
+  private static OutputStream compressed(String compression, OutputStream out) throws IOException {
+    return switch (compression) {
+      case "gzip" -> new GZIPOutputStream(out);
+      case "zstd" -> new ZstdOutputStream(out);
+      case "none" -> out;
+      default ->
+          throw FileOptions.bad(
+              FileOption.COMPRESSION, "must be gzip, zstd or none, not '" + compression + "'");
+    };
   }
 
   private long writeAll(

@@ -12,15 +12,19 @@ import io.phenixdb.executor.session.CommandContext;
 import io.phenixdb.executor.session.CopySource;
 import io.phenixdb.executor.session.Outcome;
 import io.phenixdb.planner.catalog.file.FileColumn;
+import io.phenixdb.planner.catalog.file.FileOption;
 import io.phenixdb.planner.catalog.file.FileRequest;
 import io.phenixdb.planner.plan.command.Command;
 import io.phenixdb.planner.plan.physical.PhysicalPlan;
+import io.phenixdb.storage.catalog.ColumnDefinition;
 import io.phenixdb.storage.catalog.TriggerDefinition;
 import io.phenixdb.storage.column.batch.Batch;
 import io.phenixdb.storage.column.batch.BatchCursor;
+import io.phenixdb.storage.column.type.DataType;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
 import java.util.ArrayList;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
@@ -124,7 +128,7 @@ public final class FileImport {
       throw new DatabaseException(
           SqlState.FEATURE_NOT_SUPPORTED, "rows after COPY FROM STDIN must be csv or text");
     }
-    copy.options().requireOnly(format.options(), "a " + format.name() + " file");
+    requireOptions(copy, format);
     return new TextImport(inserters, copy, format instanceof TabFormat, context);
   }
 
@@ -134,25 +138,72 @@ public final class FileImport {
       List<SourceFile> files,
       CommandContext context,
       Function<List<Integer>, BatchInserter> inserters) {
-    copy.options().requireOnly(format.options(), "a " + format.name() + " file");
-    List<Integer> columns = FieldPlaces.withoutIdentities(copy);
+    requireOptions(copy, format);
+    List<Integer> columns = copy.columns();
     BatchInserter inserter = inserters.apply(columns);
-    List<FileColumn> wanted = new ArrayList<>();
-    for (int i = 0; i < columns.size(); i++) {
-      String name = copy.table().columns().get(columns.get(i)).name();
-      wanted.add(new FileColumn(name, inserter.types().get(i)));
+    ReadableFile file = open(copy, format, files, inserter.types());
+    List<String> written = file.columns().stream().map(FileColumn::name).toList();
+    if (!copy.listed()) {
+      requireLoaded(written, copy);
+      List<Integer> required = FieldPlaces.withoutIdentities(copy);
+      columns =
+          columns.stream()
+              .filter(i -> required.contains(i) || has(written, name(copy, i)))
+              .toList();
+      inserter = columns.equals(copy.columns()) ? inserter : inserters.apply(columns);
     }
-    ReadableFile file =
-        format.open(
-            files,
-            new FileRequest(
-                List.of(Objects.requireNonNull(copy.file())),
-                copy.format(),
-                copy.options(),
-                wanted));
-    int[] fields = wanted.stream().mapToInt(column -> place(column.name(), file)).toArray();
+    int[] fields = columns.stream().mapToInt(i -> place(name(copy, i), file)).toArray();
     BatchCursor rows = file.read(fields, context.execution(new Object[0], null).zone());
     return insert(rows, inserter, String.valueOf(copy.file()), (long) file.rows(), context);
+  }
+
+  /** The table gives names and types, so the options that find them for a query do not apply. */
+  private static void requireOptions(Command.CopyFrom copy, FileFormat format) {
+    Set<FileOption> known = EnumSet.noneOf(FileOption.class);
+    known.addAll(format.options());
+    known.removeAll(
+        EnumSet.of(FileOption.COLUMNS, FileOption.TYPES, FileOption.NAMES, FileOption.ALL_VARCHAR));
+    if (format instanceof CsvFormat) {
+      known.removeAll(EnumSet.of(FileOption.SAMPLE_SIZE, FileOption.UNION_BY_NAME));
+    }
+    if (copy.file() == null) {
+      known.remove(FileOption.COMPRESSION);
+    }
+    copy.options().requireOnly(known, "COPY from a " + format.name() + " file");
+  }
+
+  private static ReadableFile open(
+      Command.CopyFrom copy, FileFormat format, List<SourceFile> files, List<DataType> types) {
+    List<FileColumn> wanted = new ArrayList<>();
+    for (int i = 0; i < types.size(); i++) {
+      wanted.add(new FileColumn(name(copy, copy.columns().get(i)), types.get(i)));
+    }
+    return format.open(
+        files,
+        new FileRequest(
+            List.of(Objects.requireNonNull(copy.file())), copy.format(), copy.options(), wanted));
+  }
+
+  private static String name(Command.CopyFrom copy, int ordinal) {
+    return copy.table().columns().get(ordinal).name();
+  }
+
+  private static boolean has(List<String> names, String name) {
+    return names.stream().anyMatch(name::equalsIgnoreCase);
+  }
+
+  /** Without a column list, each column of the file must be one of the table. */
+  private static void requireLoaded(List<String> written, Command.CopyFrom copy) {
+    List<String> known = copy.table().columns().stream().map(ColumnDefinition::name).toList();
+    for (String name : written) {
+      if (!has(known, name)) {
+        throw new DatabaseException(
+            SqlState.BAD_COPY_FILE_FORMAT,
+            "the file has a column \""
+                + name
+                + "\" that the table lacks; to load only some columns, list them, as in COPY t (a, b) FROM ...");
+      }
+    }
   }
 
   private static int place(String name, ReadableFile file) {

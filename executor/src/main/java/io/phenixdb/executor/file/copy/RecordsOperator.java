@@ -1,17 +1,24 @@
 package io.phenixdb.executor.file.copy;
 
+import io.phenixdb.executor.file.Encodings;
 import io.phenixdb.executor.file.RecordText;
 import io.phenixdb.executor.operator.ExecutionContext;
 import io.phenixdb.executor.operator.Operator;
 import io.phenixdb.executor.value.codec.TextOutput;
 import io.phenixdb.executor.value.codec.ValueText;
 import io.phenixdb.planner.catalog.file.FileColumn;
+import io.phenixdb.planner.catalog.file.FileOption;
+import io.phenixdb.planner.catalog.file.FileOptions;
 import io.phenixdb.planner.plan.physical.PhysicalPlan;
 import io.phenixdb.storage.column.batch.Batch;
 import io.phenixdb.storage.column.batch.BatchCursor;
 import io.phenixdb.storage.column.batch.ColumnBuilder;
 import io.phenixdb.storage.column.batch.ColumnVector;
 import io.phenixdb.storage.column.type.DataType;
+import io.phenixdb.storage.error.DatabaseException;
+import io.phenixdb.storage.error.SqlState;
+import java.nio.charset.Charset;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -20,6 +27,7 @@ import org.jspecify.annotations.Nullable;
 public record RecordsOperator(PhysicalPlan.Records plan, Operator input) implements Operator {
   @Override
   public BatchCursor open(ExecutionContext context) {
+    requirePlainText(plan.options());
     List<FileColumn> columns = new ArrayList<>();
     for (int i = 0; i < plan.names().size(); i++) {
       columns.add(new FileColumn(plan.names().get(i), plan.input().columns().get(i).type()));
@@ -28,6 +36,17 @@ public record RecordsOperator(PhysicalPlan.Records plan, Operator input) impleme
         FileFormats.named(plan.format()).records(columns, plan.options(), context.zone());
     boolean postgres = context.dialect().isPostgres() && !plan.format().equals("json");
     return new Cursor(records, postgres ? new PostgresTexts(input, context) : input.open(context));
+  }
+
+  /** The records are strings, which the connection encodes. */
+  private static void requirePlainText(FileOptions options) {
+    Charset charset = Encodings.of(options);
+    if (options.has(FileOption.COMPRESSION)
+        || (charset != null && !charset.equals(StandardCharsets.UTF_8))) {
+      throw new DatabaseException(
+          SqlState.FEATURE_NOT_SUPPORTED,
+          "COPY TO STDOUT has no compression and no encoding of its own; set client_encoding, or write to a file");
+    }
   }
 
   /** Rows whose values are texts already where PostgreSQL's clients expect other ones than ours. */

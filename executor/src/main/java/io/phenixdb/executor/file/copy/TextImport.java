@@ -119,7 +119,11 @@ final class TextImport {
     ExecutionContext execution = context.execution(new @Nullable Object[0], null);
     List<FieldValues> fields = places.values(inserter.types(), execution.datetimeInput());
     RecordRules rules =
-        new RecordRules(name, places.width(), options.flag(FileOption.NULL_PADDING, false), false);
+        new RecordRules(
+            name,
+            places.width(),
+            options.flag(FileOption.NULL_PADDING, false),
+            RecordRules.EmptyRecords.of(options, RecordRules.EmptyRecords.KEPT));
     RecordBatchSource batches =
         records instanceof CsvReader csv
             ? new CsvBatches(csv, rules, fields, skipped, execution)
@@ -143,10 +147,8 @@ final class TextImport {
       reader.skipLines(skippedLines);
       return reader;
     }
-    CsvDialect dialect = CsvDialect.of(options);
-    if (!options.has(FileOption.DELIMITER) && skippedLines == 0 && copy.columns().size() > 1) {
-      dialect = dialect.withDelimiter(HeaderLine.delimiter(text, copy.table(), ','));
-    }
+    CsvDialect dialect =
+        copy.columns().size() > 1 ? HeaderLine.dialect(text, copy, name) : CsvDialect.of(options);
     CsvReader reader = new CsvReader(text, dialect, copy.columns().size() > 1, name);
     if (copy.file() == null) {
       reader.endAtMarker();

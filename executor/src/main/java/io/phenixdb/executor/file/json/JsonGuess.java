@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Infers the type of a JSON member from its values. Confined to one thread. */
 final class JsonGuess {
-  private final TypeGuess numbers = new TypeGuess();
+  private final TypeGuess numbers = TypeGuess.ofNumbers();
   private final TypeGuess texts = new TypeGuess();
   private boolean number;
   private boolean text;
@@ -54,7 +54,10 @@ final class JsonGuess {
       return element.equals(DataType.JSON)
           ? DataType.JSON
           // Exact fractions of a vector would be slow, and one type for all is wanted.
-          : DataType.array(element.kind() == TypeKind.DECIMAL ? DataType.DOUBLE : element);
+          : DataType.array(
+              element.kind() == TypeKind.DECIMAL && elements.numbers.fitsDouble()
+                  ? DataType.DOUBLE
+                  : element);
     }
     if (kinds != 1) {
       return DataType.VARCHAR;

@@ -8,14 +8,19 @@ import io.phenixdb.executor.file.text.TimestampStyle;
 import io.phenixdb.executor.file.text.TypeGuess;
 import io.phenixdb.executor.session.conversion.JavaValues;
 import io.phenixdb.executor.value.BoxedValues;
+import io.phenixdb.planner.catalog.file.FileOption;
 import io.phenixdb.planner.catalog.file.FileOptions;
 import io.phenixdb.storage.column.batch.ColumnBuilder;
 import io.phenixdb.storage.column.type.DataType;
 import io.phenixdb.storage.column.type.TypeKind;
 import io.phenixdb.storage.error.DatabaseException;
+import io.phenixdb.storage.error.SqlState;
 import java.time.ZoneId;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Objects;
+import java.util.Set;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** The values of a JSON file as rows: the members of objects, or the values themselves. */
@@ -24,6 +29,10 @@ final class JsonRows implements FileRows {
   private final JsonRecords records;
   private final List<Member> members;
   private final JavaValues values;
+
+  /** The members that have a column; null if the option COLUMNS has chosen some. */
+  private final @Nullable Set<String> known;
+
   private @Nullable JsonNode record;
 
   /**
@@ -39,13 +48,33 @@ final class JsonRows implements FileRows {
     this.file = file;
     this.records = new JsonRecords(file, options);
     this.members = members;
+    this.known =
+        options.has(FileOption.COLUMNS)
+            ? null
+            : members.stream().map(Member::name).collect(Collectors.toSet());
     this.values = new JavaValues(zone);
   }
 
   @Override
   public boolean next() {
     record = records.next();
+    if (record != null && known != null) {
+      Iterator<String> names =
+          record.isObject() ? record.fieldNames() : List.of(JsonFormat.VALUE).iterator();
+      while (names.hasNext()) {
+        requireKnown(names.next(), known);
+      }
+    }
     return record != null;
+  }
+
+  private void requireKnown(String member, Set<String> columns) {
+    if (!columns.contains(member)) {
+      throw new DatabaseException(
+          SqlState.BAD_COPY_FILE_FORMAT,
+          "line %d of %s has a member \"%s\" that the first rows lack; set sample_size -1 to find the columns from all rows"
+              .formatted(records.line(), file.name(), member));
+    }
   }
 
   @Override
@@ -95,6 +124,9 @@ final class JsonRows implements FileRows {
     }
     if (node.isTextual() && TypeGuess.isMissing(text)) {
       return null;
+    }
+    if (node.isBigDecimal() && type.kind() == TypeKind.DECIMAL) {
+      text = node.decimalValue().stripTrailingZeros().toString(); // In JSON, 1.50 is 1.5.
     }
     String plain = member.order() == null ? text : member.order().iso(text);
     FoundTypes.requireUnchanged(plain, type);

@@ -58,7 +58,6 @@ public final class CsvBatches implements RecordBatchSource {
   /**
    * Batches of some columns.
    *
-   * @param rules that keep empty records at the end
    * @param skipped takes records that do not fit; null when such a record is an error
    */
   public CsvBatches(
@@ -67,7 +66,7 @@ public final class CsvBatches implements RecordBatchSource {
       List<FieldValues> fields,
       @Nullable SkippedRecords skipped,
       ExecutionContext context) {
-    assert !rules.dropsEmptyEnd();
+
     this.reader = reader;
     this.rules = rules;
     this.fields = List.copyOf(fields);

@@ -39,38 +39,38 @@ final class CsvColumns {
   private long sampledRows;
 
   CsvColumns(List<CsvPart> parts, FileRequest request) {
-    this.parts = new ArrayList<>(parts);
+    this.parts = List.copyOf(parts);
     this.request = request;
     this.options = request.options();
   }
 
   /** The files as one table. */
   CsvTable table() {
-    for (int i = 0; i < parts.size(); i++) {
-      CsvPart part = parts.get(i);
+    for (CsvPart part : parts) {
       List<String> found = names(part);
       found.forEach(name -> guesses.computeIfAbsent(name, key -> newGuess()));
       names.add(found);
       if (!options.flag(FileOption.ALL_VARCHAR, false)) {
-        parts.set(i, sample(part, found));
+        sample(part, found);
       }
     }
     requireSameColumns();
     requireKnown();
     List<TextColumn> columns = new ArrayList<>();
-    char usual = usualSeparator();
+    TextColumn.Nulls.requireKnown(options, guesses.keySet());
     int place = 0;
     for (Map.Entry<String, TypeGuess> column : guesses.entrySet()) {
-      columns.add(column(column.getKey(), place++, column.getValue(), usual));
+      columns.add(column(column.getKey(), place++, column.getValue()));
     }
     long bytes = parts.stream().mapToLong(part -> part.file().contentBytes()).sum();
     double rows = sampledRows * Math.max(1.0, (double) bytes / Math.max(1, sampledCharacters));
-    return new CsvTable(List.copyOf(parts), names, columns, options, rows);
+    return new CsvTable(parts, names, columns, options, rows);
   }
 
   private TypeGuess newGuess() {
     ValueStyle said = ValueStyle.of(options);
     return new TypeGuess(
+        options.has(FileOption.DECIMAL_SEPARATOR) || options.has(FileOption.THOUSANDS),
         Stream.of(said.dates(), said.timestamps())
             .filter(Objects::nonNull)
             .distinct()
@@ -92,32 +92,29 @@ final class CsvColumns {
     return ColumnNames.of(all);
   }
 
-  /** Looks at the first records; gives the file without those that are no rows. */
-  private CsvPart sample(CsvPart part, List<String> columns) {
+  /** Adds the fields of the first records to the guesses of their columns. */
+  private void sample(CsvPart part, List<String> columns) {
     long rows = options.number(FileOption.SAMPLE_SIZE, 0);
     long most = Math.max(LEAST_CHARACTERS, SAMPLE_CHARACTERS / parts.size());
     List<TypeGuess> fields = columns.stream().map(guesses::get).toList();
     long characters = 0;
     long read = 0;
-    MarginRecords margins = new MarginRecords(part, fields);
-    boolean whole;
+
     try (CsvReader reader = part.open(options)) {
       while ((rows == 0 ? characters < most : rows < 0 || read < rows) && next(reader)) {
         TextRecord record = reader.record();
-        boolean held = margins.holds(record);
+
         for (int i = 0; i < record.size(); i++) {
-          if (!held && i < fields.size() && !reader.isNull(i)) {
+          if (i < fields.size() && !reader.isNull(i)) {
             fields.get(i).add(record, i);
           }
           characters += record.length(i) + 1;
         }
         read++;
       }
-      whole = !next(reader);
     }
     sampledCharacters += characters;
     sampledRows += read;
-    return margins.finish(whole, options);
   }
 
   /**
@@ -150,24 +147,13 @@ final class CsvColumns {
     }
   }
 
-  /** What begins fractions in the file: as the option says, or as some column tells. */
-  private char usualSeparator() {
-    Character given = options.character(FileOption.DECIMAL_SEPARATOR);
-    if (given != null) {
-      return given;
-    }
-    boolean comma = guesses.values().stream().anyMatch(TypeGuess::tellsComma);
-    boolean point = guesses.values().stream().anyMatch(TypeGuess::tellsPoint);
-    return comma == point ? CsvDialect.NONE : comma ? ',' : '.';
-  }
-
-  private TextColumn column(String name, int place, TypeGuess guess, char usual) {
+  private TextColumn column(String name, int place, TypeGuess guess) {
     DataType given = given(name, place);
     ValueStyle said = ValueStyle.of(options);
     if (given != null || options.flag(FileOption.ALL_VARCHAR, false)) {
       return column(name, given == null ? DataType.VARCHAR : given, said, false);
     }
-    char separator = separator(name, guess, usual);
+    char separator = separator(name, guess, said);
     TimestampStyle dates = said.dates() == null ? guess.order() : said.dates();
     TimestampStyle timestamps = said.timestamps() == null ? guess.order() : said.timestamps();
     ValueStyle style =
@@ -178,9 +164,9 @@ final class CsvColumns {
         : column;
   }
 
-  private static TextColumn column(String name, DataType type, ValueStyle style, boolean found) {
+  private TextColumn column(String name, DataType type, ValueStyle style, boolean found) {
     return new TextColumn(
-        name, TextColumn.NO_FIELD, type, style, TextColumn.Nulls.UNQUOTED, found, null);
+        name, TextColumn.NO_FIELD, type, style, TextColumn.Nulls.of(options, name), found, null);
   }
 
   private @Nullable DataType given(String name, int place) {
@@ -193,17 +179,24 @@ final class CsvColumns {
     return null;
   }
 
-  private char separator(String name, TypeGuess guess, char usual) {
+  /**
+   * The decimal separator of a column, which its own values or an option give. Other columns never
+   * decide it, but a decimal comma in one of them makes {@code 1.250} ambiguous.
+   */
+  private char separator(String name, TypeGuess guess, ValueStyle said) {
     if (guess.tellsComma() || guess.tellsPoint()) {
       return guess.tellsComma() ? ',' : '.';
     }
     String unclear = guess.unclearNumber();
-    if (usual != CsvDialect.NONE || unclear == null) {
-      return usual == CsvDialect.NONE ? '.' : usual;
+    if (unclear == null
+        || options.has(FileOption.DECIMAL_SEPARATOR)
+        || options.has(FileOption.THOUSANDS)) {
+      return said.decimalSeparator();
     }
-    char delimiter = parts.getFirst().layout().dialect().delimiter();
-    if (unclear.indexOf('.') >= 0 && delimiter != ';') {
-      return '.'; // a decimal comma needs another delimiter, or quotes
+    if (guess.hasOnlyPoints()
+        && parts.stream().noneMatch(part -> part.layout().dialect().delimiter() == ';')
+        && guesses.values().stream().noneMatch(TypeGuess::tellsComma)) {
+      return '.';
     }
     throw new DatabaseException(
         SqlState.DATA_EXCEPTION,

@@ -74,6 +74,11 @@ public record CsvDialect(
         : new CsvDialect(other, quote, escape, nullTexts, comment, skipsBlanks);
   }
 
+  /** This dialect, in which blanks after a delimiter are skipped or belong to the field. */
+  public CsvDialect withSkippedBlanks(boolean skipped) {
+    return new CsvDialect(delimiter, quote, escape, nullTexts, comment, skipped);
+  }
+
   private static char or(@Nullable Character given, char otherwise) {
     return given == null ? otherwise : given;
   }

@@ -38,7 +38,11 @@ public final class CsvFormat implements FileFormat {
   @Override
   public Set<FileOption> options() {
     return EnumSet.complementOf(
-        EnumSet.of(FileOption.FORMAT, FileOption.FORCE_QUOTE, FileOption.FILE_NAME));
+        EnumSet.of(
+            FileOption.FORMAT,
+            FileOption.FORCE_QUOTE,
+            FileOption.ESCAPE_FORMULAS,
+            FileOption.FILE_NAME));
   }
 
   @Override
@@ -72,7 +76,8 @@ public final class CsvFormat implements FileFormat {
       throw new DatabaseException(
           SqlState.BAD_COPY_FILE_FORMAT, file.name() + " is empty: it has no columns");
     }
-    return new LayoutFinder(new String(head, 0, filled), filled < head.length, options).find();
+    return new LayoutFinder(new String(head, 0, filled), filled < head.length, options, file.name())
+        .find();
   }
 
   /** The text of a file. */

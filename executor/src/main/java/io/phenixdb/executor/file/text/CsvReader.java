@@ -1,7 +1,6 @@
 package io.phenixdb.executor.file.text;
 
 import java.io.Reader;
-import java.util.Set;
 
 /**
  * Reads the records of a CSV file.
@@ -22,7 +21,6 @@ public final class CsvReader implements RecordReader {
   private boolean again;
   private EndMarker endMarker = EndMarker.DATA;
   private boolean ended;
-  private Set<Long> leftOut = Set.of();
 
   /** What a line {@code \.} means. */
   private enum EndMarker {
@@ -68,11 +66,6 @@ public final class CsvReader implements RecordReader {
   /** Whether such a line has been read. */
   boolean hasEnded() {
     return ended;
-  }
-
-  /** Passes over the records that begin on some lines. */
-  void leaveOut(Set<Long> lines) {
-    leftOut = lines;
   }
 
   CsvDialect dialect() {
@@ -132,11 +125,9 @@ public final class CsvReader implements RecordReader {
         return false;
       }
       readRecord();
-      complete = true;
       ended = isEndMarker();
-    } while (ended
-        || (skipsEmptyLines && record.isBlankLine())
-        || (!leftOut.isEmpty() && leftOut.contains(record.line())));
+      complete = true;
+    } while (ended || (skipsEmptyLines && record.isBlankLine()));
     return true;
   }
 
@@ -148,6 +139,9 @@ public final class CsvReader implements RecordReader {
             && record.equals(0, "\\.");
     if (marker && endMarker == EndMarker.ERROR) {
       throw record.bad("ends the data");
+    }
+    if (marker) {
+      record.requireEnd();
     }
     return marker;
   }

@@ -42,11 +42,6 @@ record CsvTable(
   }
 
   @Override
-  public List<String> warnings() {
-    return parts.stream().flatMap(CsvPart::warnings).toList();
-  }
-
-  @Override
   public FileCursor read(int[] fields, ZoneId zone) {
     for (int field : fields) {
       requireClear(textColumns.get(field));
@@ -65,7 +60,9 @@ record CsvTable(
               + " has dates like "
               + unclear
               + ", and no row tells the day from the month: set dateformat '%d/%m/%Y' for the day"
-              + " first, or '%m/%d/%Y' for the month first");
+              + " first, '%m/%d/%Y' for the month first, or types {'"
+              + column.name()
+              + "': 'VARCHAR'} for text");
     }
   }
 
@@ -123,7 +120,7 @@ record CsvTable(
                   file.file().name(),
                   names.get(part).size(),
                   options.flag(FileOption.NULL_PADDING, false),
-                  true),
+                  RecordRules.EmptyRecords.of(options, RecordRules.EmptyRecords.REFUSED)),
               values(part, fields, zone),
               OnError.skips(onError) ? new SkippedRecords() : null);
       batches = opening;

@@ -46,10 +46,10 @@ final class CsvText implements RecordText {
     this.header = options.flag(FileOption.HEADER, false);
     this.escapesFormulas = options.flag(FileOption.ESCAPE_FORMULAS, false);
     this.zone = zone;
-    List<String> forced = options.list(FileOption.FORCE_QUOTE);
+    options.requireColumns(FileOption.FORCE_QUOTE, columns.stream().map(FileColumn::name).toList());
     this.quoted = new boolean[columns.size()];
     for (int i = 0; i < quoted.length; i++) {
-      quoted[i] = forced.contains("*") || forced.contains(columns.get(i).name());
+      quoted[i] = options.names(FileOption.FORCE_QUOTE, columns.get(i).name());
     }
   }
 
@@ -62,7 +62,12 @@ final class CsvText implements RecordText {
   public @Nullable String header() {
     return header
         ? columns.stream()
-            .map(column -> field(column.name(), false))
+            .map(column ->
+                field(
+                    escapesFormulas && isFormula(column.name())
+                        ? "'" + column.name()
+                        : column.name(),
+                    false))
             .collect(Collectors.joining(String.valueOf(dialect.delimiter())))
         : null;
   }

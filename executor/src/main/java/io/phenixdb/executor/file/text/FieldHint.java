@@ -32,8 +32,11 @@ final class FieldHint {
             case COMMA -> "; for a decimal comma set decimal_separator ','";
             case COMMA_OR_THOUSANDS ->
                 "; for a decimal comma set decimal_separator ',', for thousands set thousands ','";
-            case POINT, POINT_OR_THOUSANDS, WHOLE ->
-                "; for parted thousands set thousands, as in thousands '.'";
+            case POINT_OR_THOUSANDS -> "; for a thousands separator set thousands '.'";
+            case POINT, WHOLE ->
+                trimmed.matches("[-+]?\\d*\\.?\\d*")
+                    ? ""
+                    : "; for a thousands separator set thousands, as in thousands ','";
             case NONE, FLOATING -> missing(trimmed);
           };
       case DATE, TIMESTAMP, TIMESTAMP_TZ ->

@@ -7,6 +7,9 @@ import io.phenixdb.storage.column.type.DataType;
 import io.phenixdb.storage.column.type.TypeKind;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
+import java.math.BigDecimal;
+import java.math.MathContext;
+import java.math.RoundingMode;
 import java.time.ZoneOffset;
 import java.util.Locale;
 import java.util.Set;
@@ -17,6 +20,11 @@ import java.util.Set;
  */
 public final class FoundTypes {
   private static final int DATE_CHARACTERS = "2024-01-31".length();
+  private static final int TIMESTAMP_CHARACTERS = "2024-01-31 10:00:00.123456".length();
+
+  /** A DOUBLE keeps every number of this many digits. */
+  private static final int SAFE_DOUBLE_DIGITS = 15;
+
   private static final Set<String> TRUTHS = Set.of("true", "false", "t", "f");
 
   private FoundTypes() {}
@@ -25,9 +33,11 @@ public final class FoundTypes {
   static boolean isSafe(CharSequence text, DataType type) {
     int length = text.length();
     return switch (type.kind()) {
-      case BIGINT, DECIMAL, DOUBLE -> !isCode(text);
+      case BIGINT, DECIMAL -> !isCode(text);
+      case DOUBLE, TIME -> false;
       case DATE -> length <= DATE_CHARACTERS;
-      case TIMESTAMP -> length < 6 || isClock(text, length - 6);
+      case TIMESTAMP -> length < 6 || (length <= TIMESTAMP_CHARACTERS && isClock(text, length - 6));
+      case TIMESTAMP_TZ -> length <= TIMESTAMP_CHARACTERS;
       case BOOLEAN -> length == 4 || length == 5;
       default -> true;
     };
@@ -70,10 +80,11 @@ public final class FoundTypes {
           throw lost(SqlState.INVALID_DATETIME_FORMAT, text, "its time", type);
         }
       }
+      case TIME -> requireMicroseconds(text, type);
       case TIMESTAMP_TZ -> requireShape(text, type);
       case TIMESTAMP -> {
         requireShape(text, type);
-        if (TypeGuess.hasZone(text)) {
+        if (DateShapes.hasZone(text)) {
           throw lost(SqlState.INVALID_DATETIME_FORMAT, text, "its zone", type);
         }
       }
@@ -88,6 +99,7 @@ public final class FoundTypes {
 
   /** A word or a code is not read as a date merely because the rows before it were dates. */
   private static void requireShape(String text, DataType type) {
+    requireMicroseconds(text, type);
     if (!DateShapes.matches(text)) {
       throw new DatabaseException(
           SqlState.INVALID_DATETIME_FORMAT,
@@ -95,12 +107,50 @@ public final class FoundTypes {
     }
   }
 
+  private static void requireMicroseconds(String text, DataType type) {
+    if (DateShapes.hasNanoseconds(text)) {
+      throw lost(SqlState.INVALID_DATETIME_FORMAT, text, "its nanoseconds", type);
+    }
+  }
+
+  /** Whether a DOUBLE keeps the digits of a number of some shape. */
+  static boolean fitsDouble(String number, NumberShape shape) {
+    if (shape == NumberShape.FLOATING) {
+      return fitsDouble(number.replace('\u2212', '-'));
+    }
+    if (number.length() <= SAFE_DOUBLE_DIGITS) {
+      return true;
+    }
+    ValueStyle style = new ValueStyle(shape == NumberShape.COMMA ? ',' : '.', true, null, null);
+    return fitsDouble(style.plain(number, DataType.DOUBLE));
+  }
+
+  /** Whether the nearest DOUBLE, printed with as many digits, gives the same number again. */
+  private static boolean fitsDouble(String text) {
+    boolean plain = text.indexOf('e') < 0 && text.indexOf('E') < 0;
+    if ((plain && text.length() <= SAFE_DOUBLE_DIGITS)
+        || !Character.isDigit(text.charAt(text.length() - 1))) {
+      return true;
+    }
+    BigDecimal written = CastText.parseDecimal(text, DataType.DOUBLE);
+    double nearest = written.doubleValue();
+    return Double.isFinite(nearest)
+        && (BigDecimal.valueOf(nearest).compareTo(written) == 0
+            || new BigDecimal(nearest)
+                    .round(new MathContext(written.precision(), RoundingMode.HALF_EVEN))
+                    .compareTo(written)
+                == 0);
+  }
+
   private static void requireNumber(String text, DataType type) {
     if (isCode(text) || (type.kind() != TypeKind.DOUBLE && NumberShape.mayBeCode(text))) {
       throw lost(SqlState.INVALID_TEXT_REPRESENTATION, text, "its spelling", type);
     }
+    if (type.kind() == TypeKind.DOUBLE && !fitsDouble(text)) {
+      throw lost(SqlState.NUMERIC_VALUE_OUT_OF_RANGE, text, "digits", type);
+    }
     if (type.kind() == TypeKind.DECIMAL
-        && CastText.parseDecimal(text, type).stripTrailingZeros().scale() > type.scale()) {
+        && CastText.parseDecimal(text, type).scale() > type.scale()) {
       throw new DatabaseException(
           SqlState.NUMERIC_VALUE_OUT_OF_RANGE,
           "'" + text + "' has more digits after the point than " + type);

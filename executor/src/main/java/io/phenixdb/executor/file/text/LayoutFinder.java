@@ -2,12 +2,11 @@ package io.phenixdb.executor.file.text;
 
 import io.phenixdb.planner.catalog.file.FileOption;
 import io.phenixdb.planner.catalog.file.FileOptions;
+import io.phenixdb.storage.error.DatabaseException;
+import io.phenixdb.storage.error.SqlState;
 import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.HashSet;
 import java.util.List;
-import java.util.Locale;
-import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -16,19 +15,17 @@ import org.jspecify.annotations.Nullable;
  * Finds how a CSV file is written from its beginning, where no option says it:
  *
  * <ol>
- *   <li>lines with {@code #} at the top are comments, the last one names the columns if it fits;
+ *   <li>lines with {@code #} at the top are comments if they lack the number of fields of a record;
  *   <li>the delimiter is the one that gives most records the same number of fields;
- *   <li>what stands above a record that can name the columns, and has no such record's shape, is a
- *       title;
- *   <li>the first record names the columns when it has names where others have values.
+ *   <li>{@link HeaderGuess} tells whether the first record names the columns.
  * </ol>
  *
- * Confined to one file.
+ * No record is left out: what may be a title is an error that names the option SKIP. Confined to
+ * one file.
  */
 final class LayoutFinder {
-  static final char[] DELIMITERS = {',', ';', '\t', '|'};
+  private static final char[] DELIMITERS = {',', ';', '\t', '|'};
   private static final Pattern SEPARATOR_LINE = Pattern.compile("sep=(.)(\\R|$)");
-  private static final Pattern YEAR = Pattern.compile("(1[89]|20)\\d\\d");
 
   /** Fields of other dialects are compared when the records of both are regular. */
   private static final double SAME = 1e-9;
@@ -36,14 +33,17 @@ final class LayoutFinder {
   private final String text;
   private final boolean whole;
   private final FileOptions options;
+  private final String file;
 
   /**
    * A finder.
    *
    * @param text the beginning of the file
    * @param whole whether it is the whole file
+   * @param file its name, for messages
    */
-  LayoutFinder(String text, boolean whole, FileOptions options) {
+  LayoutFinder(String text, boolean whole, FileOptions options, String file) {
+    this.file = file;
     this.text = text;
     this.whole = whole;
     this.options = options;
@@ -57,69 +57,68 @@ final class LayoutFinder {
       delimiter = delimiter == null ? Character.valueOf(separator.group(1).charAt(0)) : delimiter;
       skipped = 1;
     }
-    CommentLines comments = new CommentLines(text, skipped);
     Character given = options.character(FileOption.COMMENT);
-    char comment =
-        given != null
-            ? given
-            : options.has(FileOption.COMMENT) ? CsvDialect.NONE : comments.character();
-    CsvHead head = best(delimiter, comment, skipped);
-    List<String> commented =
-        comment == CsvDialect.NONE ? null : commentedNames(head, comments.last());
-    boolean named = options.has(FileOption.HEADER);
-    boolean wanted = named && isHeaderWanted(options);
-    int title =
-        options.has(FileOption.SKIP) || commented != null || (named && !wanted) ? 0 : title(head);
-    boolean header = named ? wanted : commented == null && namesColumns(head, title);
-    return layout(head, skipped, title, header, commented);
+    if (options.has(FileOption.COMMENT)) {
+      return layout(best(delimiter, given == null ? CsvDialect.NONE : given, skipped), skipped);
+    }
+    List<String> lines = text.lines().skip(skipped).toList();
+    List<String> top =
+        lines.stream().takeWhile(line -> line.isBlank() || line.startsWith("#")).toList();
+    CsvLayout commented =
+        top.size() == lines.size() || top.stream().allMatch(String::isBlank)
+            ? null
+            : belowComments(top, best(delimiter, CsvDialect.NONE, skipped + top.size()), skipped);
+    return commented != null
+        ? commented
+        : layout(best(delimiter, CsvDialect.NONE, skipped), skipped);
   }
 
-  /** Whether the option HEADER is on; it may ask for the names of a table, too. */
-  static boolean isHeaderWanted(FileOptions options) {
-    return "match".equalsIgnoreCase(options.text(FileOption.HEADER))
-        || options.flag(FileOption.HEADER, false);
-  }
-
-  private static CsvLayout layout(
-      CsvHead head, long skipped, int title, boolean header, @Nullable List<String> commented) {
-    List<List<String>> records = head.records();
-    List<String> names = header && records.size() > title ? records.get(title) : commented;
-    int width = Math.max(1, head.width());
-    // An empty field behind the last delimiter of every record is none.
-    boolean trailing =
-        names != null
-            && head.width() > 1
-            && (names.size() < width || names.getLast().isBlank())
-            && records.stream()
-                .allMatch(record -> record.size() < width || record.getLast().isEmpty());
-    return new CsvLayout(
-        head.dialect(),
-        title == 0 ? skipped : head.lines().get(title) - 1,
-        names,
-        header,
-        trailing ? width - 1 : width);
-  }
-
-  /** The names in the last comment at the top, when it has as many as records have fields. */
-  private static @Nullable List<String> commentedNames(CsvHead head, @Nullable String last) {
-    if (last == null || head.width() < 2 || namesColumns(head, 0)) {
+  /**
+   * The layout if the lines at the top are comments, or null if they are records. The last comment
+   * may name the columns.
+   *
+   * @param head the records below those lines
+   */
+  private @Nullable CsvLayout belowComments(List<String> top, CsvHead head, long skipped) {
+    List<CsvHead> comments =
+        top.stream()
+            .filter(line -> !line.isBlank())
+            .map(line -> CsvHead.of(line.substring(1).strip(), head.dialect(), 0, true))
+            .toList();
+    long fitting = comments.stream().filter(line -> line.width() == head.width()).count();
+    if (fitting == 0) {
+      return layout(head, skipped + top.size());
+    }
+    CsvHead last = comments.getLast();
+    if (fitting == 1 && last.width() == head.width() && !options.has(FileOption.HEADER)) {
+      List<String> names = last.records().getFirst();
+      List<List<String>> records = new ArrayList<>(head.records());
+      records.addFirst(names);
+      if (HeaderGuess.isCertain(records)) {
+        return new CsvLayout(head.dialect(), skipped + top.size(), names, false, head.width());
+      }
+    }
+    if (fitting == comments.size() && top.stream().noneMatch(line -> line.startsWith("# "))) {
       return null;
     }
-    CsvDialect dialect = head.dialect();
-    CsvHead names = CsvHead.of(last, withComment(dialect, CsvDialect.NONE), 0, true);
-    return names.records().size() == 1 && names.records().getFirst().size() == head.width()
-        ? names.records().getFirst()
-        : null;
+    throw new DatabaseException(
+        SqlState.BAD_COPY_FILE_FORMAT,
+        file
+            + " begins with lines that may be comments or records; set comment '#' to leave out the lines that begin with #, or comment '' to read them");
   }
 
-  private static CsvDialect withComment(CsvDialect dialect, char comment) {
-    return new CsvDialect(
-        dialect.delimiter(),
-        dialect.quote(),
-        dialect.escape(),
-        dialect.nullTexts(),
-        comment,
-        dialect.skipsBlanks());
+  private CsvLayout layout(CsvHead head, long skipped) {
+    if (head.records().isEmpty()) {
+      return new CsvLayout(head.dialect(), skipped, null, false, 1);
+    }
+    HeaderGuess guess = new HeaderGuess(head, options, file);
+    boolean header = guess.hasHeader();
+    return new CsvLayout(
+        head.dialect(),
+        skipped,
+        header ? head.records().getFirst() : null,
+        header,
+        guess.width(header));
   }
 
   private CsvHead best(@Nullable Character delimiter, char comment, long skipped) {
@@ -208,90 +207,6 @@ final class LayoutFinder {
     if (!spaced) {
       return head;
     }
-    CsvDialect found = head.dialect();
-    return CsvHead.of(
-        text,
-        new CsvDialect(
-            found.delimiter(),
-            found.quote(),
-            found.escape(),
-            found.nullTexts(),
-            found.comment(),
-            true),
-        skipped,
-        whole);
-  }
-
-  /** How many records at the top are titles: none unless names of columns follow them. */
-  private static int title(CsvHead head) {
-    int title = 0;
-    while (title < head.records().size() && head.width() > 1 && isTitle(head, title)) {
-      title++;
-    }
-    return title > 0 && title < head.records().size() && namesColumns(head, title) ? title : 0;
-  }
-
-  /**
-   * Whether a record stands above the table: it has fewer fields, or most of them are empty. The
-   * second may be a row with many NULLs, so that columns of numbers or dates have to tell.
-   */
-  private static boolean isTitle(CsvHead head, int index) {
-    List<String> record = head.records().get(index);
-    int width = head.width();
-    long filled = record.stream().filter(field -> !field.isBlank()).count();
-    return record.size() < width
-        || (width > 2 && filled * 2 <= width && hasTypedColumn(head, index + 1));
-  }
-
-  /** Whether in the last records behind one some column has numbers, dates or truth alone. */
-  private static boolean hasTypedColumn(CsvHead head, int index) {
-    List<List<String>> records = head.records();
-    int from = Math.max(index, records.size() - Math.max(1, records.size() / 3));
-    for (int column = 0; column < head.width(); column++) {
-      TypeGuess guess = new TypeGuess();
-      for (List<String> record : records.subList(from, records.size())) {
-        guess.add(column < record.size() ? record.get(column) : "");
-      }
-      if (!guess.isEmpty() && guess.kind() != TypeGuess.Kind.TEXT) {
-        return true;
-      }
-    }
-    return false;
-  }
-
-  /**
-   * Whether a record names the columns: its fields are different texts, or years above what are
-   * none. Where all columns hold texts nothing tells names apart, and files have them as a rule.
-   */
-  private static boolean namesColumns(CsvHead head, int index) {
-    if (index >= head.records().size()) {
-      return false;
-    }
-    List<String> first = head.records().get(index);
-    Set<String> names = new HashSet<>();
-    int unnamed = 0;
-    int years = 0;
-    for (int i = 0; i < first.size(); i++) {
-      String field = first.get(i).strip();
-      TypeGuess guess = new TypeGuess();
-      guess.add(field);
-      boolean year = YEAR.matcher(field).matches() && !hasYears(head, index + 1, i);
-      if (field.isEmpty()) {
-        unnamed++;
-      } else if (!(guess.kind() == TypeGuess.Kind.TEXT || year)
-          || !names.add(field.toLowerCase(Locale.ROOT))) {
-        return false;
-      }
-      years += year ? 1 : 0;
-    }
-    return 2 * unnamed <= first.size() && years < Math.max(1, first.size());
-  }
-
-  private static boolean hasYears(CsvHead head, int from, int column) {
-    List<List<String>> records = head.records();
-    return from >= records.size()
-        || records.subList(from, records.size()).stream()
-            .filter(record -> record.size() > column)
-            .allMatch(record -> YEAR.matcher(record.get(column).strip()).matches());
+    return CsvHead.of(text, head.dialect().withSkippedBlanks(true), skipped, whole);
   }
 }

@@ -4,7 +4,7 @@ import java.text.Normalizer;
 
 /**
  * The notation of a number, inferred from its text. A point or comma can be a thousands separator
- * or a decimal separator; other columns of the file may decide which.
+ * or a decimal separator; other values of the column may decide which.
  */
 enum NumberShape {
   /** No number, or one with a zero before it, which is a code. */
@@ -97,6 +97,17 @@ enum NumberShape {
   static boolean mayBeCode(String number) {
     int letter = Math.max(number.indexOf('E'), number.indexOf('e'));
     return letter > 0 && number.chars().filter(c -> c < '0' || c > '9').count() == 1;
+  }
+
+  /**
+   * Whether dropping the separators of a text that has no usual shape leaves the number that was
+   * meant: there are none, or the groups are those of India, as in {@code 12,34,567.5}.
+   */
+  static boolean hasSoundGroups(String text, char decimalSeparator) {
+    return text.matches("\\d\\d?(,\\d\\d)+,\\d{3}(\\.\\d+)?")
+        || text.chars()
+            .noneMatch(
+                c -> c != decimalSeparator && (c == '.' || c == ',' || isThousandsMark((char) c)));
   }
 
   /** Blanks, no-break and thin ones too, and apostrophes. */

@@ -27,9 +27,6 @@ public final class RecordBatches implements RecordBatchSource {
   private long characters;
   private boolean more = true;
 
-  /** Empty records that are rows if another one follows them. */
-  private int emptyRecords;
-
   /**
    * Batches of some columns.
    *
@@ -99,17 +96,16 @@ public final class RecordBatches implements RecordBatchSource {
       return true;
     }
     TextRecord record = reader.record();
-    if (rules.dropsEmptyEnd() && rules.width() > 1 && record.isEmpty()) {
-      emptyRecords++;
-      return true;
+    if (rules.emptyRecords() != RecordRules.EmptyRecords.KEPT && record.isEmpty()) {
+      if (rules.emptyRecords() == RecordRules.EmptyRecords.SKIPPED) {
+        return true;
+      }
+      if (rules.width() > 1) {
+        throw record.bad(
+            "has only delimiters (set skip_empty_rows true to leave such lines out, or false to read rows of NULLs)");
+      }
     }
     lines[rows] = record.line();
-    if (emptyRecords > 0) { // they are rows after all, and come first
-      emptyRecords--;
-      reader.again();
-      fill(++rows);
-      return true;
-    }
     try {
       append(record);
     } catch (DatabaseException e) {

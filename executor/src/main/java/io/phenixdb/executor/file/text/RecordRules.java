@@ -1,12 +1,32 @@
 package io.phenixdb.executor.file.text;
 
+import io.phenixdb.planner.catalog.file.FileOption;
+import io.phenixdb.planner.catalog.file.FileOptions;
+
 /**
  * The rules that apply to all records of a text file.
  *
  * @param name of the text, for messages
  * @param width how many fields a record has
  * @param padded whether fields may be missing at a record's end, which are NULL then
- * @param dropsEmptyEnd whether records of nothing but delimiters at the end are none, as
- *     spreadsheets leave them
  */
-public record RecordRules(String name, int width, boolean padded, boolean dropsEmptyEnd) {}
+public record RecordRules(String name, int width, boolean padded, EmptyRecords emptyRecords) {
+
+  /**
+   * What becomes of a record of nothing but delimiters. Databases write a row of NULLs that way,
+   * and spreadsheets an empty row.
+   */
+  public enum EmptyRecords {
+    KEPT,
+    SKIPPED,
+    REFUSED;
+
+    /** What the option SKIP_EMPTY_ROWS asks for. */
+    public static EmptyRecords of(FileOptions options, EmptyRecords otherwise) {
+      if (!options.has(FileOption.SKIP_EMPTY_ROWS)) {
+        return otherwise;
+      }
+      return options.flag(FileOption.SKIP_EMPTY_ROWS, false) ? SKIPPED : KEPT;
+    }
+  }
+}

@@ -15,7 +15,7 @@ public final class TabReader implements RecordReader {
   private boolean complete;
   private boolean again;
 
-  /** Whether the line was there that ends the rows; what stands behind it does not count. */
+  /** Whether the line that ends the rows has been read. */
   private boolean ended;
 
   /** Whether the record began with {@code \.} and a delimiter or line end. */
@@ -81,8 +81,11 @@ public final class TabReader implements RecordReader {
       end = field();
     }
     record.endLine(end);
-    complete = true;
     ended = endMark && record.size() == 1;
+    if (ended) {
+      record.requireEnd();
+    }
+    complete = true;
     return !ended;
   }
 

@@ -1,6 +1,9 @@
 package io.phenixdb.executor.file.text;
 
+import io.phenixdb.planner.catalog.file.FileOption;
+import io.phenixdb.planner.catalog.file.FileOptions;
 import io.phenixdb.storage.column.type.DataType;
+import java.util.Collection;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -27,7 +30,20 @@ public record TextColumn(
   public enum Nulls {
     UNQUOTED,
     ALWAYS,
-    NEVER
+    NEVER;
+
+    /** What the options FORCE_NULL and FORCE_NOT_NULL say of a column. */
+    public static Nulls of(FileOptions options, String column) {
+      return options.names(FileOption.FORCE_NOT_NULL, column)
+          ? NEVER
+          : options.names(FileOption.FORCE_NULL, column) ? ALWAYS : UNQUOTED;
+    }
+
+    /** Requires that those options name only some columns. */
+    public static void requireKnown(FileOptions options, Collection<String> columns) {
+      options.requireColumns(FileOption.FORCE_NULL, columns);
+      options.requireColumns(FileOption.FORCE_NOT_NULL, columns);
+    }
   }
 
   /** The column in records that have its field at a place, or {@link #NO_FIELD}. */

@@ -181,6 +181,21 @@ public final class TextRecord {
     return true;
   }
 
+  /** Requires that only white space follows this record, which is the end-of-data marker. */
+  void requireEnd() {
+    for (int next = read(); next >= 0; next = read()) {
+      if (!Character.isWhitespace(next)) {
+        throw new DatabaseException(
+            SqlState.BAD_COPY_FILE_FORMAT,
+            "line "
+                + recordLine
+                + " of "
+                + name
+                + " is the end-of-data marker \\. and more lines follow; if it is a value, put it in quotes in CSV, or double the backslash in text");
+      }
+    }
+  }
+
   /** Drops empty fields at the end, beyond a number of them. */
   void dropEmptyBeyond(int width) {
     while (size > width && length(size - 1) == 0 && !quoted[size - 1]) {

@@ -22,8 +22,6 @@ public final class TypeGuess {
 
   private static final Pattern NUMBERED_DATE =
       Pattern.compile("(\\d{1,2})([/.-])(\\d{1,2})\\2(\\d{4}|\\d{2})(?:[ ,T]+(\\d.*))?");
-  private static final Pattern ZONED =
-      Pattern.compile(".*\\d:\\d\\d.*(?:Z|UTC|[+-]\\d\\d(?::?\\d\\d)?)$");
   private static final Pattern TIME =
       Pattern.compile(
           "([01]?\\d|2[0-3]):[0-5]\\d(:[0-5]\\d([.]\\d{1,9})?)?(\\s*[AaPp]\\.?[Mm]\\.?)?");
@@ -51,6 +49,7 @@ public final class TypeGuess {
     TEXT
   }
 
+  private final boolean numbersAnnounced;
   private final List<StyledTimestamps> styled;
   private Kind kind = Kind.NOTHING;
   private boolean trueSeen;
@@ -67,15 +66,28 @@ public final class TypeGuess {
   private @Nullable String unclearNumber;
   private int significantDigits;
 
-  /** Whether there was a text like {@code 12E3}, and one that only a number looks like. */
+  /** Whether a DOUBLE would change one of the numbers. */
+  private boolean exceedsDouble;
+
+  /** Whether there was a text like {@code 12E3} or {@code +49}, and one that is no such code. */
   private boolean numberOrCode;
 
   private boolean surelyNumber;
 
-  /** Whether there was a text like {@code (3)} or {@code 3-}, and a usual number or a fraction. */
-  private boolean oddSign;
+  /**
+   * Whether there was a text that is a number only among fractions: {@code (3)}, {@code 3-}, or
+   * groups of digits as in {@code 192.168.100.101} and {@code 123 456 789}.
+   */
+  private boolean needsFractions;
 
-  private boolean plainNumber;
+  private boolean fractionSeen;
+
+  /**
+   * The fewest digits after a point, and the most that end with a zero: 3.9 and 3.10 are versions.
+   */
+  private int shortestFraction = Integer.MAX_VALUE;
+
+  private int longestPaddedFraction;
 
   // Dates
   private boolean numbered;
@@ -86,15 +98,23 @@ public final class TypeGuess {
 
   /** No texts yet. */
   public TypeGuess() {
-    this(List.of());
+    this(false, List.of());
+  }
+
+  /** A guess for texts that are known to be numbers, such as those of JSON. */
+  public static TypeGuess ofNumbers() {
+    return new TypeGuess(true, List.of());
   }
 
   /**
    * No texts yet.
    *
+   * @param numbersAnnounced whether the notation of numbers is given, so that no text in it is
+   *     taken for an address or a version
    * @param styled ways in which dates or timestamps are said to be written
    */
-  TypeGuess(List<StyledTimestamps> styled) {
+  TypeGuess(boolean numbersAnnounced, List<StyledTimestamps> styled) {
+    this.numbersAnnounced = numbersAnnounced;
     this.styled = styled;
   }
 
@@ -123,11 +143,6 @@ public final class TypeGuess {
     }
   }
 
-  /** Whether there was any text. */
-  boolean isEmpty() {
-    return kind == Kind.NOTHING;
-  }
-
   /** What the texts are. */
   Kind kind() {
     for (StyledTimestamps moments : styled) {
@@ -137,8 +152,16 @@ public final class TypeGuess {
     }
     boolean oneLetter = kind == Kind.LETTER && !(trueSeen && falseSeen);
     boolean mixedDates = (kind == Kind.DATE || kind == Kind.TIMESTAMP) && !dayFirst && !monthFirst;
-    boolean codes = (numberOrCode && !surelyNumber) || (oddSign && !plainNumber);
-    return oneLetter || mixedDates || (codes && isNumber()) ? Kind.TEXT : kind;
+    return oneLetter || mixedDates || (isNumber(kind) && mayBeCodes()) ? Kind.TEXT : kind;
+  }
+
+  /** Whether texts that all look like numbers have another ordinary reading. */
+  private boolean mayBeCodes() {
+    boolean doubtful =
+        (needsFractions && !fractionSeen) || longestPaddedFraction > shortestFraction;
+    return (numberOrCode && !surelyNumber)
+        || (pointFraction && commaFraction)
+        || (doubtful && !numbersAnnounced);
   }
 
   /** Whether fractions begin with a comma, as far as this column tells. */
@@ -153,11 +176,21 @@ public final class TypeGuess {
 
   /** Whether there were texts, all of them numbers, dates, times or truth values. */
   boolean isTyped() {
-    return !isEmpty() && kind() != Kind.TEXT;
+    return kind != Kind.NOTHING && kind() != Kind.TEXT;
   }
 
-  boolean isNumber() {
-    return kind == Kind.WHOLE || kind == Kind.FRACTION || kind == Kind.FLOATING;
+  private boolean isNumber() {
+    return isNumber(kind());
+  }
+
+  /** Whether no number has a comma that may be a thousands separator. */
+  boolean hasOnlyPoints() {
+    return !commaUnclear;
+  }
+
+  /** Whether a DOUBLE keeps the digits of all numbers. */
+  public boolean fitsDouble() {
+    return !exceedsDouble;
   }
 
   /** A number that is one or a thousand times as much, or null. */
@@ -187,7 +220,7 @@ public final class TypeGuess {
       case NOTHING, TEXT -> DataType.VARCHAR;
       case BOOLEAN, LETTER -> DataType.BOOLEAN;
       case WHOLE, FRACTION -> number(decimalSeparator);
-      case FLOATING -> DataType.DOUBLE;
+      case FLOATING -> exceedsDouble ? DataType.VARCHAR : DataType.DOUBLE;
       case DATE -> DataType.DATE;
       case TIMESTAMP -> DataType.TIMESTAMP;
       case INSTANT -> DataType.TIMESTAMP_TZ;
@@ -207,8 +240,12 @@ public final class TypeGuess {
               : DataType.VARCHAR;
     }
     boolean binary = places > MOST_EXACT_SCALE && significantDigits <= MOST_DOUBLE_DIGITS;
-    if (binary || digits + places > DataType.MAX_DECIMAL_PRECISION) {
+    boolean tooLong = digits + places > DataType.MAX_DECIMAL_PRECISION;
+    if ((binary || tooLong) && !exceedsDouble) {
       return DataType.DOUBLE;
+    }
+    if (tooLong) {
+      return DataType.VARCHAR;
     }
     return digits + places <= DataType.MAX_LONG_DECIMAL_PRECISION
         ? DataType.decimal(DataType.MAX_LONG_DECIMAL_PRECISION, places)
@@ -235,12 +272,13 @@ public final class TypeGuess {
     NumberShape shape = NumberShape.of(number);
     if (shape != NumberShape.NONE) {
       boolean usual = number.equals(text);
-      boolean code = NumberShape.mayBeCode(number);
+      boolean code =
+          NumberShape.mayBeCode(number) || (shape == NumberShape.WHOLE && number.startsWith("+"));
       grouped |= !usual;
-      oddSign |= !usual;
-      plainNumber |= usual || shape != NumberShape.WHOLE || !number.startsWith("-");
+      needsFractions |= !usual && number.startsWith("-");
       numberOrCode |= code;
       surelyNumber |= !code && (shape != NumberShape.WHOLE || number.startsWith("-"));
+      exceedsDouble = exceedsDouble || !FoundTypes.fitsDouble(number, shape);
       return ofNumber(number, shape);
     }
     char first = text.charAt(0);
@@ -252,7 +290,9 @@ public final class TypeGuess {
           ? Kind.BOOLEAN
           : text.equals("t") || text.equals("f") ? Kind.LETTER : Kind.TEXT;
     }
-    return text.length() > MOST_DATE_CHARACTERS ? Kind.TEXT : ofMoment(text);
+    return text.length() > MOST_DATE_CHARACTERS || DateShapes.hasNanoseconds(text)
+        ? Kind.TEXT
+        : ofMoment(text);
   }
 
   private Kind ofNumber(String text, NumberShape shape) {
@@ -288,7 +328,14 @@ public final class TypeGuess {
     if (!unclear && !severalMarks) {
       scale = Math.max(scale, places);
     }
-    return mark < 0 || severalMarks ? Kind.WHOLE : Kind.FRACTION;
+    boolean fraction = mark >= 0 && !severalMarks;
+    fractionSeen |= fraction && !unclear;
+    needsFractions |= severalMarks || text.indexOf(' ') > 0;
+    if (fraction && text.charAt(mark) == '.' && digits == mark) {
+      shortestFraction = Math.min(shortestFraction, places);
+      longestPaddedFraction = Math.max(longestPaddedFraction, text.endsWith("0") ? places : 0);
+    }
+    return fraction ? Kind.FRACTION : Kind.WHOLE;
   }
 
   private static int significantDigits(String text) {
@@ -307,11 +354,6 @@ public final class TypeGuess {
     return digits;
   }
 
-  /** Whether the text of a moment ends with a zone. */
-  static boolean hasZone(String text) {
-    return text.length() <= MOST_DATE_CHARACTERS && ZONED.matcher(text).matches();
-  }
-
   private Kind ofMoment(String text) {
     Matcher date = NUMBERED_DATE.matcher(text);
     if (date.matches()) {
@@ -323,7 +365,7 @@ public final class TypeGuess {
     if (!DateShapes.matches(text)) {
       return Kind.TEXT;
     }
-    boolean zoned = hasZone(text);
+    boolean zoned = DateShapes.hasZone(text);
     boolean timed = text.indexOf(':') > 0;
     DataType type = zoned ? DataType.TIMESTAMP_TZ : timed ? DataType.TIMESTAMP : DataType.DATE;
     try {

@@ -28,11 +28,16 @@ public record ValueStyle(
     if (decimal != null && decimal != '.' && decimal != ',') {
       throw FileOptions.bad(FileOption.DECIMAL_SEPARATOR, "must be a point or a comma");
     }
+    Character thousands = options.character(FileOption.THOUSANDS);
+    if (thousands != null && thousands.equals(decimal)) {
+      throw FileOptions.bad(FileOption.THOUSANDS, "must differ from decimal_separator");
+    }
+    char implied = thousands != null && thousands == '.' ? ',' : '.';
     TimestampStyle dates = TimestampStyle.of(options, FileOption.DATE_FORMAT);
     TimestampStyle timestamps = TimestampStyle.of(options, FileOption.TIMESTAMP_FORMAT);
     return new ValueStyle(
-        decimal == null ? '.' : decimal,
-        options.has(FileOption.THOUSANDS),
+        decimal == null ? implied : decimal,
+        thousands != null,
         dates,
         timestamps == null ? dates : timestamps);
   }
@@ -67,7 +72,8 @@ public record ValueStyle(
     boolean comma = decimalSeparator == ',';
     boolean fits =
         switch (NumberShape.of(text)) {
-          case NONE, FLOATING, WHOLE -> true;
+          case NONE -> !grouped || NumberShape.hasSoundGroups(text, decimalSeparator);
+          case FLOATING, WHOLE -> true;
           case POINT -> !comma;
           case COMMA -> comma;
           case POINT_OR_THOUSANDS -> !comma || grouped;

@@ -55,6 +55,8 @@ public enum FileOption {
   UNION_BY_NAME("union_by_name"),
   /** Whether records may lack fields at their end, which are NULL then. */
   NULL_PADDING("null_padding"),
+  /** Whether records of nothing but delimiters are left out, or are rows of NULLs. */
+  SKIP_EMPTY_ROWS("skip_empty_rows"),
   /** Whether records that do not fit are skipped. */
   ON_ERROR("on_error", "ignore_errors"),
   /** Columns in which a quoted text may mean NULL too. */

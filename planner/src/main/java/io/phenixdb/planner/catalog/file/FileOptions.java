@@ -2,6 +2,7 @@ package io.phenixdb.planner.catalog.file;
 
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
+import java.util.Collection;
 import java.util.Collections;
 import java.util.EnumMap;
 import java.util.List;
@@ -69,6 +70,25 @@ public final class FileOptions {
           case "false", "off", "no", "0" -> false;
           default -> throw bad(option, "must be true or false, not '" + text + "'");
         };
+  }
+
+  /** Whether the option HEADER is on, or asks for the names of a table. */
+  public boolean wantsHeader() {
+    return "match".equalsIgnoreCase(text(FileOption.HEADER)) || flag(FileOption.HEADER, false);
+  }
+
+  /** Whether an option that lists columns names one, or all with {@code *}. */
+  public boolean names(FileOption option, String column) {
+    return list(option).contains("*") || list(option).contains(column);
+  }
+
+  /** Refuses an option that lists a column other than those of the file. */
+  public void requireColumns(FileOption option, Collection<String> columns) {
+    for (String name : list(option)) {
+      if (!name.equals("*") && !columns.contains(name)) {
+        throw bad(option, "names the column " + name + "; there are " + String.join(", ", columns));
+      }
+    }
   }
 
   /** The value of an option that is a whole number. */

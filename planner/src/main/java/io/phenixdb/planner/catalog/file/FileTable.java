@@ -16,9 +16,4 @@ public interface FileTable {
 
   /** An estimate of the number of rows. */
   double rows();
-
-  /** Sentences about records that are left out. */
-  default List<String> warnings() {
-    return List.of();
-  }
 }

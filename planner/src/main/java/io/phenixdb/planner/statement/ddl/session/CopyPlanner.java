@@ -26,7 +26,6 @@ import io.phenixdb.planner.statement.query.StatementScope;
 import io.phenixdb.planner.syntax.Selects;
 import io.phenixdb.planner.syntax.Trees;
 import io.phenixdb.planner.syntax.error.StatementErrors;
-import io.phenixdb.storage.catalog.IdentityKind;
 import io.phenixdb.storage.catalog.TableDefinition;
 import io.phenixdb.storage.column.type.DataType;
 import io.phenixdb.storage.error.SqlState;
@@ -63,7 +62,7 @@ public record CopyPlanner(DdlScope scope) {
           "COPY TO has no WHERE",
           "write COPY (SELECT ... WHERE ...) TO");
     }
-    SqlNode source = statement.isQuery() ? statement.source() : tableQuery(statement, format);
+    SqlNode source = statement.isQuery() ? statement.source() : tableQuery(statement);
     if (scope.queries() instanceof StatementScope statementScope
         && ModificationPlanner.plan(source, statementScope)
             instanceof PlannedStatement.Modification change) {
@@ -128,7 +127,7 @@ public record CopyPlanner(DdlScope scope) {
     TableDefinition table = relation.table();
     return new Command.CopyFrom(
         table,
-        columns(relation, statement, format),
+        columns(relation, statement),
         statement.columns() != null,
         file == null ? null : file(file),
         statement.data(),
@@ -180,35 +179,26 @@ public record CopyPlanner(DdlScope scope) {
     };
   }
 
-  /**
-   * The columns of a file: those listed, or all but generated columns. The standard dialect also
-   * leaves out GENERATED ALWAYS identities. So does binary data, whose fields are fixed before the
-   * client sends it: programs rely on those that earlier releases ask for.
-   */
-  private List<Integer> columns(
-      PartitionedRelation relation, CopyStatement statement, String format) {
+  /** The columns of a file: those listed, or all but generated columns. */
+  private static List<Integer> columns(PartitionedRelation relation, CopyStatement statement) {
     TableDefinition table = relation.table();
     SqlNodeList listed = statement.columns();
     if (listed != null) {
       return CatalogNames.columns(table, listed);
     }
-    boolean identities =
-        scope.context().dialect().isPostgres()
-            && !format.equalsIgnoreCase(PhysicalPlan.Records.BINARY);
     return relation.columns().stream()
-        .filter(column ->
-            !column.isGenerated() && (identities || column.identity() != IdentityKind.ALWAYS))
+        .filter(column -> !column.isGenerated())
         .map(column -> table.ordinalOf(column.id()))
         .toList();
   }
 
-  private SqlNode tableQuery(CopyStatement statement, String format) {
+  private SqlNode tableQuery(CopyStatement statement) {
     SqlIdentifier name = (SqlIdentifier) statement.source();
     TableDefinition table = scope.names().findTable(name);
     SqlNodeList listed = statement.columns();
     List<String> columns = new ArrayList<>();
     if (table != null) {
-      List<Integer> ordinals = columns(new PartitionedRelation(table, null), statement, format);
+      List<Integer> ordinals = columns(new PartitionedRelation(table, null), statement);
       ordinals.forEach(i -> columns.add(table.columns().get(i).name()));
     } else if (listed != null) {
       listed.forEach(node -> columns.add(((SqlIdentifier) node).getSimple()));
