@@ -2,6 +2,8 @@ package io.phenixdb.jdbc;
 
 import io.phenixdb.jdbc.error.SqlErrors;
 import io.phenixdb.jdbc.program.Script;
+import io.phenixdb.jdbc.spi.CopyPart;
+import io.phenixdb.jdbc.spi.CopyingStatement;
 import io.phenixdb.jdbc.spi.Execution;
 import io.phenixdb.jdbc.spi.ExecutionOptions;
 import io.phenixdb.jdbc.spi.ExecutionOptions.Expected;
@@ -23,7 +25,7 @@ import org.jspecify.annotations.Nullable;
  * {@link #cancel}.
  */
 final class PhenixStatement extends AvaticaStatement
-    implements PhenixResultSet.ResultOwner, WatchedStatement {
+    implements PhenixResultSet.ResultOwner, WatchedStatement, CopyingStatement {
   private final PhenixConnection owner;
   private final StatementOutcome outcome;
   private final StatementCall call = new StatementCall();
@@ -62,6 +64,17 @@ final class PhenixStatement extends AvaticaStatement
               .statements()
               .withRoom(() -> owner.database().executeText(handle, text, keys, options));
       outcome.accept(execution, null, maxRowCount);
+    } finally {
+      call.end();
+    }
+  }
+
+  @Override
+  public void copy(CopyPart part) throws SQLException {
+    call.begin();
+    try {
+      begin();
+      outcome.accept(owner.database().copy(handle, part), null, maxRowCount);
     } finally {
       call.end();
     }

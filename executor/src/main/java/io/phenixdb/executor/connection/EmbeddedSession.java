@@ -401,7 +401,7 @@ public final class EmbeddedSession implements TransactionalSession {
   }
 
   @Override
-  public void setCopySource(CopySource source) {
+  public void setCopySource(@Nullable CopySource source) {
     copySource = source;
   }
 

@@ -14,7 +14,11 @@ public final class Encodings {
 
   /** The character set that the options name, or null when the file tells it. */
   public static @Nullable Charset of(FileOptions options) {
-    String name = options.text(FileOption.ENCODING);
+    return named(options.text(FileOption.ENCODING));
+  }
+
+  /** The character set of a name; null for none or {@code auto}. */
+  public static @Nullable Charset named(@Nullable String name) {
     if (name == null || name.equalsIgnoreCase("auto")) {
       return null;
     }

@@ -142,8 +142,11 @@ public interface Session extends AutoCloseable {
   /** Changes a setting as SET does; 42704 or 22023 when name or value are no good. */
   void setOption(String name, String value);
 
-  /** Takes the rows of COPY FROM STDIN from a client that sends them as the statement runs. */
-  default void setCopySource(CopySource source) {
+  /**
+   * Takes the rows of COPY FROM STDIN from a client that sends them as the statement runs, or from
+   * none.
+   */
+  default void setCopySource(@Nullable CopySource source) {
     throw new UnsupportedOperationException("rows follow in the statement's text");
   }
 

@@ -1,6 +1,7 @@
 package io.phenixdb.jdbc.encryption;
 
 import io.phenixdb.jdbc.error.SqlErrors;
+import io.phenixdb.jdbc.spi.CopyingStatement;
 import io.phenixdb.jdbc.value.TargetTypes;
 import java.lang.reflect.Method;
 import java.sql.Connection;
@@ -45,6 +46,10 @@ final class EncryptingStatement extends Interceptor {
     String name = method.getName();
     if (name.equals("getConnection")) {
       return connection;
+    }
+    if (name.equals("unwrap") && CopyingStatement.class.equals(arguments[0])) {
+      throw SqlErrors.of(
+          "0A000", "with encryptedColumns, COPY is not supported; use a batch of INSERT");
     }
     if ((name.startsWith("execute") || name.equals("addBatch"))
         && arguments.length > 0

@@ -1,6 +1,7 @@
 package io.phenixdb.jdbc.remote;
 
 import io.phenixdb.jdbc.error.SqlErrors;
+import io.phenixdb.jdbc.spi.CopyPart;
 import io.phenixdb.jdbc.spi.Execution;
 import io.phenixdb.jdbc.spi.ExecutionOptions;
 import io.phenixdb.jdbc.spi.KeyRequest;
@@ -352,6 +353,16 @@ public final class RemoteMeta extends FrameMeta {
     request.putText(sql);
     FrameProtocol.write(request, keys);
     return execution(statement, run(statement, request), options);
+  }
+
+  @Override
+  public Execution copy(StatementHandle statement, CopyPart part) throws SQLException {
+    WireOutput request =
+        FrameProtocol.request(Operation.COPY, statement.connectionId).putInt(statement.id);
+    request.putText(part.sql()).putBytes(part.rows()).putBoolean(part.last());
+    // Closing the statement has to reach the server, where it ends an unfinished COPY.
+    openOnServer.put(statement.id, true);
+    return execution(statement, run(statement, request), ExecutionOptions.COUNT);
   }
 
   private Execution execution(

@@ -1,6 +1,7 @@
 package io.phenixdb.jdbc.remote;
 
 import io.phenixdb.jdbc.error.SqlErrors;
+import io.phenixdb.jdbc.spi.CopyPart;
 import io.phenixdb.jdbc.spi.Execution;
 import io.phenixdb.jdbc.spi.ExecutionOptions;
 import io.phenixdb.jdbc.spi.KeyRequest;
@@ -264,6 +265,11 @@ public final class RoutingMeta extends FrameMeta {
       StatementHandle statement, String sql, KeyRequest keys, ExecutionOptions options)
       throws SQLException {
     return run(statement, List.of(), (node, own) -> node.executeText(own, sql, keys, options));
+  }
+
+  @Override
+  public Execution copy(StatementHandle statement, CopyPart part) throws SQLException {
+    return run(statement, List.of(), (node, own) -> node.copy(own, part));
   }
 
   @Override

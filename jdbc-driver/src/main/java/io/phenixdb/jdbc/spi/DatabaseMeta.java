@@ -30,6 +30,9 @@ public interface DatabaseMeta extends Meta {
       StatementHandle statement, String sql, KeyRequest keys, ExecutionOptions options)
       throws SQLException;
 
+  /** Passes a part to a COPY FROM STDIN; only the last part gives an update count. */
+  Execution copy(StatementHandle statement, CopyPart part) throws SQLException;
+
   /**
    * Runs a prepared statement once a list of values.
    *

@@ -12,6 +12,10 @@ public record ExecutionOptions(long maxRows, long timeoutMillis, int fetchSize, 
   /** Rows sent at a time unless told otherwise. */
   public static final int DEFAULT_FETCH_SIZE = 10_000;
 
+  /** The options of a statement that gives no rows and has no timeout. */
+  public static final ExecutionOptions COUNT =
+      new ExecutionOptions(0, 0, DEFAULT_FETCH_SIZE, Expected.COUNT);
+
   /**
    * What the method that was called returns; another outcome is refused before the statement runs.
    */

@@ -95,7 +95,12 @@ public final class FrameProtocol {
     /** Statement id; answered at once like CANCEL, by the rows done and in total. */
     PROGRESS,
     /** A {@link RouteRequest} and a request; answered by a {@link RouteReport} and a response. */
-    ROUTED
+    ROUTED,
+    /**
+     * Statement id of the client's choice, SQL text or null, bytes, whether they are the last ones;
+     * answered by an execution. See {@link io.phenixdb.jdbc.spi.CopyPart}.
+     */
+    COPY
   }
 
   private FrameProtocol() {}

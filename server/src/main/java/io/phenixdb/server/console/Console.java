@@ -1,7 +1,10 @@
 package io.phenixdb.server.console;
 
+import io.phenixdb.jdbc.spi.CopyPart;
 import java.io.IOException;
+import java.io.InputStream;
 import java.io.PrintWriter;
+import java.nio.charset.StandardCharsets;
 import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.ResultSetMetaData;
@@ -27,7 +30,7 @@ final class Console {
   private final PrintWriter out;
   private final PrintWriter err;
   private final ConsoleCommands commands = new ConsoleCommands(this);
-  private final CopyTransaction copies;
+  private final UserTransaction transaction;
   private OutputFormat format;
   private boolean timing;
   private int width = Integer.MAX_VALUE;
@@ -37,6 +40,14 @@ final class Console {
 
   /** When the last row of a result had come: what follows is the reader's time. */
   private long lastRowNanos;
+
+  /** The COPY whose rows a script is giving, and when it began. */
+  private @Nullable CopyLoad load;
+
+  private long loadStartNanos;
+
+  /** Whether that COPY has failed, so that the rest of its rows is passed over. */
+  private boolean loadFailed;
 
   private boolean quit;
   private volatile @Nullable Statement running;
@@ -48,7 +59,7 @@ final class Console {
       OutputFormat format,
       boolean timing) {
     this.connection = connection;
-    this.copies = new CopyTransaction(connection);
+    this.transaction = new UserTransaction(connection);
     this.out = out;
     this.err = err;
     this.format = format;
@@ -111,7 +122,7 @@ final class Console {
 
   /** Whether statements run in a transaction of the user's. */
   boolean inTransaction() throws SQLException {
-    return copies.inTransaction();
+    return transaction.isOpen();
   }
 
   /** Whether the user has asked to leave. */
@@ -154,10 +165,14 @@ final class Console {
         case COMMAND -> commands.run(statement.text());
         case SQL -> {
           execute(statement.text());
-          copies.ran(statement.text());
+          transaction.ran(statement.text());
         }
-        case ROWS, LAST_ROWS ->
-            copy(statement.text(), statement.kind() == ScriptReader.Kind.LAST_ROWS);
+        case ROWS, LAST_ROWS -> {
+          long rows = copyRows(statement);
+          if (rows >= 0) {
+            summary(outcome("COPY", rows), loadStartNanos);
+          }
+        }
       }
       return true;
     } catch (SQLException e) {
@@ -223,25 +238,67 @@ final class Console {
     }
   }
 
-  private void copy(String sql, boolean last) throws SQLException {
-    long start = System.nanoTime();
-    long rows = copyRows(sql, last);
-    if (last) {
-      summary(outcome("COPY", rows), start);
+  /** Runs a COPY FROM STDIN with the bytes of a stream; returns how many rows it has loaded. */
+  long copyFrom(String sql, InputStream rows) throws SQLException, IOException {
+    try (CopyLoad copy = new CopyLoad(connection, sql)) {
+      running = copy.statement();
+      for (byte[] part = rows.readNBytes(CopyPart.BYTES);
+          part.length > 0;
+          part = rows.readNBytes(CopyPart.BYTES)) {
+        copy.send(part);
+      }
+      return finish(copy);
+    } finally {
+      running = null;
     }
   }
 
-  private long copyRows(String sql, boolean last) throws SQLException {
-    return copies.run(
-        last,
-        () -> {
-          try (Statement statement = connection.createStatement()) {
-            running = statement;
-            return statement.executeLargeUpdate(sql);
-          } finally {
-            running = null;
-          }
-        });
+  private long finish(CopyLoad copy) throws SQLException {
+    long rows = copy.finish();
+    printWarnings(copy.statement().getWarnings());
+    return rows;
+  }
+
+  /** Sends a part of a script's COPY; returns the loaded rows after the last part, and else -1. */
+  private long copyRows(ScriptReader.Statement part) throws SQLException {
+    boolean last = part.kind() == ScriptReader.Kind.LAST_ROWS;
+    if (loadFailed) {
+      loadFailed = !last;
+      return -1;
+    }
+    try {
+      if (load == null) {
+        loadStartNanos = System.nanoTime();
+        load = new CopyLoad(connection, part.text());
+        running = load.statement();
+      }
+      load.send(part.rows().getBytes(StandardCharsets.UTF_8));
+      if (!last) {
+        return -1;
+      }
+      long rows = finish(load);
+      endLoad();
+      return rows;
+    } catch (SQLException e) {
+      endLoad();
+      loadFailed = !last;
+      throw e;
+    }
+  }
+
+  /** Closes the COPY of a script. It loads nothing unless its rows have ended. */
+  void endLoad() {
+    CopyLoad ending = load;
+    load = null;
+    loadFailed = false;
+    running = null;
+    try {
+      if (ending != null) {
+        ending.close();
+      }
+    } catch (SQLException e) {
+      ErrorReport.print(err, e, "", "", 0);
+    }
   }
 
   /** Runs a statement and prints nothing; returns how many rows it has loaded, once it is whole. */
@@ -249,15 +306,14 @@ final class Console {
     String sql = statement.text();
     switch (statement.kind()) {
       case COMMAND -> commands.run(sql);
-      case ROWS -> copyRows(sql, false);
-      case LAST_ROWS -> {
-        return copyRows(sql, true);
+      case ROWS, LAST_ROWS -> {
+        return Math.max(0, copyRows(statement));
       }
       case SQL -> {
         try (Statement run = connection.createStatement()) {
           running = run;
           boolean result = run.execute(sql);
-          copies.ran(sql);
+          transaction.ran(sql);
           return result ? drain(run) : Math.max(0, run.getLargeUpdateCount());
         } finally {
           running = null;

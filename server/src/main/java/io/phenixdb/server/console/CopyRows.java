@@ -1,30 +1,30 @@
 package io.phenixdb.server.console;
 
+import io.phenixdb.jdbc.spi.CopyPart;
 import io.phenixdb.parser.text.TokenCursor;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Splits the rows of a COPY FROM STDIN into COPY statements of bounded size. Confined to a thread.
+ * Finds the end of the rows of a COPY FROM STDIN in a script, and collects them in parts. Confined
+ * to a thread.
  */
 final class CopyRows {
-  /** A statement may have 16 MiB, of at most three bytes a character. */
-  private static final int MOST_CHARACTERS = 4 << 20;
+  /** A character has at most three bytes. */
+  private static final int PART_CHARACTERS = CopyPart.BYTES / 3;
 
   private final String statement;
   private final boolean csv;
-  private final boolean header;
-  private final StringBuilder rows = new StringBuilder();
-  private String firstRecord = "";
-  private int line;
+  private final int line;
+
+  /** The byte-order mark says that the script has been decoded, whatever client_encoding is. */
+  private final StringBuilder rows = new StringBuilder("\uFEFF");
+
   private boolean inQuotes;
-  private boolean ended;
-  private boolean taken;
 
   private CopyRows(String statement, TokenCursor options, int line) {
     this.statement = statement;
     this.csv = options.holdsAny(Set.of("csv"));
-    this.header = csv && options.holdsAny(Set.of("header"));
     this.line = line;
   }
 
@@ -36,25 +36,22 @@ final class CopyRows {
         : null;
   }
 
-  /** Adds a line; returns a statement to run when there is enough, or the rows have ended. */
-  @Nullable String add(String text, int lineNumber) {
-    if (taken) {
-      taken = false;
-      line = lineNumber;
-      rows.setLength(0);
-      rows.append(firstRecord);
-    }
-    ended = text.strip().equals("\\.") && !inQuotes;
+  /** Adds a line; returns a part when there is enough for one, or the rows have ended. */
+  ScriptReader.@Nullable Statement add(String text) {
+    boolean ended = text.strip().equals("\\.") && !inQuotes;
     if (!ended) {
       rows.append(text).append('\n');
       boolean odd = (csv ? quotes(text) : backslashes(text)) % 2 == 1;
       inQuotes = csv ? inQuotes ^ odd : odd;
-      if (header && firstRecord.isEmpty() && !inQuotes) {
-        firstRecord = rows.toString();
-      }
     }
-    taken = ended || !inQuotes && rows.length() > MOST_CHARACTERS;
-    return taken ? statement + ";\n" + rows : null;
+    if (!ended && rows.length() < PART_CHARACTERS) {
+      return null;
+    }
+    ScriptReader.Kind kind = ended ? ScriptReader.Kind.LAST_ROWS : ScriptReader.Kind.ROWS;
+    ScriptReader.Statement part =
+        new ScriptReader.Statement(statement, line, kind, rows.toString());
+    rows.setLength(0);
+    return part;
   }
 
   private static long quotes(String text) {
@@ -70,12 +67,7 @@ final class CopyRows {
     return text.length() - end;
   }
 
-  /** Whether the end-of-data marker was read. */
-  boolean ended() {
-    return ended;
-  }
-
-  /** The line before the rows that were taken last. */
+  /** The line of the statement. */
   int line() {
     return line;
   }

@@ -1,13 +1,17 @@
 package io.phenixdb.server.console;
 
+import io.phenixdb.executor.file.Encodings;
 import io.phenixdb.parser.text.TokenCursor;
-import io.phenixdb.storage.runtime.file.TextInput;
+import io.phenixdb.storage.error.DatabaseException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.PrintWriter;
+import java.nio.charset.Charset;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.SQLException;
+import java.util.Objects;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -18,7 +22,10 @@ import java.util.regex.Pattern;
 final class FileCopy {
   /** What follows FROM or TO. As in psql, the file's name may be without quotes. */
   private static final Pattern FILE =
-      Pattern.compile("(?:'(?<quoted>[^']+)'|(?<file>[^\\s';]+))(?<options>[^;]*);?");
+      Pattern.compile("(?:'(?<quoted>[^']+)'|(?<file>[^\\s';]+))(?<options>.*?);?");
+
+  private static final Pattern ENCODING =
+      Pattern.compile("(?i)\\bENCODING\\s*(?:=\\s*)?'?([\\w-]+)'?");
 
   private final Console console;
 
@@ -39,48 +46,44 @@ final class FileCopy {
     }
     String name = file.group("quoted") == null ? file.group("file") : file.group("quoted");
     if (direction.equals("TO")) {
-      return write("COPY " + source + " TO STDOUT" + file.group("options"), name);
+      // The records come as strings, so the console encodes them.
+      Matcher encoding = ENCODING.matcher(file.group("options"));
+      Charset charset = encoding.find() ? charset(encoding.group(1)) : StandardCharsets.UTF_8;
+      return write(
+          "COPY " + source + " TO STDOUT" + encoding.replaceFirst("ENCODING 'UTF8'"),
+          name,
+          charset);
     }
     String sql = "COPY " + source + " FROM STDIN" + file.group("options");
-    CopyRows rows = CopyRows.of(sql, 1);
-    if (rows == null || name.equalsIgnoreCase("stdin")) {
+    if (name.equalsIgnoreCase("stdin")) {
       throw new SQLException("write COPY ... FROM STDIN; with the rows after it", "42601");
     }
     try (InputStream in = Files.newInputStream(Path.of(name))) {
-      return run(rows, new ScriptLines(new TextInput(in)));
+      return console.copyFrom(sql, in);
     } catch (IOException e) {
       throw new SQLException("'" + name + "' cannot be read: " + e.getMessage(), "58030", e);
     }
   }
 
-  private long write(String sql, String name) throws SQLException {
+  private static Charset charset(String name) throws SQLException {
+    try {
+      return Objects.requireNonNullElse(Encodings.named(name), StandardCharsets.UTF_8);
+    } catch (DatabaseException e) {
+      throw new SQLException(e.getMessage(), e.code(), e);
+    }
+  }
+
+  private long write(String sql, String name, Charset charset) throws SQLException {
     Path path = Path.of(name);
-    try (PrintWriter out = new PrintWriter(Files.newBufferedWriter(path))) {
+    try (PrintWriter out = new PrintWriter(Files.newBufferedWriter(path, charset))) {
       long records = console.copyTo(sql, out);
       if (out.checkError()) {
-        throw new SQLException("'" + name + "' cannot be written as a whole", "58030");
+        throw new SQLException(
+            "'" + name + "' cannot be written as a whole in " + charset, "58030");
       }
       return records;
     } catch (IOException e) {
       throw new SQLException("'" + name + "' cannot be written: " + e.getMessage(), "58030", e);
     }
-  }
-
-  private long run(CopyRows rows, ScriptLines lines) throws IOException, SQLException {
-    int number = 0;
-    while (!rows.ended()) {
-      String line = lines.next();
-      number++;
-      String sql = rows.add(line == null ? "\\." : line, number);
-      if (sql != null && rows.ended()) {
-        return console.runQuietly(
-            new ScriptReader.Statement(sql, number, ScriptReader.Kind.LAST_ROWS));
-      } else if (sql != null) {
-        console.runQuietly(new ScriptReader.Statement(sql, number, ScriptReader.Kind.ROWS));
-      } else if (line == null) {
-        throw new SQLException("the file ends inside a field that is never closed", "22P04");
-      }
-    }
-    return 0;
   }
 }

@@ -32,8 +32,13 @@ final class ScriptReader {
    *
    * @param text without the semicolon and without surrounding space
    * @param line one-based line of the script on which it begins
+   * @param rows the next rows of a COPY; empty for other statements
    */
-  record Statement(String text, int line, Kind kind) {}
+  record Statement(String text, int line, Kind kind, String rows) {
+    Statement(String text, int line, Kind kind) {
+      this(text, line, kind, "");
+    }
+  }
 
   private static final Pattern COMMAND =
       Pattern.compile("[!\\\\].*|\\.[a-z].*|(?i:help|exit|quit)\\s*;?", Pattern.DOTALL);
@@ -88,11 +93,9 @@ final class ScriptReader {
   }
 
   private void feedRow(CopyRows copy, String line, List<Statement> complete) {
-    String text = copy.add(line, lineNumber);
-    if (text != null) {
-      boolean last = copy.ended();
-      complete.add(new Statement(text, copy.line(), last ? Kind.LAST_ROWS : Kind.ROWS));
-      rows = last ? null : copy;
+    if (copy.add(line) instanceof Statement part) {
+      complete.add(part);
+      rows = part.kind() == Kind.LAST_ROWS ? null : copy;
     }
   }
 

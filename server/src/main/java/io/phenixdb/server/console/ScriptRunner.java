@@ -96,6 +96,8 @@ final class ScriptRunner {
     } catch (UnfinishedScriptException e) {
       ErrorReport.print(err, e, "", source, e.line());
       return false;
+    } finally {
+      console.endLoad();
     }
   }
 }

@@ -2,6 +2,7 @@ package io.phenixdb.executor.connection.avatica;
 
 import io.phenixdb.executor.value.HeapLimits;
 import io.phenixdb.jdbc.error.SqlErrors;
+import io.phenixdb.jdbc.spi.CopyPart;
 import io.phenixdb.jdbc.spi.ExecutionOptions;
 import io.phenixdb.jdbc.spi.KeyRequest;
 import io.phenixdb.jdbc.spi.RowProgress;
@@ -65,6 +66,7 @@ public final class FrameService {
       case PREPARE -> prepare(connectionId, request);
       case EXECUTE -> execute(handle(connectionId, request), request);
       case EXECUTE_TEXT -> executeText(handle(connectionId, request), request);
+      case COPY -> copy(handle(connectionId, request), request);
       case FETCH -> fetch(handle(connectionId, request), request.getInt());
       case BATCH -> batch(handle(connectionId, request), request);
       case BATCH_TEXT -> batchText(handle(connectionId, request), request);
@@ -205,6 +207,13 @@ public final class FrameService {
     } finally {
       forgetFinished(statement);
     }
+  }
+
+  private byte[] copy(StatementHandle handle, WireInput request) throws SQLException {
+    CopyPart part =
+        new CopyPart(request.getNullableText(), request.getBytes(), request.getBoolean());
+    MetaStatement statement = meta.textStatement(handle);
+    return head(statement, statement.copy(part), false).toByteArray();
   }
 
   /**

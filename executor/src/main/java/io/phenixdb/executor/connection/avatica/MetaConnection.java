@@ -4,6 +4,7 @@ import io.phenixdb.executor.session.Database;
 import io.phenixdb.executor.session.Session;
 import io.phenixdb.executor.session.StatementActivity;
 import io.phenixdb.executor.session.transaction.TransactionalSession;
+import io.phenixdb.jdbc.error.SqlErrors;
 import io.phenixdb.jdbc.spi.RowProgress;
 import io.phenixdb.jdbc.value.ValueKind;
 import io.phenixdb.storage.engine.StorageEngine;
@@ -41,6 +42,7 @@ final class MetaConnection {
   private volatile ValueForms forms;
   private volatile @Nullable PostgresRules postgres;
   private volatile boolean sizedIntegers = true;
+  private volatile @Nullable CopyUpload upload;
 
   MetaConnection(
       Session session,
@@ -158,9 +160,37 @@ final class MetaConnection {
     lastUsedNanos = nanoClock.getAsLong();
   }
 
-  /** Nanoseconds since the client was last heard of; 0 while a statement runs. */
+  /** Nanoseconds since the client was last heard of; 0 while a statement runs without its help. */
   long idleNanos() {
-    return running == NOTHING ? nanoClock.getAsLong() - lastUsedNanos : 0;
+    boolean idle = running == NOTHING || (upload instanceof CopyUpload copy && copy.awaitsClient());
+    return idle ? nanoClock.getAsLong() - lastUsedNanos : 0;
+  }
+
+  /** Starts a COPY whose rows come in parts. An unfinished earlier one fails. */
+  void beginUpload(CopyUpload next) {
+    abortUpload();
+    upload = next;
+    next.start();
+  }
+
+  /** The COPY that a statement has started; 08P01 if there is none. */
+  CopyUpload upload(int statementId) throws SQLException {
+    if (upload instanceof CopyUpload copy && copy.statementId() == statementId) {
+      return copy;
+    }
+    throw SqlErrors.of("08P01", "statement " + statementId + " runs no COPY");
+  }
+
+  private void abortUpload() {
+    if (upload instanceof CopyUpload copy) {
+      copy.abort();
+    }
+  }
+
+  private void abortUpload(int statementId) {
+    if (upload instanceof CopyUpload copy && copy.statementId() == statementId) {
+      copy.abort();
+    }
   }
 
   /** What the connection may take. */
@@ -196,6 +226,7 @@ final class MetaConnection {
   }
 
   void closeStatement(int id) {
+    abortUpload(id);
     MetaStatement statement = statements.remove(id);
     if (statement != null) {
       statement.close();
@@ -204,6 +235,7 @@ final class MetaConnection {
 
   /** Cancels a statement, whether it is running now or has an open result. */
   void cancel(int statementId) {
+    abortUpload(statementId);
     MetaStatement statement = statements.get(statementId);
     if (running == statementId) {
       session.cancelRequest();
@@ -226,11 +258,13 @@ final class MetaConnection {
 
   /** Cancels whatever runs. */
   void cancel() {
+    abortUpload();
     session.cancelRequest();
   }
 
   /** Closes statements and session. */
   void close() {
+    abortUpload();
     lock.lock();
     try {
       for (Integer id : List.copyOf(statements.keySet())) {

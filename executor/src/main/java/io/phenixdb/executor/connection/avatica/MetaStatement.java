@@ -1,11 +1,13 @@
 package io.phenixdb.executor.connection.avatica;
 
 import io.phenixdb.executor.connection.DeferredStatement;
+import io.phenixdb.executor.session.CopySource;
 import io.phenixdb.executor.session.PointQuery;
 import io.phenixdb.executor.session.Preparation;
 import io.phenixdb.executor.session.PreparedStatement;
 import io.phenixdb.executor.session.Result;
 import io.phenixdb.jdbc.error.SqlErrors;
+import io.phenixdb.jdbc.spi.CopyPart;
 import io.phenixdb.jdbc.spi.ExecutionOptions;
 import io.phenixdb.jdbc.spi.KeyRequest;
 import io.phenixdb.jdbc.spi.SingleRowQuery;
@@ -244,6 +246,29 @@ final class MetaStatement {
     } catch (RuntimeException e) {
       throw connection.failure(e);
     } finally {
+      connection.unlock();
+    }
+  }
+
+  /** Passes a part to a COPY FROM STDIN, which the first part starts. */
+  Outcome copy(CopyPart part) throws SQLException {
+    if (part.sql() instanceof String sql) {
+      connection.beginUpload(new CopyUpload(id, source -> copy(sql, source)));
+    }
+    CopyUpload upload = connection.upload(id);
+    upload.send(part.rows());
+    return part.last()
+        ? upload.finish()
+        : new Outcome(-1, null, ResultColumns.NONE, false, List.of());
+  }
+
+  private Outcome copy(String sql, CopySource source) throws SQLException {
+    connection.lock(id);
+    try {
+      connection.session().setCopySource(source);
+      return execute(sql, KeyRequest.NONE, ExecutionOptions.COUNT);
+    } finally {
+      connection.session().setCopySource(null);
       connection.unlock();
     }
   }

@@ -7,6 +7,7 @@ import io.phenixdb.executor.session.LoginRule;
 import io.phenixdb.executor.session.Session;
 import io.phenixdb.executor.udf.FunctionRegistry;
 import io.phenixdb.jdbc.error.SqlErrors;
+import io.phenixdb.jdbc.spi.CopyPart;
 import io.phenixdb.jdbc.spi.DatabaseMeta;
 import io.phenixdb.jdbc.spi.Execution;
 import io.phenixdb.jdbc.spi.ExecutionOptions;
@@ -370,6 +371,11 @@ public final class PhenixMeta extends StandardMeta implements DatabaseMeta {
       StatementHandle handle, String sql, KeyRequest keys, ExecutionOptions options)
       throws SQLException {
     return execution(textStatement(handle).execute(sql, keys, options));
+  }
+
+  @Override
+  public Execution copy(StatementHandle handle, CopyPart part) throws SQLException {
+    return execution(textStatement(handle).copy(part));
   }
 
   private static Execution execution(MetaStatement.Outcome outcome) {

@@ -314,7 +314,7 @@ final class ForwardingSession implements TransactionalSession {
   }
 
   @Override
-  public void setCopySource(CopySource source) {
+  public void setCopySource(@Nullable CopySource source) {
     local.setCopySource(source);
     route.setCopySource(source);
   }

@@ -73,7 +73,7 @@ final class Route implements AutoCloseable {
     this.local = local;
   }
 
-  void setCopySource(CopySource source) {
+  void setCopySource(@Nullable CopySource source) {
     copySource = source;
   }
 
