@@ -6,6 +6,7 @@ import io.phenixdb.storage.error.SqlState;
 import io.phenixdb.storage.log.manifest.DurableFiles;
 import io.phenixdb.storage.log.manifest.ManifestFile;
 import io.phenixdb.storage.runtime.file.LocalDisk;
+import io.phenixdb.storage.runtime.file.PrivateFiles;
 import io.phenixdb.storage.shard.replication.ClusterOptions;
 import io.phenixdb.storage.shard.replication.ClusterOptions.Node;
 import io.phenixdb.storage.tier.encryption.KeyHandover;
@@ -116,7 +117,7 @@ final class DatabaseCopy {
     String what = site.shard() == 0 ? "the database" : site.group();
     LOGGER.info("copying {} of node {} ({})", what, node.id(), node.address());
     NodeService.delete(copy);
-    Files.createDirectories(copy);
+    PrivateFiles.createFolders(copy);
     Path restored = copy.resolve("database");
     Membership.Joined joined;
     try {

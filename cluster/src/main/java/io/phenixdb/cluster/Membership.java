@@ -6,6 +6,7 @@ import io.phenixdb.storage.log.manifest.DatabaseDirectory;
 import io.phenixdb.storage.log.manifest.DurableFiles;
 import io.phenixdb.storage.log.manifest.ManifestFile;
 import io.phenixdb.storage.runtime.file.LocalDisk;
+import io.phenixdb.storage.runtime.file.PrivateFiles;
 import io.phenixdb.storage.shard.replication.ClusterOptions;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -61,6 +62,11 @@ record Membership(
   /** Where Ratis has the log. */
   Path logFolder() {
     return options().directory().resolve(FOLDER).resolve(clusterId.toString());
+  }
+
+  /** Ratis creates its files by the umask. Until this call, only the directory protects them. */
+  void restrictLogFiles() {
+    PrivateFiles.restrictAll(logFolder());
   }
 
   /** What the log begins with here. A replica is one from the start, also before it is added. */
@@ -124,7 +130,7 @@ record Membership(
     /** Writes the file into the directory of a database. */
     void write(Path directory) throws IOException {
       LocalDisk disk = new LocalDisk();
-      Path folder = Files.createDirectories(directory.resolve(FOLDER));
+      Path folder = PrivateFiles.createFolders(directory.resolve(FOLDER));
       DurableFiles.replace(
           disk, folder.resolve(JOINED), toString().getBytes(StandardCharsets.UTF_8));
       disk.syncFolder(directory);
@@ -153,7 +159,7 @@ record Membership(
   /** When this node is started again, a copy takes the place of its database. */
   void copyAgain() {
     try {
-      Files.writeString(options().directory().resolve(FOLDER).resolve(STALE), "");
+      PrivateFiles.createFile(options().directory().resolve(FOLDER).resolve(STALE));
     } catch (IOException e) {
       throw new DatabaseException(
           SqlState.IO_ERROR, "cannot note that the database is to be copied: " + e.getMessage(), e);

@@ -4,6 +4,7 @@ import io.phenixdb.cluster.transport.AppendReceiver;
 import io.phenixdb.storage.engine.NodeChannel;
 import io.phenixdb.storage.log.manifest.DatabaseDirectory;
 import io.phenixdb.storage.log.manifest.ManifestFile;
+import io.phenixdb.storage.runtime.file.PrivateFiles;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -293,7 +294,8 @@ final class NodeService {
   private static void copy(NodeSource opened, PacedStream to) throws IOException {
     Path directory = opened.membership().options().directory();
     // On the disk of the database, so that files are linked instead of copied.
-    Path folder = Files.createTempDirectory(Files.createDirectories(outgoing(directory)), "copy");
+    Path folder =
+        Files.createTempDirectory(PrivateFiles.createFolders(outgoing(directory)), "copy");
     try {
       TermIndex from = opened.position();
       String text = from.getTerm() + " " + from.getIndex();

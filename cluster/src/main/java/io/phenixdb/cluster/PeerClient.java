@@ -1,6 +1,7 @@
 package io.phenixdb.cluster;
 
 import io.phenixdb.storage.engine.NodeChannel;
+import io.phenixdb.storage.runtime.file.PrivateFiles;
 import io.phenixdb.storage.shard.replication.ClusterOptions.Node;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
@@ -303,8 +304,8 @@ final class PeerClient implements AutoCloseable {
     if (!file.startsWith(root)) {
       throw new IOException("a file outside of the database: " + name);
     }
-    Files.createDirectories(file.getParent());
-    return Files.newOutputStream(file);
+    PrivateFiles.createFolders(file.getParent());
+    return Files.newOutputStream(PrivateFiles.createFile(file));
   }
 
   @Override

@@ -187,6 +187,7 @@ final class RaftLog implements SharedLog, Recovery.Subject {
       opened.begin(membership.begun());
     }
     spare.keep();
+    membership.restrictLogFiles();
     server.gate().open(opened.group(), machine::noticed, opened::isUnsyncedFrom);
     return opened;
   }
@@ -537,12 +538,13 @@ final class RaftLog implements SharedLog, Recovery.Subject {
       if (opened != null) {
         opened.closeShard();
       }
-      return;
+    } else {
+      shards.close();
+      NodeServer server = opened == null ? membership.server() : opened.server();
+      if (server != null) {
+        server.close();
+      }
     }
-    shards.close();
-    NodeServer server = opened == null ? membership.server() : opened.server();
-    if (server != null) {
-      server.close();
-    }
+    membership.restrictLogFiles();
   }
 }

@@ -3,6 +3,7 @@ package io.phenixdb.cluster;
 import io.phenixdb.storage.engine.SharedLog;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
+import io.phenixdb.storage.runtime.file.PrivateFiles;
 import io.phenixdb.storage.shard.replication.ClusterOptions;
 import io.phenixdb.storage.shard.replication.ClusterProvider;
 import java.io.IOException;
@@ -24,7 +25,7 @@ public final class RaftProvider implements ClusterProvider {
   /** Returns when the node has a database of a cluster, or is to begin one. */
   static Membership membership(ReplicaSite site) throws IOException {
     ClusterOptions options = site.options();
-    Files.createDirectories(options.directory().resolve(Membership.FOLDER));
+    PrivateFiles.createFolders(options.directory().resolve(Membership.FOLDER));
     Joining.clearInterrupted(options.directory());
     Membership known = Membership.found(site);
     if (known == null && site.shard() > 0) {

@@ -4,6 +4,7 @@ import io.phenixdb.storage.engine.SharedLog;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
 import io.phenixdb.storage.runtime.file.DiskFailure;
+import io.phenixdb.storage.runtime.file.PrivateFiles;
 import java.io.File;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -324,8 +325,9 @@ final class RaftStateMachine extends BaseStateMachine {
 
   private void note(TermIndex safe) throws IOException {
     File note = notes.getSnapshotFile(safe.getTerm(), safe.getIndex());
-    Files.createDirectories(note.toPath().toAbsolutePath().getParent());
-    Files.writeString(note.toPath(), "the database has everything up to this entry\n");
+    PrivateFiles.createFolders(note.toPath().toAbsolutePath().getParent());
+    Files.writeString(
+        PrivateFiles.createFile(note.toPath()), "the database has everything up to this entry\n");
     MD5Hash digest = MD5FileUtil.computeAndSaveMd5ForFile(note);
     notes.updateLatestSnapshot(
         new SingleFileSnapshotInfo(

@@ -6,6 +6,7 @@ import io.phenixdb.storage.error.SqlState;
 import io.phenixdb.storage.log.manifest.ManifestFile;
 import io.phenixdb.storage.runtime.file.DiskFailure;
 import io.phenixdb.storage.runtime.file.LocalDisk;
+import io.phenixdb.storage.runtime.file.PrivateFiles;
 import io.phenixdb.storage.runtime.schedule.Scheduler;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -234,7 +235,7 @@ final class ReplicaKeeper {
   private RaftLog copy(UUID groupId) throws IOException {
     ReplicaSite site = host.site(shard, listener);
     Path root = host.folder(0);
-    Files.createDirectories(host.folder(shard));
+    PrivateFiles.createFolders(host.folder(shard));
     new LocalDisk().syncFolder(root.resolve(Sharding.FOLDER));
     new LocalDisk().syncFolder(root);
 

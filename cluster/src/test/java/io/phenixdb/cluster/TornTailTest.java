@@ -9,6 +9,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Arrays;
 import java.util.List;
 import java.util.OptionalInt;
@@ -99,6 +100,10 @@ class TornTailTest {
               .filter(file -> file.toString().contains("log_inprogress_"))
               .toList();
       assertEquals(2, open.size());
+      for (Path file : nodes.files(0, "")) {
+        String mode = PosixFilePermissions.toString(Files.getPosixFilePermissions(file));
+        assertEquals("------", mode.substring(3), file.toString());
+      }
       for (Path file : open) {
         Files.write(file, new byte[5 << 20], StandardOpenOption.APPEND);
       }

@@ -1,5 +1,7 @@
 package io.phenixdb.server.console;
 
+import io.phenixdb.parser.text.SecretMasking;
+import io.phenixdb.storage.runtime.file.PrivateFiles;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.charset.StandardCharsets;
@@ -8,10 +10,12 @@ import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 import org.jline.reader.EndOfFileException;
 import org.jline.reader.LineReader;
 import org.jline.reader.LineReaderBuilder;
 import org.jline.reader.UserInterruptException;
+import org.jline.reader.impl.history.DefaultHistory;
 import org.jline.terminal.Terminal;
 import org.jline.terminal.TerminalBuilder;
 import org.jspecify.annotations.Nullable;
@@ -63,7 +67,7 @@ final class TerminalConsole {
             .variable(LineReader.SECONDARY_PROMPT_PATTERN, "     -> ")
             .variable(LineReader.HISTORY_SIZE, 10_000);
     if (history != null) {
-      builder.variable(LineReader.HISTORY_FILE, history);
+      keepHistory(builder, history, terminal);
     }
     LineReader reader = builder.build();
     terminal
@@ -73,6 +77,28 @@ final class TerminalConsole {
                 + connection.getMetaData().getDriverVersion()
                 + "; help shows commands, statements end with ;");
     loop(terminal, reader, console, completion);
+  }
+
+  private static void keepHistory(LineReaderBuilder builder, Path file, Terminal terminal) {
+    try {
+      PrivateFiles.restrict(PrivateFiles.createFile(file));
+      builder.history(new HistoryWithoutSecrets()).variable(LineReader.HISTORY_FILE, file);
+    } catch (IOException e) {
+      terminal.writer().println("the history is not saved: " + e);
+    }
+  }
+
+  /**
+   * An entry with a secret stays in memory. A masked one would set a wrong password if recalled.
+   */
+  private static final class HistoryWithoutSecrets extends DefaultHistory {
+    @Override
+    public boolean isPersistable(Entry entry) {
+      return Stream.concat(
+              Stream.of(entry.line()),
+              statements(entry.line()).stream().map(ScriptReader.Statement::text))
+          .allMatch(text -> SecretMasking.of(text).equals(text));
+    }
   }
 
   private void loop(

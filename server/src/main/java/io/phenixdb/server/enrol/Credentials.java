@@ -2,13 +2,13 @@ package io.phenixdb.server.enrol;
 
 import io.phenixdb.storage.log.manifest.DurableFiles;
 import io.phenixdb.storage.runtime.file.LocalDisk;
+import io.phenixdb.storage.runtime.file.PrivateFiles;
 import io.phenixdb.storage.shard.replication.ClusterOptions;
 import io.phenixdb.storage.tier.encryption.PemIdentity;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.security.GeneralSecurityException;
 import java.security.PrivateKey;
 import java.security.cert.X509Certificate;
@@ -44,7 +44,7 @@ record Credentials(Path folder) {
   /** The node's certificate comes last: with it, all files are there. */
   void store(Authority authority, PrivateKey key, X509Certificate certificate)
       throws IOException, GeneralSecurityException {
-    Files.createDirectories(folder);
+    PrivateFiles.createFolders(folder);
     write(authorityKey(), "PRIVATE KEY", authority.key().getEncoded());
     write(files().authority(), "CERTIFICATE", authority.certificate().getEncoded());
     write(files().key(), "PRIVATE KEY", key.getEncoded());
@@ -64,19 +64,6 @@ record Credentials(Path folder) {
             + "\n-----END "
             + label
             + "-----\n";
-    Path temporary = file.resolveSibling(file.getFileName() + ".tmp");
-    Files.deleteIfExists(temporary);
-    if (file.getFileSystem().supportedFileAttributeViews().contains("posix")) {
-      Files.createFile(
-          temporary,
-          PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));
-    }
-    Files.writeString(
-        temporary,
-        text,
-        StandardOpenOption.CREATE,
-        StandardOpenOption.WRITE,
-        StandardOpenOption.SYNC);
-    DurableFiles.rename(new LocalDisk(), temporary, file);
+    DurableFiles.replace(new LocalDisk(), file, text.getBytes(StandardCharsets.US_ASCII));
   }
 }

@@ -9,11 +9,14 @@ import io.phenixdb.jdbc.spi.RowProgress;
 import io.phenixdb.server.launch.InstalledProgram;
 import java.io.IOException;
 import java.io.InputStreamReader;
+import java.io.OutputStream;
 import java.io.Reader;
 import java.io.Writer;
 import java.lang.management.ManagementFactory;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -115,6 +118,37 @@ class TerminalConsoleTest {
       program.descendants().forEach(ProcessHandle::destroyForcibly);
       program.destroyForcibly();
     }
+  }
+
+  @Test
+  void theHistoryIsPrivateAndHasNoSecrets() throws Exception {
+    assumeTrue(InstalledProgram.find(List.of(SCRIPT)).isPresent(), "there is no " + SCRIPT);
+    Path history = Files.writeString(home.resolve(".phenix_history"), "");
+    Files.setPosixFilePermissions(history, PosixFilePermissions.fromString("rw-r--r--"));
+    Process program = terminal();
+    try (Writer keys = program.outputWriter(StandardCharsets.UTF_8)) {
+      Screen screen = new Screen(program);
+      screen.until("phenix> ");
+      type(
+          keys,
+          """
+          SELECT 'harmless';
+          CREATE USER ann SUPERUSER
+            PASSWORD 'hidden';
+          SELECT 1; SET app.api_key = hidden;
+          BACKUP VERIFY 'nowhere://me:hidden@place';
+          exit
+          """);
+      program.getInputStream().transferTo(OutputStream.nullOutputStream());
+      assertEquals(0, program.waitFor());
+    } finally {
+      program.descendants().forEach(ProcessHandle::destroyForcibly);
+      program.destroyForcibly();
+    }
+    String saved = Files.readString(history);
+    assertTrue(saved.contains("harmless") && !saved.contains("hidden"), saved);
+    assertEquals(
+        "rw-------", PosixFilePermissions.toString(Files.getPosixFilePermissions(history)));
   }
 
   @Test

@@ -81,6 +81,11 @@ final class EngineRecovery {
     KeySpill spill = new KeySpill(hotBudget, scratch, keyFiles);
     DerivedIndexFactory indexes = factory.spillingTo(scratch);
     Path coldFolder = coldFolder(options, directory);
+    // These may lie outside the directory, beside files of others.
+    directory.disk().makePrivate(coldFolder.resolve("tables"));
+    catalog
+        .tiers()
+        .forEach(tier -> directory.disk().makePrivate(coldFolder.resolve(tier.place().prefix())));
     List<TableStore> stores =
         openTables(
             manifest,

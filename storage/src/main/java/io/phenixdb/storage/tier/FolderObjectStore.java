@@ -7,6 +7,7 @@ import io.phenixdb.storage.runtime.file.Disk;
 import io.phenixdb.storage.runtime.file.Disk.DiskFile;
 import io.phenixdb.storage.runtime.file.DiskFailure;
 import io.phenixdb.storage.runtime.file.FileContent;
+import io.phenixdb.storage.runtime.file.LocalDisk;
 import io.phenixdb.storage.runtime.file.OpenMappings;
 import java.io.EOFException;
 import java.io.IOException;
@@ -69,6 +70,8 @@ public final class FolderObjectStore implements ObjectStore {
   public void place(String prefix, Path target) {
     Path link = path(prefix);
     try {
+      // The folder around it may hold a mirror for other programs.
+      LocalDisk.forExports().createFolders(Objects.requireNonNull(target.getParent()));
       disk.createFolders(target);
       disk.createFolders(Objects.requireNonNull(link.getParent()));
       disk.linkFolder(target, link);

@@ -49,7 +49,7 @@ public final class TierMirrors implements AutoCloseable {
 
   private final StorageEngine engine;
   private final Clock clock;
-  private final Disk disk = new LocalDisk();
+  private final Disk disk = LocalDisk.forExports();
 
   /** The folder for the state of mirrors; null for databases without user-defined tiers. */
   private final @Nullable Path folder;

@@ -1,6 +1,7 @@
 package io.phenixdb.executor.operator.spill;
 
 import io.phenixdb.storage.runtime.file.DiskFailure;
+import io.phenixdb.storage.runtime.file.PrivateFiles;
 import io.phenixdb.storage.tier.encryption.ScratchCipher;
 import java.io.IOException;
 import java.nio.file.DirectoryStream;
@@ -52,7 +53,7 @@ public final class TemporaryFolder implements AutoCloseable {
     Path current = folder;
     if (current == null) {
       current = wanted == null ? Files.createTempDirectory("phenix-") : wanted;
-      Files.createDirectories(current);
+      PrivateFiles.createFolders(current);
       folder = current;
     }
     files.increment();

@@ -169,6 +169,7 @@ public final class BackupRestore {
       copy.verify(request.backup().resolve(piece.file()), piece.sizeBytes(), piece.crc32c());
     }
     disk.createFolders(request.directory());
+    disk.makePrivate(request.directory());
     CatalogVersion catalog = CatalogVersion.of(manifest.catalog());
     if (extent != Extent.OTHER_SHARD) {
       encryption.owners(new ObjectSchemas(() -> catalog));

@@ -71,6 +71,7 @@ final class BackupTarget implements AutoCloseable {
           path + " is not empty and holds no backup; choose another path");
     }
     disk.createFolders(path);
+    disk.makePrivate(path);
     DiskLock lock = disk.lock(path.resolve(LOCK));
     if (lock == null) {
       throw new DatabaseException(

@@ -167,6 +167,8 @@ public final class DatabaseDirectory implements AutoCloseable {
     try {
       Manifest manifest =
           disk.exists(path.resolve(ManifestFile.NAME)) ? ManifestFile.read(disk, path) : null;
+      disk.makePrivate(path);
+      disk.makePrivate(path.resolve(LOG)); // It may be a link to another disk.
       // The manifest may have been renamed but not synced by a process that was killed: what it no
       // longer names must not be deleted before.
       disk.syncFolder(path);

@@ -33,6 +33,9 @@ public interface Disk {
   /** Creates a folder and those above it that are missing; they survive a power failure. */
   void createFolders(Path folder) throws IOException;
 
+  /** As {@link PrivateFiles#restrict}, on a disk that has permissions. */
+  default void makePrivate(Path path) {}
+
   /** Creates a file, or empties the one that is there. The caller closes it. */
   DiskFile create(Path file) throws IOException;
 

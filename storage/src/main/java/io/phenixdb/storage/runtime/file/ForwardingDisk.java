@@ -37,6 +37,11 @@ public abstract class ForwardingDisk implements Disk {
   }
 
   @Override
+  public void makePrivate(Path path) {
+    disk.makePrivate(path);
+  }
+
+  @Override
   public DiskFile create(Path file) throws IOException {
     return disk.create(file);
   }

@@ -21,7 +21,7 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The local file system. Stateless.
+ * The local file system, on which new files and folders are {@link PrivateFiles}. Stateless.
  *
  * <p>An interrupt of the calling thread would close a {@link FileChannel} and fail what it does,
  * and commits run on the application's threads. So reads and writes go through {@link
@@ -30,13 +30,24 @@ import org.jspecify.annotations.Nullable;
  */
 public final class LocalDisk implements Disk {
   private final boolean syncsFolders;
+  private final boolean isPrivate;
 
   /** The file system of this machine. */
   public LocalDisk() {
     this(System.getProperty("os.name"));
   }
 
+  /** For what other programs read: new files and folders get the modes that the umask allows. */
+  public static LocalDisk forExports() {
+    return new LocalDisk(System.getProperty("os.name"), false);
+  }
+
   LocalDisk(String operatingSystem) {
+    this(operatingSystem, true);
+  }
+
+  private LocalDisk(String operatingSystem, boolean isPrivate) {
+    this.isPrivate = isPrivate;
     // Windows refuses to open a folder as a file. NTFS journals the changes of folders itself.
     this.syncsFolders = !operatingSystem.startsWith("Windows");
   }
@@ -69,7 +80,7 @@ public final class LocalDisk implements Disk {
       at = at.getParent();
     }
     if (!missing.isEmpty()) {
-      Files.createDirectories(folder);
+      var _ = isPrivate ? PrivateFiles.createFolders(folder) : Files.createDirectories(folder);
     }
     for (Path created : missing) {
       syncFolder(Objects.requireNonNull(created.getParent()));
@@ -77,7 +88,15 @@ public final class LocalDisk implements Disk {
   }
 
   @Override
+  public void makePrivate(Path path) {
+    PrivateFiles.restrict(path);
+  }
+
+  @Override
   public DiskFile create(Path file) throws IOException {
+    if (isPrivate) {
+      PrivateFiles.createFile(file);
+    }
     RandomAccessFile opened = new RandomAccessFile(file.toFile(), "rw");
     try {
       opened.setLength(0);
@@ -184,7 +203,7 @@ public final class LocalDisk implements Disk {
 
   @Override
   public @Nullable DiskLock lock(Path file) throws IOException {
-    return LocalLock.take(file);
+    return LocalLock.take(PrivateFiles.createFile(file));
   }
 
   private static final class LocalFile implements DiskFile {

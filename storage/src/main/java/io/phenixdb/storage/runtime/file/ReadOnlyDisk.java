@@ -24,6 +24,9 @@ public final class ReadOnlyDisk extends ForwardingDisk {
   }
 
   @Override
+  public void makePrivate(Path path) {}
+
+  @Override
   public DiskFile create(Path file) throws IOException {
     throw refusal(file);
   }

@@ -270,7 +270,7 @@ public final class ScratchFiles {
       Place place, Content content, FileChannel.MapMode mode, Views views) throws IOException {
     FileMapping mapping =
         FileMapping.of(arena -> {
-          Files.createDirectories(place.folder());
+          PrivateFiles.createFolders(place.folder());
           Path file = Files.createTempFile(place.folder(), "scratch-", ".tmp");
           try (FileChannel channel =
               FileChannel.open(

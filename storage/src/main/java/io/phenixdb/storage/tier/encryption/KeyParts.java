@@ -85,6 +85,11 @@ final class KeyParts {
         cause);
   }
 
+  /** Takes a part away from other users. */
+  void makePrivate(String name) {
+    disk.makePrivate(folder.resolve(name));
+  }
+
   /** Destroys a part; what stood there is written over first. */
   void destroy(String name) throws IOException {
     Path file = folder.resolve(name);

@@ -14,6 +14,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.function.BiPredicate;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -199,6 +200,10 @@ public final class SchemaKeys {
       return false;
     }
     takePossession(of);
+    KeyParts parts = new KeyParts(Path.of(of.partsFolder()));
+    of.file().schemaKeys().stream()
+        .flatMap(key -> Stream.ofNullable(key.part()))
+        .forEach(parts::makePrivate);
     List<SchemaKey> doomed =
         of.file().schemaKeys().stream()
             .filter(key -> key.isDoomed() && !schemas.contains(key.schema()))

@@ -151,6 +151,7 @@ final class JournalQueue implements AutoCloseable {
       throw new DatabaseException(
           SqlState.DATA_CORRUPTED, "the journal in " + folder + " cannot be read: " + e, e);
     }
+    disk.makePrivate(seals.metadata()); // Chronicle creates it.
     try {
       opened.begin(crashed, first, tornEnd);
       return opened;
