@@ -59,6 +59,10 @@ Statement AlterDatabaseTail(Span s) :
     LOOKAHEAD({ wordAhead("ROTATE") })
     SimpleIdentifier() SimpleIdentifier() <KEY> { return new RotateEncryptionKey(s.end(this)); }
 |
+    LOOKAHEAD({ wordAhead("DESTROY") })
+    SimpleIdentifier() SimpleIdentifier() <KEY> <FOR> <SCHEMA> setting = SimpleIdentifier()
+    { return new DestroySchemaKey(s.end(this), setting); }
+|
     LOOKAHEAD({ wordAhead("DRAIN") })
     SimpleIdentifier() SimpleIdentifier() drained = StringLiteral()
     { return new AlterNodes(s.end(this), null, null, null, drained); }

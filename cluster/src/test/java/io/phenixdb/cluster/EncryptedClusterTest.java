@@ -71,7 +71,12 @@ class EncryptedClusterTest {
   /** What a restore tells, which names the schemas that nobody can read any more. */
   private String restore(int node, Path backup, String name) {
     return nodes.warnings(
-        node, "RESTORE DATABASE FROM '" + backup + "' TO '" + folder.resolve(name) + "'");
+        node,
+        "RESTORE DATABASE FROM '"
+            + backup
+            + "' TO '"
+            + folder.resolve(name)
+            + "' WITH (destroyed_schemas = 'empty')");
   }
 
   @Test
@@ -99,6 +104,7 @@ class EncryptedClusterTest {
     // It misses a drop, and then has to copy the database.
     nodes.close(copying);
     nodes.write("DROP SCHEMA gone CASCADE");
+    nodes.write("ALTER DATABASE DESTROY ENCRYPTION KEY FOR SCHEMA gone");
     Files.writeString(nodes.data(copying).resolve("cluster").resolve(Membership.STALE), "");
     nodes.open(copying, 0, 1, 2);
     assertEquals(1, parts(copying));
@@ -111,6 +117,7 @@ class EncryptedClusterTest {
     assertTrue(told.contains("gone") && !told.contains("kept"), told);
 
     nodes.write("DROP SCHEMA kept CASCADE");
+    nodes.write("ALTER DATABASE DESTROY ENCRYPTION KEY FOR SCHEMA kept");
     LocalNodes.waitUntil(
         () -> parts(0) + parts(1) + parts(2) == 1); // That of the restored database.
     // The rows were in the follower's own log, under the key of their schema.

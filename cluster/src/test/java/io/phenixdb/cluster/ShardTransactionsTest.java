@@ -529,9 +529,10 @@ class ShardTransactionsTest extends ShardedClusterFixture {
             List.of(),
             null,
             "SELECT COUNT(DISTINCT balance) FROM bank.saved HAVING COUNT(*) = 60"));
+    nodes.write("DROP SCHEMA bank CASCADE");
     assertTrue(
         nodes
-            .warnings(nodes.leader(), "DROP SCHEMA bank CASCADE")
+            .warnings(nodes.leader(), "ALTER DATABASE DESTROY ENCRYPTION KEY FOR SCHEMA bank")
             .contains("stay readable in backups"));
   }
 

@@ -60,6 +60,7 @@ final class PostgresObjects {
   /** The forms of ALTER DATABASE that the grammar reads. */
   private static final String[] DATABASE_ACTIONS = {
     "ROTATE ENCRYPTION",
+    "DESTROY ENCRYPTION",
     "ADD NODE",
     "DRAIN NODE",
     "DROP NODE",

@@ -60,7 +60,7 @@ final class BackupCommands {
             : told);
   }
 
-  /** The keys of schemas are kept out of backups, so that DROP SCHEMA can destroy them. */
+  /** The keys of schemas are kept out of backups, so that they can be destroyed. */
   private static String alsoNeeded(@Nullable EncryptionState encryption) {
     if (encryption == null || encryption.schemas().isEmpty()) {
       return "";
@@ -107,7 +107,8 @@ final class BackupCommands {
                         folder,
                         path(restore.directory()),
                         restore.logFolders().stream().map(BackupCommands::path).toList(),
-                        restore.untilMillis()),
+                        restore.untilMillis(),
+                        restore.skipsDestroyed()),
                     progress(context)));
     return Outcome.warning(
         "restored "
@@ -122,7 +123,7 @@ final class BackupCommands {
   private static String lost(BackupReport report) {
     return report.lostSchemas().isEmpty()
         ? ""
-        : "; rows of schemas that were dropped since cannot be read any more: "
+        : "; rows of schemas whose keys were destroyed cannot be read any more: "
             + String.join(", ", report.lostSchemas());
   }
 

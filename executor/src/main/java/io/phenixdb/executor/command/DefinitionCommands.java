@@ -12,7 +12,6 @@ import io.phenixdb.planner.catalog.context.PlanningContext;
 import io.phenixdb.planner.plan.command.Command;
 import io.phenixdb.planner.plan.command.PlannedStatement;
 import io.phenixdb.planner.plan.command.Substatement;
-import io.phenixdb.storage.catalog.Catalog;
 import io.phenixdb.storage.catalog.CatalogChange;
 import io.phenixdb.storage.catalog.CatalogChange.AlterTable;
 import io.phenixdb.storage.catalog.TableDefinition;
@@ -24,6 +23,7 @@ import io.phenixdb.storage.column.batch.BytesColumn;
 import io.phenixdb.storage.column.batch.LongColumn;
 import io.phenixdb.storage.engine.LockMode;
 import io.phenixdb.storage.engine.Transaction;
+import io.phenixdb.storage.engine.report.EncryptionState;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
 import java.util.ArrayList;
@@ -39,7 +39,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class DefinitionCommands {
   private static final String NOT_SHREDDED =
-      "the distributed tables of the schema are dropped, but stay readable in backups, because a cluster encrypts them with the key of the database";
+      "distributed tables that the schema had stay readable in backups, because a cluster encrypts them with the key of the database";
 
   private final PlanRunner runner;
   private final TierMirrors mirrors;
@@ -93,6 +93,7 @@ final class DefinitionCommands {
 
   private Outcome change(Command.ChangeCatalog change, Definition definition) {
     CommandContext context = definition.context();
+    boolean keepsRows = false;
     for (CatalogChange each : change.changes()) {
       if (each instanceof CatalogChange.CreateTier create) {
         context.engine().prepareTier(create.tier());
@@ -100,9 +101,11 @@ final class DefinitionCommands {
         context.engine().requireEmptyTier(drop.name());
       } else if (each instanceof AlterTable alter) {
         requireSameKey(alter.table(), context);
+      } else if (each instanceof CatalogChange.DropSchema drop && drop.destroysKey()) {
+        requireKey(drop.name(), context);
+        keepsRows = context.engine().writesOnEveryNode();
       }
     }
-    boolean keepsKey = dropsSchemaWithoutShredding(change, context);
     AccessControl before = context.transaction().catalog().access();
     definition.apply(change.changes().stream().map(this::asked).toList());
     AccessControl after = context.transaction().catalog().access();
@@ -121,20 +124,18 @@ final class DefinitionCommands {
         List.of(),
         Stream.concat(
                 Stream.ofNullable(change.warning()),
-                Stream.ofNullable(keepsKey ? NOT_SHREDDED : null))
+                Stream.ofNullable(keepsRows ? NOT_SHREDDED : null))
             .toList());
   }
 
-  private static boolean dropsSchemaWithoutShredding(
-      Command.ChangeCatalog change, CommandContext context) {
-    if (context.engine().encryption() == null || !context.engine().writesOnEveryNode()) {
-      return false;
+  private static void requireKey(String schema, CommandContext context) {
+    if (!(context.engine().encryption() instanceof EncryptionState state
+        && state.schemas().contains(schema))) {
+      throw new DatabaseException(
+          SqlState.UNDEFINED_OBJECT,
+          "there is no encryption key for schema \"%s\"; sys.encryption lists the schemas with keys"
+              .formatted(schema));
     }
-    Catalog catalog = context.transaction().catalog();
-    return catalog.tables().values().stream()
-        .anyMatch(table ->
-            catalog.sharding().of(table.id()) != null
-                && change.changes().contains(new CatalogChange.DropSchema(table.name().schema())));
   }
 
   /** The rows of an encrypted database have the key of their schema. */

@@ -122,7 +122,8 @@ class RemoteEncryptionTest {
           "ALTER TABLE kept SET TIER archive",
           "BACKUP DATABASE TO 's3://" + bucket + "/backup'",
           "DROP SCHEMA shop CASCADE",
-          restore + folder.resolve("restored") + "'");
+          "ALTER DATABASE DESTROY ENCRYPTION KEY FOR SCHEMA shop",
+          restore + folder.resolve("restored") + "' WITH (destroyed_schemas = 'empty')");
     }
     try (TestDatabase database = open("restored", false)) {
       assertEquals(

@@ -60,6 +60,11 @@ final class RestoreCommand implements Callable<Integer> {
           "file of the master keys of an encrypted backup, if they are not where they were")
   private String encryptionKey = "";
 
+  @Option(
+      names = "--empty-destroyed-schemas",
+      description = "leave the tables of schemas empty whose keys were destroyed")
+  private boolean skipsDestroyed;
+
   /** Runs the command line; returns the exit code: 0, 1 for a failure, 2 for wrong usage. */
   static int run(String... arguments) {
     return new CommandLine(new RestoreCommand()).execute(arguments);
@@ -81,7 +86,11 @@ final class RestoreCommand implements Callable<Integer> {
                   BackupRestore.restore(
                       files,
                       new BackupRestore.Request(
-                          folder, directory, logs, moment == null ? null : millis(moment)),
+                          folder,
+                          directory,
+                          logs,
+                          moment == null ? null : millis(moment),
+                          skipsDestroyed),
                       (done, total) -> {}));
       out.printf(
           Locale.ROOT,

@@ -243,6 +243,7 @@ class ReleasedDataTest {
               + all.resolve("restored")
               + "'");
       statement.execute("DROP SCHEMA shop CASCADE");
+      statement.execute("ALTER DATABASE DESTROY ENCRYPTION KEY FOR SCHEMA shop");
     }
     try (Connection connection =
             DriverManager.getConnection("jdbc:phenix:" + all.resolve("restored") + key);

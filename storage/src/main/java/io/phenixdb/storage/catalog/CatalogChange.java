@@ -21,9 +21,18 @@ public sealed interface CatalogChange {
   @WireName("CreateSchema")
   record CreateSchema(String name) implements CatalogChange {}
 
-  /** Refused with 2BP01 while the schema holds objects. */
+  /**
+   * Refused with 2BP01 while the schema holds objects.
+   *
+   * @param destroysKey whether the encryption key for schemas of that name is destroyed too
+   */
   @WireName("DropSchema")
-  record DropSchema(String name) implements CatalogChange {}
+  record DropSchema(String name, boolean destroysKey) implements CatalogChange {
+    /** A drop that keeps the key, so that backups stay readable. */
+    public DropSchema(String name) {
+      this(name, false);
+    }
+  }
 
   @WireName("CreateTable")
   record CreateTable(TableDefinition table) implements CatalogChange {}

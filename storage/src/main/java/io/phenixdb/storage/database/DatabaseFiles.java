@@ -1,7 +1,10 @@
 package io.phenixdb.storage.database;
 
+import static java.util.Objects.requireNonNull;
+
 import io.phenixdb.storage.catalog.CatalogVersion;
 import io.phenixdb.storage.column.codec.ZstdLibrary;
+import io.phenixdb.storage.database.backup.LogOwner;
 import io.phenixdb.storage.delta.HotBudget;
 import io.phenixdb.storage.engine.OperationOptions;
 import io.phenixdb.storage.engine.SharedLog;
@@ -220,7 +223,7 @@ public final class DatabaseFiles {
       LiveSettings settings =
           new LiveSettings(wanted, directory, read, manifest.approximateJoins());
       return EngineRecovery.recover(
-          wanted,
+          withOwnArchive(wanted, encryption, manifest),
           factory,
           directory,
           new Shard(0, settings, encryption, new SnapshotRegistry(), logs, origin),
@@ -229,6 +232,15 @@ public final class DatabaseFiles {
       directory.close();
       throw e;
     }
+  }
+
+  private static StorageOptions withOwnArchive(
+      StorageOptions options, Encryption encryption, Manifest manifest) {
+    if (options.readOnly() || !(options.operations().logArchive() instanceof Path archive)) {
+      return options;
+    }
+    LogOwner owner = new LogOwner(encryption.stored(), requireNonNull(manifest.databaseId()));
+    return options.with(options.operations().withLogArchive(owner.claim(archive)));
   }
 
   private static Manifest empty() {

@@ -1,9 +1,12 @@
 package io.phenixdb.storage.database;
 
+import static java.util.Objects.requireNonNull;
+
 import io.phenixdb.storage.catalog.CatalogVersion;
 import io.phenixdb.storage.catalog.ObjectSchemas;
 import io.phenixdb.storage.catalog.Tier;
 import io.phenixdb.storage.database.DatabaseFiles.Shard;
+import io.phenixdb.storage.database.backup.LogOwner;
 import io.phenixdb.storage.delta.HotBudget;
 import io.phenixdb.storage.engine.Durability;
 import io.phenixdb.storage.engine.NodeRecovery;
@@ -126,6 +129,8 @@ final class EngineRecovery {
       replay.run(log, manifest.applied(), shard.logs().lastIndex(shard.number()));
       if (!options.readOnly()) {
         deleteOrphans(manifest, depot, options.coldDirectory() == null);
+        new LogOwner(encryption.stored(), requireNonNull(manifest.databaseId()))
+            .mark(directory.path().resolve("wal"));
         log.sync(); // What it says of schemas is final for their keys.
         if (ownsKeys) {
           encryption.agree(state.published().catalog().schemas());

@@ -16,6 +16,7 @@ import io.phenixdb.storage.runtime.library.OptionalLibrary;
 import io.phenixdb.storage.tier.encryption.Encryption;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.HashMap;
 import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
@@ -81,6 +82,19 @@ final class LiveSettings implements EngineSettings {
   @Override
   public Map<String, String> kept() {
     return kept;
+  }
+
+  /**
+   * What the files of the directory set, for a restored copy. It must not write to this database's
+   * archive, and its encryption names the master keys itself.
+   */
+  Map<String, String> ofCopy() {
+    Map<String, String> values = new HashMap<>();
+    written().forEach(setting -> values.put(setting.label(), setting.get(given())));
+    values.putAll(kept);
+    values.remove(OperationSetting.LOG_ARCHIVE.label());
+    values.remove(OperationSetting.ENCRYPTION_KEY.label());
+    return values;
   }
 
   @Override

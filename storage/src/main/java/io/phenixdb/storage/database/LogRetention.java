@@ -6,6 +6,7 @@ import io.phenixdb.storage.log.LogPosition;
 import io.phenixdb.storage.log.LogReader;
 import io.phenixdb.storage.log.manifest.DurableFiles;
 import io.phenixdb.storage.runtime.file.Disk;
+import io.phenixdb.storage.runtime.file.FileMapping;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.HashSet;
@@ -112,13 +113,30 @@ final class LogRetention {
     for (int i = 0; i + 1 < files.size() && files.get(i + 1).getKey() <= limit.index() + 1; i++) {
       Path file = files.get(i).getValue();
       Path to = archive.resolve(file.getFileName());
-      if (!disk.exists(to) || disk.sizeBytes(to) != disk.sizeBytes(file)) {
+      if (!disk.exists(to) || !isArchived(file, to)) {
         archive(file, to);
         any = true;
       }
     }
     if (any) {
       disk.syncFolder(archive);
+    }
+  }
+
+  /**
+   * Whether the archive has the same content under a file's name. A replica that was copied again
+   * numbers its records anew, and replaces the file. Otherwise another content is that of a copy of
+   * the directory, and both files are kept.
+   */
+  private boolean isArchived(Path file, Path archived) throws IOException {
+    try (FileMapping own = disk.map(file);
+        FileMapping other = disk.map(archived)) {
+      boolean equal = own.content().mismatch(other.content()) < 0;
+      if (!equal && !log.isShared()) {
+        throw new IOException(
+            archived + " is the log of another database; give this one an archive of its own");
+      }
+      return equal;
     }
   }
 

@@ -26,6 +26,7 @@ import io.phenixdb.storage.tier.encryption.Encryption;
 import io.phenixdb.storage.tier.remote.RemotePlaces;
 import io.phenixdb.storage.transaction.CommitSequencer;
 import java.nio.file.Path;
+import java.util.Map;
 import java.util.concurrent.locks.ReadWriteLock;
 import java.util.concurrent.locks.ReentrantReadWriteLock;
 import java.util.function.BiFunction;
@@ -106,7 +107,8 @@ final class OnlineBackup {
                       folder,
                       () -> end.apply(disk, folder),
                       begun -> encryption.give(disk, folder, begun),
-                      mode),
+                      mode,
+                      false),
                   progress));
     } finally {
       running.readLock().unlock();
@@ -127,7 +129,7 @@ final class OnlineBackup {
       BackupProgress progress,
       BackupSource.LogEndSource end) {
     return write(
-        requireNonNull(directory), new Target(stored, folder, end, _ -> {}, mode), progress);
+        requireNonNull(directory), new Target(stored, folder, end, _ -> {}, mode, true), progress);
   }
 
   private record Target(
@@ -135,7 +137,8 @@ final class OnlineBackup {
       Path folder,
       BackupSource.LogEndSource end,
       BackupSource.KeySource keys,
-      BackupMode mode) {}
+      BackupMode mode,
+      boolean ofShard) {}
 
   private BackupReport write(DatabaseDirectory source, Target to, BackupProgress progress) {
     Path folder = to.folder();
@@ -174,7 +177,8 @@ final class OnlineBackup {
                         retention.folders(),
                         to.end(),
                         to.keys(),
-                        to.mode()),
+                        to.mode(),
+                        forNode || to.ofShard() ? Map.of() : settings.ofCopy()),
                     progress));
       }
     }

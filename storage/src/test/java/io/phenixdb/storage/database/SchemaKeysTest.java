@@ -117,7 +117,7 @@ class SchemaKeysTest {
     change(
         engine,
         new CatalogChange.DropTable(TENANT.id()),
-        new CatalogChange.DropSchema(TENANT.name().schema()));
+        new CatalogChange.DropSchema(TENANT.name().schema(), true));
   }
 
   /** Rows of three schemas in segments of two tiers, with end marks, and in the log. */
@@ -177,7 +177,7 @@ class SchemaKeysTest {
           BackupReport restored =
               BackupRestore.restore(
                   files,
-                  new BackupRestore.Request(path, folder.resolve(to), List.of(), null),
+                  new BackupRestore.Request(path, folder.resolve(to), List.of(), null, true),
                   (done, total) -> {});
           assertTrue(restored.lostSchemas().containsAll(verified.lostSchemas()));
           return restored;
@@ -382,7 +382,7 @@ class SchemaKeysTest {
       fill(engine);
       try (Transaction transaction = Tables.begin(engine)) {
         transaction.change(new CatalogChange.DropTable(TENANT.id()));
-        transaction.change(new CatalogChange.DropSchema("tenant"));
+        transaction.change(new CatalogChange.DropSchema("tenant", true));
         transaction.rollback();
       }
     }
@@ -429,7 +429,7 @@ class SchemaKeysTest {
       change(
           engine,
           new CatalogChange.DropTable(TENANT.id()),
-          new CatalogChange.DropSchema("tenant"),
+          new CatalogChange.DropSchema("tenant", true),
           new CatalogChange.CreateSchema("tenant"),
           new CatalogChange.CreateTable(again));
       insert(engine, again, 0, ROWS + 100);

@@ -371,9 +371,14 @@ public sealed interface Command extends PlannedStatement {
    *
    * @param logFolders more of the log than the backup has
    * @param untilMillis the moment to restore, in milliseconds since 1970, or null for the end
+   * @param skipsDestroyed whether the tables of schemas whose keys were destroyed are left empty
    */
   record RestoreDatabase(
-      String folder, String directory, List<String> logFolders, @Nullable Long untilMillis)
+      String folder,
+      String directory,
+      List<String> logFolders,
+      @Nullable Long untilMillis,
+      boolean skipsDestroyed)
       implements Command {
     public RestoreDatabase {
       logFolders = List.copyOf(logFolders);

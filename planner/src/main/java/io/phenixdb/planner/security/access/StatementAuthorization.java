@@ -285,6 +285,8 @@ public final class StatementAuthorization {
           check.requireCreateSchema();
         }
       }
+      case CatalogChange.DropSchema drop when drop.destroysKey() ->
+          check.requireSuperuser("destroy an encryption key");
       case CatalogChange.DropSchema drop ->
           check.requireOwner(SecuredObject.schema(drop.name()), drop.name());
       case CatalogChange.CreateTable create -> {

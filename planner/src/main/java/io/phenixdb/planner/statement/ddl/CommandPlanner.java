@@ -65,6 +65,7 @@ import io.phenixdb.parser.statement.DatabaseStatement;
 import io.phenixdb.parser.statement.DeallocateNamed;
 import io.phenixdb.parser.statement.DescribeQuery;
 import io.phenixdb.parser.statement.DescribeTable;
+import io.phenixdb.parser.statement.DestroySchemaKey;
 import io.phenixdb.parser.statement.DiscardState;
 import io.phenixdb.parser.statement.ExecuteNamed;
 import io.phenixdb.parser.statement.ExplainStatement;
@@ -292,6 +293,7 @@ public final class CommandPlanner {
       case Checkpoint checkpoint -> new Command.Checkpoint();
       case CheckDatabase check -> new Command.CheckDatabase();
       case RotateEncryptionKey rotate -> new Command.RotateEncryptionKey();
+      case DestroySchemaKey destroy -> SchemaPlanner.destroyKey(destroy, scope);
       case AlterShards alter -> new Command.ChangeShards(alter.action(), alter.numbers());
       case MoveShard move -> SessionPlanner.moveShard(move);
       case SetDatabaseOption set -> SessionPlanner.databaseOption(set);

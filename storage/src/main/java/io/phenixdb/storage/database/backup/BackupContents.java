@@ -2,6 +2,7 @@ package io.phenixdb.storage.database.backup;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
@@ -41,6 +42,10 @@ public record BackupContents(String databaseId, List<Base> bases, List<LogPiece>
   /** Whether a base is outside of the series in the backup's own folder. */
   boolean hasSeries() {
     return bases.stream().anyMatch(base -> !base.series().isEmpty());
+  }
+
+  boolean hasSettings() {
+    return bases.stream().anyMatch(base -> base.settings() != null && !base.settings().isEmpty());
   }
 
   /** The log of a base's series. */
@@ -90,6 +95,7 @@ public record BackupContents(String databaseId, List<Base> bases, List<LogPiece>
    * @param timestamp of the last commit in it
    * @param endIndex the last log record of the backup that took it
    * @param takenMillis when that backup ended its log, in milliseconds since 1970
+   * @param settings those that a restored database gets; null or empty for none
    */
   public record Base(
       String manifest,
@@ -97,7 +103,8 @@ public record BackupContents(String databaseId, List<Base> bases, List<LogPiece>
       long appliedIndex,
       long timestamp,
       long endIndex,
-      long takenMillis) {
+      long takenMillis,
+      @Nullable Map<String, String> settings) {
     /** Its folder with a final slash; empty for that of the backup. */
     String series() {
       return manifest.substring(0, Math.max(0, manifest.lastIndexOf(BASES)));
@@ -105,7 +112,13 @@ public record BackupContents(String databaseId, List<Base> bases, List<LogPiece>
 
     private Base in(String series) {
       return new Base(
-          series + manifest, manifestCrc32c, appliedIndex, timestamp, endIndex, takenMillis);
+          series + manifest,
+          manifestCrc32c,
+          appliedIndex,
+          timestamp,
+          endIndex,
+          takenMillis,
+          settings);
     }
   }
 

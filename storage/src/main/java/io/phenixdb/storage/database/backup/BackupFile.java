@@ -26,7 +26,8 @@ final class BackupFile {
   // A backup gets the lowest version that has its features.
   private static final long FIRST_VERSION = 1;
   private static final long ENCRYPTED_VERSION = 2;
-  private static final long FORMAT_VERSION = 3;
+  private static final long SERIES_VERSION = 3;
+  private static final long FORMAT_VERSION = 4;
 
   private BackupFile() {}
 
@@ -41,7 +42,8 @@ final class BackupFile {
     json.put("format", FORMAT);
     boolean isEncrypted = disk.exists(folder.resolve(DatabaseDirectory.ENCRYPTION));
     long withoutSeries = isEncrypted ? ENCRYPTED_VERSION : FIRST_VERSION;
-    json.put("formatVersion", contents.hasSeries() ? FORMAT_VERSION : withoutSeries);
+    long withoutSettings = contents.hasSeries() ? SERIES_VERSION : withoutSeries;
+    json.put("formatVersion", contents.hasSettings() ? FORMAT_VERSION : withoutSettings);
     json.put("crc32c", JsonText.checksum(body));
     json.put("backup", body);
     DurableFiles.replace(

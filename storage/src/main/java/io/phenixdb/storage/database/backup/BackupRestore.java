@@ -10,6 +10,7 @@ import io.phenixdb.storage.engine.report.BackupReport;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
 import io.phenixdb.storage.log.manifest.DatabaseDirectory;
+import io.phenixdb.storage.log.manifest.KeptSettings;
 import io.phenixdb.storage.log.manifest.Manifest;
 import io.phenixdb.storage.log.manifest.ManifestFile;
 import io.phenixdb.storage.runtime.file.Disk;
@@ -21,6 +22,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
@@ -61,9 +63,24 @@ public final class BackupRestore {
    * @param logFolders more of the log: an archive, or what is left of the database's own
    * @param untilMillis the moment, in milliseconds since 1970: later commits are left out; null for
    *     the end of the log
+   * @param skipsDestroyed whether the tables of a schema whose key was destroyed are left empty;
+   *     otherwise the restore fails
    */
   public record Request(
-      Path backup, Path directory, List<Path> logFolders, @Nullable Long untilMillis) {
+      Path backup,
+      Path directory,
+      List<Path> logFolders,
+      @Nullable Long untilMillis,
+      boolean skipsDestroyed) {
+    /** A request for all rows. */
+    public Request(Path backup, Path directory, List<Path> logFolders, @Nullable Long untilMillis) {
+      this(backup, directory, logFolders, untilMillis, false);
+    }
+
+    private Request reading(List<Path> folders) {
+      return new Request(backup, directory, folders, untilMillis, skipsDestroyed);
+    }
+
     public Request {
       logFolders = List.copyOf(logFolders);
     }
@@ -80,13 +97,13 @@ public final class BackupRestore {
   }
 
   /**
-   * Restores the backup. The data of a schema that was dropped since cannot be decrypted, so its
-   * tables are empty.
+   * Restores the backup.
    *
    * @param source the encryption of the backup, which the database has too
    * @throws DatabaseException 58P01, 55000 or 0A000 when there is no complete backup that this
-   *     release reads or the directory is not empty; 22023 when the moment is not in the backup;
-   *     XX001 naming file and offset of what is damaged; 53100 and 58030
+   *     release reads or the directory is not empty; 55000 when a key was destroyed; 22023 when the
+   *     moment is not in the backup, or a log is another database's; XX001 naming file and offset
+   *     of what is damaged; 53100 and 58030
    */
   public static BackupReport restore(Encryption source, Request request, BackupProgress progress) {
     return restore(source, request, progress, Extent.DATABASE);
@@ -114,7 +131,8 @@ public final class BackupRestore {
       requireEmpty(disk, request.directory());
       boolean existed = disk.exists(request.directory());
       try {
-        return new BackupRestore(source, request, contents, progress).restore(extent, false);
+        Request checked = request.reading(logFolders(source, request, contents));
+        return new BackupRestore(source, checked, contents, progress).restore(extent, false);
       } catch (IOException | RuntimeException e) {
         clear(disk, request.directory(), existed);
         throw e;
@@ -122,6 +140,15 @@ public final class BackupRestore {
     } catch (IOException e) {
       throw BackupErrors.failed("restore to", request.directory(), e);
     }
+  }
+
+  /** The replicas of a cluster with shards have ids of their own, and their records name it. */
+  private static List<Path> logFolders(Encryption source, Request request, BackupContents contents)
+      throws IOException {
+    LogOwner owner = new LogOwner(source.stored(), contents.databaseId());
+    return contents.bases().getLast().series().isEmpty()
+        ? owner.ownFolders(request.logFolders())
+        : owner.allFolders(request.logFolders());
   }
 
   /** Takes back what a failed restore has written, so that it can be tried again. */
@@ -207,11 +234,17 @@ public final class BackupRestore {
       if (!shards.isEmpty()) {
         requireCompleteShards();
       }
+      requireKeys(shards);
     }
     if (extent != Extent.OTHER_SHARD) {
       encryption.restoreTo(request.directory());
     }
     DatabaseDirectory.explain(disk, request.directory());
+    if (extent == Extent.DATABASE
+        && base.settings() instanceof Map<String, String> settings
+        && !settings.isEmpty()) {
+      KeptSettings.write(disk, request.directory(), new TreeMap<>(settings));
+    }
     ManifestFile.write(
         disk,
         request.directory(),
@@ -234,6 +267,16 @@ public final class BackupRestore {
             false,
             List.copyOf(lostSchemas));
     return shards.stream().reduce(own, BackupReport::and);
+  }
+
+  private void requireKeys(List<BackupReport> shards) {
+    shards.forEach(shard -> lostSchemas.addAll(shard.lostSchemas()));
+    if (!lostSchemas.isEmpty() && !request.skipsDestroyed()) {
+      throw new DatabaseException(
+          SqlState.OBJECT_NOT_IN_PREREQUISITE_STATE,
+          "the backup has rows of schemas whose keys were destroyed: %s; to restore it with their tables empty, write WITH (destroyed_schemas = 'empty'), or give --empty-destroyed-schemas"
+              .formatted(String.join(", ", lostSchemas)));
+    }
   }
 
   /** The moment to which all shards are restored; null for the ends of their logs. */

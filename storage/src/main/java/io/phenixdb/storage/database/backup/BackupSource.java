@@ -5,6 +5,7 @@ import io.phenixdb.storage.log.manifest.Manifest;
 import io.phenixdb.storage.tier.ObjectStore;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -17,6 +18,7 @@ import org.jspecify.annotations.Nullable;
  * @param logFolders the log and its archive; the records after the manifest are retained
  * @param logEnd notes the end of the log once the segments are copied
  * @param keys gives the backup what it needs to be read, if the database is encrypted
+ * @param settings those that a restored database gets
  */
 public record BackupSource(
     Manifest manifest,
@@ -26,9 +28,11 @@ public record BackupSource(
     List<Path> logFolders,
     LogEndSource logEnd,
     KeySource keys,
-    BackupMode mode) {
+    BackupMode mode,
+    Map<String, String> settings) {
   public BackupSource {
     logFolders = List.copyOf(logFolders);
+    settings = Map.copyOf(settings);
   }
 
   /** The folder of a segment. */

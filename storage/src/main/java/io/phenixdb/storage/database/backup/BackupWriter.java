@@ -89,7 +89,8 @@ public final class BackupWriter {
             source.manifest().applied().index(),
             source.manifest().timestamp(),
             end.index(),
-            end.millis());
+            end.millis(),
+            source.settings().isEmpty() ? null : source.settings());
     BackupContents contents =
         new BackupContents(databaseId, List.of(base), log).after(before, series);
     target.complete(contents);

@@ -28,6 +28,9 @@ public final class DatabaseDirectory implements AutoCloseable {
   /** Where a node prepares copies of the database for other nodes. */
   public static final String OUTGOING = CLUSTER + "/outgoing";
 
+  /** The file in a folder of log files that names their database. */
+  public static final String LOG_OWNER = "OWNER";
+
   private static final String LOCK = "LOCK";
   private static final String README = "README.txt";
 

@@ -1,5 +1,6 @@
 package io.phenixdb.storage.tier.encryption;
 
+import io.phenixdb.storage.log.manifest.DatabaseDirectory;
 import io.phenixdb.storage.log.manifest.KeptSettings;
 import io.phenixdb.storage.log.manifest.SettingsFile;
 import java.nio.file.Path;
@@ -16,6 +17,7 @@ final class PlainFiles {
           "README.txt",
           "UNFINISHED",
           "BACKUP.json",
+          DatabaseDirectory.LOG_OWNER,
           EncryptionFile.NAME,
           SettingsFile.NAME,
           KeptSettings.NAME);

@@ -7,10 +7,9 @@ import org.jspecify.annotations.Nullable;
  * members of ENCRYPTION.json: renaming one changes the format.
  *
  * @param schema whose rows it encrypts
- * @param part the file with the other part, which goes when the schema is dropped; null from then
- *     on
+ * @param part the file with the other part, which goes when the key is destroyed; null from then on
  * @param key one part, wrapped by the master key
- * @param isDoomed whether a commit was about to drop the schema: if that is gone, so must be the
+ * @param isDoomed whether a commit was about to destroy it: if the schema is gone, so must be the
  *     key
  */
 record SchemaKey(String schema, @Nullable String part, WrappedKey key, boolean isDoomed) {
@@ -37,5 +36,9 @@ record SchemaKey(String schema, @Nullable String part, WrappedKey key, boolean i
 
   SchemaKey doomed() {
     return new SchemaKey(schema, part, key, true);
+  }
+
+  SchemaKey spared() {
+    return new SchemaKey(schema, part, key, false);
   }
 }

@@ -20,12 +20,13 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Makes the keys of schemas, and destroys them with the schema. Thread-safe.
+ * Makes the keys of schemas, and destroys them on request. A key outlives its schema, so that
+ * backups stay readable, and serves the next schema of the name. Thread-safe.
  *
  * <ol>
  *   <li>A schema gets a key before the commit that creates it is logged. If that fails, the key
  *       waits for the next schema of the name.
- *   <li>Before the commit that drops a schema is logged, its key is noted as doomed. Once the
+ *   <li>Before the commit that destroys a key is logged, the key is noted as doomed. Once the
  *       commit is durable, the part of the key that is kept beside the master key is destroyed,
  *       then the key is noted as gone. After a crash in between, the next opening completes or
  *       undoes the change, depending on whether the schema exists.
@@ -72,8 +73,7 @@ public final class SchemaKeys {
       return add(of, schema);
     } catch (DatabaseException e) {
       LOGGER.warn(
-          "schema {} shares the key of the database until this node is restarted, and dropping it"
-              + " before will destroy none: {}",
+          "schema {} shares the key of the database until this node is restarted: {}",
           schema,
           e.getMessage());
       return false;
@@ -90,7 +90,9 @@ public final class SchemaKeys {
     List<SchemaKey> doomed = new ArrayList<>();
     synchronized (of) {
       for (CatalogChange change : changes) {
-        if (change instanceof CatalogChange.DropSchema drop) {
+        if (change instanceof CatalogChange.DropSchema drop && !drop.destroysKey()) {
+          spare(of, drop.name());
+        } else if (change instanceof CatalogChange.DropSchema drop) {
           takePossession(of); // The opening may have had no room for it.
           dropped.add(drop.name());
           doomed.addAll(doom(of, drop.name()));
@@ -115,6 +117,18 @@ public final class SchemaKeys {
       replace(of, doomed);
     }
     return doomed;
+  }
+
+  /** A failed commit may have doomed a key, which an opening without its schema would destroy. */
+  private static void spare(FolderKeys of, String schema) {
+    List<SchemaKey> spared =
+        of.file().schemaKeys().stream()
+            .filter(key -> key.schema().equals(schema) && key.isDoomed())
+            .map(SchemaKey::spared)
+            .toList();
+    if (!spared.isEmpty()) {
+      replace(of, spared);
+    }
   }
 
   /** Puts keys in place of those with the same numbers. */
@@ -142,8 +156,7 @@ public final class SchemaKeys {
       name = parts.add(part);
     } catch (IOException e) {
       LOGGER.warn(
-          "schema {} shares the key of the database, and dropping it will destroy none: {} cannot"
-              + " be written to ({})",
+          "schema {} shares the key of the database: {} cannot be written to ({})",
           schema,
           parts.folder(),
           e.toString());
@@ -189,8 +202,8 @@ public final class SchemaKeys {
   }
 
   /**
-   * Reconciles keys and schemas, once an opening knows the committed schemas: destroys the keys of
-   * dropped ones, and creates the missing ones.
+   * Reconciles keys and schemas, once an opening knows the committed schemas: destroys the doomed
+   * keys of dropped ones, and creates the missing ones.
    *
    * @return whether a schema has a key that it had not before, so that older files have another one
    */

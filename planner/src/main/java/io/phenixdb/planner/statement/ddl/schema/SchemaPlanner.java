@@ -4,6 +4,7 @@ import io.phenixdb.parser.ddl.CreateSchema;
 import io.phenixdb.parser.ddl.CreateSequence;
 import io.phenixdb.parser.ddl.CreateTable;
 import io.phenixdb.parser.ddl.CreateView;
+import io.phenixdb.parser.statement.DestroySchemaKey;
 import io.phenixdb.parser.time.PartitionStatement;
 import io.phenixdb.planner.catalog.context.PlanningContext;
 import io.phenixdb.planner.logical.lookup.CatalogNames;
@@ -25,7 +26,7 @@ import java.util.stream.Stream;
 import org.apache.calcite.sql.SqlIdentifier;
 import org.apache.calcite.sql.SqlNode;
 
-/** Plans CREATE SCHEMA. Stateless. */
+/** Plans CREATE SCHEMA, and the destruction of a schema's key. Stateless. */
 public final class SchemaPlanner {
   private SchemaPlanner() {}
 
@@ -47,6 +48,24 @@ public final class SchemaPlanner {
     }
     requireFree(statement.name(), scope);
     return DdlScope.changed(statement.title(), List.of(new CatalogChange.CreateSchema(name)));
+  }
+
+  /**
+   * The command that destroys the key of a dropped schema. It creates the schema and drops it with
+   * its key, which locks the name and reaches all nodes of a cluster.
+   */
+  public static Command destroyKey(DestroySchemaKey statement, DdlScope scope) {
+    String name = CatalogNames.last(statement.schema());
+    if (exists(name, scope)) {
+      throw StatementErrors.at(
+          statement.schema(),
+          SqlState.DEPENDENT_OBJECTS_STILL_EXIST,
+          "schema \"" + name + "\" exists and needs its key",
+          "drop the schema first");
+    }
+    return DdlScope.changed(
+        statement.title(),
+        List.of(new CatalogChange.CreateSchema(name), new CatalogChange.DropSchema(name, true)));
   }
 
   private static boolean exists(String name, DdlScope scope) {

@@ -45,24 +45,29 @@ public final class BackupPlanner {
           "write RESTORE DATABASE FROM 'backup' TO 'new directory', then open that directory");
     }
     List<String> logFolders = new ArrayList<>();
+    boolean skipsDestroyed = false;
     for (SqlNode node : statement.options()) {
       OptionEntry option = (OptionEntry) node;
       String name = Options.name(option);
-      if (!name.equals("log") && !name.equals("log_archive")) {
+      if (name.equals("log") || name.equals("log_archive")) {
+        logFolders.add(path(option, Options.text(option)));
+      } else if (name.equals("destroyed_schemas") && Options.text(option).equals("empty")) {
+        skipsDestroyed = true;
+      } else {
         throw StatementErrors.at(
             option,
             SqlState.INVALID_ARGUMENT,
-            "RESTORE has no option " + name,
-            "the options are log and log_archive: folders with more of the log");
+            "RESTORE has no option " + name + " = '" + Options.text(option) + "'",
+            "the options are log and log_archive, which name folders with more of the log, and destroyed_schemas = 'empty'");
       }
-      logFolders.add(path(option, Options.text(option)));
     }
     SqlNode until = statement.until();
     return new Command.RestoreDatabase(
         place(statement.uri()),
         folder(directory),
         logFolders,
-        until == null ? null : millis(until));
+        until == null ? null : millis(until),
+        skipsDestroyed);
   }
 
   /** A folder, or the address of an object store, which the engine knows or does not. */
