@@ -75,6 +75,14 @@ public interface Triggers extends AutoCloseable {
   }
 
   /**
+   * Whether a BEFORE trigger for the rows of a change may read or write tables. Each row must then
+   * be written before the triggers of the next one fire.
+   */
+  default boolean accessTablesBefore(Change change) {
+    return false;
+  }
+
+  /**
    * Fires the BEFORE triggers for the statement, once for each table and event, and queues the
    * AFTER triggers.
    */

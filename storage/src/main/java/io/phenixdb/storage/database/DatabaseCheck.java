@@ -34,8 +34,9 @@ import java.util.stream.IntStream;
 
 /**
  * Verifies a database under one snapshot: every block of every segment, every visible row by every
- * key index, the number of visible rows, the size of every vector index, every word of every
- * full-text index, and every vertex and edge of every graph. Confined to one thread.
+ * key index, the uniqueness of every key, the number of visible rows, the size of every vector
+ * index, every word of every full-text index, and every vertex and edge of every graph. Confined to
+ * one thread.
  */
 final class DatabaseCheck {
   private final DatabaseState state;
@@ -102,6 +103,7 @@ final class DatabaseCheck {
 
     List<StoredIndex> indexes = store.keys().all();
     List<KeyDigest> digests = indexes.stream().map(index -> index.index().digest()).toList();
+    DuplicateKeys duplicates = new DuplicateKeys(store, table, snapshot);
     long visible = 0;
     try (BatchCursor cursor = scan(store, table, columns, snapshot)) {
       for (Batch batch = cursor.next(); batch != null; batch = cursor.next()) {
@@ -109,12 +111,14 @@ final class DatabaseCheck {
         for (int i = 0; i < digests.size(); i++) {
           expect(table, indexes.get(i).columns(), batch, digests.get(i));
         }
+        duplicates.add(batch);
       }
     } catch (DatabaseException e) {
       problems.add(e.getMessage());
       return;
     }
     rows += visible;
+    problems.addAll(duplicates.problems());
     for (int i = 0; i < digests.size(); i++) {
       StoredIndex index = indexes.get(i);
       if (!digests.get(i).matches(rowId -> store.visible(rowId, snapshot))) {

@@ -302,7 +302,8 @@ public interface Transaction extends AutoCloseable {
    * Deletes visible rows, after waiting for other transactions' locks on them.
    *
    * @throws io.phenixdb.storage.error.DatabaseException 40001 when a concurrent transaction has
-   *     changed one of them, or waiting would have no end
+   *     changed one of them, or waiting would have no end; 27000 when this transaction has already
+   *     replaced or deleted one
    */
   @MethodId(-580393520)
   void delete(TableDefinition table, long[] rowIds, int count);

@@ -9,6 +9,7 @@ import io.phenixdb.storage.column.batch.LongColumn;
 import io.phenixdb.storage.engine.read.ScanRequest;
 import io.phenixdb.storage.engine.read.ScanStatistics;
 import io.phenixdb.storage.error.DatabaseException;
+import io.phenixdb.storage.error.SqlState;
 import io.phenixdb.storage.table.TableStore;
 import java.util.BitSet;
 import java.util.List;
@@ -118,7 +119,27 @@ final class RowChanges {
   void release(TableDefinition table, long[] rowIds, boolean removesKeys) {
     transaction.schemaLocks().write(table);
     transaction.rowLocks().lockForWrite(table, rowIds, rowIds.length, removesKeys);
-    writes.end(writesTo(table), rowIds, rowIds.length, false, false);
+    end(table, rowIds, rowIds.length, false, false);
+  }
+
+  /**
+   * Ends row versions. A second successor of one version would duplicate the row with all its keys,
+   * and a deletion of a replaced version would leave its successor.
+   *
+   * @throws DatabaseException 27000 if this transaction has already ended one of them
+   */
+  private void end(
+      TableDefinition table, long[] rowIds, int count, boolean update, boolean removesKeys) {
+    int position = writes.position();
+    if (!writes.end(writesTo(table), rowIds, count, update, removesKeys)) {
+      transaction.undo(position);
+      throw new DatabaseException(
+          SqlState.TRIGGERED_DATA_CHANGE_VIOLATION,
+          "a row of table "
+              + table.name()
+              + " was already changed by a trigger or function of the same statement;"
+              + " change other rows in an AFTER trigger");
+    }
   }
 
   /**
@@ -144,7 +165,7 @@ final class RowChanges {
     transaction.schemaLocks().write(table);
     transaction.rowLocks().lockForWrite(table, rowIds, count, true);
     int position = writes.position();
-    writes.end(writesTo(table), rowIds, count, false, true);
+    end(table, rowIds, count, false, true);
     if (table.versioning() != null
         && writes.operation(position) instanceof WriteSet.Operation.Ended ended) {
       new RowVersions(transaction, table).keep(ended.rowIds());
@@ -182,7 +203,7 @@ final class RowChanges {
     for (int i = 0; i < rows.size(); i++) {
       ofCommitted &= rowIds[i] > 0;
     }
-    writes.end(writesTo(table), rowIds, rows.size(), true, UniqueKeys.mayChange(table, changed));
+    end(table, rowIds, rows.size(), true, UniqueKeys.mayChange(table, changed));
     try {
       long[] added = append(table, replaced == null ? rows : replaced.rows(), changed, ofCommitted);
       if (versions != null && replaced != null) {

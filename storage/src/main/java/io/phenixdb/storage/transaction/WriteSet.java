@@ -283,8 +283,8 @@ final class WriteSet {
     operations.add(new Operation.Inserted(table, from, table.ordinals(), changed));
   }
 
-  /** Ends rows that stand; ids that were ended before are left out. */
-  void end(TableWriteSet table, long[] rowIds, int count, boolean update, boolean removesKeys) {
+  /** Ends the rows that stand, and tells whether all of them did. */
+  boolean end(TableWriteSet table, long[] rowIds, int count, boolean update, boolean removesKeys) {
     long[] ended = new long[count];
     int endedCount = 0;
     for (int i = 0; i < count; i++) {
@@ -300,6 +300,7 @@ final class WriteSet {
     if (removesKeys) {
       table.markKeysRemoved();
     }
+    return endedCount == count;
   }
 
   int position() {

@@ -7,6 +7,8 @@ import io.phenixdb.executor.operator.Triggers;
 import io.phenixdb.executor.value.BoxedValues;
 import io.phenixdb.executor.value.Columns;
 import io.phenixdb.planner.rewrite.routine.DeclaredType;
+import io.phenixdb.planner.rewrite.routine.TriggerFunctions;
+import io.phenixdb.storage.catalog.Catalog;
 import io.phenixdb.storage.catalog.ColumnDefinition;
 import io.phenixdb.storage.catalog.TableDefinition;
 import io.phenixdb.storage.catalog.TriggerDefinition;
@@ -102,6 +104,14 @@ final class TriggerQueue implements Triggers {
   @Override
   public boolean concern(TableDefinition table) {
     return !enabled(table).isEmpty();
+  }
+
+  @Override
+  public boolean accessTablesBefore(Change change) {
+    Catalog catalog = host.transaction().catalog();
+    return enabled(change.table()).stream()
+        .filter(trigger -> trigger.before() && trigger.eachRow() && fires(trigger, change))
+        .anyMatch(trigger -> TriggerFunctions.mayAccessTables(trigger, catalog));
   }
 
   @Override

@@ -119,7 +119,11 @@ public abstract sealed class Modification implements CompiledModification
               ? new HistoryRun(plan, owner, transaction, new DirectWriter(context, triggers))
               : start(context, output, writer.apply(triggers));
       Operator rows = input.rows(triggered && context.dialect().isPostgres());
-      feed(run, rows, context, isWrittenByRow(rows, context) || (streams && !triggered));
+      feed(
+          triggered ? new TriggeredRun(run, triggers, changes(plan)) : run,
+          rows,
+          context,
+          isWrittenByRow(rows, context) || (streams && !triggered));
       scope.complete(transaction, position);
       done = true;
       return measured(run, output, profile, started);

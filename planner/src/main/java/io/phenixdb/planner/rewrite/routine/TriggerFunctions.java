@@ -2,14 +2,17 @@ package io.phenixdb.planner.rewrite.routine;
 
 import static java.util.Objects.requireNonNull;
 
+import io.phenixdb.parser.text.TokenCursor;
 import io.phenixdb.parser.tree.Identifiers;
 import io.phenixdb.storage.catalog.Catalog;
 import io.phenixdb.storage.catalog.FunctionDefinition;
 import io.phenixdb.storage.catalog.QualifiedName;
 import io.phenixdb.storage.catalog.TriggerDefinition;
 import io.phenixdb.storage.catalog.TriggerDefinition.BuiltIn;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
+import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -23,6 +26,19 @@ public final class TriggerFunctions {
 
   /** The arguments before the text columns: the tsvector column, and the language or its column. */
   public static final int BEFORE_TEXTS = 2;
+
+  private static final Set<String> STATEMENT_WORDS =
+      Set.of(
+          "select",
+          "table",
+          "insert",
+          "update",
+          "delete",
+          "merge",
+          "truncate",
+          "copy",
+          "perform",
+          "execute");
 
   private TriggerFunctions() {}
 
@@ -68,6 +84,17 @@ public final class TriggerFunctions {
         false,
         null,
         null);
+  }
+
+  /**
+   * Whether a trigger may read or write tables: its condition or its function has a statement, a
+   * subquery, or the name of a user-defined function.
+   */
+  public static boolean mayAccessTables(TriggerDefinition trigger, Catalog catalog) {
+    Set<String> words = new HashSet<>(STATEMENT_WORDS);
+    catalog.functions().forEach(function -> words.add(function.name().name()));
+    return Stream.of(trigger.condition(), of(trigger, catalog).body())
+        .anyMatch(sql -> sql != null && new TokenCursor(sql).holdsAny(words));
   }
 
   /** An update that changes the words and no text keeps its own words. */
