@@ -63,6 +63,7 @@ import io.phenixdb.storage.catalog.Catalog;
 import io.phenixdb.storage.catalog.CatalogChange;
 import io.phenixdb.storage.catalog.Dialect;
 import io.phenixdb.storage.engine.RowRules;
+import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.runtime.memory.Caches;
 import java.lang.invoke.MethodHandles;
 import java.util.BitSet;
@@ -313,14 +314,24 @@ public final class CalcitePlanner implements StatementPlanner {
 
   @Override
   public EmbeddedPlan plan(String sql, PlanningContext context, Variables variables) {
-    VariableBinder binder = new VariableBinder(variables, context);
-    PlannedStatement planned =
-        translating(
-            sql,
-            context,
-            () -> binder.parse(sql),
-            statement -> plan(statement, context, variables.tables()));
-    return new EmbeddedPlan(planned, binder.bindings(), variables.tables());
+    VariableBinder binder = new VariableBinder(variables);
+    while (true) {
+      try {
+        PlannedStatement planned =
+            translating(
+                sql,
+                context,
+                () -> binder.parse(sql),
+                statement -> plan(statement, context, variables.tables()));
+        if (!binder.hasFoundColumns()) {
+          return new EmbeddedPlan(planned, binder.bindings(), variables.tables());
+        }
+      } catch (DatabaseException e) {
+        if (!binder.hasFoundColumns()) {
+          throw e;
+        }
+      }
+    }
   }
 
   @Override

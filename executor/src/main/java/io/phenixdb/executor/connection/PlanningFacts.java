@@ -12,8 +12,16 @@ import java.time.ZoneId;
 import org.jspecify.annotations.Nullable;
 
 /** Answers the planner's questions about a session. Confined to the session. */
-record PlanningFacts(SessionEnvironment environment, SessionServices services)
-    implements SessionFacts {
+final class PlanningFacts implements SessionFacts {
+  private final SessionEnvironment environment;
+  private final SessionServices services;
+  private int databaseChecks;
+
+  PlanningFacts(SessionEnvironment environment, SessionServices services) {
+    this.environment = environment;
+    this.services = services;
+  }
+
   @Override
   public String user() {
     return environment.roles().user();
@@ -27,6 +35,28 @@ record PlanningFacts(SessionEnvironment environment, SessionServices services)
   @Override
   public String databaseNamed(String name) {
     return services.databases().get(name).name();
+  }
+
+  /** The main database has the name of its directory, which SQL text may fold to lower case. */
+  @Override
+  public boolean isOwnDatabase(String name) {
+    databaseChecks++;
+    if (services.databases().names().contains(name)) {
+      return name.equals(database());
+    }
+    try {
+      return name.equalsIgnoreCase(database()) || databaseNamed(name).equals(database());
+    } catch (DatabaseException failure) {
+      if (failure.state() == SqlState.INVALID_CATALOG_NAME) {
+        return false;
+      }
+      throw failure;
+    }
+  }
+
+  @Override
+  public int databaseChecks() {
+    return databaseChecks;
   }
 
   @Override

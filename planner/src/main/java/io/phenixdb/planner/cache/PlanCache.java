@@ -6,6 +6,7 @@ import io.phenixdb.planner.cache.literal.TemplatePlan;
 import io.phenixdb.planner.catalog.context.GeneratedKeys;
 import io.phenixdb.planner.catalog.context.OptimizerSettings;
 import io.phenixdb.planner.catalog.context.PlanningContext;
+import io.phenixdb.planner.catalog.context.SessionFacts;
 import io.phenixdb.planner.catalog.context.Warnings;
 import io.phenixdb.planner.catalog.statistics.Corrections;
 import io.phenixdb.planner.plan.command.PlannedStatement;
@@ -79,18 +80,36 @@ public final class PlanCache {
     }
   }
 
+  /**
+   * What planning has looked up.
+   *
+   * @param database the session's database if a name began with it, else null
+   */
+  private record Lookups(CatalogReads catalog, @Nullable String database) {
+    /** Those of a planning before which the session had made some checks of database names. */
+    static Lookups of(CatalogReads catalog, SessionFacts session, int earlierChecks) {
+      return new Lookups(
+          catalog, session.databaseChecks() == earlierChecks ? null : session.database());
+    }
+
+    boolean holdIn(PlanningContext context) {
+      return catalog.holdIn(context.catalog())
+          && (database == null || database.equals(context.session().database()));
+    }
+  }
+
   /** The plan of a template for some values; null when the template has none. */
   private record CachedTemplate(
-      @Nullable TemplatePlan plan, Map<Long, Integer> magnitudes, CatalogReads reads) {}
+      @Nullable TemplatePlan plan, Map<Long, Integer> magnitudes, Lookups reads) {}
 
   /** A plan with its warnings, and the magnitudes of the tables that it was chosen by. */
   private record Cached(
       Warnings.Collected<PlannedStatement> statement,
       Map<Long, Integer> magnitudes,
-      CatalogReads reads,
+      Lookups reads,
       Turns renewal) {
     boolean holdsIn(PlanningContext context) {
-      return reads.holdIn(context.catalog()) && stillFits(magnitudes, context);
+      return reads.holdIn(context) && stillFits(magnitudes, context);
     }
   }
 
@@ -145,26 +164,30 @@ public final class PlanCache {
     List<CachedTemplate> kept = new ArrayList<>();
     for (CachedTemplate cached : templatePlans.get(key, unused -> List.of())) {
       TemplatePlan plan = cached.plan();
-      if (cached.reads().holdIn(context.catalog()) && stillFits(cached.magnitudes(), context)) {
+      if (cached.reads().holdIn(context) && stillFits(cached.magnitudes(), context)) {
         if (plan == null || plan.estimates().holdFor(template.values())) {
           return plan;
         }
         kept.add(cached);
       }
     }
+    int checks = context.session().databaseChecks();
     var computed = context.recording(planning);
     TemplatePlan plan = computed.value().plan();
     // A refusal holds for all values, so it goes behind the plans that were accepted.
     kept.add(
         plan == null ? kept.size() : 0,
         new CachedTemplate(
-            plan, magnitudes(computed.value().written(), context), computed.reads()));
+            plan,
+            magnitudes(computed.value().written(), context),
+            Lookups.of(computed.reads(), context.session(), checks)));
     templatePlans.put(key, kept.stream().limit(PLANS_A_TEMPLATE).toList());
     return plan;
   }
 
   private PlannedStatement planAndKeep(
       PlanningContext context, Function<PlanningContext, PlannedStatement> planning, Key key) {
+    int checks = context.session().databaseChecks();
     var computed = context.recording(recorded -> Warnings.collect(() -> planning.apply(recorded)));
     PlannedStatement planned = computed.value().replay();
     PhysicalPlan plan = PlannedStatement.physicalPlan(planned);
@@ -174,7 +197,10 @@ public final class PlanCache {
       plans.put(
           key,
           new Cached(
-              computed.value(), magnitudes(planned, context), computed.reads(), new Turns()));
+              computed.value(),
+              magnitudes(planned, context),
+              Lookups.of(computed.reads(), context.session(), checks),
+              new Turns()));
     }
     return planned;
   }

@@ -36,17 +36,31 @@ final class BlockParser {
   }
 
   Body body() {
-    boolean columnsFirst = false;
+    VariableConflict conflict = VariableConflict.ERROR;
     while (reader.take("#")) {
-      String option = reader.word();
-      columnsFirst |= reader.word().equals("use_column") && option.equals("variable_conflict");
+      if (reader.take("VARIABLE_CONFLICT")) {
+        conflict = variableConflict();
+      } else {
+        // The other options, print_strict_params and dump, only add diagnostics.
+        var unusedOption = reader.word();
+        var unusedValue = reader.word();
+      }
     }
     Block block = block(label());
     reader.skip(";");
     if (!reader.atEnd()) {
       throw reader.unexpected("the end of the body");
     }
-    return new Body(block, columnsFirst, simple.statements());
+    return new Body(block, conflict, simple.statements());
+  }
+
+  private VariableConflict variableConflict() {
+    for (VariableConflict conflict : VariableConflict.values()) {
+      if (reader.take(conflict.name())) {
+        return conflict;
+      }
+    }
+    throw reader.unexpected("error, use_variable or use_column");
   }
 
   private String label() {

@@ -8,10 +8,10 @@ import java.util.Set;
 /**
  * The body of a routine.
  *
- * @param columnsFirst whether a name that is both a column and a variable means the column
+ * @param conflict what a name means that is both a column and a variable
  * @param statements all that it holds of SQL, expressions included
  */
-public record Body(Block block, boolean columnsFirst, List<Sql> statements) {
+public record Body(Block block, VariableConflict conflict, List<Sql> statements) {
   private static final Set<String> BEYOND_ARGUMENTS =
       Set.of(
           "select",
@@ -61,7 +61,7 @@ public record Body(Block block, boolean columnsFirst, List<Sql> statements) {
               : new Step.Run(source, List.of(), false, true));
     }
     steps.add(new Step.Return(null));
-    return new Body(Block.of(steps), true, statements);
+    return new Body(Block.of(steps), VariableConflict.USE_COLUMN, statements);
   }
 
   /**

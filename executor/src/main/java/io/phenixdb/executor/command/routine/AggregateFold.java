@@ -2,6 +2,7 @@ package io.phenixdb.executor.command.routine;
 
 import io.phenixdb.executor.value.codec.RowCodec;
 import io.phenixdb.parser.routine.Sql;
+import io.phenixdb.parser.routine.VariableConflict;
 import io.phenixdb.planner.printer.dump.RoutineText;
 import io.phenixdb.planner.rewrite.routine.DeclaredType;
 import io.phenixdb.storage.catalog.Catalog;
@@ -71,7 +72,7 @@ final class AggregateFold {
   }
 
   private @Nullable Object next(@Nullable Object state, @Nullable Object[] values) {
-    Scope scope = new Scope("", false, Map.of());
+    Scope scope = new Scope("", VariableConflict.ERROR, Map.of());
     scope.declare("$1", new Value(stateType, state));
     for (int i = 0; i < types.size(); i++) {
       scope.declare("$" + (i + 2), new Value(types.get(i), values[i]));

@@ -168,7 +168,7 @@ public final class RoutineRunner implements Routines {
   private List<Row> invoke(Frame frame, @Nullable Object[] arguments, IntFunction<DataType> types) {
     FunctionDefinition function = frame.definition();
     Statements statements = new Statements(this, host, cache, frame);
-    Scope scope = new Scope(function.name().name(), cache.body(function).columnsFirst(), Map.of());
+    Scope scope = new Scope(function.name().name(), cache.body(function).conflict(), Map.of());
     List<Supplier<Value>> outputs = new ArrayList<>();
     List<DeclaredType.Field> fields = new ArrayList<>();
     boolean procedural = function.language() == FunctionDefinition.Language.PLPGSQL;
@@ -344,7 +344,7 @@ public final class RoutineRunner implements Routines {
         TriggerVariables.of(
             call,
             relations.of(call, frame.definition().body()),
-            cache.body(frame.definition()).columnsFirst(),
+            cache.body(frame.definition()).conflict(),
             tables,
             statements.context());
     boolean counts = call.trigger().before() && call.trigger().eachRow();

@@ -1,6 +1,7 @@
 package io.phenixdb.executor.command.routine;
 
 import io.phenixdb.executor.operator.ExecutionContext;
+import io.phenixdb.parser.routine.VariableConflict;
 import io.phenixdb.planner.rewrite.routine.DeclaredType;
 import io.phenixdb.planner.rewrite.routine.Variables;
 import io.phenixdb.storage.column.type.DataType;
@@ -15,7 +16,7 @@ import org.jspecify.annotations.Nullable;
 final class Scope implements Variables, AutoCloseable {
   private final @Nullable Scope outer;
   private final String label;
-  private final boolean columnsFirst;
+  private final VariableConflict conflict;
   private final Map<String, Rows> tables;
   private final Map<String, Variable> variables = new HashMap<>();
 
@@ -28,25 +29,25 @@ final class Scope implements Variables, AutoCloseable {
    * @param label what may qualify its names
    * @param tables the transition tables by their names
    */
-  Scope(String label, boolean columnsFirst, Map<String, Rows> tables) {
-    this(null, label, columnsFirst, tables);
+  Scope(String label, VariableConflict conflict, Map<String, Rows> tables) {
+    this(null, label, conflict, tables);
   }
 
   private Scope(
-      @Nullable Scope outer, String label, boolean columnsFirst, Map<String, Rows> tables) {
+      @Nullable Scope outer, String label, VariableConflict conflict, Map<String, Rows> tables) {
     this.outer = outer;
     this.label = label;
-    this.columnsFirst = columnsFirst;
+    this.conflict = conflict;
     this.tables = tables;
   }
 
   Scope inner(String innerLabel) {
-    return new Scope(this, innerLabel, columnsFirst, tables);
+    return new Scope(this, innerLabel, conflict, tables);
   }
 
   /** A scope without these variables, for the text of an EXECUTE. */
   Scope apart() {
-    return new Scope("", false, tables);
+    return new Scope("", VariableConflict.ERROR, tables);
   }
 
   <T extends Variable> T declare(String name, T variable) {
@@ -115,8 +116,8 @@ final class Scope implements Variables, AutoCloseable {
   }
 
   @Override
-  public boolean columnsFirst() {
-    return columnsFirst;
+  public VariableConflict conflict() {
+    return conflict;
   }
 
   @Override

@@ -14,6 +14,7 @@ import io.phenixdb.parser.routine.Body;
 import io.phenixdb.parser.routine.Sql;
 import io.phenixdb.parser.routine.Step;
 import io.phenixdb.parser.routine.TypeReference;
+import io.phenixdb.parser.routine.VariableConflict;
 import io.phenixdb.planner.catalog.context.PlanningContext;
 import io.phenixdb.planner.plan.command.Command;
 import io.phenixdb.planner.plan.command.PlannedStatement;
@@ -132,7 +133,7 @@ final class Statements {
     }
     Sql cast = Sql.ofExpression("CAST($1 AS " + TypeReference.Collated.of(type).type() + ")", 0);
     return value -> {
-      Scope scope = new Scope("", false, Map.of());
+      Scope scope = new Scope("", VariableConflict.ERROR, Map.of());
       scope.declare("$1", value);
       var unused = value(cast, scope);
     };

@@ -1,6 +1,7 @@
 package io.phenixdb.executor.command.routine;
 
 import io.phenixdb.executor.operator.ExecutionContext;
+import io.phenixdb.parser.routine.VariableConflict;
 import io.phenixdb.planner.catalog.system.ObjectIds;
 import io.phenixdb.planner.rewrite.routine.DeclaredType;
 import io.phenixdb.planner.rewrite.routine.RowVariables;
@@ -20,13 +21,13 @@ final class TriggerVariables {
 
   /** The variables of an expression that reads only OLD and NEW. */
   static Scope ofCondition(TriggerCall call, ExecutionContext context) {
-    return of(call, call.trigger().relationId(), false, Map.of(), context);
+    return of(call, call.trigger().relationId(), VariableConflict.ERROR, Map.of(), context);
   }
 
   static Scope of(
       TriggerCall call,
       long relationId,
-      boolean columnsFirst,
+      VariableConflict conflict,
       Map<String, Rows> tables,
       ExecutionContext context) {
     TriggerDefinition trigger = call.trigger();
@@ -34,7 +35,7 @@ final class TriggerVariables {
         context.transaction().catalog().view(relationId) instanceof ViewDefinition view
             ? view.name()
             : call.table().name();
-    Scope scope = new Scope("", columnsFirst, tables);
+    Scope scope = new Scope("", conflict, tables);
     DeclaredType.Row type = DeclaredType.Row.of(call.table());
     scope
         .declare(RowVariables.NEW, new Variable.Fields(RowVariables.NEW, type))

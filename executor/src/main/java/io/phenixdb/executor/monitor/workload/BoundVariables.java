@@ -1,5 +1,6 @@
 package io.phenixdb.executor.monitor.workload;
 
+import io.phenixdb.parser.routine.VariableConflict;
 import io.phenixdb.planner.rewrite.routine.DeclaredType;
 import io.phenixdb.planner.rewrite.routine.EmbeddedPlan;
 import io.phenixdb.planner.rewrite.routine.Variables;
@@ -18,7 +19,14 @@ record BoundVariables(
   static BoundVariables of(EmbeddedPlan plan, Variables scope) {
     Map<List<String>, DeclaredType> types = new HashMap<>();
     plan.bindings().forEach(binding -> types.put(binding.names(), binding.type()));
-    return new BoundVariables(types, scope.columnsFirst(), Map.copyOf(scope.tables()));
+    return new BoundVariables(
+        types, scope.conflict() == VariableConflict.USE_COLUMN, Map.copyOf(scope.tables()));
+  }
+
+  /** The statement has been planned before, so none of its names is ambiguous. */
+  @Override
+  public VariableConflict conflict() {
+    return columnsFirst ? VariableConflict.USE_COLUMN : VariableConflict.USE_VARIABLE;
   }
 
   @Override

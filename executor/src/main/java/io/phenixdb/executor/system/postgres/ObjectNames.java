@@ -1,5 +1,6 @@
 package io.phenixdb.executor.system.postgres;
 
+import io.phenixdb.planner.catalog.context.DatabaseNames;
 import io.phenixdb.planner.catalog.context.PlanningContext;
 import io.phenixdb.planner.catalog.system.ObjectIds;
 import io.phenixdb.planner.catalog.system.PostgresType;
@@ -60,6 +61,7 @@ final class ObjectNames {
   static <T> @Nullable T find(
       List<String> parts, SchemaNames schemas, Function<QualifiedName, @Nullable T> lookup) {
     String name = parts.getLast();
+    DatabaseNames.require(parts, schemas.database()::equalsIgnoreCase);
     if (parts.size() > 1) {
       String schema = SchemaNames.stored(parts.get(parts.size() - 2));
       T found = lookup.apply(new QualifiedName(schema, name));

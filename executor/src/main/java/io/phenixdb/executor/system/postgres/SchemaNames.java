@@ -15,11 +15,12 @@ import org.jspecify.annotations.Nullable;
 /**
  * The schema names and the search path of a session. Immutable.
  *
+ * @param database the name of the session's database
  * @param defaultName the name of the default schema
  * @param searchPath the schemas of names without one, as the catalog knows them, in their order
  * @param forDump whether the client is pg_dump, which is shown the {@link DumpRules}
  */
-record SchemaNames(String defaultName, List<String> searchPath, boolean forDump) {
+record SchemaNames(String database, String defaultName, List<String> searchPath, boolean forDump) {
   private static final String TEMPORARY = "pg_temp_";
 
   SchemaNames {
@@ -36,6 +37,7 @@ record SchemaNames(String defaultName, List<String> searchPath, boolean forDump)
     path.addAll(context.sessions().searchPath());
     path.add(SystemTableDefinitions.PG_CATALOG);
     return new SchemaNames(
+        context.catalogName(),
         context.schemaName(Catalog.DEFAULT_SCHEMA),
         path,
         context.setting(SettingDefinition.APPLICATION_NAME).equals("pg_dump"));
@@ -43,7 +45,8 @@ record SchemaNames(String defaultName, List<String> searchPath, boolean forDump)
 
   /** The names for a text that must not depend on the session. */
   SchemaNames withoutSearchPath() {
-    return new SchemaNames(defaultName, List.of(SystemTableDefinitions.PG_CATALOG), forDump);
+    return new SchemaNames(
+        database, defaultName, List.of(SystemTableDefinitions.PG_CATALOG), forDump);
   }
 
   /** What the session calls a schema of the catalog. */

@@ -150,7 +150,9 @@ record SessionNaming(CatalogObjects objects, SchemaNames schemas) implements Obj
   /** The relation that a stored text names, or null. */
   @Nullable Relation find(String text) {
     List<String> written = ObjectNames.parts(text);
-    Relation found = ObjectNames.find(written, schemas, objects::relation);
+    // A stored text may name the database that this one was copied from.
+    List<String> local = written.subList(Math.max(0, written.size() - 2), written.size());
+    Relation found = ObjectNames.find(local, schemas, objects::relation);
     if (found == null && written.size() == 1) {
       // The text was written where the default schema went without saying.
       found = objects.relation(new QualifiedName(Catalog.DEFAULT_SCHEMA, written.getFirst()));

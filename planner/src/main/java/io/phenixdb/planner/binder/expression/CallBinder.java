@@ -169,7 +169,7 @@ final class CallBinder {
     if (name == null || name.isSimple()) {
       return true;
     }
-    String schema = context.schemaNamed(name.names.get(name.names.size() - 2));
+    String schema = context.schemaOf(name.names);
     return SystemTableDefinitions.SCHEMAS.contains(schema) || context.catalog().hasSchema(schema);
   }
 

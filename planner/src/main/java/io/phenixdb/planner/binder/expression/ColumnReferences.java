@@ -140,6 +140,22 @@ public final class ColumnReferences {
         && !name.isComponentQuoted(0);
   }
 
+  /** Whether a name means a column or a whole row of a FROM clause around it. */
+  static boolean exists(SqlIdentifier name, Scope start) {
+    if (!name.isSimple()) {
+      return start.source(name.skipLast(1).names, name) instanceof Source source
+          && (name.isStar()
+              || Namespace.find(source.columns(), name.names.getLast(), name) != null
+              || start.inPatterns(variables -> variables.property(name, start)) != null);
+    }
+    for (Scope scope = start; scope != null; scope = scope.parent()) {
+      if (Namespace.find(scope.names().columns(), name.getSimple(), name) != null) {
+        return true;
+      }
+    }
+    return start.source(name.names, name) != null;
+  }
+
   private Column simple(SqlIdentifier name, Scope scope) {
     String text = name.getSimple();
     String function = text.toUpperCase(Locale.ROOT);
@@ -232,7 +248,7 @@ public final class ColumnReferences {
   private Column qualified(SqlIdentifier name, Scope scope) {
     List<String> parts = name.names;
     for (int length = Math.min(MAX_QUALIFIER_PARTS, parts.size() - 1); length > 0; length--) {
-      Source source = scope.source(parts.subList(0, length), name);
+      Source source = source(parts.subList(0, length), name, scope);
       if (source != null) {
         Column column = Namespace.find(source.columns(), parts.get(length), name);
         if (column == null && length == 1) {
@@ -351,11 +367,20 @@ public final class ColumnReferences {
     return columns;
   }
 
-  private static Source source(SqlIdentifier star, Scope scope) {
+  /** The item of FROM that a qualifier means, or null; 0A000 if it names another database. */
+  private @Nullable Source source(List<String> qualifier, SqlIdentifier name, Scope scope) {
+    Source source = scope.source(qualifier, name);
+    if (source != null && qualifier.size() >= MAX_QUALIFIER_PARTS) {
+      var unused = functions.context().schemaOf(qualifier);
+    }
+    return source;
+  }
+
+  private Source source(SqlIdentifier star, Scope scope) {
     if (star.names.size() == 1) {
       throw StatementErrors.at(star, SqlState.SYNTAX_ERROR, "* is not allowed here");
     }
-    Source source = scope.source(star.names.subList(0, star.names.size() - 1), star);
+    Source source = source(star.names.subList(0, star.names.size() - 1), star, scope);
     if (source == null) {
       throw missingTable(star);
     }

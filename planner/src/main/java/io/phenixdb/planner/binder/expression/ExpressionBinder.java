@@ -19,6 +19,7 @@ import io.phenixdb.planner.catalog.builtin.RegisteredFunction;
 import io.phenixdb.planner.catalog.context.Warnings;
 import io.phenixdb.planner.catalog.system.BuiltInCollations;
 import io.phenixdb.planner.logical.lookup.CatalogNames;
+import io.phenixdb.planner.rewrite.routine.VariableUse;
 import io.phenixdb.planner.syntax.Assigned;
 import io.phenixdb.planner.syntax.DomainValue;
 import io.phenixdb.planner.syntax.Preferring;
@@ -97,7 +98,14 @@ public final class ExpressionBinder {
     return switch (node) {
       case SqlIdentifier name -> columns.resolve(name, scope);
       case SqlLiteral literal -> literals.bind(literal);
-      case SqlDynamicParam parameter -> coercion.parameter(parameter);
+      case SqlDynamicParam parameter -> {
+        if (parameter instanceof VariableUse variable
+            && !variable.hidesColumns()
+            && ColumnReferences.exists(variable.name(), scope)) {
+          variable.meetColumn();
+        }
+        yield coercion.parameter(parameter);
+      }
       case SqlIntervalQualifier unit -> literals.unit(unit);
       case SqlCase choice -> choice(choice, scope);
       case SqlCall call -> call(call, scope);
@@ -124,16 +132,15 @@ public final class ExpressionBinder {
   /** Binds an expression of a MERGE action for a row without a match. */
   private RexNode ofOneSide(SqlNode value, Preferring side, Scope scope) {
     Scope both = scope.withInnermost(names -> names.preferring(side.preferred()));
-    if (!coercion.dialect().isPostgres()) {
-      return bind(value, both);
-    }
     try {
       return bind(value, scope.withInnermost(names -> names.only(side.preferred())));
     } catch (DatabaseException error) {
       if (error.state() != SqlState.UNDEFINED_COLUMN && error.state() != SqlState.UNDEFINED_TABLE) {
         throw error;
       }
-      Warnings.raise("WHEN NOT MATCHED reads the side without a row, whose columns are NULL");
+      if (coercion.dialect().isPostgres()) {
+        Warnings.raise("WHEN NOT MATCHED reads the side without a row, whose columns are NULL");
+      }
       return bind(value, both);
     }
   }

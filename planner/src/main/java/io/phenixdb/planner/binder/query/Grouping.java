@@ -13,6 +13,7 @@ import io.phenixdb.planner.logical.convention.Plans;
 import io.phenixdb.planner.logical.convention.Retyping;
 import io.phenixdb.planner.logical.scalar.ConstantFolder;
 import io.phenixdb.planner.plan.physical.AggregateFunction;
+import io.phenixdb.planner.rewrite.routine.VariableUse;
 import io.phenixdb.planner.syntax.error.StatementErrors;
 import io.phenixdb.storage.catalog.KeyDefinition;
 import io.phenixdb.storage.catalog.Reference;
@@ -180,6 +181,7 @@ final class Grouping {
 
   /** A name is a column of FROM before it is an alias of the select list. */
   private RexNode key(SqlNode node, SelectList list) {
+    VariableUse.yieldToResultColumn(node, list::names);
     RexNode item = list.atPosition(node, "GROUP BY");
     RexNode key =
         item != null

@@ -12,6 +12,7 @@ import io.phenixdb.planner.binder.value.Rows;
 import io.phenixdb.planner.catalog.context.Warnings;
 import io.phenixdb.planner.catalog.system.SystemTableDefinitions;
 import io.phenixdb.planner.logical.lookup.RelationNames;
+import io.phenixdb.planner.rewrite.routine.VariableUse;
 import io.phenixdb.planner.syntax.error.StatementErrors;
 import io.phenixdb.storage.error.SqlState;
 import java.math.BigDecimal;
@@ -202,6 +203,7 @@ record SelectList(List<Item> items) {
 
   /** One key of ORDER BY or DISTINCT ON. */
   RexNode key(SqlNode node, String clause, Scope scope, ExpressionBinder binder) {
+    VariableUse.yieldToResultColumn(node, this::names);
     RexNode item = node instanceof SqlIdentifier ? named(node) : atPosition(node, clause);
     return binder.coercion().resolved(item != null ? item : binder.bind(node, scope));
   }

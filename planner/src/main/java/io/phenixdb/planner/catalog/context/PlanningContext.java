@@ -19,6 +19,7 @@ import io.phenixdb.storage.catalog.TypeDefinition;
 import io.phenixdb.storage.catalog.ViewDefinition;
 import io.phenixdb.storage.catalog.access.AccessControl;
 import io.phenixdb.storage.catalog.access.TokenLimits;
+import io.phenixdb.storage.error.DatabaseException;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.Consumer;
@@ -188,8 +189,7 @@ public record PlanningContext(
     if (definition != null && names.size() == 1) {
       return definition.find(names.getFirst(), lookup, this);
     }
-    List<String> schemas =
-        names.size() == 1 ? searchPath() : List.of(schemaNamed(names.get(names.size() - 2)));
+    List<String> schemas = names.size() == 1 ? searchPath() : List.of(schemaOf(names));
     for (String each : schemas) {
       T found = lookup.apply(new QualifiedName(each, names.getLast()));
       if (found != null) {
@@ -197,6 +197,27 @@ public record PlanningContext(
       }
     }
     return null;
+  }
+
+  /**
+   * The schema of a qualified name, which may begin with the session's database.
+   *
+   * @throws DatabaseException 0A000 if it begins with another database, 42601 if it has more parts
+   */
+  public String schemaOf(List<String> names) {
+    if (names.size() > 2 && !isBoundToObjects()) {
+      DatabaseNames.require(names, session::isOwnDatabase);
+    }
+    return schemaNamed(names.get(names.size() - 2));
+  }
+
+  /**
+   * Whether the names of the text were resolved when it was stored. They then keep their objects in
+   * a copy of the database under another name.
+   */
+  private boolean isBoundToObjects() {
+    return resolution.binding() instanceof Binding binding
+        && catalog.function(binding.ownerId()) == null;
   }
 
   /**

@@ -26,6 +26,19 @@ public interface SessionFacts {
     throw withoutSession();
   }
 
+  /** Whether a name means the session's database. */
+  default boolean isOwnDatabase(String name) {
+    return true;
+  }
+
+  /**
+   * How often {@link #isOwnDatabase} was asked. A plan that has asked holds in this database alone,
+   * and not in its branches.
+   */
+  default int databaseChecks() {
+    return 0;
+  }
+
   /** The owner of a database's default schema; null for an unknown database. */
   default @Nullable String ownerOf(String database) {
     throw withoutSession();

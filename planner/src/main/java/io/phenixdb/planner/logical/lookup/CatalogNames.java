@@ -265,18 +265,13 @@ public final class CatalogNames {
     return name.names.getLast();
   }
 
+  /** The schema that a name means, which may begin with the session's database. */
+  public String schema(SqlIdentifier name) {
+    return context.schemaOf(name.plusStar().names);
+  }
+
   private String explicitSchema(SqlIdentifier name, String otherwise) {
-    return switch (name.names.size()) {
-      case 1 -> otherwise;
-      case 2 -> context.schemaNamed(name.names.getFirst());
-      // A connection sees one database, whatever it is called.
-      case 3 -> context.schemaNamed(name.names.get(1));
-      default ->
-          throw StatementErrors.unsupported(
-              name,
-              "the name " + text(name) + " has too many parts",
-              "name an object as schema.object: a connection sees one database");
-    };
+    return name.names.size() == 1 ? otherwise : context.schemaOf(name.names);
   }
 
   /** The collation of a name; 42704 when there is none. */

@@ -64,10 +64,7 @@ public final class UserFunctionNames {
   /** A bound text sees only the overloads that it has called from the start. */
   private static List<FunctionDefinition> bound(
       List<String> names, Binding binding, PlanningContext context) {
-    String schema =
-        names.size() == 1
-            ? Catalog.DEFAULT_SCHEMA
-            : context.schemaNamed(names.get(names.size() - 2));
+    String schema = names.size() == 1 ? Catalog.DEFAULT_SCHEMA : context.schemaOf(names);
     List<FunctionDefinition> used =
         context.catalog().overloads(new QualifiedName(schema, names.getLast())).stream()
             .filter(each -> binding.uses(Reference.to(each.id())))

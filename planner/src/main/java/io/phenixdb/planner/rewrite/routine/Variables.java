@@ -1,5 +1,6 @@
 package io.phenixdb.planner.rewrite.routine;
 
+import io.phenixdb.parser.routine.VariableConflict;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -14,8 +15,8 @@ public interface Variables {
    */
   @Nullable DeclaredType typeOf(List<String> names);
 
-  /** Whether a name that is both a column and a variable means the column. */
-  boolean columnsFirst();
+  /** What a name means that is both a column and a variable. */
+  VariableConflict conflict();
 
   /** The transition tables by their names, which are those of their working tables. */
   Map<String, DeclaredType.Row> tables();

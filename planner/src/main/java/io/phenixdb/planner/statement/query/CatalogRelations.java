@@ -240,7 +240,6 @@ final class CatalogRelations implements Relations {
   }
 
   private Named relation(SqlIdentifier written, List<RelHint> hints) {
-    /* A connection sees one database, whatever a tool calls it. */
     List<String> names = written.names.size() == 3 ? written.names.subList(1, 3) : written.names;
     String schema = names.size() == 2 ? names.getFirst() : "";
     Supplier<BoundQuery> own =
@@ -252,17 +251,15 @@ final class CatalogRelations implements Relations {
     }
     Catalog catalog = context().catalog();
     Object found =
-        names.size() > 2
-            ? null
-            : new CatalogNames(context())
-                .<Object>find(
-                    written,
-                    name ->
-                        catalog.table(name) instanceof TableDefinition table
-                            ? table
-                            : catalog.view(name) instanceof ViewDefinition view
-                                ? view
-                                : catalog.sequence(name));
+        new CatalogNames(context())
+            .<Object>find(
+                written,
+                name ->
+                    catalog.table(name) instanceof TableDefinition table
+                        ? table
+                        : catalog.view(name) instanceof ViewDefinition view
+                            ? view
+                            : catalog.sequence(name));
     return switch (found) {
       case TableDefinition table when table.continuous() != null ->
           new Named(from(table.name(), continuous.current(table)), table.name().schema(), null);
@@ -379,7 +376,7 @@ final class CatalogRelations implements Relations {
     if (table == null && schema.isEmpty()) {
       table = SystemTableDefinitions.find(SystemTableDefinitions.PG_CATALOG, simple);
     }
-    if (table == null || name.names.size() > 3) {
+    if (table == null) {
       throw StatementErrors.at(
           name,
           SqlState.UNDEFINED_TABLE,

@@ -79,7 +79,7 @@ record SecuredNames(DdlScope scope) {
   }
 
   private List<SecuredObject> inSchema(SqlIdentifier name, Kind... kinds) {
-    String schema = scope.context().schemaNamed(CatalogNames.last(name));
+    String schema = scope.names().schema(name);
     scope.names().requireOwnSchema(name, schema);
     return Stream.of(kinds)
         .flatMap(kind -> new SecuredObjects(scope.catalog()).in(schema, kind))

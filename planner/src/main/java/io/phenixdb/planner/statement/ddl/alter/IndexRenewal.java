@@ -55,7 +55,7 @@ public record IndexRenewal(DdlScope scope) {
                       ? whole
                       : scope.names().table(name));
           case SCHEMA -> {
-            String schema = scope.context().schemaNamed(CatalogNames.last(name));
+            String schema = scope.names().schema(name);
             scope.names().requireOwnSchema(name, schema);
             yield scope.catalog().tables().values().stream()
                 .filter(table -> table.name().schema().equals(schema))

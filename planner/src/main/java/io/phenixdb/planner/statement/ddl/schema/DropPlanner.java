@@ -235,7 +235,7 @@ public final class DropPlanner {
     for (TableDefinition table :
         (name.isSimple()
                 ? scope.context().searchPath()
-                : List.of(scope.context().schemaNamed(name.names.get(name.names.size() - 2))))
+                : List.of(scope.context().schemaOf(name.names)))
             .stream()
                 .flatMap(
                     schema -> Catalog.inSchema(scope.catalog().tables(), schema).values().stream())
@@ -251,6 +251,7 @@ public final class DropPlanner {
   }
 
   private void schema(DropSet drops, DropStatement statement, SqlIdentifier name) {
+    var unused = scope.names().schema(name); // It refuses the name of another database.
     String schema = CatalogNames.last(name);
     if (scope.context().isDefaultSchema(schema)) {
       drops.addAllOf(Catalog.DEFAULT_SCHEMA);
