@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
 import java.util.Set;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.apache.calcite.sql.SqlCall;
 import org.apache.calcite.sql.SqlFunction;
@@ -49,7 +50,7 @@ public record AggregateCandidate(String query, List<String> filters) {
     if (BUCKET_FUNCTIONS.stream().noneMatch(lowerCase::contains)) {
       return null;
     }
-    SqlNode statement = StoredSql.statement(sql);
+    SqlNode statement = StoredSql.prepared(sql, UnaryOperator.identity());
     SqlNode body = statement instanceof SqlOrderBy ordered ? ordered.query : statement;
     if (body instanceof SqlSelect select && select.getGroup() != null) {
       for (SqlNode item : select.getSelectList()) {

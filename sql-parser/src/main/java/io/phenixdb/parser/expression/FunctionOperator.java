@@ -23,8 +23,8 @@ import org.jspecify.annotations.Nullable;
  * the function.
  */
 public final class FunctionOperator extends SqlBinaryOperator {
-  /** As tight as {@code ||}, so that {@code a ->> 'b' || c} joins two texts. */
-  private static final int TEXT_PRECEDENCE = 60;
+  /** That of multiplication; see {@link JsonPrecedence}. */
+  private static final int TIGHT_JSON_PRECEDENCE = 60;
 
   /** Looser than arithmetic, tighter than comparisons. */
   private static final int LOOSE_PRECEDENCE = 36;
@@ -33,19 +33,19 @@ public final class FunctionOperator extends SqlBinaryOperator {
   private static final int TIGHT_PRECEDENCE = 70;
 
   /** {@code json -> key}: a member or element as JSON. */
-  public static final FunctionOperator FIELD = of("->", "json_field", TEXT_PRECEDENCE);
+  public static final FunctionOperator FIELD = of("->", "json_field", LOOSE_PRECEDENCE);
 
   /** {@code json ->> key}: a member or element as text. */
-  public static final FunctionOperator FIELD_TEXT = of("->>", "json_field_text", TEXT_PRECEDENCE);
+  public static final FunctionOperator FIELD_TEXT = of("->>", "json_field_text", LOOSE_PRECEDENCE);
 
   /** {@code json #> '{a,b}'}: what a path leads to as JSON. */
-  public static final FunctionOperator PATH = of("#>", "json_path", TEXT_PRECEDENCE);
+  public static final FunctionOperator PATH = of("#>", "json_path", LOOSE_PRECEDENCE);
 
   /** {@code json #>> '{a,b}'}: what a path leads to as text. */
-  public static final FunctionOperator PATH_TEXT = of("#>>", "json_path_text", TEXT_PRECEDENCE);
+  public static final FunctionOperator PATH_TEXT = of("#>>", "json_path_text", LOOSE_PRECEDENCE);
 
   /** {@code json #- '{a,b}'}: a value without what a path leads to. */
-  public static final FunctionOperator REMOVE_PATH = of("#-", "json_remove_path", TEXT_PRECEDENCE);
+  public static final FunctionOperator REMOVE_PATH = of("#-", "json_remove_path", LOOSE_PRECEDENCE);
 
   /** {@code json ?? 'a'}: whether there is a member or text; PostgreSQL's {@code ?}. */
   public static final FunctionOperator HAS = of("??", "jsonb_exists", LOOSE_PRECEDENCE);
@@ -147,6 +147,8 @@ public final class FunctionOperator extends SqlBinaryOperator {
           .map(operator -> operator.function)
           .collect(Collectors.toUnmodifiableSet());
 
+  private static final Set<String> JSON_ACCESS = Set.of("->", "->>", "#>", "#>>", "#-");
+
   private final String function;
   private final boolean exchanged;
 
@@ -180,6 +182,20 @@ public final class FunctionOperator extends SqlBinaryOperator {
             null,
             SqlFunctionCategory.USER_DEFINED_FUNCTION)
         .createCall(position, arguments);
+  }
+
+  @Override
+  public int getLeftPrec() {
+    return bindsTightly() ? leftPrec(TIGHT_JSON_PRECEDENCE, true) : super.getLeftPrec();
+  }
+
+  @Override
+  public int getRightPrec() {
+    return bindsTightly() ? rightPrec(TIGHT_JSON_PRECEDENCE, true) : super.getRightPrec();
+  }
+
+  private boolean bindsTightly() {
+    return JSON_ACCESS.contains(getName()) && JsonPrecedence.isTight();
   }
 
   @Override

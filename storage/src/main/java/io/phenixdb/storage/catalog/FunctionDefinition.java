@@ -103,6 +103,8 @@ public record FunctionDefinition(
    * @param aggregate null unless it is an aggregate, which has no body
    * @param standardBody whether the body is one query after RETURN or BEGIN ATOMIC, which is bound
    *     once
+   * @param looseJson whether the body has JSON operators, and was written for the precedence that
+   *     they have in statements
    */
   public record Options(
       boolean procedure,
@@ -111,10 +113,11 @@ public record FunctionDefinition(
       Map<String, String> settings,
       boolean restricted,
       @Nullable AggregateDefinition aggregate,
-      boolean standardBody) {
+      boolean standardBody,
+      boolean looseJson) {
     /** Those of a function that declares none. */
     public static final Options DEFAULT =
-        new Options(false, null, false, Map.of(), false, null, false);
+        new Options(false, null, false, Map.of(), false, null, false, false);
 
     public Options {
       settings = Collections.unmodifiableMap(new TreeMap<>(settings));
@@ -122,7 +125,8 @@ public record FunctionDefinition(
 
     /** The same with EXECUTE revoked from PUBLIC, or granted to it. */
     public Options restricted(boolean wanted) {
-      return new Options(procedure, volatility, definer, settings, wanted, aggregate, standardBody);
+      return new Options(
+          procedure, volatility, definer, settings, wanted, aggregate, standardBody, looseJson);
     }
 
     private Options withTypes(UnaryOperator<String> type) {
@@ -135,6 +139,7 @@ public record FunctionDefinition(
               settings,
               restricted,
               aggregate.withStateType(type.apply(aggregate.stateType())),
+              false,
               false);
     }
   }
@@ -199,5 +204,16 @@ public record FunctionDefinition(
         strict,
         comment,
         traits().withTypes(type));
+  }
+
+  /** Whether a text may hold one of the operators that access JSON values. */
+  public static boolean hasJsonOperator(String text) {
+    return text.contains("->") || text.contains("#>") || text.contains("#-");
+  }
+
+  /** Whether the JSON operators in its body bind as tightly as multiplication. */
+  public boolean bindsJsonTightly() {
+    // The block of a DO statement has no id, and is not stored.
+    return id != 0 && !traits().looseJson() && hasJsonOperator(body);
   }
 }

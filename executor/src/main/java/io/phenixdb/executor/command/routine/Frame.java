@@ -1,5 +1,6 @@
 package io.phenixdb.executor.command.routine;
 
+import io.phenixdb.parser.expression.JsonPrecedence;
 import io.phenixdb.planner.catalog.builtin.InterpretedFunction;
 import io.phenixdb.planner.catalog.context.DefinitionScope;
 import io.phenixdb.planner.catalog.context.PlanningContext;
@@ -84,6 +85,11 @@ final class Frame {
     } finally {
       openHandlers--;
     }
+  }
+
+  /** Whether its statements have the {@link JsonPrecedence} of stored texts. */
+  boolean bindsJsonTightly() {
+    return condition != null || definition().bindsJsonTightly();
   }
 
   /** What its statements are planned with. */

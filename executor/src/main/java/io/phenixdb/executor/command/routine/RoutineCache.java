@@ -5,6 +5,7 @@ import io.phenixdb.executor.monitor.workload.StatementTracker;
 import io.phenixdb.executor.operator.CompiledModification;
 import io.phenixdb.executor.operator.CompiledPlan;
 import io.phenixdb.executor.operator.PlanRunner;
+import io.phenixdb.parser.expression.JsonPrecedence;
 import io.phenixdb.parser.routine.Body;
 import io.phenixdb.parser.routine.Sql;
 import io.phenixdb.planner.StatementPlanner;
@@ -225,7 +226,9 @@ public final class RoutineCache {
   Prepared prepare(Frame frame, Sql sql, PlanningContext context, Scope scope) {
     forgetPlansOfOtherFunctions();
     Computed<EmbeddedPlan> computed =
-        context.recording(recorded -> planner.plan(sql.text(), recorded, scope));
+        JsonPrecedence.parsing(
+            frame.bindsJsonTightly(),
+            () -> context.recording(recorded -> planner.plan(sql.text(), recorded, scope)));
     EmbeddedPlan plan = computed.value();
     StatementTracker tracker = StatementTracker.ofRoutine(statistics, context, plan, scope);
     long now = System.nanoTime();

@@ -354,7 +354,7 @@ public final class UserFunctions {
             BitwiseAnd.parsing(
                 binder.relations().context().dialect().isPostgres()
                     && !function.traits().standardBody(),
-                () -> StoredSql.statement(function.body())));
+                () -> StoredSql.body(function)));
   }
 
   /** The item of a body that is {@code SELECT item}, if it needs no query around it. */

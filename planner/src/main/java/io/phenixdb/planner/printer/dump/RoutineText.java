@@ -4,6 +4,7 @@ import io.phenixdb.parser.tree.Identifiers;
 import io.phenixdb.planner.catalog.system.SystemTableDefinitions;
 import io.phenixdb.planner.rewrite.routine.TriggerFunctions;
 import io.phenixdb.planner.statement.ddl.scope.ObjectText;
+import io.phenixdb.planner.syntax.stored.StoredSql;
 import io.phenixdb.storage.catalog.AggregateDefinition;
 import io.phenixdb.storage.catalog.Catalog;
 import io.phenixdb.storage.catalog.FunctionDefinition;
@@ -127,7 +128,9 @@ public final class RoutineText {
             (each.mode() == null ? "" : each.mode() + " ")
                 + (each.name().isEmpty() ? "" : Identifiers.text(each.name()) + " ")
                 + each.type()
-                + (each.defaultSql() == null ? "" : " DEFAULT " + each.defaultSql()))
+                + (each.defaultSql() == null
+                    ? ""
+                    : " DEFAULT " + StoredSql.toWrittenExpression(each.defaultSql())))
         .collect(Collectors.joining(", ", "(", ")"));
   }
 
@@ -150,7 +153,9 @@ public final class RoutineText {
             ObjectText.name(catalog.relationOf(trigger)),
             traits(trigger),
             trigger.eachRow() ? "ROW" : "STATEMENT",
-            trigger.condition() == null ? "" : " WHEN (" + trigger.condition() + ")",
+            trigger.condition() == null
+                ? ""
+                : " WHEN (" + StoredSql.toWrittenExpression(trigger.condition()) + ")",
             ObjectText.name(function.name()),
             trigger.arguments().stream()
                 .map(ObjectText::literal)

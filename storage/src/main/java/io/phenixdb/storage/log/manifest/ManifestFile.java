@@ -237,12 +237,13 @@ public final class ManifestFile {
   }
 
   private static boolean hasMemberOfNineteenthVersion(CatalogContents catalog) {
-    return catalog.tables().stream()
-        .anyMatch(table ->
-            table.unpopulated()
-                || (table.continuous() != null && table.continuous().keepsFinalBuckets())
-                || (table.versioning() != null
-                    && table.versioning().recordedStart() != SystemVersioning.ALWAYS));
+    return catalog.functions().stream().anyMatch(function -> function.traits().looseJson())
+        || catalog.tables().stream()
+            .anyMatch(table ->
+                table.unpopulated()
+                    || (table.continuous() != null && table.continuous().keepsFinalBuckets())
+                    || (table.versioning() != null
+                        && table.versioning().recordedStart() != SystemVersioning.ALWAYS));
   }
 
   private static boolean hasRoleOptions(CatalogContents catalog) {

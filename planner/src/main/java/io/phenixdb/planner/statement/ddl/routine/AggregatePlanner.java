@@ -99,6 +99,7 @@ public final class AggregatePlanner {
             Map.of(),
             false,
             aggregate,
+            false,
             false));
   }
 

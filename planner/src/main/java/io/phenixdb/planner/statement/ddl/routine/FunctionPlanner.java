@@ -107,7 +107,7 @@ public final class FunctionPlanner {
             clauses.procedural()
                 ? FunctionDefinition.Language.PLPGSQL
                 : FunctionDefinition.Language.SQL,
-            clauses.body(),
+            isBoundOnce(clauses) ? StoredSql.ofWrittenQuery(clauses.body()) : clauses.body(),
             false,
             replaced == null ? null : replaced.comment(),
             new FunctionDefinition.Options(
@@ -117,7 +117,8 @@ public final class FunctionPlanner {
                 Map.of(),
                 restricted,
                 null,
-                isBoundOnce(clauses)));
+                isBoundOnce(clauses),
+                FunctionDefinition.hasJsonOperator(clauses.body())));
     return changed(plain.withTypes(this::resolved), clauses.traits());
   }
 
@@ -197,7 +198,8 @@ public final class FunctionPlanner {
             settings,
             old.restricted(),
             old.aggregate(),
-            old.standardBody()));
+            old.standardBody(),
+            old.looseJson()));
   }
 
   /**

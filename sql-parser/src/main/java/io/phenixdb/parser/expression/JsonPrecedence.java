@@ -1,0 +1,40 @@
+package io.phenixdb.parser.expression;
+
+import io.phenixdb.parser.CanonicalText;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import org.apache.calcite.sql.SqlNode;
+
+/**
+ * The precedence of the operators that access JSON values, such as {@code ->>}. In a statement they
+ * bind as {@code ||} does, as in PostgreSQL. In the stored text of a definition they bind as {@code
+ * *} does, which is the meaning that such texts were stored with. Stateless.
+ */
+public final class JsonPrecedence {
+  private static final ScopedValue<Boolean> TIGHT = ScopedValue.newInstance();
+
+  private JsonPrecedence() {}
+
+  /** Does work that parses texts, with the precedence of stored texts if {@code tight}. */
+  public static <T> T parsing(boolean tight, Supplier<T> work) {
+    return ScopedValue.where(TIGHT, tight).call(work::get);
+  }
+
+  static boolean isTight() {
+    return TIGHT.orElse(false);
+  }
+
+  /**
+   * A text that has one meaning under both precedences: the text itself if it does, or else its
+   * canonical form, in which the operators are function calls.
+   *
+   * @param tight which precedence the text was written for
+   */
+  public static String neutral(String sql, boolean tight, Function<String, SqlNode> parser) {
+    if (!sql.contains("->") && !sql.contains("#")) {
+      return sql;
+    }
+    String meant = CanonicalText.of(parsing(tight, () -> parser.apply(sql)));
+    return meant.equals(CanonicalText.of(parsing(!tight, () -> parser.apply(sql)))) ? sql : meant;
+  }
+}
