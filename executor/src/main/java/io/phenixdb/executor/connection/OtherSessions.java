@@ -59,6 +59,11 @@ final class OtherSessions implements SessionControl {
   }
 
   @Override
+  public boolean isReadOnlyTransaction() {
+    return transactions.readOnly();
+  }
+
+  @Override
   public void refuseReadOnlyToken(String action) {
     if (identity.limits().isReadOnly()) {
       throw new DatabaseException(

@@ -18,6 +18,11 @@ public interface SessionControl {
     return false;
   }
 
+  /** Whether the session has asked for a read-only transaction. */
+  default boolean isReadOnlyTransaction() {
+    return false;
+  }
+
   /** Raises 42501 if the session's token allows only SELECT; {@code action} is a side effect. */
   default void refuseReadOnlyToken(String action) {}
 

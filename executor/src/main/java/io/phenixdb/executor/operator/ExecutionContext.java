@@ -16,7 +16,6 @@ import io.phenixdb.executor.value.codec.DatetimeInput;
 import io.phenixdb.executor.value.codec.IntervalStyle;
 import io.phenixdb.executor.value.codec.TextOutput;
 import io.phenixdb.planner.catalog.context.PlanningContext;
-import io.phenixdb.planner.catalog.context.Warnings;
 import io.phenixdb.planner.catalog.statistics.Perturbation;
 import io.phenixdb.planner.plan.physical.Expression;
 import io.phenixdb.planner.plan.physical.PhysicalPlan;
@@ -562,27 +561,28 @@ public final class ExecutionContext implements EvaluationContext {
 
   @Override
   public long nextSequenceValues(long sequenceId, int count) {
-    sessions().refuseReadOnlyToken("change a sequence");
-    warnInReadOnlyTransaction(sequenceId);
+    requireWritableSequence(sequenceId, "nextval");
     long first = transaction.nextSequenceValues(sequenceId, count);
     long increment = count == 1 ? 0 : sequenceIncrement(sequenceId);
     session.sequences().taken(sequenceId, first + (count - 1) * increment);
     return first;
   }
 
-  private void warnInReadOnlyTransaction(long sequenceId) {
-    if (transaction.readOnly()
-        && dialect().isPostgres()
-        && setting(SettingDefinition.TRANSACTION_READ_ONLY).equals("on")
+  /** Raises 25006 in a read-only transaction, unless the sequence is temporary. */
+  private void requireWritableSequence(long sequenceId, String function) {
+    sessions().refuseReadOnlyToken("change a sequence");
+    if (sessions().isReadOnlyTransaction()
         && transaction.catalog().sequence(sequenceId) instanceof SequenceDefinition sequence
         && !sequence.name().schema().startsWith(Catalog.TEMPORARY_SCHEMA_PREFIX)) {
-      Warnings.raise("nextval() advances a sequence although the transaction is read-only");
+      throw new DatabaseException(
+          SqlState.READ_ONLY_TRANSACTION,
+          "cannot execute " + function + "() in a read-only transaction");
     }
   }
 
   @Override
   public void setSequenceValue(long sequenceId, long value, boolean taken) {
-    sessions().refuseReadOnlyToken("change a sequence");
+    requireWritableSequence(sequenceId, "setval");
     transaction.setSequence(sequenceId, value, taken);
     if (taken) {
       session.sequences().taken(sequenceId, value);

@@ -41,18 +41,21 @@ public final class TimeZones {
           -08:00 pst akdt
           -07:00 mst pdt
           -06:00 cst mdt
-          -05:00 est cdt
-          -04:00 edt
+          -05:00 est cdt act cot pet
+          -04:00 edt ast amt bot
+          -03:30 nst
           -03:00 adt brt
           -02:30 ndt
           -02:00 brst
           +00:00 wet zulu
           +01:00 west bst cet met mez wat
-          +02:00 cest mest mesz eet sast
-          +03:00 eest idt
+          +02:00 cest mest mesz eet sast ist
+          +03:00 eest idt eat
           +05:00 pkt
+          +05:45 npt
+          +06:00 bdt
           +07:00 ict
-          +08:00 awst hkt sgt
+          +08:00 awst hkt sgt myt pht
           +09:00 jst kst
           +09:30 acst
           +10:00 aest
@@ -69,7 +72,15 @@ public final class TimeZones {
 
   /** Abbreviations whose offset has changed over time; they follow the rules of a region. */
   private static final Map<String, String> HISTORICAL =
-      Map.of("msk", "Europe/Moscow", "vet", "America/Caracas");
+      Map.of(
+          "msk",
+          "Europe/Moscow",
+          "vet",
+          "America/Caracas",
+          "art",
+          "America/Argentina/Buenos_Aires",
+          "clt",
+          "America/Santiago");
 
   private TimeZones() {}
 
@@ -187,9 +198,7 @@ public final class TimeZones {
         return ZoneId.of(region);
       }
       ZoneOffset abbreviated = ABBREVIATIONS.get(folded);
-      return abbreviated == null
-          ? ZoneId.of(name.strip().toUpperCase(Locale.ROOT), ZoneId.SHORT_IDS)
-          : abbreviated;
+      return abbreviated == null ? ZoneId.of(name.strip().toUpperCase(Locale.ROOT)) : abbreviated;
     } catch (DateTimeException e) {
       return null;
     }

@@ -101,14 +101,14 @@ public final class RegexpFunctions {
     out.appendString(text.append(search.text(), copied, search.text().length()).toString());
   }
 
-  /** {@code \1} and {@code $1} stand for a group, and {@code \&} for the match. */
+  /** {@code \1} stands for a group, and {@code \&} for the match. */
   private static void expand(String replacement, RegexSearch match, StringBuilder out) {
     int i = 0;
     while (i < replacement.length()) {
       char c = replacement.charAt(i++);
       char next = i < replacement.length() ? replacement.charAt(i) : ' ';
-      int group = next >= '0' && next <= '9' ? next - '0' : next == '&' && c == '\\' ? 0 : -1;
-      if (group >= 0 && (c == '\\' || (c == '$' && group <= match.groupCount()))) {
+      int group = next >= '0' && next <= '9' ? next - '0' : next == '&' ? 0 : -1;
+      if (c == '\\' && group >= 0) {
         out.append(Objects.requireNonNullElse(match.group(group), ""));
         i++;
       } else {

@@ -221,7 +221,7 @@ final class FunctionCalls implements CatalogCalls {
           names.relation(present(first)) instanceof Relation stored && stored.hasStorage()
               ? Long.valueOf(stored.oid())
               : null;
-      case SEQUENCE_ID -> privileges.usableSequence(present(first));
+      case SEQUENCE_ID -> privileges.usableSequence(present(first), (String) present(arguments[1]));
       case INDEX_POSITION -> relation(first).indexPosition((Long) present(arguments[1]));
       case ACL_ENTRIES -> AccessLists.entries((List<?>) present(first), objects.principals());
       case HAS_PARAMETER_PRIVILEGE -> privileges.isSuperuser(privileges.withRole(arguments, 3)[0]);
@@ -245,7 +245,7 @@ final class FunctionCalls implements CatalogCalls {
       case PG_COLUMN_IS_UPDATABLE ->
           relation(first).isUpdatable((Long) present(arguments[1]), isTrue(arguments, 2));
       case PG_SEQUENCE_LAST_VALUE ->
-          context.sequencePlace(privileges.usableSequence(present(first)))
+          context.sequencePlace(privileges.usableSequence(present(first), "USAGE,SELECT"))
                       instanceof SequencePlace place
                   && place.taken()
               ? Long.valueOf(place.value())

@@ -216,17 +216,17 @@ final class PrivilegeCalls {
   }
 
   /**
-   * The id of a sequence by its name or OID; 42501 unless the user may use it. A token's scope is
-   * checked by the planner, so it needs a literal name.
+   * The id of a sequence by its name or OID; 42501 unless the user has one of some privileges,
+   * which commas separate. A token's scope is checked by the planner, so it needs a literal name.
    */
-  long usableSequence(Object name) {
+  long usableSequence(Object name, String anyOf) {
     if (!(names.relation(name) instanceof Relation sequence)
         || sequence.kind() != Relation.SEQUENCE) {
       throw new DatabaseException(SqlState.UNDEFINED_TABLE, "there is no sequence " + name);
     }
     String schema = sequence.name().schema();
     if (session.isNarrowed()
-        || !Boolean.TRUE.equals(onRelation(user, sequence.oid(), "USAGE"))
+        || !Boolean.TRUE.equals(onRelation(user, sequence.oid(), anyOf))
         || !(schema.startsWith(Catalog.TEMPORARY_SCHEMA_PREFIX)
             || Boolean.TRUE.equals(onSchema(user, objects.schemaOid(schema), "USAGE")))) {
       throw new DatabaseException(

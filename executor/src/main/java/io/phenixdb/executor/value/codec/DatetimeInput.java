@@ -21,6 +21,7 @@ import java.time.InstantSource;
 import java.time.ZoneId;
 import java.time.ZoneOffset;
 import java.util.Objects;
+import java.util.regex.Pattern;
 
 /**
  * The input routine of dates, times, timestamps and intervals, with the settings that it depends
@@ -33,6 +34,8 @@ import java.util.Objects;
  */
 public record DatetimeInput(
     ZoneId zone, DateOrder order, InstantSource clock, boolean standardSign) {
+  private static final Pattern UNITLESS = Pattern.compile("[-+\\s\\d.]+");
+
   /** The input with the SQL standard's reading of an interval's sign. */
   public DatetimeInput(ZoneId zone, DateOrder order, InstantSource clock) {
     this(zone, order, clock, true);
@@ -188,11 +191,19 @@ public record DatetimeInput(
     return named;
   }
 
-  /** A number without a unit counts the smallest whole unit of the type: months or days. */
+  /**
+   * A number without a unit counts months in an INTERVAL YEAR TO MONTH. It is refused in an
+   * INTERVAL DAY TO SECOND, which also stands for stored columns that were declared with any of its
+   * fields.
+   */
   private long interval(String text, DataType type) {
     boolean months = type.kind() == TypeKind.INTERVAL_MONTH;
     IntervalField unit = months ? IntervalField.MONTH : IntervalField.DAY;
     IntervalText interval = IntervalText.parse(text, unit, unit, standardSign);
+    if (!months && interval.dayTimeMicros() != 0 && UNITLESS.matcher(text).matches()) {
+      throw Errors.badDatetime(
+          SqlState.INVALID_DATETIME_FORMAT, text, type, "write its unit, as in '15 minutes'");
+    }
     if (months ? interval.dayTimeMicros() != 0 : interval.months() != 0) {
       throw Errors.badDatetime(
           SqlState.INVALID_DATETIME_FORMAT,

@@ -243,7 +243,15 @@ final class CastBinder {
                     : TypeResolver.interval(name),
                 false)
             : make.types().createSqlIntervalType(fields);
-    return coercion.cast(value, type, safe, place);
+    // The fields give a number in the text its unit, and the narrow types do not know them.
+    boolean needsFields = Casts.isText(from) && Casts.isInterval(TypeMapping.dataType(type));
+    return coercion.cast(
+        needsFields
+            ? coercion.cast(value, make.type(TypeResolver.interval(name), false), safe, place)
+            : value,
+        type,
+        safe,
+        place);
   }
 
   /**

@@ -79,7 +79,7 @@ public final class TypeResolver {
   }
 
   /** The same as PostgreSQL reads it, where {@code SECOND(n)} has n fractional digits. */
-  static DataType postgresInterval(IntervalTypeNameSpec name) {
+  public static DataType postgresInterval(IntervalTypeNameSpec name) {
     boolean seconds = name.qualifier().getStartUnit() == TimeUnit.SECOND && name.digits() < 0;
     return interval(
         name, seconds ? name.qualifier().getStartPrecisionPreservingDefault() : name.digits());

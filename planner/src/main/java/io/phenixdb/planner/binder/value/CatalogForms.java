@@ -21,6 +21,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
+import java.util.stream.Collectors;
 import org.apache.calcite.rel.type.RelDataType;
 import org.apache.calcite.rex.RexCall;
 import org.apache.calcite.rex.RexLiteral;
@@ -34,6 +35,11 @@ import org.jspecify.annotations.Nullable;
  * Functions that name an object of the catalog, which is looked up when they are bound. Stateless.
  */
 public final class CatalogForms {
+  // Each function needs one of these privileges on its sequence.
+  private static final List<Privilege> NEXTVAL = List.of(Privilege.USAGE, Privilege.UPDATE);
+  private static final List<Privilege> CURRVAL = List.of(Privilege.USAGE, Privilege.SELECT);
+  private static final List<Privilege> SETVAL = List.of(Privilege.UPDATE);
+
   private CatalogForms() {}
 
   static void addTo(Map<String, Form> forms) {
@@ -49,7 +55,7 @@ public final class CatalogForms {
                         .call(
                             SessionFunction.NEXTVAL_OF,
                             DataType.BIGINT,
-                            computedId(functions, call))));
+                            computedId(functions, call, NEXTVAL))));
     forms.put(
         "PG_PARTITION_ROOT",
         (functions, call) ->
@@ -203,7 +209,7 @@ public final class CatalogForms {
     return functions
         .make()
         .call(
-            new NextValueOperator(sequence(functions.context(), name, Privilege.UPDATE), type),
+            new NextValueOperator(sequence(functions.context(), name, NEXTVAL), type),
             type,
             List.of());
   }
@@ -215,35 +221,29 @@ public final class CatalogForms {
     if (RexLiteral.isNullLiteral(call.get(0))) {
       return functions.make().nullOf(DataType.BIGINT);
     }
+    List<Privilege> privileges = call.name().equals("CURRVAL") ? CURRVAL : SETVAL;
     List<RexNode> arguments = new ArrayList<>(call.arguments());
     arguments.set(
         0,
         name(call) instanceof SqlIdentifier name
-            ? functions
-                .make()
-                .integer(
-                    sequence(
-                            functions.context(),
-                            name,
-                            call.name().equals("CURRVAL") ? Privilege.SELECT : Privilege.UPDATE)
-                        .id())
-            : computedId(functions, call));
+            ? functions.make().integer(sequence(functions.context(), name, privileges).id())
+            : computedId(functions, call, privileges));
     return functions.declared(new Call(call.name(), arguments, call.place()));
   }
 
   /** The sequence of a name; 42P01 if there is none, 42501 if the user may not use it. */
   private static SequenceDefinition sequence(
-      PlanningContext context, SqlIdentifier name, Privilege besideUsage) {
+      PlanningContext context, SqlIdentifier name, List<Privilege> anyOf) {
     SequenceDefinition sequence = new CatalogNames(context).find(name, context.catalog()::sequence);
     if (sequence == null) {
       throw StatementErrors.at(
           name, SqlState.UNDEFINED_TABLE, "there is no sequence " + String.join(".", name.names));
     }
-    new AccessCheck(context).requireSequence(sequence, besideUsage);
+    new AccessCheck(context).requireSequence(sequence, anyOf);
     return sequence;
   }
 
-  private static RexNode computedId(Functions functions, Call call) {
+  private static RexNode computedId(Functions functions, Call call, List<Privilege> anyOf) {
     RexNode oid =
         functions
             .coercion()
@@ -257,7 +257,10 @@ public final class CatalogForms {
         .call(
             CatalogFunction.SEQUENCE_ID,
             DataType.BIGINT,
-            functions.coercion().convert(oid, DataType.BIGINT));
+            functions.coercion().convert(oid, DataType.BIGINT),
+            functions
+                .make()
+                .text(anyOf.stream().map(Privilege::name).collect(Collectors.joining(","))));
   }
 
   /**

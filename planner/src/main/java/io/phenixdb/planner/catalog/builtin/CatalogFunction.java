@@ -37,7 +37,7 @@ public enum CatalogFunction implements ScalarFunction {
   /** The {@code relfilenode} of a relation; NULL for one without storage. */
   PG_RELATION_FILENODE(about(takes(ANY), BIGINT)),
   /** The id of a sequence that the user may draw from. */
-  SEQUENCE_ID(about(takes(BIGINT), BIGINT).named("$SEQUENCE_ID").hidden()),
+  SEQUENCE_ID(about(takes(BIGINT, VARCHAR), BIGINT).named("$SEQUENCE_ID").hidden()),
   PG_GET_VIEWDEF(about(takes(ANY, ANY).requiring(1), VARCHAR)),
   PG_GET_PROPGRAPHDEF(about(takes(ANY), VARCHAR)),
   /** Arguments: the OID of a system table, that of an object in it, the number of a column or 0. */

@@ -21,6 +21,7 @@ import io.phenixdb.storage.catalog.access.SecuredObject;
 import io.phenixdb.storage.catalog.access.SecuredObject.Kind;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -210,17 +211,14 @@ public final class AccessCheck {
     requireGranted(Privilege.USAGE, SecuredObject.of(Kind.SERVER, server.id()), server.name());
   }
 
-  /**
-   * Refuses who has neither USAGE on a sequence nor another privilege.
-   *
-   * @param other SELECT to read it, UPDATE to change it
-   */
-  public void requireSequence(SequenceDefinition sequence, Privilege other) {
+  /** Refuses a user who has none of some privileges on a sequence. */
+  public void requireSequence(SequenceDefinition sequence, List<Privilege> anyOf) {
     SecuredObject object = SecuredObject.of(Kind.SEQUENCE, sequence.id());
     require(
-        access.has(user, Privilege.USAGE, object) || !access.has(user, other, object)
-            ? Privilege.USAGE
-            : other,
+        anyOf.stream()
+            .filter(privilege -> access.has(user, privilege, object))
+            .findFirst()
+            .orElse(anyOf.getFirst()),
         object,
         sequence.name().schema(),
         sequence.name());

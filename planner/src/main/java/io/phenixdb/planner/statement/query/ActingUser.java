@@ -12,6 +12,7 @@ import io.phenixdb.storage.catalog.TableDefinition;
 import io.phenixdb.storage.catalog.ViewDefinition;
 import io.phenixdb.storage.catalog.access.Privilege;
 import io.phenixdb.storage.catalog.access.SecuredObject;
+import java.util.List;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import org.apache.calcite.rel.RelNode;
@@ -260,7 +261,8 @@ final class ActingUser {
       if (sequence == null) {
         new AccessCheck(acting).requireView(view);
       } else {
-        new AccessCheck(acting).requireSequence(sequence, Privilege.SELECT);
+        new AccessCheck(acting)
+            .requireSequence(sequence, List.of(Privilege.USAGE, Privilege.SELECT));
       }
     }
 

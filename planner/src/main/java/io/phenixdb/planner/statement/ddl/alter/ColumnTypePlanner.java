@@ -1,6 +1,7 @@
 package io.phenixdb.planner.statement.ddl.alter;
 
 import io.phenixdb.parser.ddl.alter.SetColumnType;
+import io.phenixdb.parser.tree.Identifiers;
 import io.phenixdb.planner.logical.lookup.CatalogNames;
 import io.phenixdb.planner.statement.ddl.scope.DdlScope;
 import io.phenixdb.planner.statement.ddl.table.ColumnChanges;
@@ -27,6 +28,7 @@ import io.phenixdb.storage.catalog.TextIndexDefinition;
 import io.phenixdb.storage.catalog.TieringDefinition;
 import io.phenixdb.storage.catalog.VectorIndexDefinition;
 import io.phenixdb.storage.column.type.DataType;
+import io.phenixdb.storage.column.type.ExtendedKind;
 import io.phenixdb.storage.column.type.TypeKind;
 import io.phenixdb.storage.error.SqlState;
 import java.util.ArrayList;
@@ -182,10 +184,26 @@ record ColumnTypePlanner(DdlScope scope) {
     SqlNode using = set.using();
     if (using != null) {
       value = Calls.unqualified(using, draft.name.name());
+    } else if (!column.isGenerated() && isParsed(column.type(), type)) {
+      throw StatementErrors.at(
+          set,
+          SqlState.DATATYPE_MISMATCH,
+          "column \"%s\" cannot be cast automatically to type %s".formatted(column.name(), type),
+          "add USING %s::%s".formatted(Identifiers.text(column.name()), type));
     }
     alteration.fill(set, column.name(), value, null);
     int columnId = Math.toIntExact(ColumnPlanner.MAX_COLUMNS + scope.newId());
     draft.columns.set(ordinal, ColumnChanges.numbered(ColumnChanges.typed(column, type), columnId));
+  }
+
+  /** Whether a conversion reads values out of texts, and so loses their spelling. */
+  private static boolean isParsed(DataType from, DataType to) {
+    return from.component() instanceof DataType element && to.component() instanceof DataType other
+        ? isParsed(element, other)
+        : from.isCharacter()
+            && !to.isText()
+            && !to.is(ExtendedKind.CITEXT)
+            && from.kind() != to.kind();
   }
 
   /**

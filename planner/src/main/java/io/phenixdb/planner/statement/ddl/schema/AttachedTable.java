@@ -7,7 +7,11 @@ import io.phenixdb.storage.catalog.Catalog;
 import io.phenixdb.storage.catalog.CatalogChange;
 import io.phenixdb.storage.catalog.ColumnDefinition;
 import io.phenixdb.storage.catalog.Comment;
+import io.phenixdb.storage.catalog.ForeignKeyDefinition;
+import io.phenixdb.storage.catalog.IndexConstraint;
+import io.phenixdb.storage.catalog.IndexDefinition;
 import io.phenixdb.storage.catalog.Inheritance;
+import io.phenixdb.storage.catalog.KeyDefinition;
 import io.phenixdb.storage.catalog.PartialIndexKeys;
 import io.phenixdb.storage.catalog.Partitioning;
 import io.phenixdb.storage.catalog.Partitioning.Partition;
@@ -23,9 +27,9 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.stream.Collectors;
 import org.apache.calcite.sql.SqlNode;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Adapts the definition of a table that is attached as a partition. It keeps its order of columns,
@@ -108,7 +112,7 @@ record AttachedTable(DdlScope scope, TableDefinition table, PartitionedRelation 
 
   /**
    * Refuses a table with other columns (42804), and one whose data or behaviour would be lost
-   * (55000).
+   * (55000, or 0A000 for a constraint).
    */
   void requireFit(SqlNode place) {
     if (table.id() == parent.table().id()) {
@@ -154,6 +158,7 @@ record AttachedTable(DdlScope scope, TableDefinition table, PartitionedRelation 
             || catalog.tierPolicies().stream().anyMatch(policy -> policy.tableId() == table.id()),
         "its tiering rules",
         "SET TIERING NONE and DROP TIER POLICY");
+    requireConstraints(place);
   }
 
   private void refuse(SqlNode place, boolean has, String what, String remedy) {
@@ -166,30 +171,42 @@ record AttachedTable(DdlScope scope, TableDefinition table, PartitionedRelation 
     }
   }
 
-  /** A sentence about the constraints that the parent does not enforce; null without any. */
-  @Nullable String notice() {
-    Map<String, String> kept = constraints(parent.table());
-    List<String> lost =
-        constraints(table).entrySet().stream()
-            .filter(constraint -> !kept.containsValue(constraint.getValue()))
-            .map(Map.Entry::getKey)
-            .toList();
-    return lost.isEmpty()
-        ? null
-        : "a partition has the keys of "
-            + parent.name()
-            + " alone; dropped: "
-            + String.join(", ", lost);
+  /** Refuses a table with a constraint that the parent, which stores its rows, does not enforce. */
+  private void requireConstraints(SqlNode place) {
+    Map<String, List<Object>> kept = constraints(parent.table());
+    constraints(table)
+        .forEach((name, demands) -> {
+          if (!kept.containsValue(demands)) {
+            throw StatementErrors.unsupported(
+                place,
+                "table %s would lose its constraint %s as a partition of %s"
+                    .formatted(table.name(), name, parent.name()),
+                "give the partitioned table the same constraint, or drop it first");
+          }
+        });
   }
 
-  /** What each constraint demands, by its name. */
-  private static Map<String, String> constraints(TableDefinition of) {
-    Map<String, String> all = new LinkedHashMap<>();
-    of.keys().forEach(key -> all.put(key.name(), "UNIQUE " + titles(of, key.columns())));
-    of.foreignKeys()
-        .forEach(key ->
-            all.put(key.name(), titles(of, key.columns()) + " TO " + key.referencedTableId()));
-
+  /** What each key, exclusion constraint and foreign key demands, by its name. */
+  private Map<String, List<Object>> constraints(TableDefinition of) {
+    Map<String, List<Object>> all = new LinkedHashMap<>();
+    for (KeyDefinition key : of.uniqueKeys()) {
+      all.put(key.name(), List.of(Set.copyOf(titles(of, key.columns())), key.nullsNotDistinct()));
+    }
+    for (IndexDefinition index : scope.catalog().indexesOf(of.id())) {
+      if (index.constraint() instanceof IndexConstraint constraint) {
+        all.put(index.name().name(), List.of(titles(of, index.columns()), constraint));
+      }
+    }
+    for (ForeignKeyDefinition key : of.foreignKeys()) {
+      all.put(
+          key.name(),
+          List.of(
+              titles(of, key.columns()),
+              key.referencedTableId(),
+              key.referencedColumns(),
+              key.onDelete(),
+              key.onUpdate()));
+    }
     return all;
   }
 

@@ -212,7 +212,7 @@ public final class PartitionPlanner {
                   strays(other, computed, committed).stream()
                       .map(query -> StatementTree.of(query.build()))
                       .toList()),
-              new Command.ChangeCatalog(statement.title(), kept, attached.notice()));
+              new Command.ChangeCatalog(statement.title(), kept, null));
         });
   }
 

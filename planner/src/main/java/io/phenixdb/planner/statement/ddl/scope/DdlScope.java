@@ -1,5 +1,7 @@
 package io.phenixdb.planner.statement.ddl.scope;
 
+import io.phenixdb.parser.type.IntervalTypeNameSpec;
+import io.phenixdb.planner.binder.expression.TypeResolver;
 import io.phenixdb.planner.catalog.context.PlanningContext;
 import io.phenixdb.planner.logical.lookup.CatalogNames;
 import io.phenixdb.planner.plan.command.Command;
@@ -17,14 +19,18 @@ import io.phenixdb.storage.catalog.TableDefinition;
 import io.phenixdb.storage.column.type.DataType;
 import io.phenixdb.storage.error.SqlState;
 import java.util.List;
+import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Stream;
+import org.apache.calcite.avatica.util.TimeUnitRange;
 import org.apache.calcite.sql.SqlCall;
+import org.apache.calcite.sql.SqlCollectionTypeNameSpec;
 import org.apache.calcite.sql.SqlDataTypeSpec;
 import org.apache.calcite.sql.SqlDynamicParam;
 import org.apache.calcite.sql.SqlIdentifier;
 import org.apache.calcite.sql.SqlKind;
 import org.apache.calcite.sql.SqlNode;
+import org.apache.calcite.sql.SqlTypeNameSpec;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -33,6 +39,9 @@ import org.jspecify.annotations.Nullable;
  * @param names lookup of names
  */
 public record DdlScope(PlanningContext context, QueryPlanning queries, CatalogNames names) {
+
+  private static final Set<TimeUnitRange> NARROW_INTERVALS =
+      Set.of(TimeUnitRange.DAY_TO_SECOND, TimeUnitRange.YEAR_TO_MONTH, TimeUnitRange.MONTH);
 
   /** The scope of a statement. */
   public static DdlScope of(PlanningContext context, QueryPlanning queries) {
@@ -103,7 +112,23 @@ public record DdlScope(PlanningContext context, QueryPlanning queries, CatalogNa
 
   /** The type of a new column, domain or attribute. */
   public DataType storedType(SqlDataTypeSpec written) {
-    return queries().type(written).storable();
+    return withFields(queries().type(written).storable(), written.getTypeNameSpec());
+  }
+
+  /**
+   * An interval type that keeps the fields of its name, which give the text {@code '15'} its unit.
+   * The narrow types serve the names whose fields they have.
+   */
+  private static DataType withFields(DataType type, SqlTypeNameSpec name) {
+    if (name instanceof SqlCollectionTypeNameSpec array
+        && type.component() instanceof DataType element) {
+      DataType exact = withFields(element, array.getElementTypeName());
+      return exact.equals(element) ? type : DataType.array(exact);
+    }
+    return name instanceof IntervalTypeNameSpec interval
+            && !NARROW_INTERVALS.contains(interval.qualifier().timeUnitRange)
+        ? TypeResolver.postgresInterval(interval)
+        : type;
   }
 
   /** The id of the domain that a type names, or that its elements are of; else 0. */
