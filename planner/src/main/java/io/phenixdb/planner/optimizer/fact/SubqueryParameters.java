@@ -27,6 +27,10 @@ public final class SubqueryParameters {
   private static final int FIRST = 1 << 20;
 
   private final List<RexSubQuery> subqueries = new ArrayList<>();
+
+  /** Equal subqueries share a parameter, so that expressions over them are equal too. */
+  private final Map<RexSubQuery, RexNode> repeatable = new HashMap<>();
+
   private final Map<Integer, Expression> lowered = new HashMap<>();
 
   /** Whether a parameter stands for a subquery. */
@@ -84,7 +88,9 @@ public final class SubqueryParameters {
               // Those in its operands and in its plan may be.
               return ((RexSubQuery) super.visitSubQuery(subquery)).clone(extract(subquery.rel));
             }
-            return add(subquery, subquery.getType());
+            return Dependence.isVolatile(subquery.rel)
+                ? add(subquery, subquery.getType())
+                : repeatable.computeIfAbsent(subquery, _ -> add(subquery, subquery.getType()));
           }
         };
     return Rewrites.everywhere(plan, extractor);
