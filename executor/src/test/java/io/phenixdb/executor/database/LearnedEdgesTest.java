@@ -13,6 +13,7 @@ import io.phenixdb.executor.session.Session;
 import io.phenixdb.storage.engine.Durability;
 import io.phenixdb.storage.engine.OperationOptions;
 import io.phenixdb.storage.engine.StorageOptions;
+import io.phenixdb.storage.error.SqlState;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -21,6 +22,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneId;
 import java.time.ZoneOffset;
+import java.util.Arrays;
 import java.util.List;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -29,6 +31,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Edges whose probabilities are learned, from reads to answers; the learner is called by hand. */
 class LearnedEdgesTest {
@@ -341,5 +345,64 @@ class LearnedEdgesTest {
     read(1, 4);
     assertEquals(0, database.engine().learnFromReads());
     assertEquals(learned, probability(1, 4), 1e-4);
+  }
+
+  private List<Object> percentsFromOne() {
+    return rows(
+            session,
+            "SELECT CAST(ROUND(100 * p) AS INT) FROM GRAPH_TABLE (memory MATCH (x WHERE x.id = 1)-[e]->(y) COLUMNS (y.id, EDGE_PROBABILITY(e) AS p)) ORDER BY id")
+        .stream()
+        .map(List::getFirst)
+        .toList();
+  }
+
+  private void hideFromTenant(String table, String visible) {
+    run(session, "CREATE USER me SUPERUSER");
+    run(session, "CREATE ROLE tenant");
+    run(session, "GRANT SELECT ON note, knows TO tenant");
+    run(session, "GRANT SELECT ON PROPERTY GRAPH memory TO tenant");
+    run(session, "CREATE POLICY own ON %s USING (%s)".formatted(table, visible));
+    run(session, "ALTER TABLE " + table + " ENABLE ROW LEVEL SECURITY");
+    run(session, "SET ROLE tenant");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "note, id <> 3",
+    "knows, b <> 3",
+    "note, id NOT IN (SELECT b FROM knows WHERE a = 2)"
+  })
+  void probabilitiesTellNothingOfHiddenEdgesOrOfOthersReads(String table, String visible) {
+    create();
+    read(1, 2, 1, 2, 1, 3);
+    assertTrue(database.engine().learnFromReads() > 0);
+    hideFromTenant(table, visible);
+    assertEquals(List.of(50, 50), percentsFromOne());
+    assertEquals(
+        Arrays.asList(null, null),
+        rows(session, "TRAVERSE memory FROM 1 DEPTH 2").stream().map(row -> row.get(2)).toList());
+    Sessions.assertState(
+        SqlState.FEATURE_NOT_SUPPORTED,
+        () ->
+            rows(
+                session,
+                "SELECT * FROM GRAPH_TABLE (memory MATCH ANY CHEAPEST (x WHERE x.id = 1)-[e COST -LN(EDGE_PROBABILITY(e))]->{1,2}(y) COLUMNS (y.id))"));
+    assertEquals(
+        1,
+        rows(
+                session,
+                "SELECT DISTINCT activation FROM TABLE(SPREAD_ACTIVATION(GRAPH => 'memory', SEEDS => ARRAY[1], THRESHOLD => 0)) WHERE id IN (2, 4)")
+            .size());
+  }
+
+  @Test
+  void readsUnderRowSecurityTrainNothing() {
+    create();
+    hideFromTenant("note", "id = 5");
+    assertEquals(List.of(), rows(session, "SELECT body FROM note WHERE id IN (1, 3)"));
+    assertEquals(0, database.engine().learnFromReads());
+    run(session, "RESET ROLE");
+    run(session, "ALTER TABLE note DISABLE ROW LEVEL SECURITY");
+    assertEquals(List.of(33, 33, 33), percentsFromOne());
   }
 }

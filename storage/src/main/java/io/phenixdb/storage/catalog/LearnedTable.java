@@ -2,6 +2,7 @@ package io.phenixdb.storage.catalog;
 
 import io.phenixdb.storage.column.type.DataType;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The table in which an engine keeps what it has learned of the edges of an edge table: a row for
@@ -35,6 +36,16 @@ public final class LearnedTable {
   public static final int MONTH = 6;
 
   private LearnedTable() {}
+
+  /** The table with an id, or null if it is gone or its graph does not learn in a catalog. */
+  public static @Nullable TableDefinition inUse(long tableId, Catalog catalog) {
+    return catalog.graphs().values().stream()
+            .filter(graph ->
+                graph.edgeTables().stream().anyMatch(edges -> edges.learnedTableId() == tableId))
+            .allMatch(graph -> graph.learnsIn(catalog))
+        ? catalog.table(tableId)
+        : null;
+  }
 
   /** The definition for an edge table whose probabilities are learned. */
   public static TableDefinition of(

@@ -226,4 +226,14 @@ public record PropertyGraphDefinition(
         .flatMap(i -> Stream.of(new EdgeEnd(this, i, true), new EdgeEnd(this, i, false)))
         .toList();
   }
+
+  /**
+   * Whether it learns from reads and applies what it has learned. Under row security it does
+   * neither, because the counts would carry one user's reads to another.
+   */
+  public boolean learnsIn(Catalog catalog) {
+    return edgeTables.stream().anyMatch(EdgeTable::isLearned)
+        && tableIds().stream()
+            .noneMatch(tableId -> catalog.rowPolicies().security(tableId).enabled());
+  }
 }

@@ -3,6 +3,7 @@ package io.phenixdb.storage.shard;
 import static java.util.Objects.requireNonNull;
 
 import io.phenixdb.storage.catalog.Catalog;
+import io.phenixdb.storage.catalog.LearnedTable;
 import io.phenixdb.storage.catalog.PropertyGraphDefinition;
 import io.phenixdb.storage.catalog.TableDefinition;
 import io.phenixdb.storage.engine.read.GraphReader;
@@ -12,6 +13,7 @@ import io.phenixdb.storage.engine.read.UncommittedRows;
 import io.phenixdb.storage.engine.spi.DerivedIndexFactory;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import org.jspecify.annotations.Nullable;
 
 /** This node's {@link GatheredGraph} for each graph whose tables are elsewhere. Thread-safe. */
 final class GatheredGraphs {
@@ -53,8 +55,9 @@ final class GatheredGraphs {
     }
 
     @Override
-    public TableReader learnedReader(long tableId) {
-      return transaction.branches().on(0).operations().learned(table(tableId));
+    public @Nullable TableReader learnedReader(long tableId) {
+      TableDefinition table = LearnedTable.inUse(tableId, transaction.catalog());
+      return table == null ? null : transaction.branches().on(0).operations().learned(table);
     }
 
     @Override

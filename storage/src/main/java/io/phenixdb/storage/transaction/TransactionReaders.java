@@ -1,5 +1,6 @@
 package io.phenixdb.storage.transaction;
 
+import io.phenixdb.storage.catalog.LearnedTable;
 import io.phenixdb.storage.catalog.TableDefinition;
 import io.phenixdb.storage.engine.IsolationLevel;
 import io.phenixdb.storage.engine.read.OwnRowIndex;
@@ -113,7 +114,7 @@ final class TransactionReaders implements RowSource {
 
   @Override
   public @Nullable TableReader learnedReader(long tableId) {
-    TableDefinition table = transaction.writeSet().catalog().table(tableId);
+    TableDefinition table = LearnedTable.inUse(tableId, transaction.writeSet().catalog());
     return table == null ? null : of(table);
   }
 

@@ -7,7 +7,9 @@ import io.phenixdb.planner.binder.scope.Relation;
 import io.phenixdb.planner.plan.physical.ColumnPositions;
 import io.phenixdb.planner.plan.physical.Expression;
 import io.phenixdb.planner.plan.physical.PathSpecification.Step;
+import io.phenixdb.planner.syntax.Calls;
 import io.phenixdb.planner.syntax.Trees;
+import io.phenixdb.planner.syntax.error.StatementErrors;
 import io.phenixdb.storage.catalog.TableDefinition;
 import io.phenixdb.storage.engine.read.ScanRequest;
 import java.util.ArrayList;
@@ -18,6 +20,7 @@ import org.apache.calcite.rel.core.JoinRelType;
 import org.apache.calcite.rel.logical.LogicalFilter;
 import org.apache.calcite.rex.RexInputRef;
 import org.apache.calcite.rex.RexNode;
+import org.apache.calcite.sql.SqlKind;
 import org.apache.calcite.sql.SqlNode;
 import org.apache.calcite.util.ImmutableBitSet;
 
@@ -126,6 +129,13 @@ record ElementExpression(
       PatternContext context, PatternValue value, int position, List<Integer> columns) {
     ElementVariable element = requireNonNull(value.element());
     TableDefinition table = context.tables().table(element.kind, position);
+    if (Calls.anyIn(value.in(position), call -> call.isA(SqlKind.QUERY))) {
+      // No other value of an element is a query.
+      throw StatementErrors.unsupported(
+          null,
+          "EDGE_PROBABILITY is not supported in a search or an algorithm where row policies apply",
+          "use it on the edges of a pattern of fixed length");
+    }
     Expression planned = context.planning().expression(value.in(position), table, element.name);
     if (!planned.type().equals(value.type())) {
       planned =

@@ -80,7 +80,9 @@ record VariableFunctions(PatternContext context, PatternScope variables) {
         .of(
             edge,
             "probability",
-            (alias, table) -> names.probability(context.tables().graph(), table, alias),
+            (alias, table) ->
+                names.probability(
+                    context.tables().graph(), table, alias, context.binder().relations().context()),
             call);
   }
 

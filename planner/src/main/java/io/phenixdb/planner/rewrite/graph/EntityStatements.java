@@ -135,7 +135,8 @@ public final class EntityStatements {
     if (vertices(near).tableId() == table.id() && mayRead(edgeRows) && mayRead(neighbours)) {
       SqlNode probability =
           edges.isLearned()
-              ? new Names(statement.getParserPosition()).probability(graph, near.edgeTable(), "e")
+              ? new Names(statement.getParserPosition())
+                  .probability(graph, near.edgeTable(), "e", context)
               : null;
       parts.add(
           part(
@@ -243,7 +244,9 @@ public final class EntityStatements {
           depth, SqlState.INVALID_ARGUMENT, "the depth must be between 1 and " + MAX_DEPTH);
     }
     List<String> key = keyProperties(graph.vertexTables().getFirst());
-    boolean learned = graph.edgeTables().stream().allMatch(EdgeTable::isLearned);
+    boolean learned =
+        graph.learnsIn(context.catalog())
+            && graph.edgeTables().stream().allMatch(EdgeTable::isLearned);
     // The likeliest path has the least sum of negative logarithms.
     SqlNode cost = learned ? negated(call("LN", call("EDGE_PROBABILITY", name("e")))) : null;
     PathPattern path =

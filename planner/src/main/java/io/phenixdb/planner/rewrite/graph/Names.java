@@ -1,5 +1,6 @@
 package io.phenixdb.planner.rewrite.graph;
 
+import io.phenixdb.planner.catalog.context.PlanningContext;
 import io.phenixdb.planner.logical.operator.ProbabilityCall;
 import io.phenixdb.planner.logical.table.HiddenColumns;
 import io.phenixdb.planner.syntax.Trees;
@@ -52,7 +53,8 @@ public record Names(SqlParserPos position) {
   }
 
   /** How likely an edge of a graph's edge table is to lead on. */
-  public SqlNode probability(PropertyGraphDefinition graph, int edgeTable, String alias) {
+  public SqlNode probability(
+      PropertyGraphDefinition graph, int edgeTable, String alias, PlanningContext context) {
     if (graph.unindexed()) {
       throw StatementErrors.at(
           position,
@@ -60,7 +62,10 @@ public record Names(SqlParserPos position) {
           "EDGE_PROBABILITY needs the present state of an indexed graph",
           null);
     }
-    return new ProbabilityCall(graph, edgeTable)
-        .createCall(position, name(alias, HiddenColumns.ROW_ID));
+    VisibleShare share = new VisibleShare(graph, edgeTable, context);
+    return share.mayHideEdges()
+        ? share.of(alias)
+        : new ProbabilityCall(graph, edgeTable)
+            .createCall(position, name(alias, HiddenColumns.ROW_ID));
   }
 }

@@ -117,9 +117,7 @@ public final class EdgeLearner implements AutoCloseable {
   }
 
   private static List<PropertyGraphDefinition> learnedGraphs(Catalog catalog) {
-    return catalog.graphs().values().stream()
-        .filter(graph -> graph.edgeTables().stream().anyMatch(EdgeTable::isLearned))
-        .toList();
+    return catalog.graphs().values().stream().filter(graph -> graph.learnsIn(catalog)).toList();
   }
 
   /** Finds the edges that were used since the last time. */

@@ -15,7 +15,7 @@ public interface RowSource {
 
   /**
    * The {@link io.phenixdb.storage.catalog.LearnedTable} with an id under the transaction, or null
-   * when there is none. What is learned meanwhile is no reason for a serializable transaction to
+   * when none is in use. What is learned meanwhile is no reason for a serializable transaction to
    * fail.
    */
   default @Nullable TableReader learnedReader(long tableId) {
