@@ -114,8 +114,11 @@ final class Definition {
 
   /** An older node would ignore the options, so all nodes then build the index as that does. */
   private TextIndexDefinition forAllNodes(TextIndexDefinition index) {
-    if (index.options() == null || !change().reachesNodesBefore(TextOptions.REVISION)) {
+    if (index.options() == null || !change().reachesNodesBefore(TextOptions.MARKUP_REVISION)) {
       return index;
+    }
+    if (!change().reachesNodesBefore(TextOptions.REVISION)) {
+      return index.withOptions(index.options().keepingMarkup(false));
     }
     if (!index.options().equals(TextOptions.DEFAULT)) {
       throw Errors.notSupported(

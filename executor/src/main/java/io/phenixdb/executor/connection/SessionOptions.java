@@ -12,6 +12,7 @@ import io.phenixdb.executor.setting.SystemSetting;
 import io.phenixdb.executor.setting.Timeouts;
 import io.phenixdb.executor.value.TimeZones;
 import io.phenixdb.executor.value.codec.DateStyle;
+import io.phenixdb.planner.catalog.context.ExactSearch;
 import io.phenixdb.storage.catalog.Dialect;
 import io.phenixdb.storage.catalog.access.PredefinedRole;
 import io.phenixdb.storage.engine.Durability;
@@ -144,10 +145,17 @@ final class SessionOptions {
     preparer.setStyledDates(DateStyle.DEFAULT.with(style).format() != DateStyle.Format.ISO);
   }
 
+  private void chooseExactSearch() {
+    preparer.setExactSearch(
+        get(SettingDefinition.ENABLE_INDEXSCAN).equals("off")
+            ? ExactSearch.ON
+            : ExactSearch.valueOf(get(SettingDefinition.EXACT_SEARCH).toUpperCase(Locale.ROOT)));
+  }
+
   private void takeUp() {
     preparer.setOptimizer(settings.optimizer());
     styleDates(get(SettingDefinition.DATE_STYLE));
-    preparer.setExactSearch(get(SettingDefinition.EXACT_SEARCH).equals("on"));
+    chooseExactSearch();
     if (!ownDurability) {
       setDurability(defaultOf(SettingDefinition.of(SettingDefinition.SYNCHRONOUS_COMMIT)));
     }
@@ -467,7 +475,8 @@ final class SessionOptions {
           SettingDefinition.VERIFICATION,
           SettingDefinition.VERIFICATION_SEED ->
           preparer.setOptimizer(settings.optimizer());
-      case SettingDefinition.EXACT_SEARCH -> preparer.setExactSearch(on);
+      case SettingDefinition.EXACT_SEARCH, SettingDefinition.ENABLE_INDEXSCAN ->
+          chooseExactSearch();
       case SettingDefinition.ROW_SECURITY -> preparer.setRowSecurity(on);
       case SettingDefinition.DATE_STYLE -> styleDates(value);
       case SettingDefinition.CATALOG_NAMES -> preparer.setDialect(SettingDefinition.dialect(value));

@@ -11,6 +11,7 @@ import io.phenixdb.planner.cache.literal.LiteralTemplate;
 import io.phenixdb.planner.cache.literal.TemplatePlan;
 import io.phenixdb.planner.cache.parameter.ParameterCasts;
 import io.phenixdb.planner.cache.parameter.ParameterUse;
+import io.phenixdb.planner.catalog.context.ExactSearch;
 import io.phenixdb.planner.catalog.context.GeneratedKeys;
 import io.phenixdb.planner.catalog.context.OptimizerSettings;
 import io.phenixdb.planner.catalog.context.PlanningContext;
@@ -76,7 +77,7 @@ final class StatementPreparer {
   private List<String> laterSchemas = List.of();
   private PreparedPlan.Epoch epoch;
   private OptimizerSettings optimizer = OptimizerSettings.DEFAULT;
-  private boolean exactSearch;
+  private ExactSearch exactSearch = ExactSearch.OFF;
   private Dialect dialect = Dialect.STANDARD;
   private boolean externalAccess = true;
   private boolean rowSecurity = true;
@@ -449,10 +450,10 @@ final class StatementPreparer {
     }
   }
 
-  /** Sets whether only plain nearest-neighbour queries may be approximate. */
-  void setExactSearch(boolean on) {
-    if (exactSearch != on) {
-      exactSearch = on;
+  /** Sets which vector searches are exact. */
+  void setExactSearch(ExactSearch wanted) {
+    if (exactSearch != wanted) {
+      exactSearch = wanted;
       clear();
     }
   }

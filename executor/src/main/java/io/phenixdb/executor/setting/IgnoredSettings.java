@@ -13,7 +13,7 @@ final class IgnoredSettings {
       default_toast_compression=pglz default_with_oids=off effective_cache_size=4GB
       effective_io_concurrency=1 enable_async_append=on enable_bitmapscan=on enable_gathermerge=on
       enable_hashagg=on enable_hashjoin=on enable_incremental_sort=on enable_indexonlyscan=on
-      enable_indexscan=on enable_material=on enable_memoize=on enable_mergejoin=on
+      enable_material=on enable_memoize=on enable_mergejoin=on
       enable_nestloop=on enable_parallel_append=on enable_parallel_hash=on
       enable_partition_pruning=on enable_partitionwise_aggregate=off enable_partitionwise_join=off
       enable_seqscan=on enable_sort=on enable_tidscan=on escape_string_warning=on

@@ -24,7 +24,7 @@ public final class SessionDefaults {
             SettingDefinition.SYNCHRONOUS_COMMIT,
             durability.name().toLowerCase(Locale.ROOT),
             SettingDefinition.EXACT_SEARCH,
-            exactSearch ? "on" : "off",
+            exactSearch ? "nested" : "off",
             SettingDefinition.VERIFICATION,
             property("phenix.verification", SettingDefinition.VERIFICATION),
             SettingDefinition.VERIFICATION_SEED,

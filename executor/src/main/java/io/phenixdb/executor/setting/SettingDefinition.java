@@ -76,6 +76,7 @@ public record SettingDefinition(
   public static final String VERIFICATION = "verification";
   public static final String VERIFICATION_SEED = "verification_seed";
   public static final String EXACT_SEARCH = "exact_search";
+  public static final String ENABLE_INDEXSCAN = "enable_indexscan";
   public static final String ENABLE_EXTERNAL_ACCESS = "enable_external_access";
   public static final String MAX_PARALLEL_WORKERS = "max_parallel_workers";
   public static final String REQUIRE_LEADER = "require_leader";
@@ -275,8 +276,13 @@ public record SettingDefinition(
         new SettingDefinition(
             EXACT_SEARCH,
             "off",
-            "Whether vector searches below joins or groups, or with other sort keys, stay exact.",
-            bool(EXACT_SEARCH)),
+            "Whether vector searches are exact; with nested, only those inside larger queries.",
+            SettingDefinition::exactSearch),
+        new SettingDefinition(
+            ENABLE_INDEXSCAN,
+            "on",
+            "When off, vector searches are exact, as with pgvector. Other indexes are still used.",
+            bool(ENABLE_INDEXSCAN)),
         new SettingDefinition(
             ENABLE_EXTERNAL_ACCESS,
             "on",
@@ -452,6 +458,16 @@ public record SettingDefinition(
       }
       throw invalid(name, given, "on, off");
     };
+  }
+
+  private static String exactSearch(String given) {
+    if (given.equalsIgnoreCase("nested")) {
+      return "nested";
+    }
+    if (onOrOff(given) instanceof String value) {
+      return value;
+    }
+    throw invalid(EXACT_SEARCH, given, "on, off, nested");
   }
 
   /** A Boolean as SHOW prints it; null for any other value. */

@@ -3,6 +3,7 @@ package io.phenixdb.planner.cache;
 import com.github.benmanes.caffeine.cache.Cache;
 import io.phenixdb.planner.cache.literal.LiteralTemplate;
 import io.phenixdb.planner.cache.literal.TemplatePlan;
+import io.phenixdb.planner.catalog.context.ExactSearch;
 import io.phenixdb.planner.catalog.context.GeneratedKeys;
 import io.phenixdb.planner.catalog.context.OptimizerSettings;
 import io.phenixdb.planner.catalog.context.PlanningContext;
@@ -51,7 +52,7 @@ public final class PlanCache {
       long statisticsVersion,
       Corrections corrections,
       OptimizerSettings optimizer,
-      boolean exactSearch,
+      ExactSearch exactSearch,
       Dialect dialect,
       boolean externalAccess,
       boolean rowSecurity,

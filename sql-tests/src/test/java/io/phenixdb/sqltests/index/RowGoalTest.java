@@ -52,7 +52,7 @@ class RowGoalTest {
 
   @AfterEach
   void resetSession() throws SQLException {
-    Sql.execute(connection, "RESET ROLE;\nRESET exact_search");
+    Sql.execute(connection, "RESET ROLE;\nRESET exact_search;\nRESET enable_indexscan");
   }
 
   @AfterAll
@@ -268,7 +268,7 @@ class RowGoalTest {
     String sql = JOINED + ", (" + row + ") q (v) ORDER BY 1 - (e <-> v) DESC, c.id LIMIT 5";
     assertReadsFew(sql);
     Sql.execute(connection, "SET exact_search = on");
-    assertTrue(checked(sql).contains("because exact_search is on"));
+    assertTrue(checked(sql).contains("asks for exact searches"));
   }
 
   @Test
@@ -428,9 +428,9 @@ class RowGoalTest {
   @Test
   void aSettingKeepsAllButPlainSearchesExact() throws SQLException {
     assertTrue(checked(JOINED + NEAREST).contains("accuracy 99"));
-    Sql.execute(connection, "SET exact_search = on");
+    Sql.execute(connection, "SET exact_search = nested");
     String plan = checked(JOINED + NEAREST);
-    assertTrue(plan.contains("because exact_search is on") && !plan.contains("VectorSearch"), plan);
+    assertTrue(plan.contains("asks for exact searches") && !plan.contains("VectorSearch"), plan);
     assertTrue(checked("SELECT id FROM chunk" + NEAREST).contains("accuracy 99"));
   }
 
@@ -475,5 +475,68 @@ class RowGoalTest {
       String plan = Sql.analyzed(connection, sql);
       assertTrue(Sql.rowsRead(plan) < FEW_ROWS, plan);
     }
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"exact_search = on", "enable_indexscan = off"})
+  void aSettingMakesEverySearchExact(String setting) throws SQLException {
+    List<String> searches =
+        List.of(
+            "SELECT id FROM chunk" + NEAREST,
+            "SELECT id FROM chunk WHERE kind = 1" + NEAREST,
+            "SELECT id FROM chunk ORDER BY e <-> '[3,4,5]' FETCH APPROX FIRST 5 ROWS ONLY",
+            JOINED + NEAREST,
+            "SELECT id, rank() OVER (ORDER BY e <-> '[3,4,5]') FROM chunk" + NEAREST,
+            "SELECT n.id FROM chunk q, LATERAL (SELECT id FROM chunk ORDER BY e <-> q.e LIMIT 3) n WHERE q.id < 3",
+            "SELECT id FROM chunk ORDER BY HYBRID_RANK(e <-> '[3,4,5]', MATCH (body) AGAINST ('w7')) DESC LIMIT 5");
+    for (String sql : searches) {
+      assertTrue(Sql.rows(connection, "EXPLAIN " + sql).toString().contains("accuracy 99"), sql);
+      Sql.execute(connection, "BEGIN;\nSET LOCAL " + setting);
+      assertFalse(Sql.rows(connection, "EXPLAIN " + sql).toString().contains("accuracy 99"), sql);
+      Sql.execute(connection, "COMMIT");
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "SELECT id, rank() OVER (ORDER BY e <-> $V) FROM chunk ORDER BY e <-> $V LIMIT 20",
+        "SELECT id, rank() OVER (ORDER BY e <-> $V) FROM chunk ORDER BY e <-> $V, id LIMIT 5 OFFSET 7",
+        "SELECT id, row_number() OVER (ORDER BY e <-> $V, id) AS n FROM chunk WHERE doc < 50 ORDER BY n LIMIT 5 OFFSET 2",
+        "SELECT id, rank() OVER (ORDER BY e <-> $V) AS r, dense_rank() OVER (ORDER BY e <-> $V) FROM chunk ORDER BY r, id LIMIT 9",
+        "SELECT id, rank() OVER (ORDER BY 1 - (e <-> $V) DESC) FROM chunk ORDER BY 1 - (e <-> $V) DESC LIMIT 5",
+        "SELECT c.id, rank() OVER (ORDER BY e <-> $V) FROM chunk c JOIN doc d ON d.id = c.doc ORDER BY e <-> $V LIMIT 5",
+        "SELECT max(r) FROM (SELECT rank() OVER (ORDER BY e <-> $V) AS r FROM chunk ORDER BY e <-> $V LIMIT 20) s",
+        "WITH near AS (SELECT id, rank() OVER (ORDER BY e <-> $V) AS r FROM chunk ORDER BY e <-> $V LIMIT 20),"
+            + " found AS (SELECT id, rank() OVER (ORDER BY MATCH (body) AGAINST ('w7') DESC) AS r FROM chunk WHERE MATCH (body) AGAINST ('w7') ORDER BY MATCH (body) AGAINST ('w7') DESC LIMIT 20)"
+            + " SELECT coalesce(near.id, found.id) AS id, coalesce(1.0 / (60 + near.r), 0) + coalesce(1.0 / (60 + found.r), 0) AS score FROM near FULL JOIN found ON near.id = found.id ORDER BY score DESC, id LIMIT 5"
+      })
+  void aRankInTheOrderOfASearchNeedsItsFirstRowsAlone(String sql) throws SQLException {
+    for (String vector :
+        List.of("'[3,4,5]'", "(SELECT e FROM chunk WHERE id = 77)", "?", "CAST(? AS vector)")) {
+      String query = sql.replace("$V", vector);
+      assertReadsFew(
+          query, query.chars().filter(letter -> letter == '?').mapToObj(_ -> "[3,4,5]").toArray());
+    }
+  }
+
+  @Test
+  void theRanksOfAPageCountTheRowsBeforeIt() throws SQLException {
+    String sql =
+        "SELECT id, rank() OVER (ORDER BY e <-> '[3,4,5]') FROM chunk ORDER BY 2, id LIMIT ? OFFSET ?";
+    assertReadsFew(sql, 3, 10);
+    assertReadsFew(sql, 3, null);
+    assertEquals(2, Sql.rows(connection, sql, null, 15_998).size());
+    assertEquals(
+        2,
+        Sql.rows(connection, sql.replace("? OFFSET ?", Long.MAX_VALUE + " OFFSET 15998")).size());
+  }
+
+  @Test
+  void aRankByAnotherVectorThanTheSearchCountsAllRows() throws SQLException {
+    String sql = "SELECT id, rank() OVER (ORDER BY e <-> %s) FROM chunk ORDER BY e <-> %s LIMIT 3";
+    assertEquals(
+        Sql.rows(connection, sql.formatted("'[30,4,5]'", "'[3,4,5]'")),
+        Sql.rows(connection, sql.formatted("?", "?"), "[30,4,5]", "[3,4,5]"));
   }
 }

@@ -39,7 +39,7 @@ class ThirdReleaseDataTest {
       SELECT surname FROM post JOIN person ON author = login ORDER BY id => Zander Ärger
       SELECT id, (r.at).town, booked, net, twice FROM room r => 1|Graz|[1,5)|192.0.2.1/24|-3.0
       SELECT id FROM note => 1
-      SHOW exact_search => on
+      SHOW exact_search => nested
       SELECT code FROM country ORDER BY code => AT NZ
       """;
   private static final Map<String, String> VIOLATIONS =

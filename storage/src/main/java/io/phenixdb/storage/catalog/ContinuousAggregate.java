@@ -1,5 +1,6 @@
 package io.phenixdb.storage.catalog;
 
+import io.phenixdb.storage.runtime.protocol.NotSent;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -24,7 +25,7 @@ public record ContinuousAggregate(
     List<AdditiveColumn> additive,
     long everyMicros,
     @Nullable Age finalAfter,
-    boolean keepsFinalBuckets) {
+    @NotSent boolean keepsFinalBuckets) {
 
   public ContinuousAggregate {
     sources = List.copyOf(sources);

@@ -1,6 +1,7 @@
 package io.phenixdb.storage.catalog;
 
 import io.phenixdb.storage.column.type.DataType;
+import io.phenixdb.storage.runtime.protocol.NotSent;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -21,7 +22,7 @@ public record SystemVersioning(
     int startColumnId,
     int endColumnId,
     List<TieringDefinition.Step> ages,
-    long completeSince) {
+    @NotSent long completeSince) {
   /** The start of a history that has all versions of its table. */
   public static final long ALWAYS = Long.MIN_VALUE;
 

@@ -1,5 +1,6 @@
 package io.phenixdb.storage.catalog;
 
+import io.phenixdb.storage.runtime.protocol.NotSent;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
@@ -42,7 +43,7 @@ public record TableDefinition(
     @Nullable Partitioning partitioning,
     @Nullable Lineage lineage,
     @Nullable ForeignTable foreign,
-    boolean unpopulated)
+    @NotSent boolean unpopulated)
     implements SchemaMember {
   public TableDefinition {
     foreign = foreign == null ? null : foreign.retaining(columns);

@@ -70,12 +70,12 @@ public record TextIndexDefinition(
 
   /** Whether it has all lexemes that {@code to_tsvector} finds in its columns joined by blanks. */
   public boolean hasAllLexemes() {
-    return options == null || options.equals(TextOptions.DEFAULT);
+    return options == null || options.hasUsualWords();
   }
 
   /** Whether it has no other lexemes, and has them at the same distances. */
   public boolean hasExactLexemes() {
-    return columns.size() == 1 && (isOfWordLists() || TextOptions.DEFAULT.equals(options));
+    return columns.size() == 1 && (isOfWordLists() || (options != null && options.hasUsualWords()));
   }
 
   /** The analyzer of its texts and queries. */

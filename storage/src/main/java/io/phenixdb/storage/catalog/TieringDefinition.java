@@ -2,6 +2,7 @@ package io.phenixdb.storage.catalog;
 
 import io.phenixdb.storage.column.type.DataType;
 import io.phenixdb.storage.column.type.TypeKind;
+import io.phenixdb.storage.runtime.protocol.NotSent;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.time.LocalDateTime;
@@ -19,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  * @param zone the time zone of the clause's author, in which rows move by a column without one;
  *     null for UTC
  */
-public record TieringDefinition(int column, List<Step> steps, @Nullable String zone) {
+public record TieringDefinition(int column, List<Step> steps, @NotSent @Nullable String zone) {
   /**
    * The time zone whose clocks are the last to reach a time. A DATE or TIMESTAMP does not say in
    * which zone it was written, so what cannot be undone waits for this one.

@@ -2,16 +2,13 @@ package io.phenixdb.planner.binder.search;
 
 import static io.phenixdb.planner.syntax.SelectBuilder.select;
 import static io.phenixdb.planner.syntax.Trees.aliased;
-import static io.phenixdb.planner.syntax.Trees.apply;
 import static io.phenixdb.planner.syntax.Trees.atMost;
 import static io.phenixdb.planner.syntax.Trees.call;
 import static io.phenixdb.planner.syntax.Trees.columns;
 import static io.phenixdb.planner.syntax.Trees.less;
 import static io.phenixdb.planner.syntax.Trees.minus;
 import static io.phenixdb.planner.syntax.Trees.name;
-import static io.phenixdb.planner.syntax.Trees.names;
 import static io.phenixdb.planner.syntax.Trees.number;
-import static io.phenixdb.planner.syntax.Trees.ordered;
 import static io.phenixdb.planner.syntax.Trees.row;
 
 import io.phenixdb.planner.binder.macro.TableNames;
@@ -26,19 +23,16 @@ import java.util.Objects;
 import org.apache.calcite.sql.SqlCall;
 import org.apache.calcite.sql.SqlCharStringLiteral;
 import org.apache.calcite.sql.SqlNode;
-import org.apache.calcite.sql.fun.SqlStdOperatorTable;
 import org.jspecify.annotations.Nullable;
 
 /**
  * {@code TABLE(SIMILAR_ROWS('t', 0.95, 'embedding'))}: the pairs of rows whose vectors have at
- * least a cosine similarity, as a query that searches the neighbours of each row. Stateless.
+ * least a cosine similarity, as a self join. An index would miss some pairs, so none is used.
+ * Stateless.
  */
 public final class SimilarRows {
   private static final String NAME = "SIMILAR_ROWS";
   private static final String USAGE = "write SIMILAR_ROWS('table', 0.95, 'column')";
-
-  /** Neighbours that are looked at for each row. */
-  private static final int MAX_NEIGHBORS = 100;
 
   private SimilarRows() {}
 
@@ -56,23 +50,17 @@ public final class SimilarRows {
     return pairs(name(table.name()), keys, vector.name(), call.operand(1));
   }
 
-  /** Each row {@code a} with each of its neighbours {@code b} that has a greater key. */
+  /** Each row {@code a} with each similar row {@code b} that has a greater key. */
   private static SqlNode pairs(
       SqlNode table, List<String> keys, String vector, SqlNode similarity) {
-    SqlNode distance = call("cosine_distance", name(vector), name("a", vector));
-    SqlNode near =
-        select(names(keys))
-            .item(distance, "distance")
-            .from(table)
-            .where(atMost(distance, minus(number(1), similarity)))
-            .build();
-    SqlNode neighbors = ordered(near, distance, number(MAX_NEIGHBORS));
+    SqlNode distance = call("cosine_distance", name("a", vector), name("b", vector));
     return select(columns("a", keys))
         .items(aliased(columns("b", keys), keys.stream().map(key -> "similar_" + key).toList()))
-        .item(minus(number(1), name("b", "distance")), "similarity")
+        .item(minus(number(1), distance), "similarity")
         .from(table, "a")
-        .from(apply(SqlStdOperatorTable.LATERAL, neighbors), "b")
+        .from(table, "b")
         .where(less(key("a", keys), key("b", keys)))
+        .where(atMost(distance, minus(number(1), similarity)))
         .build();
   }
 

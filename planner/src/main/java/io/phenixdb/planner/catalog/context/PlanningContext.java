@@ -42,7 +42,7 @@ import org.jspecify.annotations.Nullable;
  * @param internal whether a command runs the statement as a part of itself: it may fill what users
  *     may only read
  * @param optimizer which rules run, and whether they are checked
- * @param exactSearch whether only a plain nearest-neighbour query may be approximate
+ * @param exactSearch which vector searches are exact
  * @param dialect of the text being planned
  * @param externalAccess whether statements may read and write what lies outside of the database:
  *     files, backups, other stores
@@ -64,7 +64,7 @@ public record PlanningContext(
     LongSupplier newObjectId,
     boolean internal,
     OptimizerSettings optimizer,
-    boolean exactSearch,
+    ExactSearch exactSearch,
     Dialect dialect,
     boolean externalAccess,
     boolean rowSecurity,
@@ -108,7 +108,7 @@ public record PlanningContext(
         newObjectId,
         false,
         OptimizerSettings.DEFAULT,
-        true,
+        ExactSearch.NESTED,
         Dialect.STANDARD,
         true,
         true,
@@ -118,6 +118,11 @@ public record PlanningContext(
         null,
         false,
         SessionFacts.NONE);
+  }
+
+  /** Whether searches below joins or groups, or with other sort keys, must be exact. */
+  public boolean keepsNestedSearchesExact() {
+    return exactSearch != ExactSearch.OFF;
   }
 
   /** The schemas where unqualified names are looked up, in this order. */

@@ -195,7 +195,8 @@ public final class PerRowJoin extends SingleRel implements LateralRel {
     return switch (plan) {
           case PhysicalPlan.SegmentScan scan ->
               context.statistics().rows(scan.table().id()) < MIN_TABLE_ROWS;
-          case PhysicalPlan.VectorSearch search -> search.index() != null && !context.exactSearch();
+          case PhysicalPlan.VectorSearch search ->
+              search.index() != null && !context.keepsNestedSearchesExact();
           case PhysicalPlan.ForeignScan _,
               PhysicalPlan.FileScan _,
               PhysicalPlan.SystemScan _,

@@ -61,7 +61,7 @@ public final class TopNPlanner {
   private static final double CHEAP_QUERY = 100_000;
 
   private static final String KEPT_EXACT =
-      "exact: a vector index is not used, because exact_search is on";
+      "exact: a vector index is not used, because the session asks for exact searches";
 
   private final QueryOptimizer optimizer;
   private final PlanLowering lowering;
@@ -196,7 +196,7 @@ public final class TopNPlanner {
     if (!canSearch(plan) || canSearch(whole)) {
       return null;
     }
-    return lowering.context().exactSearch() ? keptExact(sort, whole) : plan;
+    return lowering.context().keepsNestedSearchesExact() ? keptExact(sort, whole) : plan;
   }
 
   private @Nullable PhysicalPlan guarded(Sort sort) {
@@ -210,10 +210,12 @@ public final class TopNPlanner {
     SearchArguments arguments = new SearchArguments(sort.getCluster().getRexBuilder());
     Sort unified = arguments.unified(sort);
     RexNode assumption = arguments.assumption();
-    if (assumption == null || (!arguments.hasWeights() && isWithoutThreshold(unified))) {
+    boolean ranks = sort.getInput() instanceof Project top && top.containsOver();
+    if (assumption == null || (!ranks && !arguments.hasWeights() && isWithoutThreshold(unified))) {
       return null;
     }
-    PhysicalPlan body = cheapest(unified);
+    // A window may have the order of the sort now, and then needs only its first rows.
+    PhysicalPlan body = ranks ? plan(optimizer.normalize(unified)) : cheapest(unified);
     return new AdaptivePlan.Guard(
         lowering.expression(assumption), body, cheapest(sort), lowering.notes(sort));
   }
@@ -275,12 +277,13 @@ public final class TopNPlanner {
   private @Nullable PhysicalPlan forQueryRow(Sort sort, OrderTrace trace, Correlate join) {
     PhysicalPlan whole = lowered(sort);
     boolean staysKnnJoin =
-        canSearch(whole) && (lowering.context().exactSearch() || !QueryRow.selectsRows(trace));
+        canSearch(whole)
+            && (lowering.context().keepsNestedSearchesExact() || !QueryRow.selectsRows(trace));
     PhysicalPlan forRow = staysKnnJoin ? null : lowering.forOneRow(join, whole);
     if (forRow == null || !canSearch(forRow)) {
       return null;
     }
-    return lowering.context().exactSearch() ? keptExact(sort, whole) : forRow;
+    return lowering.context().keepsNestedSearchesExact() ? keptExact(sort, whole) : forRow;
   }
 
   /** Null if no search has the order of a sort, or if it is not worth it. */
@@ -298,7 +301,7 @@ public final class TopNPlanner {
       return null;
     }
     if (!searchesAlready
-        && lowering.context().exactSearch()
+        && lowering.context().keepsNestedSearchesExact()
         && sources.stream()
             .anyMatch(
                 source -> source.search() instanceof RankedRows search && search.isApproximate())) {

@@ -1,5 +1,6 @@
 package io.phenixdb.planner.statement.query;
 
+import io.phenixdb.planner.catalog.context.ExactSearch;
 import io.phenixdb.planner.catalog.context.PlanningContext;
 import io.phenixdb.planner.logical.type.TypeMapping;
 import io.phenixdb.planner.lowering.RelLowering;
@@ -26,6 +27,8 @@ import org.apache.calcite.sql.SqlKind;
 
 /** Optimizes and lowers one bound query with its subqueries. Confined to one thread. */
 final class QueryPipeline {
+  private static final int EXACT_PERCENT = 100;
+
   private final PlanningContext context;
   private final PlannerServices services;
   private final RexBuilder builder;
@@ -75,7 +78,7 @@ final class QueryPipeline {
     return new RelLowering(
         context,
         builder,
-        accuracyPercent.getAsInt(),
+        context.exactSearch() == ExactSearch.ON ? EXACT_PERCENT : accuracyPercent.getAsInt(),
         index ->
             SubqueryParameters.isSubquery(index) ? subqueries.lowered(index, this::subquery) : null,
         generated,

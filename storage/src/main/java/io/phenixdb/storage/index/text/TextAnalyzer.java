@@ -60,7 +60,9 @@ public final class TextAnalyzer {
         new Definition(language, options),
         _ ->
             new TextAnalyzer(
-                language, options != null, options == null ? null : new TextNormalizer(options)));
+                language,
+                options != null && !options.keepsMarkup(),
+                options == null ? null : new TextNormalizer(options)));
   }
 
   /** Whether it equals {@link #ofIndex} for its language and some options. */
@@ -91,7 +93,7 @@ public final class TextAnalyzer {
     present.forEach(row::addText);
     if (normalizer != null) {
       present.forEach(text -> joinedIdentifiers(text).forEach(row::addIdentifier));
-      if (normalizer.options().equals(TextOptions.DEFAULT)) {
+      if (normalizer.options().hasUsualWords()) {
         row.addLexemes(present);
       }
     }
@@ -110,15 +112,18 @@ public final class TextAnalyzer {
 
   /** A text as it is tokenized. */
   String prepared(String text) {
-    String visible = skipsMarkup ? Markup.blanked(text) : text;
-    return normalizer == null ? visible : normalizer.normalized(visible);
+    return normalizer == null ? visible(text) : normalizer.normalized(visible(text));
+  }
+
+  private String visible(String text) {
+    return skipsMarkup ? Markup.blanked(text) : text;
   }
 
   /** The identifiers that are split in a text, each as one prepared word. */
   List<String> joinedIdentifiers(String text) {
     return normalizer == null || !normalizer.options().splitIdentifiers()
         ? List.of()
-        : normalizer.joinedIdentifiers(Markup.blanked(text));
+        : normalizer.joinedIdentifiers(visible(text));
   }
 
   /** Analyzes a prepared text. As in PostgreSQL, an underscore and a colon separate words. */

@@ -3,7 +3,6 @@ package io.phenixdb.storage.index.text;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
 import io.phenixdb.storage.index.text.analysis.TextNormalizer;
-import io.phenixdb.storage.index.text.analysis.TextOptions;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
@@ -145,7 +144,7 @@ public enum TextLanguage {
 
   /** A new Lucene analyzer, whose stop words are normalized as the texts are. */
   @Nullable Analyzer tokenizer(@Nullable TextNormalizer normalizer) {
-    if (normalizer == null || normalizer.options().equals(TextOptions.DEFAULT)) {
+    if (normalizer == null || normalizer.options().hasUsualWords()) {
       return analyzers.apply(usualStopWords.get());
     }
     Stream<String> words =

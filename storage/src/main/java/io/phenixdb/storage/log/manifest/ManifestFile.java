@@ -238,6 +238,8 @@ public final class ManifestFile {
 
   private static boolean hasMemberOfNineteenthVersion(CatalogContents catalog) {
     return catalog.functions().stream().anyMatch(function -> function.traits().looseJson())
+        || catalog.textIndexes().stream()
+            .anyMatch(index -> index.options() != null && index.options().keepsMarkup())
         || catalog.tables().stream()
             .anyMatch(table ->
                 table.unpopulated()

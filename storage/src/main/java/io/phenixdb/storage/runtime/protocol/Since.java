@@ -13,7 +13,7 @@ import java.lang.annotation.Target;
 @Target(ElementType.METHOD)
 public @interface Since {
   /** The revision of the protocol that this code speaks. Release 7e9813f1 speaks revision 0. */
-  int CURRENT = 5;
+  int CURRENT = 6;
 
   /** The first revision that has the method. */
   int value();

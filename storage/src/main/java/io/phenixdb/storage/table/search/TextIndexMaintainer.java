@@ -52,7 +52,7 @@ final class TextIndexMaintainer implements DerivedIndex {
     this.index = new TextIndex(definition.analyzer(), memory);
     String words =
         definition.options() instanceof TextOptions options
-            ? "words 4 " + digest(options)
+            ? (options.keepsMarkup() ? "words 5 " : "words 4 ") + digest(options)
             : "words 3";
     this.kind =
         (words + " " + index.analyzer().language() + " " + columns + " " + Version.LATEST)
@@ -61,7 +61,7 @@ final class TextIndexMaintainer implements DerivedIndex {
 
   /** A list of stop words may be longer than a description. */
   private static String digest(TextOptions options) {
-    return Integer.toHexString(options.written().toString().hashCode());
+    return Integer.toHexString(options.keepingMarkup(true).written().toString().hashCode());
   }
 
   /** The index. */

@@ -147,7 +147,7 @@ public final class NearestNeighborJoinRule extends RelOptRule {
 
   /** With one query vector for all rows, a decorrelated plan ranks each row of the table once. */
   private boolean hasBetterPlan(Scan scan, SearchChoice choice, int leftWidth) {
-    if (scan.condition() == null || context.exactSearch()) {
+    if (scan.condition() == null || context.keepsNestedSearchesExact()) {
       return false;
     }
     return hasIndexedKey(scan, leftWidth)

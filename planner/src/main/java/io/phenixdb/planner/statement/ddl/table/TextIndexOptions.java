@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
  */
 record TextIndexOptions(TextLanguage language, @Nullable TextOptions analysis) {
   private static final List<String> NAMES =
-      List.of("language", "unaccent", "stop_words", "split_identifiers");
+      List.of("language", "unaccent", "stop_words", "split_identifiers", "skip_markup");
 
   /** Reads a clause; 22023 for an option that is unknown, repeated or has a wrong value. */
   static TextIndexOptions of(@Nullable SqlNodeList clause) {
@@ -45,7 +45,8 @@ record TextIndexOptions(TextLanguage language, @Nullable TextOptions analysis) {
           new TextOptions(
               isOn(given.get("unaccent")),
               stopWords(given.get("stop_words")),
-              isOn(given.get("split_identifiers"))));
+              isOn(given.get("split_identifiers")),
+              !isOn(given.get("skip_markup"))));
     }
     if (!given.isEmpty()) {
       throw invalid(given.values().iterator().next(), "an index of tsvector values has no options");

@@ -11,13 +11,29 @@ import org.jspecify.annotations.Nullable;
  * @param unaccent whether accents are removed from Latin and Greek letters
  * @param stopWords separated by commas or blanks; null for those of the language
  * @param splitIdentifiers whether {@code camelCase} and {@code dotted.names} are split into words
+ * @param keepsMarkup whether HTML tags and entities are words; false in the indexes of release
+ *     0.5.0
  */
-public record TextOptions(boolean unaccent, @Nullable String stopWords, boolean splitIdentifiers) {
+public record TextOptions(
+    boolean unaccent, @Nullable String stopWords, boolean splitIdentifiers, boolean keepsMarkup) {
   /** Those of an index that names none. */
-  public static final TextOptions DEFAULT = new TextOptions(false, null, false);
+  public static final TextOptions DEFAULT = new TextOptions(false, null, false, true);
 
   /** The revision of the protocol between nodes that knows these options. */
   public static final int REVISION = 4;
+
+  /** The revision that knows {@link #keepsMarkup}. */
+  public static final int MARKUP_REVISION = 6;
+
+  /** These options with markup kept or skipped. */
+  public TextOptions keepingMarkup(boolean keeps) {
+    return new TextOptions(unaccent, stopWords, splitIdentifiers, keeps);
+  }
+
+  /** Whether words are treated as {@code to_tsvector} treats them, wherever they are found. */
+  public boolean hasUsualWords() {
+    return keepingMarkup(true).equals(DEFAULT);
+  }
 
   /** The options that are not at their defaults, by their names in SQL. */
   public Map<String, String> written() {
@@ -30,6 +46,9 @@ public record TextOptions(boolean unaccent, @Nullable String stopWords, boolean 
     }
     if (splitIdentifiers) {
       options.put("split_identifiers", "true");
+    }
+    if (!keepsMarkup) {
+      options.put("skip_markup", "true");
     }
     return options;
   }

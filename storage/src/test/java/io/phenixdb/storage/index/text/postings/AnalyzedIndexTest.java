@@ -156,7 +156,8 @@ class AnalyzedIndexTest {
   @ParameterizedTest
   @CsvSource({"ENGLISH, false", "ENGLISH, true", "CJK, false", "FRENCH, true"})
   void itGivesTheScoresOfTheTexts(TextLanguage language, boolean allOptions) {
-    TextOptions options = allOptions ? new TextOptions(true, "then", true) : TextOptions.DEFAULT;
+    TextOptions options =
+        allOptions ? new TextOptions(true, "then", true, false) : TextOptions.DEFAULT;
     TextAnalyzer analyzer = TextAnalyzer.ofIndex(language, options);
     TextIndex index = new TextIndex(analyzer, GraphMemory.HEAP);
     List<String[]> rows = fill(index, 2);
@@ -196,7 +197,7 @@ class AnalyzedIndexTest {
   @EnumSource(names = "TSVECTOR", mode = EnumSource.Mode.EXCLUDE)
   void everyLanguageTakesAListOfStopWords(TextLanguage language) {
     List<String> words = new ArrayList<>();
-    TextAnalyzer.ofIndex(language, new TextOptions(true, "Caf\u00E9, xyz", false))
+    TextAnalyzer.ofIndex(language, new TextOptions(true, "Caf\u00E9, xyz", false, true))
         .analyze("cafe qqq XYZ", (word, _, _, _) -> words.add(word));
     assertEquals(1, words.size(), words.toString());
   }
