@@ -15,6 +15,7 @@ import org.jspecify.annotations.Nullable;
  */
 record Selection(String name, String key, Map<String, ?> arguments, List<Selection> fields) {
   static Selection of(DataFetchingEnvironment root) {
+    FilterVariables.require(root);
     return new Selection(
         root.getField().getName(),
         root.getField().getResultKey(),

@@ -103,6 +103,38 @@ class GraphQlTest {
   }
 
   @Test
+  void aMissingOrNullVariableNeverWidensAFilter() throws Exception {
+    for (String value : List.of("", " = null")) {
+      String test = "($v: IntFilter" + value + ") ";
+      for (String request :
+          List.of(
+              "mutation" + test + "{ delete_lamp(where: {id: $v}) { count } }",
+              "mutation"
+                  + test
+                  + "{ delete_lamp(where: {_or: [{id: {eq: 9}}, {id: $v}]}) { count } }",
+              "mutation"
+                  + test
+                  + "{ update_lamp(set: {watts: 0}, where: {room: {id: $v}}) { count } }",
+              "mutation($v: Int"
+                  + value
+                  + ") { delete_lamp(where: {id: {gt: 0, lt: $v}}) { count } }",
+              "mutation($v: lamp_filter" + value + ") { delete_lamp(where: {_not: $v}) { count } }",
+              "query"
+                  + test
+                  + "{ room { ...lit } } fragment lit on room { lamp(where: {_and: [{id: $v}]}) { id } }")) {
+        assertState("22023", request);
+      }
+    }
+    assertEquals(
+        3, post("query($v: lamp_filter) { lamp_count(where: $v) }").at("/data/lamp_count").asInt());
+    assertEquals(
+        1,
+        post("query($v: Int = 1) { lamp_count(where: {id: {eq: $v}}) }")
+            .at("/data/lamp_count")
+            .asInt());
+  }
+
+  @Test
   void theQueryTextMayHoldALongListOfValues() throws Exception {
     assertEquals(
         1,
