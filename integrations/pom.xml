@@ -50,6 +50,8 @@
     <s3proxy.version>4.1.0</s3proxy.version>
     <shedlock.version>7.10.1</shedlock.version>
     <spring-ai.version>2.0.2</spring-ai.version>
+    <!-- The line of the Spring Framework that Spring AI is built on. -->
+    <spring-ai.spring.version>7.0.9</spring-ai.spring.version>
     <spring-data-jdbc.version>4.2.0</spring-data-jdbc.version>
   </properties>
 

@@ -11,6 +11,7 @@
   <dependencies>
     <dependency><groupId>io.phenixdb</groupId><artifactId>phenix-documents</artifactId></dependency>
     <dependency><groupId>org.springframework.ai</groupId><artifactId>spring-ai-vector-store</artifactId></dependency>
+    <dependency><groupId>org.springframework</groupId><artifactId>spring-jdbc</artifactId><version>${spring-ai.spring.version}</version></dependency>
     <dependency><groupId>io.phenixdb</groupId><artifactId>phenix-integrations-testing</artifactId><scope>test</scope></dependency>
   </dependencies>
 </project>

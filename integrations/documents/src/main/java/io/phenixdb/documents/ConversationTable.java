@@ -7,18 +7,16 @@ import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.ArrayList;
 import java.util.List;
-import javax.sql.DataSource;
 
 /**
  * A table of conversations: {@code (conversation VARCHAR, place BIGINT, kind VARCHAR, text VARCHAR,
  * message VARCHAR, said_at TIMESTAMP WITH TIME ZONE, PRIMARY KEY (conversation, place))}. An
  * ordinary table, which a full-text index or a policy of row level security may be put on.
  *
- * <p>Each call takes a connection of the data source and gives it back; a call is one transaction
- * unless the data source hands out connections of a running one. Thread-safe.
+ * <p>Thread-safe.
  */
 public final class ConversationTable {
-  private final DataSource source;
+  private final Connections connections;
   private final String table;
 
   /**
@@ -26,47 +24,49 @@ public final class ConversationTable {
    *
    * @param table its name, perhaps with a schema: letters, digits, underscores and one dot
    */
-  public ConversationTable(DataSource source, String table) {
-    this.source = source;
+  public ConversationTable(Connections connections, String table) {
+    this.connections = connections;
     this.table = PlainNames.checked(table);
   }
 
   /** Creates the table where it is missing. */
   public void create() throws SQLException {
-    try (Connection connection = source.getConnection();
-        Statement statement = connection.createStatement()) {
-      statement.execute(
-          "CREATE TABLE IF NOT EXISTS "
-              + table
-              + " (conversation VARCHAR, place BIGINT, kind VARCHAR NOT NULL, text VARCHAR,"
-              + " message VARCHAR NOT NULL,"
-              + " said_at TIMESTAMP WITH TIME ZONE DEFAULT CURRENT_TIMESTAMP NOT NULL,"
-              + " PRIMARY KEY (conversation, place))");
-    }
+    connections.write(connection -> {
+      try (Statement statement = connection.createStatement()) {
+        statement.execute(
+            "CREATE TABLE IF NOT EXISTS "
+                + table
+                + " (conversation VARCHAR, place BIGINT, kind VARCHAR NOT NULL, text VARCHAR,"
+                + " message VARCHAR NOT NULL,"
+                + " said_at TIMESTAMP WITH TIME ZONE DEFAULT CURRENT_TIMESTAMP NOT NULL,"
+                + " PRIMARY KEY (conversation, place))");
+      }
+    });
   }
 
   /** All conversations that have messages, by name. */
   public List<String> conversations() throws SQLException {
-    try (Connection connection = source.getConnection();
-        PreparedStatement query =
-            connection.prepareStatement(
-                "SELECT DISTINCT conversation FROM " + table + " ORDER BY conversation");
-        ResultSet rows = query.executeQuery()) {
-      List<String> names = new ArrayList<>();
-      while (rows.next()) {
-        names.add(rows.getString(1));
+    return connections.read(connection -> {
+      try (PreparedStatement query =
+              connection.prepareStatement(
+                  "SELECT DISTINCT conversation FROM " + table + " ORDER BY conversation");
+          ResultSet rows = query.executeQuery()) {
+        List<String> names = new ArrayList<>();
+        while (rows.next()) {
+          names.add(rows.getString(1));
+        }
+        return names;
       }
-      return names;
-    }
+    });
   }
 
   private record Placed(long place, StoredMessage message) {}
 
   /** The messages of a conversation in their order; none when it is not known. */
   public List<StoredMessage> messages(String conversation) throws SQLException {
-    try (Connection connection = source.getConnection()) {
-      return placed(connection, conversation).stream().map(Placed::message).toList();
-    }
+    return connections.read(connection -> placed(connection, conversation)).stream()
+        .map(Placed::message)
+        .toList();
   }
 
   private List<Placed> placed(Connection connection, String conversation) throws SQLException {
@@ -94,23 +94,18 @@ public final class ConversationTable {
    * the time when they were said; frameworks hand over all that they remember each time.
    */
   public void replace(String conversation, List<StoredMessage> messages) throws SQLException {
-    try (Connection connection = source.getConnection()) {
-      boolean own = connection.getAutoCommit();
-      if (!own) {
+    connections.write(connection -> {
+      if (!connection.getAutoCommit()) {
         replace(connection, conversation, messages);
         return;
       }
       connection.setAutoCommit(false);
       try {
-        replace(connection, conversation, messages);
-        connection.commit();
-      } catch (SQLException e) {
-        connection.rollback();
-        throw e;
+        SourceConnections.commit(connection, own -> replace(own, conversation, messages));
       } finally {
         connection.setAutoCommit(true);
       }
-    }
+    });
   }
 
   private void replace(Connection connection, String conversation, List<StoredMessage> messages)
@@ -171,11 +166,12 @@ public final class ConversationTable {
 
   /** Forgets a conversation. */
   public void remove(String conversation) throws SQLException {
-    try (Connection connection = source.getConnection();
-        PreparedStatement delete =
-            connection.prepareStatement("DELETE FROM " + table + " WHERE conversation = ?")) {
-      delete.setString(1, conversation);
-      delete.executeUpdate();
-    }
+    connections.write(connection -> {
+      try (PreparedStatement delete =
+          connection.prepareStatement("DELETE FROM " + table + " WHERE conversation = ?")) {
+        delete.setString(1, conversation);
+        delete.executeUpdate();
+      }
+    });
   }
 }

@@ -1,6 +1,5 @@
 package io.phenixdb.documents;
 
-import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
@@ -8,7 +7,6 @@ import java.sql.Statement;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
-import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -16,14 +14,13 @@ import org.jspecify.annotations.Nullable;
  * JSON, embedding VECTOR(dimension))}. An ordinary table: other statements may join it, and what
  * they commit is found at once.
  *
- * <p>Each call takes a connection of the data source and gives it back; a call is one transaction
- * unless the data source hands out connections of a running one. Thread-safe.
+ * <p>Thread-safe.
  */
 public final class DocumentTable {
   private static final String COLUMNS = "id, text, metadata, embedding";
   private static final int LEAST_CANDIDATES = 100;
 
-  private final DataSource source;
+  private final Connections connections;
   private final String table;
 
   /**
@@ -31,39 +28,41 @@ public final class DocumentTable {
    *
    * @param table its name, perhaps with a schema: letters, digits, underscores and one dot
    */
-  public DocumentTable(DataSource source, String table) {
-    this.source = source;
+  public DocumentTable(Connections connections, String table) {
+    this.connections = connections;
     this.table = PlainNames.checked(table);
   }
 
   /** Creates the table and its index where they are missing. */
   public void create(int dimension) throws SQLException {
     String index = indexName("embedding");
-    try (Connection connection = source.getConnection();
-        Statement statement = connection.createStatement()) {
-      statement.execute(
-          "CREATE TABLE IF NOT EXISTS "
-              + table
-              + " (id VARCHAR PRIMARY KEY, text VARCHAR, metadata JSON, embedding VECTOR("
-              + dimension
-              + ") NOT NULL)");
-      statement.execute(
-          "CREATE VECTOR INDEX IF NOT EXISTS "
-              + index
-              + " ON "
-              + table
-              + " (embedding) DISTANCE COSINE");
-    }
+    connections.write(connection -> {
+      try (Statement statement = connection.createStatement()) {
+        statement.execute(
+            "CREATE TABLE IF NOT EXISTS "
+                + table
+                + " (id VARCHAR PRIMARY KEY, text VARCHAR, metadata JSON, embedding VECTOR("
+                + dimension
+                + ") NOT NULL)");
+        statement.execute(
+            "CREATE VECTOR INDEX IF NOT EXISTS "
+                + index
+                + " ON "
+                + table
+                + " (embedding) DISTANCE COSINE");
+      }
+    });
   }
 
   /** Creates the full-text index that {@link #searchHybrid} needs, where it is missing. */
   public void indexWords(String language) throws SQLException {
-    try (Connection connection = source.getConnection();
-        Statement statement = connection.createStatement()) {
-      statement.execute(
-          "CREATE FULLTEXT INDEX IF NOT EXISTS %s ON %s (text) WITH (language = '%s')"
-              .formatted(indexName("words"), table, language.replace("'", "''")));
-    }
+    connections.write(connection -> {
+      try (Statement statement = connection.createStatement()) {
+        statement.execute(
+            "CREATE FULLTEXT INDEX IF NOT EXISTS %s ON %s (text) WITH (language = '%s')"
+                .formatted(indexName("words"), table, language.replace("'", "''")));
+      }
+    });
   }
 
   private String indexName(String end) {
@@ -84,17 +83,18 @@ public final class DocumentTable {
             + COLUMNS
             + ") VALUES (?, ?, ?, ?) ON CONFLICT (id) DO UPDATE SET text = EXCLUDED.text,"
             + " metadata = EXCLUDED.metadata, embedding = EXCLUDED.embedding";
-    try (Connection connection = source.getConnection();
-        PreparedStatement insert = connection.prepareStatement(sql)) {
-      for (StoredDocument document : documents) {
-        insert.setString(1, document.id());
-        insert.setString(2, document.text());
-        insert.setString(3, document.metadata());
-        insert.setObject(4, document.embedding());
-        insert.addBatch();
+    connections.write(connection -> {
+      try (PreparedStatement insert = connection.prepareStatement(sql)) {
+        for (StoredDocument document : documents) {
+          insert.setString(1, document.id());
+          insert.setString(2, document.text());
+          insert.setString(3, document.metadata());
+          insert.setObject(4, document.embedding());
+          insert.addBatch();
+        }
+        insert.executeBatch();
       }
-      insert.executeBatch();
-    }
+    });
   }
 
   /**
@@ -113,13 +113,14 @@ public final class DocumentTable {
             + table
             + (filter == null ? "" : " WHERE " + filter.sql())
             + " ORDER BY distance LIMIT ?";
-    try (Connection connection = source.getConnection();
-        PreparedStatement search = connection.prepareStatement(sql)) {
-      search.setObject(1, query);
-      int next = bind(search, 2, filter);
-      search.setInt(next, count);
-      return within(greatestDistance, search);
-    }
+    return connections.read(connection -> {
+      try (PreparedStatement search = connection.prepareStatement(sql)) {
+        search.setObject(1, query);
+        int next = bind(search, 2, filter);
+        search.setInt(next, count);
+        return within(greatestDistance, search);
+      }
+    });
   }
 
   /**
@@ -145,18 +146,19 @@ public final class DocumentTable {
                 filter == null ? "" : " WHERE " + filter.sql(),
                 COLUMNS,
                 expansion.reached());
-    try (Connection connection = source.getConnection();
-        PreparedStatement search = connection.prepareStatement(sql)) {
-      int next = bind(search, 1, filter);
-      search.setObject(next++, query);
-      search.setInt(next++, expansion.seeds());
-      search.setObject(next++, query);
-      for (Object value : expansion.parameters()) {
-        search.setObject(next++, value);
+    return connections.read(connection -> {
+      try (PreparedStatement search = connection.prepareStatement(sql)) {
+        int next = bind(search, 1, filter);
+        search.setObject(next++, query);
+        search.setInt(next++, expansion.seeds());
+        search.setObject(next++, query);
+        for (Object value : expansion.parameters()) {
+          search.setObject(next++, value);
+        }
+        search.setInt(bind(search, next, filter), count);
+        return within(greatestDistance, search);
       }
-      search.setInt(bind(search, next, filter), count);
-      return within(greatestDistance, search);
-    }
+    });
   }
 
   private static List<FoundDocument> within(double greatestDistance, PreparedStatement search)
@@ -195,44 +197,47 @@ public final class DocumentTable {
             + table
             + (filter == null ? "" : " WHERE " + filter.sql())
             + " ORDER BY score DESC, id LIMIT ?";
-    try (Connection connection = source.getConnection();
-        PreparedStatement search = connection.prepareStatement(sql)) {
-      search.setObject(1, meaning);
-      search.setString(2, words);
-      search.setObject(3, meaning);
-      search.setInt(4, Math.max(count, LEAST_CANDIDATES));
-      search.setInt(bind(search, 5, filter), count);
-      List<RankedDocument> ranked = new ArrayList<>();
-      try (ResultSet rows = search.executeQuery()) {
-        while (rows.next() && rows.getDouble(6) >= leastScore) {
-          ranked.add(new RankedDocument(found(rows), rows.getDouble(6)));
+    return connections.read(connection -> {
+      try (PreparedStatement search = connection.prepareStatement(sql)) {
+        search.setObject(1, meaning);
+        search.setString(2, words);
+        search.setObject(3, meaning);
+        search.setInt(4, Math.max(count, LEAST_CANDIDATES));
+        search.setInt(bind(search, 5, filter), count);
+        List<RankedDocument> ranked = new ArrayList<>();
+        try (ResultSet rows = search.executeQuery()) {
+          while (rows.next() && rows.getDouble(6) >= leastScore) {
+            ranked.add(new RankedDocument(found(rows), rows.getDouble(6)));
+          }
         }
+        return ranked;
       }
-      return ranked;
-    }
+    });
   }
 
   /** Removes documents; ids that are not there are left out. */
   public void remove(Collection<String> ids) throws SQLException {
-    try (Connection connection = source.getConnection();
-        PreparedStatement delete =
-            connection.prepareStatement("DELETE FROM " + table + " WHERE id = ?")) {
-      for (String id : ids) {
-        delete.setString(1, id);
-        delete.addBatch();
+    connections.write(connection -> {
+      try (PreparedStatement delete =
+          connection.prepareStatement("DELETE FROM " + table + " WHERE id = ?")) {
+        for (String id : ids) {
+          delete.setString(1, id);
+          delete.addBatch();
+        }
+        delete.executeBatch();
       }
-      delete.executeBatch();
-    }
+    });
   }
 
   /** Removes the documents that a filter holds for, or all. */
   public void removeWhere(@Nullable MetadataFilter filter) throws SQLException {
     String sql = "DELETE FROM " + table + (filter == null ? "" : " WHERE " + filter.sql());
-    try (Connection connection = source.getConnection();
-        PreparedStatement delete = connection.prepareStatement(sql)) {
-      bind(delete, 1, filter);
-      delete.executeUpdate();
-    }
+    connections.write(connection -> {
+      try (PreparedStatement delete = connection.prepareStatement(sql)) {
+        bind(delete, 1, filter);
+        delete.executeUpdate();
+      }
+    });
   }
 
   private static int bind(PreparedStatement statement, int first, @Nullable MetadataFilter filter)

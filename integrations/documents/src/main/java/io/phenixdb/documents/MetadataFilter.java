@@ -1,21 +1,22 @@
 package io.phenixdb.documents;
 
-import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
-import java.util.LinkedHashMap;
+import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Collectors;
 
 /**
  * A condition on the metadata of documents as SQL, with its parameters. The database applies it
  * inside the vector search. A document without the key fulfils no comparison but the negated ones.
+ * A list fulfils a comparison if one of its elements does.
  */
 public final class MetadataFilter {
-  /** Comparisons, by their SQL operators. */
+  /** Comparisons, by their operators in JSON paths. */
   public enum Comparison {
-    EQUAL("="),
+    EQUAL("=="),
     LESS("<"),
     LESS_OR_EQUAL("<="),
     GREATER(">"),
@@ -44,38 +45,86 @@ public final class MetadataFilter {
     this.parameters = List.copyOf(parameters);
   }
 
-  /** Compares the value of a key: with a number as a number, with anything else as text. */
+  /**
+   * Compares the value of a key as a number, a date or a text, according to the given value.
+   *
+   * @throws IllegalArgumentException for a value of a class that has no such meaning
+   */
   public static MetadataFilter compare(String key, Comparison comparison, Object value) {
-    return new MetadataFilter(
-        value(key, value) + " " + comparison.operator + " ?", List.of(bound(value)));
+    return anyElement(key, comparison, List.of(FilterValue.of(value)));
   }
 
   /** Whether the value of a key is one of those given. */
   public static MetadataFilter in(String key, Collection<?> values) {
-    // Texts, whole numbers and fractions each read the key as a type of their own.
-    Map<String, List<Object>> lists = new LinkedHashMap<>();
-    for (Object value : values) {
-      lists.computeIfAbsent(value(key, value), read -> new ArrayList<>()).add(bound(value));
+    Map<FilterValue.Kind, List<FilterValue>> kinds = new EnumMap<>(FilterValue.Kind.class);
+    for (Object given : values) {
+      FilterValue value = FilterValue.of(given);
+      kinds.computeIfAbsent(value.kind(), kind -> new ArrayList<>()).add(value);
     }
-    return lists.entrySet().stream()
-        .map(list -> oneOf(list.getKey(), list.getValue()))
+    return kinds.values().stream()
+        .map(list -> oneOf(key, list))
         .reduce(MetadataFilter::or)
         .orElseGet(() -> new MetadataFilter("FALSE", List.of()));
   }
 
-  private static MetadataFilter oneOf(String expression, List<Object> values) {
-    String marks = String.join(", ", Collections.nCopies(values.size(), "?"));
-    return new MetadataFilter(expression + " IN (" + marks + ")", values);
+  /** A JSON path tries each of the values, so a single text or number is looked up with IN. */
+  private static MetadataFilter oneOf(String key, List<FilterValue> values) {
+    MetadataFilter elements = anyElement(key, Comparison.EQUAL, values);
+    FilterValue.Kind kind = values.get(0).kind();
+    if (kind == FilterValue.Kind.DATETIME) {
+      return elements;
+    }
+    List<Object> parameters = new ArrayList<>(elements.parameters);
+    values.forEach(value -> parameters.add(value.parameter()));
+    return new MetadataFilter(
+        "CASE WHEN jsonb_typeof(metadata -> %s) = 'array' THEN %s ELSE JSON_VALUE(metadata, %s%s) IN (%s) END"
+            .formatted(
+                literal(key),
+                elements.sql,
+                literal(path(key)),
+                kind == FilterValue.Kind.NUMBER ? " RETURNING NUMERIC" : "",
+                String.join(", ", Collections.nCopies(values.size(), "?"))),
+        parameters);
+  }
+
+  /** Whether the value, or an element of it, compares so with one of some values of one kind. */
+  private static MetadataFilter anyElement(
+      String key, Comparison comparison, List<FilterValue> values) {
+    FilterValue.Kind kind = values.get(0).kind();
+    String test =
+        "$[*] ? (%s %s %s)"
+            .formatted(kind.converted("@"), comparison.operator, kind.converted("$values[*]"));
+    String variables =
+        values.stream()
+            .map(FilterValue::json)
+            .collect(Collectors.joining(",", "{\"values\":[", "]}"));
+    String value = "metadata -> " + literal(key);
+    String given = "?";
+    if (kind == FilterValue.Kind.DATETIME) {
+      value = toMicroseconds(value);
+      given = toMicroseconds(given);
+    }
+    return new MetadataFilter(
+        "jsonb_path_exists_tz(CAST(%s AS JSONB), %s, CAST(%s AS JSONB), TRUE)"
+            .formatted(value, literal(test), given),
+        List.of(variables));
+  }
+
+  /** Java writes nanoseconds, which a JSON path does not take for part of a timestamp. */
+  private static String toMicroseconds(String json) {
+    return "regexp_replace(CAST(" + json + " AS VARCHAR), '([.][0-9]{6})[0-9]+', '\\1', 'g')";
   }
 
   /** Whether the text of a key contains another. */
   public static MetadataFilter contains(String key, String part) {
-    return new MetadataFilter("POSITION(? IN " + text(key) + ") > 0", List.of(part));
+    return new MetadataFilter(
+        "POSITION(? IN JSON_VALUE(metadata, " + literal(path(key)) + ")) > 0", List.of(part));
   }
 
   /** Whether a key has no value, or null. */
   public static MetadataFilter isNull(String key) {
-    return new MetadataFilter(text(key) + " IS NULL", List.of());
+    return new MetadataFilter(
+        "COALESCE(jsonb_typeof(metadata -> " + literal(key) + "), 'null') = 'null'", List.of());
   }
 
   public MetadataFilter and(MetadataFilter other) {
@@ -110,35 +159,12 @@ public final class MetadataFilter {
     return parameters;
   }
 
-  private static Object bound(Object value) {
-    if (isWhole(value)) {
-      return new BigDecimal(value.toString());
-    }
-    // By its text, as the metadata has it: the float 0.1 is no double 0.1.
-    return value instanceof Number ? Double.valueOf(value.toString()) : value.toString();
-  }
-
-  /** Whole numbers are compared exactly: a double does not hold every long. */
-  private static String value(String key, Object value) {
-    if (!(value instanceof Number)) {
-      return text(key);
-    }
-    String type = isWhole(value) ? "DECIMAL(38, 9)" : "DOUBLE";
-    return "JSON_VALUE(metadata, " + path(key) + " RETURNING " + type + ")";
-  }
-
-  private static boolean isWhole(Object value) {
-    return value instanceof Long || value instanceof Integer || value instanceof Short;
-  }
-
-  private static String text(String key) {
-    return "JSON_VALUE(metadata, " + path(key) + ")";
-  }
-
-  /** The path of a key as an SQL literal: quoted for JSON, then for SQL. */
   private static String path(String key) {
-    String quoted = key.replace("\\", "\\\\").replace("\"", "\\\"").replace("'", "''");
-    return "'$.\"" + quoted + "\"'";
+    return "$." + FilterValue.quoted(key);
+  }
+
+  private static String literal(String text) {
+    return "'" + text.replace("'", "''") + "'";
   }
 
   @Override

@@ -2,6 +2,7 @@ package io.phenixdb.spring.ai;
 
 import io.phenixdb.documents.MetadataFilter;
 import io.phenixdb.documents.MetadataFilter.Comparison;
+import java.util.Collection;
 import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
@@ -25,8 +26,8 @@ final class Filters {
       case GTE -> compare(left, Comparison.GREATER_OR_EQUAL, right);
       case LT -> compare(left, Comparison.LESS, right);
       case LTE -> compare(left, Comparison.LESS_OR_EQUAL, right);
-      case IN -> MetadataFilter.in(key(left), (List<?>) value(right));
-      case NIN -> MetadataFilter.in(key(left), (List<?>) value(right)).not();
+      case IN -> MetadataFilter.in(key(left), values(right));
+      case NIN -> MetadataFilter.in(key(left), values(right)).not();
       case ISNULL -> MetadataFilter.isNull(key(left));
       case ISNOTNULL -> MetadataFilter.isNull(key(left)).not();
     };
@@ -44,7 +45,14 @@ final class Filters {
   }
 
   private static String key(Operand operand) {
-    return ((Filter.Key) operand).key();
+    String key = ((Filter.Key) operand).key();
+    // The parser of filter texts leaves the quotes around a key.
+    return key.matches("(?s)\".*\"|'.*'") ? key.substring(1, key.length() - 1) : key;
+  }
+
+  private static Collection<?> values(@Nullable Operand operand) {
+    Object value = value(operand);
+    return value instanceof Collection<?> values ? values : List.of(value);
   }
 
   private static Object value(@Nullable Operand operand) {

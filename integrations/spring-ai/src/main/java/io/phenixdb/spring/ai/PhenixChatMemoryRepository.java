@@ -27,7 +27,7 @@ public final class PhenixChatMemoryRepository implements ChatMemoryRepository {
 
   /** A repository in a table, which is created when it is missing. */
   public static PhenixChatMemoryRepository open(DataSource source, String table) {
-    ConversationTable conversations = new ConversationTable(source, table);
+    ConversationTable conversations = new ConversationTable(new SpringConnections(source), table);
     return DatabaseWork.run(() -> {
       conversations.create();
       return new PhenixChatMemoryRepository(conversations);

@@ -45,7 +45,7 @@ public final class PhenixVectorStore extends AbstractObservationVectorStore {
     this.table = builder.table;
     String language = builder.language;
     this.hybrid = language != null;
-    this.documents = new DocumentTable(builder.source, table);
+    this.documents = new DocumentTable(new SpringConnections(builder.source), table);
     DatabaseWork.run(() -> {
       documents.create(embeddingModel.dimensions());
       if (language != null) {
