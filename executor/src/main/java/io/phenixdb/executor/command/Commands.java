@@ -9,9 +9,11 @@ import io.phenixdb.executor.operator.SystemTables;
 import io.phenixdb.executor.session.CommandContext;
 import io.phenixdb.executor.session.CommandRunner;
 import io.phenixdb.executor.session.Outcome;
+import io.phenixdb.executor.setting.SettingDefinition;
 import io.phenixdb.planner.plan.command.Command;
 import io.phenixdb.planner.plan.command.PlannedStatement;
 import io.phenixdb.planner.plan.command.PlannedStatement.ResultColumn;
+import io.phenixdb.planner.plan.command.StatementTag;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
 import java.time.Instant;
@@ -114,8 +116,24 @@ public final class Commands implements CommandRunner {
     };
   }
 
+  /** Without side effects, a command may only read; the commands of a procedure pass here again. */
+  private static void requireAllowed(Command command, CommandContext context) {
+    boolean reads =
+        command instanceof Command.ShowOption
+            || command instanceof Command.CheckDatabase
+            || command instanceof Command.AnalyzeCompression
+            || command instanceof Command.RunProcedure;
+    if (!reads && context.session().option(SettingDefinition.ENABLE_SIDE_EFFECTS).equals("off")) {
+      throw new DatabaseException(
+          SqlState.INSUFFICIENT_PRIVILEGE,
+          "permission denied: with enable_side_effects = off this session may not run "
+              + StatementTag.of(command));
+    }
+  }
+
   @Override
   public Outcome run(Command command, @Nullable Object[] parameters, CommandContext context) {
+    requireAllowed(command, context);
     return switch (command) {
       case Command.ChangeCatalog _, Command.ChangeAndFill _, Command.Stages _ ->
           definitions.define(command, context, stage -> run(stage, parameters, context));

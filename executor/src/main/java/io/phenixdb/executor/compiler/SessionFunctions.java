@@ -188,6 +188,7 @@ final class SessionFunctions {
 
   /** A trigger may announce a change that the token allows. */
   private static void requireMayNotify(EvaluationContext context) {
+    context.sessions().requireSideEffects("send notifications");
     if (context.sessions().isNarrowed() && context.triggerDepth() == 0) {
       throw new DatabaseException(
           SqlState.INSUFFICIENT_PRIVILEGE,

@@ -64,7 +64,17 @@ final class OtherSessions implements SessionControl {
   }
 
   @Override
+  public void requireSideEffects(String action) {
+    if (environment.options().valueOf(SettingDefinition.ENABLE_SIDE_EFFECTS).equals("off")) {
+      throw new DatabaseException(
+          SqlState.INSUFFICIENT_PRIVILEGE,
+          "permission denied: with enable_side_effects = off this session may not " + action);
+    }
+  }
+
+  @Override
   public void refuseReadOnlyToken(String action) {
+    requireSideEffects(action);
     if (identity.limits().isReadOnly()) {
       throw new DatabaseException(
           SqlState.INSUFFICIENT_PRIVILEGE,
@@ -100,6 +110,7 @@ final class OtherSessions implements SessionControl {
 
   @Override
   public String change(String setting, @Nullable String value, boolean local) {
+    requireSideEffects("change settings");
     String name = SettingDefinition.nameOf(setting);
     return gate.locked(() -> {
       environment.changes().set(name, value, local);
@@ -112,6 +123,7 @@ final class OtherSessions implements SessionControl {
   }
 
   private @Nullable SessionInfo allowed(long sessionId) {
+    requireSideEffects("cancel or end sessions");
     if (isNarrowed() && sessionId != environment.sessionId()) {
       throw new DatabaseException(
           SqlState.INSUFFICIENT_PRIVILEGE,

@@ -275,7 +275,9 @@ final class SessionOptions {
           SettingDefinition.DEFAULT_TRANSACTION_ISOLATION,
           SettingDefinition.DEFAULT_TRANSACTION_READ_ONLY ->
           transactions.restorerOfDefault(name);
-      case SettingDefinition.ENABLE_EXTERNAL_ACCESS -> () -> {}; // It stays off.
+      case SettingDefinition.ENABLE_EXTERNAL_ACCESS, SettingDefinition.ENABLE_SIDE_EFFECTS ->
+          () -> {}; // They stay off.
+
       default -> {
         SettingDefinition setting = own(name);
         String value =
@@ -350,7 +352,8 @@ final class SessionOptions {
                 SettingDefinition.TRANSACTION_ISOLATION,
                 SettingDefinition.TRANSACTION_READ_ONLY,
                 SettingDefinition.SESSION_AUTHORIZATION,
-                SettingDefinition.ENABLE_EXTERNAL_ACCESS ->
+                SettingDefinition.ENABLE_EXTERNAL_ACCESS,
+                SettingDefinition.ENABLE_SIDE_EFFECTS ->
                 true;
             default -> false;
           };
@@ -430,7 +433,7 @@ final class SessionOptions {
               SqlState.INSUFFICIENT_PRIVILEGE, "only a superuser may leave foreign keys unchecked");
         }
       }
-      case SettingDefinition.ENABLE_EXTERNAL_ACCESS -> {
+      case SettingDefinition.ENABLE_EXTERNAL_ACCESS, SettingDefinition.ENABLE_SIDE_EFFECTS -> {
         if (value.equals("on") && get(setting).equals("off")) {
           throw new DatabaseException(
               SqlState.CANNOT_CHANGE_SETTING,

@@ -23,7 +23,10 @@ public interface SessionControl {
     return false;
   }
 
-  /** Raises 42501 if the session's token allows only SELECT; {@code action} is a side effect. */
+  /** Raises 42501 if {@code enable_side_effects} is off; {@code action} is such an effect. */
+  default void requireSideEffects(String action) {}
+
+  /** Raises 42501 also if the session's token allows only SELECT. */
   default void refuseReadOnlyToken(String action) {}
 
   /**

@@ -78,6 +78,10 @@ public record SettingDefinition(
   public static final String EXACT_SEARCH = "exact_search";
   public static final String ENABLE_INDEXSCAN = "enable_indexscan";
   public static final String ENABLE_EXTERNAL_ACCESS = "enable_external_access";
+
+  /** Whether statements may do more than read and change rows. */
+  public static final String ENABLE_SIDE_EFFECTS = "enable_side_effects";
+
   public static final String MAX_PARALLEL_WORKERS = "max_parallel_workers";
   public static final String REQUIRE_LEADER = "require_leader";
   public static final String READ_CONSISTENCY = "read_consistency";
@@ -289,6 +293,12 @@ public record SettingDefinition(
             "Whether statements may read and write files, backups and other stores; off stays off"
                 + " until the session ends.",
             bool(ENABLE_EXTERNAL_ACCESS)),
+        new SettingDefinition(
+            ENABLE_SIDE_EFFECTS,
+            "on",
+            "Whether statements may do more than read and change rows; off refuses commands, and"
+                + " functions that act on settings, sequences, locks or other sessions, until the session ends.",
+            bool(ENABLE_SIDE_EFFECTS)),
         new SettingDefinition(
             MAX_PARALLEL_WORKERS,
             "0",

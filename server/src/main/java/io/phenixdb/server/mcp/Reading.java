@@ -41,12 +41,12 @@ final class Reading {
 
   /** The rows of a query as JSON. */
   String answer(String sql, List<?> parameters) throws SQLException {
-    // A connection of its own: what a query may set, set_config(...), ends with it.
     try (Connection connection = connect()) {
+      connection.setReadOnly(true);
       try (Statement limits = connection.createStatement()) {
         limits.execute("SET enable_external_access = off");
+        limits.execute("SET enable_side_effects = off");
       }
-      connection.setReadOnly(true);
       try (PreparedStatement statement = connection.prepareStatement(sql)) {
         if (statement.getMetaData() == null) {
           throw new SQLException(

@@ -66,7 +66,7 @@ final class Tools {
             "query",
             "Runs one SQL query and gives its rows, at most " + reading.maxRows() + ".",
             List.of(new Parameter("sql", "string", "a SELECT, WITH, VALUES, SHOW or EXPLAIN")),
-            arguments -> reading.answer(arguments.text("sql"), List.of())));
+            withPrivateNotes(arguments -> reading.answer(arguments.text("sql"), List.of()))));
     all.add(
         reader(
             "search",
@@ -75,15 +75,22 @@ final class Tools {
                 new Parameter("table", "string", "its name, perhaps as schema.table"),
                 new Parameter("words", "string", "words or a question; any of them may match"),
                 new Parameter("limit", "integer", "Optional: how many rows, 10 unless given")),
-            arguments ->
+            withPrivateNotes(arguments ->
                 tables.search(
                     arguments.text("table"),
                     arguments.text("words"),
-                    arguments.number("limit", 10))));
+                    arguments.number("limit", 10)))));
     if (notes != null) {
       all.addAll(ofNotes(notes));
     }
     return all;
+  }
+
+  private Action withPrivateNotes(Action action) {
+    return arguments -> {
+      Notes.requirePrivate(reading);
+      return action.run(arguments);
+    };
   }
 
   private static List<SyncToolSpecification> ofNotes(Notes notes) {

@@ -163,9 +163,41 @@ class McpCommandTest {
     assertEquals("0A000", refusal("DELETE FROM city"));
     assertEquals("0A000", refusal("SET enable_external_access = on"));
     assertEquals("42501", refusal("SELECT * FROM read_csv('/etc/passwd')"));
-    query("SELECT set_config('default_transaction_read_only', 'off', false)");
+    assertEquals(
+        "42501", refusal("SELECT set_config('default_transaction_read_only', 'off', false)"));
     assertEquals("25006", refusal("INSERT INTO city VALUES (9, '', '') RETURNING id"));
     assertEquals("{\"columns\":[\"n\"],\"rows\":[[3]]}", query("SELECT COUNT(*) AS n FROM city"));
+  }
+
+  @Test
+  void aQueryHasNoSideEffects() throws IOException, SQLException {
+    run("CREATE SEQUENCE counter");
+    run(
+        "CREATE FUNCTION announce() RETURNS int LANGUAGE plpgsql AS $$BEGIN NOTIFY news; RETURN 1; END$$");
+    run(
+        "CREATE FUNCTION clear() RETURNS int LANGUAGE plpgsql AS $$BEGIN DELETE FROM city; RETURN 1; END$$");
+    run(
+        "CREATE PROCEDURE escape(OUT n int) LANGUAGE plpgsql AS $$BEGIN COMMIT; SET TRANSACTION READ WRITE; DELETE FROM city; END$$");
+    for (String call :
+        List.of(
+            "setval('counter', 7)",
+            "nextval('counter')",
+            "pg_terminate_backend(1)",
+            "pg_cancel_backend(1)",
+            "pg_advisory_lock(1)",
+            "pg_try_advisory_xact_lock(1)",
+            "pg_notify('news', '')",
+            "set_config('app.tenant', 'other', true)",
+            "pg_stat_statements_reset()",
+            "announce()",
+            "clear()")) {
+      assertTrue(Set.of("42501", "25006").contains(refusal("SELECT " + call)), call);
+    }
+    assertEquals("25006", refusal("EXPLAIN ANALYZE DELETE FROM city"));
+    assertEquals("0A000", refusal("CALL escape(NULL)"));
+    assertTrue(query("SELECT COUNT(*) FROM city").contains("[[3]]"));
+    assertTrue(query("SHOW enable_side_effects").contains("off"));
+    assertTrue(query("SHOW CREATE TABLE city").contains("story"));
   }
 
   @Test

@@ -40,6 +40,9 @@ final class TenantSettings {
       if (setting.name().equals(SettingDefinition.SESSION_AUTHORIZATION)) {
         continue; // It selects the tenant.
       }
+      if (setting.name().equals(SettingDefinition.ENABLE_SIDE_EFFECTS)) {
+        continue; // It would refuse all later settings.
+      }
       for (String value :
           VALUES.stream()
               .filter(each ->

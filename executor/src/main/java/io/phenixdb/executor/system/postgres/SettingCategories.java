@@ -11,7 +11,7 @@ final class SettingCategories {
   /** A line has a category and a pattern of names. The first line that fits counts. */
   private static final List<List<String>> CATEGORIES =
       """
-      Query Tuning / Planner Method Configuration: enable_(?!rewrites|external_access).*
+      Query Tuning / Planner Method Configuration: enable_(?!rewrites|external_access|side_effects).*
       Query Tuning / Planner Cost Constants: (?!vacuum).*_cost|effective_cache_size|min_parallel_.*
       Query Tuning / Genetic Query Optimizer: geqo.*
       Query Tuning / Other Planner Options: .*_collapse_limit|constraint_exclusion|jit|plan_cache_mode

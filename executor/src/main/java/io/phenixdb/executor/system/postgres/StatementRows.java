@@ -112,6 +112,7 @@ final class StatementRows {
 
   /** Discards the statements of a role, a database and a query id; 0 stands for any. */
   String reset(@Nullable Object[] arguments) {
+    context.sessions().requireSideEffects("reset the statement statistics");
     if (!isSuperuser()) {
       throw new DatabaseException(
           SqlState.INSUFFICIENT_PRIVILEGE,
