@@ -14,7 +14,6 @@ import io.phenixdb.storage.log.effects.SharedPlace;
 import io.phenixdb.storage.log.manifest.DatabaseDirectory;
 import io.phenixdb.storage.log.manifest.Manifest;
 import io.phenixdb.storage.runtime.file.LocalDisk;
-import io.phenixdb.storage.runtime.library.OptionalLibrary;
 import io.phenixdb.storage.shard.replication.Replica;
 import io.phenixdb.storage.shard.replication.ReplicatedLog;
 import io.phenixdb.storage.table.state.DatabaseState;
@@ -64,9 +63,9 @@ final class EngineAssembly {
 
   /** Builds the transaction system and the maintenance around a recovered state. */
   static StorageDatabase start(StorageOptions options, DerivedIndexFactory factory, Opened opened) {
-    if (opened.directory() != null && !options.readOnly() && options.operations().journal().any()) {
-      // Commits without the journal would leave a gap in it.
-      OptionalLibrary.CHRONICLE_QUEUE.require(
+    if (opened.directory() != null && !options.readOnly()) {
+      JournalFolders.require(
+          options.operations().journal(),
           "a database with audit, change_feed or access_events on in its settings.properties");
     }
     DatabaseState state = opened.state();
@@ -193,7 +192,7 @@ final class EngineAssembly {
     }
     if (!JournalFolders.supported()) {
       LOGGER.warn(
-          "{} keeps no journal: it needs a JVM with the flags that ./phenix jvmflags prints",
+          "{} records no access events: that needs a JVM with the flags that ./phenix jvmflags prints",
           directory.path());
       return null;
     }

@@ -72,6 +72,8 @@ final class JournalFeeder implements EventJournal, AutoCloseable {
   private final Supplier<JournalOptions> retention;
   private final Clock clock;
   private final Place place;
+  private final LogPosition checkpoint;
+  private final long checkpointTimestamp;
   private final @Nullable AccessRecorder recorder;
   private final LogCursor cursor;
   private final CommitParts parts;
@@ -121,6 +123,8 @@ final class JournalFeeder implements EventJournal, AutoCloseable {
     this.retention = retention;
     this.clock = clock;
     this.place = place;
+    this.checkpoint = start.applied();
+    this.checkpointTimestamp = start.timestamp();
     this.recorder = options.accesses() ? new AccessRecorder(clock) : null;
     this.cursor = new LogCursor(place.encryption().disk(), place.log(), start.applied().index());
     this.parts = new CommitParts(state.scratchFiles());
@@ -182,6 +186,9 @@ final class JournalFeeder implements EventJournal, AutoCloseable {
     if (open == null) {
       open = JournalQueues.open(place.encryption(), place.directory(), options, clock, caughtUp);
       queues = open;
+    }
+    if (open.feed() instanceof ChangeFeed feed) {
+      feed.resumeAt(checkpoint.index(), checkpointTimestamp);
     }
     return open;
   }
@@ -362,11 +369,7 @@ final class JournalFeeder implements EventJournal, AutoCloseable {
       }
     }
     tables.removeIf(table -> table.removed().count() + table.added().count() == 0);
-    changes.append(index, effects.commitTimestamp(), tables, previous(after));
-  }
-
-  private @Nullable Long previous(CatalogVersion current) {
-    return current.sharding().hasShards() ? fedTimestamp : null;
+    changes.append(index, effects.commitTimestamp(), tables, fedTimestamp);
   }
 
   private static String text(CatalogChange change) {
@@ -407,8 +410,7 @@ final class JournalFeeder implements EventJournal, AutoCloseable {
     JournalQueues to = queues();
     if (to.feed() != null) {
       // The last record need not be a commit: the feed has to tell how far it goes.
-      to.feed()
-          .append(position.index(), state.published().timestamp(), List.of(), previous(catalog));
+      to.feed().append(position.index(), state.published().timestamp(), List.of(), fedTimestamp);
     }
     to.force();
     caughtUp = position.index();
@@ -515,6 +517,9 @@ final class JournalFeeder implements EventJournal, AutoCloseable {
     // Beyond what a timestamp can hold there is no commit.
     long latest = Long.MAX_VALUE >> COUNTER_BITS;
     long from = Math.min(request.sinceMillis(), latest) << COUNTER_BITS;
+    if (request.afterIndex() == 0 && from > 0) {
+      ChangeFeed.requireCompleteSince(from, completeAfter());
+    }
     UninterruptibleCall.run(
         () -> Objects.requireNonNull(fed().feed()).read(request, from, consumer));
   }

@@ -12,8 +12,8 @@ import io.phenixdb.storage.log.manifest.DatabaseDirectory;
 import io.phenixdb.storage.log.manifest.DurableFiles;
 import io.phenixdb.storage.log.manifest.KeptSettings;
 import io.phenixdb.storage.log.manifest.SettingsFile;
-import io.phenixdb.storage.runtime.library.OptionalLibrary;
 import io.phenixdb.storage.tier.encryption.Encryption;
+import io.phenixdb.storage.transaction.journal.JournalFolders;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.HashMap;
@@ -153,9 +153,9 @@ final class LiveSettings implements EngineSettings {
           throw ClusterParticipation.notEncrypted();
         }
       }
-      if (changed.journal().any() && !current.journal().any()) {
-        OptionalLibrary.CHRONICLE_QUEUE.require(
-            setting.label()); // Else the next opening would fail.
+      if (!changed.journal().equals(current.journal())) {
+        JournalFolders.require(
+            changed.journal(), setting.label()); // Else the next opening would fail.
       }
       return setting.get(changed);
     } catch (IllegalArgumentException e) {

@@ -9,6 +9,7 @@ import io.phenixdb.storage.engine.FeedRequest;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
 import io.phenixdb.storage.log.effects.CommitTimestamp;
+import io.phenixdb.storage.transaction.journal.ChangeFeed;
 import io.phenixdb.storage.transaction.journal.LazyBatches;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -72,10 +73,21 @@ record ShardFeeds(StorageDatabase first, FeedSources sources) {
             .toList();
     long position = toTimestamp(request.afterIndex());
     long start = partitioned.isEmpty() ? 0 : sharding.layout().feedStart();
-    requireKept(position, start, horizon, holders);
+    long complete = completeAfter(start, holders);
+    requireKept(position, complete, horizon);
     long since =
         Math.min(request.sinceMillis(), CommitTimestamp.millis(Long.MAX_VALUE))
             << CommitTimestamp.COUNTER_BITS;
+    if (position == 0) {
+      ChangeFeed.requireCompleteSince(since, complete);
+    }
+    // Some shards lack their parts of older commits. The cursors read them, and so find a gap.
+    ChangeConsumer ofCompleteCommits =
+        (id, timestamp, changes) -> {
+          if (timestamp > complete) {
+            consumer.commit(id, timestamp, changes);
+          }
+        };
     List<Cursor> cursors =
         IntStream.rangeClosed(0, lastShard)
             .mapToObj(shard ->
@@ -85,11 +97,16 @@ record ShardFeeds(StorageDatabase first, FeedSources sources) {
                     Math.max(Math.max(position, start), since - 1)))
             .toList();
     try {
-      merge(cursors, horizon, request, consumer);
+      merge(cursors, horizon, request, ofCompleteCommits);
     } finally {
       holders.forEach(Feed::release);
     }
-    requireKept(position, start, horizon, holders); // Retention may have overtaken the cursors.
+    // Retention may have overtaken the cursors.
+    requireKept(position, completeAfter(start, holders), horizon);
+  }
+
+  private static long completeAfter(long start, List<Feed> holders) {
+    return holders.stream().mapToLong(Feed::completeAfter).reduce(start, Math::max);
   }
 
   private static void merge(
@@ -131,16 +148,14 @@ record ShardFeeds(StorageDatabase first, FeedSources sources) {
             .readFeed(feed -> feed.timestampAt(position));
   }
 
-  private static void requireKept(long position, long start, long horizon, List<Feed> holders) {
-    if (position != 0
-        && (position < start
-            || position > horizon
-            || holders.stream().anyMatch(feed -> position < feed.completeAfter()))) {
+  private static void requireKept(long position, long completeAfter, long horizon) {
+    if (position != 0 && (position < completeAfter || position > horizon)) {
       throw new DatabaseException(
           SqlState.OBJECT_NOT_IN_PREREQUISITE_STATE,
           "the change feed may lack changes after commit "
               + position
-              + ", which is older than the retained changes or from another database; position 0 resumes from the oldest retained change");
+              + ", which is older than the retained changes or a gap, or from another database; it is complete with AFTER => "
+              + completeAfter);
     }
   }
 

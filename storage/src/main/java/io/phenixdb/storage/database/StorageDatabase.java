@@ -602,9 +602,7 @@ final class StorageDatabase implements StorageEngine, ShardEngine {
             ? "one in memory cannot have one"
             : options.readOnly()
                 ? "it is open for reading alone, and the feed is read by whoever writes it"
-                : options.operations().journal().changes()
-                    ? "it needs a JVM with the flags that ./phenix jvmflags prints"
-                    : "write change_feed = on in its settings.properties and open it again");
+                : "write change_feed = on in its settings.properties and open it again");
   }
 
   @Override

@@ -14,4 +14,9 @@ public record LogPosition(long epoch, long index) implements Comparable<LogPosit
   public int compareTo(LogPosition other) {
     return Long.compare(index, other.index);
   }
+
+  /** The position some records later in the same epoch. */
+  public LogPosition plus(long records) {
+    return new LogPosition(epoch, index + records);
+  }
 }

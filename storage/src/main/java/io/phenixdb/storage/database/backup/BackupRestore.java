@@ -205,7 +205,8 @@ public final class BackupRestore {
     boolean sharded = extent == Extent.DATABASE && manifest.shards() > 0;
     Request limited = sharded ? ofShard(0) : request;
     RestoredLog log = new RestoredLog(encryption, limited, base, contents.reach(base));
-    for (LogPiece piece : log.write(copy, sharded || amongShards)) {
+    long offset = extent == Extent.DATABASE ? RestoredLog.RESTORED_OFFSET : 0;
+    for (LogPiece piece : log.write(copy, sharded || amongShards, offset)) {
       files++;
       bytes += piece.sizeBytes();
     }
@@ -251,7 +252,8 @@ public final class BackupRestore {
         manifest
             .without(segment -> lost.contains(segment.file()))
             .withIndexes(index -> !lost.contains(index.file()))
-            .withDatabaseId(UUID.randomUUID().toString().replace("-", "")));
+            .ofCopy(
+                UUID.randomUUID().toString().replace("-", ""), manifest.applied().plus(offset)));
     Path parent = request.directory().toAbsolutePath().getParent();
     if (parent != null) {
       disk.syncFolder(parent);

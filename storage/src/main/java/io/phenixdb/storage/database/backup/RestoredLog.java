@@ -20,6 +20,13 @@ import java.util.TreeSet;
  * once.
  */
 final class RestoredLog {
+  /**
+   * How far the log indexes of a restored database lie ahead of the original's. They are the
+   * positions in the change feed, and those of commits that the restore leaves out must stay
+   * invalid.
+   */
+  static final long RESTORED_OFFSET = 1L << 36;
+
   private final Encryption encryption;
   private final Disk disk;
   private final BackupRestore.Request request;
@@ -48,12 +55,17 @@ final class RestoredLog {
     this.lastTimestamp = base.timestamp();
   }
 
-  /** Writes the records after the base, up to the wanted moment, and returns their files. */
-  List<BackupContents.LogPiece> write(FileCopy copy, boolean sharded) throws IOException {
+  /**
+   * Writes the records after the base, up to the wanted moment, and returns their files.
+   *
+   * @param offset is added to their indexes
+   */
+  List<BackupContents.LogPiece> write(FileCopy copy, boolean sharded, long offset)
+      throws IOException {
     Path wal = request.directory().resolve("wal");
     try (LogPieceWriter writer = new LogPieceWriter(disk, wal, false, copy)) {
-      read(frame -> add(frame, writer), sharded);
-      return writer.finishLog(base.appliedIndex());
+      read(frame -> add(frame, writer, offset), sharded);
+      return writer.finishLog(base.appliedIndex() + offset);
     }
   }
 
@@ -82,7 +94,8 @@ final class RestoredLog {
     }
   }
 
-  private boolean add(LogReader.Frame frame, LogPieceWriter writer) throws IOException {
+  private boolean add(LogReader.Frame frame, LogPieceWriter writer, long offset)
+      throws IOException {
     LogRecord content = frame.content();
     if (request.untilMillis() instanceof Long until
         && content.commitTimestamp() > CommitTime.lastOf(until)) {
@@ -95,7 +108,7 @@ final class RestoredLog {
     if (content.type() == LogRecordType.PREPARE) {
       lastShard = Math.max(lastShard, Participants.of(encryption.open(content)).shards().getLast());
     }
-    writer.add(frame);
+    writer.add(offset == 0 ? frame : frame.at(frame.position().plus(offset)));
     lastIndex = frame.position().index();
     if (frame.completes()) {
       lastTimestamp = Math.max(lastTimestamp, content.commitTimestamp());

@@ -29,7 +29,7 @@ public final class DatabaseDirectory implements AutoCloseable {
   public static final String OUTGOING = CLUSTER + "/outgoing";
 
   /** The file in a folder of log files that names their database. */
-  public static final String LOG_OWNER = "OWNER";
+  public static final String LOG_OWNER = ".owner";
 
   private static final String LOCK = "LOCK";
   private static final String README = "README.txt";

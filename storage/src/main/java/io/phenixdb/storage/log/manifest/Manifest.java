@@ -43,9 +43,14 @@ public record Manifest(
 
   /** The same state as that of another database. */
   public Manifest withDatabaseId(String id) {
+    return ofCopy(id, applied);
+  }
+
+  /** The same state as that of another database, whose log continues after a position. */
+  public Manifest ofCopy(String id, LogPosition position) {
     return new Manifest(
         generation,
-        applied,
+        position,
         timestamp,
         nextObjectId,
         catalog,

@@ -10,6 +10,7 @@ import io.phenixdb.storage.engine.EventJournal.TableChanges;
 import io.phenixdb.storage.engine.FeedRequest;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
+import io.phenixdb.storage.log.effects.CommitTimestamp;
 import io.phenixdb.storage.runtime.json.JsonText;
 import io.phenixdb.storage.runtime.json.RecordJson;
 import io.phenixdb.storage.tier.encryption.Encryption;
@@ -17,6 +18,7 @@ import io.phenixdb.storage.transaction.journal.FeedCommit.Header;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Clock;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -37,9 +39,8 @@ import org.jspecify.annotations.Nullable;
  * then at most 1 MiB less of the commit's content. The content: {@code varint} number of tables,
  * for each {@code varint} table id and twice (removed, added) {@code varint} number of batches; a
  * batch: {@code varint} rows, {@code varint} columns, for each {@code varint} column id, its type
- * as a string of JSON, the column as in the commit log. With shards the content ends with the u64
- * timestamp of the commit before. A commit that a crash has cut off is written again from its first
- * part.
+ * as a string of JSON, the column as in the commit log. The content ends with the u64 timestamp of
+ * the commit before. A commit that a crash has cut off is written again from its first part.
  */
 public final class ChangeFeed implements AutoCloseable {
   private static final int PART_BYTES = JournalQueue.MAX_ENTRY_BYTES - 64;
@@ -63,7 +64,14 @@ public final class ChangeFeed implements AutoCloseable {
   private @Nullable Long completeAfter;
 
   private long lastLogIndex;
+  private long lastTimestamp;
   private volatile Gap gap;
+
+  /** The last gap that interrupted the feed, in contrast to one at its start. */
+  private volatile Gap interruption;
+
+  /** Whether it had entries when it was opened. */
+  private final boolean resumed;
 
   /**
    * Whether commits are not in the order of the log, or there twice: releases that began a file by
@@ -76,6 +84,9 @@ public final class ChangeFeed implements AutoCloseable {
     this.lastLogIndex = ends.last;
     this.unordered = ends.unordered;
     this.gap = ends.gap;
+    this.interruption = ends.interruption;
+    this.lastTimestamp = ends.lastTimestamp;
+    this.resumed = ends.last > 0;
   }
 
   /** The last commit that is missing, or zeros. Readers get only what follows it. */
@@ -85,7 +96,9 @@ public final class ChangeFeed implements AutoCloseable {
   private static final class Ends {
     long last;
     boolean unordered;
+    long lastTimestamp;
     Gap gap = new Gap(0, 0);
+    Gap interruption = gap;
 
     boolean see(ByteReader in) {
       Header header = Header.read(in);
@@ -93,7 +106,9 @@ public final class ChangeFeed implements AutoCloseable {
       if (header.last()) {
         if (header.part() == 0 && in.getVarLong() == 1 && in.getVarLong() == GAP_TABLE) {
           gap = new Gap(index, header.timestamp());
+          interruption = in.remaining() > Long.BYTES ? gap : interruption;
         }
+        lastTimestamp = Math.max(lastTimestamp, header.timestamp());
         unordered |= index <= last;
         last = Math.max(last, index);
       }
@@ -127,8 +142,8 @@ public final class ChangeFeed implements AutoCloseable {
   /**
    * Appends a commit; one that is there already is left out.
    *
-   * @param previous the timestamp of the shard's commit before it, or 0 for none; null without
-   *     shards
+   * @param previous the timestamp of the shard's commit before it, or 0 for none; null for a gap at
+   *     the start
    */
   public synchronized void append(
       long logIndex, long timestamp, List<FedTable> tables, @Nullable Long previous) {
@@ -147,13 +162,27 @@ public final class ChangeFeed implements AutoCloseable {
     }
     parts.end();
     lastLogIndex = logIndex;
+    lastTimestamp = Math.max(lastTimestamp, timestamp);
   }
 
   /** Notes a commit whose rows are unknown. Reading from a position before it fails from now on. */
   public synchronized void appendGap(long logIndex, long timestamp) {
     FedTable.Batches none = new FedTable.Batches(0, List.of());
-    append(logIndex, timestamp, List.of(new FedTable(GAP_TABLE, none, none)), null);
+    append(
+        logIndex,
+        timestamp,
+        List.of(new FedTable(GAP_TABLE, none, none)),
+        resumed ? lastTimestamp : null);
     gap = new Gap(logIndex, timestamp);
+    interruption = resumed ? gap : interruption;
+    completeAfter = null;
+  }
+
+  /** Notes a gap if the database has been written up to a checkpoint while the feed was off. */
+  public synchronized void resumeAt(long logIndex, long timestamp) {
+    if (resumed && lastLogIndex < logIndex && lastTimestamp < timestamp) {
+      appendGap(logIndex, timestamp);
+    }
   }
 
   private static void write(FedTable.Batches batches, PartWriter parts) {
@@ -221,7 +250,36 @@ public final class ChangeFeed implements AutoCloseable {
   public void read(FeedRequest request, long fromTimestamp, ChangeConsumer consumer) {
     if (request.afterIndex() != 0) {
       requireKept(request.afterIndex());
+    } else {
+      requireUninterrupted(fromTimestamp, interruption.logIndex());
     }
+    readInOrder(request, fromTimestamp, consumer);
+  }
+
+  /** Raises 55000 if a read would cross a gap. Once retention reaches the gap, none does. */
+  private void requireUninterrupted(long fromTimestamp, long resumePosition) {
+    Gap last = interruption;
+    if (last.logIndex() > 0
+        && fromTimestamp <= last.timestamp()
+        && firstIndex() < last.logIndex()) {
+      throw new DatabaseException(
+          SqlState.OBJECT_NOT_IN_PREREQUISITE_STATE,
+          "the change feed has a gap, because the database was written while it was off; read the tables again, and resume with AFTER => %s"
+              .formatted(resumePosition));
+    }
+  }
+
+  /** Raises 55000 if a read since a moment needs commits up to a timestamp, which are missing. */
+  public static void requireCompleteSince(long fromTimestamp, long completeAfter) {
+    if (fromTimestamp > 0 && fromTimestamp <= completeAfter) {
+      throw new DatabaseException(
+          SqlState.OBJECT_NOT_IN_PREREQUISITE_STATE,
+          "the change feed is complete only since %s; give a later SINCE, or none for all retained changes"
+              .formatted(Instant.ofEpochMilli(CommitTimestamp.millis(completeAfter) + 1)));
+    }
+  }
+
+  private void readInOrder(FeedRequest request, long fromTimestamp, ChangeConsumer consumer) {
     if (!unordered) {
       readAsWritten(request, fromTimestamp, false, consumer);
       return;
@@ -244,8 +302,9 @@ public final class ChangeFeed implements AutoCloseable {
   public void readAfter(
       Set<Long> tableIds, long timestamp, BooleanSupplier enough, ChangeConsumer consumer) {
     FeedRequest request = new FeedRequest(tableIds, 0, 0, false, enough);
+    requireUninterrupted(timestamp + 1, interruption.timestamp());
     if (unordered) {
-      read(request, timestamp + 1, consumer);
+      readInOrder(request, timestamp + 1, consumer);
     } else {
       readAsWritten(request, timestamp + 1, true, consumer);
     }
@@ -276,7 +335,7 @@ public final class ChangeFeed implements AutoCloseable {
           (place, in) -> {
             Header header = Header.read(in);
             if (pieces.add(header, place, in) instanceof FeedContent.Decoded commit) {
-              completeAfter = Objects.requireNonNullElse(commit.previous(), header.timestamp());
+              completeAfter = Objects.requireNonNullElse(commit.previous(), before(header));
             }
             return completeAfter == null;
           });
@@ -284,19 +343,28 @@ public final class ChangeFeed implements AutoCloseable {
     return completeAfter == null ? null : Math.max(completeAfter, gap.timestamp());
   }
 
-  private void requireKept(long index) {
+  /** For an entry of an earlier release, which does not name the commit before it. */
+  private static long before(Header header) {
+    return header.logIndex() == 1 ? 0 : header.timestamp() - 1;
+  }
+
+  private long firstIndex() {
     long[] first = {Long.MAX_VALUE};
     queue.read((number, in) -> {
       first[0] = in.getLong();
       return false;
     });
-    if (index > lastLogIndex() || index < gap.logIndex() || (index < first[0] && !unordered)) {
+    return first[0];
+  }
+
+  private void requireKept(long index) {
+    if (index > lastLogIndex() || index < gap.logIndex() || (index < firstIndex() && !unordered)) {
       throw new DatabaseException(
           SqlState.OBJECT_NOT_IN_PREREQUISITE_STATE,
           "commit "
               + index
               + " is not in the change feed, so later changes may be missing: it is older than"
-              + " journal_keep_days or the start of the feed, or of another database; position 0 resumes from the oldest retained change");
+              + " journal_keep_days, the start of the feed, a gap in it or a restore, or of another database; position 0 resumes from the oldest retained change");
     }
   }
 

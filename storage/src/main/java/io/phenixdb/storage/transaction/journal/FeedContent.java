@@ -24,7 +24,8 @@ final class FeedContent {
   /**
    * A decoded commit.
    *
-   * @param previous the timestamp of the shard's commit before it; null without shards
+   * @param previous the timestamp of the shard's commit before it; null in some entries of earlier
+   *     releases
    */
   record Decoded(List<TableChanges> tables, @Nullable Long previous) {}
 

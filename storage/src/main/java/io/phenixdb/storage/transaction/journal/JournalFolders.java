@@ -1,5 +1,8 @@
 package io.phenixdb.storage.transaction.journal;
 
+import io.phenixdb.storage.engine.JournalOptions;
+import io.phenixdb.storage.error.DatabaseException;
+import io.phenixdb.storage.error.SqlState;
 import io.phenixdb.storage.runtime.library.OptionalLibrary;
 import java.nio.file.Path;
 
@@ -10,6 +13,25 @@ public final class JournalFolders {
   /** Whether this JVM has the library and the flags that the journal needs. */
   public static boolean supported() {
     return OptionalLibrary.CHRONICLE_QUEUE.isPresent() && JournalQueue.supported();
+  }
+
+  /**
+   * Fails unless this JVM can keep the journal that some options ask for. Commits without it would
+   * leave a gap in the change feed or the audit trail. Access events may be incomplete anyway.
+   *
+   * @param user what needs the journal, for the message
+   * @throws DatabaseException 0A000
+   */
+  public static void require(JournalOptions options, String user) {
+    if (options.any()) {
+      OptionalLibrary.CHRONICLE_QUEUE.require(user);
+    }
+    if ((options.changes() || options.audit()) && !supported()) {
+      throw new DatabaseException(
+          SqlState.FEATURE_NOT_SUPPORTED,
+          user
+              + " needs a JVM with the flags that ./phenix jvmflags prints; without them, open the database with readOnly=true");
+    }
   }
 
   /** The audit trail of a database directory. */
