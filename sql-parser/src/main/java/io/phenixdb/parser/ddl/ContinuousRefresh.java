@@ -18,6 +18,18 @@ import org.jspecify.annotations.Nullable;
 /** {@code REFRESH CONTINUOUS [EVERY interval] [FINAL AFTER interval]} of a materialized view. */
 public final class ContinuousRefresh extends SyntaxNode {
   private static final String TIMESCALE = "timescaledb.continuous";
+
+  /** TimescaleDB's options. All but the first say how it stores rows. */
+  private static final Set<String> OF_TIMESCALE =
+      Set.of(
+          "continuous",
+          "materialized_only",
+          "create_group_indexes",
+          "finalized",
+          "chunk_interval",
+          "compress",
+          "enable_columnstore");
+
   private static final Set<String> OFF = Set.of("false", "off", "no", "0");
 
   private final @Nullable SqlNode every;
@@ -48,6 +60,13 @@ public final class ContinuousRefresh extends SyntaxNode {
 
   /** Returns whether an option of a view asks for the clause, as a literal. */
   public static SqlNode option(SqlIdentifier name, @Nullable SqlNode value) {
+    if (name.names.getFirst().equalsIgnoreCase("timescaledb")
+        && !OF_TIMESCALE.contains(name.names.getLast().toLowerCase(Locale.ROOT))) {
+      throw ParseError.unsupported(
+          name.getParserPosition(),
+          "the option " + String.join(".", name.names) + " is not supported",
+          "write " + TIMESCALE + " for a continuous aggregate");
+    }
     String text = value instanceof SqlLiteral literal ? literal.toValue() : String.valueOf(value);
     return SqlLiteral.createBoolean(
         String.join(".", name.names).equalsIgnoreCase(TIMESCALE)

@@ -79,7 +79,11 @@ final class TimeBuckets {
       long local = zone == null ? moment : DateTimes.toLocal(moment, zone);
       long localStart =
           DateTimes.plus(start(months, width, from, DateTimes.plus(local, -offset)), offset);
-      long start = zone == null ? localStart : moment(localStart, local, moment, zone);
+      long start =
+          zone == null
+              ? localStart
+              : moment(
+                  localStart, local, moment, zone, months || width >= DateTimes.MICROS_PER_DAY);
       out.appendLong(out.type().kind() == TypeKind.DATE ? DateTimes.day(start) : start);
     };
   }
@@ -147,7 +151,8 @@ final class TimeBuckets {
       for (long moment = micros(args, 0, row, null); moment <= last; ) {
         long local = DateTimes.toLocal(moment, zone);
         long localStart = start(months, width, origin, local);
-        long start = moment(localStart, local, moment, zone);
+        long start =
+            moment(localStart, local, moment, zone, months || width >= DateTimes.MICROS_PER_DAY);
         start = dates ? Math.floorDiv(start, DateTimes.MICROS_PER_DAY) : start;
         if (start > latest) {
           out.elements().appendLong(start);
@@ -241,8 +246,13 @@ final class TimeBuckets {
   /**
    * When clocks of a zone showed the start of a bucket, last before a moment: an hour that comes
    * twice has its buckets twice.
+   *
+   * @param ofDays whether the bucket lasts days; it then begins when its start first comes
    */
-  private static long moment(long start, long local, long moment, ZoneId zone) {
+  private static long moment(long start, long local, long moment, ZoneId zone, boolean ofDays) {
+    if (ofDays) {
+      return DateTimes.micros(DateTimes.local(start).atZone(zone).toInstant());
+    }
     long unchanged = moment - (local - start);
     return DateTimes.toLocal(unchanged, zone) == start ? unchanged : DateTimes.toUtc(start, zone);
   }

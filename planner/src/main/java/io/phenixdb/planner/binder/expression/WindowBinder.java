@@ -38,6 +38,7 @@ import org.apache.calcite.sql.SqlCall;
 import org.apache.calcite.sql.SqlKind;
 import org.apache.calcite.sql.SqlNode;
 import org.apache.calcite.sql.SqlWindow;
+import org.apache.calcite.sql.type.SqlTypeUtil;
 import org.jspecify.annotations.Nullable;
 
 /** Binds one call with OVER. Its result is a column that the query computes after grouping. */
@@ -177,7 +178,16 @@ public final class WindowBinder {
           place,
           "write COUNTER_DELTA(value) or COUNTER_RATE(value, time)");
     }
-    RexNode value = arguments.getFirst();
+    // Prometheus marks a stale sample with NaN, which SQL sorts above all numbers.
+    RexNode sample = arguments.getFirst();
+    RexNode value =
+        SqlTypeUtil.isApproximateNumeric(sample.getType())
+            ? binder.call(
+                "NULLIF",
+                place,
+                sample,
+                binder.coercion().convert(make.text("NaN"), sample.getType()))
+            : sample;
     RexNode previous = function("LAG", List.of(value));
     RexNode delta =
         make.choice(

@@ -1,6 +1,7 @@
 package io.phenixdb.planner.binder.time;
 
 import static io.phenixdb.planner.syntax.SelectBuilder.select;
+import static io.phenixdb.planner.syntax.Trees.and;
 import static io.phenixdb.planner.syntax.Trees.apply;
 import static io.phenixdb.planner.syntax.Trees.as;
 import static io.phenixdb.planner.syntax.Trees.atMost;
@@ -14,6 +15,7 @@ import io.phenixdb.parser.expression.FunctionOperator;
 import io.phenixdb.parser.expression.MomentTexts;
 import io.phenixdb.planner.binder.macro.NamedArguments;
 import io.phenixdb.planner.logical.operator.TimeBucketCalls;
+import io.phenixdb.planner.syntax.SelectBuilder;
 import io.phenixdb.planner.syntax.error.StatementErrors;
 import io.phenixdb.storage.column.type.DataType;
 import java.util.ArrayList;
@@ -21,10 +23,12 @@ import java.util.List;
 import java.util.Set;
 import org.apache.calcite.sql.SqlCall;
 import org.apache.calcite.sql.SqlCharStringLiteral;
+import org.apache.calcite.sql.SqlIdentifier;
 import org.apache.calcite.sql.SqlKind;
 import org.apache.calcite.sql.SqlNode;
 import org.apache.calcite.sql.SqlNumericLiteral;
 import org.apache.calcite.sql.SqlUtil;
+import org.apache.calcite.sql.fun.SqlBetweenOperator;
 import org.apache.calcite.sql.fun.SqlStdOperatorTable;
 import org.apache.calcite.sql.parser.SqlParserPos;
 import org.apache.calcite.sql.type.SqlTypeName;
@@ -41,9 +45,10 @@ final class BucketRange {
 
   private final SqlCall bucket;
   private final @Nullable SqlNode zone;
-  private @Nullable SqlNode start;
-  private @Nullable SqlNode finish;
-  private boolean withFinish;
+  private final List<SqlNode> starts = new ArrayList<>();
+  private final List<End> ends = new ArrayList<>();
+
+  private record End(SqlNode time, boolean included) {}
 
   /**
    * The range of a call.
@@ -69,11 +74,12 @@ final class BucketRange {
     SqlNode first = given.get(zoned ? 3 : 2, "START");
     SqlNode last = given.get(zoned ? 4 : 3, "FINISH");
     if (first != null && !SqlUtil.isNullLiteral(first, true)) {
-      start = first;
+      starts.clear();
+      starts.add(first);
     }
     if (last != null && !SqlUtil.isNullLiteral(last, true)) {
-      finish = last;
-      withFinish = false;
+      ends.clear();
+      ends.add(new End(last, false));
     }
   }
 
@@ -104,15 +110,18 @@ final class BucketRange {
     switch (call.getKind()) {
       case AND -> operands.forEach(operand -> find(operand, time));
       case BETWEEN -> {
-        if (operands.get(0).equalsDeep(time, Litmus.IGNORE)) {
-          start = operands.get(1);
-          finish = operands.get(2);
-          withFinish = true;
+        if (call.getOperator() instanceof SqlBetweenOperator between
+            && !between.isNegated()
+            && isSame(operands.get(0), time)) {
+          boolean ordered = between.flag == SqlBetweenOperator.Flag.ASYMMETRIC;
+          List<SqlNode> both = operands.subList(1, 3);
+          starts.add(ordered ? both.getFirst() : extreme("least", both));
+          ends.add(new End(ordered ? both.getLast() : extreme("greatest", both), true));
         }
       }
       case GREATER_THAN, GREATER_THAN_OR_EQUAL, LESS_THAN, LESS_THAN_OR_EQUAL -> {
-        boolean left = operands.get(0).equalsDeep(time, Litmus.IGNORE);
-        if (left || operands.get(1).equalsDeep(time, Litmus.IGNORE)) {
+        boolean left = isSame(operands.get(0), time);
+        if (left || isSame(operands.get(1), time)) {
           compared(call.getKind(), left, operands.get(left ? 1 : 0));
         }
       }
@@ -120,22 +129,35 @@ final class BucketRange {
     }
   }
 
+  /** Of two names for one column, either may have more qualifiers. */
+  private static boolean isSame(SqlNode value, SqlNode time) {
+    if (value instanceof SqlIdentifier one && time instanceof SqlIdentifier other) {
+      int parts = Math.min(one.names.size(), other.names.size());
+      return one.names.reverse().subList(0, parts).equals(other.names.reverse().subList(0, parts));
+    }
+    return value.equalsDeep(time, Litmus.IGNORE);
+  }
+
   /** A bound: of {@code time > bound} with the time on the left, else of {@code bound > time}. */
   private void compared(SqlKind kind, boolean left, SqlNode bound) {
     boolean above = kind == SqlKind.GREATER_THAN || kind == SqlKind.GREATER_THAN_OR_EQUAL;
     if (above == left) {
-      start = bound;
+      starts.add(bound);
     } else {
-      finish = bound;
-      withFinish = kind == SqlKind.LESS_THAN_OR_EQUAL || kind == SqlKind.GREATER_THAN_OR_EQUAL;
+      ends.add(
+          new End(
+              bound, kind == SqlKind.LESS_THAN_OR_EQUAL || kind == SqlKind.GREATER_THAN_OR_EQUAL));
     }
   }
 
   /** All buckets as a table {@code $s} with a column {@code $b}, and maybe one behind the end. */
   SqlNode series() {
     List<SqlNode> operands = new ArrayList<>();
-    operands.add(bound(start, "min"));
-    operands.add(bound(finish, "max"));
+    operands.add(starts.isEmpty() ? ofGroups("min").build() : extreme("greatest", starts));
+    operands.add(
+        ends.isEmpty()
+            ? ofGroups("max").build()
+            : extreme("least", ends.stream().map(End::time).toList()));
     operands.add(TimeBucketCalls.interval(bucket.operand(0)));
     if (zone != null) {
       operands.add(zone);
@@ -146,24 +168,32 @@ final class BucketRange {
 
   /** The condition that ends the series. */
   SqlNode end() {
-    SqlNode last = bound(finish, "max");
-    return finish == null || withFinish
-        ? atMost(name("$s", "$b"), last)
-        : less(name("$s", "$b"), last);
+    SqlNode bucketStart = name("$s", "$b");
+    return ends.isEmpty()
+        ? atMost(bucketStart, ofGroups("max").build())
+        : and(
+            ends.stream()
+                .map(end ->
+                    end.included()
+                        ? atMost(bucketStart, typed(end.time()))
+                        : less(bucketStart, typed(end.time())))
+                .toList());
   }
 
-  /**
-   * A bound in the type of the buckets: a date among timestamps is its midnight.
-   *
-   * @param extreme finds the bound among the groups if none is given
-   */
-  private static SqlNode bound(@Nullable SqlNode given, String extreme) {
-    SqlNode ofGroups = call(extreme, name("$b"));
-    if (given == null) {
-      return select(ofGroups).from(name("$filled")).build();
-    }
-    SqlNode typedNull = select(ofGroups).from(name("$filled")).where(truth(false)).build();
-    return call("coalesce", typedNull, moment(given));
+  private static SelectBuilder ofGroups(String aggregate) {
+    return select(call(aggregate, name("$b"))).from(name("$filled"));
+  }
+
+  /** The least or the greatest of one or more bounds. */
+  private static SqlNode extreme(String function, List<SqlNode> bounds) {
+    return bounds.size() == 1
+        ? typed(bounds.getFirst())
+        : call(function, bounds.stream().map(BucketRange::typed).toList());
+  }
+
+  /** A bound in the type of the buckets: a date among timestamps is its midnight. */
+  private static SqlNode typed(SqlNode bound) {
+    return call("coalesce", ofGroups("min").where(truth(false)).build(), moment(bound));
   }
 
   /** A plain text is a timestamp. Any other gets the type of the buckets later. */

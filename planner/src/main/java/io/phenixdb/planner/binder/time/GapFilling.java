@@ -65,6 +65,9 @@ public final class GapFilling {
   private static final String BETWEEN = "INTERPOLATE";
   private static final String NULL_AS_MISSING = "TREAT_NULL_AS_MISSING";
 
+  /** The operand of a SELECT that holds DISTINCT. */
+  private static final int KEYWORDS = 0;
+
   private final SqlSelect select;
   private final BucketRange range;
   private final Predicate<SqlCall> isAggregate;
@@ -148,6 +151,7 @@ public final class GapFilling {
     SqlSelect filled = select(star()).from(filledRows(inner(groups)), "$rows").build();
     filled.setSelectList(new SqlNodeList(items, select.getSelectList().getParserPosition()));
     filled.setWhere(having);
+    filled.setOperand(KEYWORDS, select.getOperandList().get(KEYWORDS));
     return filled;
   }
 
@@ -194,6 +198,7 @@ public final class GapFilling {
     SqlSelect inner = (SqlSelect) select.clone(position);
     inner.setSelectList(columns);
     inner.setHaving(null);
+    inner.setOperand(KEYWORDS, SqlNodeList.EMPTY);
     inner.setGroupBy(
         new SqlNodeList(
             groups.stream().map(group -> isBucket(group) ? range.bucket() : group).toList(),

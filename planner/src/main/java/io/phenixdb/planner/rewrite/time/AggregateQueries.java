@@ -196,7 +196,7 @@ public final class AggregateQueries {
     SqlNode exact = isStale(buckets.bucketOf(time), kind);
     return kind == Kind.ADDED
         ? exact
-        : and(within(time, kind, buckets.margin(), buckets.length(type)), exact);
+        : and(within(time, kind, buckets.margin(type), buckets.length(type)), exact);
   }
 
   private SqlNode isStale(SqlNode start, Kind kind) {

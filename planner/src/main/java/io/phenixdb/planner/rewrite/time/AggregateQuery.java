@@ -5,6 +5,7 @@ import static io.phenixdb.planner.syntax.Trees.list;
 import static io.phenixdb.planner.syntax.Trees.number;
 
 import io.phenixdb.parser.CanonicalText;
+import io.phenixdb.parser.expression.DistinctOn;
 import io.phenixdb.parser.tree.CopyingShuttle;
 import io.phenixdb.planner.logical.lookup.TableNameShuttle;
 import io.phenixdb.planner.syntax.Calls;
@@ -184,6 +185,11 @@ public final class AggregateQuery {
     return select.getSelectList().stream().map(item -> SqlUtil.stripAs(item)).toList();
   }
 
+  /** Whether the query has DISTINCT ON. */
+  public boolean hasDistinctOn() {
+    return !DistinctOn.keys(select.getQualify()).isEmpty();
+  }
+
   /** The tables in FROM. */
   public List<TableDefinition> tables() {
     return inputs.stream().map(Input::table).toList();
@@ -221,12 +227,16 @@ public final class AggregateQuery {
     long gap = buckets.gap(time().type());
     if (inner == null) {
       sources.add(
-          new ContinuousAggregate.Source(timed.table().id(), time().id(), gap, buckets.margin()));
+          new ContinuousAggregate.Source(
+              timed.table().id(), time().id(), gap, buckets.margin(time().type())));
     } else {
       ContinuousAggregate.Source base = inner.timed();
       sources.add(
           new ContinuousAggregate.Source(
-              base.tableId(), base.timeColumnId(), gap, base.margin() + buckets.margin()));
+              base.tableId(),
+              base.timeColumnId(),
+              gap,
+              base.margin() + buckets.margin(time().type())));
       inner.sources().stream().skip(1).forEach(sources::add);
     }
     for (Input input : inputs) {

@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
  * @param time the column among its operands
  * @param shortestMicros no bucket is shorter, but for a change of clocks
  * @param longestMicros none is longer, but for a change of clocks
- * @param zoned whether they follow the clocks of a zone
+ * @param zoned whether they may follow the clocks of a zone, if the time has one
  */
 record Buckets(
     SqlCall call, SqlIdentifier time, long shortestMicros, long longestMicros, boolean zoned) {
@@ -53,7 +53,7 @@ record Buckets(
       return null;
     }
     var length = literal.getValueAs(SqlIntervalLiteral.IntervalValue.class);
-    boolean zoned = TimeBucketCalls.hasZone(arranged);
+    boolean zoned = TimeBucketCalls.mayHaveZone(arranged);
     if (length.getIntervalQualifier().isYearMonth()) {
       long months = SqlParserUtil.intervalToMonths(length);
       return new Buckets(call, time, months * 28 * DAY, months * 31 * DAY, zoned);
@@ -86,14 +86,14 @@ record Buckets(
 
   /** Whether all buckets of a type of time are {@link #length} long. */
   boolean areEven(DataType type) {
-    return !zoned && shortestMicros == longestMicros && type.kind() != TypeKind.DATE;
+    return !followClocks(type) && shortestMicros == longestMicros && type.kind() != TypeKind.DATE;
   }
 
   /** A length that no bucket exceeds, in the unit of a type of time. */
   long length(DataType type) {
     return type.kind() == TypeKind.DATE
         ? longestMicros / DAY + 2
-        : longestMicros + (zoned ? DAY : 0);
+        : longestMicros + (followClocks(type) ? DAY : 0);
   }
 
   /** A lower bound for the distance of two times with a whole bucket between them. */
@@ -102,7 +102,11 @@ record Buckets(
   }
 
   /** How far buckets can be out of the order of their times. */
-  long margin() {
-    return zoned ? CLOCK_CHANGE : 0;
+  long margin(DataType type) {
+    return followClocks(type) ? CLOCK_CHANGE : 0;
+  }
+
+  private boolean followClocks(DataType type) {
+    return zoned && type.kind() == TypeKind.TIMESTAMP_TZ;
   }
 }

@@ -99,6 +99,11 @@ public final class ContinuousAggregatePlanner {
 
   /** Rows that were computed yesterday must be those that would be computed today. */
   private void requireRepeatable() {
+    if (query.hasDistinctOn()) {
+      throw AggregateQuery.refused(
+          "has no DISTINCT ON, whose groups may span buckets",
+          "group by the buckets, and pick values with FIRST or LAST");
+    }
     for (SqlCall call : query.calls()) {
       if (call.getOperator() instanceof SqlFunction function
           && scope.catalog().functions().stream()
