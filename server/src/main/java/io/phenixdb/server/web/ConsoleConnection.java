@@ -90,8 +90,14 @@ final class ConsoleConnection {
 
   private void writePage(int statement, ResultPages pages, int rows, JsonGenerator out)
       throws SQLException, IOException {
-    if (!pages.writeRows(rows, out)) {
-      closeStatement(statement);
+    boolean more = false;
+    try {
+      more = pages.writeRows(rows, out);
+    } finally {
+      // After an error, the cursor would look as if it had reached its end.
+      if (!more) {
+        closeStatement(statement);
+      }
     }
   }
 

@@ -26,6 +26,9 @@ final class ResultPages {
   /** Whether the cursor stands on a row that no page has had. */
   private boolean ahead;
 
+  /** The rows of earlier pages, by which the browser notices a lost one. */
+  private long offset;
+
   ResultPages(Execution.Rows rows) {
     this.columns = rows.columns();
     this.cursor = rows.cursor();
@@ -58,7 +61,7 @@ final class ResultPages {
   /** What the page has to know to show a value. */
   private static String kind(ColumnType type) {
     return switch (type.kind()) {
-      case TINYINT, SMALLINT, INTEGER, BIGINT, REAL, DOUBLE, DECIMAL -> "number";
+      case TINYINT, SMALLINT, INTEGER, BIGINT, REAL, DOUBLE, DECIMAL, NUMERIC -> "number";
       case BOOLEAN -> "boolean";
       case VECTOR -> "vector";
       case ARRAY -> "array";
@@ -69,6 +72,7 @@ final class ResultPages {
 
   /** Writes the next rows, and whether there are more; false at the end of the result. */
   synchronized boolean writeRows(int maxRows, JsonGenerator out) throws SQLException, IOException {
+    out.writeNumberField("offset", offset);
     out.writeArrayFieldStart("rows");
     int rows = 0;
     long characters = 0;
@@ -85,6 +89,7 @@ final class ResultPages {
       more = cursor.next();
     }
     ahead = more;
+    offset += rows;
     out.writeEndArray();
     out.writeBooleanField("more", more);
     return more;

@@ -2,7 +2,7 @@ import {h} from './dom.js';
 
 /** Rows as lines of fields; those with separators, quotes or line ends are quoted (RFC 4180). */
 export function separated(rows, separator) {
-  const special = new RegExp(`[${separator}"\\r\\n]`);
+  const special = new RegExp(`[${separator};"\\r\\n]`);
   const field = value => {
     if (value === null) {
       return '';
@@ -10,6 +10,12 @@ export function separated(rows, separator) {
     return value === '' || special.test(value) ? `"${value.replaceAll('"', '""')}"` : value;
   };
   return rows.map(row => row.map(field).join(separator)).join('\r\n');
+}
+
+/** An apostrophe keeps a spreadsheet from computing a text. The numbers of a column of numbers stay. */
+function inert(value, kind) {
+  const number = kind === 'number' && /\d$/.test(value);
+  return value !== null && !number && /^(\s*[=+\-@]|[\t\r])/.test(value) ? `'${value}` : value;
 }
 
 /** A row as a JSON object; numbers keep all their digits. */
@@ -28,8 +34,9 @@ function jsonRow(columns, row) {
 export const formats = {
   csv: {
     type: 'text/csv',
-    begin: columns => separated([columns.map(column => column.name)], ',') + '\r\n',
-    rows: (columns, rows) => separated(rows, ',') + '\r\n',
+    begin: columns => separated([columns.map(column => inert(column.name))], ',') + '\r\n',
+    rows: (columns, rows) =>
+      separated(rows.map(row => row.map((value, i) => inert(value, columns[i].kind))), ',') + '\r\n',
     end: '',
   },
   json: {

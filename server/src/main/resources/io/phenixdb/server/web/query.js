@@ -2,14 +2,17 @@ import {Completion} from './completion.js';
 import {button, h} from './dom.js';
 import {Editor} from './editor.js';
 import {History} from './history.js';
-import {statementAt, statements} from './lexer.js';
+import {statementAt, statements, tokens} from './lexer.js';
 import {resultView} from './results.js';
 import {Sheets} from './sheets.js';
 
 const FIRST_ROWS = 500;
-const MOST_RESULTS = 30;
+const MOST_OPEN_RESULTS = 30;
+/** Each statement has a number of its own, above those of the sidebar's and the counting queries. */
+const FIRST_STATEMENT = 10_000;
 const EXPLAIN_ANALYZE = /^EXPLAIN[ \t]+ANALYZE(?=\s)(?!\s+VERBOSE)/i;
 const AS_TREE = 'EXPLAIN (ANALYZE, FORMAT JSON)';
+const PLAN_ONLY = 'EXPLAIN (FORMAT JSON)';
 const changesSchema = /^\s*(CREATE|ALTER|DROP|COMMENT)\b/i;
 
 const welcome = `-- Ctrl-Enter runs the statement at the cursor or what is selected, Ctrl-Shift-Enter all.
@@ -28,7 +31,9 @@ export class Query {
   #connection;
   #schema;
   #running = null;
-  #used = 0;
+  #next = FIRST_STATEMENT;
+  /** The numbers of the results that may have rows left, the oldest first. */
+  #open = [];
   #results = h('section', {class: 'results', 'aria-label': 'Results'},
     h('p', {class: 'hint empty'}, 'Results appear here.'));
   #status = h('span', {class: 'status', role: 'status'});
@@ -55,7 +60,7 @@ export class Query {
       h('div', {class: 'toolbar'},
         button('▶ Run', () => this.runCurrent(), {class: 'primary', title: 'Ctrl-Enter'}),
         button('Run all', () => this.runAll(), {title: 'Ctrl-Shift-Enter'}),
-        button('Explain', () => this.explain(), {title: 'Run the statement at the cursor and show its plan with times'}),
+        button('Explain', () => this.explain(), {title: 'Show the plan of the statement at the cursor without running it'}),
         this.#cancel,
         button('History', () => this.history.open(), {title: 'Ctrl-H'}),
         this.#status),
@@ -64,7 +69,7 @@ export class Query {
 
   /** For who finds no table: an example, ready to be run. */
   welcomeNewcomer() {
-    if (this.#used === 0 && this.#running === null) {
+    if (this.#next === FIRST_STATEMENT && this.#running === null) {
       this.#results.replaceChildren(h('div', {class: 'hint empty newcomer'},
         h('p', {}, 'This database has no tables yet.'),
         button('Make an example', () => {
@@ -124,8 +129,10 @@ export class Query {
   }
 
   explain() {
-    return this.#run(this.#selected().slice(0, 1).map(one =>
-      (/^EXPLAIN\b/i.test(one.text) ? one : {...one, text: `${AS_TREE} ${one.text}`, added: AS_TREE.length + 1})));
+    return this.#run(this.#selected().slice(0, 1).map(one => {
+      const offset = afterExplain(one.text);
+      return {...one, start: one.start + offset, text: `${PLAN_ONLY} ${one.text.slice(offset)}`, added: PLAN_ONLY.length + 1};
+    }));
   }
 
   async cancel() {
@@ -141,18 +148,23 @@ export class Query {
       return;
     }
     this.editor.mark(null);
-    this.#running = 1;
+    this.#running = this.#next;
     this.#cancel.disabled = false;
     const timers = this.#showProgress();
     this.#results.replaceChildren();
     this.#results.setAttribute('aria-busy', 'true');
     let done = 0;
     try {
-      await this.#closeResults();
+      await this.#closeResults(0);
       for (const statement of chosen) {
-        this.#running = (done % MOST_RESULTS) + 1;
-        this.#used = Math.max(this.#used, this.#running);
-        this.#show(statement, await this.#execute(statement), chosen.length > 1);
+        this.#running = this.#next++;
+        await this.#closeResults(MOST_OPEN_RESULTS - 1);
+        this.#open.push(this.#running);
+        const answer = await this.#execute(statement);
+        if (!answer.more) {
+          this.#open.pop();
+        }
+        this.#show(statement, answer, chosen.length > 1);
         done++;
       }
       this.#status.textContent = chosen.length > 1 ? `${done} statements done` : '';
@@ -184,11 +196,9 @@ export class Query {
     return [setInterval(ask, 1000), setInterval(show, 100)];
   }
 
-  /** Open results keep old versions of rows alive: they go before the next run. */
-  async #closeResults() {
-    const used = this.#used;
-    this.#used = 0;
-    for (let statement = 1; statement <= used; statement++) {
+  /** Closes all but the latest results, because open ones keep old versions of rows alive. */
+  async #closeResults(kept) {
+    for (const statement of this.#open.splice(0, Math.max(0, this.#open.length - kept))) {
       await this.#connection.close(statement);
     }
   }
@@ -226,6 +236,20 @@ export class Query {
     report.scrollIntoView({block: 'nearest'});
     this.editor.mark(offset);
   }
+}
+
+/** Where a statement begins after an EXPLAIN and its options, of which ANALYZE would run it. */
+function afterExplain(text) {
+  const words = tokens(text).filter(token => token.type !== 'space' && token.type !== 'comment');
+  const is = (i, pattern) => pattern.test(words[i]?.text ?? '');
+  let next = 0;
+  while (is(next, /^(EXPLAIN|ANALY[SZ]E|VERBOSE)$/i)) {
+    next++;
+    if (is(next, /^\($/) && !is(next + 1, /^(\(|SELECT|WITH|VALUES|TABLE|FROM)$/i)) {
+      next = Math.max(next, words.findIndex((word, i) => i > next && word.text === ')') + 1);
+    }
+  }
+  return words[next]?.start ?? text.length;
 }
 
 /** Where in the editor an error lies: its line and column count from the statement's start. */

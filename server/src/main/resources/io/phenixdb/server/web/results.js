@@ -132,11 +132,10 @@ function rowsView(rows, preview) {
   const value = h('pre', {class: 'value', tabIndex: 0, 'aria-label': 'Value of the current cell', hidden: true});
   const grid = new Grid(rows.columns, rows.rows, {
     onNeedRows: async () => {
-      if (rows.more && !rows.isFull && !rows.reading) {
+      if (rows.more && !rows.isFull && !rows.reading && !rows.failure) {
         try {
           await rows.next();
         } catch (e) {
-          rows.more = false;
           value.hidden = false;
           value.textContent = e.message;
         }

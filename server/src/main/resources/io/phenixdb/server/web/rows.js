@@ -22,6 +22,11 @@ export class Rows {
     this.connection = connection;
     this.statement = statement;
     this.reading = null;
+    /** The pages after the first, for downloads; those that the grid does not keep are blobs. */
+    this.pages = [];
+    this.keptPages = 0;
+    /** Why the rest cannot be read. A page may be lost with a request, so none is read after it. */
+    this.failure = null;
     /** Called when more rows were read. */
     this.onChange = () => {};
   }
@@ -32,15 +37,27 @@ export class Rows {
 
   /** Reads the next page; concurrent calls share it. */
   next() {
+    if (this.failure) {
+      return Promise.reject(this.failure);
+    }
     this.reading ??= this.connection.fetch(PAGE_ROWS, this.statement)
       .then(page => {
+        if (page.offset !== this.read) {
+          throw new Error('A page was lost.');
+        }
         this.more = page.more;
         this.read += page.rows.length;
-        if (!this.isFull) {
+        if (this.isFull) {
+          this.pages.push(new Blob([JSON.stringify(page.rows)]));
+        } else {
+          this.keptPages = this.pages.push(page.rows);
           this.rows.push(...page.rows);
           this.characters += lengthOf(page.rows);
         }
-        return page.rows;
+      })
+      .catch(e => {
+        this.failure = new Error(`The result is incomplete: run the statement again. ${e.message}`);
+        throw this.failure;
       })
       .finally(() => {
         this.reading = null;
@@ -50,12 +67,14 @@ export class Rows {
 
   /** All rows from the first to the last, in pages. */
   async *all() {
-    if (this.read > this.rows.length) {
-      throw new Error('Some rows were read and not kept: run the statement again to export it.');
-    }
+    let index = this.keptPages;
     yield this.rows.slice();
-    while (this.more) {
-      yield await this.next();
+    while (index < this.pages.length || this.more) {
+      if (index === this.pages.length) {
+        await this.next();
+      }
+      const page = this.pages[index++];
+      yield page instanceof Blob ? JSON.parse(await page.text()) : page;
     }
   }
 

@@ -36,6 +36,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * The console's page in a headless Chromium, over the demo's papers; skipped where there is no
@@ -360,6 +362,82 @@ class ConsolePageTest {
     browser.await("document.querySelectorAll('.plan .operator').length >= 3");
     browser.await("document.querySelector('.plan .time').textContent.includes('ms')");
     keep("plan");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"", "EXPLAIN ANALYZE ", "explain /* now */ (ANALYZE, VERBOSE) "})
+  void theExplainButtonRunsNothing(String start) throws Exception {
+    browser.evaluate("(document.querySelector('textarea').select(), 1)");
+    browser.type(start + "DELETE FROM cites WHERE citing > 0");
+    click("Explain");
+    browser.await("document.querySelector('.plan .operator')");
+    runInEditor("SELECT COUNT(*) > 0 FROM cites");
+    browser.await("document.querySelector('.grid-row')");
+    assertTrue(
+        browser
+            .evaluate("document.querySelector('.grid-row').textContent")
+            .asText()
+            .endsWith("true"));
+  }
+
+  /** Presses the first button of a format; gives the file's text, or the error in its place. */
+  private static String download(String format) throws Exception {
+    browser.evaluate(
+        "(window.saved = null, URL.createObjectURL = blob => (window.saved = blob, '#'),"
+            + " HTMLAnchorElement.prototype.click = () => {}, 1)");
+    click(format);
+    browser.await("!document.querySelector('.count').textContent.startsWith('Reading')");
+    return browser
+        .evaluate("window.saved?.text() ?? document.querySelector('.count').textContent")
+        .asText();
+  }
+
+  @Test
+  void aDownloadKeepsFormulasAsTextAndNumbersAsNumbers() throws Exception {
+    runInEditor(
+        "SELECT '=1+1' AS \"=a\", '@SUM(1)' AS b, '+x' AS c, '-x' AS d, -1 AS e, CAST(-1.5 AS NUMERIC) AS f, 'x;=1' AS g");
+    browser.await("document.querySelector('.grid-row')");
+    assertEquals("'=a,b,c,d,e,f,g\r\n'=1+1,'@SUM(1),'+x,'-x,-1,-1.5,\"x;=1\"\r\n", download("CSV"));
+    assertTrue(download("JSON").contains("\"=a\": \"=1+1\""));
+  }
+
+  @Test
+  void aSecondDownloadIsCompleteToo() throws Exception {
+    runInEditor("SELECT x FROM generate_series(1, 103000) AS s (x)");
+    browser.await("document.querySelector('.grid-row')");
+    String csv = download("CSV");
+    assertEquals(103_001, csv.lines().count());
+    assertEquals(csv, download("CSV"));
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "Promise.reject(new Error())",
+        "real(...request).then(() => Promise.reject(new Error()))",
+        "real(...request).then(() => real(...request))"
+      })
+  void aDownloadAfterALostRequestIsAnError(String loss) throws Exception {
+    runInEditor("SELECT x FROM generate_series(1, 5000) AS s (x)");
+    browser.await("document.querySelector('.grid-row')");
+    browser.evaluate(
+        "(real => window.fetch = (...request) => request[0] === 'api/fetch' ? (window.fetch = real, %s) : real(...request))(window.fetch), 1"
+            .formatted(loss));
+    browser.await(
+        "(document.querySelector('.grid').scrollTop = 1e9, !document.querySelector('.value').hidden)");
+    assertTrue(download("CSV").startsWith("The result is incomplete"));
+  }
+
+  @Test
+  void theResultsOfALongScriptDoNotMix() throws Exception {
+    browser.evaluate("(document.querySelector('textarea').select(), 1)");
+    browser.type(
+        "SELECT x FROM generate_series(1, 600) AS s (x);"
+            + "VALUES 1;".repeat(29)
+            + "SELECT -x FROM generate_series(1, 600) AS s (x)");
+    click("Run all");
+    browser.await("document.querySelectorAll('.results article').length === 31");
+    assertTrue(download("CSV").endsWith("\r\n599\r\n600\r\n"));
   }
 
   @Test
