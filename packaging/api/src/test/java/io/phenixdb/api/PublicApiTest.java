@@ -32,7 +32,7 @@ class PublicApiTest {
   @TempDir private Path folder;
 
   @ParameterizedTest
-  @ValueSource(strings = {"835ff1d5", "0cf23f79", "7e9813f1", "fa9bea57"})
+  @ValueSource(strings = {"835ff1d5", "0cf23f79", "7e9813f1", "fa9bea57", "a6149935"})
   void everythingThatAReleaseOfferedIsStillThere(String release) throws IOException {
     List<String> missing =
         new ArrayList<>(Files.readAllLines(Path.of("released", release + ".txt")));

@@ -77,7 +77,11 @@ class FourthReleaseDataTest {
   @ParameterizedTest
   @ValueSource(strings = {"plain", "sharded"})
   void aBackupIsRestored(String kind) throws Exception {
-    Path all = unzipped(kind + "-fa9bea57.zip", folder);
+    use(restored(unzipped(kind + "-fa9bea57.zip", folder)), ANSWERS + IN_BACKUP);
+  }
+
+  /** Restores the backup in a folder, and returns the new directory. */
+  static Path restored(Path all) throws SQLException {
     try (Connection connection =
             DriverManager.getConnection("jdbc:phenix:" + all.resolve("empty"));
         Statement statement = connection.createStatement()) {
@@ -85,7 +89,16 @@ class FourthReleaseDataTest {
           "RESTORE DATABASE FROM '%s' TO '%s'"
               .formatted(all.resolve("backup"), all.resolve("restored")));
     }
-    use(all.resolve("restored"), ANSWERS + IN_BACKUP);
+    return all.resolve("restored");
+  }
+
+  /** Checks lines of the form {@code query => answer}. */
+  static void assertAnswers(Statement statement, String answers) {
+    assertAll(
+        answers
+            .lines()
+            .map(line -> line.split(" => "))
+            .map(parts -> () -> assertEquals(parts[1], answer(statement, parts[0]), parts[0])));
   }
 
   @Test
@@ -100,11 +113,7 @@ class FourthReleaseDataTest {
     for (int opening = 0; opening < 2; opening++) {
       try (Connection connection = DriverManager.getConnection("jdbc:phenix:" + directory);
           Statement statement = connection.createStatement()) {
-        assertAll(
-            answers
-                .lines()
-                .map(line -> line.split(" => "))
-                .map(parts -> () -> assertEquals(parts[1], answer(statement, parts[0]), parts[0])));
+        assertAnswers(statement, answers);
         VIOLATIONS.forEach((sql, state) ->
             assertEquals(
                 state,
