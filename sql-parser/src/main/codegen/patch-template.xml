@@ -605,6 +605,11 @@
       <replacevalue><![CDATA[        return new SqlJdbcFunctionCall(name.toUpperCase(Locale.ROOT)).createCall]]></replacevalue>
     </change-template>
 
+    <change-template why="A CASE in the operand of another is not copied.">
+      <replacetoken><![CDATA[return SqlCase.createSwitched(]]></replacetoken>
+      <replacevalue><![CDATA[return SimpleCase.of(]]></replacevalue>
+    </change-template>
+
     <change-template why="Long chains become balanced trees.">
       <replacetoken><![CDATA[SqlParserUtil.toTree(list)]]></replacetoken>
       <replacevalue><![CDATA[Chains.toTree(list)]]></replacevalue>

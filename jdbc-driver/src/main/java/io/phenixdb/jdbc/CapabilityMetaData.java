@@ -308,12 +308,12 @@ abstract class CapabilityMetaData extends AvaticaDatabaseMetaData {
 
   @Override
   public int getMaxRowSize() {
-    return 64 * 1024 * 1024;
+    return 128 * 1024 * 1024;
   }
 
   @Override
   public int getMaxStatementLength() {
-    return 16 * 1024 * 1024;
+    return 256 * 1024 * 1024;
   }
 
   @Override

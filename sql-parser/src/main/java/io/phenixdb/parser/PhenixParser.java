@@ -1,13 +1,18 @@
 package io.phenixdb.parser;
 
 import io.phenixdb.parser.dml.CopyStatement;
+import io.phenixdb.parser.error.CancelPoint;
+import io.phenixdb.parser.error.DeepStack;
 import io.phenixdb.parser.error.ParseError;
+import io.phenixdb.parser.expression.BitwiseAnd;
+import io.phenixdb.parser.expression.JsonPrecedence;
 import io.phenixdb.parser.grammar.ParserFactory;
 import io.phenixdb.parser.grammar.ParserFactory.Goal;
 import io.phenixdb.parser.tree.Statement;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import org.apache.calcite.sql.SqlCall;
 import org.apache.calcite.sql.SqlDataTypeSpec;
@@ -24,7 +29,10 @@ import org.apache.calcite.sql.SqlNode;
 public final class PhenixParser {
 
   /** The longest text, in bytes of UTF-8. */
-  public static final int MAX_LENGTH_BYTES = 16 << 20;
+  public static final int MAX_LENGTH_BYTES = 256 << 20;
+
+  /** From this nesting of brackets on, the stack of an ordinary thread may not suffice. */
+  private static final int DEEP_NESTING = 100;
 
   private PhenixParser() {}
 
@@ -83,7 +91,7 @@ public final class PhenixParser {
     StatementScanner.Piece only = pieces.getFirst();
     // Leading blanks and comments stay, so that positions count from the beginning of the text.
     String statement = sql.substring(0, only.offset() + only.text().length());
-    return parse(statement, Goal.STATEMENT, leaves);
+    return parse(statement, Goal.STATEMENT, leaves, only.nesting());
   }
 
   /**
@@ -112,9 +120,9 @@ public final class PhenixParser {
   /** Parses an expression, for example the condition of a CHECK. */
   public static SqlNode parseExpression(String sql) {
     checkLength(sql);
-    StatementScanner.check(sql);
+    int nesting = StatementScanner.check(sql);
     requireText(sql, "an expression");
-    return parse(sql, Goal.EXPRESSION, SqlNode.class::cast);
+    return parse(sql, Goal.EXPRESSION, SqlNode.class::cast, nesting);
   }
 
   /** Parses the name of a type. */
@@ -125,14 +133,15 @@ public final class PhenixParser {
   /** Parses a query, for example the text of a view. */
   public static SqlNode parseQuery(String sql) {
     checkLength(sql);
-    StatementScanner.check(sql);
+    int nesting = StatementScanner.check(sql);
     requireText(sql, "a query");
-    return parse(sql, Goal.QUERY, SqlNode.class::cast);
+    return parse(sql, Goal.QUERY, SqlNode.class::cast, nesting);
   }
 
-  private static SqlNode parse(String sql, Goal goal, UnaryOperator<SqlNode> leaves) {
+  private static SqlNode parse(String sql, Goal goal, UnaryOperator<SqlNode> leaves, int nesting) {
+    Supplier<SqlNode> parsing = () -> ParserFactory.parse(sql, goal, leaves);
     try {
-      return TreeDepth.check(ParserFactory.parse(sql, goal, leaves));
+      return TreeDepth.check(nesting < DEEP_NESTING ? parsing.get() : onDeepStack(parsing));
     } catch (StackOverflowError e) {
       throw ParseError.of(
           ParseError.TOO_COMPLEX,
@@ -140,6 +149,17 @@ public final class PhenixParser {
           "the statement is nested too deeply",
           "split long chains of operators");
     }
+  }
+
+  /** Parses on another thread, with this thread's precedences and cancellation. */
+  private static SqlNode onDeepStack(Supplier<SqlNode> parsing) {
+    boolean looseAnd = BitwiseAnd.isAsInPostgres();
+    boolean tightJson = JsonPrecedence.isTight();
+    Runnable cancellation = CancelPoint.current();
+    return DeepStack.run(() ->
+        CancelPoint.during(
+            cancellation,
+            () -> BitwiseAnd.parsing(looseAnd, () -> JsonPrecedence.parsing(tightJson, parsing))));
   }
 
   private static void requireText(String sql, String what) {

@@ -14,11 +14,11 @@ import org.apache.calcite.sql.parser.SqlParserPos;
  */
 final class StatementScanner {
 
-  /** A statement's text and where it begins. */
-  record Piece(String text, int offset, int firstLine, int firstColumn) {}
+  /** A statement's text, where it begins, and its deepest nesting of brackets. */
+  record Piece(String text, int offset, int firstLine, int firstColumn, int nesting) {}
 
   /** The deepest nesting of brackets and CASE expressions. */
-  static final int MAX_DEPTH = 250;
+  static final int MAX_DEPTH = 10_000;
 
   /** The longest number. Reading one takes time that is quadratic in its length. */
   static final int MAX_DIGITS = 1_000;
@@ -26,12 +26,17 @@ final class StatementScanner {
   /** The most tokens of a statement: parsing and planning one takes some hundred bytes of heap. */
   static final long MAX_TOKENS = Runtime.getRuntime().maxMemory() / 1_024;
 
+  /** So many constants and commas in the rows of VALUES take the memory of one other token. */
+  private static final int CHEAP_TOKENS = 8;
+
   private final String sql;
   private final SqlTokens token;
   private final TextPositions positions;
   private final List<Piece> pieces = new ArrayList<>();
   private int depth;
-  private long tokens;
+  private int deepest;
+  private long weight;
+  private boolean inValues;
   private int pieceOffset = -1;
 
   private StatementScanner(String sql) {
@@ -47,9 +52,11 @@ final class StatementScanner {
     return scanner.pieces;
   }
 
-  /** Checks quotes, comments and nesting of a text that is one statement. */
-  static void check(String sql) {
-    new StatementScanner(sql).run();
+  /**
+   * Checks quotes, comments and nesting of a text that is one statement, and returns its nesting.
+   */
+  static int check(String sql) {
+    return split(sql).stream().mapToInt(Piece::nesting).max().orElse(0);
   }
 
   private void run() {
@@ -70,11 +77,13 @@ final class StatementScanner {
     if (pieceOffset >= 0) {
       String text = sql.substring(pieceOffset, token.start()).stripTrailing();
       SqlParserPos start = positions.of(pieceOffset);
-      pieces.add(new Piece(text, pieceOffset, start.getLineNum(), start.getColumnNum()));
+      pieces.add(new Piece(text, pieceOffset, start.getLineNum(), start.getColumnNum(), deepest));
     }
     pieceOffset = -1;
     depth = 0;
-    tokens = 0;
+    deepest = 0;
+    weight = 0;
+    inValues = false;
   }
 
   private void requireClosed() {
@@ -95,10 +104,18 @@ final class StatementScanner {
   }
 
   private void checkLimits() {
-    if (++tokens > MAX_TOKENS) {
+    inValues |= token.is("VALUES");
+    boolean cheap =
+        inValues
+            && depth == 1
+            && (token.is(',')
+                || token.kind() == SqlTokens.Kind.NUMBER
+                || token.kind() == SqlTokens.Kind.STRING);
+    weight += cheap ? 1 : CHEAP_TOKENS;
+    if (weight > MAX_TOKENS * CHEAP_TOKENS) {
       throw error(
           ParseError.TOO_LONG,
-          "the statement has more than " + MAX_TOKENS + " tokens, the limit for this heap",
+          "the statement has more tokens than the limit for this heap",
           "split it, load data with COPY, or give the JVM more heap (-Xmx)");
     }
     if (token.kind() == SqlTokens.Kind.NUMBER && token.end() - token.start() > MAX_DIGITS) {
@@ -108,7 +125,7 @@ final class StatementScanner {
           "write it as a string and cast it to NUMERIC");
     }
     if (token.is('(') || token.is('[') || token.is('{') || token.is("CASE")) {
-      depth++;
+      deepest = Math.max(deepest, ++depth);
     } else if (token.is(')') || token.is(']') || token.is('}') || token.is("END")) {
       depth = Math.max(0, depth - 1);
     }

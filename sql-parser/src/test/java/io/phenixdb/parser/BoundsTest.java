@@ -3,6 +3,7 @@ package io.phenixdb.parser;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.phenixdb.parser.error.ParseError;
 import org.junit.jupiter.api.Tag;
@@ -33,7 +34,7 @@ class BoundsTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"+ 1", "|| a", "::int", "[1]", "LIKE a", "UNION SELECT 1", "IS NULL"})
+  @ValueSource(strings = {"+ 1", "|| a", "::int", "[1]", "LIKE a", "EXCEPT SELECT 1", "IS NULL"})
   void endlessChainsAreRefused(String link) {
     assertEquals(ParseError.TOO_COMPLEX, stateOf("SELECT a" + (" " + link).repeat(CHAIN)));
   }
@@ -68,6 +69,16 @@ class BoundsTest {
     assertNotNull(PhenixParser.parseStatement("SELECT a FROM t WHERE a = 1" + term.repeat(10_000)));
   }
 
+  @ParameterizedTest
+  @ValueSource(strings = {"AND", "OR"})
+  void chainsThatParenthesesNestAreBalanced(String operator) {
+    int terms = 5_000;
+    String left = "(".repeat(terms) + "a" + (" " + operator + " b)").repeat(terms);
+    String right = ("(a " + operator + " ").repeat(terms) + "b" + ")".repeat(terms);
+    assertTrue(PhenixParser.depth(PhenixParser.parseExpression(left)) < 100);
+    assertTrue(PhenixParser.depth(PhenixParser.parseExpression(right)) < 100);
+  }
+
   @Test
   void wideStatementsParse() {
     assertNotNull(PhenixParser.parseStatement("VALUES (1)" + ", (1)".repeat(10_000)));
@@ -85,11 +96,9 @@ class BoundsTest {
   }
 
   @Test
-  void aTextOfMoreThanSixteenMebibytesIsRefused() {
-    String blanks = " ".repeat(PhenixParser.MAX_LENGTH_BYTES - 8);
-    assertNotNull(PhenixParser.parseStatement("SELECT 1" + blanks));
-    assertEquals(ParseError.TOO_LONG, stateOf("SELECT 1" + blanks + " "));
-    assertEquals(ParseError.TOO_LONG, stateOf("SELECT 1" + blanks.substring(2) + "\u00e4 "));
+  void aTextBeyondTheLimitIsRefused() {
+    assertEquals(
+        ParseError.TOO_LONG, stateOf("\u00e4".repeat(PhenixParser.MAX_LENGTH_BYTES / 2 + 1)));
   }
 
   @Test

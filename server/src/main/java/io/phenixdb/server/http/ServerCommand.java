@@ -110,7 +110,7 @@ public final class ServerCommand implements Callable<Integer> {
 
   @Option(
       names = "--max-request-mib",
-      defaultValue = "64",
+      defaultValue = "256",
       description = "longest request in MiB (default: ${DEFAULT-VALUE})")
   private int maxRequestMebibytes;
 

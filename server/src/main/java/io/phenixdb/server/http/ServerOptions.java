@@ -39,7 +39,7 @@ public record ServerOptions(
   public static final int NO_PORT = -1;
 
   /** The longest request unless told otherwise. */
-  public static final long DEFAULT_MAX_REQUEST_BYTES = 64L << 20;
+  public static final long DEFAULT_MAX_REQUEST_BYTES = 256L << 20;
 
   /** Options of a server without a port for PostgreSQL's clients. */
   public ServerOptions(

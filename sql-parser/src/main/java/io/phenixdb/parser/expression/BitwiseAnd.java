@@ -26,11 +26,14 @@ public final class BitwiseAnd {
     return ScopedValue.where(AS_IN_POSTGRES, asInPostgres).call(parse::get);
   }
 
+  /** Returns whether the text that is being parsed has PostgreSQL's precedence. */
+  public static boolean isAsInPostgres() {
+    return AS_IN_POSTGRES.orElse(false);
+  }
+
   /** Returns the operator for the text that is being parsed. */
   public static SqlBinaryOperator operator() {
-    return AS_IN_POSTGRES.orElse(false)
-        ? FunctionOperator.BIT_AND
-        : SqlStdOperatorTable.BITAND_OPERATOR;
+    return isAsInPostgres() ? FunctionOperator.BIT_AND : SqlStdOperatorTable.BITAND_OPERATOR;
   }
 
   /** Returns a tree whose text has the same meaning with either precedence. */

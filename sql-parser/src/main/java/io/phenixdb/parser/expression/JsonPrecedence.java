@@ -20,7 +20,8 @@ public final class JsonPrecedence {
     return ScopedValue.where(TIGHT, tight).call(work::get);
   }
 
-  static boolean isTight() {
+  /** Whether the text that is being parsed has the precedence of stored texts. */
+  public static boolean isTight() {
     return TIGHT.orElse(false);
   }
 

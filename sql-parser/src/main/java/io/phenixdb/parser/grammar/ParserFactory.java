@@ -7,7 +7,6 @@ import org.apache.calcite.runtime.CalciteContextException;
 import org.apache.calcite.runtime.CalciteException;
 import org.apache.calcite.sql.SqlNode;
 import org.apache.calcite.sql.parser.SqlAbstractParserImpl;
-import org.apache.calcite.util.SourceStringReader;
 
 /**
  * Runs the generated parser with our settings and turns whatever it throws into {@link ParseError}.
@@ -58,8 +57,8 @@ public final class ParserFactory {
 
   private static GeneratedParser create(String sql) {
     GeneratedParser parser =
-        (GeneratedParser) GeneratedParser.FACTORY.getParser(new SourceStringReader(sql));
-    parser.setTabSize(1);
+        new GeneratedParser(new GeneratedParserTokenManager(new PositionedStream(sql)));
+    parser.setOriginalSql(sql);
     parser.setQuotedCasing(Casing.UNCHANGED);
     parser.setUnquotedCasing(Casing.TO_LOWER);
     parser.setIdentifierMaxLength(MAX_IDENTIFIER_LENGTH);

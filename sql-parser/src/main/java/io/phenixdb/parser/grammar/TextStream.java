@@ -7,7 +7,7 @@ import java.io.Reader;
  * Feeds a string to the generated token manager without copying it. The column of a token is its
  * offset in the string, and its line is always 1.
  */
-final class TextStream extends SimpleCharStream {
+sealed class TextStream extends SimpleCharStream permits PositionedStream {
   /** The token manager learns of the end of its input from an exception. */
   private static final class EndOfText extends IOException {
     private static final long serialVersionUID = 1L;

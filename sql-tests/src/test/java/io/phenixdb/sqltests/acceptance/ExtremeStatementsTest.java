@@ -61,15 +61,79 @@ class ExtremeStatementsTest {
   }
 
   @Test
-  void aStatementOfSixteenMegabytesRunsAndALargerOneIsRefused() throws SQLException {
-    String text = "x".repeat((16 << 20) - 100);
-    assertEquals(Integer.toString(text.length()), value("SELECT CHAR_LENGTH('" + text + "')"));
-    fails("54000", "SELECT CHAR_LENGTH('" + text + "x".repeat(200) + "')");
+  void aLiteralOfTwentyMegabytesIsStored() throws SQLException {
+    execute("CREATE TABLE stored (content BYTEA)");
+    execute("INSERT INTO stored VALUES ('\\x" + "ab".repeat(20_000_000) + "')");
+    assertEquals("20000000", value("SELECT OCTET_LENGTH(content) FROM stored"));
+  }
+
+  private static String joined(int count, String format, String separator) {
+    return IntStream.range(0, count)
+        .mapToObj(format::formatted)
+        .collect(Collectors.joining(separator));
   }
 
   @Test
-  void tenThousandNestedParenthesesAreRefused() {
-    fails("54001", "SELECT " + "(".repeat(10_000) + "1" + ")".repeat(10_000));
+  void conditionsThatAQueryBuilderNestsRun() throws SQLException {
+    int terms = 3_000;
+    String counted = "SELECT COUNT(*) FROM t WHERE ";
+    assertEquals(
+        "2", value(counted + "(".repeat(terms) + "a = 1" + joined(terms, " OR a = 3 + %d)", "")));
+    assertEquals(
+        "1", value(counted + joined(terms, "(a <> 2 + %d AND ", "") + "a > 0" + ")".repeat(terms)));
+    execute(
+        "CREATE VIEW v AS "
+            + counted
+            + "(".repeat(terms)
+            + "s = 'x'"
+            + joined(terms, " OR (a = %d AND s = 'y'))", ""));
+    assertEquals("2", value("SELECT * FROM v"));
+  }
+
+  @Test
+  void thousandsOfBranchesOfUnionKeepTheirMeaning() throws SQLException {
+    String all = joined(6_000, "SELECT %d / 2 AS n", " UNION ALL ");
+    assertEquals("6000", value("SELECT COUNT(*) FROM (" + all + ") AS u"));
+    assertEquals(
+        "3001", value("SELECT COUNT(*) FROM (" + all + " UNION SELECT 0 UNION ALL SELECT 0) AS u"));
+    assertEquals("2999", value("SELECT COUNT(*) FROM (" + all + " EXCEPT SELECT 7) AS u"));
+    assertEquals(
+        "301",
+        value(
+            "SELECT COUNT(*) FROM ("
+                + "(".repeat(300)
+                + "SELECT 0"
+                + joined(300, " UNION ALL SELECT %d)", "")
+                + ") AS u"));
+    assertEquals(
+        "201",
+        value(
+            "WITH RECURSIVE r (n) AS ("
+                + joined(200, "SELECT %d", " UNION ALL ")
+                + " UNION ALL SELECT -1 FROM r WHERE n = 5) SELECT COUNT(*) FROM r"));
+  }
+
+  @Test
+  void aSimpleCaseNestsInItsOperand() throws SQLException {
+    String rotated =
+        "CASE ".repeat(121) + "a" + " WHEN 1 THEN 2 WHEN 2 THEN 3 WHEN 3 THEN 1 END".repeat(121);
+    assertEquals("3", value("SELECT a FROM t WHERE " + rotated + " = 1"));
+    execute("CREATE VIEW rotated AS SELECT a, " + rotated + " AS b FROM t");
+    assertEquals("2", value("SELECT b FROM rotated WHERE a = 1"));
+    execute("ALTER TABLE t ADD b INT GENERATED ALWAYS AS (" + rotated + ") STORED");
+    assertEquals("3", value("SELECT b FROM t WHERE a = 2"));
+  }
+
+  @Test
+  void anInsertOfTwentyThousandWideRowsRuns() throws SQLException {
+    execute("CREATE TABLE wide (" + joined(30, "c%d INT", ", ") + ")");
+    execute("INSERT INTO wide VALUES " + joined(20_000, "(" + "%1$d, ".repeat(29) + "1)", ", "));
+    assertEquals("20000", value("SELECT SUM(c29) FROM wide"));
+  }
+
+  @Test
+  void nestingBeyondTheLimitsIsRefused() {
+    fails("54001", "SELECT " + "(".repeat(10_001) + "1" + ")".repeat(10_001));
     fails("54001", "SELECT " + "ABS(".repeat(10_000) + "1" + ")".repeat(10_000));
     fails("54001", "SELECT " + "CASE WHEN TRUE THEN ".repeat(10_000) + "1" + " END".repeat(10_000));
   }

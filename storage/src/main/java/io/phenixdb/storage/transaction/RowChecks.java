@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
 /** Checks of rows on their own: columns, NULLs, lengths, vectors, size. Stateless. */
 final class RowChecks {
   /** The largest row. */
-  static final long MAX_ROW_BYTES = 64L << 20;
+  static final long MAX_ROW_BYTES = 128L << 20;
 
   private RowChecks() {}
 
@@ -50,7 +50,11 @@ final class RowChecks {
         if (RowSizes.bytes(columns, row, row + 1) > MAX_ROW_BYTES) {
           throw new DatabaseException(
               SqlState.PROGRAM_LIMIT_EXCEEDED,
-              "a row of table " + table.name() + " is larger than 64 MiB");
+              "a row of table "
+                  + table.name()
+                  + " is larger than "
+                  + (MAX_ROW_BYTES >> 20)
+                  + " MiB");
         }
       }
     }

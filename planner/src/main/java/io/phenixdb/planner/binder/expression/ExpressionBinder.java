@@ -46,7 +46,6 @@ import org.apache.calcite.sql.SqlLiteral;
 import org.apache.calcite.sql.SqlNode;
 import org.apache.calcite.sql.fun.SqlCase;
 import org.apache.calcite.sql.fun.SqlLiteralChainOperator;
-import org.apache.calcite.sql.fun.SqlStdOperatorTable;
 import org.apache.calcite.util.Litmus;
 import org.jspecify.annotations.Nullable;
 
@@ -215,34 +214,35 @@ public final class ExpressionBinder {
   }
 
   private RexNode choice(SqlCase choice, Scope scope) {
-    SqlNode subject = choice.getValueOperand();
-    List<SqlNode> whens =
-        choice.getWhenOperands().stream()
-            .map(when ->
-                subject == null
-                    ? when
-                    : SqlStdOperatorTable.EQUALS.createCall(
-                        when.getParserPosition(), subject, when))
-            .toList();
+    List<SqlNode> whens = choice.getWhenOperands();
+    if (choice.getValueOperand() instanceof SqlNode subject) {
+      return simpleChoice(choice, subject, whens, scope);
+    }
     int before = make.volatileCalls();
     RexNode first = condition(whens.getFirst(), scope, "CASE");
     if (make.volatileCalls() > before && subjectOf(whens) instanceof SqlCall shared) {
-      RexNode value = bind(shared, scope);
-      return make.once(
-          value.getKind() == SqlKind.SCALAR_QUERY ? make.builder().makeVolatile(value) : value,
-          each ->
-              choice(
-                  choice,
-                  scope,
-                  i ->
-                      comparisons()
-                          .compare(
-                              SqlKind.EQUALS,
-                              each,
-                              bind(((SqlCall) whens.get(i)).<SqlNode>operand(1), scope),
-                              whens.get(i))));
+      List<SqlNode> values =
+          whens.stream().<SqlNode>map(when -> ((SqlCall) when).operand(1)).toList();
+      return simpleChoice(choice, shared, values, scope);
     }
     return choice(choice, scope, i -> i == 0 ? first : condition(whens.get(i), scope, "CASE"));
+  }
+
+  /** A CASE that compares one operand with some values. */
+  private RexNode simpleChoice(SqlCase choice, SqlNode subject, List<SqlNode> values, Scope scope) {
+    int before = make.volatileCalls();
+    RexNode value = bind(subject, scope);
+    boolean volatileQuery =
+        make.volatileCalls() > before && value.getKind() == SqlKind.SCALAR_QUERY;
+    return make.once(
+        volatileQuery ? make.builder().makeVolatile(value) : value,
+        each ->
+            choice(
+                choice,
+                scope,
+                i ->
+                    comparisons()
+                        .compare(SqlKind.EQUALS, each, bind(values.get(i), scope), values.get(i))));
   }
 
   /** The operand of a simple CASE, which the parser copies into each condition; else null. */

@@ -40,6 +40,9 @@ import org.jspecify.annotations.Nullable;
  * constants. Confined to one statement.
  */
 public final class Expressions {
+  /** The largest expression that is copied to each place that uses its value. */
+  private static final int MAX_COPIED_NODES = 1_000;
+
   /** Nodes that an expression may have if it is to be evaluated in several places. */
   private static final int MAX_REPEATED_NODES = 100_000;
 
@@ -230,9 +233,11 @@ public final class Expressions {
         : builder.makeCall(nullable, new ConversionOperator(nullable, false), List.of(value));
   }
 
-  /** An expression that uses a value several times, but computes it once if it is volatile. */
+  /**
+   * An expression that uses a value several times, but computes it once if it is volatile or large.
+   */
   public RexNode once(RexNode value, UnaryOperator<RexNode> uses) {
-    if (RexUtil.isDeterministic(value)) {
+    if (value.nodeCount() <= MAX_COPIED_NODES && RexUtil.isDeterministic(value)) {
       return uses.apply(value);
     }
     RexNode body = uses.apply(call(ValueFunction.LET_VALUE, value.getType(), List.of()));

@@ -104,6 +104,8 @@ public final class Immutability {
       case InterpretedFunction routine -> isImmutable(routine.definition());
       case RegisteredFunction function -> function.isSteadyFor(Stability.IMMUTABLE);
       case ValueFunction.GREATEST, ValueFunction.LEAST, DatetimeFunction.TIMEZONE -> true;
+      // These only name a value, which is judged as an argument.
+      case ValueFunction.LET, ValueFunction.LET_VALUE -> true;
       // Its zone is an argument, or UTC.
       case DatetimeFunction.TIME_BUCKET, DatetimeFunction.DATE_TRUNC_IN_ZONE -> true;
       // A number of seconds needs no zone, but a text with its format does.

@@ -152,6 +152,9 @@ record ExpressionText(ObjectNaming naming, QueryText queries, boolean pretty) {
 
   private String choice(SqlCase choice) {
     StringBuilder text = new StringBuilder(queries.line(8)).append("CASE");
+    if (choice.getValueOperand() instanceof SqlNode operand) {
+      text.append(' ').append(of(operand));
+    }
     for (int i = 0; i < choice.getWhenOperands().size(); i++) {
       text.append(queries.line(12))
           .append("WHEN ")

@@ -2,12 +2,11 @@ package io.phenixdb.planner.syntax.error;
 
 import io.phenixdb.parser.PhenixParser;
 import io.phenixdb.parser.error.CancelPoint;
+import io.phenixdb.parser.error.DeepStack;
 import io.phenixdb.parser.tree.CopyingShuttle;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
 import java.util.List;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import org.apache.calcite.sql.SqlCall;
@@ -29,8 +28,6 @@ public final class PlanningLimits {
   /** Calcite takes some kilobytes of stack for each level of a tree. */
   private static final int DEEP_LEVELS = 64;
 
-  private static final long DEEP_STACK_BYTES = 64L << 20;
-
   private final Runnable cancellation = CancelPoint.current();
   private final long limit;
   private long steps;
@@ -49,7 +46,7 @@ public final class PlanningLimits {
     PlanningLimits limits = new PlanningLimits(characters);
     Supplier<T> counted = () -> CancelPoint.during(limits::step, planning);
     try {
-      return depth < DEEP_LEVELS ? counted.get() : onDeepStack(counted);
+      return depth < DEEP_LEVELS ? counted.get() : DeepStack.run(counted);
     } catch (RuntimeException failure) {
       // Calcite wraps and sometimes replaces what a step has thrown.
       throw limits.steps > limits.limit ? limits.exceeded() : failure;
@@ -79,7 +76,7 @@ public final class PlanningLimits {
     try {
       return planning.get();
     } catch (StackOverflowError e) {
-      return onDeepStack(planning);
+      return DeepStack.run(planning);
     }
   }
 
@@ -96,18 +93,5 @@ public final class PlanningLimits {
         "planning the statement takes more than the limit of "
             + limit
             + " steps; nest fewer functions, views or subqueries");
-  }
-
-  private static <T> T onDeepStack(Supplier<T> planning) {
-    Thread.Builder threads =
-        Thread.ofPlatform().name("phenix-deep-plan").daemon().stackSize(DEEP_STACK_BYTES);
-    try {
-      return CompletableFuture.supplyAsync(planning, threads::start).join();
-    } catch (CompletionException e) {
-      if (e.getCause() instanceof Error error) {
-        throw error;
-      }
-      throw e.getCause() instanceof RuntimeException failure ? failure : e;
-    }
   }
 }
