@@ -14,3 +14,7 @@ CREATE FUNCTION prefer_one() RETURNS trigger LANGUAGE plpgsql AS $$ BEGIN IF NEW
 CREATE TRIGGER prefer_one BEFORE UPDATE ON card FOR EACH ROW EXECUTE FUNCTION prefer_one();
 INSERT INTO card VALUES (1, true), (2, false);
 UPDATE card SET preferred = (id = 2);
+CREATE TABLE note (body TEXT, at TIMESTAMPTZ, swapped TEXT GENERATED ALWAYS AS (regexp_replace(body, '(.) (.)', '$2 $1 $5')) STORED);
+CREATE INDEX by_initial ON note (regexp_replace(body, '(.) (.)', '$1'));
+CREATE VIEW shown AS SELECT at AT TIME ZONE 'IST' AS local, regexp_substr(body, '.', 1, 1, 'g') AS initial FROM note;
+INSERT INTO note (body) VALUES ('a b');

@@ -27,7 +27,7 @@ final class DatabaseCommands {
             create.owner(),
             context.activity().cancellation()::check);
     audit("CREATE DATABASE " + create.name(), context);
-    return create.notice() == null ? Outcome.DONE : Outcome.warning(create.notice());
+    return Outcome.DONE;
   }
 
   static Outcome drop(Command.DropDatabase drop, CommandContext context) {

@@ -35,29 +35,18 @@ class AcceptedInputTest {
       SELECT 10k => "k" directly after a number
       SELECT (SELECT 1e) + 1 => "e" directly after a number
       EXPLAIN SELECT 10k => directly after a number
-      SELECT regexp_match(s, 'a', 'ig') FROM t => ignores the flag g
-      SELECT regexp_substr(s, 'a', 1, 1, 'g') FROM t => ignores the flag g
-      SELECT regexp_instr('aa', 'a', 1, 1, 0, 'g') => ignores the flag g
       SELECT jsonb_build_object(t, 2) FROM t => the text of a row
       SELECT greatest(a, 'abc') FROM t => as strings
       SELECT s FROM t WHERE a = 1 AND least(1, 'abc') = '1' => as strings
       INSERT INTO grids SELECT * FROM json_populate_record(NULL::grid, '{"m": [[1, 2], [3]]}') => dimensions
       MERGE INTO t USING (SELECT 2 AS n) x ON a = n WHEN NOT MATCHED THEN INSERT VALUES (n, t.s) => NULL
-      ANALYZE t (a, nothing) => "nothing"
-      ALTER TABLE t ALTER nothing SET STATISTICS 10 => "nothing"
-      ALTER INDEX t_s ALTER COLUMN 2 SET STATISTICS 10 => position 2
-      COMMENT ON CONSTRAINT nothing ON DOMAIN nowhere IS 'text' => "nothing"
       ALTER TABLE t ALTER a SET DEFAULT 'one' => 'one'
-      CREATE OR REPLACE FUNCTION f(OUT h INT) RETURNS FLOAT8 LANGUAGE sql AS 'SELECT 1' => is ignored
       """;
   private static final String ONCE =
       """
-      ALTER TABLE ONLY p ADD COLUMN c INT => ONLY is ignored
-      ALTER TABLE ONLY p ADD CHECK (a > 0), ALTER c SET NOT NULL => ONLY is ignored
       ALTER TABLE t ADD COLUMN d DATE, ALTER d SET DEFAULT 'never' => 'never'
       CREATE DOMAIN amount AS INT DEFAULT 'one' => 'one'
       CREATE TABLE c (a INT, b INT GENERATED ALWAYS AS (a) STORED REFERENCES t ON DELETE SET NULL) => generated
-      DO 'BEGIN ALTER TABLE ONLY p RENAME c TO d; END' => ONLY is ignored
       """;
 
   private final boolean postgresPort;
@@ -81,13 +70,9 @@ class AcceptedInputTest {
     try (Connection connection = connect();
         Statement statement = connection.createStatement()) {
       statement.execute("CREATE TABLE t (a INT PRIMARY KEY, s TEXT)");
-      statement.execute("CREATE INDEX t_s ON t (s)");
       statement.execute("INSERT INTO t VALUES (1, 'aa')");
-      statement.execute("CREATE TABLE p (a INT) PARTITION BY RANGE (a)");
-      statement.execute("CREATE TABLE p1 PARTITION OF p DEFAULT");
       statement.execute("CREATE TYPE grid AS (m INT[][])");
       statement.execute("CREATE TABLE grids OF grid");
-      statement.execute("CREATE SEQUENCE numbers");
     }
   }
 
@@ -121,7 +106,7 @@ class AcceptedInputTest {
 
   @Test
   void eachExecutionWarnsAlsoIfItsPlanIsCached() throws SQLException {
-    String queries = REPEATABLE.substring(0, REPEATABLE.indexOf("ANALYZE"));
+    String queries = REPEATABLE.substring(0, REPEATABLE.indexOf("ALTER TABLE"));
     runAll(queries, 2);
     runAll(REPEATABLE, 2);
     runAll(ONCE, 1);
@@ -132,29 +117,17 @@ class AcceptedInputTest {
     try (Connection connection = connect();
         Statement statement = connection.createStatement()) {
       int id = 0;
-      for (String flags : new String[] {"i", "c", "i", "g", "g", "i"}) {
-        String sql = "SELECT regexp_match(s, 'a', '%s') FROM t WHERE a < %d".formatted(flags, ++id);
+      for (String text : new String[] {"1", "2", "3", "abc", "abc", "4"}) {
+        String sql = "SELECT greatest(a, '%s') FROM t WHERE a < %d".formatted(text, ++id);
         statement.execute(sql);
-        if (flags.equals("g")) {
-          assertWarned(statement, "flag g", sql);
+        if (text.equals("abc")) {
+          assertWarned(statement, "as strings", sql);
         } else {
           assertNull(statement.getWarnings(), sql);
         }
         assertEquals(id + "", answer(statement, "SELECT " + id + "k"));
         assertWarned(statement, "alias", "k");
       }
-    }
-  }
-
-  @Test
-  void aReadOnlyTransactionAdvancesASequence() throws SQLException {
-    try (Connection connection = connect();
-        Statement statement = connection.createStatement()) {
-      statement.execute("BEGIN READ ONLY");
-      assertEquals(
-          "1 2", answer(statement, "SELECT nextval('numbers') FROM generate_series(1, 2)"));
-      assertWarned(statement, "read-only", "nextval");
-      assertNull(statement.getWarnings().getNextWarning());
     }
   }
 }

@@ -68,6 +68,23 @@ class ReleasedFaultsTest {
   }
 
   @Test
+  void storedDefinitionsKeepTheirReplacementsFlagsAndZones() throws SQLException {
+    run("ALTER TABLE note RENAME COLUMN body TO words");
+    run("INSERT INTO note (words, at) VALUES ('c d', TIMESTAMPTZ '2026-01-05 12:00Z')");
+    run("CREATE VIEW later AS SELECT regexp_replace(words, '(.) (.)', '$2') AS swapped FROM note");
+
+    assertEquals(List.of("b a $5", "d c $5"), run("SELECT swapped FROM note ORDER BY words"));
+    assertEquals(
+        List.of("17", "c"),
+        run("SELECT extract(hour FROM local)::INT, initial FROM shown WHERE initial = 'c'"));
+    assertEquals(List.of("$2", "$2"), run("SELECT swapped FROM later"));
+    // The stored index holds other values than the same expression has in a query.
+    assertEquals(
+        List.of("2"),
+        run("SELECT count(*) FROM note WHERE regexp_replace(words, '(.) (.)', '$1') = '$1'"));
+  }
+
+  @Test
   void theCheckFindsADuplicateKeyUntilOneRowIsDeleted() throws SQLException {
     String report = run("CHECK DATABASE").toString();
     assertTrue(report.contains("card_pkey of table main.card has duplicates, such as (1)"), report);

@@ -15,6 +15,9 @@ public record Reference(long objectId, String name) implements Comparable<Refere
   /** The values in a definition of a table keep their own scale and padding. */
   public static final Reference OWN_FORMS = toBuiltIn("$own_forms");
 
+  /** The text calls functions of patterns or time zones with PostgreSQL's meaning. */
+  public static final Reference POSTGRES_CALLS = toBuiltIn("$postgres_calls");
+
   /** A relation, graph, sequence, type or function. */
   public static Reference to(long objectId) {
     return new Reference(objectId, "");

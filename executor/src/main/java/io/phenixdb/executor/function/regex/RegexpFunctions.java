@@ -83,8 +83,17 @@ public final class RegexpFunctions {
 
   /** Further arguments: replacement, then flags, or start, occurrence (0 for all) and flags. */
   public void replace(int row, ColumnBuilder out) {
+    replace(row, out, false);
+  }
+
+  /** Like {@link #replace}, but {@code $1} stands for a group too. */
+  public void replaceWithDollars(int row, ColumnBuilder out) {
+    replace(row, out, true);
+  }
+
+  private void replace(int row, ColumnBuilder out, boolean dollars) {
     boolean placed = args.count() > 3 && !args.type(3).isCharacter();
-    String flags = flags(placed ? 5 : 3, row);
+    String flags = anyFlags(placed ? 5 : 3, row);
     int start = placed ? number(3, row, 1, "start", 1) : 1;
     int first = flags.contains("g") ? 0 : 1;
     int occurrence = placed ? number(4, row, first, "occurrence", 0) : first;
@@ -94,7 +103,7 @@ public final class RegexpFunctions {
     int copied = 0;
     boolean found = search.find(start, Math.max(1, occurrence));
     while (found) {
-      expand(replacement, search, text.append(search.text(), copied, search.start(0)));
+      expand(replacement, dollars, search, text.append(search.text(), copied, search.start(0)));
       copied = search.end(0);
       found = occurrence == 0 && search.next();
     }
@@ -102,13 +111,14 @@ public final class RegexpFunctions {
   }
 
   /** {@code \1} stands for a group, and {@code \&} for the match. */
-  private static void expand(String replacement, RegexSearch match, StringBuilder out) {
+  private static void expand(
+      String replacement, boolean dollars, RegexSearch match, StringBuilder out) {
     int i = 0;
     while (i < replacement.length()) {
       char c = replacement.charAt(i++);
       char next = i < replacement.length() ? replacement.charAt(i) : ' ';
-      int group = next >= '0' && next <= '9' ? next - '0' : next == '&' ? 0 : -1;
-      if (c == '\\' && group >= 0) {
+      int group = next >= '0' && next <= '9' ? next - '0' : next == '&' && c == '\\' ? 0 : -1;
+      if (group >= 0 && (c == '\\' || (dollars && c == '$' && group <= match.groupCount()))) {
         out.append(Objects.requireNonNullElse(match.group(group), ""));
         i++;
       } else {
@@ -130,7 +140,7 @@ public final class RegexpFunctions {
 
   /** Further argument: flags. An array with the groups of each match. */
   public void matches(int row, ColumnBuilder out) {
-    String flags = flags(2, row);
+    String flags = anyFlags(2, row);
     RegexSearch search = search(row, flags);
     for (boolean found = search.next(); found; found = flags.contains("g") && search.next()) {
       appendGroups(search, out.elements());
@@ -173,7 +183,16 @@ public final class RegexpFunctions {
         .search(text, args.context()::checkCancelled);
   }
 
+  /** The flags of a function that decides by itself how many matches it takes. */
   private String flags(int argument, int row) {
+    String flags = anyFlags(argument, row);
+    if (flags.contains("g")) {
+      throw Errors.invalidArgument("only regexp_matches and regexp_replace take the flag g");
+    }
+    return flags;
+  }
+
+  private String anyFlags(int argument, int row) {
     return args.count() > argument ? texts.get(argument).apply(row) : "";
   }
 

@@ -42,6 +42,7 @@ public final class PatternFunctions {
       case MATCHES_PATTERNS -> QuantifiedPatterns::of;
       case REGEXP_LIKE -> args -> new RegexpFunctions(args)::like;
       case REGEXP_REPLACE -> args -> new RegexpFunctions(args)::replace;
+      case REGEXP_REPLACE_DOLLARS -> args -> new RegexpFunctions(args)::replaceWithDollars;
       case REGEXP_SUBSTR -> args -> new RegexpFunctions(args)::substring;
       case REGEXP_COUNT -> args -> new RegexpFunctions(args)::count;
       case REGEXP_INSTR -> args -> new RegexpFunctions(args)::position;

@@ -75,7 +75,7 @@ public final class Functions {
     if (coercion.dialect().isPostgres()) {
       LenientArguments.warn(given);
     }
-    Call call = PostgresTexts.written(coercion, given);
+    Call call = PostgresTexts.written(coercion, ReleasedCalls.asStored(given, context(), make()));
     Form form = FORMS.get(call.name());
     RexNode special = form == null ? null : form.bind(this, call);
     return special != null ? special : declared(call);

@@ -42,6 +42,16 @@ public enum PatternFunction implements ScalarFunction {
               takes(VARCHAR, VARCHAR, VARCHAR, INTEGER, INTEGER, VARCHAR)
                   .requiring(4)
                   .gives(VARCHAR))),
+  /** {@link #REGEXP_REPLACE} in which {@code $1} stands for a group too, for stored definitions. */
+  REGEXP_REPLACE_DOLLARS(
+      takes(VARCHAR, VARCHAR, VARCHAR, VARCHAR)
+          .requiring(3)
+          .gives(VARCHAR)
+          .or(
+              takes(VARCHAR, VARCHAR, VARCHAR, INTEGER, INTEGER, VARCHAR)
+                  .requiring(4)
+                  .gives(VARCHAR))
+          .hidden()),
   /** Arguments: text, pattern, start, occurrence, flags, group; NULL without a match. */
   REGEXP_SUBSTR(
       takes(VARCHAR, VARCHAR, INTEGER, INTEGER, VARCHAR, INTEGER)

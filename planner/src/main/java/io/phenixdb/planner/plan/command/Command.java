@@ -302,14 +302,9 @@ public sealed interface Command extends PlannedStatement {
    *
    * @param template the database to copy, or null
    * @param owner the role that owns its default schema, or null
-   * @param notice a sentence for a SQLWarning, or null
    */
   record CreateDatabase(
-      String name,
-      @Nullable String template,
-      @Nullable String owner,
-      boolean ifNotExists,
-      @Nullable String notice)
+      String name, @Nullable String template, @Nullable String owner, boolean ifNotExists)
       implements Command {}
 
   /** DROP DATABASE; with {@code force} it ends the sessions of the database. */

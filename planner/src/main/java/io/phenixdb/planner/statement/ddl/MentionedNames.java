@@ -2,7 +2,6 @@ package io.phenixdb.planner.statement.ddl;
 
 import io.phenixdb.parser.statement.AnalyzeTable;
 import io.phenixdb.parser.statement.NoEffect;
-import io.phenixdb.planner.catalog.context.Warnings;
 import io.phenixdb.planner.logical.lookup.CatalogNames;
 import io.phenixdb.planner.plan.command.Command;
 import io.phenixdb.planner.statement.ddl.scope.DdlScope;
@@ -17,26 +16,21 @@ import java.util.List;
 import java.util.Objects;
 import org.apache.calcite.sql.SqlIdentifier;
 
-/**
- * Plans the statements that name parts of objects without using them. The PostgreSQL dialect warns
- * if these do not exist.
- */
+/** Plans the statements that name parts of objects without using them. These must exist. */
 record MentionedNames(DdlScope scope) {
   Command plan(AnalyzeTable statement) {
     List<TableDefinition> tables = scope.names().wholeTables(statement.tables());
-    for (int i = 0; i < tables.size() && scope.context().dialect().isPostgres(); i++) {
+    for (int i = 0; i < tables.size(); i++) {
       TableDefinition table = tables.get(i);
       for (String column : statement.columns().get(i)) {
-        Warnings.insteadOfError(() -> requireColumn(table, column));
+        requireColumn(table, column);
       }
     }
     return new Command.Analyze(tables);
   }
 
   Command plan(NoEffect statement) {
-    if (scope.context().dialect().isPostgres()) {
-      statement.mentions().forEach(mention -> Warnings.insteadOfError(() -> require(mention)));
-    }
+    statement.mentions().forEach(this::require);
     return DdlScope.ignored(statement.title(), statement.reason());
   }
 

@@ -4,11 +4,11 @@ import io.phenixdb.parser.dml.LockingSubquery;
 import io.phenixdb.parser.dml.ModificationShuttle;
 import io.phenixdb.parser.dml.RowLock;
 import io.phenixdb.parser.error.ParseError;
-import io.phenixdb.planner.catalog.context.Warnings;
 import io.phenixdb.planner.logical.lookup.RelationNames;
 import io.phenixdb.planner.plan.command.PlannedStatement.Modification;
 import io.phenixdb.planner.security.access.StatementAuthorization;
 import io.phenixdb.planner.statement.query.StatementScope;
+import io.phenixdb.planner.syntax.error.StatementErrors;
 import io.phenixdb.storage.error.DatabaseException;
 import java.util.ArrayList;
 import java.util.IdentityHashMap;
@@ -26,8 +26,7 @@ import org.jspecify.annotations.Nullable;
  * Replaces the locking subqueries of a modification by queries of the rows that they have locked.
  *
  * <p>Each is planned by itself, and runs once before the modification. If that is impossible, as
- * for a correlated subquery, it stays in its place without its locking clause, and the client gets
- * a warning. Confined to one statement.
+ * for a correlated subquery, the statement is refused. Confined to one statement.
  */
 final class LockingSubqueries extends ModificationShuttle {
   /** The classes of SQLSTATE that say that a statement is invalid or not supported. */
@@ -67,11 +66,12 @@ final class LockingSubqueries extends ModificationShuttle {
     return REFUSALS.contains(error.state().code().substring(0, 2));
   }
 
-  static void warnIgnored(String reason) {
-    Warnings.raise(
-        "the locking clause of a subquery is ignored, because the subquery cannot lock its rows"
-            + " separately: "
-            + reason);
+  /** The error for a subquery that is valid without its locking clause. */
+  static DatabaseException cannotLock(SqlNode place, String reason) {
+    return StatementErrors.unsupported(
+        place,
+        "a subquery of this statement cannot lock its rows: " + reason,
+        "lock them in a statement of their own, or remove the locking clause");
   }
 
   @Override
@@ -95,8 +95,7 @@ final class LockingSubqueries extends ModificationShuttle {
 
   private SqlNode rowsOf(LockingSubquery lock, SqlNode query) {
     if (RelationNames.in(query).stream().anyMatch(name -> innerNames.contains(name.names))) {
-      warnIgnored("it reads a nested or recursive WITH query");
-      return query;
+      throw StatementErrors.unsupported(query, "it reads a nested or recursive WITH query", null);
     }
     try {
       if (lock.locking(query) instanceof RowLock rows) {
@@ -106,12 +105,7 @@ final class LockingSubqueries extends ModificationShuttle {
         return reading.apply(rows, planned);
       }
     } catch (ParseError error) {
-      warnIgnored(error.sentence());
-    } catch (DatabaseException error) {
-      if (!isRefusal(error)) {
-        throw error;
-      }
-      warnIgnored(String.valueOf(error.getMessage()));
+      throw StatementErrors.unsupported(query, error.sentence(), null);
     }
     return query;
   }

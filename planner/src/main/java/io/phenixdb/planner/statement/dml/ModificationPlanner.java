@@ -11,11 +11,11 @@ import io.phenixdb.parser.dml.WithStatement;
 import io.phenixdb.parser.time.AdvanceConsumer;
 import io.phenixdb.parser.time.DeleteHistory;
 import io.phenixdb.parser.time.InsertHistory;
-import io.phenixdb.planner.catalog.context.Warnings;
 import io.phenixdb.planner.plan.command.PlannedStatement;
 import io.phenixdb.planner.rewrite.changes.Consumers;
 import io.phenixdb.planner.statement.query.StatementScope;
 import io.phenixdb.storage.error.DatabaseException;
+import io.phenixdb.storage.error.SqlState;
 import org.apache.calcite.sql.SqlNode;
 import org.apache.calcite.sql.SqlNodeList;
 import org.jspecify.annotations.Nullable;
@@ -44,7 +44,7 @@ public final class ModificationPlanner {
     return requireNonNull(supported(new LockPlanner(scope, true).plan(lock), lock));
   }
 
-  /** Ignores the locking clauses if the statement cannot have several parts. */
+  /** Raises 0A000 if the statement is invalid only because of its locking clauses. */
   private static PlannedStatement.@Nullable Modification withLockingSubqueries(
       SqlNode node, SqlNode unlocked, StatementScope scope) {
     SqlNodeList outer = scope.named();
@@ -53,16 +53,16 @@ public final class ModificationPlanner {
             ? written
             : new WithStatement(node.getParserPosition(), SqlNodeList.EMPTY, node);
     try {
-      return Warnings.collect(() -> requireNonNull(supported(planByKind(with, scope), node)))
-          .replay();
+      return supported(planByKind(with, scope), node);
     } catch (DatabaseException error) {
       if (!LockingSubqueries.isRefusal(error)) {
         throw error;
       }
       scope.setNamed(outer);
-      PlannedStatement.Modification planned = plan(unlocked, scope);
-      LockingSubqueries.warnIgnored(String.valueOf(error.getMessage()));
-      return planned;
+      var unused = plan(unlocked, scope); // It raises the statement's own errors.
+      throw error.state() == SqlState.INSUFFICIENT_PRIVILEGE
+          ? error
+          : LockingSubqueries.cannotLock(node, String.valueOf(error.getMessage()));
     }
   }
 

@@ -30,7 +30,6 @@ import io.phenixdb.parser.foreign.SetForeignOptions;
 import io.phenixdb.parser.tier.TieredTable;
 import io.phenixdb.parser.time.PeriodDefinition;
 import io.phenixdb.parser.tree.OnlyName;
-import io.phenixdb.planner.catalog.context.Warnings;
 import io.phenixdb.planner.logical.lookup.CatalogNames;
 import io.phenixdb.planner.plan.command.Command;
 import io.phenixdb.planner.plan.command.PlannedStatement;
@@ -72,7 +71,6 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Set;
 import java.util.function.Function;
-import java.util.function.Predicate;
 import org.apache.calcite.sql.SqlIdentifier;
 import org.apache.calcite.sql.SqlNode;
 import org.apache.calcite.sql.SqlNodeList;
@@ -160,26 +158,18 @@ public record AlterTablePlanner(DdlScope scope) {
   }
 
   /**
-   * Warns of ONLY where the partitions change too, and refuses it where they would lose a column.
-   * pg_dump writes it for keys and defaults.
+   * Refuses ONLY where the partitions would change too. pg_dump writes it for keys and defaults.
    */
   private void checkOnly(AlterTable statement, TableDefinition table) {
     if (!(statement.table() instanceof OnlyName)
         || table.partitioning() == null
-        || table.partitioning().partitions().isEmpty()
-        || !scope.context().dialect().isPostgres()) {
+        || table.partitioning().partitions().isEmpty()) {
       return;
     }
     for (SqlNode action : statement.actions()) {
       boolean inherited =
           switch (action) {
-            case DropColumn _ ->
-                throw StatementErrors.at(
-                    action,
-                    SqlState.INVALID_TABLE_DEFINITION,
-                    "dropping a column of " + table.name() + " drops it from its partitions too",
-                    "remove ONLY");
-            case AddColumn _, RenameColumn _, SetColumnType _ -> true;
+            case AddColumn _, DropColumn _, RenameColumn _, SetColumnType _ -> true;
             case SetColumnNotNull set ->
                 set.notNull()
                     == table.columns().get(CatalogNames.column(table, set.column())).nullable();
@@ -192,7 +182,11 @@ public record AlterTablePlanner(DdlScope scope) {
             default -> false;
           };
       if (inherited) {
-        Warnings.raise("ONLY is ignored: the partitions of " + table.name() + " change too");
+        throw StatementErrors.at(
+            action,
+            SqlState.INVALID_TABLE_DEFINITION,
+            "this changes the partitions of " + table.name() + " too",
+            "remove ONLY");
       }
     }
   }
@@ -255,19 +249,16 @@ public record AlterTablePlanner(DdlScope scope) {
 
   /** Each action as a statement of its own. Constraints are dropped first, as in PostgreSQL. */
   private Command oneByOne(AlterTable statement) {
-    if (scope.context().dialect().isPostgres() && readsRetypedColumn(statement, _ -> true)) {
+    if (scope.context().dialect().isPostgres() && readsRetypedColumn(statement)) {
       if (scope.names().findTable(statement.table()) instanceof TableDefinition table
           && table.lineage() == null
           && new Inheritance(scope.catalog()).children(table).isEmpty()) {
         return withTypesTogether(statement);
       }
-      if (readsRetypedColumn(statement, earlier -> earlier.using() != null)) {
-        throw StatementErrors.unsupported(
-            statement,
-            "with inheritance, USING cannot read a column that an earlier USING changes",
-            "write a statement for each column");
-      }
-      Warnings.raise("with inheritance, USING reads the new types of the columns before it");
+      throw StatementErrors.unsupported(
+          statement,
+          "with inheritance, USING cannot read a column whose type an earlier action changes",
+          "write a statement for each column");
     }
     return scope.inStages(
         statement.title(),
@@ -277,8 +268,8 @@ public record AlterTablePlanner(DdlScope scope) {
             .toList());
   }
 
-  /** Whether a USING reads another column whose type one of some earlier actions changes. */
-  private static boolean readsRetypedColumn(AlterTable statement, Predicate<SetColumnType> counts) {
+  /** Whether a USING reads another column whose type an earlier action changes. */
+  private static boolean readsRetypedColumn(AlterTable statement) {
     Set<String> retyped = new HashSet<>();
     for (SqlNode action : statement.actions()) {
       if (action instanceof SetColumnType set) {
@@ -289,9 +280,7 @@ public record AlterTablePlanner(DdlScope scope) {
                 .anyMatch(name -> !name.equals(own) && retyped.contains(name))) {
           return true;
         }
-        if (counts.test(set)) {
-          retyped.add(own);
-        }
+        retyped.add(own);
       }
     }
     return false;

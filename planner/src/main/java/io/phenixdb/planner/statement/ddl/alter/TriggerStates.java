@@ -57,6 +57,12 @@ record TriggerStates(DdlScope scope, Alteration alteration, NamedAction action) 
     if (hasKeys) {
       check.requireSuperuser("disable or enable foreign keys");
     }
+    if (relationId != table.id() && hasKeys && disables()) {
+      throw StatementErrors.unsupported(
+          action,
+          "the foreign keys of one partition of " + table.name() + " cannot be disabled",
+          "name the whole table, write DISABLE TRIGGER USER, or SET session_replication_role = replica");
+    }
     if (relationId != table.id() && hasKeys) {
       alteration.warn("this applies to the foreign keys of all partitions of " + table.name());
     }

@@ -9,7 +9,6 @@ import io.phenixdb.parser.routine.Sql;
 import io.phenixdb.parser.routine.TypeReference;
 import io.phenixdb.parser.tree.Statement;
 import io.phenixdb.planner.catalog.context.PlanningContext;
-import io.phenixdb.planner.catalog.context.Warnings;
 import io.phenixdb.planner.logical.lookup.CatalogNames;
 import io.phenixdb.planner.plan.command.Command;
 import io.phenixdb.planner.rewrite.routine.InterpretedCalls;
@@ -122,7 +121,7 @@ public final class FunctionPlanner {
     return changed(plain.withTypes(this::resolved), clauses.traits());
   }
 
-  /** Output parameters decide the result, whatever RETURNS says. */
+  /** Output parameters decide the result, and RETURNS must agree with them. */
   private @Nullable String result(CreateFunction.Clauses clauses) {
     List<String> outputs =
         clauses.parameters().stream()
@@ -133,8 +132,8 @@ public final class FunctionPlanner {
       return clauses.result();
     }
     String implied = outputs.size() == 1 ? outputs.getFirst() : FunctionDefinition.RECORD;
-    if (scope.context().dialect().isPostgres() && clauses.result() instanceof String written) {
-      Warnings.insteadOfError(() -> checkResult(written, implied, outputs.size()));
+    if (clauses.result() instanceof String written) {
+      checkResult(written, implied, outputs.size());
     }
     return implied;
   }
@@ -148,7 +147,7 @@ public final class FunctionPlanner {
       throw StatementErrors.at(
           null,
           SqlState.INVALID_FUNCTION_DEFINITION,
-          "RETURNS " + written + " is ignored: the OUT parameters give the type " + implied);
+          "RETURNS " + written + " contradicts the OUT parameters, which give the type " + implied);
     }
   }
 

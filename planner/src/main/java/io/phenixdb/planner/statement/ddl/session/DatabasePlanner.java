@@ -41,7 +41,6 @@ public final class DatabasePlanner {
     String template = null;
     AccessControl access = scope.catalog().access();
     String owner = access.isSuperuser(scope.context().user()) ? null : scope.context().user();
-    String notice = null;
     for (SqlNode node : statement.options()) {
       OptionEntry option = (OptionEntry) node;
       String value = Options.text(option);
@@ -56,10 +55,10 @@ public final class DatabasePlanner {
                 PostgresEncoding.named(value) == PostgresEncoding.UTF8,
                 "every database is encoded in UTF8");
         case "locale", "lc_collate", "icu_locale" ->
-            notice =
-                OWN_LOCALES.contains(folded)
-                    ? notice
-                    : "texts are ordered by their code points, not as in " + value;
+            require(
+                option,
+                OWN_LOCALES.contains(folded),
+                "a database orders texts by their code points, as the locale C does");
         case "connection" ->
             require(
                 option,
@@ -71,7 +70,7 @@ public final class DatabasePlanner {
         default -> throw unknown(option);
       }
     }
-    return new Command.CreateDatabase(name, template, owner, statement.conditional(), notice);
+    return new Command.CreateDatabase(name, template, owner, statement.conditional());
   }
 
   /** While there are no roles, everybody owns everything. */
