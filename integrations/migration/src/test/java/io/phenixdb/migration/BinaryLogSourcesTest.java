@@ -88,6 +88,24 @@ class BinaryLogSourcesTest {
   }
 
   @Test
+  void keysKeepIgnoringCase() throws Exception {
+    Migrator migrator =
+        migrator(
+            "cased",
+            "CREATE TABLE t (email VARCHAR(9) PRIMARY KEY, code VARCHAR(9) COLLATE utf8mb4_bin UNIQUE);\nINSERT INTO t VALUES ('Ann', 'a'), ('Ben', 'A')");
+    migrator.succeeds("copy");
+    execute(migrator.source(), "UPDATE t SET email = 'ANN' WHERE code = 'a'");
+    migrator.succeeds("cutover");
+    assertEquals("[ANN]", query(migrator.target(), "SELECT email FROM t WHERE email = 'ann'"));
+    assertEquals(
+        "23505",
+        assertThrows(
+                SQLException.class,
+                () -> execute(migrator.target(), "INSERT INTO t VALUES ('ben', 'b')"))
+            .getSQLState());
+  }
+
+  @Test
   void floatingPointTypesWithAScaleIdentifyTheirRows() throws Exception {
     Migrator migrator =
         migrator(

@@ -79,6 +79,60 @@ class EmbeddedSourcesTest {
     migrator.fails("verify " + options, "key (id) = (2)");
   }
 
+  private static void assertDuplicate(Migrator migrator, String sql) {
+    assertEquals(
+        "23505",
+        assertThrows(SQLException.class, () -> execute(migrator.target(), sql)).getSQLState(),
+        sql);
+  }
+
+  @Test
+  void sqlitesColumnsAndKeysKeepIgnoringCase() throws Exception {
+    Migrator migrator =
+        migrator(
+            "jdbc:sqlite:",
+            """
+            CREATE TABLE t (price DECIMAL(5, 2), email TEXT COLLATE NOCASE UNIQUE, a TEXT, b TEXT, c TEXT, d TEXT COLLATE 'nocase',
+              UNIQUE (a COLLATE NOCASE), PRIMARY KEY (c COLLATE NOCASE), UNIQUE (d COLLATE BINARY));
+            CREATE UNIQUE INDEX by_b ON t (b COLLATE NOCASE);
+            INSERT INTO t VALUES (1, 'Ann', 'Ann', 'Ann', 'Ann', 'Ann'), (2, 'x', 'x', 'x', 'x', 'ANN')\
+            """);
+    migrator.succeeds("", "left out: nothing", "no differences");
+    assertEquals(
+        "[1, 0, 2]",
+        query(
+            migrator.target(),
+            "SELECT COUNT(*) FILTER (WHERE email = 'ann'), COUNT(*) FILTER (WHERE a = 'ann'), COUNT(*) FILTER (WHERE d = 'ann') FROM t"));
+    for (String column : List.of("email", "a", "b", "c")) {
+      assertDuplicate(migrator, "UPDATE t SET " + column + " = 'ANN' WHERE price = 2");
+    }
+    execute(migrator.target(), "UPDATE t SET email = 'ANN' WHERE price = 1");
+    migrator.fails("verify", "key (c) = (Ann)");
+  }
+
+  @Test
+  void h2sColumnsKeepIgnoringCase() throws Exception {
+    Migrator migrator =
+        migrator(
+            "jdbc:h2:",
+            "CREATE TABLE t (email VARCHAR_IGNORECASE(9) PRIMARY KEY);\nINSERT INTO t VALUES ('Ann')");
+    migrator.succeeds("", "no differences");
+    assertDuplicate(migrator, "INSERT INTO t VALUES ('ANN')");
+  }
+
+  @Test
+  void aKeyCheckOrCollationIsLeftOutOnlyOnRequest() throws Exception {
+    Migrator migrator =
+        migrator(
+            "jdbc:sqlite:",
+            """
+            CREATE TABLE t (a TEXT COLLATE RTRIM, b TEXT CHECK (b GLOB 'x*'));
+            CREATE UNIQUE INDEX by_b ON t (b COLLATE RTRIM)\
+            """);
+    migrator.fails("copy", "--exclude t.a", "--exclude t.check1", "--exclude t.by_b");
+    migrator.succeeds("--exclude t.a --exclude t.check1 --exclude t.by_b", "no differences");
+  }
+
   @Test
   void numbersKeepTheirValuesInAnyColumn() throws Exception {
     Migrator migrator =

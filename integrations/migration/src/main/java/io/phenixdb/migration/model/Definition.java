@@ -22,6 +22,19 @@ public record Definition(
   private static final Set<String> EARLY =
       Set.of("schema", "collation", "enum", "type", "domain", "sequence", "function");
 
+  /** The kinds without which the target accepts, finds or shows other rows than the source. */
+  private static final Set<String> GUARDS =
+      Set.of(
+          "unique key",
+          "exclusion constraint",
+          "foreign key",
+          "check",
+          "row security",
+          "comparison");
+
+  private static final Pattern GUARDING_SQL =
+      Pattern.compile("^CREATE (UNIQUE |POLICY .* AS RESTRICTIVE |COLLATION .*deterministic = f)");
+
   private static final Pattern CREATION =
       Pattern.compile(
           "CREATE (?:OR REPLACE )?(TABLE|MATERIALIZED VIEW|VIEW|TYPE|DOMAIN|SEQUENCE|COLLATION|FUNCTION|PROCEDURE) ((?:\"[^\"]*\"|[^\\s(\"])+)");
@@ -51,6 +64,11 @@ public record Definition(
 
   public Definition withRemark(String text) {
     return new Definition(kind, name, table, sql, text);
+  }
+
+  /** Whether a migration may leave it out only if the user says so. */
+  public boolean isEssential() {
+    return GUARDS.contains(kind) || GUARDING_SQL.matcher(sql).find();
   }
 
   public boolean isEarly() {

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Splits the SQL of MySQL, SQLite and H2 into tokens, and rewrites its names and strings for the
@@ -132,6 +133,17 @@ public final class ForeignSql {
     return at;
   }
 
+  /** The name in lower case if the token at a place follows COLLATE, or else null. */
+  public static @Nullable String collationAt(List<Token> tokens, int place) {
+    int before = place - 1;
+    while (before >= 0 && tokens.get(before).kind() == Kind.SPACE) {
+      before--;
+    }
+    return before >= 0 && tokens.get(before).is("COLLATE") && tokens.get(place).kind() != Kind.SPACE
+        ? tokens.get(place).text().toLowerCase(Locale.ROOT)
+        : null;
+  }
+
   public String translate(String sql) {
     return translate(tokens(sql));
   }
@@ -146,6 +158,8 @@ public final class ForeignSql {
           token.kind() == Kind.WORD && token.text().startsWith("_") && next.kind() == Kind.STRING;
       if (token.kind() == Kind.NAME && token.text().equals(defaultSchema) && next.is(".")) {
         i++;
+      } else if (dialect == Dialect.SQLITE && collationAt(tokens, i) instanceof String collation) {
+        sql.append(collation.equals("binary") ? "\"C\"" : SqlText.identifier(collation));
       } else if (!characterSet) {
         sql.append(
             switch (token.kind()) {

@@ -58,6 +58,7 @@ final class Copy {
 
   /** Begins a migration in a target that has none of the plan's tables. */
   static Migration begin(Steps steps, Plan plan, boolean followed) throws SQLException {
+    plan.requireEssentials(steps.options().excluded());
     Target target = steps.target();
     for (Table table : plan.tables()) {
       if (target.has(table.target())) {

@@ -3,6 +3,7 @@ package io.phenixdb.migration.step;
 import io.phenixdb.migration.destination.TargetCatalog;
 import io.phenixdb.migration.model.Column;
 import io.phenixdb.migration.model.Definition;
+import io.phenixdb.migration.model.MigrationException;
 import io.phenixdb.migration.model.Schema;
 import io.phenixdb.migration.model.Sequence;
 import io.phenixdb.migration.model.Table;
@@ -11,6 +12,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /**
@@ -63,6 +65,23 @@ public record Plan(
     section(out, "maps", lines);
     section(out, "changes", changes());
     section(out, "left out", leftOut.stream().map(each -> each + ": " + each.remark()).toList());
+  }
+
+  /** Fails if a key, a check or another essential definition is left out and not excluded. */
+  void requireEssentials(Set<String> excluded) {
+    List<String> missing =
+        leftOut.stream()
+            .filter(each -> each.isEssential() && !excluded.contains(each.name()))
+            // A foreign key goes with the table that it references.
+            .filter(each ->
+                !(each.kind().equals("foreign key") && each.remark().contains("does not exist")))
+            .map(each -> "%s: %s (--exclude %s)".formatted(each, each.remark(), each.name()))
+            .toList();
+    if (!missing.isEmpty()) {
+      throw new MigrationException(
+          "the target cannot have these; exclude them to migrate without them: "
+              + String.join("; ", missing));
+    }
   }
 
   private Stream<Definition> definitions() {

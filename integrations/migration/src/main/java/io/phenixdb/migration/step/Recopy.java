@@ -87,6 +87,7 @@ final class Recopy {
       Switchover.reopen(steps.source().standby(status.name(), List.of()), state);
     }
     Plan plan = Planner.plan(schema, options, Planner.Scope.CATALOG);
+    plan.requireEssentials(options.excluded());
     Set<String> outdated = outdated(named, plan);
     List<String> undo = status.followed() ? changeLog(plan).undoStatements() : List.of();
     List<TargetCatalog.Item> before = catalog.items();

@@ -33,7 +33,7 @@ final class H2Audit extends EmbeddedAudit {
 
   @Override
   String expression(Column column) {
-    return switch (column.type().sql()) {
+    return switch (column.type().withoutCollation()) {
       case "boolean" -> "CASE %1$s WHEN TRUE THEN 't' WHEN FALSE THEN 'f' END";
       case "bytea" -> "'\\x' || RAWTOHEX(CAST(%1$s AS VARBINARY))";
       case "date", "timestamp" -> withEra("%1$s");
@@ -52,8 +52,8 @@ final class H2Audit extends EmbeddedAudit {
 
   @Override
   JdbcReader.ValueReader reader(Column column) {
-    return column.type().sql().endsWith("[]")
-        ? H2Source.reader(column.type().sql())
+    return column.type().withoutCollation().endsWith("[]")
+        ? H2Source.reader(column.type().withoutCollation())
         : ResultSet::getString;
   }
 }

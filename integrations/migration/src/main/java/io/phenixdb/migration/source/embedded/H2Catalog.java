@@ -11,6 +11,7 @@ import io.phenixdb.migration.model.Table;
 import io.phenixdb.migration.model.TableName;
 import io.phenixdb.migration.model.ValueKind;
 import io.phenixdb.migration.source.ForeignSql;
+import io.phenixdb.migration.source.IgnoredCase;
 import io.phenixdb.migration.source.TableDefinitions;
 import java.sql.SQLException;
 import java.util.List;
@@ -86,6 +87,10 @@ final class H2Catalog {
       definitions.add(
           Definition.of("view", name.toString(), sql).withRemark(TableDefinitions.UNTRANSLATED));
     }
+    if (connection.row("SELECT 'a' = 'A'").flag(0)) {
+      definitions.add(
+          Definition.leftOut("comparison", "collation", "the database's collation ignores case"));
+    }
     leaveOut("trigger", "it is written in Java");
     leaveOut("routine", "it is written in Java");
     leaveOut("domain", "its columns have the base type, without the domain's default and checks");
@@ -130,7 +135,7 @@ final class H2Catalog {
         new Table(
             name,
             target(name.schema(), name.name()),
-            columns.stream().map(H2Catalog::column).toList(),
+            columns.stream().map(H2Catalog::column).map(this::collated).toList(),
             Table.Shape.withKey(key));
     schema.tables().add(table);
     TableDefinitions of = new TableDefinitions(table);
@@ -147,6 +152,12 @@ final class H2Catalog {
       }
     });
     readConstraints(of, name);
+  }
+
+  private Column collated(Column column) {
+    return column.sourceType().startsWith("VARCHAR_IGNORECASE")
+        ? IgnoredCase.apply(column, schema)
+        : column;
   }
 
   private static Column column(Row row) {
@@ -186,7 +197,7 @@ final class H2Catalog {
       case "REAL" -> Column.Type.same("real", ValueKind.REAL);
       case "DOUBLE PRECISION", "FLOAT" -> Column.Type.same("double precision", ValueKind.DOUBLE);
       case "CHARACTER" -> Column.Type.same("char" + size, ValueKind.EXACT);
-      case "CHARACTER VARYING" ->
+      case "CHARACTER VARYING", "VARCHAR_IGNORECASE" ->
           Column.Type.same(
               exceeds(parts, LONGEST_VARCHAR) ? "text" : "varchar" + size, ValueKind.EXACT);
       case "CHARACTER LARGE OBJECT" -> Column.Type.same("text", ValueKind.EXACT);

@@ -63,7 +63,7 @@ public final class H2Source extends EmbeddedSource {
 
       @Override
       protected ValueReader reader(Column column) {
-        return H2Source.reader(column.type().sql());
+        return H2Source.reader(column.type().withoutCollation());
       }
     };
   }

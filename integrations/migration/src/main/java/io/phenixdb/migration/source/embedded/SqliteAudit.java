@@ -30,7 +30,7 @@ final class SqliteAudit extends EmbeddedAudit {
   @Override
   String expression(Column column) {
     String converted =
-        switch (column.type().sql()) {
+        switch (column.type().withoutCollation()) {
           case "boolean" ->
               "CASE WHEN lower(%1$s) IN ('1', 't', 'true') THEN 't' WHEN lower(%1$s) IN ('0', 'f', 'false') THEN 'f' END";
           case "date" -> "replace(datetime(%1$s), ' 00:00:00', '')";
@@ -60,7 +60,7 @@ final class SqliteAudit extends EmbeddedAudit {
 
   @Override
   JdbcReader.ValueReader reader(Column column) {
-    boolean binary = column.type().sql().equals("bytea");
+    boolean binary = column.type().withoutCollation().equals("bytea");
     return (result, index) ->
         switch (result.getObject(index)) {
           case null -> null;

@@ -11,19 +11,24 @@ import io.phenixdb.migration.model.Table;
 import io.phenixdb.migration.model.TableName;
 import io.phenixdb.migration.model.ValueKind;
 import io.phenixdb.migration.source.ForeignSql;
+import io.phenixdb.migration.source.IgnoredCase;
 import io.phenixdb.migration.source.TableDefinitions;
 import java.sql.DriverManager;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Set;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** Reads the schema of a SQLite file from its pragmas and its stored statements. Used once. */
 final class SqliteCatalog {
+  private static final String BINARY = "binary";
+
   private final SqlConnection connection;
   private final ForeignSql foreign = new ForeignSql(ForeignSql.Dialect.SQLITE, "main");
   private final Schema schema = new Schema(/* typedValues= */ true);
@@ -44,13 +49,18 @@ final class SqliteCatalog {
     Set<String> ofModules = tablesOfModules(objects);
     for (Row object : objects) {
       String name = object.text(1);
+      List<ForeignSql.Token> tokens = foreign.tokens(object.text(2));
+      if (IntStream.range(0, tokens.size())
+          .anyMatch(i -> IgnoredCase.NAME.equals(ForeignSql.collationAt(tokens, i)))) {
+        IgnoredCase.addTo(schema);
+      }
       switch (object.text(0)) {
         case "table", "shadow" -> {
           if (ofModules.contains(name)) {
             definitions.add(
                 Definition.leftOut("shadow table", name, "it stores the data of a virtual table"));
           } else {
-            readTable(name, foreign.tokens(object.text(2)));
+            readTable(name, tokens);
           }
         }
         case "view" ->
@@ -106,10 +116,11 @@ final class SqliteCatalog {
     boolean rowId =
         key.size() == 1 && indexes.stream().noneMatch(index -> index.text(2).equals("pk"));
     List<Column> declared = new ArrayList<>();
+    Map<Integer, String> collations = collations(statement);
     for (Row column : columns) {
       String identity = rowId && column.number(4) > 0 ? Column.AUTO_INCREMENT : "";
       Column.Type type = type(name, column.text(0), column.text(1).toUpperCase(Locale.ROOT));
-      declared.add(
+      Column plain =
           new Column(
               column.text(0),
               ForeignSql.targetName(column.text(0)),
@@ -117,7 +128,8 @@ final class SqliteCatalog {
               type,
               column.flag(2),
               "",
-              identity));
+              identity);
+      declared.add(collated(name, plain, collations.getOrDefault(declared.size(), BINARY)));
     }
     Table table =
         new Table(
@@ -132,8 +144,40 @@ final class SqliteCatalog {
     TableDefinitions of = new TableDefinitions(table);
     readDefaults(of, columns);
     readChecks(of, statement);
-    readIndexes(of, indexes);
+    readIndexes(of, indexes, collations);
     readForeignKeys(of, deferredKeys(statement));
+  }
+
+  /**
+   * The collations that the columns of a CREATE TABLE declare, by their places. No pragma has them.
+   */
+  private static Map<Integer, String> collations(List<ForeignSql.Token> statement) {
+    Map<Integer, String> collations = new HashMap<>();
+    int depth = 0;
+    int column = 0;
+    for (int i = 0; i < statement.size(); i++) {
+      ForeignSql.Token token = statement.get(i);
+      depth += token.is("(") ? 1 : token.is(")") ? -1 : 0;
+      column += depth == 1 && token.is(",") ? 1 : 0;
+      if (depth == 1 && ForeignSql.collationAt(statement, i) instanceof String collation) {
+        collations.put(column, collation);
+      }
+    }
+    return collations;
+  }
+
+  private Column collated(String table, Column column, String collation) {
+    if (collation.equals(IgnoredCase.NAME)) {
+      return IgnoredCase.apply(column, schema);
+    }
+    if (!collation.equals(BINARY)) {
+      definitions.add(
+          Definition.leftOut(
+              "comparison",
+              table + "." + column.sourceName(),
+              "PhenixDB has no collation like " + collation));
+    }
+    return column;
   }
 
   /** Follows SQLite's rules of affinity. SQLite enforces no length, precision or scale. */
@@ -208,11 +252,6 @@ final class SqliteCatalog {
             of.check("check" + ++number, foreign.translate(statement.subList(open + 1, close))));
       }
     }
-    if (statement.stream().anyMatch(token -> token.is("COLLATE"))) {
-      definitions.add(
-          Definition.leftOut(
-              "collations", of.table().source().toString(), "strings compare by code point"));
-    }
   }
 
   private static int opening(List<ForeignSql.Token> tokens, int from) {
@@ -222,7 +261,8 @@ final class SqliteCatalog {
         .orElseThrow();
   }
 
-  private void readIndexes(TableDefinitions of, List<Row> indexes) throws SQLException {
+  private void readIndexes(TableDefinitions of, List<Row> indexes, Map<Integer, String> collations)
+      throws SQLException {
     for (Row index : indexes) {
       String name = index.text(0);
       if (index.text(2).equals("c")) {
@@ -236,16 +276,29 @@ final class SqliteCatalog {
                 name,
                 index.flag(1),
                 foreign.translate(statement.subList(opening(statement, 0), statement.size()))));
-      } else if (index.text(2).equals("u")) {
-        List<String> columns =
-            connection.texts("SELECT name FROM pragma_index_info(?) ORDER BY seqno", name);
-        definitions.add(
-            of.index(
-                String.join("_", columns) + "_key",
-                true,
-                "(" + TableDefinitions.columns(columns) + ")"));
+      } else {
+        List<Row> parts =
+            connection.rows(
+                "SELECT name, cid, lower(coll) FROM pragma_index_xinfo(?) WHERE key ORDER BY seqno",
+                name);
+        List<String> keys = parts.stream().map(part -> key(part, collations)).toList();
+        List<String> columns = parts.stream().map(part -> part.text(0)).toList();
+        // A primary key needs an index only if it has a collation of its own.
+        if (index.text(2).equals("u")
+            || !String.join(", ", keys).equals(TableDefinitions.columns(columns))) {
+          definitions.add(
+              of.index(
+                  String.join("_", columns) + "_key", true, "(" + String.join(", ", keys) + ")"));
+        }
       }
     }
+  }
+
+  /** A column of a key, with the key's collation where that is not the column's. */
+  private String key(Row part, Map<Integer, String> collations) {
+    boolean own = !part.text(2).equals(collations.getOrDefault((int) part.number(1), BINARY));
+    return TableDefinitions.columns(List.of(part.text(0)))
+        + (own ? foreign.translate(" COLLATE " + SqlText.identifier(part.text(2))) : "");
   }
 
   /** Whether each foreign key is deferred, by its ID. SQLite numbers them from the last one. */

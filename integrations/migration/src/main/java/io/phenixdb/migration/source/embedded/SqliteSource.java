@@ -106,7 +106,9 @@ public final class SqliteSource extends EmbeddedSource {
     @Override
     protected String select(Column column) {
       String real =
-          column.type().sql().equals("text") ? "'t' || hex(" + SqliteReals.TEXT + ")" : "%1$s";
+          column.type().withoutCollation().equals("text")
+              ? "'t' || hex(" + SqliteReals.TEXT + ")"
+              : "%1$s";
       return ("CASE typeof(%1$s) WHEN 'text' THEN 't' || hex(%1$s) WHEN 'real' THEN "
               + real
               + " ELSE %1$s END")
@@ -120,18 +122,18 @@ public final class SqliteSource extends EmbeddedSource {
         if (value instanceof String marked) {
           value = decode(HexFormat.of().parseHex(marked, 1, marked.length()), encoding);
         } else if (value instanceof byte[] bytes
-            && column.type().sql().equals("text")
+            && column.type().withoutCollation().equals("text")
             && column.type().kind() == ValueKind.EXACT) {
           value = decode(bytes, encoding);
         }
         if (value == null) {
           return null;
         }
-        String text = convert(column.type().sql(), value);
+        String text = convert(column.type().withoutCollation(), value);
         if (text == null) {
           throw new IllegalArgumentException(
               "'%s' is no value of the type %s; --as-text keeps it"
-                  .formatted(Table.abbreviate(plain(value)), column.type().sql()));
+                  .formatted(Table.abbreviate(plain(value)), column.type().withoutCollation()));
         }
         return text;
       };

@@ -14,6 +14,7 @@ import io.phenixdb.migration.model.SqlText;
 import io.phenixdb.migration.model.Table;
 import io.phenixdb.migration.model.TableName;
 import io.phenixdb.migration.source.ForeignSql;
+import io.phenixdb.migration.source.IgnoredCase;
 import io.phenixdb.migration.source.TableDefinitions;
 import java.math.BigInteger;
 import java.nio.charset.StandardCharsets;
@@ -25,6 +26,8 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
 
 /** Reads {@code information_schema} of MySQL or MariaDB. Used once. */
 final class MySqlCatalog {
@@ -102,7 +105,7 @@ final class MySqlCatalog {
       schema
           .warnings()
           .add(
-              "strings compare by code point: comparisons and keys do not ignore case or accents, as the source's collations do");
+              "only the columns of unique keys ignore case; other strings compare by code point, unlike in the source's collations");
     }
     return schema;
   }
@@ -144,8 +147,17 @@ final class MySqlCatalog {
             .map(part -> ForeignSql.targetName(part.text(0)))
             .toList();
     List<Column> declared = new ArrayList<>();
+    Set<String> unique =
+        indexes.values().stream()
+            .flatMap(List::stream)
+            .filter(part -> !part.flag(1))
+            .map(part -> part.text(0))
+            .collect(Collectors.toSet());
     for (Row row : columns) {
-      declared.add(column(name, row));
+      Column column = column(name, row);
+      // On all columns, the collation would refuse every LIKE.
+      boolean keyWithoutCase = unique.contains(row.text(0)) && row.text(6).endsWith("_ci");
+      declared.add(keyWithoutCase ? IgnoredCase.apply(column, schema) : column);
     }
     Table table = new Table(new TableName("", name), target, declared, Table.Shape.withKey(key));
     TableDefinitions of = new TableDefinitions(table);
@@ -285,7 +297,7 @@ final class MySqlCatalog {
           "index", shown, "PhenixDB has no " + first.text(2) + " index of MySQL's kind");
     }
     if (parts.stream().anyMatch(part -> part.get(0) == null)) {
-      return Definition.leftOut("index", shown, "it indexes an expression");
+      return Definition.leftOut(unique ? "unique key" : "index", shown, "it indexes an expression");
     }
     List<String> keys = new ArrayList<>();
     for (Row part : parts) {

@@ -18,6 +18,7 @@ import io.phenixdb.storage.catalog.SystemVersioning;
 import io.phenixdb.storage.catalog.TableDefinition;
 import io.phenixdb.storage.column.type.DataType;
 import io.phenixdb.storage.column.type.ExtendedKind;
+import io.phenixdb.storage.column.type.TypeCollation;
 import io.phenixdb.storage.column.type.TypeKind;
 import io.phenixdb.storage.error.SqlState;
 import java.util.ArrayList;
@@ -89,7 +90,9 @@ public final class IndexedColumns {
     SqlIdentifier collationName = CollateOperator.nameOf(expression);
     Collation collation = collationName == null ? null : scope.names().collation(collationName);
     String collationText = null;
-    if (collation != null && collation.deterministic()) {
+    if (collation != null
+        && collation.deterministic()
+        && comparesBytes(((SqlCall) expression).operand(0))) {
       // An index keeps texts in the order of their bytes, and the same texts are equal.
       collationText = CollateOperator.text((SqlCall) expression);
       expression = ((SqlCall) expression).operand(0);
@@ -102,6 +105,11 @@ public final class IndexedColumns {
       words.add(word(expression));
     }
     keys.add(key(column, collationText));
+  }
+
+  private boolean comparesBytes(SqlNode expression) {
+    TypeCollation own = typeOf(GenerationPlanner.text(expression, draft.name.name())).collation();
+    return own == null || own.deterministic();
   }
 
   /**
