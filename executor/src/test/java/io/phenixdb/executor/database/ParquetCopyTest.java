@@ -209,4 +209,20 @@ class ParquetCopyTest {
     assertTrue(
         error.getMessage().matches("row 1 of .*, column " + column + ": .*"), error::getMessage);
   }
+
+  @Test
+  void aNumericIsWrittenExactlyOrNotAtAll() {
+    String file = "'" + file("numeric.parquet") + "'";
+    for (String value :
+        List.of("0.123456789012345678::numeric", "ARRAY[1e-17::numeric]", "1e30::numeric")) {
+      assertState(
+          SqlState.NUMERIC_VALUE_OUT_OF_RANGE,
+          () -> run(session, "COPY (SELECT " + value + " AS n) TO " + file));
+    }
+    for (String value :
+        List.of("0.12345678901234560000::numeric", "0.123456789012345678::numeric(38, 18)")) {
+      run(session, "COPY (SELECT " + value + " AS n) TO " + file);
+      assertEquals(true, value(session, "SELECT n = " + value + " FROM " + file));
+    }
+  }
 }

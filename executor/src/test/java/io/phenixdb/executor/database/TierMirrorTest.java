@@ -311,4 +311,15 @@ class TierMirrorTest {
     run(session, "CHECKPOINT");
     assertEquals(rows(session, IN_TIER), outside());
   }
+
+  @Test
+  void aNumericIsNotRounded() {
+    run(session, "CREATE TABLE rate (id INT PRIMARY KEY, n NUMERIC)");
+    run(session, "INSERT INTO rate VALUES (1, 0.123456789012345678)");
+    run(session, "ALTER TABLE rate SET TIER archive");
+    run(session, "CHECKPOINT");
+    String problem =
+        (String) value(session, "SELECT problem FROM sys.mirrors WHERE table_name = 'rate'");
+    assertTrue(problem.contains("would be rounded"), problem);
+  }
 }

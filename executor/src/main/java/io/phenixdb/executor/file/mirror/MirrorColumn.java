@@ -89,7 +89,7 @@ record MirrorColumn(int ordinal, DataType type, IcebergField field) {
   /** The values of the table's column as the mirror has them. */
   ColumnVector shown(ColumnVector values) {
     if (!isText(type)) {
-      return StandardTypes.converted(values, ZoneOffset.UTC);
+      return StandardTypes.exactly(values, ZoneOffset.UTC);
     }
     ColumnBuilder texts = new ColumnBuilder(field.type(), values.size());
     for (int row = 0; row < values.size(); row++) {

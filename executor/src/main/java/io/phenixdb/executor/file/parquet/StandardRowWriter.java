@@ -45,8 +45,7 @@ final class StandardRowWriter implements RowWriter {
     ColumnVector[] columns = new ColumnVector[batch.width()];
     for (int i = 0; i < columns.length; i++) {
       ColumnVector column = batch.column(i);
-      columns[i] =
-          isInterval(column.type()) ? texts(column) : StandardTypes.converted(column, zone);
+      columns[i] = isInterval(column.type()) ? texts(column) : StandardTypes.exactly(column, zone);
     }
     file.write(Batch.of(batch.size(), columns));
   }

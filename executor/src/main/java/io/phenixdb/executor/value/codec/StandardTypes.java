@@ -6,6 +6,9 @@ import io.phenixdb.storage.column.batch.ColumnVector;
 import io.phenixdb.storage.column.type.DataType;
 import io.phenixdb.storage.column.type.ExtendedKind;
 import io.phenixdb.storage.column.type.Interval;
+import io.phenixdb.storage.error.DatabaseException;
+import io.phenixdb.storage.error.SqlState;
+import java.math.BigDecimal;
 import java.nio.charset.StandardCharsets;
 import java.time.ZoneId;
 import java.util.Arrays;
@@ -43,6 +46,38 @@ public final class StandardTypes {
       BoxedValues.append(out, converted(BoxedValues.get(column, row), column.type(), zone));
     }
     return out.build();
+  }
+
+  /**
+   * A column as its standard type, for a file.
+   *
+   * @throws DatabaseException 22003 for a number that would be rounded
+   */
+  public static ColumnVector exactly(ColumnVector column, ZoneId zone) {
+    if (column.type().parts().anyMatch(DataType.NUMERIC::equals)) {
+      for (int row = 0; row < column.size(); row++) {
+        requireScale(BoxedValues.get(column, row), column.type(), zone);
+      }
+    }
+    return converted(column, zone);
+  }
+
+  private static void requireScale(@Nullable Object value, DataType type, ZoneId zone) {
+    DataType component = type.component();
+    if (value != null && component != null) {
+      Arrays.stream((Object[]) value).forEach(each -> requireScale(each, component, zone));
+    } else if (value != null && type.equals(DataType.NUMERIC)) {
+      String text = ValueText.standard(type, value, zone);
+      if (text.indexOf('.') >= 0
+          && new BigDecimal(text).stripTrailingZeros().scale() > DECIMAL.scale()) {
+        throw new DatabaseException(
+            SqlState.NUMERIC_VALUE_OUT_OF_RANGE,
+            text
+                + " would be rounded, because a NUMERIC is written as "
+                + DECIMAL
+                + "; give it a type with a scale, or make it text");
+      }
+    }
   }
 
   private static @Nullable Object converted(@Nullable Object value, DataType type, ZoneId zone) {
