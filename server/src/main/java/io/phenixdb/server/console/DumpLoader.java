@@ -1,5 +1,6 @@
 package io.phenixdb.server.console;
 
+import io.phenixdb.parser.text.TokenCursor;
 import java.io.PrintWriter;
 import java.sql.SQLException;
 import java.util.ArrayList;
@@ -69,12 +70,16 @@ final class DumpLoader {
       return true;
     } catch (SQLException e) {
       if (what.holdsRows(sql)
+          || what.guardsRows(sql)
           || (what.is("ALTER", "TABLE") && what.rest(sql).sees("ATTACH", "PARTITION"))) {
         ErrorReport.print(err, e, sql, source, statement.line());
         return false;
       }
       // An owner or a comment of what has been left out is not worth a word.
-      boolean rights = Set.of("ALTER", "GRANT", "REVOKE").contains(what.verb());
+      boolean rights =
+          Set.of("GRANT", "REVOKE").contains(what.verb())
+              || new TokenCursor(sql).sees("ALTER", "DEFAULT", "PRIVILEGES")
+              || what.rest(sql).skipPast("OWNER", "TO");
       if (!rights) {
         note(
             leftOut, reason(e), (what.kind() + " " + what.name()).strip().toLowerCase(Locale.ROOT));

@@ -67,6 +67,15 @@ record DumpStatement(String verb, String kind, String name, int restStart) {
     return new TokenCursor(sql.substring(restStart));
   }
 
+  /** Whether rows could be stored or read without it that the source refuses or hides. */
+  boolean guardsRows(String sql) {
+    TokenCursor all = new TokenCursor(sql);
+    return all.sees("CREATE", "UNIQUE")
+        || (all.sees("CREATE", "POLICY") && all.skipPast("AS", "RESTRICTIVE"))
+        || (is("ALTER", "DOMAIN") && rest(sql).sees("ADD"))
+        || (is("ALTER", "TABLE") && rest(sql).skipPast("ROW", "LEVEL", "SECURITY"));
+  }
+
   /** Whether rows would be missing without it; views, indexes and rights can be left out. */
   boolean holdsRows(String sql) {
     return switch (verb) {

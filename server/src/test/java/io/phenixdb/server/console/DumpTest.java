@@ -14,6 +14,8 @@ import java.util.List;
 import java.util.Objects;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Dumps that pg_dump has written, loaded as they stand. */
 class DumpTest {
@@ -152,5 +154,33 @@ class DumpTest {
     assertEquals(new Run(0, "loaded: 1 table, 2 rows\n", ""), run("-f", file.toString()));
     assertEquals("[1]", rows("SELECT id FROM near"));
     assertEquals("[2]", rows("SELECT COUNT(*) FROM sys.vector_indexes"));
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "CREATE UNIQUE INDEX u ON public.t USING btree (missing(a))",
+        "CREATE POLICY p ON public.t AS RESTRICTIVE USING (missing(a))"
+      })
+  void aKeyOrRestrictionThatCannotBeCreatedIsAnError(String sql) throws IOException {
+    Path file =
+        Files.writeString(
+            folder.resolve("guard.sql"),
+            "-- PostgreSQL database dump\nCREATE TABLE public.t (a integer);\n" + sql + ";\n");
+    assertEquals(1, run("-f", file.toString()).exitCode());
+  }
+
+  @Test
+  void aTableWithoutStoredColumnsKeepsItsRows() throws IOException {
+    Path file = folder.resolve("own.sql");
+    run(
+        "-e",
+        "CREATE TABLE g (a INT GENERATED ALWAYS AS (1) STORED); INSERT INTO g DEFAULT VALUES; INSERT INTO g DEFAULT VALUES",
+        "-e",
+        ".dump > " + file,
+        "-e",
+        "DROP TABLE g");
+    assertEquals("", run("-f", file.toString()).err());
+    assertEquals("[1, 1]", rows("SELECT a FROM g"));
   }
 }

@@ -37,11 +37,7 @@ final class RowSteps {
                 .filter(column -> !column.isHidden() && !column.isGenerated())
                 .toList());
     if (columns.isEmpty()) {
-      return List.of(
-          DumpStep.warning(
-              "the rows of "
-                  + table.name()
-                  + " are left out: it has no columns but generated ones"));
+      return defaultRows(new Inheritance(catalog).only(table), name);
     }
     String rows = "SELECT " + columns + " FROM " + new Inheritance(catalog).only(table) + name;
     if (table.continuous() instanceof ContinuousAggregate continuous) {
@@ -56,6 +52,18 @@ final class RowSteps {
                   Identifiers.text(bucket.name()), ObjectText.literal(finalBefore), bucket.type());
     }
     return List.of(copy(name + " (" + columns + ")", rows));
+  }
+
+  /** A table without stored columns has only a number of rows, which COPY cannot write. */
+  private static List<DumpStep> defaultRows(String only, String name) {
+    String loop =
+        "BEGIN FOR i IN 1..(SELECT n FROM %s) LOOP INSERT INTO %s DEFAULT VALUES; END LOOP; END"
+            .formatted(VERSIONS, name);
+    return List.of(
+        DumpStep.of("CREATE TEMPORARY TABLE " + VERSIONS + " (n INT)"),
+        copy(VERSIONS, "SELECT COUNT(*) FROM " + only + name),
+        DumpStep.of("DO " + ObjectText.literal(loop)),
+        DumpStep.of("DROP TABLE " + VERSIONS));
   }
 
   /** COPY cannot write the times of versions, so they pass through a temporary table. */
