@@ -317,7 +317,8 @@ class CopyTest {
             .contains("skip 2"));
     assertEquals(1, run(session, copy + ", SKIP 2, SKIP_EMPTY_ROWS)"));
     assertEquals("Bern", value(session, "SELECT city FROM t"));
-    assertEquals(2, run(session, copy + ", SKIP 2)"));
+    assertState(SqlState.BAD_COPY_FILE_FORMAT, () -> run(session, copy + ", SKIP 2)"));
+    assertEquals(2, run(session, copy + ", SKIP 2, SKIP_EMPTY_ROWS false)"));
   }
 
   @ParameterizedTest

@@ -197,7 +197,7 @@ class FileValuesTest {
         "Ann,1999/Ben,2500 | header",
         "x1,5/2,6/3,7 | header",
         "# a,b/# c,d/id,n/1,2 | comment",
-        "a,b/1,2/,/3,4 | skip_empty_rows"
+        "a,b/1,2/,/,// | skip_empty_rows"
       })
   void aRecordThatMayBeNoRowIsAnErrorThatNamesTheOption(String lines, String option)
       throws IOException {
@@ -213,6 +213,8 @@ class FileValuesTest {
         "ann,a@x.org/ben,b@x.org | | [[ann, a@x.org], [ben, b@x.org]]",
         "web,10.0.0.1/db,10.0.0.2 | | [[web, 10.0.0.1], [db, 10.0.0.2]]",
         "a,a/1,2 | | [[1, 2]]",
+        "a,b/,/1,2 | | [[null, null], [1, 2]]",
+        "n, s/1, x/2,\"y\" | | [[1, x], [2, y]]",
         "name,2023,2024/ann,5,6 | | [[ann, 5, 6]]",
         "name,n/ann,none/ben,5/cy,6 | | [[ann, none], [ben, 5], [cy, 6]]",
         "# colours/tag,n/a,1/#b,2 | | [[a, 1], [#b, 2]]",

@@ -120,10 +120,7 @@ final class TextImport {
     List<FieldValues> fields = places.values(inserter.types(), execution.datetimeInput());
     RecordRules rules =
         new RecordRules(
-            name,
-            places.width(),
-            options.flag(FileOption.NULL_PADDING, false),
-            RecordRules.EmptyRecords.of(options, RecordRules.EmptyRecords.KEPT));
+            name, places.width(), options.flag(FileOption.NULL_PADDING, false), emptyRecords());
     RecordBatchSource batches =
         records instanceof CsvReader csv
             ? new CsvBatches(csv, rules, fields, skipped, execution)
@@ -137,6 +134,15 @@ final class TextImport {
     }
     inserted += inserter.inserted();
     context.activity().tell(inserted, inserted);
+  }
+
+  /** Only CSV with a header is likely to come from a spreadsheet. */
+  private RecordRules.EmptyRecords emptyRecords() {
+    return RecordRules.EmptyRecords.of(
+        options,
+        !tabbed && options.wantsHeader()
+            ? RecordRules.EmptyRecords.REFUSED_AT_END
+            : RecordRules.EmptyRecords.KEPT);
   }
 
   private RecordReader open(BufferedReader text, String name) throws IOException {

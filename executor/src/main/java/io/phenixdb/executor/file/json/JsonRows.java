@@ -96,9 +96,11 @@ final class JsonRows implements FileRows {
               + member
               + ": "
               + e.getMessage()
-              + "; set types {'"
-              + member
-              + "': 'VARCHAR'}, or sample_size -1 to find the type from all rows",
+              + (members.get(field).found()
+                  ? "; set types {'"
+                      + member
+                      + "': 'VARCHAR'}, or sample_size -1 to find the type from all rows"
+                  : ""),
           e);
     }
   }

@@ -110,6 +110,7 @@ public final class CsvBatches implements RecordBatchSource {
         Arrays.setAll(rows.lines, row -> rows.lines[row] + text.line - 1);
         ready.add(rows);
       }
+      whole.continued();
       text.position = cuts[++taken];
       text.line += piece.lineCount;
     }

@@ -120,7 +120,7 @@ record CsvTable(
                   file.file().name(),
                   names.get(part).size(),
                   options.flag(FileOption.NULL_PADDING, false),
-                  RecordRules.EmptyRecords.of(options, RecordRules.EmptyRecords.REFUSED)),
+                  RecordRules.EmptyRecords.of(options, RecordRules.EmptyRecords.REFUSED_AT_END)),
               values(part, fields, zone),
               OnError.skips(onError) ? new SkippedRecords() : null);
       batches = opening;

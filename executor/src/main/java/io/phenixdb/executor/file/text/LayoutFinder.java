@@ -193,17 +193,21 @@ final class LayoutFinder {
     return text.contains("\\" + quote) ? new char[] {quote, '\\'} : new char[] {quote};
   }
 
-  /** Without the blanks behind delimiters, when there is one behind each. */
+  /**
+   * Without the blanks after delimiters, if the first record has one after each, and most fields
+   * do.
+   */
   private CsvHead withoutBlanks(CsvHead head, long skipped) {
+    List<String> fields =
+        head.records().stream()
+            .flatMap(record -> record.stream().skip(1))
+            .filter(field -> !field.isEmpty())
+            .toList();
     boolean spaced =
-        head.width() > 1
-            && !head.records().isEmpty()
-            && head.records().stream()
-                .flatMap(record -> record.subList(1, record.size()).stream())
-                .allMatch(field -> field.startsWith(" ") || field.isEmpty())
-            && head.records().stream()
-                .flatMap(record -> record.subList(1, record.size()).stream())
-                .anyMatch(field -> field.startsWith(" "));
+        2 * fields.stream().filter(field -> field.startsWith(" ")).count() > fields.size()
+            && head.records().getFirst().stream()
+                .skip(1)
+                .allMatch(field -> field.isEmpty() || field.startsWith(" "));
     if (!spaced) {
       return head;
     }

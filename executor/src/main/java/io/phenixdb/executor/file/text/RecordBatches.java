@@ -27,6 +27,9 @@ public final class RecordBatches implements RecordBatchSource {
   private long characters;
   private boolean more = true;
 
+  /** The line of the last record if that was empty and may not end the text, or else 0. */
+  private long emptyLine;
+
   /**
    * Batches of some columns.
    *
@@ -60,6 +63,15 @@ public final class RecordBatches implements RecordBatchSource {
       while (more && rows < Batch.TARGET_ROWS && characters < MAX_BATCH_CHARACTERS) {
         more = readRecord();
       }
+      if (!more && emptyLine > 0) {
+        throw new DatabaseException(
+            SqlState.BAD_COPY_FILE_FORMAT,
+            "line "
+                + emptyLine
+                + " of "
+                + rules.name()
+                + " has only delimiters; set skip_empty_rows true to leave such lines out, or false to read rows of NULLs");
+      }
       if (rows == 0) {
         return null;
       }
@@ -74,6 +86,11 @@ public final class RecordBatches implements RecordBatchSource {
       }
     }
     return null;
+  }
+
+  /** Notes that other readers have read the records after the last one of this. */
+  void continued() {
+    emptyLine = 0;
   }
 
   /** Room for a batch of vectors would be far more than a short text needs. */
@@ -96,15 +113,11 @@ public final class RecordBatches implements RecordBatchSource {
       return true;
     }
     TextRecord record = reader.record();
-    if (rules.emptyRecords() != RecordRules.EmptyRecords.KEPT && record.isEmpty()) {
-      if (rules.emptyRecords() == RecordRules.EmptyRecords.SKIPPED) {
-        return true;
-      }
-      if (rules.width() > 1) {
-        throw record.bad(
-            "has only delimiters (set skip_empty_rows true to leave such lines out, or false to read rows of NULLs)");
-      }
+    boolean empty = rules.emptyRecords() != RecordRules.EmptyRecords.KEPT && record.isEmpty();
+    if (empty && rules.emptyRecords() == RecordRules.EmptyRecords.SKIPPED) {
+      return true;
     }
+    emptyLine = empty && rules.width() > 1 ? record.line() : 0;
     lines[rows] = record.line();
     try {
       append(record);

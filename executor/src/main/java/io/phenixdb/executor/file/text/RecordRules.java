@@ -19,7 +19,8 @@ public record RecordRules(String name, int width, boolean padded, EmptyRecords e
   public enum EmptyRecords {
     KEPT,
     SKIPPED,
-    REFUSED;
+    /** Kept before other records, and an error at the end of the text. */
+    REFUSED_AT_END;
 
     /** What the option SKIP_EMPTY_ROWS asks for. */
     public static EmptyRecords of(FileOptions options, EmptyRecords otherwise) {
