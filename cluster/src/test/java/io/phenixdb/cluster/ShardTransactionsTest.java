@@ -485,6 +485,23 @@ class ShardTransactionsTest extends ShardedClusterFixture {
   }
 
   @Test
+  void everyShardRefusesARowForAFinalBucket() {
+    nodes.write("CREATE TABLE late (id INT PRIMARY KEY, taken DATE) DISTRIBUTED BY (id)");
+    nodes.write(
+        "CREATE MATERIALIZED VIEW late_days REFRESH CONTINUOUS FINAL AFTER INTERVAL '30' DAY AS SELECT TIME_BUCKET('1 day', taken) AS day, COUNT(*) AS n FROM late GROUP BY 1");
+    for (int id = 1; id <= 8; id++) {
+      String insert = "INSERT INTO late VALUES (" + id + ", CURRENT_DATE - %d)";
+      assertEquals(
+          SqlState.OBJECT_NOT_IN_PREREQUISITE_STATE,
+          assertThrows(
+                  DatabaseException.class, () -> nodes.run(nodes.leader(), insert.formatted(40)))
+              .state());
+      nodes.write(insert.formatted(20));
+    }
+    assertEquals(8, cluster.read(0, "SELECT CAST(SUM(n) AS BIGINT) FROM late_days"));
+  }
+
+  @Test
   void notificationsReachListenersOnOtherNodes() {
     try (Session listener = cluster.connect(nodes.leader(), "LISTEN news")) {
       nodes.run(cluster.leadingNone(0), "NOTIFY news, 'from afar'");

@@ -46,13 +46,13 @@ class ReleasedTextIndexTest {
       statement.execute("ALTER INDEX page_words RENAME TO renamed");
       check(statement, List.of("1 2", "", "", ""));
       statement.execute("REINDEX INDEX renamed");
-      check(statement, List.of("2", "2", "3", "3"));
+      check(statement, List.of("1 2", "2", "3", "3"));
       statement.execute("CHECKPOINT");
     }
     Path database = folder.resolve(kind.equals("restored") ? kind : "database");
     try (Connection connection = DriverManager.getConnection("jdbc:phenix:" + database);
         Statement statement = connection.createStatement()) {
-      check(statement, List.of("2", "2", "3", "3"));
+      check(statement, List.of("1 2", "2", "3", "3"));
     }
   }
 

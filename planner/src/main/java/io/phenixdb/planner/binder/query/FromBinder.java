@@ -16,6 +16,7 @@ import io.phenixdb.planner.binder.scope.Relation;
 import io.phenixdb.planner.binder.scope.Relations;
 import io.phenixdb.planner.binder.scope.Scope;
 import io.phenixdb.planner.binder.scope.Source;
+import io.phenixdb.planner.logical.lookup.CatalogNames;
 import io.phenixdb.planner.logical.table.HiddenColumns;
 import io.phenixdb.planner.syntax.InSchema;
 import io.phenixdb.planner.syntax.JoinsAfterComma;
@@ -23,6 +24,7 @@ import io.phenixdb.planner.syntax.RowVersions;
 import io.phenixdb.planner.syntax.Selects;
 import io.phenixdb.planner.syntax.Trees;
 import io.phenixdb.planner.syntax.error.StatementErrors;
+import io.phenixdb.storage.catalog.TableDefinition;
 import io.phenixdb.storage.catalog.Tier;
 import io.phenixdb.storage.column.type.DataType;
 import io.phenixdb.storage.engine.read.ScanRequest;
@@ -195,9 +197,13 @@ final class FromBinder {
   private Bound table(SqlIdentifier name, List<RelHint> hints) {
     Scope.CommonTable common = outer.table(name);
     if (common != null) {
+      refuseTiers(name, hints);
       return query(common.read(name, outer), name.getSimple());
     }
     Relations.Named named = binder.relations().read(name, hints);
+    if (!hints.isEmpty() && !isStored(name, named)) {
+      refuseTiers(name, hints);
+    }
     Relation rows = algebra.relation(named.rows().rel());
     List<Column> columns = new ArrayList<>(columns(queries, named.rows(), rows));
     binder.columns().recorder().noteTable(name, columns);
@@ -212,6 +218,26 @@ final class FromBinder {
         Namespace.of(
             new Source(
                 name.names.getLast(), named.schema(), columns, named.table(), false, false)));
+  }
+
+  /** Whether a name means a table with segments, a partition of one, or the parent of some. */
+  private boolean isStored(SqlIdentifier name, Relations.Named named) {
+    TableDefinition table =
+        named.table() == null
+            ? new CatalogNames(binder.relations().context()).findTable(name)
+            : named.table();
+    return table != null && table.continuous() == null && !table.isForeign();
+  }
+
+  /** A stored definition keeps the meaning that it had, in which such a clause has no effect. */
+  private void refuseTiers(SqlIdentifier name, List<RelHint> hints) {
+    if (hints.stream().anyMatch(hint -> hint.hintName.equals(TieredTable.HINT))
+        && binder.relations().context().definition() == null) {
+      throw StatementErrors.unsupported(
+          name,
+          "FOR TIER needs a table that stores its rows, which " + name + " is not",
+          "write it after the tables that this one reads");
+    }
   }
 
   private Bound query(BoundQuery query, String alias) {

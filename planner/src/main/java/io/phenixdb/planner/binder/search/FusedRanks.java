@@ -20,10 +20,11 @@ import static io.phenixdb.planner.syntax.Trees.when;
 
 import io.phenixdb.parser.expression.FunctionOperator;
 import io.phenixdb.parser.expression.MatchFunction;
+import io.phenixdb.parser.expression.TiedFetch;
+import io.phenixdb.parser.vector.AccurateFetch;
 import io.phenixdb.parser.vector.DistanceOperator;
 import io.phenixdb.planner.binder.macro.NamedArguments;
 import io.phenixdb.planner.logical.table.HiddenColumns;
-import io.phenixdb.planner.syntax.Calls;
 import io.phenixdb.planner.syntax.SelectBuilder;
 import io.phenixdb.planner.syntax.Trees;
 import io.phenixdb.storage.column.type.DataType;
@@ -115,20 +116,24 @@ final class FusedRanks {
     depth = page == null || arguments.get("CANDIDATES") != null ? null : depth(page);
   }
 
-  /** The end of a page; null if that is known to be within the candidates, or is computed. */
+  /** The end of a page; null if that is known to be within the candidates. */
   private static @Nullable SqlNode depth(HybridRanks.Page page) {
+    SqlNode limit = countOf(page.limit());
+    if (limit == null) {
+      return number(Integer.MAX_VALUE);
+    }
     BigDecimal known = BigDecimal.ZERO;
     List<SqlNode> parameters = new ArrayList<>();
-    for (SqlNode count : Stream.of(page.offset(), page.limit()).filter(Objects::nonNull).toList()) {
+    for (SqlNode count : Stream.of(page.offset(), limit).filter(Objects::nonNull).toList()) {
       if (count instanceof SqlNumericLiteral literal) {
         known = known.add(literal.getValueAs(BigDecimal.class));
-      } else if (Calls.anyIn(count, call -> call.getKind() != SqlKind.CAST)) {
-        return null;
       } else {
+        // NULL is no limit, and no offset.
+        SqlNode absent = number(count.equals(limit) ? Integer.MAX_VALUE : 0);
         parameters.add(
             call(
                 "least",
-                call("coalesce", cast(count, DataType.BIGINT), number(0)),
+                call("coalesce", cast(count, DataType.BIGINT), absent),
                 number(Integer.MAX_VALUE)));
       }
     }
@@ -140,6 +145,14 @@ final class FusedRanks {
         "greatest",
         parameters.stream().reduce(number(rows), Trees::plus),
         number(DEFAULT_CANDIDATES));
+  }
+
+  private static @Nullable SqlNode countOf(@Nullable SqlNode fetch) {
+    return switch (fetch) {
+      case TiedFetch tied -> countOf(tied.count());
+      case AccurateFetch accurate -> countOf(accurate.count());
+      case null, default -> fetch;
+    };
   }
 
   /** The score of a row, from aggregates of its parts and of its values in the tail. */

@@ -86,9 +86,7 @@ public final class HybridRanks extends SqlShuttle {
     SqlNode from = select.getFrom();
     boolean isDerived = from != null && !(from instanceof SqlJoin) && table(from, tables) == null;
     HybridRanks ranks = new HybridRanks(isRank, isDerived ? from : null);
-    if (leadingKey(select, order) instanceof SqlCall call
-        && isRank.test(call)
-        && page.limit() != null) {
+    if (leadingKey(select, order) instanceof SqlCall call && isRank.test(call)) {
       ranks.calls.add(call);
       ranks.page = page;
     }

@@ -123,6 +123,12 @@ public final class TieringPlanner {
       throw StatementErrors.at(
           node, SqlState.INVALID_OBJECT_DEFINITION, "DELETE must be the last step of TIERING");
     }
+    if (step.tier() != null && step.tier().compareTo(before.tier()) <= 0) {
+      throw StatementErrors.at(
+          node,
+          SqlState.INVALID_OBJECT_DEFINITION,
+          "rows only move to colder tiers, so " + step.tier() + " cannot follow " + before.tier());
+    }
     if (age(step) <= age(before)) {
       throw StatementErrors.at(
           node,
