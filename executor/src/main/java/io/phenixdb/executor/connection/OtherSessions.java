@@ -12,6 +12,7 @@ import io.phenixdb.executor.session.StatementActivity;
 import io.phenixdb.executor.setting.SettingDefinition;
 import io.phenixdb.parser.text.SecretMasking;
 import io.phenixdb.storage.engine.LockInfo;
+import io.phenixdb.storage.engine.StorageEngine;
 import io.phenixdb.storage.engine.Transaction;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
@@ -205,6 +206,11 @@ final class OtherSessions implements SessionControl {
   @Override
   public List<String> databases() {
     return services.databases().names();
+  }
+
+  @Override
+  public StorageEngine engineOf(String database) {
+    return services.databases().get(database).engine();
   }
 
   @Override

@@ -220,8 +220,6 @@ final class StatementExecutor {
       @Nullable Object[] parameters = parameters(plan, values, statement);
       statement.track(values, 1);
       plan.warnings().forEach(statement::warnOnce);
-      if (plan.readsFiles() || plan.body() instanceof CommandBody) {}
-
       return switch (plan.body()) {
         case QueryBody query -> {
           QueryResult rows =

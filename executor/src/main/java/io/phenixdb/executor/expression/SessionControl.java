@@ -1,6 +1,7 @@
 package io.phenixdb.executor.expression;
 
 import io.phenixdb.executor.expression.lock.SessionLocks;
+import io.phenixdb.storage.engine.StorageEngine;
 import io.phenixdb.storage.engine.Transaction;
 import java.time.Instant;
 import java.util.List;
@@ -54,6 +55,9 @@ public interface SessionControl {
 
   /** The names of the databases of the server. */
   List<String> databases();
+
+  /** The engine of a database of the server; 3D000 for an unknown name. */
+  StorageEngine engineOf(String database);
 
   /** The schemas of the setting search_path that exist, in order. */
   List<String> searchPath();

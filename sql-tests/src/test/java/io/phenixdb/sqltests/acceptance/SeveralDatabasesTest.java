@@ -42,6 +42,37 @@ class SeveralDatabasesTest {
   }
 
   @Test
+  void theSizeOfADatabaseIsTheSameFromEveryOther() throws SQLException {
+    try (Connection main = open("")) {
+      Answers.run(main, "CREATE DATABASE shop");
+      try (Connection shop = open(";database=shop")) {
+        fill(shop);
+        Answers.run(
+            shop,
+            "CREATE INDEX ON note (words)",
+            "CREATE FULLTEXT INDEX ON note (words)",
+            "CHECKPOINT");
+        List<String> own = Answers.rows(shop, "SELECT pg_database_size('shop')");
+        assertEquals(
+            own,
+            Answers.rows(
+                main,
+                "SELECT pg_database_size(oid) FROM pg_database WHERE pg_database_size(datname) > 0"));
+      }
+      assertEquals("3D000", state(main, "SELECT pg_database_size('nowhere')"));
+    }
+  }
+
+  @Test
+  void aLocaleThatWouldNotOrderTheTextsIsRefused() throws SQLException {
+    try (Connection main = open("")) {
+      assertEquals("0A000", state(main, "CREATE DATABASE words LOCALE 'en_US.UTF-8'"));
+      assertEquals("0A000", state(main, "CREATE DATABASE words LC_COLLATE 'de_DE'"));
+      Answers.run(main, "CREATE DATABASE words LOCALE 'C.UTF-8'");
+    }
+  }
+
+  @Test
   void eachHasItsOwnTablesAndLastsUntilItIsDropped() throws SQLException {
     try (Connection main = open("")) {
       Answers.run(main, "CREATE DATABASE shop");

@@ -7,6 +7,7 @@ import io.phenixdb.executor.operator.ExecutionContext;
 import io.phenixdb.executor.operator.ScanKeys;
 import io.phenixdb.executor.operator.SystemTables;
 import io.phenixdb.storage.column.batch.BatchCursor;
+import io.phenixdb.storage.engine.StorageEngine;
 import io.phenixdb.storage.engine.Transaction;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
@@ -40,6 +41,11 @@ record AbsentSession(@Nullable Instant transactionStart) implements SessionContr
 
   @Override
   public List<String> databases() {
+    throw refusal();
+  }
+
+  @Override
+  public StorageEngine engineOf(String database) {
     throw refusal();
   }
 

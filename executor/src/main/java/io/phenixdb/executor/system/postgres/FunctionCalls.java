@@ -201,7 +201,8 @@ final class FunctionCalls implements CatalogCalls {
       case PG_INDEXES_SIZE -> ofRelation(first, sizes::indexBytes);
       case PG_TOTAL_RELATION_SIZE ->
           ofRelation(first, relation -> sizes.bytes(relation) + sizes.indexBytes(relation));
-      case PG_DATABASE_SIZE -> sizes.all();
+      case PG_DATABASE_SIZE -> sizes.ofDatabase(present(first));
+      case PG_TABLESPACE_SIZE -> sizes.all();
       case CURRENT_SCHEMAS -> schemas((Boolean) present(first));
       case PG_ENCODING_TO_CHAR ->
           PostgresEncoding.numbered((Long) present(first)) instanceof PostgresEncoding known

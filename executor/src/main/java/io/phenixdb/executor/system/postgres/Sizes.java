@@ -3,6 +3,9 @@ package io.phenixdb.executor.system.postgres;
 import io.phenixdb.executor.operator.ExecutionContext;
 import io.phenixdb.planner.catalog.system.ObjectIds;
 import io.phenixdb.planner.catalog.system.SystemTable;
+import io.phenixdb.storage.catalog.Catalog;
+import io.phenixdb.storage.catalog.IndexDefinition;
+import io.phenixdb.storage.catalog.SearchIndexDefinition;
 import io.phenixdb.storage.catalog.TableDefinition;
 import io.phenixdb.storage.column.batch.Batch;
 import io.phenixdb.storage.column.batch.ColumnBuilder;
@@ -14,6 +17,8 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.function.ToLongFunction;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The rows and bytes of tables and indexes, as one statement sees them. A partition has an
@@ -104,6 +109,42 @@ record Sizes(
       bytes +=
           context.transaction().read(table).tierUsage().stream().mapToLong(TierUsage::bytes).sum();
       bytes += objects.indexesStoredWith(table.id()).mapToLong(this::bytes).sum();
+    }
+    return bytes;
+  }
+
+  /**
+   * Bytes of the tables and indexes of a database by its name or OID; 3D000 for an unknown name.
+   */
+  @Nullable Long ofDatabase(Object nameOrOid) {
+    String name =
+        nameOrOid instanceof Long oid
+            ? context.sessions().databases().stream()
+                .filter(each -> ServerRows.databaseOid(each, context) == oid)
+                .findFirst()
+                .orElse(null)
+            : (String) nameOrOid;
+    if (name == null) {
+      return null;
+    }
+    return name.equals(context.catalogName())
+        ? all()
+        : committed(context.sessions().engineOf(name));
+  }
+
+  private static long committed(StorageEngine other) {
+    Catalog catalog = other.catalog();
+    long bytes = 0;
+    for (TableDefinition table : catalog.tables().values()) {
+      if (!table.isForeign()) {
+        bytes += other.tierUsage(table.id()).stream().mapToLong(TierUsage::bytes).sum();
+        bytes +=
+            Stream.concat(
+                    catalog.indexesOf(table.id()).stream().map(IndexDefinition::id),
+                    SearchIndexDefinition.allOf(table.id(), catalog).map(SearchIndexDefinition::id))
+                .mapToLong(id -> other.derivedIndex(id).memoryBytes())
+                .sum();
+      }
     }
     return bytes;
   }

@@ -118,7 +118,8 @@ public enum CatalogFunction implements ScalarFunction {
   PG_TABLE_SIZE(about(takes(ANY), BIGINT)),
   PG_INDEXES_SIZE(about(takes(ANY), BIGINT)),
   PG_TOTAL_RELATION_SIZE(about(takes(ANY), BIGINT)),
-  PG_DATABASE_SIZE(about(takes(ANY), BIGINT).named("PG_DATABASE_SIZE", "PG_TABLESPACE_SIZE")),
+  PG_DATABASE_SIZE(about(takes(ANY), BIGINT)),
+  PG_TABLESPACE_SIZE(about(takes(ANY), BIGINT)),
   /** Argument: whether system schemas count; where names without a schema are looked up. */
   CURRENT_SCHEMAS(about(takes(BOOLEAN), TEXTS)),
   PG_ENCODING_TO_CHAR(about(takes(INTEGER), VARCHAR)),
