@@ -11,6 +11,7 @@ import java.time.format.DateTimeFormatter;
 import java.time.temporal.TemporalAccessor;
 import java.util.Calendar;
 import java.util.Date;
+import java.util.Locale;
 import java.util.Set;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
@@ -105,7 +106,9 @@ record FilterValue(Kind kind, String text) {
     StringBuilder json = new StringBuilder("\"");
     for (char c : text.toCharArray()) {
       json.append(
-          c < ' ' || c == '"' || c == '\\' ? String.format("\\u%04x", (int) c) : String.valueOf(c));
+          c < ' ' || c == '"' || c == '\\'
+              ? String.format(Locale.ROOT, "\\u%04x", (int) c)
+              : String.valueOf(c));
     }
     return json.append('"').toString();
   }
