@@ -406,7 +406,8 @@ public final class DatabaseGroup implements Databases {
 
   /** A database that is not open adopts the roles of the main one when it is opened. */
   private void share(String source, List<CatalogChange> changes) {
-    if (!changes.isEmpty()) {
+    // While the lock is held, the first other database may be in the making.
+    if (!changes.isEmpty() && (lock.isLocked() || !others.isEmpty())) {
       var unused =
           locked(() -> {
             SharedRoles.repeat(
