@@ -11,6 +11,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Properties;
 import java.util.concurrent.Callable;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
@@ -29,6 +30,7 @@ import picocli.CommandLine.Spec;
     description = "Runs SQL on a database, from the terminal, a text or a file.")
 public final class ConsoleCommand implements Callable<Integer> {
   private final InputStream in;
+  private final Supplier<@Nullable Path> history;
 
   @Spec private CommandSpec spec;
 
@@ -80,20 +82,24 @@ public final class ConsoleCommand implements Callable<Integer> {
               + " again while it stays where it is")
   private @Nullable String encryptionKey;
 
-  /** A command that reads standard input from a stream. */
-  public ConsoleCommand(InputStream in) {
+  private ConsoleCommand(InputStream in, Supplier<@Nullable Path> history) {
+    this.history = history;
     this.in = in;
     this.spec = CommandSpec.create();
   }
 
-  /** Runs the command line; returns the exit code: 0, 1 for an SQL error, 2 for wrong usage. */
-  public static int run(String... arguments) {
-    return new CommandLine(new ConsoleCommand(System.in)).execute(arguments);
+  /**
+   * Runs the command line; returns the exit code: 0, 1 for an SQL error, 2 for wrong usage.
+   *
+   * @param history prepares the file for the history of a terminal, or returns null for none
+   */
+  public static int run(Supplier<@Nullable Path> history, String... arguments) {
+    return new CommandLine(new ConsoleCommand(System.in, history)).execute(arguments);
   }
 
   /** Runs the command line with other streams. */
   public static int run(InputStream in, PrintWriter out, PrintWriter err, List<String> arguments) {
-    return new CommandLine(new ConsoleCommand(in))
+    return new CommandLine(new ConsoleCommand(in, () -> null))
         .setOut(out)
         .setErr(err)
         .execute(arguments.toArray(String[]::new));
@@ -144,9 +150,7 @@ public final class ConsoleCommand implements Callable<Integer> {
       boolean succeeded = scripts.runStream(in, "");
       return scripts.finish() && succeeded ? 0 : 1;
     }
-    String home = System.getProperty("user.home");
-    Path history = home == null ? null : Path.of(home, ".phenix_history");
-    new TerminalConsole(connection, outputFormat, history).run();
+    new TerminalConsole(connection, outputFormat, history.get()).run();
     return 0;
   }
 

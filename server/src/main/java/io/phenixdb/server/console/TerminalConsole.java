@@ -1,7 +1,6 @@
 package io.phenixdb.server.console;
 
 import io.phenixdb.parser.text.SecretMasking;
-import io.phenixdb.storage.runtime.file.PrivateFiles;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.charset.StandardCharsets;
@@ -67,7 +66,7 @@ final class TerminalConsole {
             .variable(LineReader.SECONDARY_PROMPT_PATTERN, "     -> ")
             .variable(LineReader.HISTORY_SIZE, 10_000);
     if (history != null) {
-      keepHistory(builder, history, terminal);
+      builder.history(new HistoryWithoutSecrets()).variable(LineReader.HISTORY_FILE, history);
     }
     LineReader reader = builder.build();
     terminal
@@ -77,15 +76,6 @@ final class TerminalConsole {
                 + connection.getMetaData().getDriverVersion()
                 + "; help shows commands, statements end with ;");
     loop(terminal, reader, console, completion);
-  }
-
-  private static void keepHistory(LineReaderBuilder builder, Path file, Terminal terminal) {
-    try {
-      PrivateFiles.restrict(PrivateFiles.createFile(file));
-      builder.history(new HistoryWithoutSecrets()).variable(LineReader.HISTORY_FILE, file);
-    } catch (IOException e) {
-      terminal.writer().println("the history is not saved: " + e);
-    }
   }
 
   /**

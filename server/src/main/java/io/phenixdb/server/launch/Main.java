@@ -6,9 +6,13 @@ import io.phenixdb.server.demo.Rehearsal;
 import io.phenixdb.server.http.ServerCommand;
 import io.phenixdb.server.mcp.McpCommand;
 import io.phenixdb.server.spi.ProductVersion;
+import io.phenixdb.storage.runtime.file.PrivateFiles;
+import java.io.IOException;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.logging.Level;
 import java.util.logging.Logger;
+import org.jspecify.annotations.Nullable;
 
 /** The entry of the command line; its first argument names the command. */
 public final class Main {
@@ -33,7 +37,7 @@ public final class Main {
     List<String> rest = arguments.isEmpty() ? arguments : arguments.subList(1, arguments.size());
     return switch (command) {
       case "demo" -> DemoCommand.run(rest);
-      case "sql" -> ConsoleCommand.run(rest.toArray(String[]::new));
+      case "sql" -> ConsoleCommand.run(Main::history, rest.toArray(String[]::new));
       case "server" -> ServerCommand.run(EmbeddedDatabase::open, rest.toArray(String[]::new));
       case "check" -> CheckCommand.run(rest);
       case "cluster" -> ClusterCommand.run(rest);
@@ -49,5 +53,19 @@ public final class Main {
         yield 2;
       }
     };
+  }
+
+  /**
+   * The file of the console's history, which only its owner can read; null if there can be none.
+   */
+  private static @Nullable Path history() {
+    Path file = Path.of(System.getProperty("user.home"), ".phenix_history");
+    try {
+      PrivateFiles.restrict(PrivateFiles.createFile(file));
+      return file;
+    } catch (IOException e) {
+      System.err.println("phenix: the history is not saved: " + e);
+      return null;
+    }
   }
 }
