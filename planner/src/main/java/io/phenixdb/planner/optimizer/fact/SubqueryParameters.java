@@ -4,15 +4,20 @@ import io.phenixdb.planner.logical.convention.Rewrites;
 import io.phenixdb.planner.plan.physical.Expression;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.Function;
 import org.apache.calcite.rel.RelNode;
 import org.apache.calcite.rel.type.RelDataType;
 import org.apache.calcite.rex.RexDynamicParam;
+import org.apache.calcite.rex.RexFieldCollation;
 import org.apache.calcite.rex.RexNode;
+import org.apache.calcite.rex.RexOver;
 import org.apache.calcite.rex.RexShuttle;
 import org.apache.calcite.rex.RexSubQuery;
+import org.apache.calcite.rex.RexUtil;
 import org.apache.calcite.rex.RexVisitorImpl;
 import org.apache.calcite.sql.SqlKind;
 import org.jspecify.annotations.Nullable;
@@ -27,9 +32,6 @@ public final class SubqueryParameters {
   private static final int FIRST = 1 << 20;
 
   private final List<RexSubQuery> subqueries = new ArrayList<>();
-
-  /** Equal subqueries share a parameter, so that expressions over them are equal too. */
-  private final Map<RexSubQuery, RexNode> repeatable = new HashMap<>();
 
   private final Map<Integer, Expression> lowered = new HashMap<>();
 
@@ -80,6 +82,9 @@ public final class SubqueryParameters {
       return plan;
     }
 
+    // A sort can only be seen to have the order of a window if both read the same parameter.
+    Set<RexSubQuery> ordering = inWindowOrders(plan);
+    Map<RexSubQuery, RexNode> shared = new HashMap<>();
     RexShuttle extractor =
         new RexShuttle() {
           @Override
@@ -88,11 +93,32 @@ public final class SubqueryParameters {
               // Those in its operands and in its plan may be.
               return ((RexSubQuery) super.visitSubQuery(subquery)).clone(extract(subquery.rel));
             }
-            return Dependence.isVolatile(subquery.rel)
-                ? add(subquery, subquery.getType())
-                : repeatable.computeIfAbsent(subquery, _ -> add(subquery, subquery.getType()));
+            return ordering.contains(subquery)
+                ? shared.computeIfAbsent(subquery, _ -> add(subquery, subquery.getType()))
+                : add(subquery, subquery.getType());
           }
         };
     return Rewrites.everywhere(plan, extractor);
+  }
+
+  /** The subqueries without volatile calls by which the windows of a plan are ordered. */
+  private static Set<RexSubQuery> inWindowOrders(RelNode plan) {
+    Set<RexSubQuery> found = new HashSet<>();
+    var _ =
+        Rewrites.everywhere(
+            plan,
+            new RexShuttle() {
+              @Override
+              public RexNode visitOver(RexOver over) {
+                for (RexFieldCollation key : over.getWindow().orderKeys) {
+                  if (RexUtil.SubQueryFinder.find(key.left) instanceof RexSubQuery subquery
+                      && !Dependence.isVolatile(subquery.rel)) {
+                    found.add(subquery);
+                  }
+                }
+                return over;
+              }
+            });
+    return found;
   }
 }
