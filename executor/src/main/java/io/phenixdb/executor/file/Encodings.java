@@ -14,11 +14,7 @@ public final class Encodings {
 
   /** The character set that the options name, or null when the file tells it. */
   public static @Nullable Charset of(FileOptions options) {
-    return named(options.text(FileOption.ENCODING));
-  }
-
-  /** The character set of a name; null for none or {@code auto}. */
-  public static @Nullable Charset named(@Nullable String name) {
+    String name = options.text(FileOption.ENCODING);
     if (name == null || name.equalsIgnoreCase("auto")) {
       return null;
     }

@@ -71,6 +71,7 @@ record FilterValue(Kind kind, String text) {
     return new FilterValue(Kind.DATETIME, datetime(value));
   }
 
+  @SuppressWarnings("JavaUtilDate") // Spring AI passes dates as this class.
   private static String datetime(@Nullable Object value) {
     if (value instanceof java.sql.Date day) {
       return day.toLocalDate().toString();

@@ -1,8 +1,7 @@
 package io.phenixdb.server.console;
 
-import io.phenixdb.executor.file.Encodings;
+import io.phenixdb.parser.text.PostgresEncoding;
 import io.phenixdb.parser.text.TokenCursor;
-import io.phenixdb.storage.error.DatabaseException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.PrintWriter;
@@ -11,7 +10,6 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.SQLException;
-import java.util.Objects;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -66,11 +64,10 @@ final class FileCopy {
   }
 
   private static Charset charset(String name) throws SQLException {
-    try {
-      return Objects.requireNonNullElse(Encodings.named(name), StandardCharsets.UTF_8);
-    } catch (DatabaseException e) {
-      throw new SQLException(e.getMessage(), e.code(), e);
+    if (PostgresEncoding.ofClient(name) instanceof PostgresEncoding encoding) {
+      return encoding.charset();
     }
+    throw new SQLException("'" + name + "' is no encoding that client_encoding takes", "22023");
   }
 
   private long write(String sql, String name, Charset charset) throws SQLException {

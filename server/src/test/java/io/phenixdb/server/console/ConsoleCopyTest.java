@@ -143,9 +143,9 @@ class ConsoleCopyTest {
   @Test
   void aFileIsWrittenInItsEncoding() throws IOException {
     Path file = folder.resolve("written");
-    String options = " TO '" + file + "' (FORMAT csv, DELIMITER ';', ENCODING 'latin1')";
+    String options = " TO '" + file + "' (FORMAT csv, DELIMITER ';', ENCODING 'windows-1252')";
     assertEquals("", run("\\copy (SELECT 1, 'ä')" + options));
     assertEquals("1;ä\n", Files.readString(file, StandardCharsets.ISO_8859_1));
-    assertTrue(run("\\copy (SELECT '€')" + options).contains("58030"));
+    assertTrue(run("\\copy (SELECT 'Ω')" + options).contains("58030"));
   }
 }

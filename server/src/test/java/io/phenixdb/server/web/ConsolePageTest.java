@@ -616,9 +616,10 @@ class ConsolePageTest {
             + " generate_series(1, 3000000) AS b (y) WHERE a.x + b.y = -1");
     click("Dashboard");
     browser.await("document.querySelectorAll('.tier').length >= 3");
-    browser.await("document.querySelector('td .danger')");
+    String cancel = "document.querySelector('tr:has(code[title*=\"3000000\"]) .danger')";
+    browser.await(cancel);
     keep("dashboard");
-    browser.evaluate("(document.querySelector('td .danger').click(), 1)");
+    browser.evaluate("(" + cancel + ".click(), 1)");
     click("Query");
     browser.await("document.querySelector('.error b').textContent === '57014'");
   }

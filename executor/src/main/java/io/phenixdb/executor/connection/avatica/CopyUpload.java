@@ -96,6 +96,7 @@ final class CopyUpload implements CopySource {
     return !ended && !unread.hasRemaining() && !outcome.isDone();
   }
 
+  @SuppressWarnings("WaitNotInLoop") // The callers loop.
   private void await() {
     try {
       wait();
