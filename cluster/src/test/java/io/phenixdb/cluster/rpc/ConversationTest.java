@@ -300,7 +300,7 @@ class ConversationTest {
     assertEquals(7, open().constant(7).getAsLong());
     String message = HexFormat.of().formatHex(wire.sent.getFirst());
     assertEquals("0101", message.substring(0, 4));
-    String status = "04" + "80808080800a"; // Revision 5, above the 36 bits that revision 0 reads.
+    String status = "04" + "80808080800c"; // Revision 6, above the 36 bits that revision 0 reads.
     assertEquals(
         "01" + "0153" + status + "000002000000030700000000000000" + status + "00035f4c5a1a05",
         message.substring(20));

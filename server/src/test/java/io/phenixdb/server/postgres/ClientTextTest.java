@@ -41,9 +41,11 @@ class ClientTextTest {
 
   @Test
   void aLineOfABackslashAndAPointEndsCsvRows() throws IOException {
-    assertEquals("COPY 3", copy("CSV", "name\n\"\\.\"\n\"a\n\\.\nb\"\n\\.\nlate\n"));
+    assertEquals("COPY 3", copy("CSV", "name\n\"\\.\"\n\"a\n\\.\nb\"\n\\.\n"));
     String many = "a word\n".repeat(100_000);
-    assertEquals("COPY 100000", copy("CSV", many + "\\.\n" + many));
+    assertEquals("COPY 100000", copy("CSV", many + "\\.\n"));
+    // PostgreSQL 17 drops the rows after that line, and 18 loads it as a value.
+    assertEquals("SERROR", copy("CSV", "name\n\\.\nlate\n"));
   }
 
   @Test

@@ -1,9 +1,6 @@
 package io.phenixdb.parser.expression;
 
-import io.phenixdb.parser.CanonicalText;
-import java.util.function.Function;
 import java.util.function.Supplier;
-import org.apache.calcite.sql.SqlNode;
 
 /**
  * The precedence of the operators that access JSON values, such as {@code ->>}. In a statement they
@@ -23,19 +20,5 @@ public final class JsonPrecedence {
   /** Whether the text that is being parsed has the precedence of stored texts. */
   public static boolean isTight() {
     return TIGHT.orElse(false);
-  }
-
-  /**
-   * A text that has one meaning under both precedences: the text itself if it does, or else its
-   * canonical form, in which the operators are function calls.
-   *
-   * @param tight which precedence the text was written for
-   */
-  public static String neutral(String sql, boolean tight, Function<String, SqlNode> parser) {
-    if (!sql.contains("->") && !sql.contains("#")) {
-      return sql;
-    }
-    String meant = CanonicalText.of(parsing(tight, () -> parser.apply(sql)));
-    return meant.equals(CanonicalText.of(parsing(!tight, () -> parser.apply(sql)))) ? sql : meant;
   }
 }

@@ -70,11 +70,10 @@ class SchemaChangeReportsTest {
           "CREATE FUNCTION total() RETURNS BIGINT LANGUAGE sql AS 'SELECT SUM(v) FROM t'",
           "ALTER TABLE t RENAME COLUMN v TO w");
       assertContains("main.total", String.valueOf(statement.getWarnings()));
-      run(
-          statement,
-          "CREATE TABLE part (id INT, w INT CONSTRAINT single UNIQUE)",
-          "ALTER TABLE t ATTACH PARTITION part FOR VALUES IN (1)");
-      assertContains("dropped: single", String.valueOf(statement.getWarnings()));
+      run(statement, "CREATE TABLE part (id INT, w INT CONSTRAINT single UNIQUE)");
+      assertContains(
+          "would lose its constraint single",
+          error(statement, "ALTER TABLE t ATTACH PARTITION part FOR VALUES IN (1)"));
       run(
           statement,
           "CREATE TABLE node (w INT PRIMARY KEY)",

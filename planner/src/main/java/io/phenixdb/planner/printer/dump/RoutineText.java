@@ -4,7 +4,7 @@ import io.phenixdb.parser.tree.Identifiers;
 import io.phenixdb.planner.catalog.system.SystemTableDefinitions;
 import io.phenixdb.planner.rewrite.routine.TriggerFunctions;
 import io.phenixdb.planner.statement.ddl.scope.ObjectText;
-import io.phenixdb.planner.syntax.stored.StoredSql;
+import io.phenixdb.planner.syntax.stored.WrittenSql;
 import io.phenixdb.storage.catalog.AggregateDefinition;
 import io.phenixdb.storage.catalog.Catalog;
 import io.phenixdb.storage.catalog.FunctionDefinition;
@@ -130,7 +130,7 @@ public final class RoutineText {
                 + each.type()
                 + (each.defaultSql() == null
                     ? ""
-                    : " DEFAULT " + StoredSql.toWrittenExpression(each.defaultSql())))
+                    : " DEFAULT " + WrittenSql.dumpedExpression(each.defaultSql())))
         .collect(Collectors.joining(", ", "(", ")"));
   }
 
@@ -155,7 +155,7 @@ public final class RoutineText {
             trigger.eachRow() ? "ROW" : "STATEMENT",
             trigger.condition() == null
                 ? ""
-                : " WHEN (" + StoredSql.toWrittenExpression(trigger.condition()) + ")",
+                : " WHEN (" + WrittenSql.dumpedExpression(trigger.condition()) + ")",
             ObjectText.name(function.name()),
             trigger.arguments().stream()
                 .map(ObjectText::literal)

@@ -9,7 +9,6 @@ import java.util.function.UnaryOperator;
 import org.apache.calcite.sql.SqlCall;
 import org.apache.calcite.sql.SqlDataTypeSpec;
 import org.apache.calcite.sql.SqlNode;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Parses the text of a stored definition. Each call returns a new tree, which the caller may
@@ -23,6 +22,11 @@ public final class StoredSql {
   /** A default, check, generated column, index key, partition bound or policy condition. */
   public static SqlNode expression(String sql) {
     return parse(sql, PhenixParser::parseExpression);
+  }
+
+  /** An expression exactly as it is written, with the given precedence of the JSON operators. */
+  static SqlNode expression(String sql, boolean tightJson) {
+    return JsonPrecedence.parsing(tightJson, () -> PhenixParser.parseExpression(sql));
   }
 
   /** Expressions separated by commas, such as the keys of an index. */
@@ -40,31 +44,19 @@ public final class StoredSql {
     return parse(sql, PhenixParser::parseStatement);
   }
 
+  /** A statement exactly as it is written, with the given precedence of the JSON operators. */
+  static SqlNode statement(String sql, boolean tightJson) {
+    return JsonPrecedence.parsing(tightJson, () -> PhenixParser.parseStatement(sql));
+  }
+
   /** The only statement in the body of a function, which is stored as it was written. */
   public static SqlNode body(FunctionDefinition function) {
     return ReleasedFrames.migrated(
-        function.body(),
-        JsonPrecedence.parsing(
-            function.bindsJsonTightly(), () -> PhenixParser.parseStatement(function.body())));
+        function.body(), statement(function.body(), function.bindsJsonTightly()));
   }
 
   private static SqlNode parse(String sql, Function<String, SqlNode> parser) {
     return ReleasedFrames.migrated(sql, JsonPrecedence.parsing(true, () -> parser.apply(sql)));
-  }
-
-  /** The text under which to store an expression that is kept as a statement has written it. */
-  public static @Nullable String ofWrittenExpression(@Nullable String sql) {
-    return sql == null ? null : JsonPrecedence.neutral(sql, false, PhenixParser::parseExpression);
-  }
-
-  /** The text under which to store a query that is kept as a statement has written it. */
-  public static String ofWrittenQuery(String sql) {
-    return JsonPrecedence.neutral(sql, false, PhenixParser::parseStatement);
-  }
-
-  /** A stored expression as the statements of a dump must write it. */
-  public static String toWrittenExpression(String sql) {
-    return JsonPrecedence.neutral(sql, true, PhenixParser::parseExpression);
   }
 
   /**

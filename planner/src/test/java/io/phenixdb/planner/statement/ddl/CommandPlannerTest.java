@@ -384,12 +384,12 @@ final class CommandPlannerTest {
   }
 
   @Test
-  void copyInsertsWithoutIdentitiesThatTakeNoValue() {
+  void copyInsertsIdentitiesToo() {
     tour();
     Command.CopyFrom command =
         (Command.CopyFrom) fixture.command("COPY cites FROM 'cites.csv' WITH (FORMAT csv, HEADER)");
     assertEquals(
-        "INSERT INTO main.cites (citing, cited) OVERRIDING SYSTEM VALUE VALUES ROW(?, ?)",
+        "INSERT INTO main.cites (id, citing, cited) OVERRIDING SYSTEM VALUE VALUES ROW(?, ?, ?)",
         text(command.insert().apply(command.columns())));
     assertEquals("true", command.options().text(FileOption.HEADER));
     assertEquals("csv", command.format());

@@ -19,6 +19,7 @@ import io.phenixdb.planner.statement.ddl.alter.DropSet;
 import io.phenixdb.planner.statement.ddl.scope.DdlScope;
 import io.phenixdb.planner.syntax.error.StatementErrors;
 import io.phenixdb.planner.syntax.stored.StoredSql;
+import io.phenixdb.planner.syntax.stored.WrittenSql;
 import io.phenixdb.storage.catalog.CatalogChange;
 import io.phenixdb.storage.catalog.FunctionDefinition;
 import io.phenixdb.storage.catalog.FunctionDefinition.Parameter;
@@ -106,7 +107,7 @@ public final class FunctionPlanner {
             clauses.procedural()
                 ? FunctionDefinition.Language.PLPGSQL
                 : FunctionDefinition.Language.SQL,
-            isBoundOnce(clauses) ? StoredSql.ofWrittenQuery(clauses.body()) : clauses.body(),
+            isBoundOnce(clauses) ? WrittenSql.storedQuery(clauses.body()) : clauses.body(),
             false,
             replaced == null ? null : replaced.comment(),
             new FunctionDefinition.Options(

@@ -10,7 +10,7 @@ import io.phenixdb.planner.rewrite.routine.Polymorphism;
 import io.phenixdb.planner.rewrite.routine.RoutineTypes;
 import io.phenixdb.planner.statement.ddl.scope.DdlScope;
 import io.phenixdb.planner.syntax.error.StatementErrors;
-import io.phenixdb.planner.syntax.stored.StoredSql;
+import io.phenixdb.planner.syntax.stored.WrittenSql;
 import io.phenixdb.storage.catalog.FunctionDefinition;
 import io.phenixdb.storage.catalog.FunctionDefinition.Parameter;
 import io.phenixdb.storage.column.type.DataType;
@@ -97,7 +97,7 @@ public final class RoutineNames {
     return new Parameter(
         written.name(),
         written.type(),
-        StoredSql.ofWrittenExpression(written.defaultSql()),
+        WrittenSql.storedExpression(written.defaultSql()),
         mode == null ? null : FunctionDefinition.Mode.valueOf(mode));
   }
 }

@@ -8,7 +8,7 @@ import io.phenixdb.planner.plan.command.Command;
 import io.phenixdb.planner.rewrite.routine.TriggerFunctions;
 import io.phenixdb.planner.statement.ddl.scope.DdlScope;
 import io.phenixdb.planner.syntax.error.StatementErrors;
-import io.phenixdb.planner.syntax.stored.StoredSql;
+import io.phenixdb.planner.syntax.stored.WrittenSql;
 import io.phenixdb.storage.catalog.CatalogChange;
 import io.phenixdb.storage.catalog.FunctionDefinition;
 import io.phenixdb.storage.catalog.StoredText;
@@ -54,7 +54,7 @@ public record TriggerPlanner(DdlScope scope) {
             clauses.before(),
             clauses.events().stream().map(TriggerDefinition.Event::valueOf).toList(),
             clauses.columns(),
-            StoredSql.ofWrittenExpression(clauses.condition()),
+            WrittenSql.storedExpression(clauses.condition()),
             clauses.eachRow(),
             builtIn == null ? function(statement).id() : 0,
             clauses.arguments(),
