@@ -12,5 +12,6 @@
     <dependency><groupId>io.phenixdb</groupId><artifactId>phenix-documents</artifactId></dependency>
     <dependency><groupId>dev.langchain4j</groupId><artifactId>langchain4j-core</artifactId></dependency>
     <dependency><groupId>io.phenixdb</groupId><artifactId>phenix-integrations-testing</artifactId><scope>test</scope></dependency>
+    <dependency><groupId>org.springframework</groupId><artifactId>spring-jdbc</artifactId><version>${spring-ai.spring.version}</version><scope>test</scope></dependency>
   </dependencies>
 </project>

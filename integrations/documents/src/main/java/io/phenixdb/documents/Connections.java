@@ -2,6 +2,7 @@ package io.phenixdb.documents;
 
 import java.sql.Connection;
 import java.sql.SQLException;
+import javax.sql.DataSource;
 
 /** Runs the calls of a store on connections, each in the caller's transaction or in its own. */
 public interface Connections {
@@ -15,6 +16,20 @@ public interface Connections {
   @FunctionalInterface
   interface Change {
     void run(Connection connection) throws SQLException;
+  }
+
+  /**
+   * The connections of a data source, in a program that may lack Spring. Only Spring can tell
+   * whether a connection of its proxy is in a transaction.
+   */
+  static Connections of(DataSource source) {
+    for (Class<?> type = source.getClass(); type != null; type = type.getSuperclass()) {
+      if (type.getName()
+          .equals("org.springframework.jdbc.datasource.TransactionAwareDataSourceProxy")) {
+        return new SpringConnections(source);
+      }
+    }
+    return new SourceConnections(source);
   }
 
   <T> T read(Work<T> work) throws SQLException;

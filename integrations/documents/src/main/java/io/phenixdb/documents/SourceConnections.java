@@ -13,11 +13,11 @@ import javax.sql.DataSource;
  * at other times, or if the transaction has changed rows already. Otherwise it comes from a pool
  * without auto-commit, which would roll the change back, so the change is committed here.
  */
-public final class SourceConnections implements Connections {
+final class SourceConnections implements Connections {
   private final DataSource source;
   private volatile boolean autoCommitSeen;
 
-  public SourceConnections(DataSource source) {
+  SourceConnections(DataSource source) {
     this.source = source;
   }
 

@@ -8,8 +8,8 @@ import dev.langchain4j.data.message.SystemMessage;
 import dev.langchain4j.data.message.ToolExecutionResultMessage;
 import dev.langchain4j.data.message.UserMessage;
 import dev.langchain4j.store.memory.chat.ChatMemoryStore;
+import io.phenixdb.documents.Connections;
 import io.phenixdb.documents.ConversationTable;
-import io.phenixdb.documents.SourceConnections;
 import io.phenixdb.documents.StoredMessage;
 import java.util.List;
 import javax.sql.DataSource;
@@ -35,7 +35,7 @@ public final class PhenixChatMemoryStore implements ChatMemoryStore {
 
   /** A store in a table, which is created when it is missing. */
   public static PhenixChatMemoryStore open(DataSource source, String table) {
-    ConversationTable conversations = new ConversationTable(new SourceConnections(source), table);
+    ConversationTable conversations = new ConversationTable(Connections.of(source), table);
     PhenixStoreException.run(() -> {
       conversations.create();
       return conversations;

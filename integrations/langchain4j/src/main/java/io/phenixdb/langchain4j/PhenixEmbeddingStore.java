@@ -12,11 +12,11 @@ import dev.langchain4j.store.embedding.EmbeddingSearchResult;
 import dev.langchain4j.store.embedding.EmbeddingStore;
 import dev.langchain4j.store.embedding.RelevanceScore;
 import dev.langchain4j.store.embedding.filter.Filter;
+import io.phenixdb.documents.Connections;
 import io.phenixdb.documents.DocumentTable;
 import io.phenixdb.documents.FoundDocument;
 import io.phenixdb.documents.GraphExpansion;
 import io.phenixdb.documents.MetadataFilter;
-import io.phenixdb.documents.SourceConnections;
 import io.phenixdb.documents.StoredDocument;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -49,7 +49,7 @@ public final class PhenixEmbeddingStore implements EmbeddingStore<TextSegment> {
 
   /** A store in a table, which is created when it is missing. */
   public static PhenixEmbeddingStore open(DataSource source, String table, int dimension) {
-    DocumentTable documents = new DocumentTable(new SourceConnections(source), table);
+    DocumentTable documents = new DocumentTable(Connections.of(source), table);
     return PhenixStoreException.run(() -> {
       documents.create(dimension);
       return new PhenixEmbeddingStore(documents, false);

@@ -18,6 +18,9 @@ import javax.sql.DataSource;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.springframework.jdbc.datasource.DataSourceTransactionManager;
+import org.springframework.jdbc.datasource.TransactionAwareDataSourceProxy;
+import org.springframework.transaction.support.TransactionTemplate;
 
 /** The stores commit their writes, unless the connection is in a transaction of the caller's. */
 class StoreTransactionsTest {
@@ -64,6 +67,30 @@ class StoreTransactionsTest {
       store.add("undone", ONE);
       connection.rollback();
       assertEquals(List.of(), database.query("SELECT id FROM segment"));
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void aSpringTransactionDecidesAlsoIfTheStoreWritesFirst(boolean autoCommit) throws SQLException {
+    try (TestDatabase database = Placement.EMBEDDED.open();
+        HikariDataSource pool = new HikariDataSource()) {
+      pool.setJdbcUrl(database.url());
+      pool.setAutoCommit(autoCommit);
+      DataSource aware = new TransactionAwareDataSourceProxy(pool);
+      PhenixEmbeddingStore store = PhenixEmbeddingStore.open(aware, "segment", 2);
+      PhenixChatMemoryStore chat = PhenixChatMemoryStore.open(aware, "chat");
+      TransactionTemplate spring = new TransactionTemplate(new DataSourceTransactionManager(pool));
+      spring.executeWithoutResult(transaction -> {
+        chat.updateMessages("undone", List.of(UserMessage.from("hello")));
+        store.add("undone", ONE);
+        transaction.setRollbackOnly();
+      });
+      spring.executeWithoutResult(transaction -> store.add("inside", ONE));
+      store.add("outside", ONE);
+      assertEquals(
+          List.of("inside", "outside"),
+          database.query("SELECT id FROM segment UNION SELECT conversation FROM chat ORDER BY 1"));
     }
   }
 

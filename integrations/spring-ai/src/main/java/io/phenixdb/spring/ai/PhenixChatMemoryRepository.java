@@ -1,6 +1,7 @@
 package io.phenixdb.spring.ai;
 
 import io.phenixdb.documents.ConversationTable;
+import io.phenixdb.documents.SpringConnections;
 import io.phenixdb.documents.StoredMessage;
 import java.util.List;
 import javax.sql.DataSource;

@@ -4,6 +4,7 @@ import io.phenixdb.documents.DocumentTable;
 import io.phenixdb.documents.FoundDocument;
 import io.phenixdb.documents.GraphExpansion;
 import io.phenixdb.documents.MetadataFilter;
+import io.phenixdb.documents.SpringConnections;
 import io.phenixdb.documents.StoredDocument;
 import java.sql.SQLException;
 import java.util.ArrayList;

@@ -1,7 +1,5 @@
-package io.phenixdb.spring.ai;
+package io.phenixdb.documents;
 
-import io.phenixdb.documents.Connections;
-import io.phenixdb.documents.SourceConnections;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.Objects;
@@ -10,12 +8,15 @@ import org.springframework.jdbc.datasource.DataSourceUtils;
 import org.springframework.jdbc.datasource.TransactionAwareDataSourceProxy;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
 
-/** Joins the thread's Spring transaction on a data source, if there is one. Thread-safe. */
-final class SpringConnections implements Connections {
+/**
+ * Joins the thread's Spring transaction on a data source, if there is one. Only this class needs
+ * {@code spring-jdbc}. Thread-safe.
+ */
+public final class SpringConnections implements Connections {
   private final DataSource source;
   private final Connections own;
 
-  SpringConnections(DataSource given) {
+  public SpringConnections(DataSource given) {
     // Transaction managers bind their connection to the proxy's target.
     this.source =
         given instanceof TransactionAwareDataSourceProxy proxy
