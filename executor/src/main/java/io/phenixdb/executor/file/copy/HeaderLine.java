@@ -57,7 +57,7 @@ final class HeaderLine {
         if (!first && !options.has(FileOption.SKIP)) {
           throw new DatabaseException(
               SqlState.BAD_COPY_FILE_FORMAT,
-              "line %d of %s names the columns; set skip %d to leave out the lines above it"
+              "line %s of %s names the columns; set skip %s to leave out the lines above it"
                   .formatted(i + 1, file, i));
         }
         boolean spaced = fields.stream().skip(1).allMatch(field -> field.startsWith(" "));

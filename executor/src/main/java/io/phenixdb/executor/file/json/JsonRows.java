@@ -72,7 +72,7 @@ final class JsonRows implements FileRows {
     if (!columns.contains(member)) {
       throw new DatabaseException(
           SqlState.BAD_COPY_FILE_FORMAT,
-          "line %d of %s has a member \"%s\" that the first rows lack; set sample_size -1 to find the columns from all rows"
+          "line %s of %s has a member \"%s\" that the first rows lack; set sample_size -1 to find the columns from all rows"
               .formatted(records.line(), file.name(), member));
     }
   }

@@ -147,7 +147,7 @@ final class HeaderGuess {
               .orElseThrow();
       throw refused(
           0,
-          "has fewer fields than the lines below; if it is a title, set skip %d, or else give the names of all %d columns with the option names"
+          "has fewer fields than the lines below; if it is a title, set skip %s, or else give the names of all %s columns with the option names"
               .formatted(head.lines().get(full) - 1, width));
     }
     if (options.flag(FileOption.ALL_VARCHAR, false) || width < 2) {
@@ -157,7 +157,7 @@ final class HeaderGuess {
       if (standsAboveValues(i, width)) {
         throw refused(
             i,
-            "has only words where the lines below have numbers or dates; set skip %d if it is the header, skip %d and names if it holds units, or skip 0 if it is a row"
+            "has only words where the lines below have numbers or dates; set skip %s if it is the header, skip %s and names if it holds units, or skip 0 if it is a row"
                 .formatted(head.lines().get(i) - 1, head.lines().get(i + 1) - 1));
       }
     }
