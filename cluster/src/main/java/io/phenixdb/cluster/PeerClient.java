@@ -1,4 +1,5 @@
 package io.phenixdb.cluster;
+import java.util.Objects;
 
 import io.phenixdb.storage.engine.NodeChannel;
 import io.phenixdb.storage.runtime.file.PrivateFiles;
@@ -304,7 +305,7 @@ final class PeerClient implements AutoCloseable {
     if (!file.startsWith(root)) {
       throw new IOException("a file outside of the database: " + name);
     }
-    PrivateFiles.createFolders(file.getParent());
+    PrivateFiles.createFolders(Objects.requireNonNull(file.getParent()));
     return Files.newOutputStream(PrivateFiles.createFile(file));
   }
 

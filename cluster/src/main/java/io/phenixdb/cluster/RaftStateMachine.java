@@ -1,4 +1,5 @@
 package io.phenixdb.cluster;
+import java.util.Objects;
 
 import io.phenixdb.storage.engine.SharedLog;
 import io.phenixdb.storage.error.DatabaseException;
@@ -325,7 +326,7 @@ final class RaftStateMachine extends BaseStateMachine {
 
   private void note(TermIndex safe) throws IOException {
     File note = notes.getSnapshotFile(safe.getTerm(), safe.getIndex());
-    PrivateFiles.createFolders(note.toPath().toAbsolutePath().getParent());
+    PrivateFiles.createFolders(Objects.requireNonNull(note.toPath().toAbsolutePath().getParent()));
     Files.writeString(
         PrivateFiles.createFile(note.toPath()), "the database has everything up to this entry\n");
     MD5Hash digest = MD5FileUtil.computeAndSaveMd5ForFile(note);
