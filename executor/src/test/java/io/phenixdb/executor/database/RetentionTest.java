@@ -4,6 +4,7 @@ import static io.phenixdb.executor.database.Sessions.assertState;
 import static io.phenixdb.executor.database.Sessions.run;
 import static io.phenixdb.executor.database.Sessions.value;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.phenixdb.executor.EmbeddedDatabase;
@@ -19,6 +20,7 @@ import io.phenixdb.storage.engine.Durability;
 import io.phenixdb.storage.engine.IsolationLevel;
 import io.phenixdb.storage.engine.StorageOptions;
 import io.phenixdb.storage.engine.Transaction;
+import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
 import io.phenixdb.storage.runtime.json.JsonText;
 import io.phenixdb.storage.runtime.json.RecordJson;
@@ -43,6 +45,7 @@ class RetentionTest {
   private static final String LOAD =
       "INSERT INTO reading SELECT now() - g * INTERVAL '1' DAY, g FROM generate_series(1, 100) AS s (g)";
   private static final String LATE = "INSERT INTO reading VALUES (now() - INTERVAL '40' DAY, 0)";
+  private static final String REFRESH = "REFRESH MATERIALIZED VIEW daily";
   private static final String PAY = "SELECT SUM(pay) FROM staff FOR SYSTEM_TIME ";
 
   @TempDir Path folder;
@@ -226,6 +229,45 @@ class RetentionTest {
     run(session, "INSERT INTO reading VALUES (now() - INTERVAL '7' DAY, 3), (NULL, 4)");
     assertEquals(4, number("SELECT COUNT(*) FROM reading"));
     assertEquals(4, number("SELECT SUM(n) FROM daily"));
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void bucketsStayOpenForALoadThatHasBegun(boolean sharded) {
+    createReadings(sharded);
+    run(session, EXPIRE);
+    run(session, "CREATE MATERIALIZED VIEW daily REFRESH CONTINUOUS AS " + DAILY + " WITH NO DATA");
+    try (Session loader = database.connect("loader")) {
+      run(loader, "BEGIN");
+      run(loader, LOAD);
+      run(session, "INSERT INTO reading VALUES (now(), 0)");
+      run(session, REFRESH);
+      run(loader, "COMMIT");
+    }
+    after(Duration.ofSeconds(1));
+    assertEquals(8, number("SELECT COUNT(*) FROM reading"));
+    assertEquals(101, number("SELECT SUM(n) FROM daily"));
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void anOldSnapshotNeitherFillsNorFreezesABucket(boolean sharded) {
+    createReadings(sharded);
+    run(session, EXPIRE);
+    run(session, "CREATE MATERIALIZED VIEW daily REFRESH CONTINUOUS AS " + DAILY + " WITH NO DATA");
+    try (Session old = database.connect("old")) {
+      for (List<String> race : List.of(List.of(LATE, REFRESH), List.of(REFRESH, LATE))) {
+        run(old, "BEGIN ISOLATION LEVEL REPEATABLE READ");
+        run(old, "SELECT COUNT(*) FROM reading");
+        run(session, race.getFirst());
+        assertEquals(
+            SqlState.SERIALIZATION_FAILURE,
+            assertThrows(DatabaseException.class, () -> run(old, race.getLast()), race::toString)
+                .state());
+        run(old, "ROLLBACK");
+      }
+    }
+    assertEquals(1, number("SELECT SUM(n) FROM daily"));
   }
 
   @ParameterizedTest

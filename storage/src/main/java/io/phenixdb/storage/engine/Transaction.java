@@ -401,6 +401,19 @@ public interface Transaction extends AutoCloseable {
   @Since(1)
   default void lockForWrite(TableDefinition table, long[] rowIds, boolean deletes) {}
 
+  /**
+   * Takes the lock under which more buckets of a continuous aggregate become final. Returns false
+   * if an open transaction has added old rows to its source, and raises 40001 if the snapshot lacks
+   * such rows.
+   *
+   * @param stale the view's table of stale spans
+   */
+  @MethodId(2512)
+  @Since(6)
+  default boolean tryLockFinalBuckets(TableDefinition stale) {
+    return true;
+  }
+
   /** Locks a table in one of the two modes that the nodes of every release know. */
   @MethodId(-1130122455)
   void lock(TableDefinition table, LockStrength strength, boolean atOnce);

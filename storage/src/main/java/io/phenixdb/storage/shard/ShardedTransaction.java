@@ -286,6 +286,13 @@ final class ShardedTransaction implements Transaction {
   }
 
   @Override
+  public boolean tryLockFinalBuckets(TableDefinition stale) {
+    // A writer takes the lock on the shard where it notes its spans.
+    return Arrays.stream(routing.relyingOn(stale).shards())
+        .allMatch(shard -> on(shard).tryLockFinalBuckets(stale));
+  }
+
+  @Override
   public void lockForWrite(TableDefinition table, long[] rowIds, boolean deletes) {
     branches.lockAtHome(table, LockStrength.EXCLUSIVE);
     RowGroup.of(rowIds, rowIds.length)

@@ -606,6 +606,12 @@ final class EngineTransaction implements Transaction, LockingTransaction {
   }
 
   @Override
+  public boolean tryLockFinalBuckets(TableDefinition stale) {
+    checkWritable();
+    return schemaLocks.tryLockFinalBuckets(stale.id());
+  }
+
+  @Override
   public void truncate(TableDefinition table) {
     checkWritable();
     changes.truncate(table);

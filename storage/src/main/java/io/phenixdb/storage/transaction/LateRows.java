@@ -48,13 +48,17 @@ record LateRows(EngineTransaction transaction, TableDefinition table) {
   }
 
   private void refuse(Follower follower, int time, LongColumn times, long @Nullable [] replaced) {
+    DataType type = table.columns().get(time).type();
+    long halfAge = halfAgeMicros(follower);
     int[] old =
         before(
-            times,
-            recent(follower, table.columns().get(time).type()),
-            IntStream.range(0, times.size()));
+            times, ago(Math.min(halfAge, RECENT_MICROS), type), IntStream.range(0, times.size()));
     if (old.length > 0 && replaced != null) {
       old = moved(old, time, times, replaced);
+    }
+    if (before(times, ago(halfAge, type), Arrays.stream(old)).length > 0) {
+      // Otherwise a refresh could make their buckets final before this transaction commits.
+      transaction.schemaLocks().shareFinalBuckets(follower.stale().id());
     }
     if (old.length > 0
         && Staleness.finalBefore(transaction.scope().rows().reader(follower.stale()))
@@ -72,10 +76,14 @@ record LateRows(EngineTransaction transaction, TableDefinition table) {
     }
   }
 
-  private long recent(Follower follower, DataType type) {
-    ContinuousAggregate.Age age = follower.finalAge();
-    long micros =
-        age == null || age.months() > 0 ? RECENT_MICROS : Math.min(age.micros(), RECENT_MICROS);
+  /** At most half of the age at which buckets become final. */
+  private static long halfAgeMicros(Follower follower) {
+    return follower.finalAge() instanceof ContinuousAggregate.Age age
+        ? (age.months() * TimeUnit.DAYS.toMicros(28) + age.micros()) / 2
+        : RECENT_MICROS;
+  }
+
+  private long ago(long micros, DataType type) {
     Instant then =
         Instant.EPOCH.plus(
             transaction.system().sequencer().clockMicros() - micros, ChronoUnit.MICROS);

@@ -59,8 +59,15 @@ final class LockRules {
   /** Raises 40001 if a snapshot is too old for something that is locked now. */
   void requireCurrent(Claim claim, LockStrength strength, TransactionSnapshot of) {
     long snapshot = claim.isOfCatalog() ? of.ofDefinitions() : of.timestamp();
-    if ((!claim.isOfCatalog() && changed(claim, snapshot))
-        || recent.forbid(claim, strength, snapshot)) {
+    if (!claim.isOfCatalog() && changed(claim, snapshot)) {
+      throw conflict("changed or locked what it has locked");
+    }
+    requireNotLocked(claim, strength, snapshot);
+  }
+
+  /** Raises 40001 if a commit after a snapshot had a lock that conflicts with a strength. */
+  void requireNotLocked(Claim claim, LockStrength strength, long snapshot) {
+    if (recent.forbid(claim, strength, snapshot)) {
       throw conflict("changed or locked what it has locked");
     }
   }

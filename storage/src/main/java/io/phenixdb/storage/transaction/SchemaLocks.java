@@ -112,6 +112,29 @@ final class SchemaLocks {
     relyOn(claim, strength);
   }
 
+  /** Keeps the buckets of a continuous aggregate from becoming final, for a writer of old rows. */
+  void shareFinalBuckets(long staleTableId) {
+    Claim claim = Claim.ofFinalBuckets(staleTableId);
+    transaction.locks().takeWhole(claim, LockStrength.SHARED.mode(), false);
+    relyOnRows(claim, LockStrength.SHARED);
+  }
+
+  /** As {@link Transaction#tryLockFinalBuckets}. */
+  boolean tryLockFinalBuckets(long staleTableId) {
+    Claim claim = Claim.ofFinalBuckets(staleTableId);
+    boolean locked = transaction.locks().tryTakeWhole(claim, LockStrength.EXCLUSIVE.mode());
+    if (locked) {
+      relyOnRows(claim, LockStrength.EXCLUSIVE);
+    }
+    return locked;
+  }
+
+  /** For a lock that guards rows, whose snapshot may be older than that of the definitions. */
+  private void relyOnRows(Claim claim, LockStrength strength) {
+    rules().requireNotLocked(claim, strength, transaction.snapshotTimestamp());
+    transaction.locks().unwritten().add(claim, strength);
+  }
+
   /** Checks the version of what is locked, and has the commit check and advance it. */
   private void relyOn(Claim claim, LockStrength strength) {
     rules().requireCurrent(claim, strength, transaction.snapshot());

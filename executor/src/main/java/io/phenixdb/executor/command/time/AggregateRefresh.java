@@ -94,7 +94,7 @@ public final class AggregateRefresh {
     if (refresh.withData()) {
       ExecutionContext execution = context.execution(NO_PARAMETERS, null);
       written = runner.modify(planned.insert(), execution).updateCount();
-      advance(state, rows(planned.progress(), context).getFirst());
+      advance(state, rows(planned.progress(), context).getFirst(), stale, transaction);
       state[StaleTable.REFRESHED_AT] = DateTimes.micros(execution.statementStart());
       state[StaleTable.REFRESH_ROWS] = written;
       state[StaleTable.REFRESH_MICROS] = (System.nanoTime() - start) / 1_000;
@@ -151,19 +151,24 @@ public final class AggregateRefresh {
     return runner.rows(query, context.execution(NO_PARAMETERS, null));
   }
 
-  /** Neither of the two goes back, whatever the clock does. */
-  private static void advance(@Nullable Long[] state, Batch progress) {
+  /**
+   * Neither of the two goes back, whatever the clock does. No bucket becomes final while another
+   * transaction is adding old rows.
+   */
+  private static void advance(
+      @Nullable Long[] state, Batch progress, TableDefinition stale, Transaction transaction) {
     if (!progress.column(0).isNull(0)) {
-      raise(
-          state, StaleTable.NEXT_ROW_ID, Math.max(0, ((LongColumn) progress.column(0)).get(0)) + 1);
+      long next = Math.max(0, ((LongColumn) progress.column(0)).get(0)) + 1;
+      state[StaleTable.NEXT_ROW_ID] =
+          Math.max(next, Objects.requireNonNullElse(state[StaleTable.NEXT_ROW_ID], next));
     }
     if (!progress.column(1).isNull(0)) {
-      raise(state, StaleTable.FINAL_BEFORE, ((LongColumn) progress.column(1)).get(0));
+      long due = ((LongColumn) progress.column(1)).get(0);
+      Long known = state[StaleTable.FINAL_BEFORE];
+      if ((known == null || due > known) && transaction.tryLockFinalBuckets(stale)) {
+        state[StaleTable.FINAL_BEFORE] = due;
+      }
     }
-  }
-
-  private static void raise(@Nullable Long[] state, int ordinal, long value) {
-    state[ordinal] = Math.max(value, Objects.requireNonNullElse(state[ordinal], value));
   }
 
   /**

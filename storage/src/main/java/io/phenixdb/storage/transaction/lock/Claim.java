@@ -104,6 +104,11 @@ public record Claim(long tableId, long rowId) {
     return tableId > CATALOG ? tableId & ((1L << SHARD_SHIFT) - 1) : rowId;
   }
 
+  /** The time before which a continuous aggregate's buckets are final, by its stale table. */
+  public static Claim ofFinalBuckets(long staleTableId) {
+    return ofName("final buckets", staleTableId);
+  }
+
   /** The position of a sequence, which a restart changes at its commit. */
   public static Claim ofSequence(long sequenceId) {
     return ofKey(CATALOG, sequenceId);
