@@ -249,6 +249,20 @@ class RetentionTest {
     assertEquals(101, number("SELECT SUM(n) FROM daily"));
   }
 
+  @Test
+  void aRuleThatMakesBucketsFinalWaitsForWriters() {
+    createReadings(false);
+    run(session, "CREATE MATERIALIZED VIEW daily REFRESH CONTINUOUS AS " + DAILY);
+    try (Session loader = database.connect("loader")) {
+      run(loader, "BEGIN");
+      run(loader, LOAD);
+      run(session, "SET lock_timeout = 1");
+      assertEquals(
+          SqlState.LOCK_NOT_AVAILABLE,
+          assertThrows(DatabaseException.class, () -> run(session, EXPIRE)).state());
+    }
+  }
+
   @ParameterizedTest
   @ValueSource(booleans = {false, true})
   void anOldSnapshotNeitherFillsNorFreezesABucket(boolean sharded) {

@@ -177,7 +177,14 @@ final class ChangeFootprint {
     TableDefinition old = requireNonNull(before.table(table.id()));
     define(table, old);
     if (WriteRules.stillHold(old, table)) {
-      use(table.id(), LockMode.SHARE_UPDATE_EXCLUSIVE, false);
+      // Writers must know the age at which the buckets of aggregates become final.
+      boolean finalAgeChanges =
+          !Objects.equals(old.retention(), table.retention())
+              && !before.followersOf(table.id()).isEmpty();
+      use(
+          table.id(),
+          finalAgeChanges ? LockMode.SHARE_ROW_EXCLUSIVE : LockMode.SHARE_UPDATE_EXCLUSIVE,
+          false);
       return;
     }
     use(table.id(), LockMode.ACCESS_EXCLUSIVE, regroupsRows(old, table));
