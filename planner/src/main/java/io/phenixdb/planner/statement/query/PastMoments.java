@@ -81,6 +81,11 @@ public final class PastMoments {
    * The first moment as a column has it. It raises 55000 if the table lacks versions of that time.
    */
   SqlNode earliestKept(TableDefinition table, ColumnDefinition column) {
+    return checked(table) instanceof SqlNode moment ? stored(moment, column) : earliest(column);
+  }
+
+  /** The first moment with that check; null for a table that keeps all versions. */
+  @Nullable SqlNode checked(TableDefinition table) {
     SystemVersioning versioning = Objects.requireNonNull(table.versioning());
     SqlNode since;
     if (versioning.unrecordedRetention() instanceof TieringDefinition.Step rule) {
@@ -88,18 +93,16 @@ public final class PastMoments {
           new TierAge(rule.afterMonths(), rule.afterMicros())
               .timeIn(DataType.TIMESTAMP_TZ, ZoneOffset.UTC);
     } else if (versioning.recordedStart() == SystemVersioning.ALWAYS) {
-      return earliest(column);
+      return null;
     } else {
       since =
           cast(
               text(Instant.EPOCH.plus(versioning.recordedStart(), ChronoUnit.MICROS).toString()),
               DataType.TIMESTAMP_TZ);
     }
-    return stored(
-        call(
-            name("pg_catalog", "within_history"),
-            List.of(moment(Objects.requireNonNull(first)), since, text(table.name().toString()))),
-        column);
+    return call(
+        name("pg_catalog", "within_history"),
+        List.of(moment(Objects.requireNonNull(first)), since, text(table.name().toString())));
   }
 
   /** The first moment as a column has it, or the present if that is earlier. */

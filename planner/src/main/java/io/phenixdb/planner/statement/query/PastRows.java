@@ -123,11 +123,21 @@ final class PastRows extends SqlShuttle {
     SqlNode query = query(table, view, past);
     boolean empty = OnlyPartitioned.isEmpty(name, text);
     return relations.define(() -> {
+      requireHistory(table, past);
       BoundQuery rows =
           CatalogRelations.from(
               table.name(), relations.typed(relations.bind(query).rel(), shown(table)));
       return empty ? relations.withoutRows(rows) : rows;
     });
+  }
+
+  /** Where possible the check also runs before the query, which may never read an old version. */
+  private void requireHistory(TableDefinition table, PastTable past) {
+    if (past.range() != PastTable.Range.ALL
+        && new PastMoments(past.first(), past.last()).checked(table) instanceof SqlNode check) {
+      SqlNode query = Selects.of(List.of(CopyingShuttle.copy(check)), null, null);
+      var _ = relations.computeOnce("history", relations.bind(query).rel());
+    }
   }
 
   /** A moment is the reader's text, so its subqueries and functions get no rights from a view. */
