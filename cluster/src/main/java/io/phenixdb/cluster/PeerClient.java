@@ -1,5 +1,4 @@
 package io.phenixdb.cluster;
-import java.util.Objects;
 
 import io.phenixdb.storage.engine.NodeChannel;
 import io.phenixdb.storage.runtime.file.PrivateFiles;
@@ -17,6 +16,7 @@ import java.time.Duration;
 import java.util.Arrays;
 import java.util.Enumeration;
 import java.util.Iterator;
+import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;

@@ -1,5 +1,4 @@
 package io.phenixdb.cluster;
-import java.util.Objects;
 
 import io.phenixdb.storage.engine.SharedLog;
 import io.phenixdb.storage.error.DatabaseException;
@@ -13,6 +12,7 @@ import java.nio.file.Files;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;

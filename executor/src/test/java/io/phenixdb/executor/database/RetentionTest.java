@@ -250,16 +250,17 @@ class RetentionTest {
   }
 
   @Test
-  void aRuleThatMakesBucketsFinalWaitsForWriters() {
+  void aRuleThatMakesBucketsFinalConflictsWithOpenWriters() {
     createReadings(false);
     run(session, "CREATE MATERIALIZED VIEW daily REFRESH CONTINUOUS AS " + DAILY);
     try (Session loader = database.connect("loader")) {
       run(loader, "BEGIN");
       run(loader, LOAD);
-      run(session, "SET lock_timeout = 1");
+      // The sessions of one thread do not wait for each other; the later commit fails.
+      run(session, EXPIRE);
       assertEquals(
-          SqlState.LOCK_NOT_AVAILABLE,
-          assertThrows(DatabaseException.class, () -> run(session, EXPIRE)).state());
+          SqlState.SERIALIZATION_FAILURE,
+          assertThrows(DatabaseException.class, () -> run(loader, "COMMIT")).state());
     }
   }
 

@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import org.apache.calcite.rel.RelNode;
+import org.apache.calcite.rel.core.TableFunctionScan;
 import org.apache.calcite.rex.RexCall;
 import org.apache.calcite.rex.RexLiteral;
 import org.apache.calcite.rex.RexNode;
@@ -34,7 +35,10 @@ final class ConstantErrors extends RexShuttle {
   }
 
   private void visit(RelNode rel) {
-    rel.accept(this);
+    // The call of a table function gives rows, and is no expression.
+    if (!(rel instanceof TableFunctionScan)) {
+      rel.accept(this);
+    }
     rel.getInputs().forEach(this::visit);
   }
 
