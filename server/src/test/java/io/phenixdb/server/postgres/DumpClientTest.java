@@ -241,6 +241,8 @@ class DumpClientTest {
                 "--data-only",
                 "--disable-triggers",
                 "all.dump"));
+    // As in PostgreSQL, neither step fills a materialized view.
+    target.run("REFRESH MATERIALIZED VIEW sums");
     assertEquals(dump(source), dump(target));
     assertTrue(psql(target, "DELETE FROM hen").contains("foreign key"));
   }
