@@ -27,7 +27,9 @@ final class ServerRows {
 
   static final long DATABASE_OID = 5;
 
-  private static final Pattern SUMMER_TIME = Pattern.compile(".*dt|[cemw]es[tz]|br?st");
+  /** BDT is the standard time of Bangladesh. */
+  private static final Pattern SUMMER_TIME = Pattern.compile("(?!bdt).*dt|[cemw]es[tz]|br?st");
+
   private static final Map<String, String> SIZE_UNITS =
       Map.of(
           "work_mem",
