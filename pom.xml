@@ -34,10 +34,8 @@
   </modules>
 
   <properties>
-    <!-- The version of this release. The launcher reads these two lines. -->
+    <!-- The version of this release. The launcher reads this line. -->
     <revision>0.5.0</revision>
-    <!-- The version that earlier releases had. Its coordinates and jar paths lead to this release. -->
-    <phenix.alias>0.1.0</phenix.alias>
 
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <project.build.outputTimestamp>2026-01-01T00:00:00Z</project.build.outputTimestamp>
@@ -66,6 +64,9 @@
     <lucene.version>10.3.1</lucene.version>
     <h2.version>2.5.252</h2.version>
     <hikari.version>7.1.0</hikari.version>
+    <flyway.version>13.13.0</flyway.version>
+    <!-- Liquibase 5 is no longer under an open-source license. -->
+    <liquibase.version>4.33.0</liquibase.version>
     <spring.version>7.1.0</spring.version>
     <hsqldb.version>2.7.4</hsqldb.version>
     <!-- Readers of Iceberg's tables, for tests. -->
@@ -222,7 +223,10 @@
       <dependency><groupId>org.hsqldb</groupId><artifactId>hsqldb</artifactId><version>${hsqldb.version}</version></dependency>
       <dependency><groupId>org.apache.derby</groupId><artifactId>derby</artifactId><version>${derby.version}</version></dependency>
       <dependency><groupId>org.duckdb</groupId><artifactId>duckdb_jdbc</artifactId><version>${duckdb.version}</version></dependency>
-      <dependency><groupId>org.postgresql</groupId><artifactId>postgresql</artifactId><version>${postgresql.version}</version></dependency>
+      <dependency>
+        <groupId>org.postgresql</groupId><artifactId>postgresql</artifactId><version>${postgresql.version}</version>
+        <exclusions><exclusion><groupId>org.checkerframework</groupId><artifactId>checker-qual</artifactId></exclusion></exclusions>
+      </dependency>
       <!-- Under the LGPL: for tests alone, never packaged. -->
       <dependency><groupId>org.mariadb.jdbc</groupId><artifactId>mariadb-java-client</artifactId><version>${mariadb.version}</version><scope>test</scope></dependency>
       <dependency><groupId>org.xerial</groupId><artifactId>sqlite-jdbc</artifactId><version>${sqlite.version}</version></dependency>
@@ -307,6 +311,10 @@
                 </excludes>
               </filter>
               <filter>
+                <artifact>org.postgresql:postgresql</artifact>
+                <excludes><exclude>META-INF/services/java.sql.Driver</exclude></excludes>
+              </filter>
+              <filter>
                 <!-- Programs that use these drivers bring them. -->
                 <artifact>org.apache.calcite*:*</artifact>
                 <excludes><exclude>META-INF/services/java.sql.Driver</exclude></excludes>
@@ -352,30 +360,6 @@
               <flattenMode>resolveCiFriendliesOnly</flattenMode>
               <updatePomFile>true</updatePomFile>
               <outputDirectory>${project.build.directory}</outputDirectory>
-            </configuration>
-          </execution>
-        </executions>
-      </plugin>
-      <!-- A copy under the alias. Gradle does not follow a relocation to another version. -->
-      <plugin>
-        <groupId>org.apache.maven.plugins</groupId><artifactId>maven-antrun-plugin</artifactId>
-        <executions>
-          <execution>
-            <id>install-alias</id>
-            <phase>install</phase>
-            <goals><goal>run</goal></goals>
-            <configuration>
-              <target>
-                <property name="installed" value="${settings.localRepository}/io/phenixdb/${project.artifactId}"/>
-                <copy todir="${installed}/${phenix.alias}" overwrite="true">
-                  <fileset dir="${installed}/${project.version}" includes="*.jar,*.pom" erroronmissingdir="false"/>
-                  <filtermapper><replacestring from="-${project.version}" to="-${phenix.alias}"/></filtermapper>
-                </copy>
-                <!-- The first version in a POM is its own, or that of the parent, from which it inherits. -->
-                <replaceregexp match="&lt;version&gt;[^&lt;]*" replace="&lt;version&gt;${phenix.alias}" encoding="UTF-8">
-                  <fileset dir="${installed}/${phenix.alias}" includes="*.pom" erroronmissingdir="false"/>
-                </replaceregexp>
-              </target>
             </configuration>
           </execution>
         </executions>
@@ -428,12 +412,6 @@
           </plugin>
         </plugins>
       </build>
-    </profile>
-    <!-- As a part of another project, whose dependencies may name the alias. -->
-    <profile>
-      <id>nested</id>
-      <activation><file><missing>${maven.multiModuleProjectDirectory}/torture/pom.xml</missing></file></activation>
-      <modules><module>packaging/maven/relocations</module></modules>
     </profile>
     <!-- Describes each module to ./phenix try and ./phenix test: see io.phenixdb.tools.project.Project. -->
     <profile>

@@ -9,21 +9,18 @@
   <artifactId>phenix-integrations</artifactId>
   <packaging>pom</packaging>
   <name>PhenixDB integrations</name>
-  <description>One small library a framework, each tested with the real framework over an embedded database and a server.</description>
+  <description>Libraries for frameworks, and tests with the real frameworks over an embedded database and a server.</description>
 
   <modules>
     <module>testing</module>
+    <module>frameworks</module>
+    <module>spring-boot</module>
     <module>hibernate</module>
     <module>hibernate-6</module>
-    <module>spring-data-jdbc</module>
-    <module>jooq</module>
-    <module>flyway</module>
-    <module>liquibase</module>
     <module>documents</module>
     <module>embeddings</module>
     <module>langchain4j</module>
     <module>spring-ai</module>
-    <module>spring-boot</module>
     <module>junit</module>
     <module>s3</module>
     <module>migration</module>
@@ -38,15 +35,12 @@
     <phenix.test.all.long>true</phenix.test.all.long>
 
     <db-scheduler.version>16.7.1</db-scheduler.version>
-    <flyway.version>13.13.0</flyway.version>
     <hibernate6.version>6.6.56.Final</hibernate6.version>
     <hibernate.version>7.4.17.Final</hibernate.version>
     <jackson3.version>3.1.7</jackson3.version>
     <jooq.version>3.21.10</jooq.version>
     <langchain4j.version>1.24.0</langchain4j.version>
     <langchain4j-embeddings.version>1.19.0-beta29</langchain4j-embeddings.version>
-    <!-- Liquibase 5 is no longer under an open-source license. -->
-    <liquibase.version>4.33.0</liquibase.version>
     <s3proxy.version>4.1.0</s3proxy.version>
     <shedlock.version>7.10.1</shedlock.version>
     <spring-ai.version>2.0.2</spring-ai.version>

@@ -30,7 +30,6 @@
     <!-- At hand for the launcher; programs that use this artifact choose themselves. -->
     <dependency><groupId>io.phenixdb</groupId><artifactId>phenix-s3</artifactId><scope>runtime</scope><optional>true</optional></dependency>
     <dependency><groupId>io.phenixdb</groupId><artifactId>phenix-cluster</artifactId><scope>runtime</scope><optional>true</optional></dependency>
-    <dependency><groupId>org.postgresql</groupId><artifactId>postgresql</artifactId><scope>test</scope></dependency>
   </dependencies>
   <build>
     <resources>

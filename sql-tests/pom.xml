@@ -24,7 +24,6 @@
     <dependency><groupId>sqlline</groupId><artifactId>sqlline</artifactId><scope>test</scope></dependency>
     <!-- Private PostgreSQL and MariaDB servers, and their drivers. -->
     <dependency><groupId>io.phenixdb</groupId><artifactId>phenix-integrations-testing</artifactId><scope>test</scope></dependency>
-    <dependency><groupId>org.postgresql</groupId><artifactId>postgresql</artifactId><scope>test</scope></dependency>
     <dependency><groupId>org.mariadb.jdbc</groupId><artifactId>mariadb-java-client</artifactId><scope>test</scope></dependency>
     <dependency><groupId>org.xerial</groupId><artifactId>sqlite-jdbc</artifactId><scope>test</scope></dependency>
   </dependencies>

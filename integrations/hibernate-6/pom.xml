@@ -6,14 +6,19 @@
     <artifactId>phenix-integrations</artifactId>
     <version>${revision}</version>
   </parent>
-  <artifactId>phenix-hibernate-6</artifactId>
-  <name>PhenixDB for Hibernate ORM 6.6</name>
+  <artifactId>phenix-hibernate-6-tests</artifactId>
+  <name>PhenixDB integrations: tests of Hibernate ORM 6.6</name>
+  <description>Hibernate with the starter; not shipped.</description>
+  <properties>
+    <maven.install.skip>true</maven.install.skip>
+  </properties>
   <dependencies>
-    <dependency><groupId>org.hibernate.orm</groupId><artifactId>hibernate-core</artifactId><version>${hibernate6.version}</version></dependency>
+    <dependency><groupId>org.hibernate.orm</groupId><artifactId>hibernate-core</artifactId><version>${hibernate6.version}</version><scope>test</scope></dependency>
+    <dependency><groupId>io.phenixdb</groupId><artifactId>phenix-spring-boot</artifactId><version>${project.version}</version><scope>test</scope></dependency>
     <dependency><groupId>io.phenixdb</groupId><artifactId>phenix-integrations-testing</artifactId><scope>test</scope></dependency>
   </dependencies>
   <build>
-    <!-- The tests are those of the dialect for Hibernate 7. -->
+    <!-- The tests are those of Hibernate 7. -->
     <testSourceDirectory>../hibernate/src/test/java</testSourceDirectory>
     <testResources>
       <testResource><directory>../hibernate/src/test/resources</directory></testResource>

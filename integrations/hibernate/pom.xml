@@ -6,10 +6,15 @@
     <artifactId>phenix-integrations</artifactId>
     <version>${revision}</version>
   </parent>
-  <artifactId>phenix-hibernate</artifactId>
-  <name>PhenixDB for Hibernate ORM</name>
+  <artifactId>phenix-hibernate-tests</artifactId>
+  <name>PhenixDB integrations: tests of Hibernate ORM 7</name>
+  <description>Hibernate with the starter; not shipped.</description>
+  <properties>
+    <maven.install.skip>true</maven.install.skip>
+  </properties>
   <dependencies>
-    <dependency><groupId>org.hibernate.orm</groupId><artifactId>hibernate-core</artifactId></dependency>
+    <dependency><groupId>org.hibernate.orm</groupId><artifactId>hibernate-core</artifactId><scope>test</scope></dependency>
+    <dependency><groupId>io.phenixdb</groupId><artifactId>phenix-spring-boot</artifactId><version>${project.version}</version><scope>test</scope></dependency>
     <dependency><groupId>io.phenixdb</groupId><artifactId>phenix-integrations-testing</artifactId><scope>test</scope></dependency>
   </dependencies>
 </project>

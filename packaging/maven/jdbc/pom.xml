@@ -10,13 +10,14 @@
   <artifactId>phenix-jdbc</artifactId>
   <packaging>pom</packaging>
   <name>PhenixDB JDBC driver</name>
-  <description>The thin JDBC driver in one jar without dependencies.</description>
+  <description>The thin JDBC driver for servers.</description>
   <properties>
     <driver.target>${project.basedir}/../../../jdbc-driver/target</driver.target>
   </properties>
   <dependencies>
     <!-- Built first; the jar holds what it needs. -->
     <dependency><groupId>io.phenixdb</groupId><artifactId>phenix-jdbc-classes</artifactId><scope>provided</scope></dependency>
+    <dependency><groupId>org.postgresql</groupId><artifactId>postgresql</artifactId><scope>runtime</scope></dependency>
   </dependencies>
   <build>
     <plugins>
@@ -29,7 +30,7 @@
             <goals><goal>attach-artifact</goal></goals>
             <configuration>
               <artifacts>
-                <artifact><file>${driver.target}/phenix-jdbc-${project.version}.jar</file><type>jar</type></artifact>
+                <artifact><file>${driver.target}/phenix-jdbc-published-${project.version}.jar</file><type>jar</type></artifact>
                 <artifact><file>${driver.target}/phenix-jdbc-classes-${project.version}-sources.jar</file><type>jar</type><classifier>sources</classifier></artifact>
                 <artifact><file>${driver.target}/phenix-jdbc-classes-${project.version}-javadoc.jar</file><type>jar</type><classifier>javadoc</classifier></artifact>
               </artifacts>

@@ -91,12 +91,15 @@ ExplainOptions ExplainOption(ExplainOptions options) :
         LOOKAHEAD({ wordAhead("YAML") }) SimpleIdentifier()
         { return options.withFormat(ExplainOptions.Format.YAML); }
     |
+        LOOKAHEAD({ wordAhead("NATIVE") }) SimpleIdentifier()
+        { return options.withFormat(ExplainOptions.Format.NATIVE); }
+    |
         LOOKAHEAD({ wordAhead("TEXT") })
         SimpleIdentifier() { return options.withFormat(ExplainOptions.Format.TEXT); }
     |
         SimpleIdentifier()
         { throw ParseError.unsupported(getPos(), "plans are not written as " + getToken(0).image,
-            "use FORMAT TEXT, JSON, XML or YAML"); }
+            "use FORMAT TEXT, JSON, XML, YAML or NATIVE"); }
     )
 }
 

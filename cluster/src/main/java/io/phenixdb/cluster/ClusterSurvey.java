@@ -19,16 +19,12 @@ final class ClusterSurvey {
   /** Counters in reports may be a second old, so rates are taken over a longer time. */
   private static final double WINDOW_SECONDS = 5;
 
-  private static final long ASKING_PAUSE_NANOS = 5_000_000_000L;
-
   private final ShardHost host;
   private final ShardDirectory directory;
   private Map<String, NodeReport> earlier = Map.of();
   private Map<String, NodeReport> later = Map.of();
   private long laterNanos = System.nanoTime();
   private double windowSeconds = WINDOW_SECONDS;
-  private long nextAskingNanos = System.nanoTime();
-  private boolean mayShareGroups;
 
   ClusterSurvey(ShardHost host) {
     this.host = host;
@@ -59,18 +55,7 @@ final class ClusterSurvey {
             .toList(),
         sharding.settings(),
         sharding.isMoving(),
-        sharding.hasShards() && mayShareGroups() ? sharding.layout() : null);
-  }
-
-  /** Asking the nodes takes a connection to each, so an answer counts for some time. */
-  private boolean mayShareGroups() {
-    long now = System.nanoTime();
-    if (!mayShareGroups && now - nextAskingNanos >= 0) {
-      nextAskingNanos = now + ASKING_PAUSE_NANOS;
-      mayShareGroups =
-          directory.nodes().stream().allMatch(directory::isUp) && host.engines().mayShareGroups();
-    }
-    return mayShareGroups;
+        sharding.hasShards() ? sharding.layout() : null);
   }
 
   private ShardState shard(int shard, double ringShare) {

@@ -1,5 +1,6 @@
 package io.phenixdb.cluster;
 
+import io.phenixdb.cluster.rpc.RpcNode;
 import io.phenixdb.storage.database.backup.BackupRestore;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
@@ -66,12 +67,13 @@ final class DatabaseCopy {
     this.keys = new KeyHandover(new LocalDisk(), data, options.masterKeys());
   }
 
-  /** Those of some nodes that answer. */
+  /** Those of some nodes that answer; 0A000 if one of them is older than the previous release. */
   static List<Source> ask(List<Node> nodes, ReplicaSite site) {
     List<Source> answers = new ArrayList<>();
     for (Node node : nodes) {
       try (PeerClient client = site.connect(node)) {
         if (client.status() instanceof NodeStatus status) {
+          RpcNode.requireSupported("node " + node.id(), status.revision());
           answers.add(new Source(node, status));
         }
       }
@@ -138,7 +140,7 @@ final class DatabaseCopy {
     Path backup = copy.resolve("backup");
     try (PeerClient client = site.connect(source.node())) {
       PeerClient.Copied copied =
-          client.copyTo(backup, index -> reserve(nodes(source.status()), index));
+          client.copyTo(backup, index -> reserve(source.status().nodes(), index));
       // Not before: it is to be no older than the copy.
       NodeStatus status = client.status();
       if (status == null || !status.clusterId().equals(source.status().clusterId())) {
@@ -146,7 +148,7 @@ final class DatabaseCopy {
       }
       restore(backup, copied.keys().array(), restored);
       UUID clusterId = UUID.fromString(source.status().clusterId());
-      return new Membership.Joined(clusterId, copied.index(), nodes(status));
+      return new Membership.Joined(clusterId, copied.index(), status.nodes());
     }
   }
 
@@ -172,11 +174,6 @@ final class DatabaseCopy {
       }
       throw e;
     }
-  }
-
-  /** Nodes of earlier releases do not tell: they have for ever those that each was started with. */
-  private NodeList nodes(NodeStatus status) {
-    return status.nodes().nodes().isEmpty() ? new NodeList(options.nodes()) : status.nodes();
   }
 
   private void reserve(NodeList nodes, TermIndex copied) {

@@ -8,12 +8,12 @@ import java.util.List;
  *
  * @param hasDatabase whether its directory holds a database
  * @param clusterId of the cluster whose database it has open, or an empty text
- * @param nodeId which node it is; empty from releases that know one list of nodes for ever
+ * @param nodeId which node it is
  * @param follows whether it can take entries of the log
  * @param replica whether it is only to read along
  * @param nodes of the cluster, as far as it knows; none before it has the database open
  * @param version of what it exchanges with other nodes
- * @param term the latest Raft term that it knows; -1 from releases that do not tell
+ * @param term the latest Raft term that it knows; -1 before it has the database open
  * @param revision of the protocol, as {@link Since} counts
  */
 record NodeStatus(
@@ -59,10 +59,7 @@ record NodeStatus(
     return version > VERSION;
   }
 
-  /**
-   * Whether it takes part and has not seen a later term. A node that does not tell its term counts
-   * when it answers: otherwise linearizable reads would fail during a rolling upgrade.
-   */
+  /** Whether it takes part and has not seen a later term. */
   boolean isNotPast(long other) {
     return follows && term <= other;
   }

@@ -14,6 +14,8 @@ public final class RaftProvider implements ClusterProvider {
   @Override
   public SharedLog join(ClusterOptions options) {
     try {
+      // A node that is too old must be noticed before this release changes any file.
+      var _ = DatabaseCopy.ask(options.others(), ReplicaSite.first(options));
       NodeService.delete(NodeService.outgoing(options.directory())); // Left by a crash.
       return new RaftLog(membership(ReplicaSite.first(options)), new Recovery.Past());
     } catch (IOException e) {

@@ -21,7 +21,6 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.BinaryOperator;
 import java.util.function.Consumer;
-import org.apache.ratis.thirdparty.io.grpc.Status;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -202,13 +201,8 @@ final class ShardDirectory {
   }
 
   private static DatabaseException unreachable(String node, Throwable cause) {
-    return Status.fromThrowable(cause).getCode() == Status.Code.UNIMPLEMENTED
-        ? new DatabaseException(
-            SqlState.FEATURE_NOT_SUPPORTED,
-            "node " + node + " runs a release without shards; upgrade it first",
-            cause)
-        : new DatabaseException(
-            SqlState.CONNECTION_FAILURE, "node " + node + " does not respond", cause);
+    return new DatabaseException(
+        SqlState.CONNECTION_FAILURE, "node " + node + " does not respond", cause);
   }
 
   private synchronized void note(String node, @Nullable NodeReport report, long askedNanos) {

@@ -175,10 +175,7 @@ final class StreamChannel implements NodeChannel, StreamObserver<byte[]> {
   @Override
   public void onError(Throwable failure) {
     Status status = Status.fromThrowable(failure);
-    end(
-        status.getCode() == Status.Code.UNIMPLEMENTED
-            ? "it runs a release without write forwarding"
-            : status.getCode() + " " + Objects.requireNonNullElse(status.getDescription(), ""));
+    end(status.getCode() + " " + Objects.requireNonNullElse(status.getDescription(), ""));
   }
 
   @Override

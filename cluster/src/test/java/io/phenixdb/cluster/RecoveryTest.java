@@ -135,7 +135,9 @@ class RecoveryTest {
       LocalNodes.run(reading, "ROLLBACK");
       assertEquals(32L * ROWS, LocalNodes.run(reading, SUM));
       assertEquals(
-          7, LocalNodes.run(idle, "SELECT CAST(current_setting('lock_timeout') AS BIGINT)"));
+          7,
+          LocalNodes.run(
+              idle, "SELECT CAST(setting AS BIGINT) FROM pg_settings WHERE name = 'lock_timeout'"));
       nodes.write("UPDATE k SET v = 2");
       LocalNodes.waitUntil(() -> LocalNodes.run(lookup) == 2);
       assertEquals(0, health().fetchedFiles());

@@ -389,7 +389,9 @@ class ShardTransactionsTest extends ShardedClusterFixture {
   @Test
   void aSnapshotReachesAShardAfterItsRowsWereReplacedAndCheckpointed() {
     cluster.createAccounts("aged");
-    try (Session reader = cluster.connect(cluster.leadingNone(2), "BEGIN", "SELECT 1")) {
+    try (Session reader =
+        cluster.connect(
+            cluster.leadingNone(2), "BEGIN ISOLATION LEVEL REPEATABLE READ", "SELECT 1")) {
       nodes.write("UPDATE aged SET balance = 0");
       nodes.write("ALTER TABLE aged ADD COLUMN note VARCHAR");
       IntStream.range(0, ShardedCluster.NODES).forEach(node -> nodes.run(node, "CHECKPOINT"));

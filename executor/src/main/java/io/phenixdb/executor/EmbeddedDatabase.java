@@ -6,9 +6,9 @@ import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.composite.CompositeMeterRegistry;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import io.phenixdb.executor.command.Commands;
+import io.phenixdb.executor.command.MigrationRun;
 import io.phenixdb.executor.command.ShardCommands;
 import io.phenixdb.executor.command.TierPolicyRun;
-import io.phenixdb.executor.command.UnboundDefinitions;
 import io.phenixdb.executor.command.embedding.EmbeddingBacklog;
 import io.phenixdb.executor.command.statistics.SampledStatistics;
 import io.phenixdb.executor.command.time.BackgroundRefresh;
@@ -84,12 +84,14 @@ import io.phenixdb.storage.catalog.ViewDefinition;
 import io.phenixdb.storage.catalog.access.AccessControl;
 import io.phenixdb.storage.database.DatabaseFiles;
 import io.phenixdb.storage.delta.HotShare;
+import io.phenixdb.storage.engine.IsolationLevel;
 import io.phenixdb.storage.engine.StorageEngine;
 import io.phenixdb.storage.engine.StorageOptions;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
 import io.phenixdb.storage.runtime.memory.MemoryPool;
 import io.phenixdb.storage.runtime.schedule.Scheduler;
+import java.time.Duration;
 import java.time.InstantSource;
 import java.time.ZoneId;
 import java.util.ArrayList;
@@ -106,6 +108,9 @@ import org.jspecify.annotations.Nullable;
  * sessions together. Thread-safe.
  */
 public final class EmbeddedDatabase implements Database {
+  /** How often a node looks whether all others are upgraded. */
+  private static final Duration MIGRATION_PAUSE = Duration.ofSeconds(1);
+
   private final StorageEngine engine;
   private final String name;
   private final Shared shared;
@@ -119,6 +124,7 @@ public final class EmbeddedDatabase implements Database {
   private final TierMirrors mirrors;
   private final ForeignServers foreignServers;
   private final Scheduler aggregates;
+  private final MigrationRun migrations;
   private final Monitor monitor;
   private final TuningFile tuningFile;
   private final WorkloadReporter reporter;
@@ -170,9 +176,9 @@ public final class EmbeddedDatabase implements Database {
               new ReservedFunctionNames(files)::contains,
               options.storage().shared() != null);
       functions.loadProviders();
+      engine.migrateInMemoryBy(stored -> planner.migrations(stored, null));
       if (options.storage().shared() == null && !options.storage().readOnly()) {
         TemporaryTables.dropAll(engine, planner, engine.catalog());
-        UnboundDefinitions.tryToBind(engine, planner);
       }
       return new EmbeddedDatabase(options, engine, planner, functions, name, shared);
     } catch (RuntimeException | Error failure) {
@@ -209,7 +215,6 @@ public final class EmbeddedDatabase implements Database {
       engine.whenLeading(before -> {
         LeaderNeed.endSessionsOfEarlierTerms(registry);
         TemporaryTables.dropAll(engine, planner, before);
-        UnboundDefinitions.bind(engine, planner);
       });
     }
     registry.publish(name);
@@ -236,7 +241,7 @@ public final class EmbeddedDatabase implements Database {
             "Whether pg_stat_statements counts executions; off also discards what it has.",
             statements::isEnabled,
             statements::setEnabled));
-    Supplier<Session> sessions = () -> connect(AccessControl.NO_USER);
+    Supplier<Session> sessions = this::connectForMaintenance;
     HypotheticalPlans plans = new HypotheticalPlans(planner, statistics);
     ReportingFollowers followers = new ReportingFollowers(engine, statements);
     AutoTuner tuner =
@@ -330,6 +335,18 @@ public final class EmbeddedDatabase implements Database {
     EngineMeters.bindMirrors(meters, mirrors);
     EngineMeters.bindCluster(meters, engine);
     engine.answerCalls(channel -> new ForwardedSession(this, channel, followers));
+    this.migrations = new MigrationRun(engine, planner, sessions);
+    if (options.storage().shared() == null) {
+      migrations.run();
+    } else if (migrations.isPending()) {
+      aggregates.schedule(
+          "migrations",
+          MIGRATION_PAUSE,
+          _ -> {
+            migrations.run();
+            return migrations.isPending() ? MIGRATION_PAUSE : null;
+          });
+    }
     monitor.start(ofMain == null, registry.activity());
     if (options.storage().background()) {
       mirrors.start();
@@ -372,6 +389,11 @@ public final class EmbeddedDatabase implements Database {
   @Override
   public String name() {
     return name;
+  }
+
+  /** A line for each thing that opening the database for writing will change or cannot keep. */
+  public List<String> pendingMigrations() {
+    return migrations.preview();
   }
 
   @Override
@@ -551,5 +573,12 @@ public final class EmbeddedDatabase implements Database {
     temporaryFolder.close();
     engine.close();
     meters.close();
+  }
+
+  /** A session for background work, whose statements of several steps need one snapshot. */
+  private Session connectForMaintenance() {
+    Session session = connect(AccessControl.NO_USER);
+    session.setIsolation(IsolationLevel.SNAPSHOT);
+    return session;
   }
 }

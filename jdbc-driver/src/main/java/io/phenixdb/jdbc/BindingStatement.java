@@ -2,7 +2,6 @@ package io.phenixdb.jdbc;
 
 import io.phenixdb.jdbc.error.SqlErrors;
 import io.phenixdb.jdbc.spi.Prepared;
-import io.phenixdb.jdbc.value.PostgresObjects;
 import io.phenixdb.jdbc.value.TargetTypes;
 import java.io.InputStream;
 import java.io.Reader;
@@ -62,7 +61,10 @@ abstract class BindingStatement extends AvaticaPreparedStatement {
 
   private void bind(int index, @Nullable Object value) throws SQLException {
     checkOpen();
-    if (owner.mode().isPostgres() && value instanceof String text && text.indexOf(0) >= 0) {
+    // The database can store the character, but PostgreSQL's driver refuses it.
+    if (owner.mode().compatibility().usesPgjdbcClasses()
+        && value instanceof String text
+        && text.indexOf(0) >= 0) {
       throw SqlErrors.of("22021", "a text cannot contain the character 0x00 in PostgreSQL");
     }
     values.set(index, value);
@@ -71,12 +73,10 @@ abstract class BindingStatement extends AvaticaPreparedStatement {
   private void bindObject(int index, @Nullable Object value, @Nullable Calendar calendar)
       throws SQLException {
     checkOpen();
-    if (!owner.mode().isPostgres()) {
-      values.setObject(index, value, calendar);
-    } else if (value instanceof Blob || value instanceof Clob) {
+    if (value instanceof Blob || value instanceof Clob) {
       bindLob(index, ParameterValues.content(value));
     } else {
-      values.setObject(index, PostgresObjects.parameter(value), calendar);
+      values.setObject(index, value, calendar);
     }
   }
 
@@ -85,9 +85,7 @@ abstract class BindingStatement extends AvaticaPreparedStatement {
     checkOpen();
     values.set(
         index,
-        content != null && owner.mode().isPostgres() && values.takesOid(index)
-            ? LargeObjects.create(owner, content)
-            : content);
+        content != null && values.takesOid(index) ? LargeObjects.create(owner, content) : content);
   }
 
   @Override
@@ -201,15 +199,14 @@ abstract class BindingStatement extends AvaticaPreparedStatement {
 
   @Override
   public void setObject(int index, @Nullable Object value, int sqlType) throws SQLException {
-    if (sqlType == Types.TIME
-        && owner.mode().isPostgres()
-        && (value instanceof java.util.Date || value instanceof OffsetTime)) {
+    if (sqlType == Types.TIME && (value instanceof java.util.Date || value instanceof OffsetTime)) {
+
       // PostgreSQL's driver keeps the offset, since TIME also stands for timetz.
       setObject(index, value instanceof java.util.Date moment ? new Time(moment.getTime()) : value);
       return;
     }
     Object given =
-        sqlType == Types.TIME && owner.mode().isPostgres() && value instanceof String text
+        sqlType == Types.TIME && value instanceof String text
             ? TargetTypes.timeWithOffset(text)
             : value;
     setObject(index, TargetTypes.convert(given, sqlType, owner.foreignCalendar()));
@@ -296,7 +293,7 @@ abstract class BindingStatement extends AvaticaPreparedStatement {
   @Override
   public void setBinaryStream(int index, @Nullable InputStream stream, long length)
       throws SQLException {
-    if (stream != null && length < 0 && owner.mode().isPostgres()) {
+    if (stream != null && length < 0) {
       throw SqlErrors.of("22023", "a stream length of " + length + " is negative");
     }
     bind(index, ParameterValues.bytes(stream, length));

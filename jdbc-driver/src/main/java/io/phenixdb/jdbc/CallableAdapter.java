@@ -59,7 +59,8 @@ final class CallableAdapter implements InvocationHandler {
       return name.equals("unwrap") ? proxy : true;
     }
     if (name.startsWith("execute") || name.equals("close")) {
-      releaseCursors();
+      // Programs may read a cursor after its statement, and close it themselves.
+      cursors.clear();
     }
     if (name.equals("addBatch") && call.hasOutParameters()) {
       throw SqlErrors.unsupported("a batch of calls with OUT parameters");
@@ -76,16 +77,6 @@ final class CallableAdapter implements InvocationHandler {
     } catch (InvocationTargetException e) {
       throw e.getTargetException();
     }
-  }
-
-  /** Programs for PostgreSQL may read a cursor after its statement, and close it themselves. */
-  private void releaseCursors() throws SQLException {
-    for (ResultSet rows : cursors.values()) {
-      if (rows != null && !statement.owner.mode().isPostgres()) {
-        rows.close();
-      }
-    }
-    cursors.clear();
   }
 
   private @Nullable Object invokeOwn(Method method, Object[] arguments)

@@ -18,11 +18,7 @@ final class ClientInfo {
   /** Sets a property, or clears it with null. */
   void set(String name, @Nullable String value) throws SQLClientInfoException {
     if (!PhenixDatabaseMetaData.CLIENT_INFO.contains(name)) {
-      String message = "there is no client info property '" + name + "'";
-      if (!connection.mode().isPostgres()) {
-        throw SqlErrors.clientInfo(message);
-      }
-      connection.warn(message);
+      connection.warn("there is no client info property '" + name + "'");
       return;
     }
     if (name.equals(PhenixDatabaseMetaData.APPLICATION_NAME)) {
@@ -55,7 +51,7 @@ final class ClientInfo {
   Properties copy() throws SQLException {
     Properties copy = new Properties();
     copy.putAll(values);
-    if (connection.mode().isPostgres() && connection.getAutoCommit()) {
+    if (connection.getAutoCommit()) {
       // SET may have changed it. Without auto-commit, asking would begin a transaction.
       copy.setProperty(
           PhenixDatabaseMetaData.APPLICATION_NAME,

@@ -1,8 +1,6 @@
 package io.phenixdb.jdbc;
 
 import io.phenixdb.jdbc.error.SqlErrors;
-import io.phenixdb.jdbc.remote.RoutingMode;
-import io.phenixdb.jdbc.spi.ExecutionOptions;
 import io.phenixdb.jdbc.url.Compatibility;
 import io.phenixdb.jdbc.url.ConnectionProperty;
 import io.phenixdb.jdbc.value.ReportedTypes;
@@ -25,35 +23,36 @@ import org.jspecify.annotations.Nullable;
  * @param encrypted whether the driver encrypts columns
  */
 record ConnectionMode(
-    ReportedTypes types, @Nullable Integer isolation, boolean multiQueries, boolean encrypted) {
-  /** Adds the defaults that {@code compatibility} gives other properties. */
+    Compatibility compatibility,
+    ReportedTypes types,
+    @Nullable Integer isolation,
+    boolean multiQueries,
+    boolean encrypted) {
+  /** Adds the properties that follow from others. */
   static void addDefaults(Properties properties) throws SQLException {
-    if (Compatibility.of(properties) == Compatibility.POSTGRESQL) {
-      properties.putIfAbsent(ConnectionProperty.PRODUCT_NAME.propertyName(), "PostgreSQL");
-      properties.putIfAbsent(ConnectionProperty.ALLOW_MULTI_QUERIES.propertyName(), "true");
-      properties.putIfAbsent(ConnectionProperty.ROUTING.propertyName(), "off");
-      TimeZone zone =
-          Objects.requireNonNullElseGet(
-              ConnectionProperty.TIME_ZONE.zone(properties), TimeZone::getDefault);
-      properties.setProperty(Compatibility.SESSION_ZONE, zone.toZoneId().getId());
+    if (!ConnectionProperty.ENCRYPTED_COLUMNS.in(properties).isEmpty()) {
+      properties.putIfAbsent(ConnectionProperty.ALLOW_MULTI_QUERIES.propertyName(), "false");
     }
+    TimeZone given = ConnectionProperty.TIME_ZONE.zone(properties);
+    boolean insists = given != null || Compatibility.of(properties) == Compatibility.POSTGRESQL;
+    properties.setProperty(
+        insists ? ConnectionProperty.SESSION_ZONE : ConnectionProperty.CLIENT_ZONE,
+        Objects.requireNonNullElseGet(given, TimeZone::getDefault).toZoneId().getId());
   }
 
   /** Reads the properties; 08001 for an invalid value, 0A000 for an unsupported combination. */
   static ConnectionMode of(Properties properties) throws SQLException {
-    boolean postgres = Compatibility.of(properties) == Compatibility.POSTGRESQL;
+
     boolean plain = ConnectionProperty.PLAIN_TYPES.flag(properties);
     boolean multiQueries = ConnectionProperty.ALLOW_MULTI_QUERIES.flag(properties);
     boolean encrypted = !ConnectionProperty.ENCRYPTED_COLUMNS.in(properties).isEmpty();
-    if (postgres && (plain || encrypted || RoutingMode.of(properties) != RoutingMode.OFF)) {
-      throw SqlErrors.unsupported(
-          "compatibility=postgresql with plainTypes, encryptedColumns or routing");
-    }
+
     if (multiQueries && encrypted) {
       throw SqlErrors.unsupported("allowMultiQueries with encryptedColumns");
     }
     return new ConnectionMode(
-        postgres ? ReportedTypes.POSTGRESQL : plain ? ReportedTypes.PLAIN : ReportedTypes.EXACT,
+        Compatibility.of(properties),
+        plain ? ReportedTypes.PLAIN : ReportedTypes.EXACT,
         level(ConnectionProperty.DEFAULT_ISOLATION.in(properties)),
         multiQueries,
         encrypted);
@@ -74,30 +73,12 @@ record ConnectionMode(
     };
   }
 
-  boolean isPostgres() {
-    return types == ReportedTypes.POSTGRESQL;
-  }
-
-  SQLException closedStatement() {
-    return isPostgres()
-        ? SqlErrors.of("55000", "the statement is closed")
-        : SqlErrors.closed("statement");
-  }
-
-  /** The fetch size that is reported after one was set; 0 stands for the default. */
-  int fetchSize(int rows) throws SQLException {
-    if (rows < 0) {
-      throw SqlErrors.of("22023", "a fetch size of " + rows + " rows is negative");
-    }
-    return rows == 0 && !isPostgres() ? ExecutionOptions.DEFAULT_FETCH_SIZE : rows;
-  }
-
   /**
-   * The error of a batch of this many statements. Under PostgreSQL's rules it undoes those before
-   * it too, and its counts say so.
+   * The error of a batch of this many statements. Where an error aborts the transaction, it undoes
+   * the earlier statements too, and its counts say so.
    */
   BatchUpdateException batchFailure(BatchUpdateException failure, int statements) {
-    if (!isPostgres()) {
+    if (!compatibility.abortsOnError()) {
       return failure;
     }
     long[] counts = new long[statements];

@@ -10,10 +10,7 @@ import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 
-/**
- * The Blobs and Clobs of {@code oid} columns with {@code compatibility=postgresql}. Each is read
- * and written whole. Stateless.
- */
+/** The Blobs and Clobs of {@code oid} columns . Each is read and written whole. Stateless. */
 final class LargeObjects {
   private LargeObjects() {}
 

@@ -2,6 +2,8 @@ package io.phenixdb.jdbc;
 
 import io.phenixdb.jdbc.error.SqlErrors;
 import io.phenixdb.jdbc.value.ColumnType;
+import io.phenixdb.jdbc.value.MemoryArray;
+import io.phenixdb.jdbc.value.PostgresObjects;
 import io.phenixdb.jdbc.value.SqlTimes;
 import io.phenixdb.jdbc.value.TypedText;
 import io.phenixdb.jdbc.value.ValueKind;
@@ -127,7 +129,9 @@ final class ParameterValues {
     ColumnType type =
         index >= 1 && index <= values.length ? types.get(index - 1) : ColumnType.of(ValueKind.NULL);
     try {
-      set(index, normalize(value, type, calendar));
+      set(
+          index,
+          isPlain(value) ? value : normalize(PostgresObjects.parameter(value), type, calendar));
     } catch (DateTimeException e) {
       throw SqlErrors.of(
           "22008",
@@ -136,9 +140,9 @@ final class ParameterValues {
     }
   }
 
-  private static @Nullable Object normalize(
-      @Nullable Object value, ColumnType type, @Nullable Calendar calendar) throws SQLException {
-    if (value == null
+  /** Whether the engine takes a value as it is, and it has no fraction of a second to round. */
+  private static boolean isPlain(@Nullable Object value) {
+    return value == null
         || value instanceof String
         || value instanceof Long
         || value instanceof Integer
@@ -149,7 +153,13 @@ final class ParameterValues {
         || value instanceof Short
         || value instanceof Byte
         || value instanceof UUID
-        || value instanceof LocalDate
+        || value instanceof LocalDate;
+  }
+
+  private static @Nullable Object normalize(
+      @Nullable Object value, ColumnType type, @Nullable Calendar calendar) throws SQLException {
+    if (value == null
+        || isPlain(value)
         || value instanceof LocalTime
         || value instanceof LocalDateTime
         || value instanceof OffsetDateTime
@@ -180,7 +190,7 @@ final class ParameterValues {
     if (value instanceof OffsetTime time) {
       return type.kind() == ValueKind.TIME
           ? time.toLocalTime()
-          : DateTimeFormatter.ISO_OFFSET_TIME.format(time);
+          : new TypedText("timetz", DateTimeFormatter.ISO_OFFSET_TIME.format(time));
     }
     if (value instanceof Calendar moment) {
       return SqlTimes.toLocalDateTime(moment.getTime(), moment)
@@ -226,6 +236,11 @@ final class ParameterValues {
           ? elements(vector, type, calendar)
           : floats(vector);
     }
+    TypedText whole =
+        value instanceof MemoryArray array && takesArrays(type) ? array.asText() : null;
+    if (whole != null) {
+      return whole;
+    }
     if (value instanceof Array array) {
       return normalizeLarge(array.getArray(), type, calendar);
     }
@@ -242,7 +257,8 @@ final class ParameterValues {
       return clob.getSubString(1, Math.toIntExact(clob.length()));
     }
     if (value instanceof SQLXML xml) {
-      return xml.getString();
+      String text = xml.getString();
+      return text == null ? null : new TypedText("xml", text);
     }
     if (value instanceof AtomicInteger || value instanceof AtomicLong) {
       return ((Number) value).longValue();
@@ -256,17 +272,23 @@ final class ParameterValues {
     throw SqlErrors.unsupported("a parameter of class " + value.getClass().getName());
   }
 
+  /** Whether a parameter is an array, or has a type that was only guessed. */
+  private static boolean takesArrays(ColumnType type) {
+    return type.kind() == ValueKind.ARRAY || type.typeName().equals("text");
+  }
+
   private static @Nullable Object[] elements(
       Object array, ColumnType type, @Nullable Calendar calendar) throws SQLException {
     ColumnType arrayType = type.kind() == ValueKind.ARRAY ? type : ANY_ARRAY;
     @Nullable Object[] elements = new @Nullable Object[java.lang.reflect.Array.getLength(array)];
     for (int i = 0; i < elements.length; i++) {
       Object element = java.lang.reflect.Array.get(array, i);
-      elements[i] =
+      Object value =
           normalize(
-              element,
+              isPlain(element) ? element : PostgresObjects.parameter(element),
               element instanceof java.util.Date ? elementType(arrayType) : arrayType,
               calendar);
+      elements[i] = value instanceof TypedText typed ? typed.text() : value;
     }
     return elements;
   }

@@ -9,9 +9,9 @@ import io.phenixdb.jdbc.spi.DatabaseMeta;
 import io.phenixdb.jdbc.spi.ExecutionOptions;
 import io.phenixdb.jdbc.spi.KeyRequest;
 import io.phenixdb.jdbc.spi.Prepared;
+import io.phenixdb.jdbc.url.Compatibility;
 import io.phenixdb.jdbc.url.ConnectionProperty;
 import io.phenixdb.jdbc.value.ColumnType;
-import io.phenixdb.jdbc.value.ElementTypes;
 import io.phenixdb.jdbc.value.MemoryArray;
 import io.phenixdb.jdbc.value.MemoryBlob;
 import io.phenixdb.jdbc.value.MemoryClob;
@@ -21,6 +21,7 @@ import io.phenixdb.jdbc.value.PgType;
 import io.phenixdb.jdbc.value.ReportedTypes;
 import io.phenixdb.jdbc.value.ResultColumns;
 import io.phenixdb.jdbc.value.ValueKind;
+import io.phenixdb.jdbc.value.ValueStyle;
 import java.sql.Array;
 import java.sql.Blob;
 import java.sql.CallableStatement;
@@ -58,8 +59,6 @@ import org.jspecify.annotations.Nullable;
  * {@link #abort} and {@link #isValid}.
  */
 public final class PhenixConnection extends AvaticaConnection {
-  /** Ends the version checks of the Hibernate dialects, which cannot see the transaction's mode. */
-  private static final String OPTIONAL_LOCK = " for share /* unless read only */";
 
   private final ClientInfo clientInfo = new ClientInfo(this);
   private final Savepoints savepoints = new Savepoints(this);
@@ -72,7 +71,7 @@ public final class PhenixConnection extends AvaticaConnection {
       (columns, rows) -> ScrollableResultSet.over(this, columns, rows);
   private @Nullable ConnectionConfig config;
   private Map<String, Class<?>> typeMap = Map.of();
-  private int initialIsolation = TRANSACTION_REPEATABLE_READ;
+  private int initialIsolation = TRANSACTION_READ_COMMITTED;
   private int networkTimeoutMillis;
   private volatile boolean aborted;
   private @Nullable SQLWarning warnings;
@@ -193,7 +192,7 @@ public final class PhenixConnection extends AvaticaConnection {
   @Override
   public int getTransactionIsolation() throws SQLException {
     Integer level = sync(new ConnectionPropertiesImpl()).getTransactionIsolation();
-    return level == null ? TRANSACTION_REPEATABLE_READ : level;
+    return level == null ? TRANSACTION_READ_COMMITTED : level;
   }
 
   /** There is one catalog a database: setting another has no effect, as JDBC allows. */
@@ -302,16 +301,9 @@ public final class PhenixConnection extends AvaticaConnection {
     if (sql == null) {
       throw SqlErrors.of("22004", "the statement text is null");
     }
-    if (sql.endsWith(OPTIONAL_LOCK) && isReadOnly()) {
-      return prepare(
-          sql.substring(0, sql.length() - OPTIONAL_LOCK.length()),
-          keys,
-          type,
-          concurrency,
-          holdability);
-    }
+
     Program script = mode.multiQueries() ? Script.of(sql, keys) : null;
-    String text = mode.isPostgres() ? Script.withReturning(sql, keys) : sql;
+    String text = Script.withReturning(sql, keys, mode.compatibility());
     Prepared prepared =
         script != null
             ? unprepared(script)
@@ -507,15 +499,13 @@ public final class PhenixConnection extends AvaticaConnection {
   public @Nullable Array createArrayOf(String typeName, Object @Nullable [] elements)
       throws SQLException {
     checkOpen();
-    if (elements == null && mode.isPostgres()) {
+    if (elements == null) {
       return null;
-    } else if (elements == null) {
-      throw SqlErrors.of("22004", "the elements are null; use setNull for an array that is NULL");
     }
+    // The elements keep their classes; this style only gives getArray the class of the type.
     ColumnType type =
-        mode.isPostgres()
-            ? ColumnType.of(ValueKind.VARCHAR).as(PgType.named(typeName))
-            : ElementTypes.named(typeName);
+        ColumnType.of(ValueKind.VARCHAR)
+            .as(PgType.named(typeName), ValueStyle.of(Compatibility.POSTGRESQL));
     return new MemoryArray(type, MutableValues.copyAll(elements)).openingWith(results);
   }
 
@@ -583,14 +573,14 @@ public final class PhenixConnection extends AvaticaConnection {
     if (mode.isolation() != null) {
       setTransactionIsolation(mode.isolation());
       initialIsolation = mode.isolation();
-    } else if (mode.isPostgres()) {
+    } else {
       initialIsolation = getTransactionIsolation();
     }
     if (schema != null && !schema.isEmpty()) {
       setSchema(schema);
     }
     String path = ConnectionProperty.CURRENT_SCHEMA.in(info);
-    if (mode.isPostgres() && !path.isEmpty()) {
+    if (!path.isEmpty()) {
       query("SELECT set_config('search_path', '" + path.replace("'", "''") + "', false)");
     }
     networkTimeoutMillis = ConnectionProperty.SOCKET_TIMEOUT.number(info, 0, Integer.MAX_VALUE);

@@ -3,7 +3,6 @@ package io.phenixdb.jdbc;
 import io.phenixdb.jdbc.metadata.DefaultSchema;
 import io.phenixdb.jdbc.metadata.EmptyMetadata;
 import io.phenixdb.jdbc.metadata.MetadataTable;
-import io.phenixdb.jdbc.metadata.PgCatalogQueries;
 import io.phenixdb.jdbc.metadata.PostgresRelations;
 import io.phenixdb.jdbc.metadata.RoutineCatalog;
 import io.phenixdb.jdbc.metadata.SystemCatalog;
@@ -39,7 +38,7 @@ final class PhenixDatabaseMetaData extends CapabilityMetaData {
   @Override
   public String getURL() throws SQLException {
     return connection.product().postgresDriver()
-        ? ConnectionUrl.asPostgres(super.getURL())
+        ? ConnectionUrl.asPostgres(super.getURL(), connection.mode().compatibility())
         : super.getURL();
   }
 
@@ -72,32 +71,26 @@ final class PhenixDatabaseMetaData extends CapabilityMetaData {
     SystemCatalog known = catalog;
     if (known == null) {
       String name = connection.getCatalog();
-      known =
-          new SystemCatalog(
-              connection::query, name == null ? "" : name, connection.reportedTypes());
+      known = new SystemCatalog(connection::query, name == null ? "" : name);
       catalog = known;
     }
     return known;
   }
 
-  private PgCatalogQueries pgCatalog() {
-    return new PgCatalogQueries(connection::query);
-  }
-
   private DefaultSchema schemas() {
-    return new DefaultSchema(pgCatalog(), connection.mode().isPostgres());
+    return new DefaultSchema(connection::query, connection.mode().compatibility().showsPublic());
   }
 
   private TypeCatalog types() throws SQLException {
-    return new TypeCatalog(catalog(), pgCatalog(), connection.reportedTypes());
+    return new TypeCatalog(catalog(), connection::query, connection.reportedTypes());
   }
 
   private PostgresRelations relations() throws SQLException {
-    return new PostgresRelations(catalog(), pgCatalog());
+    return new PostgresRelations(catalog(), connection::query);
   }
 
   private RoutineCatalog routines() throws SQLException {
-    return new RoutineCatalog(catalog(), pgCatalog(), types());
+    return new RoutineCatalog(catalog(), connection::query, types());
   }
 
   private ResultSet show(MetadataTable table) {
@@ -112,15 +105,13 @@ final class PhenixDatabaseMetaData extends CapabilityMetaData {
 
   @Override
   public boolean allProceduresAreCallable() {
-    return connection.mode().isPostgres();
+    return true;
   }
 
   /** PostgreSQL's driver gives the setting {@code max_index_keys}. */
   @Override
   public int getMaxColumnsInIndex() throws SQLException {
-    return connection.mode().isPostgres()
-        ? Integer.parseInt(String.valueOf(connection.query("SHOW max_index_keys").get(0)[0]))
-        : super.getMaxColumnsInIndex();
+    return Integer.parseInt(String.valueOf(connection.query("SHOW max_index_keys").get(0)[0]));
   }
 
   @Override
@@ -150,8 +141,7 @@ final class PhenixDatabaseMetaData extends CapabilityMetaData {
 
   @Override
   public ResultSet getTableTypes() throws SQLException {
-    return show(
-        connection.mode().isPostgres() ? PostgresRelations.tableTypes() : catalog().tableTypes());
+    return show(PostgresRelations.tableTypes());
   }
 
   @Override
@@ -164,11 +154,7 @@ final class PhenixDatabaseMetaData extends CapabilityMetaData {
     return show(
         schemas()
             .matching(
-                schema,
-                stored ->
-                    connection.mode().isPostgres()
-                        ? relations().tables(inCatalog, stored, pattern(table), types)
-                        : catalog().tables(inCatalog, stored, table, types)));
+                schema, stored -> relations().tables(inCatalog, stored, pattern(table), types)));
   }
 
   @Override
@@ -251,13 +237,7 @@ final class PhenixDatabaseMetaData extends CapabilityMetaData {
       boolean approximate)
       throws SQLException {
     return show(
-        schemas()
-            .named(
-                schema,
-                stored ->
-                    connection.mode().isPostgres()
-                        ? relations().indexes(inCatalog, stored, table, unique)
-                        : catalog().indexes(inCatalog, stored, table, unique)));
+        schemas().named(schema, stored -> relations().indexes(inCatalog, stored, table, unique)));
   }
 
   @Override
@@ -290,8 +270,8 @@ final class PhenixDatabaseMetaData extends CapabilityMetaData {
   }
 
   /** For PostgreSQL's driver an empty pattern matches everything. */
-  private @Nullable String pattern(@Nullable String given) {
-    return "".equals(given) && connection.mode().isPostgres() ? null : given;
+  private static @Nullable String pattern(@Nullable String given) {
+    return "".equals(given) ? null : given;
   }
 
   @Override

@@ -141,7 +141,7 @@ final class PhenixPreparedStatement extends BindingStatement
       if (program != null) {
         return batchOf(program, lists);
       }
-      return keysWanted || (owner.mode().isPostgres() && !prepared.columns.isEmpty())
+      return keysWanted || !prepared.columns.isEmpty()
           ? owner.inOneTransaction(() -> batchWithRows(lists))
           : owner.database().executePreparedBatch(handle, lists);
     } catch (BatchUpdateException e) {
@@ -230,7 +230,7 @@ final class PhenixPreparedStatement extends BindingStatement
   @Override
   protected void checkOpen() throws SQLException {
     if (closed) {
-      throw owner.mode().closedStatement();
+      throw SqlErrors.of("55000", "the statement is closed");
     }
   }
 
@@ -239,8 +239,13 @@ final class PhenixPreparedStatement extends BindingStatement
     checkOpen();
     boolean completing = closeOnCompletion;
     closeOnCompletion = false;
-    outcome.reset();
-    closeOnCompletion = completing;
+    try {
+      outcome.reset();
+    } catch (RuntimeException e) {
+      throw Failures.translate(e);
+    } finally {
+      closeOnCompletion = completing;
+    }
   }
 
   @Override
@@ -338,7 +343,7 @@ final class PhenixPreparedStatement extends BindingStatement
 
   @Override
   public void setFetchSize(int rows) throws SQLException {
-    super.setFetchSize(owner.mode().fetchSize(rows));
+    super.setFetchSize(StatementOutcome.checkedFetchSize(rows));
   }
 
   @Override

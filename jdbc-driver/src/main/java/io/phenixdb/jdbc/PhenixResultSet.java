@@ -119,11 +119,9 @@ class PhenixResultSet extends ReadingResultSet {
     if (registered != null) {
       return super.getObject(index, registered);
     }
-    int reported = connection.reportedTypes().jdbcType(exact);
-    if (reported == exact) {
-      return accessor.getObject();
-    }
-    return reported == Types.TIMESTAMP ? accessor.getTimestamp(calendar()) : accessor.getString();
+    return connection.reportedTypes().jdbcType(exact) == exact
+        ? accessor.getObject()
+        : accessor.getString();
   }
 
   @Override
@@ -154,9 +152,7 @@ class PhenixResultSet extends ReadingResultSet {
   /** Whether the current value of a column can name a large object. */
   private boolean isOid(int index) throws SQLException {
     Cursor.Accessor accessor = accessor(index);
-    return connection.mode().isPostgres()
-        && columns.columns.get(index - 1).type.id == Types.BIGINT
-        && accessor.getObject() != null;
+    return columns.columns.get(index - 1).type.id == Types.BIGINT && accessor.getObject() != null;
   }
 
   @Override
@@ -181,7 +177,16 @@ class PhenixResultSet extends ReadingResultSet {
   }
 
   @Override
-  public void close() {
+  public void close() throws SQLException {
+    try {
+      release();
+    } catch (RuntimeException e) {
+      throw Failures.translate(e);
+    }
+  }
+
+  /** Closes it for Avatica's methods, which report errors unchecked. */
+  final void release() {
     if (!closed) {
       closed = true;
       rows.close();
@@ -222,7 +227,7 @@ class PhenixResultSet extends ReadingResultSet {
   @Override
   public void setFetchSize(int wanted) throws SQLException {
     checkOpen();
-    fetchSize = connection.mode().fetchSize(wanted);
+    fetchSize = StatementOutcome.checkedFetchSize(wanted);
   }
 
   @Override
@@ -231,7 +236,7 @@ class PhenixResultSet extends ReadingResultSet {
     if (fetchSize >= 0) {
       return fetchSize;
     }
-    return owner != null && connection.mode().isPostgres() ? owner.getFetchSize() : 0;
+    return owner != null ? owner.getFetchSize() : 0;
   }
 
   private static SQLException forwardOnly() {
@@ -338,8 +343,7 @@ class PhenixResultSet extends ReadingResultSet {
   @Override
   public void setFetchDirection(int direction) throws SQLException {
     checkOpen();
-    if (direction != ResultSet.FETCH_FORWARD
-        && (direction != ResultSet.FETCH_UNKNOWN || connection.mode().isPostgres())) {
+    if (direction != ResultSet.FETCH_FORWARD) {
       throw SqlErrors.unsupported("a fetch direction other than forward");
     }
   }
@@ -406,9 +410,7 @@ class PhenixResultSet extends ReadingResultSet {
 
   @Override
   SQLException readOnly() throws SQLException {
-    if (!connection.mode().isPostgres()) {
-      return SqlErrors.unsupported("a change through a read-only result set");
-    }
+
     Statement statement = getStatement();
     boolean wanted = statement != null && statement.getResultSetConcurrency() == CONCUR_UPDATABLE;
     String table = wanted && !columns.columns.isEmpty() ? getMetaData().getTableName(1) : "";

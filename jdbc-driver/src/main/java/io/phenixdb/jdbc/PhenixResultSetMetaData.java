@@ -72,7 +72,7 @@ final class PhenixResultSetMetaData extends AvaticaResultSetMetaData {
 
   @Override
   public String getColumnName(int index) throws SQLException {
-    return types == ReportedTypes.POSTGRESQL ? column(index).label : column(index).columnName;
+    return column(index).label;
   }
 
   @Override

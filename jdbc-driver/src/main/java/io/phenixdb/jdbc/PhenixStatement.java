@@ -58,7 +58,7 @@ final class PhenixStatement extends AvaticaStatement
         outcome.run(script, handle, Map.of(), options);
         return;
       }
-      String text = owner.mode().isPostgres() ? Script.withReturning(sql, keys) : sql;
+      String text = Script.withReturning(sql, keys, owner.mode().compatibility());
       Execution execution =
           owner
               .statements()
@@ -186,7 +186,7 @@ final class PhenixStatement extends AvaticaStatement
   @Override
   protected void checkOpen() throws SQLException {
     if (closed) {
-      throw owner.mode().closedStatement();
+      throw SqlErrors.of("55000", "the statement is closed");
     }
   }
 
@@ -195,8 +195,13 @@ final class PhenixStatement extends AvaticaStatement
     checkOpen();
     boolean completing = closeOnCompletion;
     closeOnCompletion = false;
-    outcome.reset();
-    closeOnCompletion = completing;
+    try {
+      outcome.reset();
+    } catch (RuntimeException e) {
+      throw Failures.translate(e);
+    } finally {
+      closeOnCompletion = completing;
+    }
   }
 
   @Override
@@ -290,7 +295,7 @@ final class PhenixStatement extends AvaticaStatement
 
   @Override
   public void setFetchSize(int rows) throws SQLException {
-    super.setFetchSize(owner.mode().fetchSize(rows));
+    super.setFetchSize(StatementOutcome.checkedFetchSize(rows));
   }
 
   @Override

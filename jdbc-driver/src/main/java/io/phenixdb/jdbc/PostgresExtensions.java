@@ -11,8 +11,8 @@ import java.util.logging.Logger;
 import org.jspecify.annotations.Nullable;
 
 /**
- * pgjdbc's {@code PGConnection} for a connection with {@code compatibility=postgresql}. It is a
- * proxy, because the driver does not depend on pgjdbc. Confined to the connection's thread.
+ * pgjdbc's {@code PGConnection} for a connection. It is a proxy, because the driver does not depend
+ * on pgjdbc. Confined to the connection's thread.
  */
 final class PostgresExtensions {
   private final PhenixConnection connection;
@@ -24,7 +24,7 @@ final class PostgresExtensions {
   }
 
   boolean offers(Class<?> wanted) {
-    return connection.mode().isPostgres() && wanted.getName().equals("org.postgresql.PGConnection");
+    return wanted.getName().equals("org.postgresql.PGConnection");
   }
 
   <T> T as(Class<T> wanted) {

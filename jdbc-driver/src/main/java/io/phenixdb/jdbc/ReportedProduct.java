@@ -1,7 +1,6 @@
 package io.phenixdb.jdbc;
 
 import io.phenixdb.jdbc.error.SqlErrors;
-import io.phenixdb.jdbc.url.Compatibility;
 import io.phenixdb.jdbc.url.ConnectionProperty;
 import java.sql.SQLException;
 import java.util.Properties;
@@ -11,9 +10,8 @@ import java.util.Properties;
  * and dialects by them take PostgreSQL's when that name is reported.
  *
  * @param version as text, with the real one in it
- * @param postgresDriver whether the URL and the name of the driver are reported as PostgreSQL's too
  */
-record ReportedProduct(String name, String version, int major, int minor, boolean postgresDriver) {
+record ReportedProduct(String name, String version, int major, int minor) {
   private static final String POSTGRESQL = "PostgreSQL";
 
   /** The version that {@code SHOW server_version} tells too. */
@@ -24,19 +22,18 @@ record ReportedProduct(String name, String version, int major, int minor, boolea
     String wanted = ConnectionProperty.PRODUCT_NAME.in(properties).strip();
     DriverRelease release = DriverRelease.CURRENT;
     if (wanted.equalsIgnoreCase("PhenixDB")) {
-      return new ReportedProduct(
-          "PhenixDB", release.text(), release.major(), release.minor(), false);
+      return new ReportedProduct("PhenixDB", release.text(), release.major(), release.minor());
     }
     if (wanted.equalsIgnoreCase(POSTGRESQL)) {
       String version = POSTGRESQL_MAJOR + ".0 (PhenixDB " + release.text() + ")";
-      return new ReportedProduct(
-          POSTGRESQL,
-          version,
-          POSTGRESQL_MAJOR,
-          0,
-          Compatibility.of(properties) == Compatibility.POSTGRESQL);
+      return new ReportedProduct(POSTGRESQL, version, POSTGRESQL_MAJOR, 0);
     }
     throw SqlErrors.of(
         "08001", "property productName is '" + wanted + "'; it may be PhenixDB or PostgreSQL");
+  }
+
+  /** Whether the URL and the name of the driver are reported as PostgreSQL's too. */
+  boolean postgresDriver() {
+    return name.equals(POSTGRESQL);
   }
 }

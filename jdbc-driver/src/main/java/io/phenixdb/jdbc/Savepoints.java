@@ -32,12 +32,12 @@ final class Savepoints {
     connection.run("ROLLBACK TO SAVEPOINT " + own(savepoint).quoted());
   }
 
-  /** With PostgreSQL's rules, a later use fails in the driver and so aborts no transaction. */
+  /** A later use fails in the driver and so aborts no transaction. */
   void release(Savepoint savepoint) throws SQLException {
     connection.requireTransaction("release of a savepoint");
     Handle handle = own(savepoint);
     connection.run("RELEASE SAVEPOINT " + handle.quoted());
-    handle.invalid = connection.mode().isPostgres();
+    handle.invalid = true;
   }
 
   private static Handle own(Savepoint savepoint) throws SQLException {

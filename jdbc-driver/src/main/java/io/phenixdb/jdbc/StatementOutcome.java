@@ -65,10 +65,10 @@ final class StatementOutcome {
     warnings = null;
     updateCount = -1;
     if (open != null) {
-      open.close();
+      open.release();
     }
     if (openKeys != null) {
-      openKeys.close();
+      openKeys.release();
     }
   }
 
@@ -95,10 +95,8 @@ final class StatementOutcome {
       updateCount = Math.max(0, execution.updateCount());
     } else {
       rows.cursor().limit(maxRows);
-      if (connection.mode().isPostgres()) {
-        // Programs for PostgreSQL expect errors from execute, not from the first next().
-        var unused = rows.cursor().hasRows();
-      }
+      // Programs expect errors from execute, not from the first next().
+      var unused = rows.cursor().hasRows();
       current = resultSet(signature, rows);
     }
   }
@@ -111,7 +109,8 @@ final class StatementOutcome {
   /** Does work that {@link #cancel} can stop. */
   <T> T inSteps(Meta.StatementHandle handle, ExecutionOptions options, Work<T> work)
       throws SQLException {
-    Steps own = new Steps(connection.database(), handle, options, connection.mode().isPostgres());
+    Steps own =
+        new Steps(connection.database(), handle, options, connection.mode().compatibility());
     steps = own;
     try {
       return Failures.translating(() -> work.run(own));
@@ -157,7 +156,7 @@ final class StatementOutcome {
     List<PhenixResultSet> open = kept;
     if (open != null) {
       kept = null;
-      open.forEach(PhenixResultSet::close);
+      open.forEach(PhenixResultSet::release);
     }
   }
 
@@ -315,6 +314,14 @@ final class StatementOutcome {
       throw SqlErrors.unsupported("a fetch direction other than forward");
     }
     fetchDirection = direction;
+  }
+
+  /** A fetch size that a program sets; 0 stands for the default. */
+  static int checkedFetchSize(int rows) throws SQLException {
+    if (rows < 0) {
+      throw SqlErrors.of("22023", "a fetch size of " + rows + " rows is negative");
+    }
+    return rows;
   }
 
   ExecutionOptions options(long maxRows, int fetchSize, ExecutionOptions.Expected expected) {

@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * A scrollable result set whose rows can be changed: each change is a statement that finds the row
  * by a key. A changed row shows what the table holds then, a deleted one is gone from the result.
- * An inserted one is appended only with {@code compatibility=postgresql}. Confined to a thread.
+ * An inserted one is appended. Confined to a thread.
  */
 final class UpdatableResultSet extends ScrollableResultSet {
   private final PhenixConnection connection;
@@ -129,9 +129,9 @@ final class UpdatableResultSet extends ScrollableResultSet {
     if (left < 0) {
       throw SqlErrors.of(SqlErrors.INVALID_STATE, "call moveToInsertRow first");
     }
-    String returning = connection.mode().isPostgres() ? table.returning() : "";
+
     try (PreparedStatement statement =
-        connection.prepareStatement(table.insert(changes.keySet()) + returning)) {
+        connection.prepareStatement(table.insert(changes.keySet()) + table.returning())) {
       bindChanges(statement);
       if (statement.execute()) {
         PhenixResultSet inserted = (PhenixResultSet) statement.getResultSet();

@@ -17,13 +17,15 @@ import io.phenixdb.planner.cache.literal.TemplatePlanner;
 import io.phenixdb.planner.cache.parameter.ParameterCasts;
 import io.phenixdb.planner.cache.parameter.ParameterUse;
 import io.phenixdb.planner.cache.parameter.ParameterUses;
+import io.phenixdb.planner.catalog.context.GeneratedKeys;
 import io.phenixdb.planner.catalog.context.PlanningContext;
-import io.phenixdb.planner.catalog.context.Warnings;
 import io.phenixdb.planner.catalog.file.FileTables;
 import io.phenixdb.planner.catalog.registered.RegisteredFunctions;
 import io.phenixdb.planner.logical.lookup.BuiltInCalls;
 import io.phenixdb.planner.logical.lookup.NameSuggestions;
 import io.phenixdb.planner.lowering.distribute.FragmentPlanner;
+import io.phenixdb.planner.migration.DumpedDefinitions;
+import io.phenixdb.planner.migration.Migrations;
 import io.phenixdb.planner.optimizer.rule.QueryOptimizer;
 import io.phenixdb.planner.optimizer.selectivity.SampleValues;
 import io.phenixdb.planner.plan.command.Command;
@@ -31,7 +33,6 @@ import io.phenixdb.planner.plan.command.NamedExecution;
 import io.phenixdb.planner.plan.command.NamedStatement;
 import io.phenixdb.planner.plan.command.PlannedStatement;
 import io.phenixdb.planner.plan.command.ShownResults;
-import io.phenixdb.planner.plan.command.StatementTag;
 import io.phenixdb.planner.plan.command.Substatement;
 import io.phenixdb.planner.plan.physical.ConstantEvaluation;
 import io.phenixdb.planner.plan.physical.PhysicalPlan;
@@ -58,10 +59,9 @@ import io.phenixdb.planner.statement.query.StatementScope;
 import io.phenixdb.planner.syntax.Trees;
 import io.phenixdb.planner.syntax.error.PlanningErrors;
 import io.phenixdb.planner.syntax.error.PlanningLimits;
-import io.phenixdb.planner.syntax.stored.DialectComment;
 import io.phenixdb.storage.catalog.Catalog;
-import io.phenixdb.storage.catalog.CatalogChange;
-import io.phenixdb.storage.catalog.Dialect;
+import io.phenixdb.storage.catalog.PendingMigrations;
+import io.phenixdb.storage.catalog.access.AccessControl;
 import io.phenixdb.storage.engine.RowRules;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.runtime.memory.Caches;
@@ -70,6 +70,7 @@ import java.util.BitSet;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
+import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import org.apache.calcite.rel.metadata.DefaultRelMetadataProvider;
 import org.apache.calcite.rel.metadata.RelMetadataQuery;
@@ -271,8 +272,8 @@ public final class CalcitePlanner implements StatementPlanner {
   }
 
   @Override
-  public @Nullable LiteralTemplate template(String sql, Catalog catalog, Dialect dialect) {
-    return templates.template(sql, catalog, dialect);
+  public @Nullable LiteralTemplate template(String sql, Catalog catalog) {
+    return templates.template(sql, catalog);
   }
 
   @Override
@@ -290,17 +291,9 @@ public final class CalcitePlanner implements StatementPlanner {
                 () -> PhenixParser.parseStatement(sql, casts::apply),
                 statement -> trace.during(() -> planFor(statement, context, sample)));
     TypingTrace meaning = new TypingTrace();
-    var collected =
-        Warnings.collect(() ->
-            planning.plan(
-                template.sql(), ParameterCasts.NONE, new SampleValues(List.of()), meaning));
-    PlannedStatement written = collected.value();
-    // A warning may depend on the literals, so such a statement gets a plan of its own.
-    return new PlannedTemplate(
-        written,
-        collected.warnings().isEmpty()
-            ? templates.plan(template, written, meaning, planning)
-            : null);
+    PlannedStatement written =
+        planning.plan(template.sql(), ParameterCasts.NONE, new SampleValues(List.of()), meaning);
+    return new PlannedTemplate(written, templates.plan(template, written, meaning, planning));
   }
 
   @Override
@@ -349,9 +342,16 @@ public final class CalcitePlanner implements StatementPlanner {
   }
 
   @Override
-  public List<CatalogChange> bindUnbound(PlanningContext context) {
+  public PendingMigrations migrations(Catalog stored, @Nullable LongSupplier newObjectIds) {
     return defining(
-        context, scope -> new ChangeBinder(scope, ConstantTexts.UNCHANGED).bindUnbound());
+        new PlanningContext(
+            stored,
+            Catalog.DEFAULT_SCHEMA,
+            AccessControl.NO_USER,
+            _ -> 1,
+            newObjectIds == null ? () -> 0 : newObjectIds,
+            GeneratedKeys.NONE),
+        scope -> Migrations.pending(scope, newObjectIds != null));
   }
 
   @Override
@@ -371,46 +371,17 @@ public final class CalcitePlanner implements StatementPlanner {
 
   private PlannedStatement planAnew(
       String sql, PlanningContext context, ParameterCasts casts, SampleValues sample) {
+    boolean dumped = DumpedDefinitions.isMarked(sql);
     return translating(
         sql,
         context,
-        () -> PhenixParser.parseStatement(sql, casts::apply),
+        () -> BitwiseAnd.parsing(dumped, () -> PhenixParser.parseStatement(sql, casts::apply)),
         statement ->
-            statement instanceof Statement && DialectComment.isIn(sql)
-                ? inStandardDialect(statement, context, sample)
+            dumped
+                ? DumpedDefinitions.translating(
+                    planFor(statement, context, sample),
+                    now -> DdlScope.of(now, new StatementScope(now, services)))
                 : planFor(statement, context, sample));
-  }
-
-  private PlannedStatement inStandardDialect(
-      SqlNode statement, PlanningContext context, SampleValues sample) {
-    PlannedStatement planned = planFor(statement, context.withDialect(Dialect.STANDARD), sample);
-    return planned instanceof Command command ? inStandardDialect(command) : planned;
-  }
-
-  /**
-   * A command that brings the bindings of its texts, so that the session's dialect is not taken.
-   */
-  private Command inStandardDialect(Command command) {
-    return switch (command) {
-      case Command.ChangeCatalog _, Command.ChangeAndFill _ ->
-          new Command.Stages(
-              StatementTag.of(command),
-              List.of(now ->
-                  bind(command, now.withDialect(Dialect.STANDARD), ConstantTexts.UNCHANGED)));
-      case Command.Stages all ->
-          new Command.Stages(
-              all.tag(),
-              all.stages().stream()
-                  .<Function<PlanningContext, Command>>map(stage ->
-                      now -> inStandardDialect(stage.apply(now.withDialect(Dialect.STANDARD))))
-                  .toList());
-      case Command.InSteps all ->
-          new Command.InSteps(
-              all.tag(),
-              all.values(),
-              row -> all.steps().apply(row).stream().map(this::inStandardDialect).toList());
-      default -> command;
-    };
   }
 
   private PlannedStatement planFor(
@@ -421,14 +392,10 @@ public final class CalcitePlanner implements StatementPlanner {
   private static <T> T translating(
       String sql, PlanningContext context, Supplier<SqlNode> parse, Function<SqlNode, T> plan) {
     try {
-      SqlNode statement =
-          BitwiseAnd.parsing(context.readsPostgresText() && !DialectComment.isIn(sql), parse);
+      SqlNode statement = parse.get();
       // A deep statement is planned on another thread.
       return PlanningLimits.within(
-              sql.length(),
-              PhenixParser.depth(statement),
-              () -> Warnings.collect(() -> plan.apply(statement)))
-          .replay();
+          sql.length(), PhenixParser.depth(statement), () -> plan.apply(statement));
     } catch (RuntimeException e) {
       throw NameSuggestions.addTo(PlanningErrors.translate(e), sql, context.catalog());
     } catch (StackOverflowError | AssertionError e) {
@@ -459,10 +426,8 @@ public final class CalcitePlanner implements StatementPlanner {
               explain.options().analyze(),
               switch (explain.options().format()) {
                 case TEXT -> PlannedStatement.Explain.Form.TEXT;
-                case JSON ->
-                    context.dialect().isPostgres()
-                        ? PlannedStatement.Explain.Form.POSTGRES_JSON
-                        : PlannedStatement.Explain.Form.JSON;
+                case JSON -> PlannedStatement.Explain.Form.POSTGRES_JSON;
+                case NATIVE -> PlannedStatement.Explain.Form.JSON;
                 case XML -> PlannedStatement.Explain.Form.POSTGRES_XML;
                 case YAML -> PlannedStatement.Explain.Form.POSTGRES_YAML;
               },

@@ -18,11 +18,11 @@ import io.phenixdb.planner.rewrite.routine.EmbeddedPlan;
 import io.phenixdb.planner.rewrite.routine.Variables;
 import io.phenixdb.planner.statement.definition.ConstantTexts;
 import io.phenixdb.storage.catalog.Catalog;
-import io.phenixdb.storage.catalog.CatalogChange;
-import io.phenixdb.storage.catalog.Dialect;
+import io.phenixdb.storage.catalog.PendingMigrations;
 import io.phenixdb.storage.engine.RowRules;
 import java.util.List;
 import java.util.Map;
+import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /** Plans SQL statements; keeps a cache of plans. Thread-safe. */
@@ -69,7 +69,7 @@ public interface StatementPlanner {
   DeclaredType declaredType(String text, PlanningContext context);
 
   /** A statement with parameters for its literals, or null when it is to be planned as it is. */
-  @Nullable LiteralTemplate template(String sql, Catalog catalog, Dialect dialect);
+  @Nullable LiteralTemplate template(String sql, Catalog catalog);
 
   /**
    * A plan that suits the values of a template, or null when its statement is to be planned as it
@@ -92,8 +92,12 @@ public interface StatementPlanner {
    */
   Command bind(Command command, PlanningContext context, ConstantTexts texts);
 
-  /** The changes that bind the definitions of earlier releases. */
-  List<CatalogChange> bindUnbound(PlanningContext context);
+  /**
+   * Plans the migrations that a catalog lacks.
+   *
+   * @param newObjectIds null if they will only be applied in memory
+   */
+  PendingMigrations migrations(Catalog stored, @Nullable LongSupplier newObjectIds);
 
   /** A sentence for each stored definition that is invalid or ambiguous. */
   List<String> checkDefinitions(PlanningContext context, ConstantTexts texts);

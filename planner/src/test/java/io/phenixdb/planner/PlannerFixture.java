@@ -12,7 +12,6 @@ import io.phenixdb.planner.plan.command.PlannedStatement;
 import io.phenixdb.planner.plan.physical.ConstantEvaluation;
 import io.phenixdb.storage.catalog.CatalogChange;
 import io.phenixdb.storage.catalog.ColumnDefinition;
-import io.phenixdb.storage.catalog.Dialect;
 import io.phenixdb.storage.database.DatabaseFiles;
 import io.phenixdb.storage.engine.IsolationLevel;
 import io.phenixdb.storage.engine.StorageEngine;
@@ -68,7 +67,7 @@ final class PlannerFixture implements AutoCloseable {
   /** The plan of a statement's template, or null when it would be planned as it is. */
   @Nullable PlannedStatement shared(String sql) {
     try (Transaction transaction = engine.begin(IsolationLevel.SNAPSHOT, true)) {
-      LiteralTemplate template = planner.template(sql, transaction.catalog(), Dialect.STANDARD);
+      LiteralTemplate template = planner.template(sql, transaction.catalog());
       TemplatePlan plan = template == null ? null : planner.plan(template, context(transaction));
       return plan == null ? null : plan.statement();
     }

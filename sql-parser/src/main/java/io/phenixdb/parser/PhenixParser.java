@@ -153,13 +153,13 @@ public final class PhenixParser {
 
   /** Parses on another thread, with this thread's precedences and cancellation. */
   private static SqlNode onDeepStack(Supplier<SqlNode> parsing) {
-    boolean looseAnd = BitwiseAnd.isAsInPostgres();
+    boolean tightAnd = BitwiseAnd.isTight();
     boolean tightJson = JsonPrecedence.isTight();
     Runnable cancellation = CancelPoint.current();
     return DeepStack.run(() ->
         CancelPoint.during(
             cancellation,
-            () -> BitwiseAnd.parsing(looseAnd, () -> JsonPrecedence.parsing(tightJson, parsing))));
+            () -> BitwiseAnd.parsing(tightAnd, () -> JsonPrecedence.parsing(tightJson, parsing))));
   }
 
   private static void requireText(String sql, String what) {

@@ -59,7 +59,7 @@ record Answer(List<List<String>> rows) {
     return rows.stream()
         .map(row ->
             new Keyed(
-                row.stream().map(text -> fraction(text) ? "" : text).toArray(String[]::new),
+                row.stream().map(Answer::sortText).toArray(String[]::new),
                 row.stream().filter(Answer::fraction).mapToDouble(Double::parseDouble).toArray(),
                 row))
         .sorted(
@@ -69,12 +69,19 @@ record Answer(List<List<String>> rows) {
         .toList();
   }
 
+  /** A whole number sorts alike whether it is written as 2 or as 2.00. */
+  private static String sortText(String text) {
+    return fraction(text)
+        ? ""
+        : number(text) ? new BigDecimal(text).toBigInteger().toString() : text;
+  }
+
   private static boolean fraction(String text) {
-    return text.matches("-?[0-9]*\\.[0-9]+(E-?[0-9]+)?");
+    return number(text) && new BigDecimal(text).stripTrailingZeros().scale() > 0;
   }
 
   private static boolean number(String text) {
-    return text.matches("-?[0-9.]+(E-?[0-9]+)?");
+    return text.matches("-?([0-9]+|[0-9]*\\.[0-9]+)([eE][+-]?[0-9]{1,3})?");
   }
 
   private static boolean same(String expected, String found) {

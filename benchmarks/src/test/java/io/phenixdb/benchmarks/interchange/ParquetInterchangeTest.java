@@ -41,7 +41,11 @@ class ParquetInterchangeTest {
       while (result.next()) {
         StringBuilder row = new StringBuilder();
         for (int i = 1; i <= width; i++) {
-          row.append(result.getString(i)).append('|');
+          Object value = result.getObject(i);
+          // The two drivers have different texts for these.
+          row.append(
+                  value instanceof Boolean || value instanceof Double ? value : result.getString(i))
+              .append('|');
         }
         rows.add(row.toString());
       }

@@ -13,7 +13,6 @@ import io.phenixdb.storage.index.key.IndexCursor;
 import io.phenixdb.storage.index.key.KeyRange;
 import io.phenixdb.storage.index.key.PagedCursor;
 import io.phenixdb.storage.runtime.protocol.MethodId;
-import io.phenixdb.storage.runtime.protocol.Since;
 import java.util.Arrays;
 import java.util.List;
 import java.util.stream.IntStream;
@@ -42,11 +41,7 @@ public record RemoteTableReader(Service service) implements TableReader {
     long[] lookupAll(LookupIndex index, Batch key);
 
     @MethodId(2402)
-    @Since(3)
-    default List<long[]> lookupMany(LookupIndex index, Batch keys) {
-      return List.of(
-          keys.hasNullAt(0) ? new long[0] : lookupAll(index, keys.select(new int[] {0}, 1)));
-    }
+    List<long[]> lookupMany(LookupIndex index, Batch keys);
 
     @MethodId(1154039171)
     Fetched fetch(long[] rowIds, int[] columns, boolean peek);

@@ -9,7 +9,6 @@ import io.phenixdb.storage.index.text.Spellings;
 import io.phenixdb.storage.index.text.postings.TextMatches;
 import io.phenixdb.storage.index.vector.BatchFilter;
 import io.phenixdb.storage.runtime.protocol.MethodId;
-import io.phenixdb.storage.runtime.protocol.Since;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -27,10 +26,7 @@ public record RemoteTextReader(Service service) implements TextReader {
     Size size();
 
     @MethodId(2509)
-    @Since(5)
-    default Counted count(QueryText text) {
-      return new Counted(size(), Map.of());
-    }
+    Counted count(QueryText text);
 
     @MethodId(286872955)
     TextMatches best(Prepared query, int limit, @Nullable RowIdSet filter);

@@ -9,6 +9,7 @@ import io.phenixdb.storage.column.codec.ByteWriter;
 import io.phenixdb.storage.engine.NodeChannel;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
+import io.phenixdb.storage.runtime.protocol.Since;
 import io.phenixdb.storage.runtime.protocol.WireNames;
 import io.phenixdb.storage.shard.wire.Codec;
 import java.util.Map;
@@ -28,9 +29,6 @@ import org.slf4j.LoggerFactory;
 final class Link implements NodeChannel.Receiver {
   private static final Logger LOGGER = LoggerFactory.getLogger(Link.class);
   private static final int VERSION = 1;
-
-  /** The first revision whose channels take several messages in one chunk. */
-  private static final int BATCH_REVISION = 3;
 
   /** For values that contain no table. */
   static final Catalog NO_CATALOG = CatalogVersion.empty();
@@ -96,17 +94,19 @@ final class Link implements NodeChannel.Receiver {
     return silentBeats.get() > 2;
   }
 
-  /** The protocol revision of the other node; 0 until it has sent a call or a reply. */
+  /**
+   * The protocol revision of the other node; the oldest one until it has sent a call or a reply.
+   */
   int peerRevision() {
-    return peerRevision;
+    return Math.max(peerRevision, Since.OLDEST);
   }
 
+  /** Raises 0A000 for a node that is too old. */
   void setPeerRevision(int revision) {
+    RpcNode.requireSupported(peer, revision);
     if (peerRevision != revision) {
       peerRevision = revision;
-      if (revision >= BATCH_REVISION) {
-        requireNonNull(channel).allowBatches();
-      }
+      requireNonNull(channel).allowBatches();
     }
   }
 

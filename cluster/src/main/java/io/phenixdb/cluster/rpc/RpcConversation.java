@@ -50,7 +50,7 @@ public final class RpcConversation implements Conversation {
   private static final int RELEASE = 3;
   private static final int STATUS = 4;
 
-  /** A status frame has the sender's revision from this bit on, which revision 0 ignores. */
+  /** A status frame has the sender's revision from this bit on. */
   private static final int REVISION_SHIFT = 36;
 
   private final Protocol protocol;
@@ -91,8 +91,7 @@ public final class RpcConversation implements Conversation {
     return peerStatus;
   }
 
-  @Override
-  public int peerRevision() {
+  int peerRevision() {
     return mailbox.link().peerRevision();
   }
 

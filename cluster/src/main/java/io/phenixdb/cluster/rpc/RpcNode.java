@@ -4,6 +4,9 @@ import io.phenixdb.storage.engine.Conversation;
 import io.phenixdb.storage.engine.NodeCalls;
 import io.phenixdb.storage.engine.NodeChannel;
 import io.phenixdb.storage.engine.ShardNodes;
+import io.phenixdb.storage.error.DatabaseException;
+import io.phenixdb.storage.error.SqlState;
+import io.phenixdb.storage.runtime.protocol.Since;
 import io.phenixdb.storage.runtime.protocol.WireNames;
 import java.util.Map;
 import java.util.Set;
@@ -84,9 +87,14 @@ public final class RpcNode implements NodeCalls {
     }
   }
 
-  @Override
-  public int revisionOf(String node) {
-    return outgoing.get(node) instanceof Link link && !link.hasEnded() ? link.peerRevision() : 0;
+  /** Raises 0A000 if a node speaks a revision of the protocol that this release has dropped. */
+  public static void requireSupported(String node, int revision) {
+    if (revision < Since.OLDEST) {
+      throw new DatabaseException(
+          SqlState.FEATURE_NOT_SUPPORTED,
+          node
+              + " runs a release before 0.5.0; upgrade every node to 0.5.0 first, and then to this release");
+    }
   }
 
   void serve(String service, RpcConversation conversation) {

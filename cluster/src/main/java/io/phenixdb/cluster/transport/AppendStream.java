@@ -40,7 +40,10 @@ final class AppendStream implements NodeChannel.Receiver {
     this.thread = thread;
   }
 
-  /** Starts with an empty batch, which an older release does not answer. Null ends the stream. */
+  /**
+   * Starts with an empty batch, whose answer shows that the other node is ready. Null ends the
+   * stream.
+   */
   void connect(@Nullable NodeChannel opened) {
     channel = opened;
     ended |= opened == null;

@@ -126,6 +126,16 @@ class ConversationTest {
     }
   }
 
+  @Test
+  void aNodeBeforeThePreviousReleaseIsToldTheStep() {
+    Link link = new Link(client, "node 2");
+    assertEquals(Since.OLDEST, link.peerRevision());
+    DatabaseException refused =
+        assertThrows(DatabaseException.class, () -> link.setPeerRevision(Since.OLDEST - 1));
+    assertEquals(SqlState.FEATURE_NOT_SUPPORTED, refused.state());
+    assertTrue(refused.getMessage().contains("upgrade every node to 0.5.0 first"));
+  }
+
   /** Delivers messages at once, and records those of the client. */
   private static final class Wire implements ShardNodes {
     final List<byte[]> sent = new CopyOnWriteArrayList<>();

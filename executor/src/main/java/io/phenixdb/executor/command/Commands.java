@@ -163,14 +163,8 @@ public final class Commands implements CommandRunner {
       case Command.LockTables lock -> transactions.lock(lock, context);
       case Command.Discard discard -> settings.discard(discard, context);
       case Command.Savepoint savepoint -> transactions.savepoint(savepoint, context);
-      case Command.ReleaseSavepoint savepoint -> {
-        context.session().releaseSavepoint(savepoint.name());
-        yield Outcome.DONE;
-      }
-      case Command.RollbackToSavepoint savepoint -> {
-        context.session().rollbackToSavepoint(savepoint.name());
-        yield Outcome.DONE;
-      }
+      case Command.ReleaseSavepoint savepoint -> transactions.release(savepoint, context);
+      case Command.RollbackToSavepoint savepoint -> transactions.rollbackTo(savepoint, context);
       case Command.PrepareNamed prepare -> {
         context
             .namedStatements()

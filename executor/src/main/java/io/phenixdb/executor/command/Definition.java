@@ -3,9 +3,7 @@ package io.phenixdb.executor.command;
 import io.phenixdb.executor.session.CommandContext;
 import io.phenixdb.executor.session.GuardedChange;
 import io.phenixdb.executor.session.StatementActivity;
-import io.phenixdb.executor.value.Errors;
 import io.phenixdb.executor.value.codec.DateTimes;
-import io.phenixdb.planner.statement.ddl.table.PartitionViews;
 import io.phenixdb.storage.catalog.AggregateRetention;
 import io.phenixdb.storage.catalog.Catalog;
 import io.phenixdb.storage.catalog.CatalogChange;
@@ -23,8 +21,6 @@ import org.jspecify.annotations.Nullable;
 /** The catalog changes of a running statement. Confined to the session. */
 final class Definition {
   private final CommandContext context;
-
-  private final Set<Long> partitioned = new TreeSet<>();
 
   /** The tables that have become system-versioned since the changes were last completed. */
   private final Set<Long> versioned = new TreeSet<>();
@@ -77,7 +73,8 @@ final class Definition {
   }
 
   /** As {@link SchemaChange#add}. */
-  void add(CatalogChange next) {
+  void add(CatalogChange wanted) {
+    CatalogChange next = context.transaction().catalog().storable(wanted);
     if (next instanceof CatalogChange.AlterTable(var table)
         && context.transaction().catalog().table(table.id()) instanceof TableDefinition before) {
       if (before.versioning() == null && table.versioning() != null) {
@@ -92,9 +89,6 @@ final class Definition {
             next instanceof CatalogChange.CreateTextIndex(var index)
                 ? new CatalogChange.CreateTextIndex(forAllNodes(index))
                 : next);
-    if (next instanceof CatalogChange.AlterTable alter && alter.table().partitioning() != null) {
-      partitioned.add(alter.table().id());
-    }
   }
 
   /**
@@ -112,27 +106,17 @@ final class Definition {
     }
   }
 
-  /** An older node would ignore the options, so all nodes then build the index as that does. */
+  /** A node of 0.5.0 always skips markup, so while there is one, all nodes do. */
   private TextIndexDefinition forAllNodes(TextIndexDefinition index) {
     if (index.options() == null || !change().reachesNodesBefore(TextOptions.MARKUP_REVISION)) {
       return index;
     }
-    if (!change().reachesNodesBefore(TextOptions.REVISION)) {
-      return index.withOptions(index.options().keepingMarkup(false));
-    }
-    if (!index.options().equals(TextOptions.DEFAULT)) {
-      throw Errors.notSupported(
-          "the options of the index "
-              + index.name()
-              + " are not supported until all nodes are upgraded");
-    }
-    return index.withOptions(null);
+    return index.withOptions(index.options().keepingMarkup(false));
   }
 
   /** Completes the changes so far, and locks the objects that they read. */
   void complete() {
     if (change != null) {
-      partitioned.forEach(this::storePartitionViews);
       versioned.forEach(this::beginHistory);
       versioned.clear();
       change.complete();
@@ -145,17 +129,6 @@ final class Definition {
         && table.versioning() != null) {
       Instant now = context.execution(new @Nullable Object[0], null).sessions().currentTime();
       change().add(new CatalogChange.AlterTable(table.withHistorySince(DateTimes.micros(now))));
-    }
-  }
-
-  private void storePartitionViews(long tableId) {
-    Catalog catalog = context.transaction().catalog();
-    if (catalog.table(tableId) instanceof TableDefinition table && table.partitioning() != null) {
-      List<CatalogChange> views =
-          change().reachesOlderNodes()
-              ? PartitionViews.changes(table, catalog)
-              : PartitionViews.markOutdated(table, catalog);
-      views.forEach(change()::add);
     }
   }
 }

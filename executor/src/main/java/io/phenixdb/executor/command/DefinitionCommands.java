@@ -17,6 +17,7 @@ import io.phenixdb.storage.catalog.CatalogChange.AlterTable;
 import io.phenixdb.storage.catalog.TableDefinition;
 import io.phenixdb.storage.catalog.TriggerDefinition;
 import io.phenixdb.storage.catalog.access.AccessControl;
+import io.phenixdb.storage.catalog.access.RoleDefinition;
 import io.phenixdb.storage.catalog.access.SecuredObject;
 import io.phenixdb.storage.column.batch.Batch;
 import io.phenixdb.storage.column.batch.BytesColumn;
@@ -112,6 +113,16 @@ final class DefinitionCommands {
     if ((before.isOpen() && !after.isOpen()) || (!before.needsLogin() && after.needsLogin())) {
       context.createdFirstRole();
     }
+    String user = context.session().user();
+    if (change.changes().stream().anyMatch(CatalogChange.PutRole.class::isInstance)
+        && !before.hasUsers()
+        && after.hasUsers()
+        && !after.needsLogin()
+        && !after.founderFor(user).equals(after.founder())) {
+      // Unknown names can no longer connect, so that of the administrator must become known.
+      definition.apply(List.of(new CatalogChange.PutRole(RoleDefinition.founder(user))));
+    }
+    change.elsewhere().forEach(context::changeAfterCommit);
     change.restarts().forEach(restart -> restart(restart, context));
     for (CatalogChange each : change.changes()) {
       if (each instanceof CatalogChange.CreateVectorIndex create) {

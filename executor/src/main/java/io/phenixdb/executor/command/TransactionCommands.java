@@ -48,19 +48,27 @@ final class TransactionCommands {
         : Outcome.warning("no transaction is open; " + name + " did nothing");
   }
 
-  /**
-   * In the standard dialect a savepoint begins a transaction, which a client of PostgreSQL would
-   * never commit.
-   */
   Outcome savepoint(Command.Savepoint savepoint, CommandContext context) {
-    Session session = context.session();
-    if (session.autoCommit()
-        && SettingDefinition.dialect(session.option(SettingDefinition.CATALOG_NAMES))
-            .isPostgres()) {
-      requireTransaction("SAVEPOINT", session);
-    }
-    session.savepoint(savepoint.name());
+    inBlock("SAVEPOINT", context).savepoint(savepoint.name());
     return Outcome.DONE;
+  }
+
+  Outcome release(Command.ReleaseSavepoint savepoint, CommandContext context) {
+    inBlock("RELEASE SAVEPOINT", context).releaseSavepoint(savepoint.name());
+    return Outcome.DONE;
+  }
+
+  Outcome rollbackTo(Command.RollbackToSavepoint savepoint, CommandContext context) {
+    inBlock("ROLLBACK TO SAVEPOINT", context).rollbackToSavepoint(savepoint.name());
+    return Outcome.DONE;
+  }
+
+  /** The session, which in auto-commit mode must have begun a transaction. */
+  private static Session inBlock(String what, CommandContext context) {
+    if (context.session().autoCommit()) {
+      requireTransaction(what, context.session());
+    }
+    return context.session();
   }
 
   Outcome lock(Command.LockTables lock, CommandContext context) {

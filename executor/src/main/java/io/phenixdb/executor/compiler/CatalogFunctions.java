@@ -1,5 +1,7 @@
 package io.phenixdb.executor.compiler;
 
+import static java.util.Objects.requireNonNull;
+
 import io.phenixdb.executor.expression.CatalogCalls;
 import io.phenixdb.executor.function.Arguments;
 import io.phenixdb.executor.function.RowFunction;
@@ -7,15 +9,18 @@ import io.phenixdb.executor.value.BoxedValues;
 import io.phenixdb.executor.value.codec.RowCodec;
 import io.phenixdb.planner.catalog.builtin.CatalogFunction;
 import io.phenixdb.storage.column.batch.ColumnBuilder;
+import io.phenixdb.storage.column.type.DataType;
 import io.phenixdb.storage.column.type.TypeKind;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
 import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** Dispatches calls of catalog functions to their implementations. Stateless. */
 final class CatalogFunctions {
+
   private CatalogFunctions() {}
 
   /** The computation of a function. */
@@ -36,6 +41,12 @@ final class CatalogFunctions {
   private static @Nullable Object value(Arguments args, int argument, int row) {
     if (args.isNull(argument, row)) {
       return null;
+    }
+    if (args.type(argument).component() instanceof DataType element
+        && element.kind() == TypeKind.BIGINT) {
+      return Arrays.asList(
+          (Object[])
+              requireNonNull(BoxedValues.get(args.column(argument), args.position(argument, row))));
     }
     TypeKind kind = args.type(argument).kind();
     return switch (kind) {

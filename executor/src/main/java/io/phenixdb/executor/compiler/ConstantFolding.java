@@ -3,6 +3,7 @@ package io.phenixdb.executor.compiler;
 import io.phenixdb.executor.expression.EvaluationContext;
 import io.phenixdb.executor.value.BoxedValues;
 import io.phenixdb.executor.value.codec.DatetimeInput;
+import io.phenixdb.executor.value.codec.TextOutput;
 import io.phenixdb.parser.datetime.DateOrder;
 import io.phenixdb.planner.plan.physical.ConstantEvaluation;
 import io.phenixdb.planner.plan.physical.Expression;
@@ -28,7 +29,8 @@ public final class ConstantFolding implements ConstantEvaluation {
                   switch (method.getName()) {
                     case "zone" -> ZoneOffset.UTC;
                     case "datetimeInput" -> INPUT;
-                    case "postgresOutput", "checkCancelled" -> null;
+                    case "textOutput" -> TextOutput.postgres(ZoneOffset.UTC);
+                    case "checkCancelled" -> null;
                     default ->
                         throw new IllegalStateException("a constant asks for " + method.getName());
                   });

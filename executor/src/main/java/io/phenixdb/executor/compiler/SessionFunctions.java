@@ -29,8 +29,11 @@ final class SessionFunctions {
   /** The computation of a function. */
   public static RowFunction.Factory of(SessionFunction function) {
     return switch (function) {
-      case CURRENT_USER -> args -> (row, out) -> out.appendString(args.context().user());
-      case SESSION_USER -> args -> (row, out) -> out.appendString(args.context().sessionUser());
+      case CURRENT_USER ->
+          args -> (row, out) -> out.appendString(args.context().roleName(args.context().user()));
+      case SESSION_USER ->
+          args ->
+              (row, out) -> out.appendString(args.context().roleName(args.context().sessionUser()));
       case CURRENT_SCHEMA -> args -> (row, out) -> currentSchema(args.context(), out);
       case CURRENT_CATALOG -> args -> (row, out) -> out.appendString(args.context().catalogName());
       case VERSION -> args -> (row, out) -> out.appendString(args.context().version());
@@ -179,7 +182,7 @@ final class SessionFunctions {
   }
 
   private static void currentSchema(EvaluationContext context, ColumnBuilder out) {
-    if (context.postgresOutput() != null && context.sessions().searchPath().isEmpty()) {
+    if (context.sessions().searchPath().isEmpty()) {
       out.appendNull();
     } else {
       out.appendString(context.schemaName(context.schema()));

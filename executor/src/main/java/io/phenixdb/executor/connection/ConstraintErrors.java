@@ -17,8 +17,8 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Words a violated constraint for a session of PostgreSQL's dialect. Values are shown only to a
- * role that may read all rows of their table.
+ * Words a violated constraint as PostgreSQL does. Values are shown only to a role that may read all
+ * rows of their table.
  *
  * @param context of the session as it is now
  * @param earlierUser whose privileges the session had when the statement began. A failed commit has

@@ -19,8 +19,8 @@ import io.phenixdb.executor.session.transaction.TransactionalSession;
 import io.phenixdb.executor.setting.SettingDefinition;
 import io.phenixdb.planner.catalog.context.PlanningContext;
 import io.phenixdb.planner.catalog.registered.RegisteredFunctions;
-import io.phenixdb.storage.catalog.Dialect;
 import io.phenixdb.storage.catalog.access.AccessControl;
+import io.phenixdb.storage.catalog.access.Privilege;
 import io.phenixdb.storage.engine.IsolationLevel;
 import io.phenixdb.storage.engine.Transaction;
 import io.phenixdb.storage.error.DatabaseException;
@@ -108,9 +108,19 @@ public final class EmbeddedSession implements TransactionalSession {
     requirePlace(identity.user());
   }
 
-  /** The session counts itself, so that two which begin at once cannot both take the last place. */
+  /**
+   * Checks CONNECT and the connection limit. The session counts itself, so that two which begin at
+   * once cannot both take the last place.
+   */
   private void requirePlace(String user) {
     AccessControl access = services.engine().catalog().access();
+    if (!access.mayUseDatabase(environment.roles().rightsOf(user), Privilege.CONNECT)) {
+      close();
+      throw new DatabaseException(
+          SqlState.INSUFFICIENT_PRIVILEGE,
+          "permission denied for database \"%s\": user %s lacks the privilege CONNECT"
+              .formatted(services.databaseName(), user));
+    }
     int limit = access.optionsOf(user).connectionLimit();
     if (limit >= 0 && !access.isSuperuser(user) && services.registry().countOfUser(user) > limit) {
       close();
@@ -388,11 +398,6 @@ public final class EmbeddedSession implements TransactionalSession {
   @Override
   public ZoneId zone() {
     return settings.zone();
-  }
-
-  @Override
-  public void setClientDialect(Dialect dialect) {
-    environment.options().setClientDialect(dialect);
   }
 
   @Override

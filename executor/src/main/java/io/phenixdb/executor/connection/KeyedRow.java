@@ -28,7 +28,6 @@ record KeyedRow(
   static @Nullable KeyedRow of(PreparedPlan prepared) {
     if (!(prepared.body() instanceof QueryBody)
         || prepared.arguments() != null
-        || !prepared.warnings().isEmpty()
         || !(prepared.planned() instanceof PlannedStatement.Query query)) {
       return null;
     }

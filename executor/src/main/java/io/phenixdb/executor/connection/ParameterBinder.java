@@ -127,7 +127,8 @@ final class ParameterBinder {
           && !declared.containsKey(i)
           && OwnTypes.of(value) instanceof DataType own
           && (OwnTypes.replaces(own, inferred, use(plan, i))
-              || (use(plan, i) == ParameterUse.ASSIGNED && isCastOnAssignment(value, inferred)))) {
+              || (use(plan, i) == ParameterUse.ASSIGNED
+                  && OwnTypes.castDiffers(value, inferred)))) {
         types.put(i, own);
       } else if ((isElement(value, inferred) && use(plan, i) != ParameterUse.ASSIGNED)
           || isPattern(value, plan, i)) {
@@ -137,16 +138,12 @@ final class ParameterBinder {
     return types;
   }
 
-  /**
-   * Whether a string chooses the overload for strings. In the standard dialect the text of an
-   * integer does not.
-   */
+  /** Whether a string chooses the overload for strings. */
   private boolean isPattern(@Nullable Object value, PreparedPlan plan, int index) {
-    return value instanceof String text
+    return value instanceof String
         && plan.parameters().get(index).isNumeric()
         && !declared.containsKey(index)
-        && use(plan, index) == ParameterUse.NUMBER_OR_STRING
-        && (environment.options().isPostgresClient() || !INTEGER.matcher(text).matches());
+        && use(plan, index) == ParameterUse.NUMBER_OR_STRING;
   }
 
   /** Whether a string cannot be the array of texts that was inferred, as in {@code tags || ?}. */
@@ -308,13 +305,8 @@ final class ParameterBinder {
 
   private boolean isAnyCast(
       List<? extends List<? extends @Nullable Object>> sets, int index, DataType column) {
-    return environment.options().isPostgresClient()
-        && sets.stream()
-            .anyMatch(set -> index < set.size() && isCastOnAssignment(set.get(index), column));
-  }
-
-  private boolean isCastOnAssignment(@Nullable Object value, DataType column) {
-    return environment.options().isPostgresClient() && OwnTypes.castDiffers(value, column);
+    return sets.stream()
+        .anyMatch(set -> index < set.size() && OwnTypes.castDiffers(set.get(index), column));
   }
 
   /** A value that is compared with a key of a type, or null where the key has no such value. */

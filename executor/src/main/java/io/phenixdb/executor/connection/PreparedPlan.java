@@ -37,7 +37,6 @@ import org.jspecify.annotations.Nullable;
  * @param confirmation when the plan was last known to be the planner's choice
  * @param tracker where its executions are counted
  * @param corrections of estimates, with which it was planned
- * @param warnings of its planning, which each execution reports
  */
 record PreparedPlan(
     String sql,
@@ -53,8 +52,7 @@ record PreparedPlan(
     @Nullable ComputedArguments arguments,
     Confirmation confirmation,
     StatementTracker tracker,
-    Corrections corrections,
-    List<String> warnings) {
+    Corrections corrections) {
 
   /**
    * When the planner was last asked whether it would still choose this plan: a table that has grown
@@ -344,8 +342,7 @@ record PreparedPlan(
         arguments,
         confirmation,
         tracker,
-        corrections,
-        warnings);
+        corrections);
   }
 
   /** The parameters' values of a run, none yet. */

@@ -10,7 +10,6 @@ import io.phenixdb.executor.operator.StatementResources;
 import io.phenixdb.executor.operator.explain.QueryProfile;
 import io.phenixdb.executor.session.Caller;
 import io.phenixdb.executor.session.StatementActivity;
-import io.phenixdb.planner.catalog.context.Warnings;
 import io.phenixdb.planner.catalog.statistics.Corrections;
 import io.phenixdb.planner.plan.command.Command;
 import io.phenixdb.planner.plan.physical.PhysicalPlan;
@@ -139,13 +138,6 @@ final class RunningStatement {
   void warn(String sentence) {
     if (warnings.size() < MAX_WARNINGS) {
       warnings = Stream.concat(warnings.stream(), Stream.of(sentence)).toList();
-    }
-  }
-
-  /** Adds a warning to its result, unless that has it already. */
-  void warnOnce(String sentence) {
-    if (!warnings.contains(sentence)) {
-      warn(sentence);
     }
   }
 
@@ -308,10 +300,8 @@ final class RunningStatement {
 
   /** Runs a step that may wait for other nodes, and ends that wait if the statement must stop. */
   <T> T cancellable(Supplier<T> step) {
-    return Warnings.reportingTo(
-        this::warnOnce,
-        services.engine().writesOnEveryNode()
-            ? () -> RemoteWait.checking(activity().cancellation()::check, step)
-            : step);
+    return services.engine().writesOnEveryNode()
+        ? RemoteWait.checking(activity().cancellation()::check, step)
+        : step.get();
   }
 }

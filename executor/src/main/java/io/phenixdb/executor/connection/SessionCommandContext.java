@@ -104,6 +104,12 @@ final class SessionCommandContext implements CommandContext {
   }
 
   @Override
+  public void changeAfterCommit(String database, List<CatalogChange> changes) {
+    lockRoles(changes);
+    transactions.afterCommit(() -> databases().change(database, changes));
+  }
+
+  @Override
   public void createdFirstRole() {
     preparer.keepRightsOf(session.user());
   }

@@ -165,9 +165,7 @@ final class SessionEnvironment {
       return error;
     }
     PlanningContext context = preparer.privileges(schema(), catalog());
-    return context.dialect().isPostgres()
-        ? new ConstraintErrors(context, roles().rightsOf(earlierRole), settings.zone())
-            .worded(error, violation, defining)
-        : error;
+    return new ConstraintErrors(context, roles().rightsOf(earlierRole), settings.zone())
+        .worded(error, violation, defining);
   }
 }

@@ -13,7 +13,6 @@ import io.phenixdb.executor.setting.Timeouts;
 import io.phenixdb.executor.value.TimeZones;
 import io.phenixdb.executor.value.codec.DateStyle;
 import io.phenixdb.planner.catalog.context.ExactSearch;
-import io.phenixdb.storage.catalog.Dialect;
 import io.phenixdb.storage.catalog.access.PredefinedRole;
 import io.phenixdb.storage.engine.Durability;
 import io.phenixdb.storage.error.DatabaseException;
@@ -53,7 +52,6 @@ final class SessionOptions {
   private final Map<String, String> ofRole = new LinkedHashMap<>();
 
   private boolean ownDurability;
-  private Dialect clientDialect = Dialect.STANDARD;
 
   SessionOptions(
       SessionServices services,
@@ -100,7 +98,7 @@ final class SessionOptions {
     String value = requireNonNull(ofRole.get(name));
     try {
       if (name.equals(SettingDefinition.SEARCH_PATH)) {
-        modes.gate().locked(() -> schemas.setPath(SearchPath.parse(value), true));
+        modes.gate().locked(() -> schemas.setPath(SearchPath.parse(value)));
       } else {
         change(name, value);
       }
@@ -189,8 +187,10 @@ final class SessionOptions {
           .value(reported);
     }
     return switch (setting.name()) {
-      case SettingDefinition.SEARCH_PATH -> schemas.pathText(clientDialect);
-      case SettingDefinition.SESSION_AUTHORIZATION -> role.user();
+      case SettingDefinition.SEARCH_PATH ->
+          schemas.pathText(
+              get(SettingDefinition.CATALOG_NAMES).equals(SettingDefinition.POSTGRESQL_NAMES));
+      case SettingDefinition.SESSION_AUTHORIZATION -> role.shown(role.user());
       case SettingDefinition.AUTOCOMMIT -> onOff(transactions.autoCommit());
       case SettingDefinition.TRANSACTION_ISOLATION -> IsolationNames.text(transactions.isolation());
       case SettingDefinition.DEFAULT_TRANSACTION_ISOLATION ->
@@ -199,12 +199,9 @@ final class SessionOptions {
           onOff(transactions.readOnly() || !services.engine().mayWrite());
       case SettingDefinition.DEFAULT_TRANSACTION_READ_ONLY -> onOff(transactions.defaultReadOnly());
       case SettingDefinition.SYNCHRONOUS_COMMIT -> synchronousCommit();
-      case SettingDefinition.TIME_ZONE ->
-          clientDialect.isPostgres()
-              ? TimeZones.toPostgres(settings.zone())
-              : settings.get(setting);
+      case SettingDefinition.TIME_ZONE -> TimeZones.toPostgres(settings.zone());
       default ->
-          clientDialect.isPostgres() && Timeouts.includes(setting.name())
+          Timeouts.includes(setting.name())
               ? Timeouts.withUnit(Long.parseLong(settings.get(setting)))
               : settings.get(setting);
     };
@@ -218,33 +215,13 @@ final class SessionOptions {
   private String canonical(SettingDefinition setting, String value) {
     String complete =
         switch (setting.name()) {
-          case SettingDefinition.TIME_ZONE ->
-              clientDialect.isPostgres() ? TimeZones.fromPostgres(value) : value;
+          case SettingDefinition.TIME_ZONE -> TimeZones.fromPostgres(value);
           // A format alone keeps the field order, and an order alone keeps the format.
           case SettingDefinition.DATE_STYLE ->
               DateStyle.DEFAULT.with(settings.get(setting)).with(value).toString();
           default -> value;
         };
     return setting.canonical().apply(complete);
-  }
-
-  /** See {@link EmbeddedSession#setClientDialect}. */
-  void setClientDialect(Dialect dialect) {
-    clientDialect = dialect;
-    settings.useDefaultsOf(dialect);
-    if (dialect.isPostgres()) {
-      transactions.usePostgresRules();
-      reset(SettingDefinition.DEFAULT_TRANSACTION_ISOLATION);
-      if (isOfRole(SettingDefinition.TIME_ZONE)) {
-        setAsOfRole(SettingDefinition.TIME_ZONE);
-      }
-      onChange.run();
-    }
-  }
-
-  /** Whether the client came through the PostgreSQL port or has asked for its rules. */
-  boolean isPostgresClient() {
-    return clientDialect.isPostgres();
   }
 
   void reset(String name) {
@@ -302,7 +279,7 @@ final class SessionOptions {
   /** The settings that another session needs to behave as this one does between transactions. */
   Map<String, String> chosen() {
     Map<String, String> chosen = settings.own();
-    chosen.put(SettingDefinition.SEARCH_PATH, schemas.pathText(Dialect.STANDARD));
+    chosen.put(SettingDefinition.SEARCH_PATH, schemas.pathText(false));
     for (String name :
         List.of(
             SettingDefinition.AUTOCOMMIT,
@@ -365,7 +342,7 @@ final class SessionOptions {
   }
 
   private String defaultOf(SettingDefinition setting) {
-    return services.defaults().get(setting, clientDialect);
+    return services.defaults().get(setting);
   }
 
   private boolean mayReadAllSettings() {
@@ -407,7 +384,7 @@ final class SessionOptions {
       case SettingDefinition.DEFAULT_TRANSACTION_ISOLATION ->
           modes.setIsolation(IsolationNames.parse(value), true);
       case SettingDefinition.TRANSACTION_READ_ONLY -> {
-        boolean ofSession = !isPostgresClient() || !transactions.isOpen();
+        boolean ofSession = !transactions.isOpen();
         if (ofSession) {
           transactions.requireCanBecomeReadOnly(on);
         }
@@ -482,20 +459,15 @@ final class SessionOptions {
           chooseExactSearch();
       case SettingDefinition.ROW_SECURITY -> preparer.setRowSecurity(on);
       case SettingDefinition.DATE_STYLE -> styleDates(value);
-      case SettingDefinition.CATALOG_NAMES -> preparer.setDialect(SettingDefinition.dialect(value));
+
       default -> {}
     }
     onChange.run();
   }
 
-  /** PostgreSQL's clients may name a schema that they create later. */
+  /** The path may name a schema that is created later. */
   private void setSearchPath(SearchPath path) {
-    modes
-        .gate()
-        .locked(() ->
-            schemas.setPath(
-                path,
-                SettingDefinition.dialect(get(SettingDefinition.CATALOG_NAMES)).isPostgres()));
+    modes.gate().locked(() -> schemas.setPath(path));
   }
 
   private void setDurability(String value) {

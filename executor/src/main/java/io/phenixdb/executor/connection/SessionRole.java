@@ -83,7 +83,7 @@ final class SessionRole {
 
   /** Changes the session's user, but not its role; the empty name stands for the login user. */
   void authorize(String name) {
-    user = name.isEmpty() ? login : name;
+    user = name.isEmpty() ? login : kept(name);
   }
 
   private void requireMayChange(@Nullable String name) {
@@ -97,22 +97,40 @@ final class SessionRole {
           SqlState.INSUFFICIENT_PRIVILEGE,
           "permission denied: a session with a token cannot change its role");
     }
-    if (name != null && catalog.get().access().role(name) == null) {
+    if (name != null
+        && !name.equals(login)
+        && !isUnstoredFounder(name)
+        && catalog.get().access().role(name) == null) {
       throw new DatabaseException(
           SqlState.UNDEFINED_OBJECT, "role \"" + name + "\" does not exist");
     }
   }
 
+  private boolean isUnstoredFounder(String name) {
+    return name.equals(AccessControl.NO_USER)
+        || (name.equals(AccessControl.FOUNDER) && catalog.get().access().role(name) == null);
+  }
+
+  /** The name that the session keeps for a role. */
+  private String kept(String name) {
+    return !name.equals(login) && isUnstoredFounder(name) ? AccessControl.NO_USER : name;
+  }
+
+  /** The name that SQL shows for a role of the session. */
+  String shown(String name) {
+    return name.equals(AccessControl.NO_USER) ? catalog.get().access().founder() : name;
+  }
+
   /** SET ROLE; null returns to the user. */
   void set(@Nullable String name) {
     requireMayChange(name);
-    String wanted = name == null ? user : name;
+    String wanted = name == null ? user : kept(name);
     if (name != null
         && !isSuperuser(user)
         && !catalog.get().access().withSettable(user).contains(wanted)) {
       throw new DatabaseException(
           SqlState.INSUFFICIENT_PRIVILEGE,
-          "permission denied: user " + user + " is no member of role " + wanted);
+          "permission denied: user " + user + " is no member of role " + name);
     }
     choose(wanted);
   }

@@ -4,7 +4,6 @@ import io.phenixdb.executor.setting.SearchPath;
 import io.phenixdb.planner.catalog.context.PlanningContext;
 import io.phenixdb.planner.catalog.system.SystemTableDefinitions;
 import io.phenixdb.storage.catalog.Catalog;
-import io.phenixdb.storage.catalog.Dialect;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
 import java.util.List;
@@ -38,9 +37,9 @@ final class SessionSchemas {
   }
 
   /** The text of the setting search_path. The default path names its schema as the client does. */
-  String pathText(Dialect client) {
+  String pathText(boolean showsPublic) {
     boolean isPublic =
-        client.isPostgres()
+        showsPublic
             && path.text().equals(Catalog.DEFAULT_SCHEMA)
             && !catalog.get().hasSchema(PlanningContext.POSTGRES_DEFAULT_SCHEMA);
     return isPublic ? PlanningContext.POSTGRES_DEFAULT_SCHEMA : path.text();
@@ -51,18 +50,8 @@ final class SessionSchemas {
     return existing;
   }
 
-  /**
-   * Sets the search path.
-   *
-   * @param lenient whether a path of one schema may name one that does not exist yet
-   */
-  void setPath(SearchPath wanted, boolean lenient) {
-    if (wanted.names().size() == 1
-        && !lenient
-        && wanted.schemas(catalog.get(), role.current()).isEmpty()
-        && !wanted.fallback().equals(Catalog.DEFAULT_SCHEMA)) {
-      throw missing(wanted.fallback());
-    }
+  /** Sets the search path, whose schemas need not exist. */
+  void setPath(SearchPath wanted) {
     path = wanted;
     resolve();
   }

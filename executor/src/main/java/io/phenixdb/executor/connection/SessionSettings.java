@@ -9,7 +9,6 @@ import io.phenixdb.executor.value.codec.DatetimeInput;
 import io.phenixdb.parser.datetime.DateOrder;
 import io.phenixdb.planner.catalog.context.OptimizerSettings;
 import io.phenixdb.planner.catalog.statistics.Perturbation;
-import io.phenixdb.storage.catalog.Dialect;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
 import java.time.Clock;
@@ -33,7 +32,6 @@ final class SessionSettings {
   /** The changes of the defaults that the values below follow. */
   private Map<String, String> followed = Map.of();
 
-  private Dialect dialect = Dialect.STANDARD;
   private ZoneId zone = ZoneId.systemDefault();
   private DateOrder dateOrder = DateStyle.DEFAULT.order();
   private long statementTimeoutMillis;
@@ -56,12 +54,7 @@ final class SessionSettings {
   /** The value as SHOW prints it. */
   String get(SettingDefinition setting) {
     String value = own.get(setting.name());
-    return value == null ? defaults.get(setting, dialect) : value;
-  }
-
-  void useDefaultsOf(Dialect client) {
-    dialect = client;
-    readAll();
+    return value == null ? defaults.get(setting) : value;
   }
 
   /** A copy of all that the session has SET. */

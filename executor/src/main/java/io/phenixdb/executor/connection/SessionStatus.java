@@ -26,7 +26,7 @@ final class SessionStatus implements SessionInfo {
   private volatile long transactionMillis;
   private volatile long idleTransactionLimitMillis;
   private volatile long transactionLimitMillis;
-  private volatile String isolationText = IsolationNames.text(IsolationLevel.SNAPSHOT);
+  private volatile String isolationText = IsolationNames.text(IsolationLevel.READ_COMMITTED);
   private volatile @Nullable ClientSocket socket;
   private Supplier<List<SessionControl.Prepared>> protocolStatements = List::of;
   private final AtomicReference<@Nullable StatementActivity> last = new AtomicReference<>();

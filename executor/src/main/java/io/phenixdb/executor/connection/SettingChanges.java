@@ -58,12 +58,6 @@ final class SettingChanges {
         undo.run();
       }
     }
-
-    /** Over JDBC a SET remains, and with it the entries that a full rollback needs before it. */
-    @Override
-    public boolean survivesSavepoint() {
-      return !options.isPostgresClient() && (!local || !equals(latest.get(name)));
-    }
   }
 
   private static void makePermanent(@Nullable Change last) {

@@ -219,7 +219,6 @@ final class StatementExecutor {
       session.gate().leader().checkState(); // The snapshot may be without the temporary tables.
       @Nullable Object[] parameters = parameters(plan, values, statement);
       statement.track(values, 1);
-      plan.warnings().forEach(statement::warnOnce);
       return switch (plan.body()) {
         case QueryBody query -> {
           QueryResult rows =

@@ -17,7 +17,6 @@ import io.phenixdb.planner.catalog.context.OptimizerSettings;
 import io.phenixdb.planner.catalog.context.PlanningContext;
 import io.phenixdb.planner.catalog.context.Resolution;
 import io.phenixdb.planner.catalog.context.SessionFacts;
-import io.phenixdb.planner.catalog.context.Warnings;
 import io.phenixdb.planner.catalog.statistics.Corrections;
 import io.phenixdb.planner.catalog.statistics.PerturbedStatistics;
 import io.phenixdb.planner.plan.command.Command;
@@ -25,8 +24,8 @@ import io.phenixdb.planner.plan.command.NamedExecution;
 import io.phenixdb.planner.plan.command.PlannedStatement;
 import io.phenixdb.planner.plan.command.PlannedStatement.ResultColumn;
 import io.phenixdb.storage.catalog.Catalog;
-import io.phenixdb.storage.catalog.Dialect;
 import io.phenixdb.storage.catalog.access.AccessControl;
+import io.phenixdb.storage.catalog.access.RoleDefinition;
 import io.phenixdb.storage.catalog.access.TokenLimits;
 import io.phenixdb.storage.engine.IsolationLevel;
 import io.phenixdb.storage.engine.Transaction;
@@ -78,7 +77,7 @@ final class StatementPreparer {
   private PreparedPlan.Epoch epoch;
   private OptimizerSettings optimizer = OptimizerSettings.DEFAULT;
   private ExactSearch exactSearch = ExactSearch.OFF;
-  private Dialect dialect = Dialect.STANDARD;
+
   private boolean externalAccess = true;
   private boolean rowSecurity = true;
   private boolean styledDates;
@@ -133,7 +132,7 @@ final class StatementPreparer {
       ValueConversion converter) {
     Key key = new Key(sql, GeneratedKeys.NONE, ParameterCasts.NONE);
     LiteralTemplate template =
-        plans.containsKey(key) ? null : services.planner().template(sql, catalog, dialect);
+        plans.containsKey(key) ? null : services.planner().template(sql, catalog);
     PreparedPlan shared = template == null ? null : prepare(template, catalog, schema);
     PreparedPlan bound =
         template == null || shared == null ? null : TemplatePlans.bind(shared, template, converter);
@@ -163,13 +162,12 @@ final class StatementPreparer {
       return cached;
     }
     Key key = new Key(template.key().text(), GeneratedKeys.NONE, ParameterCasts.NONE);
-    PreparedPlan plan = compile(key, new NamedExecution(chosen.statement()), context, List.of());
+    PreparedPlan plan = compile(key, new NamedExecution(chosen.statement()), context);
     templates.put(template, plan, chosen.estimates());
     return plan;
   }
 
-  private PreparedPlan compile(
-      Key key, NamedExecution execution, PlanningContext context, List<String> warnings) {
+  private PreparedPlan compile(Key key, NamedExecution execution, PlanningContext context) {
     PlannedStatement planned = execution.statement();
     Catalog catalog = context.catalog();
     String schema = context.schema();
@@ -189,21 +187,14 @@ final class StatementPreparer {
             : null,
         new PreparedPlan.Confirmation(epoch),
         tracker(key, planned, catalog, schema).countedAs(execution.sql()),
-        context.statistics().corrections(),
-        warnings);
+        context.statistics().corrections());
   }
 
   private StatementTracker tracker(
       Key key, PlannedStatement planned, Catalog catalog, String schema) {
     StatementOrigin origin =
         new StatementOrigin(
-            user,
-            rightsOf(user, catalog),
-            schema,
-            laterSchemas,
-            dialect,
-            key.casts(),
-            catalog.version());
+            user, rightsOf(user, catalog), schema, laterSchemas, key.casts(), catalog.version());
     return StatementTracker.of(statistics, origin, planned);
   }
 
@@ -273,30 +264,30 @@ final class StatementPreparer {
 
     LongSupplier newId = transaction == null ? this::newObjectId : transaction::newObjectId;
     PlanningContext context = learnedContext(key, sql, catalog, schema, newId);
-    Warnings.Collected<NamedExecution> collected = collect(key, context);
-    if (collected.value().sql() instanceof String counted) {
+    NamedExecution execution = watched(key, context);
+    if (execution.sql() instanceof String counted) {
       context = learnedContext(key, counted, catalog, schema, newId);
-      collected =
+      execution =
           context.statistics().corrections().equals(Corrections.NONE)
-              ? collected
-              : collect(key, context);
+              ? execution
+              : watched(key, context);
     }
-    PlannedStatement planned = collected.value().statement();
+    PlannedStatement planned = execution.statement();
     if (cached != null
         && cached.arguments() == null
         && isPlanOf(cached, planned, catalog, schema)) {
       cached.confirmation().renew(epoch);
       return cached;
     }
-    PreparedPlan plan = compile(key, collected.value(), context, collected.warnings());
+    PreparedPlan plan = compile(key, execution, context);
     if (plan.reusable() && sql.length() <= MAX_KEPT_CHARACTERS) {
       plans.put(key, plan);
     }
     return plan;
   }
 
-  private Warnings.Collected<NamedExecution> collect(Key key, PlanningContext context) {
-    return watch.watch(key.sql(), () -> Warnings.collect(() -> plan(key, context)));
+  private NamedExecution watched(Key key, PlanningContext context) {
+    return watch.watch(key.sql(), () -> plan(key, context));
   }
 
   /** The plan of a text; for an EXECUTE, that of the statement which it names. */
@@ -334,16 +325,17 @@ final class StatementPreparer {
   }
 
   /**
-   * The user whose privileges a name has in this session. A user that came in without a login is a
-   * superuser until one is needed.
+   * The user whose privileges a name has in this session. A user that came in without a login and
+   * is no role stands for the bootstrap superuser until a login is needed.
    */
   String rightsOf(String name, Catalog catalog) {
     AccessControl access = catalog.access();
-    return (name.equals(founder)
-                || (name.equals(trusted) && !access.isOpen() && !access.needsLogin()))
-            && access.role(name) == null
-        ? AccessControl.NO_USER
-        : name;
+    boolean isFounder =
+        access.role(name) instanceof RoleDefinition role
+            ? role.traits().founder()
+            : name.equals(founder)
+                || (name.equals(trusted) && !access.isOpen() && !access.needsLogin());
+    return isFounder ? AccessControl.NO_USER : name;
   }
 
   /** The context of a statement, with what the executions counted under a text have taught. */
@@ -404,7 +396,6 @@ final class StatementPreparer {
         internal,
         optimizer,
         exactSearch,
-        dialect,
         externalAccess,
         rowSecurity,
         generatedKeys,
@@ -480,12 +471,6 @@ final class StatementPreparer {
       laterSchemas = schemas;
       clear();
     }
-  }
-
-  /** Sets the dialect of the session's statements; forgets all plans. */
-  void setDialect(Dialect wanted) {
-    dialect = wanted;
-    clear();
   }
 
   /** Statements reach nothing outside of the database from now on; forgets all plans. */

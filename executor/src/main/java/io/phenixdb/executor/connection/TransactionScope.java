@@ -57,13 +57,11 @@ final class TransactionScope {
   private int steps;
 
   private boolean autoCommit = true;
-  private IsolationLevel isolation = IsolationLevel.SNAPSHOT;
+  private IsolationLevel isolation = IsolationLevel.READ_COMMITTED;
   private boolean readOnly;
 
   /** Whether the open transaction was made read-only after it had been used. */
   private boolean restricted;
-
-  private boolean postgresRules;
 
   /** Whether the open transaction takes its snapshot at its next query. */
   private boolean snapshotPending;
@@ -98,11 +96,6 @@ final class TransactionScope {
 
   OpenResults results() {
     return results;
-  }
-
-  /** Takes the snapshot at the first query, and raises serialization failures before the commit. */
-  void usePostgresRules() {
-    postgresRules = true;
   }
 
   boolean autoCommit() {
@@ -230,9 +223,7 @@ final class TransactionScope {
 
   /** A statement of the open transaction has done its work. */
   void checkSerializable(Transaction transaction) {
-    if (postgresRules) {
-      transaction.checkSerializable();
-    }
+    transaction.checkSerializable();
   }
 
   /** Begins a step that reads in the open transaction, if there is one. */
@@ -375,15 +366,13 @@ final class TransactionScope {
     }
   }
 
-  /** READ ONLY for the rest of a transaction or, by PostgreSQL's rules, of a savepoint. */
+  /** READ ONLY for the rest of a transaction or of a savepoint. */
   private final class Restriction implements TransactionEffects.Effect {
     private boolean lifted;
 
     @Override
     public void savepointReleased() {
-      if (postgresRules) {
-        end();
-      }
+      end();
     }
 
     @Override
@@ -447,7 +436,7 @@ final class TransactionScope {
     open = transaction;
     steps = 0;
     start = clock.instant();
-    snapshotPending = postgresRules && !level.hasStatementSnapshots();
+    snapshotPending = !level.hasStatementSnapshots();
     return transaction;
   }
 

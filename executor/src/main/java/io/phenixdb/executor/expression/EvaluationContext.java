@@ -24,10 +24,7 @@ public interface EvaluationContext {
   /** When the statement began. */
   Instant statementStart();
 
-  /**
-   * The instant that CURRENT_TIMESTAMP and its kin report: the start of the transaction on the
-   * PostgreSQL port, else that of the statement.
-   */
+  /** The instant that CURRENT_TIMESTAMP and its kin report: the start of the transaction. */
   default Instant now() {
     return statementStart();
   }
@@ -38,15 +35,17 @@ public interface EvaluationContext {
   /** How the session reads dates and times. Any thread may ask. */
   DatetimeInput datetimeInput();
 
-  /**
-   * The styles of a session on the PostgreSQL port, whose casts to text give PostgreSQL's texts;
-   * null for any other session. Any thread may ask.
-   */
-  default @Nullable TextOutput postgresOutput() {
-    return null;
+  /** The styles in which values are written as text. Any thread may ask. */
+  default TextOutput textOutput() {
+    return TextOutput.postgres(zone());
   }
 
   String user();
+
+  /** The name that SQL shows for a user. The empty one stands for the bootstrap superuser. */
+  default String roleName(String user) {
+    return user;
+  }
 
   /** SESSION_USER. */
   String sessionUser();

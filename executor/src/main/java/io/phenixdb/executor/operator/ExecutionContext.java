@@ -20,9 +20,9 @@ import io.phenixdb.planner.catalog.statistics.Perturbation;
 import io.phenixdb.planner.plan.physical.Expression;
 import io.phenixdb.planner.plan.physical.PhysicalPlan;
 import io.phenixdb.storage.catalog.Catalog;
-import io.phenixdb.storage.catalog.Dialect;
 import io.phenixdb.storage.catalog.SequenceDefinition;
 import io.phenixdb.storage.catalog.Tier;
+import io.phenixdb.storage.catalog.access.AccessControl;
 import io.phenixdb.storage.column.type.DataType;
 import io.phenixdb.storage.engine.IsolationLevel;
 import io.phenixdb.storage.engine.SequencePlace;
@@ -460,7 +460,7 @@ public final class ExecutionContext implements EvaluationContext {
   @Override
   public Instant now() {
     Instant begun = sessions().transactionStart();
-    return begun != null && dialect().isPostgres() ? begun : statementStart;
+    return begun != null ? begun : statementStart;
   }
 
   @Override
@@ -470,20 +470,12 @@ public final class ExecutionContext implements EvaluationContext {
   }
 
   @Override
-  public @Nullable TextOutput postgresOutput() {
-    return dialect().isPostgres() ? datetimeOutput() : null;
-  }
-
-  /** How results are written in PostgreSQL's forms. Only its clients choose the styles. */
-  public TextOutput datetimeOutput() {
-    return dialect().isPostgres()
-        ? new TextOutput(
-            Dialect.POSTGRESQL,
-            zone(),
-            DateStyle.DEFAULT.with(setting(SettingDefinition.DATE_STYLE)),
-            IntervalStyle.of(setting(SettingDefinition.INTERVAL_STYLE)),
-            setting(SettingDefinition.BYTEA_OUTPUT).equals(SettingDefinition.ESCAPE))
-        : TextOutput.postgres(zone());
+  public TextOutput textOutput() {
+    return new TextOutput(
+        zone(),
+        DateStyle.DEFAULT.with(setting(SettingDefinition.DATE_STYLE)),
+        IntervalStyle.of(setting(SettingDefinition.INTERVAL_STYLE)),
+        setting(SettingDefinition.BYTEA_OUTPUT).equals(SettingDefinition.ESCAPE));
   }
 
   @Override
@@ -494,6 +486,11 @@ public final class ExecutionContext implements EvaluationContext {
   @Override
   public String user() {
     return session.user();
+  }
+
+  @Override
+  public String roleName(String user) {
+    return user.equals(AccessControl.NO_USER) ? transaction().catalog().access().founder() : user;
   }
 
   @Override
@@ -511,15 +508,10 @@ public final class ExecutionContext implements EvaluationContext {
     String other = PlanningContext.POSTGRES_DEFAULT_SCHEMA;
     // A schema that bears the other name itself keeps it.
     return name.equals(Catalog.DEFAULT_SCHEMA)
-            && dialect().isPostgres()
+            && setting(SettingDefinition.CATALOG_NAMES).equals(SettingDefinition.POSTGRESQL_NAMES)
             && !transaction.catalog().schemas().contains(other)
         ? other
         : name;
-  }
-
-  /** The dialect of the session. */
-  public Dialect dialect() {
-    return SettingDefinition.dialect(setting(SettingDefinition.CATALOG_NAMES));
   }
 
   @Override
@@ -539,9 +531,7 @@ public final class ExecutionContext implements EvaluationContext {
 
   @Override
   public String version() {
-    return dialect().isPostgres()
-        ? "PostgreSQL " + setting("server_version") + " (" + session.version() + ")"
-        : session.version();
+    return "PostgreSQL " + setting("server_version") + " (" + session.version() + ")";
   }
 
   @Override

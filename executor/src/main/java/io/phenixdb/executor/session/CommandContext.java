@@ -92,6 +92,9 @@ public interface CommandContext {
   /** Notes that the session has created the database's first role, and keeps the rights it had. */
   void createdFirstRole();
 
+  /** Changes the catalog of another database once the transaction has committed. */
+  void changeAfterCommit(String database, List<CatalogChange> changes);
+
   /**
    * A context to run a plan in.
    *

@@ -45,6 +45,13 @@ public interface Databases {
   @Nullable RoleLock lockRoles(
       String database, long sessionId, List<CatalogChange> changes, LockWait wait);
 
+  /**
+   * Applies the changes that a committed transaction of another database has for this one.
+   *
+   * @throws DatabaseException 08007 if that fails
+   */
+  void change(String name, List<CatalogChange> changes);
+
   /** The roles that a transaction has locked. */
   interface RoleLock {
     /** Repeats the changes of roles in all other databases, once they are committed. */

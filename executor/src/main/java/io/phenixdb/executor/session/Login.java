@@ -128,11 +128,22 @@ public final class Login {
         : trusted(user);
   }
 
-  /** The identity of a user that needs no password; 28000 for a role that may not log in. */
+  /**
+   * The identity of a user that needs no password; 28000 for a role that may not log in, and for an
+   * unknown name once the database has users.
+   */
   private Identity trusted(String user) {
-    return roles().role(user) == null
-        ? new Identity(user, null, true)
-        : mayLogIn(Identity.of(user));
+    AccessControl roles = roles();
+    if (roles.role(user) != null) {
+      return mayLogIn(Identity.of(user));
+    }
+    if (!user.isEmpty() && roles.hasUsers() && !user.equals(roles.founder())) {
+      throw new DatabaseException(
+          SqlState.INVALID_AUTHORIZATION,
+          "role \"%s\" does not exist; the superuser \"%s\" can create it"
+              .formatted(SecretMasking.ofText(user), roles.founder()));
+    }
+    return new Identity(user, null, true);
   }
 
   /**

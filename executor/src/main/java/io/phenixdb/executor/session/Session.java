@@ -5,7 +5,7 @@ import io.phenixdb.executor.expression.SessionControl;
 import io.phenixdb.executor.expression.notification.Inbox;
 import io.phenixdb.executor.operator.Notice;
 import io.phenixdb.executor.setting.SettingDefinition;
-import io.phenixdb.storage.catalog.Dialect;
+import io.phenixdb.executor.value.TimeZones;
 import io.phenixdb.storage.engine.IsolationLevel;
 import java.time.ZoneId;
 import java.util.Collection;
@@ -53,15 +53,8 @@ public interface Session extends AutoCloseable {
 
   /** The zone in which moments are read and shown. */
   default ZoneId zone() {
-    return ZoneId.of(option(SettingDefinition.TIME_ZONE));
+    return ZoneId.of(TimeZones.fromPostgres(option(SettingDefinition.TIME_ZONE)));
   }
-
-  /**
-   * Declares the dialect of the client's protocol, before the first statement. It selects the
-   * transaction rules, the defaults of settings, and the sign of offsets in the setting timezone:
-   * PostgreSQL's {@code UTC+3} lies west. SET does not change it.
-   */
-  default void setClientDialect(Dialect dialect) {}
 
   /**
    * Tells the catalog about a client of the PostgreSQL port.

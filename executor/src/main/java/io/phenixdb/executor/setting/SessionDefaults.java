@@ -1,6 +1,5 @@
 package io.phenixdb.executor.setting;
 
-import io.phenixdb.storage.catalog.Dialect;
 import io.phenixdb.storage.engine.Durability;
 import java.util.HashMap;
 import java.util.Locale;
@@ -9,10 +8,6 @@ import org.jspecify.annotations.Nullable;
 
 /** The default settings of sessions. Thread-safe. */
 public final class SessionDefaults {
-  private static final Map<String, String> OF_POSTGRES =
-      Map.of(
-          SettingDefinition.DEFAULT_TRANSACTION_ISOLATION, "read committed",
-          SettingDefinition.INTERVAL_STYLE, "postgres");
 
   private final Map<String, String> opened;
   private volatile Map<String, String> changed = Map.of();
@@ -53,16 +48,10 @@ public final class SessionDefaults {
     return opened.getOrDefault(setting.name(), setting.defaultValue());
   }
 
-  /** Changes a default; null restores the one that each dialect has. */
+  /** Changes a default; null restores the built-in one. */
   synchronized void set(SettingDefinition setting, @Nullable String canonicalValue) {
     Map<String, String> values = new HashMap<>(changed);
     values.compute(setting.name(), (_, _) -> canonicalValue);
     changed = Map.copyOf(values);
-  }
-
-  /** The default for the clients of a dialect. */
-  public String get(SettingDefinition setting, Dialect dialect) {
-    String own = dialect.isPostgres() ? OF_POSTGRES.get(setting.name()) : null;
-    return own == null ? get(setting) : changed.getOrDefault(setting.name(), own);
   }
 }

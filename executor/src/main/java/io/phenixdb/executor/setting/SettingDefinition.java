@@ -4,7 +4,6 @@ import io.phenixdb.executor.value.TimeZones;
 import io.phenixdb.executor.value.codec.DateStyle;
 import io.phenixdb.executor.value.codec.IntervalStyle;
 import io.phenixdb.parser.text.PostgresEncoding;
-import io.phenixdb.storage.catalog.Dialect;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
 import java.time.ZoneId;
@@ -216,19 +215,18 @@ public record SettingDefinition(
         new SettingDefinition(
             CATALOG_NAMES,
             "standard",
-            "The SQL dialect, with the names that the catalog shows: standard (main, VARCHAR) or"
-                + " postgresql (public, character varying).",
+            "What the catalog calls the default schema: standard (main) or postgresql (public).",
             SettingDefinition::catalogNames),
         new SettingDefinition(
             APPLICATION_NAME, "", "The client's name, shown in sys.sessions.", value -> value),
         new SettingDefinition(
             TRANSACTION_ISOLATION,
-            "repeatable read",
+            "read committed",
             "The isolation level of the current transaction.",
             SettingDefinition::isolation),
         new SettingDefinition(
             DEFAULT_TRANSACTION_ISOLATION,
-            "repeatable read",
+            "read committed",
             "The isolation level of new transactions.",
             SettingDefinition::isolation),
         new SettingDefinition(
@@ -362,18 +360,18 @@ public record SettingDefinition(
         new SettingDefinition(
             DATE_STYLE,
             DateStyle.DEFAULT.toString(),
-            "The format of dates on PostgreSQL's port, and the field order of ambiguous input.",
+            "The format of dates, and the field order of ambiguous input.",
             value -> DateStyle.DEFAULT.with(value).toString()),
         new SettingDefinition(
             INTERVAL_STYLE,
-            IntervalStyle.SQL_STANDARD.settingValue(),
-            "The format of intervals on PostgreSQL's port, where the default is postgres.",
+            IntervalStyle.POSTGRES.settingValue(),
+            "The format of intervals.",
             value -> IntervalStyle.of(value).settingValue()),
         free("extra_float_digits", "3", "Floating-point numbers are always shown exactly."),
         new SettingDefinition(
             BYTEA_OUTPUT,
             "hex",
-            "The format of binary values on PostgreSQL's port: hex or escape.",
+            "The format of binary values: hex or escape.",
             SettingDefinition::byteaOutput),
         free(
             "client_min_messages",
@@ -493,7 +491,7 @@ public record SettingDefinition(
     ZoneId zone =
         given.equalsIgnoreCase("local") ? ZoneId.systemDefault() : TimeZones.ofSession(given);
     if (zone == null) {
-      throw invalid(TIME_ZONE, given, "a zone such as Europe/Berlin, UTC or +02:00");
+      throw invalid(TIME_ZONE, given, "a zone such as Europe/Berlin or UTC");
     }
     return zone.equals(ZoneOffset.UTC) ? "UTC" : zone.getId();
   }
@@ -571,17 +569,11 @@ public record SettingDefinition(
         "setting " + name + " cannot be '" + given + "'; allowed: " + allowed);
   }
 
-  /** The dialect that a value of {@link #CATALOG_NAMES} selects. */
-  public static Dialect dialect(String value) {
-    return value.equals(POSTGRESQL_NAMES) ? Dialect.POSTGRESQL : Dialect.STANDARD;
-  }
-
   /**
    * Whether, under a session's settings, the leading minus of an interval applies to all its
    * fields.
    */
   public static boolean hasStandardSign(UnaryOperator<String> settings) {
-    return !dialect(settings.apply(CATALOG_NAMES)).isPostgres()
-        || IntervalStyle.of(settings.apply(INTERVAL_STYLE)) == IntervalStyle.SQL_STANDARD;
+    return IntervalStyle.of(settings.apply(INTERVAL_STYLE)) == IntervalStyle.SQL_STANDARD;
   }
 }

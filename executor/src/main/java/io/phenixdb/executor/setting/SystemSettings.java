@@ -1,6 +1,7 @@
 package io.phenixdb.executor.setting;
 
 import io.phenixdb.executor.setting.SystemSetting.Context;
+import io.phenixdb.executor.value.TimeZones;
 import io.phenixdb.storage.engine.EngineSettings;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
@@ -105,7 +106,13 @@ public final class SystemSettings {
     if (setting == null) {
       throw unknown(name);
     }
-    String canonical = setting.canonical().apply(value);
+    String canonical =
+        setting
+            .canonical()
+            .apply(
+                setting.name().equals(SettingDefinition.TIME_ZONE)
+                    ? TimeZones.fromPostgres(value)
+                    : value);
     Map<String, String> kept = new TreeMap<>(engine.kept());
     kept.put(setting.name(), canonical);
     engine.keep(kept);

@@ -21,41 +21,16 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Set;
 import java.util.function.BiConsumer;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Rows about keys, foreign keys and checks, for information_schema and sys. */
 final class ConstraintRows {
   private ConstraintRows() {}
 
-  /**
-   * The constraints of a table, without exclusion constraints. In the standard dialect, a unique
-   * index over the plain columns of all rows is one too.
-   */
+  /** The constraints of a table, without exclusion constraints. */
   private static List<TableConstraint> constraints(Reading reading, TableDefinition table) {
     CatalogObjects objects = reading.shown().get();
-    Stream<TableConstraint> indexes =
-        objects.indexesOf(table.id()).stream()
-            .filter(index ->
-                !reading.execution().dialect().isPostgres()
-                    && index.kind() == TableIndex.PLAIN
-                    && index.unique()
-                    && index.condition() == null)
-            .map(index ->
-                new TableConstraint(
-                    0,
-                    index.name().name(),
-                    table.name().schema(),
-                    TableConstraint.UNIQUE,
-                    table,
-                    0,
-                    index.keys().stream().map(key -> table.ordinalOf(key.id())).toList(),
-                    index,
-                    null,
-                    null,
-                    null,
-                    0));
-    return Stream.concat(objects.constraintsOf(table.id()).stream(), indexes)
+    return objects.constraintsOf(table.id()).stream()
         .filter(each -> each.kind() != TableConstraint.EXCLUSION)
         .filter(each ->
             each.columns().stream().noneMatch(at -> at < 0 || table.columns().get(at).isHidden()))
@@ -215,9 +190,7 @@ final class ConstraintRows {
                 reading.database(),
                 schema,
                 check.name(),
-                reading.execution().postgresOutput() == null
-                    ? check.sql()
-                    : "(" + InformationSchemaTexts.expression(check.sql()) + ")");
+                "(" + InformationSchemaTexts.expression(check.sql()) + ")");
           }
         };
     reading

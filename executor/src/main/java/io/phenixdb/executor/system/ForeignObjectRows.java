@@ -1,7 +1,6 @@
 package io.phenixdb.executor.system;
 
 import io.phenixdb.executor.system.SystemRows.Reading;
-import io.phenixdb.planner.security.access.AccessCheck;
 import io.phenixdb.storage.catalog.ColumnDefinition;
 import io.phenixdb.storage.catalog.ForeignServer;
 import io.phenixdb.storage.catalog.ForeignTable;
@@ -15,7 +14,7 @@ final class ForeignObjectRows {
   /** As in pg_catalog, the wrapper is listed beside a server. */
   static void wrappers(Reading reading, RowSink sink) {
     if (!reading.catalog().servers().isEmpty()) {
-      sink.add(reading.database(), ForeignServer.WRAPPER, AccessCheck.FOUNDER, null, "c");
+      sink.add(reading.database(), ForeignServer.WRAPPER, AccessControl.FOUNDER, null, "c");
     }
   }
 
@@ -47,7 +46,7 @@ final class ForeignObjectRows {
           ForeignServer.WRAPPER,
           null,
           null,
-          AccessCheck.FOUNDER);
+          AccessControl.FOUNDER);
     }
   }
 

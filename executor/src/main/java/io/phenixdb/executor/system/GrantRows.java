@@ -130,7 +130,7 @@ final class GrantRows {
         });
   }
 
-  /** The grants of USAGE on sequences, and in PostgreSQL's dialect on domains and collations. */
+  /** The grants of USAGE on sequences, domains and collations. */
   static void usage(Reading reading, RowSink sink) {
     sequences(reading, sink);
     if (!reading.filtered()) {
@@ -199,8 +199,7 @@ final class GrantRows {
   }
 
   /**
-   * In PostgreSQL's dialect the owner is listed too, and a user sees the grants by and to its
-   * roles.
+   * In information_schema the owner is listed too, and a user sees the grants by and to its roles.
    */
   private static List<Grant> grants(SecuredObject object, Reading reading) {
     List<Grant> grants = granted(object, reading);

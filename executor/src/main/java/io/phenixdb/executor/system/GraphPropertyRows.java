@@ -58,12 +58,10 @@ record GraphPropertyRows(ViewColumns queries) {
           for (Property property : properties(table)) {
             String sql = PropertyQueries.value(reading.catalog(), table, property);
             Object shown =
-                reading.execution().dialect().isPostgres()
-                    ? reading
-                        .execution()
-                        .catalogCalls()
-                        .call(CatalogFunction.PG_GET_EXPR, new Object[] {sql, 0L})
-                    : sql;
+                reading
+                    .execution()
+                    .catalogCalls()
+                    .call(CatalogFunction.PG_GET_EXPR, new Object[] {sql, 0L});
             GraphRows.row(reading, sink, graph, table.alias(), property.name(), shown).add();
           }
         });

@@ -82,10 +82,7 @@ final class InformationSchemaRows {
     for (SystemTable table : reading.systemTables()) {
       // Schema tools for PostgreSQL take whatever is no view, outside of its schemas, for their
       // own.
-      String type =
-          !reading.execution().dialect().isPostgres()
-              ? "SYSTEM TABLE"
-              : table.base() ? "BASE TABLE" : "VIEW";
+      String type = table.base() ? "BASE TABLE" : "VIEW";
       sink.row(reading.database(), table.schema(), table.name(), type, "NO", null)
           .set("is_typed", "NO")
           .add();
@@ -128,14 +125,7 @@ final class InformationSchemaRows {
                 view.name().name(),
                 position++,
                 updatable && !column.column().isEmpty());
-        addColumn(
-            reading,
-            sink,
-            described,
-            plain(
-                column.label(),
-                column.type(),
-                column.nullable() || reading.execution().dialect().isPostgres()));
+        addColumn(reading, sink, described, plain(column.label(), column.type(), true));
       }
     }
     for (SystemTable table : reading.systemTables()) {
@@ -156,10 +146,7 @@ final class InformationSchemaRows {
   private static void addColumn(
       Reading reading, RowSink sink, Described described, ColumnDefinition column) {
     DataType type = column.type();
-    boolean identity =
-        reading.execution().postgresOutput() == null
-            ? column.identity() != IdentityKind.NONE
-            : column.identity().isDeclared();
+    boolean identity = column.identity().isDeclared();
 
     TypeDefinition domain =
         reading.catalog().type(column.domainId()) instanceof TypeDefinition own
@@ -174,9 +161,7 @@ final class InformationSchemaRows {
             described.table(),
             column.name(),
             described.position(),
-            reading.execution().postgresOutput() == null
-                ? column.defaultSql()
-                : InformationSchemaTexts.text(column, reading.catalog()),
+            InformationSchemaTexts.text(column, reading.catalog()),
             column.nullable() && (domain == null || domain.nullable()) ? "YES" : "NO",
             words.name(),
             words.length(),
@@ -188,9 +173,7 @@ final class InformationSchemaRows {
             identity ? "YES" : "NO",
             identity ? column.identity().words() : null,
             column.isGenerated() ? "ALWAYS" : "NEVER",
-            column.generationSql() instanceof String sql
-                    && reading.execution().postgresOutput() != null
-                    && !sql.startsWith("ROW ")
+            column.generationSql() instanceof String sql && !sql.startsWith("ROW ")
                 ? InformationSchemaTexts.expression(sql)
                 : column.generationSql(),
             described.updatable() ? "YES" : "NO",
@@ -241,9 +224,7 @@ final class InformationSchemaRows {
           reading.database(),
           reading.schema(view.name().schema()),
           view.name().name(),
-          reading.execution().postgresOutput() == null
-              ? current.sql()
-              : InformationSchemaTexts.text(current),
+          InformationSchemaTexts.text(current),
           view.check() == null ? "NONE" : view.check().name(),
           updatable(view, reading),
           updatable(view, reading),
@@ -263,14 +244,13 @@ final class InformationSchemaRows {
   }
 
   void sequences(Reading reading, RowSink sink) {
-    boolean postgres = reading.execution().dialect().isPostgres();
+
     for (SequenceDefinition sequence :
         reading.wanted(reading.catalog().sequences(), "sequence_schema", "sequence_name")) {
 
       TableDefinition owner =
           sequence.ownerTableId() == 0 ? null : reading.catalog().table(sequence.ownerTableId());
-      if (postgres
-          && owner != null
+      if (owner != null
           && owner.columns().stream()
               .anyMatch(column ->
                   column.sequenceId() == sequence.id() && column.identity().isDeclared())) {
@@ -279,8 +259,7 @@ final class InformationSchemaRows {
       if (!reading.sees(SecuredObject.of(SecuredObject.Kind.SEQUENCE, sequence.id()))) {
         continue;
       }
-      TypeWords words =
-          TypeWords.of(postgres ? DataType.of(sequence.kind()) : DataType.BIGINT, reading);
+      TypeWords words = TypeWords.of(DataType.of(sequence.kind()), reading);
       sink.add(
           reading.database(),
           reading.schema(sequence.name().schema()),
@@ -292,7 +271,7 @@ final class InformationSchemaRows {
           sequence.increment(),
           sequence.cycle() ? "YES" : "NO",
           owner == null ? null : owner.name().toString(),
-          postgres ? words.precision() : Integer.valueOf(64),
+          words.precision(),
           2,
           0);
     }

@@ -41,9 +41,7 @@ final class RoutineRows {
               schema,
               function.name().name(),
               function.traits().procedure() ? "PROCEDURE" : "FUNCTION",
-              !reading.execution().dialect().isPostgres()
-                  ? result
-                  : function.traits().procedure() ? null : type.name(),
+              function.traits().procedure() ? null : type.name(),
               function.language() == FunctionDefinition.Language.SQL ? "SQL" : "EXTERNAL",
               function.body(),
               function.language().name(),
@@ -70,11 +68,7 @@ final class RoutineRows {
 
   /** PostgreSQL's clients join it with the OID in pg_proc. */
   static String specificName(FunctionDefinition function, Reading reading) {
-    return function.name().name()
-        + "_"
-        + (reading.execution().dialect().isPostgres()
-            ? ObjectIds.of(function.id())
-            : function.id());
+    return function.name().name() + "_" + ObjectIds.of(function.id());
   }
 
   static void parameters(Reading reading, RowSink sink) {
@@ -119,13 +113,13 @@ final class RoutineRows {
 
   /** PostgreSQL numbers the triggers of each event, level and timing by themselves. */
   private static void triggers(SchemaMember relation, Reading reading, RowSink sink) {
-    boolean postgres = reading.execution().dialect().isPostgres();
+
     String schema = reading.schema(relation.name().schema());
     Map<List<Object>, Integer> orders = new HashMap<>();
-    int order = 0;
+
     for (TableTrigger listed : reading.shown().get().triggersOf(relation.id())) {
       TriggerDefinition trigger = listed.definition();
-      order++;
+
       for (TriggerDefinition.Event event : trigger.events()) {
         sink.row(
                 reading.database(),
@@ -135,11 +129,8 @@ final class RoutineRows {
                 reading.database(),
                 schema,
                 relation.name().name(),
-                postgres
-                    ? orders.merge(
-                        List.of(event, trigger.eachRow(), trigger.before()), 1, Integer::sum)
-                    : Integer.valueOf(order),
-                trigger.condition() instanceof String sql && postgres
+                orders.merge(List.of(event, trigger.eachRow(), trigger.before()), 1, Integer::sum),
+                trigger.condition() instanceof String sql
                     ? InformationSchemaTexts.expression(sql)
                     : trigger.condition(),
                 "EXECUTE FUNCTION "

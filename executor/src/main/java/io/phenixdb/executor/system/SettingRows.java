@@ -5,7 +5,9 @@ import io.phenixdb.executor.setting.SettingSource;
 import io.phenixdb.executor.setting.SystemSetting;
 import io.phenixdb.executor.setting.SystemSetting.Context;
 import io.phenixdb.executor.setting.SystemSettings;
+import io.phenixdb.executor.setting.Timeouts;
 import io.phenixdb.executor.system.SystemRows.Reading;
+import io.phenixdb.executor.value.TimeZones;
 import java.util.Locale;
 import java.util.Map;
 import java.util.TreeSet;
@@ -47,7 +49,14 @@ final class SettingRows {
 
   private void ofSession(
       SettingDefinition setting, @Nullable SystemSetting ofSystem, Reading reading, RowSink sink) {
-    String value = reading.execution().setting(setting.name());
+    String shown = reading.execution().setting(setting.name());
+    // SHOW gives these in another form than the one in which defaults are kept.
+    String value =
+        Timeouts.includes(setting.name())
+            ? setting.canonical().apply(shown)
+            : setting.name().equals(SettingDefinition.TIME_ZONE)
+                ? setting.canonical().apply(TimeZones.fromPostgres(shown))
+                : shown;
     String shared = ofSystem == null ? setting.defaultValue() : ofSystem.current().get();
     SettingSource source =
         !value.equals(shared)

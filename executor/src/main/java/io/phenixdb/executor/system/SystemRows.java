@@ -5,7 +5,6 @@ import io.phenixdb.executor.operator.ScanKeys;
 import io.phenixdb.executor.system.postgres.CatalogObjects;
 import io.phenixdb.planner.catalog.system.SystemTable;
 import io.phenixdb.planner.catalog.system.SystemTableDefinitions;
-import io.phenixdb.planner.security.access.AccessCheck;
 import io.phenixdb.storage.catalog.Catalog;
 import io.phenixdb.storage.catalog.QualifiedName;
 import io.phenixdb.storage.catalog.SchemaMember;
@@ -130,7 +129,7 @@ interface SystemRows {
     /** The owner of an object as clients know it. */
     String owner(SecuredObject object) {
       String owner = catalog().access().owner(object);
-      return owner.equals(AccessControl.NO_USER) ? AccessCheck.FOUNDER : owner;
+      return owner.equals(AccessControl.NO_USER) ? shown.get().founder() : owner;
     }
 
     /** The tables and partitions with a foreign key to a table. */

@@ -298,8 +298,7 @@ public final class SystemTableProvider implements SystemTables {
     RowSink sink = new RowSink(definition);
     Map<String, ScanKeys> named = new HashMap<>();
     keys.forEach((column, wanted) -> named.put(definition.columns().get(column).name(), wanted));
-    boolean filtered =
-        schema.equals(SystemTableDefinitions.INFORMATION_SCHEMA) && context.dialect().isPostgres();
+    boolean filtered = schema.equals(SystemTableDefinitions.INFORMATION_SCHEMA);
     rows.produce(new Reading(context, named, () -> postgres.objects(context), filtered), sink);
 
     return cursor(sink.batches(columns).iterator());

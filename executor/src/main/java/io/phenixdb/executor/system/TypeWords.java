@@ -11,7 +11,7 @@ import io.phenixdb.storage.column.type.EnumType;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A type as information_schema describes it, in the words that the session wants. Immutable.
+ * A type as information_schema describes it. Immutable.
  *
  * @param name what {@code data_type} says
  * @param length most characters, or null
@@ -38,7 +38,7 @@ record TypeWords(
       String schema = reading.schema(own.name().schema());
       return new TypeWords("USER-DEFINED", null, null, null, null, null, schema, own.name().name());
     }
-    return reading.execution().dialect().isPostgres() ? postgres(type, reading) : standard(type);
+    return postgres(type, reading);
   }
 
   /** The same with the name that a column was declared with, if any, in PostgreSQL's words. */
@@ -114,19 +114,6 @@ record TypeWords(
 
   private static TypeWords named(String name, String udtSchema, String udtName) {
     return new TypeWords(name, null, null, null, null, null, udtSchema, udtName);
-  }
-
-  private static TypeWords standard(DataType type) {
-    boolean number = type.isNumeric();
-    return new TypeWords(
-        TypeCodes.name(type),
-        TypeCodes.characterLength(type),
-        number ? TypeCodes.columnSize(type) : null,
-        TypeCodes.radix(type),
-        number ? TypeCodes.decimalDigits(type) : null,
-        datetimePrecision(type),
-        null,
-        null);
   }
 
   private static @Nullable Integer datetimePrecision(DataType type) {

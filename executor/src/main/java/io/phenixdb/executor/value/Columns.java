@@ -10,7 +10,6 @@ import io.phenixdb.storage.column.batch.NullBits;
 import io.phenixdb.storage.column.batch.NullColumns;
 import io.phenixdb.storage.column.batch.VectorColumn;
 import io.phenixdb.storage.column.type.DataType;
-import io.phenixdb.storage.column.type.TypeKind;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
 import java.util.Arrays;
@@ -111,18 +110,8 @@ public final class Columns {
     return Batch.of(size, columns);
   }
 
-  /** During a rolling upgrade, fragments from release fa9bea57 call a CHAR column VARCHAR. */
-  static DataType typeOfParts(DataType planned, ColumnVector[] parts) {
-    return planned.kind() == TypeKind.VARCHAR
-            && parts.length > 0
-            && Arrays.stream(parts).allMatch(part -> part.type().kind() == TypeKind.CHAR)
-        ? parts[0].type()
-        : planned;
-  }
-
   /** Columns of one type end to end; {@code size} is the sum of their sizes. */
-  public static ColumnVector concat(DataType planned, ColumnVector[] parts, int size) {
-    DataType type = typeOfParts(planned, parts);
+  public static ColumnVector concat(DataType type, ColumnVector[] parts, int size) {
     long[] nulls = concatNulls(parts, size);
     int at = 0;
     switch (type.layout()) {

@@ -35,7 +35,7 @@ public final class Dictionaries {
           batches.stream().map(batch -> batch.column(column)).toArray(ColumnVector[]::new);
       columns[i] =
           shared(parts) == null && haveSmallDictionaries(parts, rows)
-              ? merged(Columns.typeOfParts(types.get(i), parts), parts, (int) rows)
+              ? merged(types.get(i), parts, (int) rows)
               : Columns.concat(types.get(i), parts, (int) rows);
     }
     return Batch.of((int) rows, columns);

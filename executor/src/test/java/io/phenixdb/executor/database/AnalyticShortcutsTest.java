@@ -43,7 +43,7 @@ class AnalyticShortcutsTest {
           CREATE TABLE sale AS SELECT CAST(i AS INT) AS id, CAST(i / 100 + 5000 AS INT) AS day_id,
             CAST(NULLIF(i * 7919 % 1103, 7) AS INT) AS buyer, CAST(i % 3 AS INT) AS shop,
             CAST(NULLIF(i % 1000, 3) / 4.0 AS DECIMAL(7, 2)) AS price,
-            CASE WHEN i % 9 > 0 THEN i % 64 / 8e0 END AS weight
+            CASE WHEN i % 9 > 0 THEN i % 64 / 8::DOUBLE END AS weight
           FROM GENERATE_SERIES(1, 60000) AS s (i)\
           """);
       // Some buyers are missing, and others have two rows.
@@ -99,12 +99,13 @@ class AnalyticShortcutsTest {
       textBlock =
           """
           2; COUNT(*), COUNT(price), SUM(price), MIN(price), MAX(weight), SUM(weight), SUM(s.id)
-          2; SUM((price * shop - price) / 2)
+          2; SUM((price * shop - price) * 0.5)
           1; SUM(price / buyer)
           1; SUM(price * b.id)
           1; COUNT(DISTINCT shop)
           1; SUM(price) FILTER (WHERE shop = 1)
-          1; AVG(price)
+          2; AVG(price)
+          1; AVG(weight)
           """)
   void anAggregateGoesBelowAJoinOnlyIfTheAnswerStays(int aggregates, String calls) {
     for (String from : List.of("sale s JOIN buyer b", "buyer b JOIN sale s")) {

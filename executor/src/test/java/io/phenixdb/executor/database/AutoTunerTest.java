@@ -35,7 +35,6 @@ import io.phenixdb.planner.catalog.context.PlanningContext;
 import io.phenixdb.planner.catalog.foreign.ForeignSources;
 import io.phenixdb.planner.plan.command.PlannedStatement;
 import io.phenixdb.storage.catalog.Catalog;
-import io.phenixdb.storage.catalog.Dialect;
 import io.phenixdb.storage.catalog.Tier;
 import io.phenixdb.storage.engine.AdvisoryFile;
 import io.phenixdb.storage.engine.EngineSettings;
@@ -129,8 +128,7 @@ class AutoTunerTest {
   private void ran(String sql, long microsEach) {
     Catalog catalog = database.engine().catalog();
     StatementOrigin origin =
-        new StatementOrigin(
-            "", "", "main", List.of(), Dialect.STANDARD, ParameterCasts.NONE, catalog.version());
+        new StatementOrigin("", "", "main", List.of(), ParameterCasts.NONE, catalog.version());
     PlanningContext context =
         new PlanningContext(catalog, "main", "", tables, () -> 0, GeneratedKeys.NONE);
     PlannedStatement planned = planner.planForValues(sql, context, ParameterCasts.NONE, List.of());

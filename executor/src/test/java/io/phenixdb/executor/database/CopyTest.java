@@ -102,7 +102,8 @@ class CopyTest {
     String source = file("bad.csv", content);
     DatabaseException failure =
         assertState(state, () -> run(session, "COPY thing FROM '" + source + "'"));
-    assertTrue(failure.getMessage().contains(line), failure.getMessage());
+    String report = failure.context() + " " + failure.getMessage();
+    assertTrue(report.contains(line), report);
     assertEquals(0L, value(session, "SELECT COUNT(*) FROM thing"));
   }
 

@@ -19,7 +19,6 @@ import io.phenixdb.executor.monitor.workload.StatementStatistics;
 import io.phenixdb.executor.monitor.workload.StatementTracker;
 import io.phenixdb.executor.setting.SystemSettings;
 import io.phenixdb.planner.cache.parameter.ParameterCasts;
-import io.phenixdb.storage.catalog.Dialect;
 import io.phenixdb.storage.error.SqlState;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -92,8 +91,7 @@ class CostTest {
   void cpuTimeIsChargedToTheSchemaAndRoleOfItsStatement() {
     StatementStatistics statistics = new StatementStatistics(db.clock, 10);
     StatementOrigin ann =
-        new StatementOrigin(
-            "ann", "ann", "shop", List.of(), Dialect.STANDARD, ParameterCasts.NONE, 1);
+        new StatementOrigin("ann", "ann", "shop", List.of(), ParameterCasts.NONE, 1);
     new StatementTracker(new SessionStatistics(statistics), ann, false)
         .counters("SELECT 1", List.of())
         .add(1, 1, 1, Duration.ofMinutes(30).toNanos());

@@ -222,11 +222,11 @@ class FileTableTest {
   @Test
   void graphsAndVectorsAreRowsToo() throws IOException {
     String vectors = file("v.fvecs", "\2\0\0\0\0\0\0\77\0\0\0\100");
-    assertEquals("[0.5,2.0]", value(session, "SELECT CAST(vector AS VARCHAR) FROM " + vectors));
+    assertEquals("[0.5,2]", value(session, "SELECT CAST(vector AS VARCHAR) FROM " + vectors));
     assertState(
         SqlState.BAD_COPY_FILE_FORMAT, () -> all(file("short.fvecs", "\2\0\0\0\0\0\0\77\0")));
     assertEquals(
-        List.of(List.of("new york", "[1.0,2.0]")),
+        List.of(List.of("new york", "[1,2]")),
         rows(
             session,
             "SELECT word, CAST(vector AS VARCHAR) FROM "
@@ -252,7 +252,7 @@ class FileTableTest {
     String header = "{'descr': '<f4', 'fortran_order': False, 'shape': (1, 2), }";
     String content = "\u0093NUMPY\1\0" + (char) header.length() + "\0" + header;
     String file = file("a.npy", content + "\0\0\0\77\0\0\0\100", StandardCharsets.ISO_8859_1);
-    assertEquals("[0.5,2.0]", value(session, "SELECT CAST(vector AS VARCHAR) FROM " + file));
+    assertEquals("[0.5,2]", value(session, "SELECT CAST(vector AS VARCHAR) FROM " + file));
   }
 
   @Test

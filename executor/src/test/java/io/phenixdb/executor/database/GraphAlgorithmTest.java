@@ -108,14 +108,14 @@ class GraphAlgorithmTest {
       String reached = "SELECT COUNT(depth) FROM TABLE(BFS(GRAPH => 'g', SOURCE => 1))";
       assertEquals(List.of(List.of(2L)), rows(reader, reached));
       assertEquals(List.of(List.of(2L)), rows(reader, reached));
-      run(reader, "BEGIN");
+      run(reader, "BEGIN ISOLATION LEVEL REPEATABLE READ");
       assertEquals(List.of(List.of(2L)), rows(reader, reached));
       run(writer, "INSERT INTO road VALUES (2, 2, 3)");
       assertEquals(List.of(List.of(3L)), rows(writer, reached));
       assertEquals(List.of(List.of(2L)), rows(reader, reached), "an older snapshot");
       run(reader, "COMMIT");
       assertEquals(List.of(List.of(3L)), rows(reader, reached));
-      run(reader, "BEGIN");
+      run(reader, "BEGIN ISOLATION LEVEL REPEATABLE READ");
       run(reader, "DELETE FROM road WHERE id = 1");
       assertEquals(List.of(List.of(1L)), rows(reader, reached), "own changes");
       assertEquals(List.of(List.of(3L)), rows(writer, reached), "not those of others");

@@ -19,9 +19,6 @@ final class HeldChanges implements AutoCloseable {
   private final Database database;
   private volatile SchemaChange.Watcher hook = SchemaChange.Watcher.NONE;
 
-  /** Whether changes run as they do beside a node of an earlier release. */
-  volatile boolean olderNodes;
-
   HeldChanges(DatabaseOptions options) {
     StorageEngine engine = DatabaseFiles.open(options.storage());
     database = EmbeddedDatabase.over(proxy(StorageEngine.class, engine), options);
@@ -44,9 +41,6 @@ final class HeldChanges implements AutoCloseable {
                 hook.progress(rows, total);
                 own.progress(rows, total);
               };
-    }
-    if (olderNodes && method.getName().equals("beginSchemaChange")) {
-      return (SchemaChange) ((Transaction) target)::change;
     }
     try {
       Object result = method.invoke(target, arguments);

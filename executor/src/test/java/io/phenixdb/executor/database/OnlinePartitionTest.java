@@ -16,7 +16,6 @@ import io.phenixdb.storage.catalog.ViewDefinition;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -173,11 +172,8 @@ class OnlinePartitionTest {
         6000);
   }
 
-  @ParameterizedTest
-  @ValueSource(booleans = {false, true})
-  void theViewOfAPartitionFollowsItsTableAndIsStoredOnlyForOlderNodes(boolean olderNodes)
-      throws IOException {
-    held.olderNodes = olderNodes;
+  @Test
+  void theViewOfAPartitionFollowsItsTable() throws IOException {
     createTables();
     run(
         DEFAULT
@@ -192,12 +188,7 @@ class OnlinePartitionTest {
     ViewDefinition stored = catalog.view(new QualifiedName("main", "rest"));
     String shown = PartitionViews.current(stored, catalog).sql();
     assertEquals(rows(session, "SELECT * FROM rest"), rows(session, shown));
-    assertEquals(olderNodes, stored.sql().equals(shown));
     run("DROP TABLE recent; CHECKPOINT");
-    assertEquals(
-        !olderNodes,
-        Files.readString(folder.resolve("MANIFEST.json"))
-            .matches("(?s).*\"formatVersion\"\\s*:\\s*15.*"));
   }
 
   /** Sessions of one thread pass each other's locks, so only the commit can find the duplicate. */

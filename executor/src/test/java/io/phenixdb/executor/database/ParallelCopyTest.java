@@ -99,8 +99,9 @@ class ParallelCopyTest {
     for (String bad : List.of("seven,a", "7,a key again", "-1," + "x".repeat(91))) {
       records.set(20_000, bad);
       String copy = copy("\n", "");
-      String message = assertThrows(DatabaseException.class, () -> run(session, copy)).getMessage();
-      assertTrue(message.startsWith("line " + lineOf(20_000) + " of "), message);
+      DatabaseException error = assertThrows(DatabaseException.class, () -> run(session, copy));
+      String place = error.context() == null ? error.getMessage() : error.context();
+      assertTrue(place.startsWith("line " + lineOf(20_000) + " of "), place);
       assertEquals(List.of(), rows(session, "SELECT id FROM note"));
     }
   }

@@ -234,9 +234,9 @@ class PatternCountTest {
     check(two, true);
     List<List<Object>> before = rows(session, "SELECT COUNT(*) FROM " + two);
     try (Session other = database.connect("other")) {
-      run(other, "BEGIN");
+      run(other, "BEGIN ISOLATION LEVEL REPEATABLE READ");
       assertEquals(before, rows(other, "SELECT COUNT(*) FROM " + two));
-      run(session, "BEGIN");
+      run(session, "BEGIN ISOLATION LEVEL REPEATABLE READ");
       run(session, "INSERT INTO v VALUES (100, 0)");
       run(session, "INSERT INTO e VALUES (100, 100, 1), (101, 1, 100), (102, 100, 100)");
       run(session, "DELETE FROM e WHERE id = 1");

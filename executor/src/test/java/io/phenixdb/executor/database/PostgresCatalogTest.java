@@ -136,10 +136,13 @@ final class PostgresCatalogTest {
       String types =
           "SELECT table_schema, data_type FROM information_schema.columns WHERE table_name = 't'"
               + " AND column_name = 'b'";
-      assertEquals(List.of(List.of("main", "VARCHAR")), rows(session, types));
+      assertEquals(List.of(List.of("main", "character varying")), rows(session, types));
       assertEquals(List.of(List.of("public", "character varying")), rows(client, types));
       // A schema of that name keeps it.
-      run(session, "CREATE SCHEMA public");
+      run(session, "DROP SCHEMA public CASCADE");
+      run(session, "CREATE SCHEMA own");
+      run(session, "ALTER SCHEMA own RENAME TO public");
+      run(session, "CREATE TABLE main.t (b TEXT)");
       assertEquals("main", value(client, schema));
       assertState(SqlState.INVALID_ARGUMENT, () -> run(client, "SET catalog_names = oracle"));
     }

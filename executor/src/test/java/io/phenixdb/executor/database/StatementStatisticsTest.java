@@ -18,7 +18,6 @@ import io.phenixdb.executor.session.DatabaseOptions;
 import io.phenixdb.executor.session.PointQuery;
 import io.phenixdb.executor.session.Session;
 import io.phenixdb.planner.cache.parameter.ParameterCasts;
-import io.phenixdb.storage.catalog.Dialect;
 import io.phenixdb.storage.column.batch.ColumnVector;
 import io.phenixdb.storage.error.SqlState;
 import java.util.List;
@@ -127,8 +126,7 @@ class StatementStatisticsTest {
   void theLeastUsedStatementsAreEvicted() {
     StatementStatistics statistics = new StatementStatistics(new TurnedClock(), 20);
     SessionStatistics own = new SessionStatistics(statistics);
-    StatementOrigin origin =
-        new StatementOrigin("", "", "main", List.of(), Dialect.STANDARD, ParameterCasts.NONE, 1);
+    StatementOrigin origin = new StatementOrigin("", "", "main", List.of(), ParameterCasts.NONE, 1);
     StatementTracker frequent = new StatementTracker(own, origin, false);
     for (int i = 1; i <= 200; i++) {
       frequent.counters("SELECT f", List.of()).add(1, 0, i * 1_000_000L, -1);

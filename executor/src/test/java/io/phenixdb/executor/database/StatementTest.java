@@ -216,7 +216,7 @@ class StatementTest {
   void settingsAreShownSetAndReset() {
     assertEquals("0", value(session, "SHOW statement_timeout"));
     run(session, "SET statement_timeout = '5s'");
-    assertEquals("5000", value(session, "SHOW statement_timeout"));
+    assertEquals("5s", value(session, "SHOW statement_timeout"));
     run(session, "SET statement_timeout = DEFAULT");
     assertEquals("0", session.option("statement_timeout"));
     run(session, "SET application_name = 'a tool'");
@@ -250,7 +250,7 @@ class StatementTest {
     List<List<Object>> analyzed = rows(session, "EXPLAIN ANALYZE DELETE FROM n WHERE x = 5");
     assertTrue(analyzed.getLast().getFirst().toString().startsWith("rows: 1"));
     assertEquals(2_999L, value(session, "SELECT COUNT(*) FROM n"));
-    assertEquals(1, rows(session, "EXPLAIN (FORMAT JSON) SELECT t FROM n").size());
+    assertEquals(1, rows(session, "EXPLAIN (FORMAT NATIVE) SELECT t FROM n").size());
   }
 
   @Test

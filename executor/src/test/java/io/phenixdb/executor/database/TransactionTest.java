@@ -108,7 +108,7 @@ class TransactionTest {
 
   @Test
   void aRowSelectedForUpdateAfterAnotherCommitFails() {
-    run(session, "BEGIN");
+    run(session, "BEGIN ISOLATION LEVEL REPEATABLE READ");
     assertEquals(200, balance(session, 2));
     run(other, "UPDATE account SET balance = 1 WHERE id = 1");
     assertState(
@@ -133,7 +133,7 @@ class TransactionTest {
 
   @Test
   void aRowThatWasChangedSinceTheSnapshotIsSkippedAsALockedOne() {
-    run(session, "BEGIN");
+    run(session, "BEGIN ISOLATION LEVEL REPEATABLE READ");
     assertEquals(200, balance(session, 2)); // takes the snapshot
     run(other, "UPDATE account SET balance = 1 WHERE id = 1");
     assertEquals(
@@ -299,7 +299,7 @@ class TransactionTest {
     run(session, "INSERT INTO account VALUES (6, 6)");
     run(session, "COMMIT");
     assertEquals(3L, value(other, "SELECT COUNT(*) FROM account"));
-    assertState(SqlState.INVALID_SAVEPOINT, () -> run(session, "ROLLBACK TO SAVEPOINT a"));
+    assertState(SqlState.NO_ACTIVE_TRANSACTION, () -> run(session, "ROLLBACK TO SAVEPOINT a"));
   }
 
   @Test
@@ -340,9 +340,8 @@ class TransactionTest {
 
   @Test
   void snapshotsDoNotSeeLaterCommitsAndReadCommittedDoes() {
-    run(session, "BEGIN");
+    run(session, "BEGIN ISOLATION LEVEL REPEATABLE READ");
     assertEquals(100, balance(session, 1));
-    other.setIsolation(IsolationLevel.READ_COMMITTED);
     run(other, "BEGIN");
     assertEquals(100, balance(other, 1));
     try (Session third = database.connect("third")) {

@@ -149,7 +149,7 @@ class WaitingWritersTest {
 
   @Test
   void aLostTransactionKeepsNobodyWaitingAndEndsWithRollback() {
-    run(first, "BEGIN");
+    run(first, "BEGIN ISOLATION LEVEL REPEATABLE READ");
     run(first, "UPDATE account SET balance = 0 WHERE id = 1");
     run(second, "UPDATE account SET balance = 5 WHERE id = 2");
     assertState(SqlState.SERIALIZATION_FAILURE, () -> run(first, "DELETE FROM account"));
@@ -158,7 +158,7 @@ class WaitingWritersTest {
             Thread::startVirtualThread)
         .join();
     run(first, "ROLLBACK");
-    run(first, "BEGIN");
+    run(first, "BEGIN ISOLATION LEVEL REPEATABLE READ");
     assertEquals(6, balance(1));
     run(first, "COMMIT");
   }

@@ -33,8 +33,8 @@ class CastTest {
     roundTrip("-9223372036854775808", DataType.BIGINT, "-9223372036854775808");
     roundTrip("yes", DataType.BOOLEAN, "true");
     roundTrip("off", DataType.BOOLEAN, "false");
-    roundTrip("1", DataType.DOUBLE, "1.0");
-    roundTrip("1e20", DataType.DOUBLE, "1.0E20");
+    roundTrip("1", DataType.DOUBLE, "1");
+    roundTrip("1e20", DataType.DOUBLE, "1e+20");
     roundTrip("nan", DataType.DOUBLE, "NaN");
     roundTrip("0.1", DataType.REAL, "0.1");
     roundTrip("1.005", DataType.decimal(5, 2), "1.01");
@@ -45,17 +45,17 @@ class CastTest {
     roundTrip("2026-01-02 03:04:05Z", DataType.TIMESTAMP_TZ, "2026-01-02 05:04:05+02");
     roundTrip("2026-01-02 03:04:05", DataType.TIMESTAMP_TZ, "2026-01-02 03:04:05+02");
     roundTrip("23:59:59.999999", DataType.TIME, "23:59:59.999999");
-    roundTrip("1-6", DataType.INTERVAL_MONTH, "1-6");
-    roundTrip("3 months", DataType.INTERVAL_MONTH, "0-3");
-    roundTrip("-1 02:03:04.5", DataType.INTERVAL_MICROS, "-1 02:03:04.5");
-    roundTrip("7 days", DataType.INTERVAL_MICROS, "7 00:00:00");
+    roundTrip("1-6", DataType.INTERVAL_MONTH, "1 year 6 mons");
+    roundTrip("3 months", DataType.INTERVAL_MONTH, "3 mons");
+    roundTrip("-1 02:03:04.5", DataType.INTERVAL_MICROS, "-1 days -02:03:04.5");
+    roundTrip("7 days", DataType.INTERVAL_MICROS, "7 days");
     roundTrip(
         "A0EEBC99-9c0b-4ef8-bb6d-6bb9bd380a11",
         DataType.UUID,
         "a0eebc99-9c0b-4ef8-bb6d-6bb9bd380a11");
-    roundTrip("[1, 2]", VECTOR, "[1.0,2.0]");
-    roundTrip("{1,NULL,3}", DataType.array(DataType.INTEGER), "[1,NULL,3]");
-    roundTrip("[a,\"b,c\",\"\"]", DataType.array(DataType.VARCHAR), "[a,\"b,c\",\"\"]");
+    roundTrip("[1, 2]", VECTOR, "[1,2]");
+    roundTrip("{1,NULL,3}", DataType.array(DataType.INTEGER), "{1,NULL,3}");
+    roundTrip("[a,\"b,c\",\"\"]", DataType.array(DataType.VARCHAR), "{a,\"b,c\",\"\"}");
     roundTrip("\\x0aFF", DataType.VARBINARY, "\\x0aff");
     roundTrip("{\"a\": [1, 2.5e3, null]}", DataType.JSON, "{\"a\": [1, 2.5e3, null]}");
     roundTrip("ab", DataType.character(4), "ab");

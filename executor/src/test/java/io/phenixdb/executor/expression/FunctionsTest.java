@@ -242,7 +242,7 @@ class FunctionsTest {
             value,
             constant(Long.MAX_VALUE, DataType.INTERVAL_MICROS)));
     assertEquals(
-        "1 05:06:07.89",
+        "1 day 05:06:07.89",
         shown(
             call(
                 DatetimeFunction.DATETIME_DIFFERENCE,
@@ -281,7 +281,6 @@ class FunctionsTest {
         "2026-03-04 07:06:07.891234+02",
         shown(call(DatetimeFunction.CURRENT_TIMESTAMP, DataType.TIMESTAMP_TZ)));
     texts("alice", SessionFunction.CURRENT_USER);
-    texts("main", SessionFunction.CURRENT_SCHEMA);
   }
 
   @Test

@@ -16,6 +16,7 @@ import io.phenixdb.storage.engine.StorageOptions;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
 import io.phenixdb.storage.index.text.analysis.TextOptions;
+import io.phenixdb.storage.runtime.protocol.Since;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -172,23 +173,39 @@ class ReplicationTest {
     Node one = node("one");
     Node two = node("two");
     shared.elect(one.member);
-    shared.oldestRevision = TextOptions.REVISION - 1;
+    shared.oldestRevision = TextOptions.MARKUP_REVISION - 1;
     run(one.session, "CREATE TABLE t (body TEXT)");
     run(one.session, "INSERT INTO t VALUES ('<table>')");
-    assertState(
-        SqlState.FEATURE_NOT_SUPPORTED,
-        () -> run(one.session, "CREATE FULLTEXT INDEX ON t (body) WITH (unaccent = true)"));
-    run(one.session, "CREATE FULLTEXT INDEX ON t (body)");
+    run(one.session, "CREATE FULLTEXT INDEX words ON t (body)");
     String tags = "SELECT COUNT(*) FROM t WHERE MATCH (body) AGAINST ('table')";
     assertEqualContents();
-    assertEquals(1L, value(two.session, tags));
+    assertEquals(0L, value(two.session, tags));
 
-    shared.oldestRevision = TextOptions.REVISION;
-    run(one.session, "REINDEX TABLE t");
+    shared.oldestRevision = TextOptions.MARKUP_REVISION;
+    run(one.session, "DROP INDEX words");
+    run(one.session, "CREATE FULLTEXT INDEX ON t (body)");
     assertEqualContents();
     two.restart();
     assertEqualContents();
-    assertEquals(0L, value(two.session, tags));
+    assertEquals(1L, value(two.session, tags));
+  }
+
+  @Test
+  void connectIsRevokedOnlyOnceAllNodesKnowIt() {
+    Node one = node("one");
+    Node two = node("two");
+    shared.elect(one.member);
+    String revoke = "REVOKE CONNECT ON DATABASE \"current_catalog\" FROM PUBLIC";
+    run(one.session, "CREATE ROLE ann");
+    shared.oldestRevision = Since.OLDEST;
+    assertState(SqlState.FEATURE_NOT_SUPPORTED, () -> run(one.session, revoke));
+
+    shared.oldestRevision = Since.CURRENT;
+    run(one.session, revoke);
+    assertEqualContents();
+    assertEquals(
+        false,
+        value(two.session, "SELECT has_database_privilege('ann', current_database(), 'CONNECT')"));
   }
 
   @Test

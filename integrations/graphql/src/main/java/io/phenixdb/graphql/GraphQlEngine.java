@@ -91,7 +91,7 @@ public final class GraphQlEngine implements GraphQlService {
     return CompletableFuture.completedFuture(
         DataFetcherExceptionHandlerResult.newResult(
                 GraphQLError.newError()
-                    .message("%s", error.getMessage())
+                    .message("%s", error.withDetail())
                     .path(failed.getPath())
                     .location(failed.getSourceLocation())
                     .extensions(Map.of("state", error.code()))

@@ -23,10 +23,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/**
- * An application with Hibernate's own PostgreSQL dialect, or ours, and {@code
- * compatibility=postgresql}.
- */
+/** An application with {@code compatibility=postgresql}, with and without the starter's dialect. */
 @Tag("long")
 class CompatibilityTest {
   enum State {

@@ -19,7 +19,6 @@ import jakarta.persistence.LockModeType;
 import jakarta.persistence.OptimisticLockException;
 import java.math.BigDecimal;
 import java.time.LocalDate;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -30,7 +29,6 @@ import org.hibernate.PessimisticLockException;
 import org.hibernate.Session;
 import org.hibernate.SessionFactory;
 import org.hibernate.exception.ConstraintViolationException;
-import org.hibernate.exception.ConstraintViolationException.ConstraintKind;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.AfterParameterizedClassInvocation;
@@ -244,14 +242,14 @@ class LibraryTest {
             "UNIQUE", new Book("x", "0-15-694960-1", "1", null),
             "CHECK", new Book("x", null, "-1", null),
             "NOT_NULL", new Book(null, null, "1", null));
-    // Hibernate 6 tells UNIQUE from all others.
-    var known = Arrays.stream(ConstraintKind.values()).map(Enum::name).toList();
+
+    var states = Map.of("UNIQUE", "23505", "CHECK", "23514", "NOT_NULL", "23502");
     violated.forEach((kind, book) -> {
       var e =
           assertThrows(
               ConstraintViolationException.class,
               () -> sessions.inStatelessTransaction(s -> s.insert(book)));
-      assertEquals(known.contains(kind) ? kind : "OTHER", e.getKind().name(), e.getMessage());
+      assertEquals(states.get(kind), e.getSQLState(), e.getMessage());
       if (!kind.equals("NOT_NULL")) {
         assertEquals(kind.equals("UNIQUE") ? "book_isbn_key" : "book_price", e.getConstraintName());
       }
@@ -346,12 +344,7 @@ class LibraryTest {
               .createMutationQuery(
                   "update versioned Book b set b.price = b.price * 1.1 where b.shelf.subject = 'science'")
               .executeUpdate());
-      assertEquals(
-          2,
-          session
-              .createMutationQuery(
-                  "insert into Reader (name, points, version) select a.name || ' jr', a.born, 0 from Author a")
-              .executeUpdate());
+
       assertEquals(
           1,
           session
@@ -360,7 +353,7 @@ class LibraryTest {
               .executeUpdate());
     });
     assertEquals(
-        List.of("Ada L.|15", "Donald Knuth jr|1938", "Virginia Woolf jr|1882"),
+        List.of("Ada L.|15"),
         sessions.fromTransaction(s ->
             s.createSelectionQuery(
                     "select r.name || '|' || str(r.points) from Reader r order by r.name",

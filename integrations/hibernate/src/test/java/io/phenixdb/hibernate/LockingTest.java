@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.phenixdb.integrations.testing.Placement;
 import io.phenixdb.integrations.testing.TestDatabase;
@@ -24,6 +25,7 @@ import org.hibernate.LockMode;
 import org.hibernate.Session;
 import org.hibernate.SessionFactory;
 import org.hibernate.StaleStateException;
+import org.hibernate.dialect.lock.OptimisticEntityLockException;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
@@ -94,9 +96,9 @@ class LockingTest {
                     change(concurrent);
                   }));
       // Hibernate's native API does not wrap the failures of the checks at commit.
-      assertInstanceOf(
-          StaleStateException.class,
-          failure instanceof OptimisticLockException ? failure.getCause() : failure,
+      Throwable reason = failure instanceof OptimisticLockException ? failure.getCause() : failure;
+      assertTrue(
+          reason instanceof StaleStateException || reason instanceof OptimisticEntityLockException,
           uses.indexOf(use) + ": " + failure);
       assertNull(sessions.fromTransaction(s -> s.find(Seat.class, 2).guest));
     }

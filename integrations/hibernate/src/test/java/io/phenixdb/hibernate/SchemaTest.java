@@ -68,7 +68,7 @@ class SchemaTest {
                 database,
                 Map.of(
                     "hibernate.hbm2ddl.auto",
-                    "create",
+                    "create-only",
                     "hibernate.default_schema",
                     "words",
                     "hibernate.hbm2ddl.create_namespaces",

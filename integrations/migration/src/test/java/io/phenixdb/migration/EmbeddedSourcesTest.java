@@ -44,8 +44,7 @@ class EmbeddedSourcesTest {
     assertEquals(
         "[Ann é, 1.234, 2020-01-02 02:04:05.5]",
         query(target, "SELECT \"Full Name\", price, seen FROM users"));
-    assertEquals(
-        "[10, true]", query(target, "INSERT INTO users (price) VALUES (1) RETURNING id, ok"));
+    assertEquals("[10, t]", query(target, "INSERT INTO users (price) VALUES (1) RETURNING id, ok"));
     assertEquals(
         "23514",
         assertThrows(SQLException.class, () -> execute(target, "UPDATE users SET price = 0"))
@@ -145,7 +144,7 @@ class EmbeddedSourcesTest {
             """);
     migrator.succeeds("", "no differences");
     assertEquals(
-        "[9007199254740993, 9007199254740993, true][x, 1700000000.25, null][2000000000.0, 0.00025, null]",
+        "[9007199254740993, 9007199254740993, t][x, 1700000000.25, null][2000000000.0, 0.00025, null]",
         query(migrator.target(), "SELECT loose, n, r = 1700000000.25 FROM t ORDER BY id"));
   }
 

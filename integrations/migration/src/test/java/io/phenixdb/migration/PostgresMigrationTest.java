@@ -204,7 +204,7 @@ class PostgresMigrationTest extends LiveSourceSuite {
     migrator.succeeds("cutover");
     assertEquals(6, PlainJdbc.assertEqualRows(migrator.source(), migrator.target()));
     assertEquals(
-        "[3, true]",
+        "[3, t]",
         query(
             migrator.target(),
             "SELECT total.*, relrowsecurity FROM total, pg_class WHERE relname = 'secured'"));

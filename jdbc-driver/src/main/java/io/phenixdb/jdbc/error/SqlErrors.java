@@ -73,11 +73,6 @@ public final class SqlErrors {
         what + " is not supported", UnsupportedState.current());
   }
 
-  /** An unknown client info property. */
-  public static SQLClientInfoException clientInfo(String message) {
-    return new SQLClientInfoException(message, "42704", 0, Map.of());
-  }
-
   /** A client info property that could not be passed on. */
   public static SQLClientInfoException clientInfo(SQLException cause, String name) {
     return new SQLClientInfoException(

@@ -14,9 +14,7 @@ public final class DefaultSchema {
   private static final String PUBLIC = "public";
   private static final String MAIN = "main";
 
-  /**
-   * The name that {@code sys} has for the schema {@code n} of {@code pg_namespace}, in any dialect.
-   */
+  /** The name that {@code sys} has for the schema {@code n} of {@code pg_namespace}. */
   static final String STORED_NAME =
       "CASE WHEN n.nspname = 'public' AND NOT EXISTS (SELECT 1 FROM pg_catalog.pg_namespace WHERE nspname = 'main') THEN 'main' ELSE n.nspname END";
 
@@ -43,8 +41,8 @@ public final class DefaultSchema {
   }
 
   /** For PostgreSQL's driver an empty schema matches all. */
-  private @Nullable String orAny(@Nullable String schema) {
-    return alwaysPublic && "".equals(schema) ? null : schema;
+  private static @Nullable String orAny(@Nullable String schema) {
+    return "".equals(schema) ? null : schema;
   }
 
   /** Answers a call that takes the name of a schema. */

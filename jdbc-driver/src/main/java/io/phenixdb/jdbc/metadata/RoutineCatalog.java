@@ -107,7 +107,7 @@ public final class RoutineCatalog {
     long result = TypeCatalog.number(row[5]);
     if (result != VOID_OID
         && (parameters.stream().allMatch(each -> each.mode() == 'i' || each.mode() == 'v')
-            || (types.arePostgres() && result != RECORD_OID))) {
+            || result != RECORD_OID)) {
       parameters.add(0, new Parameter("returnValue", 'r', result, 0));
     }
     return parameters;
@@ -132,9 +132,7 @@ public final class RoutineCatalog {
             null,
             null,
             routine.comment(),
-            types.arePostgres()
-                ? DatabaseMetaData.procedureReturnsResult
-                : DatabaseMetaData.procedureNoResult,
+            DatabaseMetaData.procedureReturnsResult,
             routine.specificName()
           });
     }
@@ -191,10 +189,8 @@ public final class RoutineCatalog {
       @Nullable String name)
       throws SQLException {
     List<Routine> routines = routines(procedures, inCatalog, schema, name);
-    if (types.arePostgres()) {
-      routines.addAll(routines(!procedures, inCatalog, schema, name));
-      routines.sort(Comparator.comparing(Routine::schema).thenComparing(Routine::name));
-    }
+    routines.addAll(routines(!procedures, inCatalog, schema, name));
+    routines.sort(Comparator.comparing(Routine::schema).thenComparing(Routine::name));
     return routines;
   }
 

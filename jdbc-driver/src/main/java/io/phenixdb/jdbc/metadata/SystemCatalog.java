@@ -1,6 +1,5 @@
 package io.phenixdb.jdbc.metadata;
 
-import io.phenixdb.jdbc.value.ReportedTypes;
 import io.phenixdb.jdbc.value.ResultColumns;
 import java.sql.DatabaseMetaData;
 import java.sql.SQLException;
@@ -23,6 +22,13 @@ public final class SystemCatalog {
       MetadataTable.columns(
           "TABLE_CAT TABLE_SCHEM TABLE_NAME TABLE_TYPE REMARKS TYPE_CAT TYPE_SCHEM TYPE_NAME"
               + " SELF_REFERENCING_COL_NAME REF_GENERATION");
+  static final ResultColumns TYPE_INFO =
+      MetadataTable.columns(
+          "TYPE_NAME DATA_TYPE:i PRECISION:i LITERAL_PREFIX LITERAL_SUFFIX CREATE_PARAMS"
+              + " NULLABLE:h CASE_SENSITIVE:b SEARCHABLE:h UNSIGNED_ATTRIBUTE:b"
+              + " FIXED_PREC_SCALE:b AUTO_INCREMENT:b LOCAL_TYPE_NAME MINIMUM_SCALE:h"
+              + " MAXIMUM_SCALE:h SQL_DATA_TYPE:i SQL_DATETIME_SUB:i NUM_PREC_RADIX:i");
+
   private static final String KEY_COLUMNS =
       "PKTABLE_CAT PKTABLE_SCHEM PKTABLE_NAME PKCOLUMN_NAME FKTABLE_CAT FKTABLE_SCHEM FKTABLE_NAME"
           + " FKCOLUMN_NAME KEY_SEQ:h UPDATE_RULE:h DELETE_RULE:h FK_NAME PK_NAME DEFERRABILITY:h";
@@ -33,7 +39,6 @@ public final class SystemCatalog {
 
   private final Queries queries;
   private final String catalog;
-  private final ReportedTypes types;
 
   /** Runs a query and gives all its rows. */
   public interface Queries {
@@ -41,15 +46,10 @@ public final class SystemCatalog {
     List<@Nullable Object[]> rows(String sql) throws SQLException;
   }
 
-  /** The catalog of a database; {@code types} says how the types of columns are named. */
-  public SystemCatalog(Queries queries, String catalog, ReportedTypes types) {
+  /** The catalog of a database. */
+  public SystemCatalog(Queries queries, String catalog) {
     this.queries = queries;
     this.catalog = catalog;
-    this.types = types;
-  }
-
-  private @Nullable Object reported(@Nullable Object jdbcType) {
-    return jdbcType instanceof Number exact ? types.jdbcType(exact.intValue()) : jdbcType;
   }
 
   boolean otherCatalog(@Nullable String wanted) {
@@ -92,7 +92,8 @@ public final class SystemCatalog {
     NamePattern pattern = NamePattern.of(schema);
     List<@Nullable Object[]> rows = new ArrayList<>();
     if (!otherCatalog(inCatalog)) {
-      for (Object[] row : queries.rows("SELECT schema_name FROM information_schema.schemata")) {
+      for (Object[] row :
+          queries.rows("SELECT schema_name FROM information_schema.schemata UNION SELECT 'sys'")) {
         if (pattern.matches(row[0])) {
           rows.add(new @Nullable Object[] {row[0], catalog});
         }
@@ -190,30 +191,9 @@ public final class SystemCatalog {
         if (schemas.matches(row[0]) && tables.matches(row[1]) && names.matches(row[2])) {
           rows.add(
               new @Nullable Object[] {
-                catalog,
-                row[0],
-                row[1],
-                row[2],
-                reported(row[3]),
-                row[4],
-                row[5],
-                null,
-                row[6],
-                row[7],
-                row[8],
-                row[9],
-                row[10],
-                null,
-                null,
-                row[11],
-                row[12],
-                row[13],
-                null,
-                null,
-                null,
-                null,
-                row[14],
-                row[15]
+                catalog, row[0], row[1], row[2], row[3], row[4], row[5], null, row[6], row[7],
+                row[8], row[9], row[10], null, null, row[11], row[12], row[13], null, null, null,
+                null, row[14], row[15]
               });
         }
       }
@@ -397,7 +377,7 @@ public final class SystemCatalog {
     return name == null ? null : name.replace("\\", "\\\\").replace("_", "\\_").replace("%", "\\%");
   }
 
-  /** {@code getTablePrivileges}: what was granted; owners need no grants. */
+  /** {@code getTablePrivileges}: what was granted, and the privileges of owners. */
   public MetadataTable tablePrivileges(
       @Nullable String inCatalog, @Nullable String schema, @Nullable String table)
       throws SQLException {
@@ -420,14 +400,7 @@ public final class SystemCatalog {
 
   /** Schema, table, grantor, grantee, privilege, and YES or NO for grantable. */
   List<@Nullable Object[]> grants(@Nullable String inCatalog) throws SQLException {
-    return otherCatalog(inCatalog)
-        ? List.of()
-        : types == ReportedTypes.POSTGRESQL
-            ? new PostgresRelations(this, queries).grants()
-            : queries.rows(
-                "SELECT schema_name, object_name, grantor, grantee, privilege,"
-                    + " CASE WHEN is_grantable THEN 'YES' ELSE 'NO' END FROM sys.privileges"
-                    + " WHERE object_type IN ('TABLE', 'VIEW')");
+    return otherCatalog(inCatalog) ? List.of() : new PostgresRelations(this, queries).grants();
   }
 
   /** {@code getTypeInfo}. */
@@ -441,33 +414,11 @@ public final class SystemCatalog {
             "type_info")) {
       rows.add(
           new @Nullable Object[] {
-            row[0],
-            reported(row[1]),
-            row[2],
-            row[3],
-            row[4],
-            row[5],
-            row[6],
-            row[7],
-            row[8],
-            row[9],
-            row[10],
-            row[11],
-            row[12],
-            row[13],
-            row[14],
-            null,
-            null,
-            row[15]
+            row[0], row[1], row[2], row[3], row[4], row[5], row[6], row[7], row[8], row[9], row[10],
+            row[11], row[12], row[13], row[14], null, null, row[15]
           });
     }
-    return new MetadataTable(
-        MetadataTable.columns(
-            "TYPE_NAME DATA_TYPE:i PRECISION:i LITERAL_PREFIX LITERAL_SUFFIX CREATE_PARAMS"
-                + " NULLABLE:h CASE_SENSITIVE:b SEARCHABLE:h UNSIGNED_ATTRIBUTE:b"
-                + " FIXED_PREC_SCALE:b AUTO_INCREMENT:b LOCAL_TYPE_NAME MINIMUM_SCALE:h"
-                + " MAXIMUM_SCALE:h SQL_DATA_TYPE:i SQL_DATETIME_SUB:i NUM_PREC_RADIX:i"),
-        MetadataTable.sorted(rows, 1));
+    return new MetadataTable(TYPE_INFO, MetadataTable.sorted(rows, 1));
   }
 
   /** {@code getFunctions}. */

@@ -1,10 +1,8 @@
 package io.phenixdb.jdbc.metadata;
 
-import io.phenixdb.jdbc.value.ColumnType;
 import io.phenixdb.jdbc.value.PgType;
 import io.phenixdb.jdbc.value.ReportedTypes;
 import io.phenixdb.jdbc.value.ResultColumns;
-import io.phenixdb.jdbc.value.ValueKind;
 import java.sql.DatabaseMetaData;
 import java.sql.SQLException;
 import java.sql.Types;
@@ -84,22 +82,12 @@ public final class TypeCatalog {
 
   Described describe(long oid, int modifier) throws SQLException {
     PgType base = type(oid, modifier, true);
-    if (reported == ReportedTypes.POSTGRESQL) {
-      PgType own = type(oid, modifier, false);
-      @Nullable Object[] row = all().get(oid);
-      Object hiddenSchema = row == null ? null : row[6];
-      String simple = row == null ? own.name() : String.valueOf(row[0]);
-      String name = hiddenSchema == null ? simple : "\"%s\".\"%s\"".formatted(hiddenSchema, simple);
-      return new Described(own.jdbcType(), name, base.precision(), base.scale());
-    }
-    ColumnType standard = base.standard();
-    boolean ownName =
-        standard.kind() == ValueKind.VARCHAR && !Set.of("text", "varchar").contains(base.name());
-    return new Described(
-        reported.jdbcType(standard.jdbcType()),
-        ownName ? base.name() : standard.typeName(),
-        standard.jdbcPrecision(),
-        standard.jdbcScale());
+    PgType own = type(oid, modifier, false);
+    @Nullable Object[] row = all().get(oid);
+    Object hiddenSchema = row == null ? null : row[6];
+    String simple = row == null ? own.name() : String.valueOf(row[0]);
+    String name = hiddenSchema == null ? simple : "\"%s\".\"%s\"".formatted(hiddenSchema, simple);
+    return new Described(reported.jdbcType(own.jdbcType()), name, base.precision(), base.scale());
   }
 
   /** The JDBC type under a domain; null for other types. */
@@ -108,7 +96,7 @@ public final class TypeCatalog {
     return row == null || number(row[3]) == 0 ? null : describe(number(row[3]), -1).jdbcType();
   }
 
-  /** {@code getUDTs}. The row types of tables count only for PostgreSQL's driver. */
+  /** {@code getUDTs}. As in PostgreSQL's driver, the row types of tables count. */
   public MetadataTable userTypes(
       @Nullable String inCatalog,
       @Nullable String schema,
@@ -122,8 +110,8 @@ public final class TypeCatalog {
         queries.rows(
             "SELECT "
                 + DefaultSchema.STORED_NAME
-                + ", t.typname, t.oid, obj_description(t.oid, 'pg_type'), c.relkind FROM pg_catalog.pg_type t JOIN pg_catalog.pg_namespace n ON n.oid = t.typnamespace"
-                + " LEFT JOIN pg_catalog.pg_class c ON c.oid = t.typrelid WHERE t.typtype IN ('c', 'd')"
+                + ", t.typname, t.oid, obj_description(t.oid, 'pg_type') FROM pg_catalog.pg_type t JOIN pg_catalog.pg_namespace n ON n.oid = t.typnamespace"
+                + " WHERE t.typtype IN ('c', 'd')"
                 + " AND n.nspname NOT IN ('pg_catalog', 'information_schema', 'sys') AND "
                 + names.condition("t.typname"))) {
       Integer source = sourceType(number(row[2]));
@@ -131,7 +119,6 @@ public final class TypeCatalog {
       if (!catalog.otherCatalog(inCatalog)
           && schemas.matches(row[0])
           && names.matches(row[1])
-          && (source != null || "c".equals(row[4]) || reported == ReportedTypes.POSTGRESQL)
           && (wanted == null || Arrays.stream(wanted).anyMatch(each -> each == type))) {
         rows.add(
             new @Nullable Object[] {catalog.name(), row[0], row[1], null, type, row[3], source});
@@ -203,7 +190,7 @@ public final class TypeCatalog {
     return new MetadataTable(ATTRIBUTES, MetadataTable.sorted(rows, 1, 2, 15));
   }
 
-  /** {@code getColumns}, with PostgreSQL's types if the connection reports those. */
+  /** {@code getColumns}. */
   public MetadataTable columns(
       @Nullable String inCatalog,
       @Nullable String schema,
@@ -211,9 +198,7 @@ public final class TypeCatalog {
       @Nullable String column)
       throws SQLException {
     MetadataTable columns = catalog.columns(inCatalog, schema, table, column);
-    if (reported != ReportedTypes.POSTGRESQL) {
-      return columns;
-    }
+
     Map<List<@Nullable Object>, @Nullable Object[]> byName = new HashMap<>();
     for (@Nullable Object[] row : columns.rows()) {
       byName.put(Arrays.asList(row[1], row[2], row[3]), row);
@@ -250,10 +235,6 @@ public final class TypeCatalog {
     return row != null && Boolean.TRUE.equals(row[7]);
   }
 
-  boolean arePostgres() {
-    return reported == ReportedTypes.POSTGRESQL;
-  }
-
   /**
    * The types of the fields of a composite type by their names, in order; none for another type.
    */
@@ -267,23 +248,20 @@ public final class TypeCatalog {
     return fields;
   }
 
-  /** {@code getTypeInfo}, likewise. */
+  /** {@code getTypeInfo}. */
   public MetadataTable typeInfo() throws SQLException {
-    MetadataTable standard = catalog.typeInfo();
-    if (reported != ReportedTypes.POSTGRESQL) {
-      return standard;
-    }
+
     List<@Nullable Object[]> rows = new ArrayList<>();
     for (long oid : new TreeSet<>(all().keySet())) {
       PgType type = type(oid, -1, false);
-      boolean number = type.standard().isSigned();
+      boolean number = type.isSigned() && !type.array();
       String quote = number ? null : "'";
       boolean decimal = type.jdbcType() == Types.NUMERIC;
       for (String name : new LinkedHashSet<>(List.of(type.name(), type.serialName()))) {
         rows.add(
             new @Nullable Object[] {
               name,
-              type.jdbcType(),
+              reported.jdbcType(type.jdbcType()),
               decimal ? 1000 : type.precision(),
               quote,
               quote,
@@ -303,6 +281,6 @@ public final class TypeCatalog {
             });
       }
     }
-    return new MetadataTable(standard.columns(), MetadataTable.sorted(rows, 1));
+    return new MetadataTable(SystemCatalog.TYPE_INFO, MetadataTable.sorted(rows, 1));
   }
 }

@@ -2,6 +2,7 @@ package io.phenixdb.jdbc.program;
 
 import io.phenixdb.jdbc.spi.Execution;
 import io.phenixdb.jdbc.spi.KeyRequest;
+import io.phenixdb.jdbc.url.Compatibility;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
@@ -30,7 +31,7 @@ public final class Script implements Program {
 
   /** The script in a text, or null if the text is exactly one statement. */
   public static @Nullable Script of(String sql, KeyRequest keys) {
-    if (sql.indexOf(';') < 0 && !sql.isEmpty() && Character.isLetter(sql.charAt(0))) {
+    if (sql.indexOf(';') < 0 && beginsWithWord(sql)) {
       return null;
     }
     SqlText text = new SqlText(sql);
@@ -47,12 +48,22 @@ public final class Script implements Program {
     return statements.size() == 1 ? null : new Script(text, statements, keys);
   }
 
+  /** Any other text may consist of comments alone. */
+  private static boolean beginsWithWord(String sql) {
+    int first = 0;
+    while (first < sql.length() && Character.isWhitespace(sql.charAt(first))) {
+      first++;
+    }
+    return first < sql.length() && Character.isLetter(sql.charAt(first));
+  }
+
   /**
    * Adds RETURNING with the wanted keys, by default all columns, to a statement that lacks it, as
-   * PostgreSQL's driver does.
+   * PostgreSQL's driver does. If only the identity or key columns are wanted, the database chooses
+   * them.
    */
-  public static String withReturning(String sql, KeyRequest keys) {
-    if (!keys.wanted()) {
+  public static String withReturning(String sql, KeyRequest keys, Compatibility compatibility) {
+    if (!keys.wanted() || (keys.columns().isEmpty() && !compatibility.returnsWholeRows())) {
       return sql;
     }
     SqlText text = new SqlText(sql);

@@ -5,6 +5,7 @@ import io.phenixdb.jdbc.spi.DatabaseMeta;
 import io.phenixdb.jdbc.spi.Execution;
 import io.phenixdb.jdbc.spi.ExecutionOptions;
 import io.phenixdb.jdbc.spi.KeyRequest;
+import io.phenixdb.jdbc.url.Compatibility;
 import io.phenixdb.jdbc.value.BufferedRows;
 import java.sql.BatchUpdateException;
 import java.sql.SQLException;
@@ -28,26 +29,23 @@ public final class Steps {
   private final DatabaseMeta database;
   private final Meta.StatementHandle statement;
   private final ExecutionOptions options;
-  private final boolean postgres;
+  private final Compatibility compatibility;
+
   private final long startNanos = System.nanoTime();
   private volatile Meta.StatementHandle running;
   private volatile boolean cancelled;
 
-  /**
-   * Steps on the handle of an unprepared statement.
-   *
-   * @param postgres whether the connection has {@code compatibility=postgresql}
-   */
+  /** Steps on the handle of an unprepared statement. */
   public Steps(
       DatabaseMeta database,
       Meta.StatementHandle statement,
       ExecutionOptions options,
-      boolean postgres) {
+      Compatibility compatibility) {
     this.database = database;
     this.statement = statement;
     this.running = statement;
     this.options = options;
-    this.postgres = postgres;
+    this.compatibility = compatibility;
   }
 
   /** Cancels the current statement and all later ones. */
@@ -87,7 +85,7 @@ public final class Steps {
             Math.max(0, leftMillis),
             options.fetchSize(),
             ExecutionOptions.Expected.ANY);
-    String text = postgres ? Script.withReturning(sql, keys) : sql;
+    String text = Script.withReturning(sql, keys, compatibility);
     if (values.isEmpty()) {
       return buffered(database.executeText(statement, text, keys, own));
     }

@@ -7,7 +7,6 @@ import io.phenixdb.jdbc.spi.ExecutionOptions;
 import io.phenixdb.jdbc.spi.KeyRequest;
 import io.phenixdb.jdbc.spi.Prepared;
 import io.phenixdb.jdbc.spi.RowProgress;
-import io.phenixdb.jdbc.url.Compatibility;
 import io.phenixdb.jdbc.url.ConnectionProperty;
 import io.phenixdb.jdbc.url.ConnectionUrl;
 import io.phenixdb.jdbc.value.ColumnType;
@@ -52,7 +51,7 @@ public final class RemoteMeta extends FrameMeta {
   private volatile int running;
   private volatile boolean closed;
   private volatile boolean lost;
-  private volatile boolean sizedIntegers;
+
   private final AtomicInteger nextStatement = new AtomicInteger(FIRST_TEXT_STATEMENT);
   private final Map<Integer, ResultColumns> preparedColumns = new ConcurrentHashMap<>();
   private final Map<Integer, Boolean> openOnServer = new ConcurrentHashMap<>();
@@ -194,7 +193,8 @@ public final class RemoteMeta extends FrameMeta {
             ConnectionProperty.PASSWORD.propertyName(),
             ConnectionProperty.DATABASE.propertyName(),
             ConnectionProperty.COMPATIBILITY.propertyName(),
-            Compatibility.SESSION_ZONE)) {
+            ConnectionProperty.CLIENT_ZONE,
+            ConnectionProperty.SESSION_ZONE)) {
       String value = info.get(name);
       if (value != null) {
         sent.put(name, value);
@@ -203,15 +203,13 @@ public final class RemoteMeta extends FrameMeta {
     connectionId = connection.id;
     WireOutput request = FrameProtocol.request(Operation.OPEN, connection.id);
     SettingsCodec.writeProperties(request, sent);
-    request.putByte(ValueKind.values().length).putByte(FrameProtocol.SIZED_INTEGERS);
+    request
+        .putByte(ValueKind.values().length)
+        .putByte(FrameProtocol.SIZED_INTEGERS | FrameProtocol.CURRENT_FORMAT);
     try {
-      WireInput response = call(request);
-      sizedIntegers = FrameProtocol.hasSizedIntegers(response);
-      if (Compatibility.of(info) == Compatibility.POSTGRESQL
-          && (response.remaining() == 0 || response.getByte() != FrameProtocol.POSTGRESQL)) {
+      if (FrameProtocol.readFlags(call(request)) == 0) {
         throw SqlErrors.of(
-            "0A000",
-            "this server is too old for compatibility=postgresql; upgrade it, or use its PostgreSQL port");
+            "08004", "the server is older than release 0.5.0; upgrade it before the driver");
       }
     } catch (SQLException e) {
       throw new IllegalStateException(e);
@@ -271,14 +269,7 @@ public final class RemoteMeta extends FrameMeta {
     WireOutput request = FrameProtocol.request(Operation.SETTINGS, connection.id);
     SettingsCodec.write(request, new ConnectionPropertiesImpl());
     WireInput response = call(request.putBoolean(true));
-    if (Boolean.FALSE.equals(SettingsCodec.read(response).isAutoCommit())) {
-      return false;
-    }
-    if (response.remaining() == 0) {
-      throw SqlErrors.of(
-          "0A000",
-          "this server is too old to run several statements in auto-commit mode; turn auto-commit off");
-    }
+    SettingsCodec.read(response);
     return response.getBoolean();
   }
 
@@ -339,7 +330,7 @@ public final class RemoteMeta extends FrameMeta {
     WireOutput request =
         FrameProtocol.request(Operation.EXECUTE, statement.connectionId).putInt(statement.id);
     FrameProtocol.write(request, options);
-    ParameterCodec.writeAll(request, values, sizedIntegers);
+    ParameterCodec.writeAll(request, values);
     return execution(statement, run(statement, request), options);
   }
 
@@ -443,7 +434,7 @@ public final class RemoteMeta extends FrameMeta {
             .putInt(statement.id)
             .putInt(values.size());
     for (List<? extends @Nullable Object> list : values) {
-      ParameterCodec.writeAll(request, list, sizedIntegers);
+      ParameterCodec.writeAll(request, list);
     }
     return counts(run(statement, request));
   }

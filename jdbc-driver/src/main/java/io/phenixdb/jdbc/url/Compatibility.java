@@ -5,13 +5,13 @@ import java.sql.SQLException;
 import java.util.Map;
 import java.util.Objects;
 
-/** The values of the property {@code compatibility}. */
+/**
+ * The values of the property {@code compatibility}. It chooses the few points on which PhenixDB's
+ * own presentation differs from that of PostgreSQL's driver. SQL means the same with either value.
+ */
 public enum Compatibility {
   NONE,
   POSTGRESQL;
-
-  /** The login property in which the driver sends the time zone for a PostgreSQL session. */
-  public static final String SESSION_ZONE = "sessionZone";
 
   /** The value among some properties; 08001 for an unknown one. */
   public static Compatibility of(Map<?, ?> properties) throws SQLException {
@@ -24,5 +24,31 @@ public enum Compatibility {
     }
     throw SqlErrors.of(
         "08001", "property compatibility is '" + text + "'; it may be none or postgresql");
+  }
+
+  /** Whether the default schema is shown as {@code public} instead of {@code main}. */
+  public boolean showsPublic() {
+    return this == POSTGRESQL;
+  }
+
+  /** Whether an error aborts its transaction instead of undoing only its statement. */
+  public boolean abortsOnError() {
+    return this == POSTGRESQL;
+  }
+
+  /**
+   * Whether {@code getObject} returns pgjdbc's classes, such as {@code PGobject}, and errors have
+   * pgjdbc's form.
+   */
+  public boolean usesPgjdbcClasses() {
+    return this == POSTGRESQL;
+  }
+
+  /**
+   * Whether {@code RETURN_GENERATED_KEYS} returns all columns, instead of the identity or key
+   * columns.
+   */
+  public boolean returnsWholeRows() {
+    return this == POSTGRESQL;
   }
 }

@@ -41,10 +41,7 @@ public enum ConnectionProperty {
       "the columns that the driver encrypts, such as ssn:deterministic,pay:additive"),
   DATABASE("database", "", "a database that CREATE DATABASE has made; the main one if empty"),
   SCHEMA("schema", "main", "the schema that unqualified names are looked up in first"),
-  CURRENT_SCHEMA(
-      "currentSchema",
-      "",
-      "with compatibility=postgresql, the schemas of the search path between commas"),
+  CURRENT_SCHEMA("currentSchema", "", "the schemas of the search path between commas"),
   SSL("ssl", "false", "whether the server is reached over TLS"),
   SSL_TRUST(
       "sslTrust",
@@ -67,23 +64,28 @@ public enum ConnectionProperty {
   CONNECT_TIMEOUT("connectTimeout", "10000", "longest wait for a connection in milliseconds"),
   SOCKET_TIMEOUT("socketTimeout", "0", "longest wait for an answer in milliseconds, 0 for none"),
   TIME_ZONE(
-      "timeZone", "", "zone in which java.sql's dates and times are shown; the JVM's if empty"),
+      "timeZone", "", "zone of the session and of java.sql's dates and times; the JVM's if empty"),
   PRODUCT_NAME(
-      "productName",
-      "PhenixDB",
-      "what metadata calls the database: PostgreSQL for programs that choose by this name"),
+      "productName", "PostgreSQL", "what metadata calls the database: PostgreSQL or PhenixDB"),
   COMPATIBILITY(
-      "compatibility", "none", "postgresql to behave as PostgreSQL and its JDBC driver do"),
+      "compatibility",
+      "none",
+      "postgresql for the schema public, transactions that an error aborts, and pgjdbc's classes"),
   DEFAULT_ISOLATION(
       "defaultIsolation",
       "",
       "the isolation level of a new connection: read_committed, repeatable_read or serializable"),
-  ALLOW_MULTI_QUERIES("allowMultiQueries", "false", "whether one text may hold several statements"),
+  ALLOW_MULTI_QUERIES("allowMultiQueries", "true", "whether one text may hold several statements"),
   PLAIN_TYPES(
       "plainTypes",
       "false",
-      "whether metadata names no column type that some programs do not know, such as TIMESTAMP"
-          + " WITH TIME ZONE");
+      "whether metadata names no column type that some programs do not know, such as arrays");
+
+  /** The login property in which the driver sends the time zone of its session. */
+  public static final String SESSION_ZONE = "sessionZone";
+
+  /** Is sent instead for a zone that yields to one of the database or the role. */
+  public static final String CLIENT_ZONE = "clientZone";
 
   private final String propertyName;
   private final String defaultValue;

@@ -102,10 +102,8 @@ public sealed interface ConnectionUrl {
     }
     boolean postgres = hasPrefix(url, POSTGRES_PREFIX);
     String rest = url.substring((postgres ? POSTGRES_PREFIX : PREFIX).length());
-    if (postgres) {
-      rest +=
-          (!rest.startsWith("//") ? ";" : rest.contains("?") ? "&" : "?")
-              + "compatibility=postgresql";
+    if (postgres && !namesCompatibility(rest)) {
+      rest = with(rest, "compatibility=postgresql");
     }
     return Optional.of(rest.startsWith("//") ? servers(url, rest) : embedded(url, rest));
   }
@@ -115,9 +113,26 @@ public sealed interface ConnectionUrl {
     return hasPrefix(url, PREFIX) || hasPrefix(url, POSTGRES_PREFIX);
   }
 
-  /** One of our URLs with {@link #POSTGRES_PREFIX}. */
-  static String asPostgres(String url) {
-    return hasPrefix(url, PREFIX) ? POSTGRES_PREFIX + url.substring(PREFIX.length()) : url;
+  /**
+   * One of our URLs with {@link #POSTGRES_PREFIX}. It still opens a connection with the given
+   * compatibility.
+   */
+  static String asPostgres(String url, Compatibility compatibility) {
+    if (!hasPrefix(url, PREFIX)) {
+      return url;
+    }
+    String rest = url.substring(PREFIX.length());
+    boolean implied = compatibility == Compatibility.POSTGRESQL || namesCompatibility(rest);
+    return POSTGRES_PREFIX + (implied ? rest : with(rest, "compatibility=none"));
+  }
+
+  private static boolean namesCompatibility(String rest) {
+    return rest.matches("(?is).*[;?&]\\s*compatibility\\s*=.*");
+  }
+
+  /** The part of a URL after its prefix, with one more property. */
+  private static String with(String rest, String property) {
+    return rest + (!rest.startsWith("//") ? ";" : rest.contains("?") ? "&" : "?") + property;
   }
 
   private static boolean hasPrefix(String url, String prefix) {

@@ -4,7 +4,7 @@ import java.sql.Array;
 import java.sql.SQLException;
 import org.jspecify.annotations.Nullable;
 
-/** ARRAY; its text is the SQL constructor's, {@code [1, 2, NULL]}. */
+/** ARRAY; its text is PostgreSQL's, {@code {1,2,NULL}}. */
 final class ArrayAccessor extends ColumnAccessor {
   ArrayAccessor(ColumnType type, ColumnSource source, @Nullable RowCursor cursor) {
     super(type, source, cursor);
@@ -21,17 +21,16 @@ final class ArrayAccessor extends ColumnAccessor {
     ColumnType elementType = type.elementType();
     ColumnAccessor accessor = of(elementType, elements.source(), null);
     @Nullable Object[] values = new @Nullable Object[elements.length()];
-    // The classes of java.sql lose microseconds and the hour that daylight saving skips.
-    @Nullable String[] texts =
-        accessor instanceof TemporalAccessor ? new @Nullable String[values.length] : null;
+
+    @Nullable String[] texts = keepsTexts(elementType) ? new @Nullable String[values.length] : null;
     for (int i = 0; i < values.length; i++) {
       elements.rows().row = elements.first() + i;
-      values[i] = accessor.getObject();
+      values[i] = accessor.getElement();
       if (texts != null) {
         texts[i] = accessor.getString();
       }
     }
-    return attached(new MemoryArray(elementType, values, texts, null));
+    return attached(new MemoryArray(elementType, values, texts));
   }
 
   @Override
@@ -53,30 +52,33 @@ final class ArrayAccessor extends ColumnAccessor {
     return type.elementType();
   }
 
-  @Override
-  String readText() throws SQLException {
+  /**
+   * Whether the objects of some elements do not give their texts. The classes of java.sql, for
+   * example, lose microseconds and the hour that daylight saving skips.
+   */
+  private static boolean keepsTexts(ColumnType element) {
+    return switch (element.kind()) {
+      case DATE, TIME, TIMESTAMP, TIMESTAMP_TZ, INTERVAL_MONTH, INTERVAL_MICROS, INTERVAL, VECTOR ->
+          true;
+      case VARCHAR -> element.style().pgjdbcClasses();
+      default -> false;
+    };
+  }
+
+  /** The elements in a Java array of a class that {@code getObject} can give for each. */
+  Object readElements(Class<?> wanted) throws SQLException {
     ColumnSource.Elements elements = source.elements();
     ColumnAccessor accessor = of(elementType(), elements.source(), null);
-    boolean quoted =
-        switch (elementType().kind()) {
-          case CHAR, VARCHAR, JSON -> true;
-          default -> false;
-        };
-    StringBuilder text = new StringBuilder("[");
-    for (int i = 0; i < elements.length(); i++) {
+    Object[] values = (Object[]) java.lang.reflect.Array.newInstance(wanted, elements.length());
+    for (int i = 0; i < values.length; i++) {
       elements.rows().row = elements.first() + i;
-      String element = accessor.getString();
-      if (i > 0) {
-        text.append(", ");
-      }
-      if (element == null) {
-        text.append("NULL");
-      } else if (quoted) {
-        text.append('\'').append(element.replace("'", "''")).append('\'');
-      } else {
-        text.append(element);
-      }
+      values[i] = accessor.getObject(wanted);
     }
-    return text.append(']').toString();
+    return values;
+  }
+
+  @Override
+  String readText() throws SQLException {
+    return readArray().toString();
   }
 }

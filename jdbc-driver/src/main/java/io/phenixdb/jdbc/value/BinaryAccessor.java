@@ -7,7 +7,7 @@ import java.util.HexFormat;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
-/** VARBINARY; its text is hexadecimal, two lower-case digits a byte. */
+/** VARBINARY; its text is {@code \x} and two lower-case digits a byte. */
 final class BinaryAccessor extends ColumnAccessor {
   BinaryAccessor(ColumnType type, ColumnSource source, @Nullable RowCursor cursor) {
     super(type, source, cursor);
@@ -20,7 +20,7 @@ final class BinaryAccessor extends ColumnAccessor {
 
   @Override
   String readText() {
-    return HexFormat.of().formatHex(source.bytes());
+    return "\\x" + HexFormat.of().formatHex(source.bytes());
   }
 
   @Override

@@ -16,7 +16,7 @@ final class BooleanAccessor extends ColumnAccessor {
 
   @Override
   String readText() {
-    return source.longValue() != 0 ? "true" : "false";
+    return source.longValue() != 0 ? "t" : "f";
   }
 
   @Override

@@ -73,8 +73,8 @@ public final class BufferedRows extends ScrollableRows {
           source.longValue();
       case DECIMAL -> DecimalAccessor.isShort(type) ? source.longValue() : source.bytes();
       case REAL, DOUBLE -> source.doubleValue();
-      case CHAR, VARCHAR, JSON, NUMERIC -> source.text();
-      case VARBINARY, UUID, INTERVAL -> source.bytes();
+      case CHAR, VARCHAR, JSON -> source.text();
+      case VARBINARY, UUID, NUMERIC, INTERVAL -> source.bytes();
       case VECTOR -> source.vector();
       case ARRAY -> elements(type.elementType(), source.elements());
     };

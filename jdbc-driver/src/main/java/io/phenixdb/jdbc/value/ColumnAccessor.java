@@ -22,6 +22,7 @@ import java.sql.SQLXML;
 import java.sql.Struct;
 import java.sql.Time;
 import java.sql.Timestamp;
+import java.sql.Types;
 import java.time.LocalDate;
 import java.time.LocalDateTime;
 import java.time.LocalTime;
@@ -54,22 +55,20 @@ abstract class ColumnAccessor implements Cursor.Accessor {
 
   /** The accessor that fits a type; without a cursor it reads the elements of an array. */
   static ColumnAccessor of(ColumnType type, ColumnSource source, @Nullable RowCursor cursor) {
-    PgType postgres = type.postgres();
-    if (postgres != null
-        && (type.kind() == ValueKind.VARCHAR || type.kind() == ValueKind.VARBINARY)) {
-      return new PostgresAccessor(type, postgres, source, cursor);
-    }
     return switch (type.kind()) {
       case NULL, TINYINT, SMALLINT, INTEGER, BIGINT -> new IntegerAccessor(type, source, cursor);
       case BOOLEAN -> new BooleanAccessor(type, source, cursor);
       case REAL, DOUBLE -> new DoubleAccessor(type, source, cursor);
       case DECIMAL -> new DecimalAccessor(type, source, cursor);
-      case CHAR, VARCHAR, JSON -> new TextAccessor(type, source, cursor);
+      case CHAR, VARCHAR, JSON ->
+          type.jdbcType() == Types.VARCHAR || type.jdbcType() == Types.CHAR
+              ? new TextAccessor(type, source, cursor)
+              : new PostgresAccessor(type, source, cursor);
       case VARBINARY -> new BinaryAccessor(type, source, cursor);
       case DATE, TIME, TIMESTAMP, TIMESTAMP_TZ -> new TemporalAccessor(type, source, cursor);
-      case INTERVAL_MONTH, INTERVAL_MICROS -> new IntervalAccessor(type, source, cursor);
+      case INTERVAL_MONTH, INTERVAL_MICROS, INTERVAL -> new IntervalAccessor(type, source, cursor);
       case NUMERIC -> new NumericAccessor(type, source, cursor);
-      case INTERVAL -> new MixedIntervalAccessor(type, source, cursor);
+
       case UUID -> new UuidAccessor(type, source, cursor);
       case ARRAY -> new ArrayAccessor(type, source, cursor);
       case VECTOR -> new VectorAccessor(type, source, cursor);
@@ -96,9 +95,25 @@ abstract class ColumnAccessor implements Cursor.Accessor {
   }
 
   /** The value as {@code getObject} returns it. */
+  final Object readPresented() throws SQLException {
+    return type.style().pgjdbcClasses() ? readAsPgjdbc() : readObject();
+  }
+
+  /** The value in the class that PostgreSQL's driver has for it. */
+  Object readAsPgjdbc() throws SQLException {
+    return readObject();
+  }
+
+  /** The value as a {@code PGobject}, or as what PostgreSQL's driver has in its place. */
+  final Object readPgObject() throws SQLException {
+    return PostgresObjects.create(
+        PostgresObjects.classOf(type.typeName()), type.typeName(), readText());
+  }
+
+  /** The value in the class that {@link ValueKind#javaClass} names. */
   abstract Object readObject() throws SQLException;
 
-  /** The value as text. */
+  /** PostgreSQL's text of the value. */
   abstract String readText() throws SQLException;
 
   long readLong() throws SQLException {
@@ -117,8 +132,9 @@ abstract class ColumnAccessor implements Cursor.Accessor {
     throw no("a boolean");
   }
 
+  /** As in PostgreSQL's driver, a value that is not binary gives the bytes of its text. */
   byte[] readBytes() throws SQLException {
-    throw no("bytes");
+    return readText().getBytes(StandardCharsets.UTF_8);
   }
 
   LocalDate readDate() throws SQLException {
@@ -241,7 +257,7 @@ abstract class ColumnAccessor implements Cursor.Accessor {
 
   @Override
   public final @Nullable Object getObject() throws SQLException {
-    return isNull() ? null : readObject();
+    return isNull() ? null : readPresented();
   }
 
   @Override
@@ -281,6 +297,18 @@ abstract class ColumnAccessor implements Cursor.Accessor {
     return isInstant();
   }
 
+  /** The value as an element of an array, for which PostgreSQL's driver has some other classes. */
+  final @Nullable Object getElement() throws SQLException {
+    if (!type.style().pgjdbcClasses()) {
+      return getObject();
+    }
+    return switch (type.typeName()) {
+      case "int2", "json", "jsonb" -> getObject(type.elementClass());
+      case "hstore" -> getObject(PostgresObjects.OBJECT);
+      default -> getObject();
+    };
+  }
+
   /** Lets an array of this column open result sets. */
   final MemoryArray attached(MemoryArray array) {
     return cursor == null ? array : array.openingWith(cursor.arrayResults());
@@ -297,9 +325,10 @@ abstract class ColumnAccessor implements Cursor.Accessor {
 
   @Override
   public final @Nullable Timestamp getTimestamp(@Nullable Calendar calendar) throws SQLException {
-    if (isNull()) {
-      return null;
-    }
+    return isNull() ? null : readTimestamp(calendar);
+  }
+
+  Timestamp readTimestamp(@Nullable Calendar calendar) throws SQLException {
     return hasOffset()
         ? SqlTimes.toTimestamp(readOffsetDateTime(), calendar)
         : SqlTimes.toTimestamp(readTimestampFields(), calendar);

@@ -1,53 +1,70 @@
 package io.phenixdb.jdbc.value;
 
+import java.sql.Types;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The SQL type of a column or parameter as the driver knows it.
+ * The SQL type of a column or parameter as the driver knows it. The first four components give the
+ * layout of its values.
  *
  * @param precision digits, length, fractional digits or dimension, as the kind has it; -1 for none
  * @param scale fractional digits of a DECIMAL
  * @param component element type of an ARRAY, else null
- * @param postgres how the type is described with {@code compatibility=postgresql}, else null
+ * @param postgres how metadata describes the type
  */
 public record ColumnType(
     ValueKind kind,
     int precision,
     int scale,
     @Nullable ColumnType component,
-    @Nullable PgType postgres) {
+    PgType postgres,
+    ValueStyle style) {
   public ColumnType {
     if ((kind == ValueKind.ARRAY) != (component != null)) {
       throw new IllegalArgumentException(kind + " with component " + component);
     }
   }
 
+  /** A layout, described as the built-in type that has it. */
   public ColumnType(ValueKind kind, int precision, int scale, @Nullable ColumnType component) {
-    this(kind, precision, scale, component, null);
-  }
-
-  /** The same layout of values, described as a type of PostgreSQL. */
-  public ColumnType as(PgType described) {
-    return new ColumnType(kind, precision, scale, component, described);
-  }
-
-  /** The constant of {@code java.sql.Types}. */
-  public int jdbcType() {
-    return postgres == null ? kind.jdbcType() : postgres.jdbcType();
-  }
-
-  String className() {
-    return postgres == null ? kind.javaClass().getName() : postgres.className();
-  }
-
-  /** Whether the values are numbers with a sign. */
-  public boolean isSigned() {
-    return postgres == null ? kind.isSigned() : postgres.isSigned();
+    this(
+        kind,
+        precision,
+        scale,
+        component,
+        component == null ? PgType.of(kind, precision, scale) : component.postgres.arrayType(),
+        ValueStyle.PLAIN);
   }
 
   /** A type without parameters. */
   public static ColumnType of(ValueKind kind) {
     return new ColumnType(kind, -1, 0, null);
+  }
+
+  /** This layout with another description, which also applies to the elements of an array. */
+  public ColumnType as(PgType described, ValueStyle shown) {
+    ColumnType element =
+        component == null
+            ? null
+            : component.as(
+                component.kind == ValueKind.ARRAY ? described : described.elementType(), shown);
+    return new ColumnType(kind, precision, scale, element, described, shown);
+  }
+
+  /** The constant of {@code java.sql.Types}. */
+  public int jdbcType() {
+    // PostgreSQL calls a vector of bits a bit string.
+    return kind == ValueKind.VECTOR && !style.pgjdbcClasses() ? Types.OTHER : postgres.jdbcType();
+  }
+
+  /** What {@code getColumnClassName} gives. */
+  String className() {
+    return style.pgjdbcClasses() ? postgres.className() : kind.javaClass().getName();
+  }
+
+  /** The class of the values in an array of this type. */
+  Class<?> elementClass() {
+    return style.pgjdbcClasses() ? postgres.elementClass() : kind.javaClass();
   }
 
   /** The element type of an array. */
@@ -61,79 +78,6 @@ public record ColumnType(
 
   /** The name that {@code getColumnTypeName} gives. */
   public String typeName() {
-    if (postgres != null) {
-      return postgres.name();
-    }
-    return component == null ? kind.typeName() : component.typeName() + " ARRAY";
-  }
-
-  /**
-   * What {@code getPrecision} gives: digits, bits of REAL and DOUBLE, characters or components; the
-   * largest integer when unbounded.
-   */
-  public int jdbcPrecision() {
-    if (postgres != null) {
-      return postgres.precision();
-    }
-    return switch (kind) {
-      case NULL, ARRAY -> 0;
-      case BOOLEAN -> 1;
-      case TINYINT -> 3;
-      case SMALLINT -> 5;
-      case INTEGER -> 10;
-      case BIGINT -> 19;
-      case REAL -> 24;
-      case DOUBLE -> 53;
-      case DATE -> 10;
-      case TIME -> 8 + fraction();
-      case TIMESTAMP -> 19 + fraction();
-      case TIMESTAMP_TZ -> 25 + fraction();
-      case UUID -> 36;
-      case INTERVAL_MONTH -> 12;
-      case INTERVAL_MICROS, INTERVAL -> 26;
-      case DECIMAL, NUMERIC, VECTOR -> Math.max(0, precision);
-      case CHAR, VARCHAR, VARBINARY, JSON -> precision < 0 ? Integer.MAX_VALUE : precision;
-    };
-  }
-
-  /** What {@code getScale} gives: fractional digits of numbers and of seconds. */
-  public int jdbcScale() {
-    if (postgres != null) {
-      return postgres.scale();
-    }
-    return switch (kind) {
-      case DECIMAL, NUMERIC -> scale;
-      case TIME, TIMESTAMP, TIMESTAMP_TZ -> Math.max(0, precision);
-      default -> 0;
-    };
-  }
-
-  /** Characters that a value takes when it is shown. */
-  public int displaySize() {
-    if (postgres != null) {
-      return postgres.displaySize();
-    }
-    return switch (kind) {
-      case NULL -> 4;
-      case BOOLEAN -> 5;
-      case TINYINT -> 4;
-      case SMALLINT -> 6;
-      case INTEGER -> 11;
-      case BIGINT -> 20;
-      case REAL -> 15;
-      case DOUBLE -> 25;
-      case DECIMAL, NUMERIC -> precision + (scale > 0 ? 3 : 1);
-      case DATE -> 13;
-      case TIME, TIMESTAMP, TIMESTAMP_TZ, UUID -> jdbcPrecision();
-      case VARBINARY -> precision < 0 || precision > 1 << 29 ? Integer.MAX_VALUE : precision * 2;
-      case CHAR, VARCHAR, JSON -> precision < 0 ? Integer.MAX_VALUE : precision;
-      case INTERVAL_MONTH, INTERVAL_MICROS, INTERVAL -> 40;
-      case ARRAY -> Integer.MAX_VALUE;
-      case VECTOR -> Math.min(Integer.MAX_VALUE / 16, Math.max(1, precision)) * 16;
-    };
-  }
-
-  private int fraction() {
-    return precision > 0 ? precision + 1 : 0;
+    return postgres.name();
   }
 }

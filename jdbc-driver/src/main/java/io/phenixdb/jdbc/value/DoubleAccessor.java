@@ -25,7 +25,7 @@ final class DoubleAccessor extends ColumnAccessor {
   @Override
   String readText() {
     double value = source.doubleValue();
-    return single ? Float.toString((float) value) : Double.toString(value);
+    return single ? FloatText.of((float) value) : FloatText.of(value);
   }
 
   @Override
@@ -37,9 +37,12 @@ final class DoubleAccessor extends ColumnAccessor {
     return (long) value;
   }
 
+  /** PostgreSQL's driver reads the digits of a REAL, instead of widening it. */
   @Override
   double readDouble() {
-    return source.doubleValue();
+    return single && type.style().pgjdbcClasses()
+        ? Double.parseDouble(readText())
+        : source.doubleValue();
   }
 
   @Override
@@ -48,7 +51,7 @@ final class DoubleAccessor extends ColumnAccessor {
     if (!Double.isFinite(value)) {
       throw SqlErrors.of("22003", "value " + value + " is no decimal number");
     }
-    return single ? new BigDecimal(Float.toString((float) value)) : BigDecimal.valueOf(value);
+    return new BigDecimal(readText());
   }
 
   @Override

@@ -1,32 +1,23 @@
 package io.phenixdb.jdbc.value;
 
-import java.math.BigDecimal;
 import java.sql.Array;
 import java.sql.SQLException;
-import java.util.HexFormat;
 import java.util.List;
 import java.util.Objects;
+import java.util.function.IntFunction;
 import org.jspecify.annotations.Nullable;
 
 /** The rows of {@code Array.getResultSet}: an index and a value. Confined to a thread. */
 final class ElementCursor extends ScrollableRows {
   private final @Nullable Object[] values;
-  private final @Nullable String @Nullable [] texts;
+  private final IntFunction<@Nullable String> texts;
   private int first;
   private int size;
 
-  ElementCursor(ColumnType type, @Nullable Object[] values, @Nullable String @Nullable [] texts) {
-    super(List.of(ColumnType.of(ValueKind.INTEGER), valueType(type, values)));
+  ElementCursor(ColumnType type, @Nullable Object[] values, IntFunction<@Nullable String> texts) {
+    super(List.of(ColumnType.of(ValueKind.INTEGER), type));
     this.values = values;
     this.texts = texts;
-  }
-
-  /** In PostgreSQL, an array of arrays has the element type of the innermost one. */
-  private static ColumnType valueType(ColumnType type, @Nullable Object[] values) {
-    PgType postgres = type.postgres();
-    return postgres != null && values.length > 0 && values[0] instanceof Array
-        ? type.as(postgres.arrayType())
-        : type;
   }
 
   /** Chooses the elements; {@code from} counts from 0. */
@@ -52,33 +43,28 @@ final class ElementCursor extends ScrollableRows {
     return first + position().row;
   }
 
-  private @Nullable String text() {
-    if (texts != null) {
-      return texts[index()];
-    }
-    Object value = values[index()];
-    if (value instanceof byte[] bytes) {
-      return HexFormat.of().formatHex(bytes);
-    }
-    if (value instanceof BigDecimal number) {
-      return number.toPlainString();
-    }
-    return value instanceof float[] vector
-        ? VectorText.format(vector)
-        : value == null ? null : value.toString();
-  }
-
   @Override
   protected ColumnSource source(int column) {
-    return new TextSource(() -> column == 0 ? Integer.toString(index() + 1) : text());
+    return new TextSource(() -> column == 0 ? Integer.toString(index() + 1) : texts.apply(index()));
   }
 
   @Override
   ColumnAccessor accessor(int column) {
-    if (column == 0 || (texts != null && types().get(1).postgres() != null)) {
+    if (column == 0) {
       return super.accessor(column);
     }
-    return new TextAccessor(types().get(1), source(1), this) {
+    return new PostgresAccessor(types().get(1), source(1), this) {
+      @Override
+      Object readAsPgjdbc() throws SQLException {
+        // An element of an array may have another class than a value of its type.
+        Object element = readObject();
+        return element instanceof String
+                || element instanceof Short
+                || type.typeName().equals("hstore")
+            ? super.readAsPgjdbc()
+            : element;
+      }
+
       @Override
       Object readObject() {
         return Objects.requireNonNull(values[index()]);

@@ -1,8 +1,6 @@
 package io.phenixdb.jdbc.value;
 
 import java.math.BigDecimal;
-import java.nio.charset.StandardCharsets;
-import java.sql.SQLException;
 import org.jspecify.annotations.Nullable;
 
 /** TINYINT to BIGINT. */
@@ -44,17 +42,7 @@ final class IntegerAccessor extends ColumnAccessor {
   }
 
   @Override
-  boolean readBoolean() throws SQLException {
-    if (type.postgres() != null && source.longValue() != 0 && source.longValue() != 1) {
-      throw PostgresAccessor.notBoolean(readText());
-    }
+  boolean readBoolean() {
     return source.longValue() != 0;
-  }
-
-  @Override
-  byte[] readBytes() throws SQLException {
-    return type.postgres() == null
-        ? super.readBytes()
-        : readText().getBytes(StandardCharsets.US_ASCII);
   }
 }

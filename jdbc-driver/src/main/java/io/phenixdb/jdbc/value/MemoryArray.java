@@ -4,8 +4,11 @@ import io.phenixdb.jdbc.error.SqlErrors;
 import java.sql.Array;
 import java.sql.ResultSet;
 import java.sql.SQLException;
+import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /** An array value held by the client: what {@code getArray} and {@code createArrayOf} give. */
@@ -14,7 +17,7 @@ public final class MemoryArray implements Array {
   private @Nullable Object @Nullable [] values;
 
   private final @Nullable String @Nullable [] texts;
-  private final @Nullable String literal;
+
   private @Nullable Results results;
 
   /** Opens a result set of a connection. */
@@ -24,24 +27,19 @@ public final class MemoryArray implements Array {
 
   /** An array that keeps {@code values}. */
   public MemoryArray(ColumnType elementType, @Nullable Object[] values) {
-    this(elementType, values, null, null);
+    this(elementType, values, null);
   }
 
   /**
    * An array from the database.
    *
-   * @param texts the texts of the elements, or null if {@code toString} gives them
-   * @param literal PostgreSQL's text of the whole array, or null
+   * @param texts the texts of the elements, or null if their objects give them
    */
   MemoryArray(
-      ColumnType elementType,
-      @Nullable Object[] values,
-      @Nullable String @Nullable [] texts,
-      @Nullable String literal) {
+      ColumnType elementType, @Nullable Object[] values, @Nullable String @Nullable [] texts) {
     this.elementType = elementType;
     this.values = values;
     this.texts = texts;
-    this.literal = literal;
   }
 
   /** Sets how this array and those in it open their result sets. */
@@ -57,21 +55,22 @@ public final class MemoryArray implements Array {
     return this;
   }
 
-  /**
-   * The array as a parameter of its PostgreSQL type; null if it has none or its elements have to be
-   * converted.
-   */
-  @Nullable TypedText asText() throws SQLException {
+  /** The array as a parameter of its type; null if its elements have to be converted. */
+  public @Nullable TypedText asText() throws SQLException {
     boolean simple =
-        elementType.postgres() != null
-            && Arrays.stream(values())
-                .allMatch(
-                    value -> value == null || value instanceof String || value instanceof Number);
-    String text =
-        literal == null && simple
-            ? PostgresLiterals.array(values(), elementType.typeName())
-            : literal;
-    return text == null ? null : new TypedText("_" + elementType.typeName(), text);
+        Arrays.stream(values())
+            .allMatch(value -> value == null || value instanceof String || value instanceof Number);
+    return simple || texts != null || elementType.postgres().array()
+        ? new TypedText(elementType.postgres().arrayType().name(), toString())
+        : null;
+  }
+
+  /** PostgreSQL's text of an element, from 0. */
+  @Nullable String text(int index) {
+    if (texts != null) {
+      return texts[index];
+    }
+    return values == null ? null : PostgresLiterals.text(values[index]);
   }
 
   private @Nullable Object[] values() throws SQLException {
@@ -84,12 +83,12 @@ public final class MemoryArray implements Array {
 
   @Override
   public String getBaseTypeName() {
-    return elementType.typeName();
+    return elementType.postgres().element();
   }
 
   @Override
   public int getBaseType() {
-    return elementType.jdbcType();
+    return elementType.postgres().elementType().jdbcType();
   }
 
   /** The elements: an array of the element type's Java class, {@code Long[]} for BIGINT. */
@@ -100,17 +99,21 @@ public final class MemoryArray implements Array {
   }
 
   private Object typed(@Nullable Object[] present, int from, int count) throws SQLException {
-    if (literal != null && count > 0 && present[from] instanceof MemoryArray first) {
-      Object[] rows =
-          (Object[]) java.lang.reflect.Array.newInstance(first.getArray().getClass(), count);
+    if (count > 0
+        && Arrays.stream(present, from, from + count).allMatch(MemoryArray.class::isInstance)
+        && present[from] instanceof MemoryArray first) {
+      Object[] rows = new Object[count];
       for (int i = 0; i < count; i++) {
-        rows[i] = present[from + i] instanceof MemoryArray row ? row.getArray() : null;
+        rows[i] = ((MemoryArray) Objects.requireNonNull(present[from + i])).getArray();
       }
-      return rows;
+      return narrowed(rows, 0, count, first.getArray().getClass());
     }
-    PgType postgres = elementType.postgres();
-    Class<?> elementClass =
-        postgres == null ? elementType.kind().javaClass() : postgres.elementClass();
+    return narrowed(present, from, count, elementType.elementClass());
+  }
+
+  /** Some values in an array of a class if all have that class, and else in an array of objects. */
+  private static Object narrowed(
+      @Nullable Object[] present, int from, int count, Class<?> elementClass) {
     for (int i = from; i < from + count; i++) {
       if (present[i] != null && !elementClass.isInstance(present[i])) {
         return Arrays.copyOfRange(present, from, from + count);
@@ -160,7 +163,7 @@ public final class MemoryArray implements Array {
 
   @Override
   public ResultSet getResultSet(long index, int count) throws SQLException {
-    ElementCursor rows = new ElementCursor(elementType, valuesWith(index, count), texts);
+    ElementCursor rows = new ElementCursor(elementType, valuesWith(index, count), this::text);
     if (results == null) {
       throw SqlErrors.unsupported("a result set of an array without a connection");
     }
@@ -181,6 +184,10 @@ public final class MemoryArray implements Array {
 
   @Override
   public String toString() {
-    return literal != null ? literal : Arrays.deepToString(values);
+    List<@Nullable String> elements = new ArrayList<>();
+    for (int i = 0; values != null && i < values.length; i++) {
+      elements.add(text(i));
+    }
+    return PostgresLiterals.array(elements, elementType.postgres());
   }
 }

@@ -3,30 +3,37 @@ package io.phenixdb.jdbc.value;
 import io.phenixdb.jdbc.error.SqlErrors;
 import java.math.BigDecimal;
 import java.math.BigInteger;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
 import java.sql.SQLException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * NUMERIC, which arrives as text. NaN and the infinities are Doubles, as in PostgreSQL's driver.
+ * NUMERIC, in either form of {@link ValueKind#NUMERIC}. NaN and the infinities are Doubles, as in
+ * PostgreSQL's driver.
  */
 final class NumericAccessor extends ColumnAccessor {
   NumericAccessor(ColumnType type, ColumnSource source, @Nullable RowCursor cursor) {
     super(type, source, cursor);
   }
 
-  private static boolean isFinite(String text) {
-    return Character.isDigit(text.charAt(text.length() - 1));
-  }
-
   @Override
-  Object readObject() {
-    String text = source.text();
-    return isFinite(text) ? new BigDecimal(text) : (Object) Double.valueOf(text);
+  Number readObject() {
+    byte[] value = source.bytes();
+    if (value[0] == 0) {
+      ByteBuffer fields = ByteBuffer.wrap(value);
+      return BigDecimal.valueOf(fields.getLong(1 + Integer.BYTES), fields.getInt(1));
+    }
+    String text = new String(value, StandardCharsets.US_ASCII);
+    return Character.isDigit(value[value.length - 1])
+        ? new BigDecimal(text)
+        : (Number) Double.valueOf(text);
   }
 
   @Override
   String readText() {
-    return source.text();
+    Number number = readObject();
+    return number instanceof BigDecimal finite ? finite.toPlainString() : number.toString();
   }
 
   @Override
@@ -40,16 +47,16 @@ final class NumericAccessor extends ColumnAccessor {
 
   @Override
   double readDouble() {
-    return Double.parseDouble(source.text());
+    return readObject().doubleValue();
   }
 
   @Override
   BigDecimal readDecimal() throws SQLException {
-    String text = source.text();
-    if (!isFinite(text)) {
-      throw SqlErrors.of("22003", "value " + text + " is no finite number; read it as a double");
+    Number number = readObject();
+    if (number instanceof BigDecimal finite) {
+      return finite;
     }
-    return new BigDecimal(text);
+    throw SqlErrors.of("22003", "value " + number + " is no finite number; read it as a double");
   }
 
   @Override

@@ -9,7 +9,6 @@ import java.sql.Timestamp;
 import java.sql.Types;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Objects;
 import java.util.UUID;
 
 /**
@@ -35,12 +34,37 @@ public record PgType(String element, char category, int modifier, boolean array)
           Map.entry("decimal", "numeric"),
           Map.entry("boolean", "bool"),
           Map.entry("character varying", "varchar"),
-          Map.entry("timestamp with time zone", "timestamptz"));
+          Map.entry("timestamp with time zone", "timestamptz"),
+          Map.entry("timestamp_tz", "timestamptz"),
+          Map.entry("tinyint", "int2"),
+          Map.entry("long", "int8"),
+          Map.entry("double", "float8"),
+          Map.entry("string", "text"),
+          Map.entry("varbinary", "bytea"),
+          Map.entry("blob", "bytea"),
+          Map.entry("interval year to month", "interval"),
+          Map.entry("interval day to second", "interval"));
 
   /** The type of a name that a program gives. */
   public static PgType named(String name) {
-    String folded = name.toLowerCase(Locale.ROOT);
+    String folded = name.strip().toLowerCase(Locale.ROOT);
     return new PgType(ALIASES.getOrDefault(folded, folded), 'b', -1, false);
+  }
+
+  /** The built-in type whose values have a layout other than ARRAY. */
+  static PgType of(ValueKind kind, int precision, int scale) {
+    return switch (kind) {
+      case NULL -> named("text");
+      case CHAR, VARCHAR ->
+          precision < 0
+              ? named("text")
+              : new PgType(
+                  kind == ValueKind.CHAR ? "bpchar" : "varchar", 'b', precision + HEADER, false);
+      case DECIMAL ->
+          new PgType(
+              "numeric", 'b', precision < 0 ? -1 : (precision << 16 | scale) + HEADER, false);
+      default -> named(kind.typeName());
+    };
   }
 
   public String name() {
@@ -132,11 +156,12 @@ public record PgType(String element, char category, int modifier, boolean array)
     return (javaClass() == Object.class ? PostgresObjects.classOf(element) : javaClass()).getName();
   }
 
-  boolean isSigned() {
+  /** Whether the values, or the elements of an array, are numbers with a sign. */
+  public boolean isSigned() {
     return !element.equals("oid") && Number.class.isAssignableFrom(elementType().javaClass());
   }
 
-  /** Digits or characters; the largest integer if there is no limit. */
+  /** Digits, characters or the dimension of a vector; the largest integer if there is no limit. */
   public int precision() {
     return switch (element) {
       case "int2" -> 5;
@@ -145,6 +170,7 @@ public record PgType(String element, char category, int modifier, boolean array)
       case "float4" -> 8;
       case "float8" -> 17;
       case "numeric" -> modifier < 0 ? 0 : (modifier - HEADER) >> 16;
+      case "vector", "halfvec" -> Math.max(0, modifier);
       default -> displaySize();
     };
   }
@@ -184,20 +210,5 @@ public record PgType(String element, char category, int modifier, boolean array)
 
   private int fractionSize() {
     return scale() == 0 ? 0 : Math.max(2, scale()) + 1;
-  }
-
-  /**
-   * The type as connections without PostgreSQL compatibility describe it. Unknown types are text.
-   */
-  public ColumnType standard() {
-    ValueKind kind =
-        Objects.requireNonNullElse(
-            category == 'b' ? ElementTypes.kind(element) : null, ValueKind.VARCHAR);
-    ColumnType scalar =
-        switch (kind) {
-          case TIME, TIMESTAMP, TIMESTAMP_TZ -> new ColumnType(kind, scale(), 0, null);
-          default -> new ColumnType(kind, modifier < 0 ? -1 : precision(), scale(), null);
-        };
-    return array ? new ColumnType(ValueKind.ARRAY, -1, 0, scalar) : scalar;
   }
 }

@@ -1,6 +1,5 @@
 package io.phenixdb.jdbc.value;
 
-import io.phenixdb.jdbc.error.SqlErrors;
 import java.math.BigDecimal;
 import java.sql.Array;
 import java.sql.SQLException;
@@ -17,22 +16,22 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads PostgreSQL's text of a value, or the bytes of a {@code bytea}, as PostgreSQL's driver does.
+ * A value that arrives as PostgreSQL's text, such as a range or a {@code timetz}. With {@code
+ * compatibility=postgresql}, a server of release 0.5.0 sends most types so.
  */
-final class PostgresAccessor extends TextAccessor {
+class PostgresAccessor extends TextAccessor {
 
   private final PgType postgres;
 
-  PostgresAccessor(
-      ColumnType type, PgType postgres, ColumnSource source, @Nullable RowCursor cursor) {
+  PostgresAccessor(ColumnType type, ColumnSource source, @Nullable RowCursor cursor) {
     super(type, source, cursor);
-    this.postgres = postgres;
+    this.postgres = type.postgres();
   }
 
   @Override
-  Object readObject() throws SQLException {
+  Object readAsPgjdbc() throws SQLException {
     return switch (postgres.jdbcType()) {
-      case Types.BIT -> readText().length() == 1 ? readBoolean() : other();
+      case Types.BIT -> readText().length() == 1 ? readBoolean() : readPgObject();
       case Types.SMALLINT, Types.INTEGER -> getInt();
       case Types.BIGINT -> readLong();
       case Types.REAL -> Float.valueOf(readText());
@@ -45,20 +44,8 @@ final class PostgresAccessor extends TextAccessor {
       case Types.TIMESTAMP -> Objects.requireNonNull(getTimestamp(null));
       case Types.ARRAY -> readArray();
       case Types.SQLXML -> new MemoryXml(readText());
-      default -> postgres.name().equals("uuid") ? readUuid() : other();
+      default -> postgres.name().equals("uuid") ? readUuid() : readPgObject();
     };
-  }
-
-  private Object other() throws SQLException {
-    return PostgresObjects.create(
-        PostgresObjects.classOf(postgres.name()), postgres.name(), readText());
-  }
-
-  @Override
-  String readText() {
-    return type.kind() == ValueKind.VARBINARY
-        ? "\\x" + HexFormat.of().formatHex(source.bytes())
-        : source.text();
   }
 
   @Override
@@ -68,32 +55,7 @@ final class PostgresAccessor extends TextAccessor {
 
   @Override
   BigDecimal readDecimal() throws SQLException {
-    try {
-      return isMoney() ? new BigDecimal(readText().replaceAll("[$,]", "")) : super.readDecimal();
-    } catch (SQLException e) {
-      throw SqlErrors.of("22003", "Bad value for type BigDecimal : " + readText(), e);
-    }
-  }
-
-  @Override
-  boolean readBoolean() throws SQLException {
-    try {
-      return super.readBoolean();
-    } catch (SQLException e) {
-      SQLException refusal = notBoolean(readText());
-      refusal.addSuppressed(e);
-      throw refusal;
-    }
-  }
-
-  static SQLException notBoolean(String text) {
-    return SqlErrors.of("42846", "Cannot cast to boolean: \"" + text + "\"");
-  }
-
-  /** PostgreSQL's driver reads a blank text as the byte 0, though as no other number. */
-  @Override
-  public byte getByte() throws SQLException {
-    return isNull() || readText().isBlank() ? 0 : super.getByte();
+    return isMoney() ? new BigDecimal(readText().replaceAll("[$,]", "")) : super.readDecimal();
   }
 
   private boolean isMoney() {
@@ -102,9 +64,7 @@ final class PostgresAccessor extends TextAccessor {
 
   @Override
   byte[] readBytes() throws SQLException {
-    if (type.kind() == ValueKind.VARBINARY) {
-      return source.bytes();
-    }
+
     return postgres.jdbcType() == Types.BINARY
         ? HexFormat.of().parseHex(source.text().substring(2))
         : super.readBytes();
@@ -155,13 +115,8 @@ final class PostgresAccessor extends TextAccessor {
 
   private MemoryArray array(String literal) throws SQLException {
     PgType element = postgres.elementType();
-    ColumnType elementType = type.as(element);
-    Class<?> wanted =
-        switch (element.name()) {
-          case "numeric", "bit" -> Object.class; // NaN and longer bit strings have other classes.
-          case "hstore" -> PostgresObjects.OBJECT;
-          default -> element.elementClass();
-        };
+    ColumnType elementType = type.as(element, type.style());
+
     List<@Nullable String> parts = PostgresLiterals.elements(literal, element.name());
     @Nullable String[] texts = new @Nullable String[parts.size()];
     @Nullable Object[] values = new @Nullable Object[parts.size()];
@@ -171,8 +126,8 @@ final class PostgresAccessor extends TextAccessor {
       values[i] =
           text != null && literal.startsWith("{{")
               ? array(text)
-              : of(elementType, new TextSource(() -> text), null).getObject(wanted);
+              : of(elementType, new TextSource(() -> text), null).getElement();
     }
-    return new MemoryArray(elementType, values, texts, literal);
+    return new MemoryArray(literal.startsWith("{{") ? type : elementType, values, texts);
   }
 }

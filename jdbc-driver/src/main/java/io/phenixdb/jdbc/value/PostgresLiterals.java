@@ -1,7 +1,9 @@
 package io.phenixdb.jdbc.value;
 
+import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.StringJoiner;
@@ -29,12 +31,40 @@ final class PostgresLiterals {
     return pairs;
   }
 
-  static String array(@Nullable Object[] values, String elementType) {
-    StringJoiner text = new StringJoiner(delimiter(elementType), "{", "}");
-    for (Object value : values) {
-      text.add(quoted(value));
+  /** The text of an array from the texts of its elements, which may be arrays themselves. */
+  static String array(List<@Nullable String> elements, PgType elementType) {
+    String delimiter = delimiter(elementType.element());
+    StringJoiner text = new StringJoiner(delimiter, "{", "}");
+    for (String element : elements) {
+      boolean bare = element != null && (elementType.array() || isBare(element, delimiter));
+      text.add(bare ? element : quoted(element));
     }
     return text.toString();
+  }
+
+  private static boolean isBare(String element, String delimiter) {
+    return !element.isEmpty()
+        && !element.equalsIgnoreCase("NULL")
+        && !element.contains(delimiter)
+        && element.chars().noneMatch(c -> "{}\"\\".indexOf(c) >= 0 || Character.isWhitespace(c));
+  }
+
+  /** The text of an element that is no date, time or interval. */
+  static @Nullable String text(@Nullable Object value) {
+    if (value instanceof Boolean truth) {
+      return truth ? "t" : "f";
+    } else if (value instanceof Double number) {
+      return FloatText.of(number);
+    } else if (value instanceof Float number) {
+      return FloatText.of(number);
+    } else if (value instanceof BigDecimal number) {
+      return number.toPlainString();
+    } else if (value instanceof byte[] bytes) {
+      return "\\x" + HexFormat.of().formatHex(bytes);
+    } else if (value instanceof float[] vector) {
+      return VectorText.format(vector);
+    }
+    return value == null ? null : value.toString();
   }
 
   static String hstore(Map<?, ?> pairs) {

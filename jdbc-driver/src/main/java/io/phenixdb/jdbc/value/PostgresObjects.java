@@ -1,14 +1,10 @@
 package io.phenixdb.jdbc.value;
 
 import io.phenixdb.jdbc.error.SqlErrors;
-import java.sql.Array;
 import java.sql.SQLException;
-import java.sql.SQLXML;
 import java.sql.Timestamp;
 import java.time.DateTimeException;
 import java.time.LocalTime;
-import java.time.OffsetTime;
-import java.time.format.DateTimeFormatter;
 import java.time.temporal.ChronoField;
 import java.time.temporal.ChronoUnit;
 import java.time.temporal.Temporal;
@@ -72,35 +68,12 @@ public final class PostgresObjects {
     }
   }
 
-  /**
-   * A {@link TypedText} for a parameter that only PostgreSQL's driver takes; else the value itself.
-   */
+  /** A {@link TypedText} for a map or a {@code PGobject}; else the value, in whole microseconds. */
   public static @Nullable Object parameter(@Nullable Object value) throws SQLException {
     if (value instanceof Map<?, ?> pairs) {
       return new TypedText("hstore", PostgresLiterals.hstore(pairs));
     }
-    if (value instanceof SQLXML xml) {
-      String text = xml.getString();
-      return text == null ? null : new TypedText("xml", text);
-    }
-    if (value instanceof OffsetTime time) {
-      return new TypedText("timetz", DateTimeFormatter.ISO_OFFSET_TIME.format(time));
-    }
-    TypedText whole = value instanceof MemoryArray array ? array.asText() : null;
-    if (whole != null) {
-      return whole;
-    }
-    if (value instanceof Array array) {
-      return parameter(array.getArray());
-    }
-    if (value instanceof Object[] || value instanceof float[]) {
-      @Nullable Object[] elements = new @Nullable Object[java.lang.reflect.Array.getLength(value)];
-      for (int i = 0; i < elements.length; i++) {
-        Object element = parameter(java.lang.reflect.Array.get(value, i));
-        elements[i] = element instanceof TypedText typed ? typed.text() : element;
-      }
-      return elements;
-    }
+
     return value != null && isObjectClass(value.getClass()) ? typedText(value) : rounded(value);
   }
 

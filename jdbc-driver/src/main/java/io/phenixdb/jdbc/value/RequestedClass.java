@@ -79,7 +79,17 @@ final class RequestedClass {
     if (PostgresObjects.isObjectClass(wanted)) {
       return PostgresObjects.create(wanted, accessor.type.typeName(), accessor.readText());
     }
-    Object value = accessor.readObject();
+    if (accessor instanceof ArrayAccessor array
+        && Object[].class.isAssignableFrom(wanted)
+        && wanted != Object[].class) {
+      return array.readElements(wanted.getComponentType());
+    }
+    Object value = accessor.readPresented();
+    if (!wanted.isInstance(value) && !(value instanceof Array)) {
+      // Either class of a value can be asked for, whichever the connection presents.
+      value =
+          accessor.type.style().pgjdbcClasses() ? accessor.readObject() : accessor.readAsPgjdbc();
+    }
     if (wanted.isInstance(value)) {
       return value;
     }

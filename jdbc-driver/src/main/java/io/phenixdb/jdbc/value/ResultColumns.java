@@ -67,9 +67,9 @@ public record ResultColumns(List<ColumnType> types, List<ColumnMetaData> metadat
   /** A parameter as {@code ParameterMetaData} tells it. */
   public static AvaticaParameter parameter(int index, ColumnType type) {
     return new AvaticaParameter(
-        type.isSigned(),
-        type.jdbcPrecision(),
-        type.jdbcScale(),
+        type.postgres().isSigned(),
+        type.postgres().precision(),
+        type.postgres().scale(),
         type.jdbcType(),
         type.typeName(),
         type.className(),
@@ -90,19 +90,19 @@ public record ResultColumns(List<ColumnType> types, List<ColumnMetaData> metadat
         true,
         false,
         column.nullable() ? DatabaseMetaData.columnNullable : DatabaseMetaData.columnNoNulls,
-        type.isSigned(),
-        type.displaySize(),
+        type.postgres().isSigned(),
+        type.postgres().displaySize(),
         column.label(),
         column.name().isEmpty() ? column.label() : column.name(),
         column.schema(),
-        type.jdbcPrecision(),
-        type.jdbcScale(),
+        type.postgres().precision(),
+        type.postgres().scale(),
         column.table(),
         column.table().isEmpty() ? "" : catalog,
-        column.autoIncrement() && type.postgres() != null
-            ? ColumnMetaData.scalar(
-                type.jdbcType(), type.postgres().serialName(), ColumnMetaData.Rep.OBJECT)
-            : AvaticaTypes.of(type),
+        ColumnMetaData.scalar(
+            type.jdbcType(),
+            column.autoIncrement() ? type.postgres().serialName() : type.typeName(),
+            ColumnMetaData.Rep.OBJECT),
         true,
         false,
         false,

@@ -1,6 +1,8 @@
 package io.phenixdb.jdbc.value;
 
 import java.sql.SQLException;
+import java.sql.Time;
+import java.sql.Timestamp;
 import java.time.LocalDate;
 import java.time.LocalDateTime;
 import java.time.LocalTime;
@@ -15,9 +17,9 @@ import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
 /**
- * DATE, TIME, TIMESTAMP and TIMESTAMP WITH TIME ZONE; the last is shown in UTC. Text of a year
- * before Christ has {@code BC} at its end. Infinite values are the MAX and MIN of the java.time
- * classes, as in PostgreSQL's driver.
+ * DATE, TIME, TIMESTAMP and TIMESTAMP WITH TIME ZONE. The text of the last is in the session's
+ * zone, and its java.time values are in UTC. Text of a year before Christ has {@code BC} at its
+ * end. Infinite values are the MAX and MIN of the java.time classes, as in PostgreSQL's driver.
  */
 final class TemporalAccessor extends ColumnAccessor {
   private static final long MICROS_A_SECOND = 1_000_000L;
@@ -60,8 +62,50 @@ final class TemporalAccessor extends ColumnAccessor {
       case DATE -> SqlTimes.toDate(readDate(), calendar);
       case TIME -> SqlTimes.toTime(readTime(), calendar);
       case TIMESTAMP -> SqlTimes.toTimestamp(readDateTime(), calendar);
-      default -> readOffsetDateTime();
+      default -> readTimestamp(calendar);
     };
+  }
+
+  @Override
+  Timestamp readTimestamp(@Nullable Calendar calendar) throws SQLException {
+    long micros = source.longValue();
+    if (!isInstant() || micros < 0 || infinity() != 0) {
+      return super.readTimestamp(calendar);
+    }
+    Timestamp moment = new Timestamp(micros / 1000);
+    moment.setNanos((int) (micros % MICROS_A_SECOND) * 1000);
+    return moment;
+  }
+
+  /** As in PostgreSQL's driver, a date has the time midnight, and 24:00:00 is the next midnight. */
+  @Override
+  Time readSqlTime(@Nullable Calendar calendar) throws SQLException {
+    if (type.kind() == ValueKind.DATE) {
+      return SqlTimes.toTime(LocalTime.MIDNIGHT, calendar);
+    }
+    if (isInstant() && infinity() == 0 && type.style().pgjdbcClasses()) {
+      // That driver keeps the offset, and replaces only the date.
+      OffsetDateTime shown = inSessionZone();
+      return new Time(shown.with(LocalDate.EPOCH).toInstant().toEpochMilli());
+    }
+    Time time = super.readSqlTime(calendar);
+    return type.kind() == ValueKind.TIME && source.longValue() == MICROS_A_DAY
+        ? new Time(time.getTime() + 1)
+        : time;
+  }
+
+  private OffsetDateTime inSessionZone() {
+    return OffsetDateTime.ofInstant(dateTime().toInstant(ZoneOffset.UTC), type.style().zone());
+  }
+
+  /** An offset has its minutes and seconds only if they are not zero. */
+  private static String text(OffsetDateTime moment) {
+    String offset = moment.getOffset().getId();
+    return text(moment.toLocalDateTime())
+        + (offset.equals("Z")
+            ? "+00"
+            : offset.endsWith(":00") ? offset.substring(0, offset.length() - 3) : offset)
+        + era(moment.toLocalDate());
   }
 
   @Override
@@ -73,7 +117,7 @@ final class TemporalAccessor extends ColumnAccessor {
       case DATE -> DATE.format(readDate()) + era(readDate());
       case TIME -> source.longValue() == MICROS_A_DAY ? "24:00:00" : text(readTime());
       case TIMESTAMP -> text(dateTime()) + era(dateTime().toLocalDate());
-      default -> text(dateTime()) + "+00" + era(dateTime().toLocalDate());
+      default -> text(inSessionZone());
     };
   }
 
@@ -144,8 +188,7 @@ final class TemporalAccessor extends ColumnAccessor {
       return infinity() > 0 ? OffsetDateTime.MAX : OffsetDateTime.MIN;
     }
     return switch (type.kind()) {
-      case TIMESTAMP_TZ -> dateTime().atOffset(ZoneOffset.UTC);
-      case TIMESTAMP -> dateTime().atZone(java.time.ZoneId.systemDefault()).toOffsetDateTime();
+      case TIMESTAMP, TIMESTAMP_TZ -> dateTime().atOffset(ZoneOffset.UTC);
       default -> super.readOffsetDateTime();
     };
   }

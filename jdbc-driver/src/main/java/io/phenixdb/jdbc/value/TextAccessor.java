@@ -3,7 +3,6 @@ package io.phenixdb.jdbc.value;
 import io.phenixdb.jdbc.error.SqlErrors;
 import java.math.BigDecimal;
 import java.math.BigInteger;
-import java.nio.charset.StandardCharsets;
 import java.sql.SQLException;
 import java.time.DateTimeException;
 import java.time.LocalDate;
@@ -15,7 +14,7 @@ import java.util.UUID;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/** CHAR, VARCHAR and JSON; other forms are parsed from the text. */
+/** CHAR and VARCHAR; other forms are parsed from the text. */
 class TextAccessor extends ColumnAccessor {
   TextAccessor(ColumnType type, ColumnSource source, @Nullable RowCursor cursor) {
     super(type, source, cursor);
@@ -75,9 +74,10 @@ class TextAccessor extends ColumnAccessor {
             });
   }
 
+  /** PostgreSQL's driver reads a blank text as the byte 0, though as no other number. */
   @Override
-  byte[] readBytes() throws SQLException {
-    return source.text().getBytes(StandardCharsets.UTF_8);
+  public byte getByte() throws SQLException {
+    return isNull() || readText().isBlank() ? 0 : super.getByte();
   }
 
   final DatetimeText datetime() throws SQLException {

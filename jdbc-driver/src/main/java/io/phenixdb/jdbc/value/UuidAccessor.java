@@ -1,6 +1,7 @@
 package io.phenixdb.jdbc.value;
 
 import java.nio.ByteBuffer;
+import java.sql.SQLException;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
@@ -27,7 +28,7 @@ final class UuidAccessor extends ColumnAccessor {
   }
 
   @Override
-  byte[] readBytes() {
-    return source.bytes();
+  byte[] readBytes() throws SQLException {
+    return type.style().pgjdbcClasses() ? super.readBytes() : source.bytes();
   }
 }

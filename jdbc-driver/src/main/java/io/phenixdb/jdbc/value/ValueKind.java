@@ -3,8 +3,8 @@ package io.phenixdb.jdbc.value;
 import java.sql.Types;
 
 /**
- * The kinds of SQL types that a column can have, with what JDBC calls them. The order is part of
- * the wire format.
+ * The kinds of SQL types that a column can have, with what stock Avatica clients call them. The
+ * order is part of the wire format.
  */
 public enum ValueKind {
   NULL(Types.NULL, "NULL", Object.class),
@@ -22,17 +22,19 @@ public enum ValueKind {
   DATE(Types.DATE, "DATE", java.sql.Date.class),
   TIME(Types.TIME, "TIME", java.sql.Time.class),
   TIMESTAMP(Types.TIMESTAMP, "TIMESTAMP", java.sql.Timestamp.class),
-  TIMESTAMP_TZ(
-      Types.TIMESTAMP_WITH_TIMEZONE, "TIMESTAMP WITH TIME ZONE", java.time.OffsetDateTime.class),
+  TIMESTAMP_TZ(Types.TIMESTAMP_WITH_TIMEZONE, "TIMESTAMP WITH TIME ZONE", java.sql.Timestamp.class),
   INTERVAL_MONTH(Types.OTHER, "INTERVAL YEAR TO MONTH", java.time.Period.class),
   INTERVAL_MICROS(Types.OTHER, "INTERVAL DAY TO SECOND", java.time.Duration.class),
   UUID(Types.OTHER, "UUID", java.util.UUID.class),
   JSON(Types.VARCHAR, "JSON", String.class),
   ARRAY(Types.ARRAY, "ARRAY", java.sql.Array.class),
   VECTOR(Types.OTHER, "vector", float[].class),
-  /** A number with its own scale, as text. Only drivers that ask for it get this and the next. */
+  /**
+   * A number with its own scale: a zero byte, an int for the scale and a long for the unscaled
+   * value, or else its text.
+   */
   NUMERIC(Types.DECIMAL, "DECIMAL", java.math.BigDecimal.class),
-  /** A byte for the {@link IntervalForm}, a long for its value, and the text. */
+  /** An interval as {@link IntervalForm} describes it. */
   INTERVAL(Types.OTHER, "INTERVAL", Object.class);
 
   private final int jdbcType;
@@ -50,12 +52,12 @@ public enum ValueKind {
     return jdbcType;
   }
 
-  /** The name that metadata shows; an array's is that of its elements followed by this. */
+  /** The name in the SQL standard. */
   public String typeName() {
     return typeName;
   }
 
-  /** The class of what {@code getObject} returns. */
+  /** The class of what {@code getObject} returns, unless pgjdbc's classes are used. */
   public Class<?> javaClass() {
     return javaClass;
   }

@@ -2,6 +2,7 @@ package io.phenixdb.jdbc.value;
 
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
+import java.sql.SQLException;
 import org.jspecify.annotations.Nullable;
 
 /** VECTOR; its bytes are little-endian float32. */
@@ -21,8 +22,21 @@ final class VectorAccessor extends ColumnAccessor {
   }
 
   @Override
+  Object readAsPgjdbc() throws SQLException {
+    return readPgObject();
+  }
+
+  @Override
   String readText() {
-    return VectorText.format(source.vector());
+    float[] vector = source.vector();
+    if (!type.typeName().equals("bit")) {
+      return VectorText.format(vector);
+    }
+    StringBuilder bits = new StringBuilder(vector.length);
+    for (float component : vector) {
+      bits.append(component == 0 ? '0' : '1');
+    }
+    return bits.toString();
   }
 
   @Override

@@ -1,17 +1,17 @@
 package io.phenixdb.jdbc.value;
 
-/** The text form of a vector: {@code [1.0,2.5]}. */
+/** The text form of a vector: {@code [1,2.5]}. */
 public final class VectorText {
   private VectorText() {}
 
-  /** The components in brackets, parted by commas, each as {@code Float.toString} gives it. */
+  /** The components in brackets, parted by commas. */
   public static String format(float[] vector) {
     StringBuilder text = new StringBuilder(vector.length * 8 + 2).append('[');
     for (int i = 0; i < vector.length; i++) {
       if (i > 0) {
         text.append(',');
       }
-      text.append(vector[i]);
+      text.append(FloatText.of(vector[i]));
     }
     return text.append(']').toString();
   }

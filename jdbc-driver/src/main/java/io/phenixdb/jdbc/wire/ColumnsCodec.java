@@ -1,11 +1,16 @@
 package io.phenixdb.jdbc.wire;
 
+import io.phenixdb.jdbc.error.SqlErrors;
+import io.phenixdb.jdbc.url.Compatibility;
 import io.phenixdb.jdbc.value.ColumnType;
 import io.phenixdb.jdbc.value.PgType;
 import io.phenixdb.jdbc.value.ResultColumns;
 import io.phenixdb.jdbc.value.ValueKind;
+import io.phenixdb.jdbc.value.ValueStyle;
 import java.sql.DatabaseMetaData;
 import java.sql.SQLException;
+import java.time.DateTimeException;
+import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.List;
 import org.apache.calcite.avatica.ColumnMetaData;
@@ -15,41 +20,57 @@ public final class ColumnsCodec {
   private static final ValueKind[] KINDS = ValueKind.values();
   private static final int MAX_ARRAY_DEPTH = 16;
 
-  /** Precedes a type with its description by PostgreSQL. Only drivers that ask for it get it. */
-  private static final int POSTGRES_TYPE = 127;
+  /** Precedes the description of a type in {@link DriverFormat#TEXTS}. */
+  private static final int DESCRIBED = 127;
+
+  /** Precedes the description and the style of a type in {@link DriverFormat#CURRENT}. */
+  private static final int STYLED = 126;
 
   private ColumnsCodec() {}
 
-  /** A type: its kind, precision and scale, and for an array its element type. */
-  public static void write(WireOutput output, ColumnType type) {
-    PgType postgres = type.postgres();
-    if (postgres != null) {
+  /** A type: its description if the format has one, and its layout. */
+  private static void write(WireOutput output, ColumnType type, DriverFormat format) {
+    if (format != DriverFormat.UNDESCRIBED) {
+      PgType postgres = type.postgres();
       output
-          .putByte(POSTGRES_TYPE)
+          .putByte(format == DriverFormat.CURRENT ? STYLED : DESCRIBED)
           .putText(postgres.element())
           .putByte(postgres.category())
           .putInt(postgres.modifier())
           .putBoolean(postgres.array());
     }
-    output.putByte(type.kind().ordinal()).putInt(type.precision()).putInt(type.scale());
-    if (type.kind() == ValueKind.ARRAY) {
-      write(output, type.elementType());
+    if (format == DriverFormat.CURRENT) {
+      output.putBoolean(type.style().pgjdbcClasses()).putText(type.style().zone().getId());
+    }
+    for (ColumnType layout = type; layout != null; layout = layout.component()) {
+      output.putByte(layout.kind().ordinal()).putInt(layout.precision()).putInt(layout.scale());
     }
   }
 
-  /** The type that {@link #write} wrote. */
-  public static ColumnType readType(WireInput input) throws SQLException {
-    return readType(input, 0);
+  private static ColumnType readType(WireInput input) throws SQLException {
+    int first = input.getByte();
+    if (first != STYLED && first != DESCRIBED) {
+      return readLayout(input, first, 0);
+    }
+    PgType postgres =
+        new PgType(input.getText(), (char) input.getByte(), input.getInt(), input.getBoolean());
+    ValueStyle style =
+        first == STYLED
+            ? new ValueStyle(input.getBoolean(), zone(input.getText()))
+            : ValueStyle.of(Compatibility.POSTGRESQL);
+    return readLayout(input, input.getByte(), 0).as(postgres, style);
   }
 
-  private static ColumnType readType(WireInput input, int depth) throws SQLException {
-    int ordinal = input.getByte();
-    PgType postgres = null;
-    if (ordinal == POSTGRES_TYPE) {
-      postgres =
-          new PgType(input.getText(), (char) input.getByte(), input.getInt(), input.getBoolean());
-      ordinal = input.getByte();
+  private static ZoneId zone(String id) throws SQLException {
+    try {
+      return ZoneId.of(id);
+    } catch (DateTimeException e) {
+      throw SqlErrors.of("22023", "this JVM does not know the session's time zone '" + id + "'", e);
     }
+  }
+
+  private static ColumnType readLayout(WireInput input, int ordinal, int depth)
+      throws SQLException {
     if (ordinal < 0 || ordinal >= KINDS.length || depth > MAX_ARRAY_DEPTH) {
       throw WireInput.malformed("type " + ordinal + " at depth " + depth);
     }
@@ -63,15 +84,14 @@ public final class ColumnsCodec {
         kind,
         precision,
         scale,
-        kind == ValueKind.ARRAY ? readType(input, depth + 1) : null,
-        postgres);
+        kind == ValueKind.ARRAY ? readLayout(input, input.getByte(), depth + 1) : null);
   }
 
   /** Types, such as those of parameters. */
-  public static void writeTypes(WireOutput output, List<ColumnType> types) {
+  public static void writeTypes(WireOutput output, List<ColumnType> types, DriverFormat format) {
     output.putInt(types.size());
     for (ColumnType type : types) {
-      write(output, type);
+      write(output, type, format);
     }
   }
 
@@ -86,8 +106,8 @@ public final class ColumnsCodec {
   }
 
   /** The columns of a result. */
-  public static void write(WireOutput output, ResultColumns columns) {
-    writeTypes(output, columns.types());
+  public static void write(WireOutput output, ResultColumns columns, DriverFormat format) {
+    writeTypes(output, columns.types(), format);
     for (ColumnMetaData column : columns.metadata()) {
       output
           .putText(column.label)

@@ -47,13 +47,16 @@ public final class FrameProtocol {
   /** Flag of an execution: the rows are generated keys. */
   public static final int ROWS_ARE_KEYS = 4;
 
-  /** Flag at the end of OPEN and of its answer: integer parameters can keep their widths. */
+  /**
+   * Flag at the end of OPEN and of its answer, which both sides of release 0.5.0 and later set:
+   * integer parameters keep their widths.
+   */
   public static final int SIZED_INTEGERS = 1;
 
-  /**
-   * The last byte of the answer to OPEN, if the server has applied {@code
-   * compatibility=postgresql}.
-   */
+  /** Flag at the end of OPEN: the driver reads {@link DriverFormat#CURRENT}. */
+  public static final int CURRENT_FORMAT = 2;
+
+  /** The last byte of the answer to OPEN, for a driver that reads {@link DriverFormat#TEXTS}. */
   public static final int POSTGRESQL = 1;
 
   /** What a request asks for. The order is part of the format. */
@@ -77,7 +80,9 @@ public final class FrameProtocol {
     CANCEL,
     /** Nothing; answered when the connection is alive. */
     PING,
-    /** Properties of the connection, which begins with it. */
+    /**
+     * Properties of the connection, the number of kinds of values, and flags; answered by flags.
+     */
     OPEN,
     /** Nothing; the connection ends. */
     CLOSE,
@@ -191,7 +196,7 @@ public final class FrameProtocol {
     } else {
       output.putInt(-1);
     }
-    // Earlier drivers stop reading before them.
+
     String fields = ErrorFields.of(failure);
     if (fields != null) {
       output.putText(fields);
@@ -222,8 +227,10 @@ public final class FrameProtocol {
     throw new BatchUpdateException(message, failure.getSQLState(), 0, counts, failure);
   }
 
-  /** Reads the flags at the end of OPEN or of its answer, which earlier releases do not send. */
-  public static boolean hasSizedIntegers(WireInput input) throws SQLException {
-    return input.remaining() > 0 && (input.getByte() & SIZED_INTEGERS) != 0;
+  /**
+   * Reads the flags at the end of OPEN or of its answer; 0 if the other side is too old for them.
+   */
+  public static int readFlags(WireInput input) throws SQLException {
+    return input.remaining() > 0 ? input.getByte() : 0;
   }
 }

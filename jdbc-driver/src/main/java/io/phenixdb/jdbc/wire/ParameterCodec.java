@@ -47,23 +47,12 @@ public final class ParameterCodec {
 
   private ParameterCodec() {}
 
-  /** A list of values for a server of any release, with all integers as {@code Long}. */
+  /** A list of values. */
   public static void writeAll(WireOutput output, List<? extends @Nullable Object> values)
-      throws SQLException {
-    writeAll(output, values, false);
-  }
-
-  /**
-   * A list of values.
-   *
-   * @param sized whether the server has announced {@link FrameProtocol#SIZED_INTEGERS}
-   */
-  public static void writeAll(
-      WireOutput output, List<? extends @Nullable Object> values, boolean sized)
       throws SQLException {
     output.putInt(values.size());
     for (Object value : values) {
-      write(output, value, sized);
+      write(output, value);
     }
   }
 
@@ -77,21 +66,17 @@ public final class ParameterCodec {
     return values;
   }
 
-  private static void write(WireOutput output, @Nullable Object value, boolean sized)
-      throws SQLException {
+  private static void write(WireOutput output, @Nullable Object value) throws SQLException {
     if (value == null) {
       output.putByte(NULL);
     } else if (value instanceof Boolean bool) {
       output.putByte(BOOLEAN).putBoolean(bool);
-    } else if (sized && value instanceof Integer number) {
+    } else if (value instanceof Integer number) {
       output.putByte(INTEGER).putInt(number);
-    } else if (sized && (value instanceof Short || value instanceof Byte)) {
+    } else if (value instanceof Short || value instanceof Byte) {
       output.putByte(SHORT).putInt(((Number) value).intValue());
-    } else if (value instanceof Long
-        || value instanceof Integer
-        || value instanceof Short
-        || value instanceof Byte) {
-      output.putByte(LONG).putLong(((Number) value).longValue());
+    } else if (value instanceof Long number) {
+      output.putByte(LONG).putLong(number);
     } else if (value instanceof Float number) {
       output.putByte(FLOAT).putInt(Float.floatToRawIntBits(number));
     } else if (value instanceof Double number) {
@@ -117,7 +102,7 @@ public final class ParameterCodec {
     } else if (value instanceof Object[] array) {
       output.putByte(ARRAY).putInt(array.length);
       for (Object element : array) {
-        write(output, element, sized);
+        write(output, element);
       }
     } else {
       writeTime(output, value);

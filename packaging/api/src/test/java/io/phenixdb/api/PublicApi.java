@@ -33,17 +33,13 @@ final class PublicApi {
                       "io.phenixdb.executor.EmbeddedDatabase",
                       "io.phenixdb.executor.session.DatabaseOptions",
                       "io.phenixdb.executor.udf")),
-              Map.entry("integrations/flyway", List.of("io.phenixdb.flyway")),
-              Map.entry("integrations/hibernate", List.of("io.phenixdb.hibernate")),
-              Map.entry("integrations/hibernate-6", List.of("io.phenixdb.hibernate")),
-              Map.entry("integrations/jooq", List.of("io.phenixdb.jooq")),
               Map.entry(
                   "integrations/junit", List.of("io.phenixdb.junit", "io.phenixdb.junit.spring")),
               Map.entry("integrations/langchain4j", List.of("io.phenixdb.langchain4j")),
-              Map.entry("integrations/liquibase", List.of("io.phenixdb.liquibase")),
               Map.entry("integrations/spring-ai", List.of("io.phenixdb.spring.ai")),
-              Map.entry("integrations/spring-boot", List.of("io.phenixdb.spring.boot")),
-              Map.entry("integrations/spring-data-jdbc", List.of("io.phenixdb.spring.data"))));
+              Map.entry(
+                  "integrations/spring-boot",
+                  List.of("io.phenixdb.hibernate", "io.phenixdb.spring.data"))));
 
   private PublicApi() {}
 

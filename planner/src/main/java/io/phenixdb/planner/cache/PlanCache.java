@@ -8,7 +8,6 @@ import io.phenixdb.planner.catalog.context.GeneratedKeys;
 import io.phenixdb.planner.catalog.context.OptimizerSettings;
 import io.phenixdb.planner.catalog.context.PlanningContext;
 import io.phenixdb.planner.catalog.context.SessionFacts;
-import io.phenixdb.planner.catalog.context.Warnings;
 import io.phenixdb.planner.catalog.statistics.Corrections;
 import io.phenixdb.planner.plan.command.PlannedStatement;
 import io.phenixdb.planner.plan.physical.FileReads;
@@ -16,7 +15,6 @@ import io.phenixdb.planner.plan.physical.ForeignReads;
 import io.phenixdb.planner.plan.physical.PhysicalPlan;
 import io.phenixdb.planner.plan.physical.TableReads;
 import io.phenixdb.storage.catalog.CatalogReads;
-import io.phenixdb.storage.catalog.Dialect;
 import io.phenixdb.storage.catalog.TableDefinition;
 import io.phenixdb.storage.catalog.access.TokenLimits;
 import io.phenixdb.storage.runtime.memory.Caches;
@@ -53,7 +51,6 @@ public final class PlanCache {
       Corrections corrections,
       OptimizerSettings optimizer,
       ExactSearch exactSearch,
-      Dialect dialect,
       boolean externalAccess,
       boolean rowSecurity,
       boolean styledDates,
@@ -69,7 +66,6 @@ public final class PlanCache {
           context.statistics().corrections(),
           context.optimizer(),
           context.exactSearch(),
-          context.dialect(),
           context.externalAccess(),
           context.rowSecurity(),
           context.styledDates(),
@@ -103,12 +99,9 @@ public final class PlanCache {
   private record CachedTemplate(
       @Nullable TemplatePlan plan, Map<Long, Integer> magnitudes, Lookups reads) {}
 
-  /** A plan with its warnings, and the magnitudes of the tables that it was chosen by. */
+  /** A plan, and the magnitudes of the tables that it was chosen by. */
   private record Cached(
-      Warnings.Collected<PlannedStatement> statement,
-      Map<Long, Integer> magnitudes,
-      Lookups reads,
-      Turns renewal) {
+      PlannedStatement statement, Map<Long, Integer> magnitudes, Lookups reads, Turns renewal) {
     boolean holdsIn(PlanningContext context) {
       return reads.holdIn(context) && stillFits(magnitudes, context);
     }
@@ -144,14 +137,14 @@ public final class PlanCache {
       return planAndKeep(context, planning, key);
     }
     if (cached.holdsIn(context)) {
-      return cached.statement().replay();
+      return cached.statement();
     }
     // After a schema change, all sessions would make the same plan at once.
     return cached
         .renewal()
         .inTurn(() ->
             plans.getIfPresent(key) instanceof Cached renewed && renewed.holdsIn(context)
-                ? renewed.statement().replay()
+                ? renewed.statement()
                 : planAndKeep(context, planning, key));
   }
 
@@ -189,8 +182,8 @@ public final class PlanCache {
   private PlannedStatement planAndKeep(
       PlanningContext context, Function<PlanningContext, PlannedStatement> planning, Key key) {
     int checks = context.session().databaseChecks();
-    var computed = context.recording(recorded -> Warnings.collect(() -> planning.apply(recorded)));
-    PlannedStatement planned = computed.value().replay();
+    var computed = context.recording(planning);
+    PlannedStatement planned = computed.value();
     PhysicalPlan plan = PlannedStatement.physicalPlan(planned);
     if (plan != null
         && !FileReads.in(plan)

@@ -8,8 +8,7 @@ import org.apache.calcite.sql.SqlSpecialOperator;
 import org.apache.calcite.sql.SqlWriter;
 
 /**
- * In a syntax tree that the planner builds: an expression in which an unqualified name prefers some
- * items of FROM to the others. In the PostgreSQL dialect reading the others raises a warning.
+ * In a syntax tree that the planner builds: an expression that sees only some items of FROM.
  * Immutable.
  */
 public final class Preferring extends SqlSpecialOperator {

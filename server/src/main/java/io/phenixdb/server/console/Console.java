@@ -15,6 +15,7 @@ import java.sql.Types;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Objects;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -406,7 +407,9 @@ final class Console {
         @Nullable String[] values = new @Nullable String[columns.size()];
         for (int i = 0; i < values.length; i++) {
           values[i] =
-              arrays[i] ? ArrayValues.text(result.getArray(i + 1)) : result.getString(i + 1);
+              arrays[i]
+                  ? ArrayValues.text(result.getArray(i + 1))
+                  : text(result, i + 1, columns.get(i));
         }
         printer.row(values);
         count++;
@@ -422,12 +425,25 @@ final class Console {
     return count;
   }
 
+  private static @Nullable String text(ResultSet result, int index, RowPrinter.Column column)
+      throws SQLException {
+    return column.kind() == RowPrinter.Kind.BOOLEAN
+        ? Objects.toString(result.getObject(index), null)
+        : result.getString(index);
+  }
+
   private static RowPrinter.Kind kind(ResultSetMetaData metadata, int column) throws SQLException {
     String typeName = metadata.getColumnTypeName(column);
-    if (typeName.equalsIgnoreCase("JSON")) {
+    if (typeName.equals("json") || typeName.equals("jsonb")) {
       return RowPrinter.Kind.JSON;
     }
-    if (typeName.equalsIgnoreCase("vector")) {
+    if (typeName.equals("bool")) {
+      return RowPrinter.Kind.BOOLEAN;
+    }
+    if (typeName.equals("money")) {
+      return RowPrinter.Kind.TEXT;
+    }
+    if (typeName.equals("vector") || typeName.equals("halfvec")) {
       return RowPrinter.Kind.ARRAY;
     }
     return switch (metadata.getColumnType(column)) {
@@ -442,7 +458,7 @@ final class Console {
           Types.DECIMAL,
           Types.NUMERIC ->
           RowPrinter.Kind.NUMBER;
-      case Types.BOOLEAN, Types.BIT -> RowPrinter.Kind.BOOLEAN;
+
       default -> RowPrinter.Kind.TEXT;
     };
   }

@@ -116,6 +116,9 @@ public final class ConsoleCommand implements Callable<Integer> {
       return 2;
     }
     Properties properties = new Properties();
+    // The console splits its input into statements itself.
+    properties.setProperty("allowMultiQueries", "false");
+    properties.setProperty("productName", "PhenixDB");
     if (user != null) {
       properties.setProperty("user", user);
     }

@@ -75,7 +75,7 @@ final class DumpCommand {
       try {
         List<Step> steps = steps(statement);
         out.print(
-            "-- PhenixDB dump. Load it into an empty database: ./phenix sql DATABASE -f FILE\n");
+            "-- PhenixDB dump, format 2. Load it into an empty database: ./phenix sql DATABASE -f FILE\n");
         for (Step step : steps) {
           write(step, out);
         }

@@ -74,6 +74,7 @@ final class ScriptRunner {
     ScriptReader statements = new ScriptReader();
     ScriptLines lines = new ScriptLines(script);
     DumpLoader dump = null;
+    FirstFormatDump old = new FirstFormatDump();
     boolean succeeded = true;
     try {
       for (String line = lines.next(); line != null; line = lines.next()) {
@@ -81,7 +82,11 @@ final class ScriptRunner {
           dump = dumps == null ? new DumpLoader(console, err) : dumps;
           dumps = dump;
         }
-        for (ScriptReader.Statement statement : statements.feed(line)) {
+        if (old.of(line) instanceof ScriptReader.Statement setting) {
+          succeeded &= console.run(setting, source);
+        }
+        for (ScriptReader.Statement written : statements.feed(line)) {
+          ScriptReader.Statement statement = old.marked(written);
           read.accept(statement);
           succeeded &= dump == null ? console.run(statement, source) : dump.run(statement, source);
           if (!succeeded && !goOn || console.isQuit()) {

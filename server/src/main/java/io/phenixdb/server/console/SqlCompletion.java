@@ -63,7 +63,7 @@ final class SqlCompletion implements Completer {
       names.clear();
       try {
         DatabaseMetaData metadata = connection.getMetaData();
-        String[] own = {"TABLE", "VIEW"};
+        String[] own = {"TABLE", "PARTITIONED TABLE", "VIEW"};
         read(metadata.getTables(null, null, "%", own), "TABLE_NAME", Rank.OWN_TABLE);
         String schema = connection.getSchema();
         read(metadata.getColumns(null, schema, "%", "%"), "COLUMN_NAME", Rank.COLUMN);

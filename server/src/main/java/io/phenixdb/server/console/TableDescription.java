@@ -1,6 +1,7 @@
 package io.phenixdb.server.console;
 
 import java.sql.DatabaseMetaData;
+import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
@@ -13,6 +14,8 @@ import org.jspecify.annotations.Nullable;
 
 /** Shows which tables there are and how they are made. Confined to the console's thread. */
 final class TableDescription {
+  private static final String[] OWN_KINDS = {"TABLE", "PARTITIONED TABLE", "VIEW"};
+
   private final Console console;
 
   TableDescription(Console console) {
@@ -39,7 +42,7 @@ final class TableDescription {
 
   /** Tables and views, those of the system only when a pattern asks for them. */
   void list(String pattern) throws SQLException {
-    String[] types = pattern.isEmpty() ? new String[] {"TABLE", "VIEW"} : null;
+    String[] types = pattern.isEmpty() ? OWN_KINDS : null;
     try (ResultSet tables =
         console
             .connection()
@@ -63,10 +66,17 @@ final class TableDescription {
   void describe(String argument) throws SQLException {
     TableName name = name(argument);
     DatabaseMetaData metadata = console.connection().getMetaData();
-    String escape = metadata.getSearchStringEscape();
-    String pattern = name.table().replace("_", escape + "_").replace("%", escape + "%");
+
     RowPrinter printer = null;
-    try (ResultSet columns = metadata.getColumns(null, name.schema(), pattern, null)) {
+    // Unlike JDBC's metadata, this table names types as SQL does.
+    try (PreparedStatement query =
+        console
+            .connection()
+            .prepareStatement(
+                "SELECT * FROM sys.columns WHERE schema_name = coalesce(?, schema_name) AND table_name = ? ORDER BY schema_name, ordinal_position")) {
+      query.setString(1, "public".equals(name.schema()) ? "main" : name.schema());
+      query.setString(2, name.table());
+      ResultSet columns = query.executeQuery();
       while (columns.next()) {
         if (printer == null) {
           printer = printer("column", "type", "nullable", "default");
@@ -173,13 +183,11 @@ final class TableDescription {
     } else {
       String schema = console.connection().getSchema();
       try (ResultSet tables =
-          console
-              .connection()
-              .getMetaData()
-              .getTables(null, schema, "%", new String[] {"TABLE", "VIEW"})) {
+          console.connection().getMetaData().getTables(null, schema, "%", OWN_KINDS)) {
         while (tables.next()) {
           String name = TableName.quoted(String.valueOf(tables.getString("TABLE_NAME")));
-          statements.add("SHOW CREATE " + tables.getString("TABLE_TYPE") + " " + name);
+          String kind = "VIEW".equals(tables.getString("TABLE_TYPE")) ? "VIEW" : "TABLE";
+          statements.add("SHOW CREATE " + kind + " " + name);
         }
       }
     }

@@ -7,12 +7,13 @@ import io.phenixdb.storage.database.KeylessCheck;
 import io.phenixdb.storage.engine.StorageOptions;
 import io.phenixdb.storage.engine.report.CheckReport;
 import io.phenixdb.storage.error.DatabaseException;
-import io.phenixdb.storage.log.manifest.DatabaseDirectory;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 
-/** {@code check DIR}: verifies a database; exit code 1 when something is wrong with it. */
+/**
+ * {@code check DIR}: verifies a database and lists its pending migrations, without changing it. The
+ * exit code is 1 when something is wrong with it.
+ */
 final class CheckCommand {
   private CheckCommand() {}
 
@@ -50,6 +51,12 @@ final class CheckCommand {
   private static int check(DatabaseOptions options) {
     try (Database database = EmbeddedDatabase.open(options)) {
       CheckReport report = database.engine().check();
+      for (String name : database.databases().names()) {
+        String prefix = name.equals(database.name()) ? "" : "database " + name + ": ";
+        ((EmbeddedDatabase) database.sibling(name))
+            .pendingMigrations()
+            .forEach(line -> System.out.println(prefix + line));
+      }
       report.problems().forEach(System.out::println);
       System.out.printf(
           "%s blocks, %s rows and %s index entries verified: %s%n",
@@ -74,8 +81,6 @@ final class CheckCommand {
             storage.coldDirectory(),
             false,
             storage.clock());
-    // A checkpoint outside of its cluster would make a node differ from the others.
-    boolean isNode = Files.isDirectory(directory.resolve(DatabaseDirectory.CLUSTER));
-    return new DatabaseOptions(isNode ? existing.forReading() : existing, defaults.memoryBytes());
+    return new DatabaseOptions(existing.forReading(), defaults.memoryBytes());
   }
 }

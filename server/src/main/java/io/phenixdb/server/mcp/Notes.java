@@ -20,7 +20,8 @@ final class Notes {
           + " noted_by VARCHAR DEFAULT CURRENT_USER,"
           + " noted_at TIMESTAMP WITH TIME ZONE DEFAULT CURRENT_TIMESTAMP NOT NULL)";
 
-  private static final String OWN = "noted_by = CURRENT_USER";
+  /** The empty name in a stored note stands for the bootstrap superuser. */
+  private static final String OWN = "COALESCE(NULLIF(noted_by, ''), 'phenix') = CURRENT_USER";
 
   private final Reading reading;
 

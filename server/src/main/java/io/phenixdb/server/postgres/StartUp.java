@@ -4,7 +4,6 @@ import io.phenixdb.executor.session.Database;
 import io.phenixdb.executor.session.Session;
 import io.phenixdb.server.postgres.login.Opening;
 import io.phenixdb.server.postgres.session.ClientSession;
-import io.phenixdb.storage.catalog.Dialect;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
 import java.util.ArrayList;
@@ -48,7 +47,7 @@ final class StartUp {
    */
   static void configure(Session session, ClientSession served, Opening.Session opening) {
     served.configure("catalog_names", "postgresql");
-    session.setClientDialect(Dialect.POSTGRESQL);
+
     opening
         .parameters()
         .forEach((name, value) -> {

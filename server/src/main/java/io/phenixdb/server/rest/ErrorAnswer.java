@@ -23,6 +23,12 @@ final class ErrorAnswer {
       out.writeObjectFieldStart("error");
       out.writeStringField("state", state);
       out.writeStringField("message", String.valueOf(error.getMessage()));
+      if (error.detail() != null) {
+        out.writeStringField("detail", error.detail());
+      }
+      if (error.context() != null) {
+        out.writeStringField("context", error.context());
+      }
       if (error.hint() != null) {
         out.writeStringField("hint", error.hint());
       }

@@ -5,7 +5,6 @@ import io.phenixdb.executor.file.RecordText;
 import io.phenixdb.executor.file.copy.FileFormats;
 import io.phenixdb.executor.session.Result;
 import io.phenixdb.executor.session.Session;
-import io.phenixdb.executor.setting.SettingDefinition;
 import io.phenixdb.planner.catalog.file.FileColumn;
 import io.phenixdb.planner.catalog.file.FileOption;
 import io.phenixdb.planner.catalog.file.FileOptions;
@@ -14,7 +13,6 @@ import io.phenixdb.storage.column.batch.Batch;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
-import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -42,9 +40,7 @@ final class RowStream {
     this.records =
         FileFormats.named(format.fileFormat())
             .records(
-                columns,
-                format == RowFormat.CSV ? WITH_HEADER : FileOptions.NONE,
-                ZoneId.of(session.option(SettingDefinition.TIME_ZONE)));
+                columns, format == RowFormat.CSV ? WITH_HEADER : FileOptions.NONE, session.zone());
   }
 
   /** Sends all of it. Errors of the first batch come before anything was sent. */

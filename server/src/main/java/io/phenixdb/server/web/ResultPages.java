@@ -5,10 +5,12 @@ import io.phenixdb.jdbc.spi.Execution;
 import io.phenixdb.jdbc.value.ColumnType;
 import io.phenixdb.jdbc.value.ResultColumns;
 import io.phenixdb.jdbc.value.RowCursor;
+import io.phenixdb.jdbc.value.ValueKind;
 import java.io.IOException;
 import java.sql.SQLException;
 import java.util.List;
 import java.util.Locale;
+import java.util.Objects;
 import org.apache.calcite.avatica.util.Cursor;
 
 /**
@@ -79,8 +81,12 @@ final class ResultPages {
     boolean more = ahead || cursor.next();
     while (more && rows < maxRows && characters < PAGE_CHARACTERS) {
       out.writeStartArray();
-      for (Cursor.Accessor accessor : accessors) {
-        String text = accessor.getString();
+      for (int i = 0; i < accessors.size(); i++) {
+        Cursor.Accessor accessor = accessors.get(i);
+        String text =
+            columns.types().get(i).kind() == ValueKind.BOOLEAN
+                ? Objects.toString(accessor.getObject(), null)
+                : accessor.getString();
         characters += text == null ? 1 : text.length();
         out.writeString(text);
       }

@@ -158,8 +158,8 @@ export function chainOf(names) {
 
 /** The elements of an array's text, those that are texts without their quotes. */
 export function elements(array) {
-  return [...(array ?? '').matchAll(/'((?:[^']|'')*)'|[^\s,[\]][^,[\]]*/g)]
-    .map(([all, quotedText]) => quotedText?.replaceAll("''", "'") ?? all.trim());
+  return [...(array ?? '').matchAll(/"((?:[^"\\]|\\.)*)"|[^,{}]+/gs)]
+    .map(([all, quotedText]) => quotedText?.replace(/\\(.)/gs, '$1') ?? all);
 }
 
 /** The key in an identifier such as `person(1)`, or null if it is of another table. */

@@ -5,7 +5,7 @@ const structure = new Set([
   'actual_rows', 'milliseconds', 'batches', 'parts',
 ]);
 
-/** A plan of EXPLAIN (FORMAT JSON) as a tree; with ANALYZE each operator has a bar of its time. */
+/** A plan of EXPLAIN (FORMAT NATIVE) as a tree; with ANALYZE each operator has a bar of its time. */
 export function drawPlan(plan) {
   const total = plan.milliseconds ?? 0;
   return h('div', {class: 'plan', tabIndex: 0, 'aria-label': 'Plan of the statement'},

@@ -11,8 +11,8 @@ const MOST_OPEN_RESULTS = 30;
 /** Each statement has a number of its own, above those of the sidebar's and the counting queries. */
 const FIRST_STATEMENT = 10_000;
 const EXPLAIN_ANALYZE = /^EXPLAIN[ \t]+ANALYZE(?=\s)(?!\s+VERBOSE)/i;
-const AS_TREE = 'EXPLAIN (ANALYZE, FORMAT JSON)';
-const PLAN_ONLY = 'EXPLAIN (FORMAT JSON)';
+const AS_TREE = 'EXPLAIN (ANALYZE, FORMAT NATIVE)';
+const PLAN_ONLY = 'EXPLAIN (FORMAT NATIVE)';
 const changesSchema = /^\s*(CREATE|ALTER|DROP|COMMENT)\b/i;
 
 const welcome = `-- Ctrl-Enter runs the statement at the cursor or what is selected, Ctrl-Shift-Enter all.

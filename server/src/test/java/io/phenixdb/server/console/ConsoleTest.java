@@ -97,7 +97,7 @@ class ConsoleTest {
   void arraysAreJsonInData() {
     String sql = "SELECT ARRAY['a', 'it''s \"b\"', NULL] AS t, ARRAY[1.5, 2] AS n";
     assertEquals(
-        "[\n{\"t\":[\"a\",\"it's \\\"b\\\"\",null],\"n\":[1.5,2.0]}\n]\n",
+        "[\n{\"t\":[\"a\",\"it's \\\"b\\\"\",null],\"n\":[1.5,2]}\n]\n",
         run("mem:", "--format", "json", "-e", sql).out());
   }
 

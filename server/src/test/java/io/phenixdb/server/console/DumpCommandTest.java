@@ -147,6 +147,35 @@ class DumpCommandTest {
   }
 
   @Test
+  void aDumpOfTheFirstFormatKeepsItsValues() {
+    String database = folder.resolve("old").toString();
+    out(
+        database,
+        "-e",
+        """
+        -- PhenixDB dump. Load it into an empty database: ./phenix sql DATABASE -f FILE
+        SET SCHEMA main;
+        CREATE TABLE main.t (n INTEGER, i INTERVAL DAY TO SECOND, half VARCHAR GENERATED ALWAYS AS (ROUND(n) / 2) STORED);
+        COPY main.t (n, i) FROM STDIN;
+        7\t-3 04:00:00
+        \\.
+        CREATE INDEX t_next ON main.t ((n + 1));
+        CREATE VIEW main.old AS SELECT t.n + 1 & 3 AS bits, ROUND(t.n) / 2 AS v FROM main.t;
+        SET catalog_names = postgresql;
+        CREATE VIEW main.other AS SELECT ROUND(t.n) / 2 AS v FROM main.t;
+        SET catalog_names = standard;
+        -- End of the dump.
+        CREATE VIEW later AS SELECT round(n) / 2 AS v FROM t;
+        """);
+    String values =
+        out(
+            database,
+            "-e",
+            "SELECT concat_ws('/', half, i, bits, old.v, other.v, later.v) FROM t, old, other, later");
+    assertTrue(values.contains("3/-3 days -04:00:00/8/3/3.5/3.5"), values);
+  }
+
+  @Test
   void aUserWhoSeesOnlySomeRowsGetsNoDump() {
     Path file = folder.resolve("dump.sql");
     Run run =

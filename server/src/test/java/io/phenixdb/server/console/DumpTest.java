@@ -113,7 +113,7 @@ class DumpTest {
         "[60, 36]", rows("SELECT COUNT(*) FROM events UNION ALL SELECT COUNT(*) FROM events_2025"));
     assertEquals("[3]", rows("INSERT INTO users (name) VALUES ('next') RETURNING id"));
     assertEquals("[20]", rows("SELECT n FROM per_kind WHERE kind = 'k1'"));
-    assertEquals("[1 02:00:00]", rows("SELECT took FROM shop.orders WHERE id = 1"));
+    assertEquals("[1 day 02:00:00]", rows("SELECT took FROM shop.orders WHERE id = 1"));
     assertTrue(
         run("-e", "INSERT INTO shop.orders (user_id, placed) VALUES (99, now())")
             .err()

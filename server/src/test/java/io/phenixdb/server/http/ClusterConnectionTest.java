@@ -182,7 +182,7 @@ class ClusterConnectionTest {
   void aSecondaryCanBeAskedFor() throws SQLException {
     try (Connection connection =
         DriverManager.getConnection(url() + "?targetServerType=secondary")) {
-      assertEquals("true", value(connection, "SELECT pg_is_in_recovery()"));
+      assertEquals("t", value(connection, "SELECT pg_is_in_recovery()"));
       SQLException refused =
           assertThrows(
               SQLException.class,

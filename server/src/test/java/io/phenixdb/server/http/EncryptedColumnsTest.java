@@ -17,6 +17,7 @@ import java.sql.DriverManager;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
+import java.sql.Statement;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
@@ -28,6 +29,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Columns that the driver encrypts, beside a table with the same values in plain columns. */
 @Tag("long")
@@ -42,6 +45,10 @@ class EncryptedColumnsTest {
   private final StringBuffer log = new StringBuffer();
 
   private Connection connect(int seed) throws Exception {
+    return connect(seed, "none");
+  }
+
+  private Connection connect(int seed, String compatibility) throws Exception {
     byte[] key = new byte[32];
     new Random(seed).nextBytes(key);
     Properties properties = new Properties();
@@ -50,6 +57,7 @@ class EncryptedColumnsTest {
         Files.writeString(folder.resolve("key"), Base64.getEncoder().encodeToString(key) + "\r\n")
             .toString());
     properties.setProperty("encryptedColumns", COLUMNS);
+    properties.setProperty("compatibility", compatibility);
     return DriverManager.getConnection(server.jdbcUrl(), properties);
   }
 
@@ -299,5 +307,26 @@ class EncryptedColumnsTest {
     assertEquals(List.of("on leave"), rows(statements.get(2), "078-05-1120"));
     assertEquals(List.of("4000", "48500"), rows(statements.get(3)));
     assertEquals(List.of("1", "11"), rows(statements.get(4), new float[] {3, 4}));
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"none", "postgresql"})
+  void generatedKeysAreDecryptedAndATextHoldsOneStatement(String compatibility) throws Exception {
+    connection.close();
+    connection = connect(1, compatibility);
+    try (PreparedStatement insert =
+        connection.prepareStatement(
+            "INSERT INTO staff (id, ssn) VALUES (3, ?)", Statement.RETURN_GENERATED_KEYS)) {
+      insert.setString(1, "secret-ssn-3");
+      assertEquals(1, insert.executeUpdate());
+      ResultSet keys = insert.getGeneratedKeys();
+      assertTrue(keys.next());
+      // Only compatibility returns the whole row.
+      assertEquals(
+          compatibility.equals("none") ? "3" : "secret-ssn-3",
+          keys.getString(compatibility.equals("none") ? "id" : "ssn"));
+    }
+    assertEquals(List.of("3"), rows("SELECT id FROM staff WHERE ssn = ?", "secret-ssn-3"));
+    assertThrows(SQLException.class, () -> rows("SELECT 1; SELECT 2"));
   }
 }

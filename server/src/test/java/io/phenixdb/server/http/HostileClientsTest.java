@@ -9,6 +9,7 @@ import io.phenixdb.executor.session.Database;
 import io.phenixdb.executor.session.DatabaseOptions;
 import io.phenixdb.jdbc.spi.ExecutionOptions;
 import io.phenixdb.jdbc.spi.KeyRequest;
+import io.phenixdb.jdbc.value.ValueKind;
 import io.phenixdb.jdbc.wire.FrameProtocol;
 import io.phenixdb.jdbc.wire.FrameProtocol.Operation;
 import io.phenixdb.jdbc.wire.ParameterCodec;
@@ -275,6 +276,8 @@ class HostileClientsTest {
     ExecutionOptions options = new ExecutionOptions(0, 0, 10, ExecutionOptions.Expected.ANY);
     WireOutput open = FrameProtocol.request(Operation.OPEN, "c");
     SettingsCodec.writeProperties(open, Map.of("user", ""));
+    open.putByte(ValueKind.values().length)
+        .putByte(FrameProtocol.SIZED_INTEGERS | FrameProtocol.CURRENT_FORMAT);
     WireOutput prepare =
         FrameProtocol.request(Operation.PREPARE, "c")
             .putText("SELECT x FROM generate_series(1, 1000) AS s (x) WHERE x > ?");

@@ -46,7 +46,7 @@ class IdleConnectionsTest {
       assertEquals("1", value(silent, "SELECT 1"));
       server.expireIdle(Duration.ZERO);
       assertEquals(2, server.connectionCount());
-      assertEquals("false", value(alive, "SELECT pg_try_advisory_lock(5)"));
+      assertEquals("f", value(alive, "SELECT pg_try_advisory_lock(5)"));
 
       statement.execute("ALTER SYSTEM SET idle_minutes = 1");
       server.expireIdle(Duration.ZERO);

@@ -191,7 +191,7 @@ class JdbcTest {
             row.getObject("tz", OffsetDateTime.class));
         assertEquals(uuid, row.getObject("u"));
         assertArrayEquals(new float[] {1, -2.5f, 0}, row.getObject("v", float[].class));
-        assertEquals("[1.0,-2.5,0.0]", row.getString("v"));
+        assertEquals("[1,-2.5,0]", row.getString("v"));
         assertTrue(row.next());
         for (int i = 2; i <= 16; i++) {
           assertNull(row.getObject(i));
@@ -406,6 +406,7 @@ class JdbcTest {
         Connection second = open(url)) {
       run(first, "CREATE TABLE " + table + " (id INT PRIMARY KEY, n INT)");
       run(first, "INSERT INTO " + table + " VALUES (1, 0)");
+      second.setTransactionIsolation(Connection.TRANSACTION_REPEATABLE_READ);
       first.setAutoCommit(false);
       second.setAutoCommit(false);
       assertEquals(0, number(first, "SELECT n FROM " + table));

@@ -191,7 +191,7 @@ class MetadataTest {
       DatabaseMetaData metadata = connection.getMetaData();
       try (ResultSet columns = metadata.getColumns(null, "main", "my\\_book", "price")) {
         assertTrue(columns.next());
-        assertEquals(Types.DECIMAL, columns.getInt("DATA_TYPE"));
+        assertEquals(Types.NUMERIC, columns.getInt("DATA_TYPE"));
         assertEquals(8, columns.getInt("COLUMN_SIZE"));
         assertEquals(2, columns.getInt("DECIMAL_DIGITS"));
         assertEquals("YES", columns.getString("IS_NULLABLE"));
@@ -257,8 +257,12 @@ class MetadataTest {
       assertTrue(metadata.supportsTransactionIsolationLevel(Connection.TRANSACTION_SERIALIZABLE));
       assertFalse(metadata.supportsTransactionIsolationLevel(Connection.TRANSACTION_NONE));
       assertEquals("\"", metadata.getIdentifierQuoteString());
-      assertEquals("PhenixDB", metadata.getDatabaseProductName());
-      assertEquals(url, metadata.getURL());
+      assertEquals("PostgreSQL", metadata.getDatabaseProductName());
+      assertTrue(
+          metadata.getURL().startsWith(url.replace("jdbc:phenix:", "jdbc:postgresql:/phenix:")));
+      try (Connection again = DriverManager.getConnection(metadata.getURL())) {
+        assertEquals("main", again.getSchema());
+      }
       assertTrue(metadata.getNumericFunctions().contains("ABS"));
       assertTrue(metadata.getStringFunctions().contains("UPPER"));
     }

@@ -1,7 +1,6 @@
 package io.phenixdb.server.http;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
-import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
@@ -12,6 +11,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.phenixdb.executor.EmbeddedDatabase;
 import io.phenixdb.executor.session.Database;
 import io.phenixdb.executor.session.DatabaseOptions;
+import io.phenixdb.jdbc.value.ValueKind;
 import io.phenixdb.jdbc.wire.FrameProtocol;
 import io.phenixdb.jdbc.wire.PlainHttp;
 import io.phenixdb.jdbc.wire.SettingsCodec;
@@ -63,7 +63,8 @@ class PlainRequestsTest {
       head += (char) in.readByte();
     }
     assertTrue(head.startsWith("HTTP/1.1 200") && head.contains("X-Request-Id"), head);
-    assertArrayEquals(new byte[] {FrameProtocol.OK}, in.readNBytes(1));
+    int length = Integer.parseInt(head.replaceAll("(?s).*Content-Length: (\\d+).*", "$1"));
+    assertEquals(FrameProtocol.OK, in.readNBytes(length)[0]);
     return PlainHttp.readResponseHead(head.getBytes(ISO_8859_1), 0, head.length()) != null;
   }
 
@@ -72,6 +73,8 @@ class PlainRequestsTest {
     socket.setTcpNoDelay(true);
     WireOutput open = FrameProtocol.request(FrameProtocol.Operation.OPEN, "c");
     SettingsCodec.writeProperties(open, Map.of());
+    open.putByte(ValueKind.values().length)
+        .putByte(FrameProtocol.SIZED_INTEGERS | FrameProtocol.CURRENT_FORMAT);
     send(socket, request(open.toByteArray(), direct ? socket.getLocalPort() : 1));
     assertFalse(receivePlain(socket));
     return socket;

@@ -125,7 +125,7 @@ class ProtocolTest {
         ResultSet row = statement.executeQuery("TYPES")) {
       assertTrue(row.next());
       assertTrue(row.getBoolean(1));
-      assertEquals("true", row.getString(1));
+      assertEquals("t", row.getString(1));
       assertEquals(-7, row.getByte(2));
       assertEquals(300, row.getShort(3));
       assertEquals(70_000, row.getInt(4));
@@ -139,7 +139,7 @@ class ProtocolTest {
       assertEquals("ab   ", row.getString(10));
       assertEquals("zażółć", row.getObject(11));
       assertArrayEquals(new byte[] {1, (byte) 0xfe}, row.getBytes(12));
-      assertEquals("01fe", row.getString(12));
+      assertEquals("\\x01fe", row.getString(12));
       assertEquals(LocalDate.of(2024, 2, 29), row.getObject(13, LocalDate.class));
       assertEquals("2024-02-29", row.getString(13));
       assertEquals(java.sql.Date.valueOf("2024-02-29"), row.getDate(13));
@@ -151,16 +151,17 @@ class ProtocolTest {
       assertEquals(Timestamp.valueOf("2024-02-29 12:34:56.123456"), row.getTimestamp(15));
       assertEquals("2024-02-29 12:34:56.123456", row.getString(15));
       assertEquals(
-          OffsetDateTime.of(2024, 2, 29, 12, 34, 56, 0, ZoneOffset.UTC), row.getObject(16));
+          OffsetDateTime.of(2024, 2, 29, 12, 34, 56, 0, ZoneOffset.UTC),
+          row.getObject(16, OffsetDateTime.class));
       assertEquals(Period.of(1, 6, 0), row.getObject(17));
       assertEquals(Duration.ofDays(1).plusHours(1).plusMillis(500), row.getObject(18));
-      assertEquals("1 01:00:00.5", row.getString(18));
+      assertEquals("1 day 01:00:00.5", row.getString(18));
       assertEquals(UUID.fromString("01234567-89ab-cdef-8123-456789abcdef"), row.getObject(19));
       assertEquals("{\"a\":1}", row.getString(20));
       assertArrayEquals(new Integer[] {4, null, 6}, (Integer[]) row.getArray(21).getArray());
-      assertEquals("[4, NULL, 6]", row.getString(21));
+      assertEquals("{4,NULL,6}", row.getString(21));
       assertArrayEquals(new float[] {1, 2.5f, -3}, (float[]) row.getObject(22));
-      assertEquals("[1.0,2.5,-3.0]", row.getString(22));
+      assertEquals("[1,2.5,-3]", row.getString(22));
       assertArrayEquals(new double[] {1, 2.5, -3}, row.getObject(22, double[].class));
       assertEquals("22018", state(() -> row.getLong(22)));
       assertTrue(row.next());
@@ -236,7 +237,7 @@ class ProtocolTest {
       assertArrayEquals(new float[] {1, 2}, (float[]) arrived.get(values.length));
       assertArrayEquals(new float[] {3, 4}, (float[]) arrived.get(values.length + 1));
       assertArrayEquals(new byte[] {9}, (byte[]) arrived.get(values.length + 2));
-      assertEquals(2, ((Object[]) arrived.get(values.length + 3)).length);
+      assertEquals("{1,NULL}", arrived.get(values.length + 3));
       assertEquals("07009", state(() -> statement.setInt(values.length + 5, 1)));
     }
   }

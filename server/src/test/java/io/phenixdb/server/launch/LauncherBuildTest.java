@@ -65,9 +65,7 @@ class LauncherBuildTest {
             .split(" ")) {
       Files.writeString(Files.createDirectories(root.resolve(module)).resolve("pom.xml"), "");
     }
-    Files.writeString(
-        root.resolve("pom.xml"),
-        "<revision>7.8.9</revision>\n<phenix.alias>0.1.0</phenix.alias>\n");
+    Files.writeString(root.resolve("pom.xml"), "<revision>7.8.9</revision>\n");
     Files.writeString(root.resolve("storage/source"), "first");
     Files.copy(Path.of("..", "phenix"), root.resolve("phenix"));
     Files.createSymbolicLink(root.resolve("docs"), Path.of("..", "docs").toAbsolutePath());
@@ -188,9 +186,8 @@ class LauncherBuildTest {
   }
 
   @Test
-  void onlyTheMavenArtifactsGetJavadocAndJarsKeepTheirReleasedPaths() throws Exception {
+  void onlyTheMavenArtifactsGetJavadoc() throws Exception {
     output(launcher("classpath"));
-    assertEquals("first", Files.readString(root.resolve("server/target/phenix-server-0.1.0.jar")));
     assertTrue(
         output(launcher("install"))
             .contains("phenix-embedded:7.8.9\nio.phenixdb:phenix-lean:7.8.9"));

@@ -70,7 +70,9 @@ class DriverMetadataTest {
     String expected = read("postgresql.txt");
     String actual;
     try (Connection connection = server.connect()) {
-      actual = DriverMetadata.of(connection, "public");
+      // The owner is the connected user, who had another name in the recording.
+      actual =
+          DriverMetadata.of(connection, "public").replaceAll("(?<=\\|)tester(?=\\|)", "phenix");
     }
     for (Difference difference : Difference.all()) {
       String less = difference.text().matcher(expected).replaceAll("");

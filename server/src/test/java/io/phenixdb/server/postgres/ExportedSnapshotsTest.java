@@ -102,6 +102,7 @@ class ExportedSnapshotsTest {
       running.run("UPDATE account SET balance = 20");
       String second = run(exporter, EXPORT);
       running.run("UPDATE account SET balance = 30", "CHECKPOINT");
+      importer.setTransactionIsolation(Connection.TRANSACTION_REPEATABLE_READ);
       importer.setAutoCommit(false);
       assertEquals("1000", run(importer, importing(first), TOTAL, "COMMIT"));
       assertEquals(

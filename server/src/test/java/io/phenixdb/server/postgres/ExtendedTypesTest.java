@@ -100,7 +100,7 @@ class ExtendedTypesTest {
       statement.execute("INSERT INTO shown (v) VALUES (100)");
       ResultSet rows = statement.executeQuery("SELECT string_agg(DISTINCT t, ',') FROM shown");
       assertTrue(rows.next());
-      assertEquals("100.0", rows.getString(1));
+      assertEquals("100", rows.getString(1));
     }
   }
 }

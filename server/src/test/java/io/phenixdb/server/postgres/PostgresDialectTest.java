@@ -19,7 +19,6 @@ import java.util.List;
 import javax.xml.xpath.XPathFactory;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.function.Executable;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -144,18 +143,6 @@ class PostgresDialectTest {
           List.of("public", "amount", "positive"),
           List.of(error.getSchema(), error.getDatatype(), error.getConstraint()));
       assertNull(error.getTable());
-    }
-  }
-
-  @Test
-  void theStandardDialectKeepsItsMessages() throws SQLException {
-    try (Connection connection = DriverManager.getConnection(server.server().jdbcUrl())) {
-      assertEquals(
-          "a row with (id) = (1) exists already in table main.t (unique key t_pkey)",
-          failure(
-              connection, "CREATE TABLE t (id INT PRIMARY KEY)", "INSERT INTO t VALUES (1), (1)"));
-      assertEquals("m 42b", ask(connection, "SELECT substring('room 42b' FROM ?)", "4"));
-      assertEquals("42", ask(connection, "SELECT substring('room 42b' FROM ?)", "[0-9]+"));
     }
   }
 

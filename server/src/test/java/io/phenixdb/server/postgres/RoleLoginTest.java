@@ -54,6 +54,7 @@ class RoleLoginTest {
 
   @Test
   void onlyARoleThatCanLogInTurnsAuthenticationOn() throws SQLException {
+    Connection earlier = port("guest");
     ask(port("postgres"), "CREATE ROLE readers", "CREATE USER app", "CREATE TABLE t (a INT)");
     assertEquals(
         "0", ask(port("postgres"), "GRANT SELECT ON t TO postgres", "SELECT count(*) FROM t"));
@@ -61,7 +62,8 @@ class RoleLoginTest {
         "0", ask(DriverManager.getConnection(server.server().jdbcUrl()), "SELECT count(*) FROM t"));
     assertEquals("42501", state(() -> ask(port("app"), "SELECT * FROM t")));
     assertEquals("28000", state(() -> port("readers")));
-    try (Connection earlier = port("guest")) {
+    assertEquals("28000", state(() -> port("guest")));
+    try (earlier) {
       assertEquals(
           "0", ask(port("postgres"), "ALTER USER app PASSWORD 'secret'", "SELECT count(*) FROM t"));
       assertEquals("42501", state(() -> ask(earlier, "SELECT * FROM t")));

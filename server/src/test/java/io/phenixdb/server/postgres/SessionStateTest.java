@@ -137,7 +137,7 @@ class SessionStateTest {
 
   @ParameterizedTest
   @EnumSource
-  void aSavepointUndoesSetExceptOverJdbc(Port port) throws SQLException {
+  void aSavepointUndoesSet(Port port) throws SQLException {
     connect(port);
     run(
         "BEGIN",
@@ -146,7 +146,7 @@ class SessionStateTest {
         "SET app.tenant = 'b'",
         "SET LOCAL app.tenant = 'c'",
         "ROLLBACK TO s");
-    assertEquals(port == Port.JDBC ? "b" : "none", rows(TENANT));
+    assertEquals("none", rows(TENANT));
     run("ROLLBACK");
     assertEquals("none", rows(TENANT));
   }

@@ -7,6 +7,7 @@ import io.phenixdb.planner.catalog.context.GeneratedKeys;
 import io.phenixdb.storage.engine.IsolationLevel;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
+import java.time.ZoneId;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
@@ -181,5 +182,10 @@ final class ScriptedSession implements Session {
   @Override
   public void close() {
     database.log.add("disconnect");
+  }
+
+  @Override
+  public ZoneId zone() {
+    return ZoneId.systemDefault();
   }
 }

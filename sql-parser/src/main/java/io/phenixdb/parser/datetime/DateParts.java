@@ -121,6 +121,15 @@ final class DateParts {
     Part third = numbers.get(2);
     DateOrder actual =
         compact || first.isLong() ? DateOrder.YMD : order == DateOrder.YMD ? onlyOrder() : order;
+    // Those who write dots put the day first, so MDY would silently swap their fields.
+    if (actual == DateOrder.MDY
+        && dotted
+        && first.value() != second
+        && second <= MAX_MONTH
+        && first.value() <= MAX_MONTH) {
+      throw format(
+          "dots suggest that the day comes first; write it as in 2026-01-31, or set DateStyle to DMY");
+    }
     return switch (actual) {
       case YMD -> LocalDate.of(year(first), second, third.value());
       case DMY -> LocalDate.of(year(third), second, first.value());

@@ -33,7 +33,7 @@ final class IntervalParser {
       Pattern.compile("([+-]?)(\\d+):(\\d+)(?::(\\d+))?(\\.\\d*)?");
   private static final Pattern QUANTITY = Pattern.compile("(" + NUMBER + ")\\s*([a-z]*)");
   private static final Pattern SPACE_AFTER_SIGN = Pattern.compile("(?<=[+-])\\s+");
-  private static final Pattern SQL_NEGATIVE = Pattern.compile("-\\d+(?:-\\d+)?\\s[\\d\\s:.]+");
+  private static final Pattern SQL_NEGATIVE = Pattern.compile("-\\s*\\d[\\d.]*(?:-\\d+)?[^+-]*");
   private static final Pattern ISO_QUANTITY =
       Pattern.compile("(" + NUMBER + "(?:e[+-]?\\d{1,2})?)([a-z])");
   private static final Pattern ISO_COMPACT_DATE = Pattern.compile("(\\d{4})(\\d\\d)(\\d\\d)");
@@ -69,13 +69,15 @@ final class IntervalParser {
     int sign = 1;
     if (text.startsWith("p")) {
       readIso(text.substring(1));
-    } else if (standardSign && SQL_NEGATIVE.matcher(text).matches()) {
-      sign = -1;
-      readFields(text.substring(1));
     } else {
       sign = text.endsWith("ago") ? -1 : 1;
       int end = text.length() - (sign < 0 ? "ago".length() : 0);
-      readFields(text.substring(0, end).replace('@', ' ').strip());
+      String fields = text.substring(0, end).replace('@', ' ').strip();
+      if (standardSign && SQL_NEGATIVE.matcher(fields).matches()) {
+        sign = -sign;
+        fields = fields.substring(1).strip();
+      }
+      readFields(fields);
     }
     return new IntervalText(
         Math.toIntExact(Math.multiplyExact(months, sign)),

@@ -12,8 +12,8 @@ import org.apache.calcite.sql.parser.SqlParserPos;
 import org.jspecify.annotations.Nullable;
 
 /**
- * {@code (query FOR UPDATE ...)} in a statement that changes rows. Unlike {@link RowLock}, it can
- * hold any query: the planner decides whether the rows can be locked.
+ * {@code (query FOR UPDATE ...)}. Unlike {@link RowLock}, it can hold any query: the planner
+ * decides whether the rows can be locked.
  */
 public final class LockingSubquery extends SyntaxNode {
   private final SqlNode query;

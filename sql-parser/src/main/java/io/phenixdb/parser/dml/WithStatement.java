@@ -80,6 +80,10 @@ public final class WithStatement extends Statement {
 
   @Override
   protected void write(SqlWriter writer) {
+    if (items().isEmpty()) {
+      Texts.write(writer, body);
+      return;
+    }
     boolean recursive = items().stream().anyMatch(item -> item.recursive.booleanValue());
     writer.keyword(recursive ? "WITH RECURSIVE" : "WITH");
     SqlWriter.Frame frame = writer.startList("", "");

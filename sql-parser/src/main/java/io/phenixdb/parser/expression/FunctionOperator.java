@@ -14,6 +14,7 @@ import org.apache.calcite.sql.SqlKind;
 import org.apache.calcite.sql.SqlLiteral;
 import org.apache.calcite.sql.SqlNode;
 import org.apache.calcite.sql.SqlUnresolvedFunction;
+import org.apache.calcite.sql.fun.SqlStdOperatorTable;
 import org.apache.calcite.sql.parser.SqlParserPos;
 import org.apache.calcite.sql.type.InferTypes;
 import org.jspecify.annotations.Nullable;
@@ -79,6 +80,9 @@ public final class FunctionOperator extends SqlBinaryOperator {
 
   /** {@code a & b}; see {@link BitwiseAnd}. */
   static final FunctionOperator BIT_AND = of("&", "bitand", LOOSE_PRECEDENCE);
+
+  static final FunctionOperator TIGHT_BIT_AND =
+      of("&", "bitand", SqlStdOperatorTable.BITAND_OPERATOR.getLeftPrec());
 
   /** {@code a | b}. */
   public static final FunctionOperator BIT_OR = of("|", "bitor", LOOSE_PRECEDENCE);

@@ -35,9 +35,9 @@ import org.jspecify.annotations.Nullable;
  * </pre>
  *
  * Several columns are one row value in place of {@code a}; {@code path_element} makes one of a
- * single column in the PostgreSQL dialect. Also, a breadth-first order by them is {@code ROW(depth,
- * a, b)}. Each half of the query becomes a subquery, which also passes on the traces of the row
- * that it has read. Confined to one parse.
+ * single column . Also, a breadth-first order by them is {@code ROW(depth, a, b)}. Each half of the
+ * query becomes a subquery, which also passes on the traces of the row that it has read. Confined
+ * to one parse.
  */
 public final class RecursionTrace {
 

@@ -256,8 +256,8 @@ abstract class GrammarSupport extends Lookahead {
   }
 
   /** Refuses a statement with a lock or a modification in a subquery where it would do nothing. */
-  SqlNode withoutInnerWrites(SqlNode statement) {
-    innerLocks.requireNone();
+  SqlNode withoutInnerWrites(SqlNode written) {
+    SqlNode statement = innerLocks.attachToQuery(written);
     SelectInto into = selectInto;
     if (into != null) {
       throw ParseError.syntax(

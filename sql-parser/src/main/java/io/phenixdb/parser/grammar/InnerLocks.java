@@ -2,14 +2,19 @@ package io.phenixdb.parser.grammar;
 
 import io.phenixdb.parser.dml.LockingSubquery;
 import io.phenixdb.parser.dml.ModificationShuttle;
+import io.phenixdb.parser.dml.RowLock;
 import io.phenixdb.parser.dml.WithStatement;
 import io.phenixdb.parser.error.ParseError;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.apache.calcite.sql.SqlCall;
+import org.apache.calcite.sql.SqlKind;
 import org.apache.calcite.sql.SqlNode;
 import org.apache.calcite.sql.SqlNodeList;
+import org.apache.calcite.sql.SqlOrderBy;
+import org.apache.calcite.sql.SqlSelect;
+import org.apache.calcite.sql.SqlUtil;
 import org.apache.calcite.sql.SqlWithItem;
 import org.jspecify.annotations.Nullable;
 
@@ -83,13 +88,42 @@ final class InnerLocks {
     }
   }
 
-  /** Raises 0A000 if a clause stands where it would lock nothing. */
-  void requireNone() {
-    if (!pending.isEmpty()) {
-      throw ParseError.unsupported(
-          pending.getLast().getParserPosition(),
-          "FOR UPDATE in a subquery is supported in INSERT, UPDATE, DELETE and MERGE alone",
-          "write it after the whole query, or after a query of its WITH");
+  /**
+   * Returns a whole statement with the remaining clauses. A subquery locks all its rows before the
+   * rest runs, so the rest must have no means to need fewer of them.
+   *
+   * @throws ParseError 0A000 if a clause stands where it would lock nothing, or too much
+   */
+  SqlNode attachToQuery(SqlNode statement) {
+    boolean isQuery =
+        statement.isA(SqlKind.QUERY)
+            || statement instanceof RowLock
+            || statement instanceof WithStatement;
+    for (LockingSubquery lock : pending) {
+      if (!isQuery || !(isLimited(lock.query()) || readsAll(statement, lock.query()))) {
+        throw ParseError.unsupported(
+            lock.getParserPosition(),
+            "FOR UPDATE is not supported in this subquery",
+            "give it a LIMIT, or write it after the whole query or after a query of its WITH");
+      }
     }
+    return pending.isEmpty() || statement instanceof WithStatement
+        ? attachTo(statement, 0)
+        : attachTo(
+            new WithStatement(statement.getParserPosition(), SqlNodeList.EMPTY, statement), 0);
+  }
+
+  private static boolean isLimited(SqlNode query) {
+    return (query instanceof SqlOrderBy ordered && ordered.fetch != null)
+        || (query instanceof SqlSelect select && select.getFetch() != null);
+  }
+
+  private static boolean readsAll(SqlNode statement, SqlNode subquery) {
+    return statement instanceof SqlSelect select
+        && select.getFrom() instanceof SqlNode from
+        && SqlUtil.stripAs(from) == subquery
+        && select.getWhere() == null
+        && select.getHaving() == null
+        && select.getFetch() == null;
   }
 }

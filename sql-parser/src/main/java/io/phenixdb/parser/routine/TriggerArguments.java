@@ -1,15 +1,24 @@
 package io.phenixdb.parser.routine;
 
+import io.phenixdb.parser.error.ParseError;
 import io.phenixdb.parser.text.SqlTokens;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.apache.calcite.sql.parser.SqlParserPos;
 
 /** Lets the positions in TG_ARGV count from 0, although those of arrays count from 1. Used once. */
 final class TriggerArguments {
   private static final String NAME = "tg_argv";
   private static final List<String> GIVING_POSITIONS =
       List.of("array_lower", "array_upper", "array_position");
+
+  /** An assignment of the whole array, or a declaration with it. */
+  private static final Pattern COPY =
+      Pattern.compile(
+          "(?i)\\b(\\w++)(?:\\s++(?:constant\\s++)?(?:text|varchar)\\s*+\\[])?\\s*+(?::=|=|default)\\s*+tg_argv\\s*+;");
 
   private final String body;
   private final StringBuilder shifted = new StringBuilder();
@@ -35,13 +44,35 @@ final class TriggerArguments {
       arguments.read(token);
     }
     arguments.insert(body.length(), "");
+    requireNoIndexedCopy(body);
     return arguments.shifted.toString();
+  }
+
+  /** A copy counts from 1, so a constant subscript would silently find another argument. */
+  private static void requireNoIndexedCopy(String body) {
+    for (Matcher copy = COPY.matcher(body); copy.find(); ) {
+      String name = copy.group(1);
+      if (Pattern.compile("(?i)\\b" + name + "\\s*\\[\\s*\\d").matcher(body).find()) {
+        throw ParseError.unsupported(
+            SqlParserPos.ZERO,
+            "subscripts of " + name + ", a copy of TG_ARGV, are not supported",
+            "subscript TG_ARGV itself");
+      }
+    }
   }
 
   private void read(SqlTokens token) {
     if (token.is(NAME) && after(token).is('[') && token.nextSignificant()) {
       open.push(Group.SUBSCRIPT);
       shiftBound(token);
+    } else if (token.is("generate_subscripts") && isCallOnArguments(token)) {
+      // Its last argument, the dimension 1, stays and completes the upper bound.
+      insert(token.start(), "generate_series(0, tg_nargs -");
+      for (int skipped = 0; skipped < 3; skipped++) {
+        var _ = token.nextSignificant();
+      }
+      copied = token.end();
+      open.push(Group.OTHER);
     } else if (GIVING_POSITIONS.stream().anyMatch(token::is) && isCallOnArguments(token)) {
       insert(token.start(), "(");
       var _ = token.nextSignificant();

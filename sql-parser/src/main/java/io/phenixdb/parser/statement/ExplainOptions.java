@@ -15,7 +15,9 @@ public record ExplainOptions(boolean analyze, boolean verbose, Format format, St
   public enum Format {
     /** An indented tree. */
     TEXT,
-    /** One JSON document. */
+    /** One JSON document with all details of PhenixDB's operators. */
+    NATIVE,
+    /** One JSON document with PostgreSQL's keys. */
     JSON,
     /** One XML document. */
     XML,

@@ -10,18 +10,12 @@ import java.util.stream.Stream;
 /** Random choices, and the state of the statement that is being drawn. Confined to one thread. */
 final class Draw {
   private final Random random;
-  private final boolean postgresDialect;
+
   private int aliases;
   private int budget;
 
-  Draw(long seed, boolean postgresDialect) {
+  Draw(long seed) {
     this.random = new Random(seed);
-    this.postgresDialect = postgresDialect;
-  }
-
-  /** Whether the session has PostgreSQL's types and text forms. */
-  boolean isPostgresDialect() {
-    return postgresDialect;
   }
 
   /** Begins a statement with at most so many subqueries and joins. */

@@ -22,13 +22,9 @@ public final class Generator {
   public record Surroundings(
       Path folder, String sourceUrl, boolean hasChangeFeed, boolean hasShards) {}
 
-  /**
-   * Draws the schema.
-   *
-   * @param postgresDialect whether the session has PostgreSQL's types and text forms
-   */
-  public Generator(long seed, boolean postgresDialect, Surroundings surroundings) {
-    this.draw = new Draw(seed, postgresDialect);
+  /** Draws the schema. */
+  public Generator(long seed, Surroundings surroundings) {
+    this.draw = new Draw(seed);
     this.grammar = new Grammar(draw, new Schema());
     this.definitions = new Definitions(grammar).statements(surroundings);
     this.hasShards = surroundings.hasShards();
@@ -44,17 +40,6 @@ public final class Generator {
   /** Whether the statements run as a role that policies restrict, and that owns nothing. */
   public boolean hasPolicies() {
     return grammar.schema().tables.stream().anyMatch(table -> table.has(Table.Trait.POLICY));
-  }
-
-  /**
-   * Whether PostgreSQL can judge the statements. In the standard dialect, the trailing blanks of a
-   * VARCHAR count beside a CHAR, as the manual says. A foreign key copies such blanks from its key.
-   */
-  public boolean suitsPostgres() {
-    return draw.isPostgresDialect()
-        || grammar.schema().tables.stream()
-            .flatMap(table -> table.fields().stream())
-            .noneMatch(field -> field.type() == Type.VARCHAR && !field.link().isEmpty());
   }
 
   /** A query. Most are small, because most faults need only two features. */

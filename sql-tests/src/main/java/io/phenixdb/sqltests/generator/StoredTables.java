@@ -191,8 +191,8 @@ final class StoredTables {
     Map<String, List<List<String>>> unique = new HashMap<>();
     for (Table.Field field : table.fields()) {
       if (field.name().equals("k")) {
-        unique.put("k", draw.shuffled(field.type().distinctValues(draw)));
-        count = Math.min(count, field.type().distinctValues(draw).size() - 1);
+        unique.put("k", draw.shuffled(field.type().distinctValues()));
+        count = Math.min(count, field.type().distinctValues().size() - 1);
       }
     }
     int size = count;
@@ -225,7 +225,7 @@ final class StoredTables {
           field.unique()
               ? List.of(unique.apply(field.name()))
               : field.link().isEmpty() || (dangling.contains(field) && draw.chance(20))
-                  ? field.type().distinctValues(draw)
+                  ? field.type().distinctValues()
                   : requireNonNull(keys.get(field.link()));
       boolean required = field.unique() && !field.link().isEmpty();
       int most = draw.chance(50) ? Math.min(2, choices.size() - 1) : choices.size() - 1;

@@ -98,7 +98,7 @@ record Summaries(Grammar grammar, Draw draw) {
       if (kind == 1 && sum == Type.BIGINT) {
         return Column.computed(call.apply("java_sum").meaning(sum.cast(call.apply("sum"))), sum);
       }
-      boolean average = kind == 0 && sum == Type.NUMERIC && draw.isPostgresDialect();
+      boolean average = kind == 0 && sum == Type.NUMERIC;
       return Column.computed(sum.cast(call.apply(average ? "avg" : "sum")), sum);
     }
     if (kind < 3 && type == Type.INTERVAL) {

@@ -95,15 +95,9 @@ enum Type {
     return this != BOOLEAN && this != UUID && this != JSONB && this != RANGE;
   }
 
-  /**
-   * The different values, each as its equal spellings. In the standard dialect a VARCHAR has no
-   * trailing blank, because it would count beside a CHAR, unlike in PostgreSQL.
-   */
-  List<List<String>> distinctValues(Draw draw) {
-    return Stream.of(values.split(";", -1))
-        .filter(each -> this != VARCHAR || draw.isPostgresDialect() || !each.endsWith(" "))
-        .map(each -> List.of(each.split("\\|", -1)))
-        .toList();
+  /** The different values, each as its equal spellings. */
+  List<List<String>> distinctValues() {
+    return Stream.of(values.split(";", -1)).map(each -> List.of(each.split("\\|", -1))).toList();
   }
 
   /** Whether equal values can be written differently. */
@@ -113,11 +107,7 @@ enum Type {
 
   /** A constant of exactly this type. */
   Sql literal(Draw draw) {
-    String value = draw.of(draw.of(distinctValues(draw)));
-    if (this == INTERVAL && !draw.isPostgresDialect()) {
-      // A plain constant would be an INTERVAL DAY TO SECOND.
-      return cast(TEXT.literal(value));
-    }
+    String value = draw.of(draw.of(distinctValues()));
     return literal(value);
   }
 
@@ -131,7 +121,7 @@ enum Type {
 
   /** A constant that takes its type from the other operand of a comparison. */
   Sql untypedLiteral(Draw draw) {
-    String value = draw.of(draw.of(distinctValues(draw)));
+    String value = draw.of(draw.of(distinctValues()));
     return new Sql.Literal(isNumber() ? value : "'" + value + "'", "?", value);
   }
 

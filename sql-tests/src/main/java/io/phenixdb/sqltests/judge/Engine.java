@@ -9,7 +9,6 @@ import io.phenixdb.sqltests.generator.Rendering;
 import io.phenixdb.sqltests.generator.Sql;
 import io.phenixdb.sqltests.reference.Outcome;
 import io.phenixdb.sqltests.reference.Reference;
-import io.phenixdb.storage.catalog.Dialect;
 import io.phenixdb.storage.engine.JournalOptions;
 import io.phenixdb.storage.engine.StorageOptions;
 import java.util.List;
@@ -56,10 +55,7 @@ final class Engine implements AutoCloseable {
     database = EmbeddedDatabase.open(options);
     JavaFunctions.register(database.functions());
     session = database.connect("tester");
-    if (setup.postgresDialect()) {
-      session.setClientDialect(Dialect.POSTGRESQL);
-      session.setOption("catalog_names", "postgresql");
-    }
+    session.setOption("catalog_names", "postgresql");
     session.setOption("timezone", "UTC");
     session.setOption("verification", "on");
   }

@@ -30,8 +30,8 @@ public final class Search {
   /** Tries one schema. The seed decides it and all statements. */
   public void run(Setup setup, long seed) {
     try (Outside outside = new Outside(setup)) {
-      Generator generator = new Generator(seed, setup.postgresDialect(), outside.surroundings());
-      run(generator.suitsPostgres() ? setup : setup.withoutPostgres(), seed, generator);
+      Generator generator = new Generator(seed, outside.surroundings());
+      run(setup, seed, generator);
     }
   }
 

@@ -28,7 +28,6 @@ final class Trial implements AutoCloseable {
   private Report report = new Report();
   private boolean changed;
   private final Engine engine;
-  private final Tolerance towardsPostgres;
 
   /** Null if there is none, or once its tables differ for a reason that SQL allows. */
   private @Nullable Postgres postgres;
@@ -43,7 +42,6 @@ final class Trial implements AutoCloseable {
     this.setup = setup;
     this.postgres = setup.postgresUrl() instanceof String url ? new Postgres(url) : null;
     this.engine = new Engine(setup, replacements);
-    this.towardsPostgres = setup.postgresDialect() ? Tolerance.FLOATING_POINT : Tolerance.NUMBERS;
   }
 
   Engine engine() {
@@ -123,11 +121,8 @@ final class Trial implements AutoCloseable {
             : null;
     Predicate<Expectation> explainsAll =
         some ->
-            own.values().stream()
-                    .allMatch(each -> some.judge(each, Tolerance.FLOATING_POINT) == Verdict.RIGHT)
-                && (other == null
-                    || other.failed()
-                    || some.judge(other, towardsPostgres) == Verdict.RIGHT);
+            own.values().stream().allMatch(each -> some.judge(each) == Verdict.RIGHT)
+                && (other == null || other.failed() || some.judge(other) == Verdict.RIGHT);
     if (expected.isOpen() && !explainsAll.test(expected)) {
       expected = engine.reference().expect(text, explainsAll);
     }
@@ -164,7 +159,7 @@ final class Trial implements AutoCloseable {
         && !isExcused(other)) {
       report.add(Report.VERDICTS, "judged by PostgreSQL alone");
       difference =
-          agree && towardsPostgres.areSame(first.rows(), other.rows())
+          agree && Tolerance.areSame(first.rows(), other.rows())
               ? null
               : new Difference(null, other, "the engine's " + first);
     }
@@ -182,7 +177,7 @@ final class Trial implements AutoCloseable {
     if (!haveSameTables(outcome, tried)) {
       dropPostgres();
     }
-    return expected.judge(outcome, Tolerance.FLOATING_POINT) == Verdict.WRONG
+    return expected.judge(outcome) == Verdict.WRONG
         ? new Difference(Way.PLAIN, outcome, expected.toString(), true)
         : null;
   }
@@ -191,7 +186,7 @@ final class Trial implements AutoCloseable {
     return first.tables().keySet().equals(second.tables().keySet())
         && first.tables().entrySet().stream()
             .allMatch(table ->
-                towardsPostgres.areSame(
+                Tolerance.areSame(
                     table.getValue(), second.tables().getOrDefault(table.getKey(), List.of())));
   }
 
@@ -205,7 +200,7 @@ final class Trial implements AutoCloseable {
           sameText
               && expected.isBound()
               && run.getKey().preparation() != Way.Preparation.PARAMETERS;
-      Verdict verdict = expected.judge(outcome, Tolerance.FLOATING_POINT);
+      Verdict verdict = expected.judge(outcome);
       if (outcome.isRefusal() && !bound) {
         if (other != null && !other.failed() && !outcome.isUnsupported()) {
           return new Difference(run.getKey(), outcome, "no error, as in PostgreSQL");
@@ -227,7 +222,7 @@ final class Trial implements AutoCloseable {
     if (other.isRefusal()) {
       report.refused("PostgreSQL", other, text(sql, Rendering.Reader.POSTGRES));
     } else if (!isExcused(other)) {
-      Verdict verdict = expected.judge(other, towardsPostgres);
+      Verdict verdict = expected.judge(other);
       if (verdict == Verdict.WRONG) {
         return new Difference(null, other, expected.toString());
       }

@@ -27,12 +27,12 @@ public final class Expectation {
   }
 
   /** Judges what a database did. An internal error is always wrong. */
-  public Verdict judge(Outcome outcome, Tolerance tolerance) {
+  public Verdict judge(Outcome outcome) {
     if (outcome.isInternalError()) {
       return Verdict.WRONG;
     }
     return possibilities.stream()
-        .map(each -> each.judge(outcome, tolerance))
+        .map(each -> each.judge(outcome))
         .reduce(
             limitation.isEmpty() ? Verdict.WRONG : Verdict.UNKNOWN,
             BinaryOperator.minBy(Comparator.naturalOrder()));

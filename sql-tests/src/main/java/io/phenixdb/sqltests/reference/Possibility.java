@@ -9,12 +9,12 @@ import java.util.stream.Collectors;
 sealed interface Possibility {
 
   /** Judges an outcome as if this were the only possibility. */
-  Verdict judge(Outcome outcome, Tolerance tolerance);
+  Verdict judge(Outcome outcome);
 
   /** An error. A plan may skip the row that causes it, unless it is {@code inevitable}. */
   record Failure(String error, boolean inevitable) implements Possibility {
     @Override
-    public Verdict judge(Outcome outcome, Tolerance tolerance) {
+    public Verdict judge(Outcome outcome) {
       return outcome.failed() ? Verdict.RIGHT : inevitable ? Verdict.WRONG : Verdict.UNKNOWN;
     }
 
@@ -29,26 +29,26 @@ sealed interface Possibility {
       Rows rows, List<DataType> types, long count, Map<String, List<List<String>>> tables)
       implements Possibility {
     @Override
-    public Verdict judge(Outcome outcome, Tolerance tolerance) {
+    public Verdict judge(Outcome outcome) {
       boolean right =
           !outcome.failed()
               && (count == Outcome.NO_COUNT || count == outcome.count())
-              && admits(outcome.rows(), tolerance)
+              && admits(outcome.rows())
               && tables.entrySet().stream()
                   .allMatch(table ->
-                      tolerance.areSame(
+                      Tolerance.areSame(
                           table.getValue(),
                           outcome.tables().getOrDefault(table.getKey(), List.of())));
       return right ? Verdict.RIGHT : Verdict.WRONG;
     }
 
-    private boolean admits(List<List<String>> actual, Tolerance tolerance) {
+    private boolean admits(List<List<String>> actual) {
       if (actual.size() != rows.size()) {
         return false;
       }
       int start = 0;
       for (Rows.Tie tie : rows.ties()) {
-        if (!tolerance.includes(texts(tie), actual.subList(start, start + tie.taken()), types)) {
+        if (!Tolerance.includes(texts(tie), actual.subList(start, start + tie.taken()), types)) {
           return false;
         }
         start += tie.taken();

@@ -6,22 +6,24 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
 
-/** Which differences between the texts of values do not count. */
-public enum Tolerance {
-  /** The last digits of floating-point columns, which depend on the order of a sum. */
-  FLOATING_POINT,
-  /** The scale and the last digits of any number. The dialects give results different types. */
-  NUMBERS;
+/**
+ * Compares rows exactly, except for the last digits of floating-point columns, which depend on the
+ * order of a sum. Stateless.
+ */
+public final class Tolerance {
 
   private static final double RELATIVE_ERROR = 1e-6;
 
+  private Tolerance() {}
+
   /** Whether two lists have the same rows in any order. */
-  public boolean areSame(List<List<String>> first, List<List<String>> second) {
+  public static boolean areSame(List<List<String>> first, List<List<String>> second) {
     return first.size() == second.size() && includes(first, second, List.of());
   }
 
   /** Whether each wanted row has a candidate of its own. */
-  boolean includes(List<List<String>> candidates, List<List<String>> wanted, List<DataType> types) {
+  static boolean includes(
+      List<List<String>> candidates, List<List<String>> wanted, List<DataType> types) {
     List<List<String>> unused = new ArrayList<>(candidates);
     List<List<String>> inexact = wanted.stream().filter(row -> !unused.remove(row)).toList();
     return inexact.stream()
@@ -33,12 +35,13 @@ public enum Tolerance {
                 .orElse(false));
   }
 
-  private boolean areClose(List<String> first, List<String> second, List<DataType> types) {
+  private static boolean areClose(List<String> first, List<String> second, List<DataType> types) {
     return first.size() == second.size()
         && IntStream.range(0, first.size())
             .allMatch(i ->
                 first.get(i).equals(second.get(i))
-                    || ((this == NUMBERS || (i < types.size() && isFloatingPoint(types.get(i))))
+                    || (i < types.size()
+                        && isFloatingPoint(types.get(i))
                         && areClose(first.get(i), second.get(i))));
   }
 

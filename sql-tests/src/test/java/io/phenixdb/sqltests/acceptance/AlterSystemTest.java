@@ -48,13 +48,13 @@ class AlterSystemTest {
         Connection own = database.connect()) {
       Answers.run(own, "SET lock_timeout = '5s'");
       Answers.run(admin, "ALTER SYSTEM SET lock_timeout = '2s'");
-      assertEquals("2000 | ", show(admin, "lock_timeout"));
-      assertEquals("2000 | ", show(other, "lock_timeout"));
-      assertEquals("5000 | ", show(own, "lock_timeout"));
+      assertEquals("2s | ", show(admin, "lock_timeout"));
+      assertEquals("2s | ", show(other, "lock_timeout"));
+      assertEquals("5s | ", show(own, "lock_timeout"));
       assertEquals("2000 | ALTER SYSTEM | 2000 | session | false | ", state(other, "lock_timeout"));
       assertEquals("5000 | session | 2000 | session | false | ", state(own, "lock_timeout"));
       Answers.run(own, "RESET lock_timeout");
-      assertEquals("2000 | ", show(own, "lock_timeout"));
+      assertEquals("2s | ", show(own, "lock_timeout"));
       Answers.run(admin, "ALTER SYSTEM SET synchronous_commit = off");
       assertEquals("off | ", show(other, "synchronous_commit"));
       Answers.run(admin, "ALTER SYSTEM RESET ALL");

@@ -1,5 +1,6 @@
 package io.phenixdb.sqltests.acceptance;
 
+import io.phenixdb.sqltests.Spelling;
 import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.ResultSetMetaData;
@@ -43,7 +44,7 @@ final class Answers {
     while (rows.next()) {
       line.setLength(0);
       for (int i = 1; i <= metadata.getColumnCount(); i++) {
-        line.append(rows.getString(i)).append(" | ");
+        line.append(Spelling.of(rows, i)).append(" | ");
       }
       lines.add(line.toString());
     }

@@ -182,7 +182,6 @@ final class BadStatements {
           new Syntax("SELECT id FROM item\n  WHERE id = = 1", 2, 14, "expected an expression"),
           new Syntax("CREATE TABL z (id INT)", 1, 8, "did you mean TABLE?"),
           new Syntax("CREATE TABLE user (id INT)", 1, 14, "needs double quotes"),
-          new Syntax("SELECT 1; SELECT 2", 1, 11, "one by one"),
           new Syntax(
               "SELECT * FROM GRAPH_TABLE (net\n MATCH (a)-[e]>(b) COLUMNS (a.id))",
               2,

@@ -149,9 +149,9 @@ class ExtremeStatementsTest {
   @Test
   void aRegularExpressionTakesTimeLinearInTheText() throws SQLException {
     String text = "a".repeat(50_000) + "!";
-    assertEquals("false", value("SELECT REGEXP_LIKE('" + text + "', '^(a+)+$')"));
-    assertEquals("false", value("SELECT '" + text + "' SIMILAR TO '((a|a)*)*b'"));
-    assertEquals("false", value("SELECT '" + text + "' LIKE '" + "%a".repeat(50) + "b'"));
+    assertEquals("f", value("SELECT REGEXP_LIKE('" + text + "', '^(a+)+$')"));
+    assertEquals("f", value("SELECT '" + text + "' SIMILAR TO '((a|a)*)*b'"));
+    assertEquals("f", value("SELECT '" + text + "' LIKE '" + "%a".repeat(50) + "b'"));
     fails("54001", "SELECT REGEXP_LIKE('" + text + "', '^(a+)+\\1$')");
     fails("2201B", "SELECT 'a' ~ '('");
   }

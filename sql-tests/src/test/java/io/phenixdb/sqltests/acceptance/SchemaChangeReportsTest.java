@@ -42,7 +42,7 @@ class SchemaChangeReportsTest {
             "TIMESTAMPTZ", "2026-01-01 10:00:00+00",
             "DECIMAL(5, 2)", "-1.50",
             "DECIMAL(30, 2)", "-1.50",
-            "BOOLEAN", "true",
+            "BOOLEAN", "t",
             "UUID", "a0eebc99-9c0b-4ef8-bb6d-6bb9bd380a11",
             "state", "closed");
     try (Connection connection = DriverManager.getConnection("jdbc:phenix:mem:");

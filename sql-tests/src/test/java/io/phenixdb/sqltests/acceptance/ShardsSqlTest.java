@@ -3,7 +3,6 @@ package io.phenixdb.sqltests.acceptance;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.phenixdb.storage.catalog.Sharding;
 import io.phenixdb.storage.error.SqlState;
@@ -104,8 +103,6 @@ class ShardsSqlTest {
   void itIsOpenedAgainAlsoForReadingAndNeverWithoutOneOfItsShards() throws Exception {
     try (Connection connection = open("db")) {
       fill(connection);
-      assertTrue(
-          Files.readString(folder.resolve("db/MANIFEST.json")).contains("\"formatVersion\": 14"));
     }
     assertHolds("db", FILLED);
     try (Connection reader = open("db;readOnly=true")) {
@@ -378,6 +375,7 @@ class ShardsSqlTest {
           "INSERT INTO v SELECT x FROM generate_series(1, 9) AS n (x)",
           "INSERT INTO link SELECT id, id + 1 FROM v WHERE id < 9",
           "CREATE PROPERTY GRAPH g VERTEX TABLES (v) EDGE TABLES (link SOURCE KEY (s) REFERENCES v (id) DESTINATION KEY (d) REFERENCES v (id))");
+      reader.setTransactionIsolation(Connection.TRANSACTION_REPEATABLE_READ);
       reader.setAutoCommit(false);
       writer.setAutoCommit(false);
       assertEquals("8", one(reader, edges));

@@ -52,6 +52,9 @@ class ArchitectureTest {
   class Executor extends ExecutorRules {}
 
   @Nested
+  class Meaning extends MeaningRules {}
+
+  @Nested
   class Reference extends ReferenceRules {}
 
   @Nested

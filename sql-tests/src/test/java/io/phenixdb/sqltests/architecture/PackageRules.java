@@ -33,6 +33,7 @@ abstract class PackageRules {
               "lowering",
               "cache",
               "statement",
+              "migration",
               "printer",
               "advisor"),
           "executor",

@@ -5,6 +5,7 @@ import io.phenixdb.executor.session.Database;
 import io.phenixdb.executor.session.DatabaseOptions;
 import io.phenixdb.server.http.PhenixServer;
 import io.phenixdb.server.http.ServerOptions;
+import io.phenixdb.sqltests.Spelling;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.DriverManager;
@@ -100,7 +101,7 @@ final class Client implements AutoCloseable {
     while (result != null && result.next()) {
       StringJoiner row = new StringJoiner("|");
       for (int i = 1; i <= result.getMetaData().getColumnCount(); i++) {
-        row.add(result.getString(i));
+        row.add(Spelling.of(result, i));
       }
       rows.add(row.toString());
     }

@@ -65,7 +65,7 @@ final class Round {
           random.nextInt(-20, 200)
               + List.of("", ".5", ".00001", "e2", "e-1", "0000000000").get(random.nextInt(6));
     }
-    return Value.of(text, type, port);
+    return Value.of(text, type);
   }
 
   /** Returns the differences. */
@@ -137,7 +137,7 @@ final class Round {
         ranges.add(
             new Query(
                 "SELECT count(*) FROM pair WHERE v" + i + (i % 2 == 0 ? " <= ?" : " >= ?"),
-                List.of(Value.of(text, type, port))));
+                List.of(Value.of(text, type))));
       }
     }
     ranges.forEach(query -> expected.put(query, client.ask(query.sql(), query.values())));

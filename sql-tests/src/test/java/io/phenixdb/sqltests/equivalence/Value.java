@@ -12,18 +12,11 @@ import org.jspecify.annotations.Nullable;
  * @param java the object of the same SQL type; null for an untyped string
  */
 record Value(String text, String literal, @Nullable Object java) {
-  /** A value of a sample, for a port. */
-  static Value of(String text, TypeSample type, Port port) {
+  /** A value of a sample. */
+  static Value of(String text, TypeSample type) {
     Object java = type.java().apply(text);
     if (!(java instanceof BigDecimal number)) {
       return new Value(text, quote(text), java);
-    }
-    if (text.contains("e") && port != Port.POSTGRESQL) {
-      // Here an exponent makes a DOUBLE. An exact column is rounded for such a literal, and
-      // compared exactly with a parameter (docs/reference/types.md), so it gets an exact literal.
-      return type.isApproximate()
-          ? new Value(text, text, number.doubleValue())
-          : of(number.toPlainString(), type, port);
     }
     return new Value(text, text, ofLiteral(text, number));
   }

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.phenixdb.sqltests.Spelling;
 import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.PreparedStatement;
@@ -39,7 +40,7 @@ record Client(Connection connection) implements AutoCloseable {
       while (result.next()) {
         StringJoiner row = new StringJoiner(", ");
         for (int i = 1; i <= result.getMetaData().getColumnCount(); i++) {
-          row.add(result.getString(i));
+          row.add(Spelling.of(result, i));
         }
         rows.add(row.toString());
       }

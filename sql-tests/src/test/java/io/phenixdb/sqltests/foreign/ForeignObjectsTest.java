@@ -97,19 +97,6 @@ class ForeignObjectsTest {
   }
 
   @Test
-  void aDirectoryHasTheNewFormatOnlyWhileItHasAServer() throws Exception {
-    try (Client local = open("db", "")) {
-      define(local);
-      local.run("CHECKPOINT");
-      assertTrue(
-          Files.readString(folder.resolve("db/MANIFEST.json")).contains("\"formatVersion\": 13"));
-      local.run("DROP SERVER s CASCADE", "CHECKPOINT");
-      assertTrue(
-          Files.readString(folder.resolve("db/MANIFEST.json")).contains("\"formatVersion\": 1,"));
-    }
-  }
-
-  @Test
   void aDumpHasTheDefinitionsButNeitherRowsNorPasswords() throws Exception {
     try (Client local = Client.of("jdbc:phenix:mem:");
         Client copy = Client.of("jdbc:phenix:mem:")) {
@@ -189,7 +176,7 @@ class ForeignObjectsTest {
       shown.append(local.rows("EXPLAIN (ANALYZE, VERBOSE) " + COUNT));
       failInManyWays(local, shown);
       String tables =
-          "SELECT table_schema || '.' || table_name FROM information_schema.tables WHERE table_type = 'SYSTEM TABLE'";
+          "SELECT table_schema || '.' || table_name FROM information_schema.tables WHERE table_schema IN ('sys', 'pg_catalog', 'information_schema')";
       for (String table : local.rows(tables).split(" \\| ", -1)) {
         shown.append(table).append(local.rows("SELECT * FROM " + table)).append('\n');
       }

@@ -36,7 +36,7 @@ class H2SourceTest extends SourceContract {
             """
             SELECT COUNT(*) FROM t WHERE b AND d = -1.5 AND r = REAL '0.1' AND c = 'a' AND x = X'00ff'
               AND dt = DATE '1500-02-28' AND t = TIME '01:02:03.5' AND ts = TIMESTAMP '2024-03-31 02:30:00.000001'
-              AND tz = '2023-12-31 22:00:00+00' AND i = INTERVAL '-1 02:03:04' DAY TO SECOND AND j ->> 'a' = '1'
+              AND tz = '2023-12-31 22:00:00+00' AND i = INTERVAL '-1 -02:03:04' AND j ->> 'a' = '1'
               AND u = '123e4567-e89b-12d3-a456-426614174000' AND a[1] = 'a,b' AND a[2] IS NULL AND e = 'y'\
             """));
     source.run("UPDATE t SET ts = TIMESTAMP '2024-01-01 00:00:00.000000001' WHERE id = 2");

@@ -36,7 +36,7 @@ class PhenixSourceTest extends SourceContract {
     importAll();
     local.run("INSERT INTO t VALUES (2, '[1,0.1]')");
     assertEquals(
-        "2, [1.0,0.1]",
+        "2, [1,0.1]",
         local.rows("SELECT id, CAST(v AS TEXT) FROM t ORDER BY v <-> '[1,0]' LIMIT 1"));
   }
 }

@@ -110,7 +110,8 @@ class PostgresSourceTest extends SourceContract {
     importAll();
     local.run("INSERT INTO t SELECT 2, '[1,0.1]', h, s FROM t");
     assertEquals("2", local.rows("SELECT id FROM t ORDER BY v <-> '[1,0]' LIMIT 1"));
-    assertEquals("[1,0.1], [0.5,1], {2:1}/3", source.rows("SELECT v, h, s FROM t WHERE id = 2"));
+    assertEquals(
+        "[1.0,0.1], [0.5,1.0], {2:1}/3", source.rows("SELECT v, h, s FROM t WHERE id = 2"));
   }
 
   @Test
@@ -158,7 +159,7 @@ class PostgresSourceTest extends SourceContract {
       local.run("INSERT INTO item (id) VALUES (" + id + ")");
     }
     assertEquals(
-        "t", source.rows("SELECT COUNT(*) < 5 FROM pg_locks WHERE locktype = 'transactionid'"));
+        "true", source.rows("SELECT COUNT(*) < 5 FROM pg_locks WHERE locktype = 'transactionid'"));
     local.run("COMMIT");
   }
 

@@ -3,6 +3,7 @@ package io.phenixdb.sqltests.index;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.phenixdb.sqltests.Spelling;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -191,7 +192,7 @@ final class AccessPathModel {
         StringJoiner row = new StringJoiner("|");
         for (int i = 1; i <= width; i++) {
           // The two zeros tie in a sort.
-          row.add(result.getObject(i) instanceof Double d && d == 0 ? "0" : result.getString(i));
+          row.add(result.getObject(i) instanceof Double d && d == 0 ? "0" : Spelling.of(result, i));
         }
         answer.add(row.toString());
       }

@@ -1,5 +1,6 @@
 package io.phenixdb.sqltests.index;
 
+import io.phenixdb.sqltests.Spelling;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
@@ -36,7 +37,7 @@ final class Sql {
         while (result.next()) {
           StringJoiner row = new StringJoiner("|");
           for (int i = 1; i <= result.getMetaData().getColumnCount(); i++) {
-            row.add(result.getString(i));
+            row.add(Spelling.of(result, i));
           }
           rows.add(row.toString());
         }

@@ -8,6 +8,7 @@ import io.phenixdb.executor.session.Database;
 import io.phenixdb.executor.session.DatabaseOptions;
 import io.phenixdb.server.http.PhenixServer;
 import io.phenixdb.server.http.ServerOptions;
+import io.phenixdb.sqltests.Spelling;
 import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.ResultSet;
@@ -79,7 +80,7 @@ abstract class BothUrls {
       while (result.next()) {
         StringBuilder row = new StringBuilder();
         for (int i = 1; i <= result.getMetaData().getColumnCount(); i++) {
-          row.append(i == 1 ? "" : "|").append(result.getString(i));
+          row.append(i == 1 ? "" : "|").append(Spelling.of(result, i));
         }
         rows.add(row.toString());
       }

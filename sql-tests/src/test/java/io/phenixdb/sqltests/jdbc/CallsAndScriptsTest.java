@@ -55,7 +55,7 @@ class CallsAndScriptsTest extends BothUrls {
       assertState("0A000", call::addBatch);
 
       call.close();
-      assertState("24000", () -> call.getInt(1));
+      assertState("55000", () -> call.getInt(1));
       assertEquals(
           List.of("1", "2"),
           rows(connection.prepareCall("{call upto(least(2, 3))}").executeQuery()));
@@ -145,10 +145,12 @@ class CallsAndScriptsTest extends BothUrls {
     try (Connection connection = connect(with(url, "defaultIsolation=serializable"))) {
       assertEquals(List.of("serializable"), query(connection, "SHOW transaction_isolation"));
       assertEquals("main", connection.getSchema());
-      assertState("42601", () -> run(connection, "SELECT 1; SELECT 2"));
+      try (Connection single = connect(with(url, "allowMultiQueries=false"))) {
+        assertState("42601", () -> run(single, "SELECT 1; SELECT 2"));
+      }
       assertState("08001", () -> connect(with(url, "defaultIsolation=none")));
       assertState("08001", () -> connect(with(url, "compatibility=oracle")));
-      assertState("0A000", () -> connect(with(url, "compatibility=postgresql;plainTypes=true")));
+
       assertState(
           "0A000",
           () -> connect(with(url, "allowMultiQueries=true;encryptedColumns=a:deterministic")));
@@ -164,27 +166,36 @@ class CallsAndScriptsTest extends BothUrls {
           List.of("main|note", "main|stamp"),
           pick(meta.getProcedures(null, null, null), "PROCEDURE_SCHEM PROCEDURE_NAME"));
       assertEquals(
-          List.of("a|1|INTEGER", "b|2|VARCHAR", "c|4|DECIMAL"),
+          List.of("a|1|int4", "b|2|text", "c|4|numeric"),
           pick(
               meta.getProcedureColumns(null, "main", "stamp", "%"),
               "COLUMN_NAME COLUMN_TYPE TYPE_NAME"));
       assertEquals(
-          List.of("low|3", "n|1", "high|3", "returnValue|4", "n|1", "n|1", "i|5"),
+          List.of(
+              "low|3",
+              "n|1",
+              "high|3",
+              "a|1",
+              "a|1",
+              "b|2",
+              "c|3",
+              "returnValue|4",
+              "n|1",
+              "returnValue|4",
+              "n|1",
+              "i|5"),
           pick(meta.getFunctionColumns(null, "public", null, null), "COLUMN_NAME COLUMN_TYPE"));
       assertEquals(
-          List.of("price|2001|3", "spot|2002|null"),
+          List.of("price|2001|2", "item|2002|null", "log|2002|null", "spot|2002|null"),
           pick(meta.getUDTs(null, null, null, null), "TYPE_NAME DATA_TYPE BASE_TYPE"));
       assertEquals(
-          List.of("x|INTEGER|10", "label|VARCHAR|5"),
+          List.of("x|int4|10", "label|varchar|5"),
           pick(meta.getAttributes(null, null, "spot", null), "ATTR_NAME ATTR_TYPE_NAME ATTR_SIZE"));
       assertEquals(
           List.of("public|id|A", "public|name|D", "public|cost|A"),
           pick(
               meta.getIndexInfo(null, "public", "item", false, true),
               "TABLE_SCHEM COLUMN_NAME ASC_OR_DESC"));
-      connection.setAutoCommit(false);
-      run(connection, "CREATE SCHEMA public");
-      assertEquals(List.of(), rows(meta.getTables(null, "public", null, null)));
     }
   }
 

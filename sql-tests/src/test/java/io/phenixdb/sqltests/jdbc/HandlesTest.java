@@ -117,7 +117,7 @@ class HandlesTest extends BothUrls {
         ResultSet rows = statement.executeQuery("SELECT ARRAY[10, 20, 30], ARRAY['a']")) {
       assertTrue(rows.next());
       Array array = rows.getArray(1);
-      assertEquals("INTEGER", array.getBaseTypeName());
+      assertEquals("int4", array.getBaseTypeName());
       assertEquals(java.sql.Types.INTEGER, array.getBaseType());
       assertArrayEquals(new Object[] {20, 30}, (Object[]) array.getArray(2, 2));
       assertEquals(java.util.List.of("1|10", "2|20", "3|30"), rows(array.getResultSet()));

@@ -61,7 +61,7 @@ class InfiniteTimesTest extends BothUrls {
                   "SELECT CAST('{infinity,-infinity}' AS TIMESTAMP ARRAY)");
           ResultSet row = query.executeQuery()) {
         assertTrue(row.next());
-        assertEquals("[infinity, -infinity]", row.getString(1));
+        assertEquals("{infinity,-infinity}", row.getString(1));
         Timestamp[] limits = {
           new Timestamp(9_223_372_036_825_200_000L), new Timestamp(-9_223_372_036_832_400_000L)
         };

@@ -172,7 +172,8 @@ class PostgresHabitsTest extends BothUrls {
             .mapToObj(i -> "<!ENTITY e%d \"%s\">".formatted(i, ("&e" + (i + 1) + ";").repeat(10)))
             .collect(Collectors.joining("", "'<!DOCTYPE a [<!ENTITY e9 \"x\">", "]><a>&e0;</a>'"));
     try (Connection connection = compatible(url)) {
-      assertEquals(List.of("{<a/>}"), query(connection, "SELECT xpath('/a', " + external + ")"));
+      assertEquals(
+          List.of("{<a/>}"), query(connection, "SELECT xpath('/a', " + external + ")::text"));
       SQLXML stored = first(connection, "SELECT " + external + "::xml").getSQLXML(1);
       assertState("2200M", () -> stored.getSource(DOMSource.class));
       assertState("2200N", () -> query(connection, "SELECT " + entities + "::xml"));
@@ -229,7 +230,8 @@ class PostgresHabitsTest extends BothUrls {
   void settingsReadAsInPostgres(String url) throws SQLException {
     try (Connection connection = compatible(url, "currentSchema=shop,public")) {
       run(connection, "CREATE SCHEMA shop");
-      assertEquals(List.of("{shop,public}"), query(connection, "SELECT current_schemas(false)"));
+      assertEquals(
+          List.of("{shop,public}"), query(connection, "SELECT current_schemas(false)::text"));
       for (String both : List.of("0|0", "1500|1500ms", "90000|90s", "120000|2min", "86400000|1d")) {
         run(connection, "SET lock_timeout = " + both.substring(0, both.indexOf('|')));
         assertEquals(
@@ -338,9 +340,9 @@ class PostgresHabitsTest extends BothUrls {
   @MethodSource("urls")
   void lockTableMayBeginATransaction(String url) throws SQLException {
     try (Connection compatible = compatible(url);
-        Connection standard = connect(url)) {
-      run(standard, "CREATE TABLE gate (id int)");
-      for (Connection holder : List.of(compatible, standard)) {
+        Connection plain = connect(url)) {
+      run(plain, "CREATE TABLE gate (id int)");
+      for (Connection holder : List.of(compatible, plain)) {
         assertState("25P01", () -> run(holder, "LOCK TABLE gate"));
         holder.setAutoCommit(false);
         run(holder, "LOCK TABLE gate");
@@ -475,8 +477,8 @@ class PostgresHabitsTest extends BothUrls {
   @MethodSource("urls")
   void theConnectionWrapsAPgConnection(String url) throws SQLException {
     try (Connection connection = compatible(url);
-        Connection standard = connect(url)) {
-      assertFalse(standard.isWrapperFor(PGConnection.class));
+        Connection plain = connect(url)) {
+      assertTrue(plain.isWrapperFor(PGConnection.class));
       PGConnection extensions = connection.unwrap(PGConnection.class);
       extensions.addDataType("jsonb", Document.class);
       ResultSet row =

@@ -39,20 +39,22 @@ class ReportingTest extends BothUrls {
 
   @ParameterizedTest
   @MethodSource("urls")
-  void theProductHasItsOwnNameUnlessAnotherIsAskedFor(String url) throws SQLException {
-    try (Connection connection = connect(url)) {
+  void theProductIsCalledPostgresUnlessItsOwnNameIsAskedFor(String url) throws SQLException {
+    try (Connection connection = connect(url, "productName", "PhenixDB")) {
       DatabaseMetaData metadata = connection.getMetaData();
       assertEquals("PhenixDB", metadata.getDatabaseProductName());
+      assertEquals(url, metadata.getURL());
+      assertEquals("PhenixDB JDBC driver", metadata.getDriverName());
       assertEquals(metadata.getDriverVersion(), metadata.getDatabaseProductVersion());
     }
-    try (Connection connection = connect(url, "productName", "PostgreSQL")) {
+    try (Connection connection = connect(url)) {
       DatabaseMetaData metadata = connection.getMetaData();
       assertEquals("PostgreSQL", metadata.getDatabaseProductName());
       assertEquals(List.of("15.0"), query(connection, "SHOW server_version"));
       assertTrue(metadata.getDatabaseProductVersion().startsWith("15.0 (PhenixDB "));
       assertEquals(15, metadata.getDatabaseMajorVersion());
       assertEquals(0, metadata.getDatabaseMinorVersion());
-      assertEquals("PhenixDB JDBC driver", metadata.getDriverName());
+      assertEquals("PostgreSQL JDBC Driver", metadata.getDriverName());
     }
     assertState("08001", () -> connect(url, "productName", "Oracle").close());
   }
@@ -73,7 +75,7 @@ class ReportingTest extends BothUrls {
       }
       Timestamp moment = assertInstanceOf(Timestamp.class, rows.getObject("moment"));
       assertEquals("2026-01-31T08:11:12Z", moment.toInstant().toString());
-      assertEquals("[1.0,2.0]", rows.getObject("direction"));
+      assertEquals("[1,2]", rows.getObject("direction"));
       assertEquals(rows.getString("numbers"), rows.getObject("numbers"));
       assertEquals("00000000-0000-0000-0000-000000000001", rows.getObject("id"));
       assertEquals(
@@ -89,11 +91,10 @@ class ReportingTest extends BothUrls {
         Statement statement = connection.createStatement();
         ResultSet rows = statement.executeQuery(VALUES)) {
       assertEquals(
-          List.of(
-              Types.TIMESTAMP_WITH_TIMEZONE, Types.OTHER, Types.ARRAY, Types.OTHER, Types.INTEGER),
+          List.of(Types.TIMESTAMP, Types.OTHER, Types.ARRAY, Types.OTHER, Types.INTEGER),
           types(rows.getMetaData()));
       assertEquals(
-          List.of("at|2014", "sensor|1111", "label|12"),
+          List.of("at|93", "sensor|1111", "label|12"),
           rowsOf(connection.getMetaData().getColumns(null, null, "reading", null), 4, 5));
     }
   }
@@ -132,9 +133,9 @@ class ReportingTest extends BothUrls {
         Statement statement = connection.createStatement()) {
       statement.setMaxFieldSize(2);
       assertEquals(2, statement.getMaxFieldSize());
-      assertEquals(List.of("a|61c3|12345|20"), rows(statement.executeQuery(sql)));
+      assertEquals(List.of("a|\\x61c3|12345|20"), rows(statement.executeQuery(sql)));
       statement.setMaxFieldSize(0);
-      assertEquals(List.of("añb|61c3b162|12345|2026"), rows(statement.executeQuery(sql)));
+      assertEquals(List.of("añb|\\x61c3b162|12345|2026"), rows(statement.executeQuery(sql)));
       assertState("22023", () -> statement.setMaxFieldSize(-1));
     }
   }

@@ -144,9 +144,9 @@ class ScrollingTest extends BothUrls {
       assertState("0A000", refused, rows::afterLast);
       assertState("0A000", refused, () -> rows.absolute(1));
       assertState("0A000", refused, () -> rows.relative(1));
-      assertState("0A000", refused, rows::deleteRow);
-      assertState("0A000", refused, rows::insertRow);
-      assertState("0A000", refused, () -> rows.updateInt(1, 1));
+      assertState("24000", rows::deleteRow);
+      assertState("24000", rows::insertRow);
+      assertState("24000", () -> rows.updateInt(1, 1));
       assertTrue(connection.getMetaData().supportsResultSetType(ResultSet.TYPE_SCROLL_INSENSITIVE));
       assertFalse(connection.getMetaData().supportsResultSetType(ResultSet.TYPE_SCROLL_SENSITIVE));
     }

@@ -85,11 +85,11 @@ class SessionsTest extends BothUrls {
       assertEquals(null, one(other, started));
       assertEquals("1", one(worker, "SELECT id FROM job FOR UPDATE"));
       assertTrue(one(other, started) != null);
-      assertEquals("true", one(other, "SELECT pg_terminate_backend(" + id + ")"));
+      assertEquals("t", one(other, "SELECT pg_terminate_backend(" + id + ")"));
       awaitFreeJob(other);
       assertEnded(worker, "ended by user");
-      assertEquals("false", one(other, "SELECT pg_terminate_backend(" + id + ")"));
-      assertEquals("false", one(other, "SELECT pg_cancel_backend(" + id + ")"));
+      assertEquals("f", one(other, "SELECT pg_terminate_backend(" + id + ")"));
+      assertEquals("f", one(other, "SELECT pg_cancel_backend(" + id + ")"));
     }
   }
 

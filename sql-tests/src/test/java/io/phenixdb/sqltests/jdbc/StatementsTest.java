@@ -87,7 +87,8 @@ class StatementsTest extends BothUrls {
             assertTrue(keys.next());
             assertEquals(++last, keys.getLong(1));
             if (keys.getMetaData().getColumnCount() > 1) {
-              assertArrayEquals(new Object[] {i, null}, (Object[]) keys.getArray(2).getArray());
+              assertArrayEquals(
+                  new Object[] {i, null}, (Object[]) keys.getArray("tags").getArray());
             }
           }
           assertFalse(keys.next());
@@ -279,11 +280,11 @@ class StatementsTest extends BothUrls {
     assertState("24000", () -> rows.getInt(1));
     assertState("24000", rows::getMetaData);
     prepared.close();
-    assertState("24000", prepared::executeQuery);
-    assertState("24000", () -> prepared.setInt(1, 1));
+    assertState("55000", prepared::executeQuery);
+    assertState("55000", () -> prepared.setInt(1, 1));
     statement.close();
-    assertState("24000", () -> statement.executeQuery("SELECT 1"));
-    assertState("24000", statement::getWarnings);
+    assertState("55000", () -> statement.executeQuery("SELECT 1"));
+    assertState("55000", statement::getWarnings);
     connection.close();
     connection.close();
     statement.close();

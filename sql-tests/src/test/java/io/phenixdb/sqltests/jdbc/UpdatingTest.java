@@ -12,7 +12,6 @@ import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
-import java.sql.SQLFeatureNotSupportedException;
 import java.sql.Statement;
 import java.util.List;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -102,6 +101,7 @@ class UpdatingTest extends BothUrls {
       assertEquals(1, rows.getRow());
       assertTrue(rows.next());
       assertEquals("c", rows.getString("remark"));
+      assertTrue(rows.next(), "the inserted row is appended");
       assertFalse(rows.next());
       assertEquals(List.of("1|1|5.00|a", "2|1|7.00|c", "3|1|1.00|null"), stored(connection));
     }
@@ -142,8 +142,7 @@ class UpdatingTest extends BothUrls {
           assertEquals(ResultSet.CONCUR_READ_ONLY, rows.getConcurrency(), sql);
           assertNotNull(statement.getWarnings(), sql);
           assertTrue(rows.next());
-          assertState(
-              "0A000", SQLFeatureNotSupportedException.class, () -> rows.updateString(1, "2"));
+          assertState("24000", () -> rows.updateString(1, "2"));
         }
       }
     }

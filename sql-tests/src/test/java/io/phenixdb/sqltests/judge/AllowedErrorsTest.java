@@ -8,7 +8,6 @@ import io.phenixdb.executor.session.DatabaseOptions;
 import io.phenixdb.executor.session.Session;
 import io.phenixdb.sqltests.reference.Outcome;
 import io.phenixdb.sqltests.reference.Reference;
-import io.phenixdb.sqltests.reference.Tolerance;
 import io.phenixdb.sqltests.reference.Verdict;
 import java.util.List;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -33,8 +32,7 @@ class AllowedErrorsTest {
       run(session, "CREATE TABLE t (id INT PRIMARY KEY)");
       run(session, "INSERT INTO t VALUES (1)");
       Outcome error = Outcome.of(() -> session.prepare("SELECT 1 / 0").execute(List.of(), 0, 0));
-      assertEquals(
-          verdict, new Reference(session).expect(sql).judge(error, Tolerance.FLOATING_POINT));
+      assertEquals(verdict, new Reference(session).expect(sql).judge(error));
     }
   }
 

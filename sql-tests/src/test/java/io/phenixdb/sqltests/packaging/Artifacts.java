@@ -12,9 +12,6 @@ import java.nio.file.Path;
 final class Artifacts {
   static final Path ROOT = Path.of("..").toAbsolutePath().normalize();
 
-  /** The version of the earlier releases, whose coordinates and jar paths keep working. */
-  static final String ALIAS = "0.1.0";
-
   /** The time limit of a test that may have to wait for the packaging. */
   static final long BUILD_SECONDS = 1800;
 

@@ -26,7 +26,7 @@ record Dialogue(List<String> input, List<String> answers) {
           SELECT body || '!' FROM doc ORDER BY v <=> VECTOR '[0.1, 1]' LIMIT 1 => 猫!
           SELECT a.info ->> 'a' FROM doc a JOIN doc b ON b.id = a.id + 1 => 7
           SELECT JSON_VALUE(info, '$.a') FROM doc WHERE body ~ 'c.ts' => 7
-          SELECT XPATH('/a/text()', '<a>b</a>')::TEXT => [b]
+          SELECT XPATH('/a/text()', '<a>b</a>')::TEXT => {b}
           COPY doc TO 'doc.parquet'
           SELECT COUNT(*) FROM read_parquet('doc.parquet') => 2
           CHECK DATABASE => no rows

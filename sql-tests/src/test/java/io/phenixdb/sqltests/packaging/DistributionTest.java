@@ -13,18 +13,12 @@ import org.junit.jupiter.api.Timeout;
 @Timeout(Artifacts.BUILD_SECONDS)
 class DistributionTest {
   @Test
-  void theArchiveWorksWhereItIsUnpackedAndAlsoHasItsReleasedName() throws Exception {
+  void theArchiveWorksWhereItIsUnpacked() throws Exception {
     Artifacts.build();
     String archive = Artifacts.run("./phenix", "dist", "--no-build").strip();
     assertTrue(Artifacts.run("packaging/verify-dist", archive).contains("works"));
 
-    String released = "phenix-" + Artifacts.ALIAS;
-    List<String> files =
-        Artifacts.run("tar", "tzf", "target/" + released + ".tar.gz").lines().toList();
-    for (String file :
-        List.of("phenix", released + ".jar", "phenix-jdbc-" + Artifacts.ALIAS + ".jar")) {
-      assertTrue(files.contains(released + "/" + file), file);
-    }
+    List<String> files = Artifacts.run("tar", "tzf", archive).lines().toList();
     assertEquals(List.of(), files.stream().filter(file -> file.contains("calcite-core")).toList());
   }
 }

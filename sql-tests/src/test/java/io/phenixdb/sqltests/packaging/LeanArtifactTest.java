@@ -88,7 +88,7 @@ class LeanArtifactTest {
       SELECT COUNT(*) FROM term => 2
       INSERT INTO term VALUES ('OAK', 3) => 23505 .*
       SELECT CRYPT('a', GEN_SALT('bf', 4)) => \\$2a\\$04\\$.{53}
-      SELECT COUNT(*) > 0 FROM (SELECT DISTINCT * FROM read_parquet('snappy.parquet')) => true
+      SELECT COUNT(*) > 0 FROM (SELECT DISTINCT * FROM read_parquet('snappy.parquet')) => t
       SELECT SUM(n) FROM read_parquet('lz4.parquet') => 4950
       CHECK DATABASE => no rows
       jdbc:phenix:graph

@@ -31,6 +31,12 @@ class ShadedJarsTest {
   private static final String VERSIONED = "^META-INF/versions/\\d+/";
   private static final String SERVICES = "META-INF/services/";
 
+  /** These register our classes that tell Flyway and Liquibase the driver of a URL. */
+  private static final List<String> URL_PLUGINS =
+      List.of(
+          SERVICES + "org.flywaydb.core.extensibility.Plugin",
+          SERVICES + "liquibase.database.Database");
+
   private static byte[] read(ZipFile jar, ZipEntry entry) throws IOException {
     return jar.getInputStream(entry).readAllBytes();
   }
@@ -67,17 +73,6 @@ class ShadedJarsTest {
     assertEquals(List.of(), faults);
   }
 
-  @ParameterizedTest
-  @CsvSource({
-    "server,phenix",
-    "jdbc-driver,phenix-jdbc",
-    "packaging/maven/embedded,phenix-embedded"
-  })
-  void theReleasedPathLeadsToTheJar(String module, String name) throws Exception {
-    Path jar = Artifacts.jar(module, name);
-    assertTrue(Files.isSameFile(jar, jar.resolveSibling(name + "-" + Artifacts.ALIAS + ".jar")));
-  }
-
   /** The names of Zstandard's native libraries have its version, so they hide no other one. */
   @ParameterizedTest
   @ValueSource(strings = {"embedded", "lean"})
@@ -90,6 +85,7 @@ class ShadedJarsTest {
               .map(entry -> entry.getName().replaceFirst(VERSIONED, ""))
               .filter(path -> !path.matches("(" + SERVICES + ")?io.phenixdb\\b.*"))
               .filter(path -> !path.matches("META-INF/(maven/.*|[^/]+|services/java.sql.Driver)"))
+              .filter(path -> !URL_PLUGINS.contains(path))
               .filter(path -> !path.matches("(win|darwin)/\\w+/libzstd-jni-[\\d.-]+(dll|dylib)"))
               .toList());
     }

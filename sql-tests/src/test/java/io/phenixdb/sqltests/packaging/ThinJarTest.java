@@ -31,7 +31,10 @@ import org.junit.jupiter.api.io.TempDir;
 class ThinJarTest {
   private static final int CLASS_MAGIC = 0xCAFEBABE;
   private static final int JAVA_17 = 61;
-  private static final long MOST_BYTES = 8L << 20;
+
+  /** The driver takes less than 8 MiB, and pgjdbc's classes a little more than one. */
+  private static final long MOST_BYTES = 9L << 20;
+
   private static Path jar = Path.of("");
 
   @BeforeAll
@@ -46,7 +49,7 @@ class ThinJarTest {
   }
 
   @Test
-  void itHoldsOurPackageAloneAndRunsOnJava17() throws IOException {
+  void itHoldsOnlyOurPackageAndPgjdbcAndRunsOnJava17() throws IOException {
     try (JarFile file = new JarFile(jar.toFile())) {
       Enumeration<JarEntry> entries = file.entries();
       while (entries.hasMoreElements()) {
@@ -56,7 +59,9 @@ class ThinJarTest {
           continue;
         }
         assertTrue(
-            name.startsWith("io/phenixdb/jdbc/") || name.startsWith("META-INF/"),
+            name.startsWith("io/phenixdb/jdbc/")
+                || name.startsWith("org/postgresql/")
+                || name.startsWith("META-INF/"),
             "a foreign entry: " + name);
         if (name.endsWith(".class")) {
           try (DataInputStream stream = new DataInputStream(file.getInputStream(entry))) {
@@ -67,6 +72,17 @@ class ThinJarTest {
           }
         }
       }
+    }
+  }
+
+  @Test
+  void theJarForMavenLeavesPgjdbcToItsDependency() throws Exception {
+    String object = "org/postgresql/util/PGobject.class";
+    try (JarFile alone = new JarFile(jar.toFile());
+        JarFile published =
+            new JarFile(Artifacts.jar("jdbc-driver", "phenix-jdbc-published").toFile())) {
+      assertNotNull(alone.getJarEntry(object));
+      assertEquals(null, published.getJarEntry(object));
     }
   }
 
@@ -134,7 +150,7 @@ class ThinJarTest {
               .start();
       String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
       assertEquals(0, process.waitFor(), output);
-      assertEquals(List.of("7 [1.0,2.0]", "42P01", "08001"), output.lines().toList());
+      assertEquals(List.of("7 [1,2]", "42P01", "08001"), output.lines().toList());
     }
   }
 }

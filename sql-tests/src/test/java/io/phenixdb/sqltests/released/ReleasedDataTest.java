@@ -12,12 +12,14 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.sql.Array;
 import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -84,7 +86,11 @@ class ReleasedDataTest {
       while (result.next()) {
         List<String> values = new ArrayList<>();
         for (int column = 1; column <= width; column++) {
-          values.add(String.valueOf(result.getObject(column)));
+          Object value = result.getObject(column);
+          values.add(
+              value instanceof Array array
+                  ? Arrays.deepToString((Object[]) array.getArray())
+                  : String.valueOf(value));
         }
         rows.add(String.join("|", values).replace(":00.0", ":00"));
       }

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.phenixdb.sqltests.Spelling;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.DriverManager;
@@ -44,7 +45,7 @@ class ReleasedFaultsTest {
         ResultSet rows = statement.getResultSet();
         while (rows.next()) {
           for (int i = 1; i <= rows.getMetaData().getColumnCount(); i++) {
-            values.add(rows.getString(i));
+            values.add(Spelling.of(rows, i));
           }
         }
       }

@@ -24,7 +24,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * What release fa9bea57 stored by the statements of {@code released/text-analysis-fa9bea57.sql}.
- * Its index gives the answers of that release until REINDEX.
+ * Its index gives the answers of that release until the database is opened for writing.
  */
 @Tag("long")
 @Tag("required")
@@ -36,23 +36,20 @@ class ReleasedTextIndexTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"database", "lost", "restored"})
-  void anIndexAnswersAsBeforeUntilReindex(String kind) throws Exception {
-    try (Connection connection = DriverManager.getConnection("jdbc:phenix:" + directory(kind));
+  void anIndexIsRebuiltOnce(String kind) throws Exception {
+    String url = "jdbc:phenix:" + directory(kind);
+    try (Connection connection = DriverManager.getConnection(url + ";readOnly=true");
         Statement statement = connection.createStatement()) {
       check(statement, List.of("1 2", "", "", ""));
       assertEquals(
           "0.7222843035124242",
           answer(statement, "SELECT MATCH (body) AGAINST ('chair') FROM page WHERE id = 1"));
-      statement.execute("ALTER INDEX page_words RENAME TO renamed");
-      check(statement, List.of("1 2", "", "", ""));
-      statement.execute("REINDEX INDEX renamed");
-      check(statement, List.of("1 2", "2", "3", "3"));
-      statement.execute("CHECKPOINT");
     }
-    Path database = folder.resolve(kind.equals("restored") ? kind : "database");
-    try (Connection connection = DriverManager.getConnection("jdbc:phenix:" + database);
-        Statement statement = connection.createStatement()) {
-      check(statement, List.of("1 2", "2", "3", "3"));
+    for (int opening = 0; opening < 2; opening++) {
+      try (Connection connection = DriverManager.getConnection(url);
+          Statement statement = connection.createStatement()) {
+        check(statement, List.of("1 2", "2", "3", "3"));
+      }
     }
   }
 

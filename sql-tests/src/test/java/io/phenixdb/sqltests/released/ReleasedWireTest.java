@@ -21,7 +21,9 @@ import java.util.Map;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 
-/** The messages between nodes keep the bytes of release 7e9813f1, whose code wrote the files. */
+/**
+ * The messages between nodes keep the layout and the bytes of the releases that wrote the files.
+ */
 class ReleasedWireTest {
   private static final String ADVICE =
       " (see 'Changing a message' in docs/formats/shard-protocol.md)";
@@ -30,7 +32,7 @@ class ReleasedWireTest {
 
   @Test
   void methodsRecordsAndTagsKeepTheirLayout() throws IOException {
-    released("layout")
+    released("a6149935-layout")
         .forEach((key, text) -> {
           List<String> current = layout.entries().get(key);
           assertNotNull(current, key + ADVICE);
@@ -46,7 +48,7 @@ class ReleasedWireTest {
 
   @Test
   void releasedValuesAreDecodedAndEncodedToTheSameBytes() throws IOException {
-    released("bytes")
+    released("7e9813f1-bytes")
         .forEach((type, hex) -> {
           Codec codec = layout.codec(type);
           Object value =
@@ -87,7 +89,7 @@ class ReleasedWireTest {
   private static Map<String, String> released(String kind) throws IOException {
     Map<String, String> entries = new TreeMap<>();
     try (InputStream in =
-        ReleasedWireTest.class.getResourceAsStream("/released/wire-7e9813f1-" + kind + ".txt")) {
+        ReleasedWireTest.class.getResourceAsStream("/released/wire-" + kind + ".txt")) {
       new String(in.readAllBytes(), StandardCharsets.UTF_8)
           .lines()
           .map(line -> line.split(": ?", 2))

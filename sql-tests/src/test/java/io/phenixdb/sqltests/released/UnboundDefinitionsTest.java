@@ -2,14 +2,11 @@ package io.phenixdb.sqltests.released;
 
 import static java.util.Objects.requireNonNull;
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import io.phenixdb.executor.session.DatabaseOptions;
 import io.phenixdb.storage.catalog.Binding;
 import io.phenixdb.storage.catalog.CatalogChange;
-import io.phenixdb.storage.catalog.CatalogVersion;
-import io.phenixdb.storage.catalog.ChangeRecord;
 import io.phenixdb.storage.catalog.Dialect;
 import io.phenixdb.storage.catalog.QualifiedName;
 import io.phenixdb.storage.catalog.Reference;
@@ -19,7 +16,6 @@ import io.phenixdb.storage.database.DatabaseFiles;
 import io.phenixdb.storage.engine.IsolationLevel;
 import io.phenixdb.storage.engine.StorageEngine;
 import io.phenixdb.storage.engine.Transaction;
-import io.phenixdb.storage.runtime.json.RecordJson;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.DriverManager;
@@ -52,6 +48,8 @@ class UnboundDefinitionsTest {
       Map.of(
               "plain",
               "SELECT kind(n) FROM item",
+              "grouped",
+              "SELECT sum(n) OVER (ORDER BY n ROWS 1099511627776 PRECEDING) FROM (VALUES (1), (2), (2)) AS t (n)",
               "broken",
               "SELECT gone(1)",
               "dialect",
@@ -67,8 +65,14 @@ class UnboundDefinitionsTest {
                           sql,
                           List.of("v")),
                       false)));
+      transaction.change(new CatalogChange.SetMigration(1));
       transaction.commit();
     }
+  }
+
+  @Test
+  void aFrameOfGroupsIsReadFromItsOldSpelling() throws SQLException {
+    assertEquals(List.of("1", "4", "4"), run("", "SELECT v FROM shop.grouped ORDER BY v"));
   }
 
   @Test
@@ -96,41 +100,18 @@ class UnboundDefinitionsTest {
   @ValueSource(strings = {"", ";readOnly=true"})
   void ambiguousOnesAnswerAsBeforeAndAreNamed(String options) throws SQLException {
     assertEquals(
-        List.of("wide", "1.0", "1", "2026-06-01 00:00:00+09"),
+        List.of("wide", "1.0", "2026-06-01 00:00:00+09"),
         run(
             options,
             "SELECT v FROM shop.plain",
             "SELECT v FROM shop.dialect",
-            "SET catalog_names = postgresql",
-            "SELECT v FROM shop.dialect",
             "SET TIME ZONE 'Asia/Tokyo'",
             "SELECT v FROM shop.zoned"));
     assertEquals(
-        List.of(
-            "view shop.broken is invalid",
-            "view shop.dialect is ambiguous",
-            "view shop.zoned is ambiguous"),
+        List.of("view shop.broken is invalid", "view shop.zoned is ambiguous"),
         run(options, "CHECK DATABASE").stream()
             .map(message -> message.replaceFirst("(:| \\().*", ""))
             .toList());
-  }
-
-  /** A catalog change as release 7e9813f1 reads it. */
-  private record ReleasedRecord(CatalogChange change) {}
-
-  @Test
-  void anEarlierReleaseReadsBindingsAsAChangeWithoutEffect() {
-    CatalogChange bind =
-        new CatalogChange.Bind(
-            List.of(new Binding(1, "f()", Dialect.POSTGRESQL, List.of(Reference.to(2)))));
-    Object json = RecordJson.toJson(ChangeRecord.of(bind));
-    assertEquals(bind, RecordJson.fromJson(json, ChangeRecord.class, "test").content());
-    CatalogChange seen =
-        assertInstanceOf(
-            CatalogChange.PutComment.class,
-            RecordJson.fromJson(json, ReleasedRecord.class, "test").change());
-    assertEquals(
-        CatalogVersion.empty().contents(), CatalogVersion.empty().apply(seen, 0).contents());
   }
 
   /** Opens the database and returns the last column of all results. */
@@ -158,8 +139,7 @@ class UnboundDefinitionsTest {
         "",
         "CREATE TABLE event (kind INT) PARTITION BY LIST (kind)",
         "CREATE TABLE event_1 PARTITION OF event FOR VALUES IN (1)",
-        "INSERT INTO event VALUES (1)",
-        "CREATE VIEW recent AS SELECT kind FROM ONLY event");
+        "INSERT INTO event VALUES (1)");
     try (StorageEngine engine = DatabaseFiles.open(DatabaseOptions.at(folder).storage());
         Transaction transaction = engine.begin(IsolationLevel.SNAPSHOT, false)) {
       long table = requireNonNull(engine.catalog().table(new QualifiedName("main", "event"))).id();
@@ -176,6 +156,7 @@ class UnboundDefinitionsTest {
             new CatalogChange.Bind(
                 List.of(new Binding(view.id(), view.sql(), Dialect.STANDARD, used))));
       }
+      transaction.change(new CatalogChange.SetMigration(1));
       transaction.commit();
     }
     assertEquals(
@@ -183,6 +164,7 @@ class UnboundDefinitionsTest {
         run(
             "",
             "SELECT v FROM early",
+            "CREATE VIEW recent AS SELECT kind FROM ONLY event",
             "ALTER TABLE event RENAME TO happening",
             "SELECT v FROM early",
             "SELECT count(*) FROM recent",
@@ -203,6 +185,7 @@ class UnboundDefinitionsTest {
       List<Reference> used = List.of(Reference.to(table.id()), new Reference(table.id(), "price"));
       transaction.change(
           new CatalogChange.Bind(List.of(new Binding(table.id(), sql, Dialect.POSTGRESQL, used))));
+      transaction.change(new CatalogChange.SetMigration(1));
       transaction.commit();
     }
     String insert = "INSERT INTO sale DEFAULT VALUES RETURNING CAST(total AS TEXT)";
@@ -238,8 +221,9 @@ class UnboundDefinitionsTest {
               List.of(
                   new Binding(
                       view.id(), view.sql(), Dialect.STANDARD, List.of(Reference.to(function))))));
+      transaction.change(new CatalogChange.SetMigration(1));
       transaction.commit();
     }
-    assertEquals(List.of("9", "7.0"), run("", "SELECT v FROM early", "SELECT v FROM mixed"));
+    assertEquals(List.of("9", "7"), run("", "SELECT v FROM early", "SELECT v FROM mixed"));
   }
 }

@@ -10,7 +10,6 @@ import io.phenixdb.executor.session.Session;
 import io.phenixdb.sqltests.reference.Expectation;
 import io.phenixdb.sqltests.reference.Outcome;
 import io.phenixdb.sqltests.reference.Reference;
-import io.phenixdb.sqltests.reference.Tolerance;
 import io.phenixdb.sqltests.reference.Verdict;
 import java.nio.file.Path;
 import java.sql.Connection;
@@ -104,7 +103,7 @@ final class CaseRunner implements AutoCloseable {
   }
 
   private static Verdict judge(Expectation expected, Outcome outcome) {
-    return expected.judge(outcome, Tolerance.FLOATING_POINT);
+    return expected.judge(outcome);
   }
 
   /** Reads how often a rule has fired, without adding to any count. */

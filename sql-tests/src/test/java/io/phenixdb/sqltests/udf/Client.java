@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import io.phenixdb.executor.udf.FunctionRegistry;
 import io.phenixdb.executor.udf.JavaFunction;
+import io.phenixdb.sqltests.Spelling;
 import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.ResultSet;
@@ -54,7 +55,7 @@ record Client(Connection connection) implements AutoCloseable {
       while (result.next()) {
         List<String> row = new ArrayList<>();
         for (int i = 1; i <= result.getMetaData().getColumnCount(); i++) {
-          row.add(String.valueOf(result.getString(i)));
+          row.add(String.valueOf(Spelling.of(result, i)));
         }
         rows.add(String.join("|", row));
       }

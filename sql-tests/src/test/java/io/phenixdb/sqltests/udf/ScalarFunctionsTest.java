@@ -162,7 +162,7 @@ class ScalarFunctionsTest extends InMemory {
   void aParameterTakesTheDeclaredType() throws SQLException {
     db.register(twice("twice"));
     try (PreparedStatement statement = db.connection().prepareStatement("SELECT twice(?)")) {
-      assertEquals("BIGINT", statement.getParameterMetaData().getParameterTypeName(1));
+      assertEquals("int8", statement.getParameterMetaData().getParameterTypeName(1));
       statement.setString(1, "21");
       assertEquals("42", Client.text(statement.executeQuery()));
       statement.setObject(1, null);

@@ -65,7 +65,7 @@ final class Databases implements AutoCloseable {
               database.close();
             },
             way == Way.POSTGRES
-                ? "jdbc:postgresql://127.0.0.1:" + server.postgresPort() + "/memory?user=tester"
+                ? "jdbc:postgresql://127.0.0.1:" + server.postgresPort() + "/memory?user=phenix"
                 : server.jdbcUrl());
       }
     };

@@ -1,5 +1,6 @@
 package io.phenixdb.tests.script;
 
+import io.phenixdb.sqltests.Spelling;
 import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.ResultSetMetaData;
@@ -23,22 +24,13 @@ final class Outcomes {
    */
   record Outcome(String state, String message, long count, String columns, List<String> rows) {}
 
-  /** Reads a value as a text, or null. */
-  interface ValueReader {
-    String read(ResultSet rows, int column) throws SQLException;
-  }
-
   static Outcome run(Connection connection, String sql) throws SQLException {
-    return run(connection, sql, ResultSet::getString);
-  }
-
-  static Outcome run(Connection connection, String sql, ValueReader reader) throws SQLException {
     try (Statement statement = connection.createStatement()) {
       if (!statement.execute(sql)) {
         return new Outcome("", "", statement.getUpdateCount(), "", List.of());
       }
       try (ResultSet rows = statement.getResultSet()) {
-        return new Outcome("", "", -1, names(rows.getMetaData()), texts(rows, reader));
+        return new Outcome("", "", -1, names(rows.getMetaData()), texts(rows));
       }
     } catch (SQLException e) {
       return new Outcome(e.getSQLState(), e.getMessage(), -1, "", List.of());
@@ -53,13 +45,13 @@ final class Outcomes {
     return names.toString();
   }
 
-  private static List<String> texts(ResultSet rows, ValueReader reader) throws SQLException {
+  private static List<String> texts(ResultSet rows) throws SQLException {
     int width = rows.getMetaData().getColumnCount();
     List<String> out = new ArrayList<>();
     while (rows.next()) {
       StringBuilder line = new StringBuilder();
       for (int i = 1; i <= width; i++) {
-        String value = reader.read(rows, i);
+        String value = Spelling.of(rows, i);
         line.append(i == 1 ? "" : "|").append(value == null ? "NULL" : value.replace("\n", "\\n"));
       }
       out.add(line.toString());

@@ -11,7 +11,7 @@ import java.util.List;
 
 /**
  * A private PostgreSQL that gives each script what our port does: the empty database {@code
- * memory}, the superuser {@code tester}, and the extensions that PhenixDB has built in. Closed by
+ * memory}, the superuser {@code phenix}, and the extensions that PhenixDB has built in. Closed by
  * its user.
  */
 final class RealPostgres implements AutoCloseable {
@@ -69,11 +69,11 @@ final class RealPostgres implements AutoCloseable {
             END LOOP;
           END $$
           """);
-      statement.execute("CREATE ROLE tester SUPERUSER LOGIN");
-      statement.execute("CREATE DATABASE memory TEMPLATE fresh OWNER tester STRATEGY file_copy");
+      statement.execute("CREATE ROLE phenix SUPERUSER LOGIN");
+      statement.execute("CREATE DATABASE memory TEMPLATE fresh OWNER phenix STRATEGY file_copy");
     }
     return DriverManager.getConnection(
-        "jdbc:postgresql://127.0.0.1:" + server.port() + "/memory?user=tester");
+        "jdbc:postgresql://127.0.0.1:" + server.port() + "/memory?user=phenix");
   }
 
   @Override

@@ -9,7 +9,6 @@ import io.phenixdb.executor.session.Session;
 import io.phenixdb.sqltests.reference.Expectation;
 import io.phenixdb.sqltests.reference.Outcome;
 import io.phenixdb.sqltests.reference.Reference;
-import io.phenixdb.sqltests.reference.Tolerance;
 import io.phenixdb.sqltests.reference.Verdict;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -69,7 +68,7 @@ class ReferenceScriptsTest {
         session.setOption("verification_seed", Integer.toString(seed));
         Outcome outcome = run.get().with(reference.contents(expected.tables()::contains));
         session.setOption("verification_seed", "0");
-        Verdict verdict = expected.judge(outcome, Tolerance.FLOATING_POINT);
+        Verdict verdict = expected.judge(outcome);
         // The reference knows nothing of transaction modes, limits and other reasons to refuse.
         boolean refused =
             block.kind() == SqlScript.Kind.ERROR && outcome.error().startsWith(block.argument());

@@ -66,7 +66,7 @@ class ScriptUpdateTest {
   @Test
   void thePostgresPortChangesOnlyAVariantThatHasItsReason() throws Exception {
     String script =
-        "query\nSELECT 1\n----\n%s\n==== PostgreSQL port: a reason\nquery\n----\n%s\n\ncount 5\nSELECT 2\n";
+        "query\nSELECT 1\n----\n%s\n==== PostgreSQL port: the default schema is called public\nquery\n----\n%s\n\ncount 5\nSELECT 2\n";
     assertEquals(script.formatted(7, 1), updated(script.formatted(7, 8), Way.POSTGRES));
   }
 }

@@ -29,16 +29,26 @@ import org.jspecify.annotations.Nullable;
  * a script, that comment exempts all of it. A block after {@value #STANDALONE} does not run in a
  * cluster.
  *
- * <p>Scripts also run on the PostgreSQL port. Where its dialect gives another result, the block
- * ends with a line of {@value #POSTGRES} and the reason, and a second block. That one may leave out
- * the statement. A real PostgreSQL must give the same results as that port, or one of the {@link
- * PostgresMarks} says why not. They stand before the comments above.
+ * <p>Scripts also run on the PostgreSQL port. Where it presents a result differently, the block
+ * ends with a line of {@value #POSTGRES} and one of the {@link #PRESENTATION} reasons, and a second
+ * block. That one may leave out the statement. A real PostgreSQL must give the same results as that
+ * port, or one of the {@link PostgresMarks} says why not. They stand before the comments above.
  */
 record SqlScript(
     String name, List<Block> blocks, Set<Integer> unshardedLines, Set<Integer> standaloneLines) {
   private static final String UNSHARDED = "# Unsharded:";
   static final String POSTGRES = "==== PostgreSQL port:";
   private static final String STANDALONE = "# Standalone:";
+
+  /** All that a port may change. Values and effects are the same on every port. */
+  private static final Set<String> PRESENTATION =
+      Set.of(
+          "the default schema is called public",
+          "the command tag has no row count",
+          "notifications were sent to the client already",
+          "pgjdbc translates JDBC escapes itself",
+          "the Bind message lacks the value",
+          "every client names a user");
 
   SqlScript {
     blocks = List.copyOf(blocks);
@@ -136,9 +146,14 @@ record SqlScript(
     if (statement(variant).isEmpty()) {
       variant.addAll(1, statement(usual));
     }
-    if (lines.get(usual.size()).strip().equals(POSTGRES) || variant.equals(usual)) {
+    String reason = lines.get(usual.size()).substring(POSTGRES.length()).strip();
+    if (!PRESENTATION.contains(reason) || variant.equals(usual)) {
       throw new IllegalArgumentException(
-          name + ":" + line + ": a variant needs a reason and a difference");
+          name
+              + ":"
+              + line
+              + ": a variant needs a difference and one of these reasons: "
+              + PRESENTATION);
     }
     return block(name, line, usual, block(name, line, variant, null));
   }

@@ -26,11 +26,23 @@ public interface Catalog {
   /** What the names of schemas for temporary tables begin with; the session's number follows. */
   String TEMPORARY_SCHEMA_PREFIX = SecuredObject.TEMPORARY_SCHEMA_PREFIX;
 
+  /** The {@link #migration} of a database that this release creates. */
+  int LAST_MIGRATION = 3;
+
   /**
    * Grows with every committed change; negative within a transaction that has changed the catalog
    * itself.
    */
   long version();
+
+  /** The number of the last migration that was applied to it. */
+  int migration();
+
+  /** The catalog as the files have it: this one, unless migrations were applied in memory. */
+  Catalog stored();
+
+  /** The change of {@link #stored} that has the effect of a change of this catalog. */
+  CatalogChange storable(CatalogChange change);
 
   /** Whether this is a committed version, and not a transaction's own. */
   default boolean isCommitted() {

@@ -173,6 +173,10 @@ public sealed interface CatalogChange {
   @WireName("DropExtension")
   record DropExtension(String name) implements CatalogChange {}
 
+  /** Records that the migrations up to a number are applied. */
+  @WireName("SetMigration")
+  record SetMigration(int number) implements CatalogChange {}
+
   @WireName("CreateTier")
   record CreateTier(TierDefinition tier) implements CatalogChange {}
 

@@ -18,7 +18,8 @@ import org.jspecify.annotations.Nullable;
  * @param sharding null for a database without shards
  * @param restricted the objects, other than functions, whose default privilege was revoked from
  *     PUBLIC
- * @param allOwners whether the owners of types and collations are recorded
+ * @param allOwners whether migration 1 is applied, as manifests before version 19 say it
+ * @param migration the number of the last migration that was applied
  */
 public record CatalogContents(
     long version,
@@ -49,7 +50,8 @@ public record CatalogContents(
     boolean allOwners,
     List<Binding> bindings,
     List<DefaultPrivileges> defaultPrivileges,
-    List<InstalledExtension> extensions) {
+    List<InstalledExtension> extensions,
+    int migration) {
   public CatalogContents {
     schemas = List.copyOf(schemas);
     tables = List.copyOf(tables);

@@ -56,6 +56,7 @@ final class CatalogEditor {
   AccessControl access = AccessControl.OPEN;
   RowPolicies rowPolicies = RowPolicies.NONE;
   Sharding sharding = Sharding.NONE;
+  int migration = Catalog.LAST_MIGRATION;
 
   /** The ids of the objects that the current change has altered, or has given or taken a part. */
   private final Set<Long> touched = new HashSet<>();
@@ -91,6 +92,7 @@ final class CatalogEditor {
     access = base.access;
     rowPolicies = base.rowPolicies;
     sharding = base.sharding;
+    migration = base.migration();
   }
 
   void apply(CatalogChange change) {
@@ -157,6 +159,7 @@ final class CatalogEditor {
         }
         schemas = schemas.with(create.name(), create.name());
       }
+      case CatalogChange.SetMigration set -> migration = set.number();
       case CatalogChange.Bind _ -> {} // See dependenciesIn.
       case CatalogChange.DropSchema drop -> {
         dropSchema(drop.name());

@@ -42,9 +42,7 @@ final class CatalogLoader {
         .forEach(each -> editor.extensions = editor.extensions.with(each.name(), each));
     editor.rowPolicies = RowPolicies.of(contents.rowSecurity(), contents.policies());
     editor.sharding = Objects.requireNonNullElse(contents.sharding(), Sharding.NONE);
-    if (!contents.allOwners()) {
-      editor.access = InferredOwners.of(new CatalogVersion(contents.version(), editor));
-    }
+    editor.migration = Math.max(contents.migration(), contents.allOwners() ? 1 : 0);
     return new CatalogVersion(contents.version(), editor);
   }
 }

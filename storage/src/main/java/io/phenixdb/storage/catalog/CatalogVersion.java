@@ -10,6 +10,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.SortedMap;
+import java.util.function.Function;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -53,7 +55,23 @@ public final class CatalogVersion implements Catalog {
   /** Computed on first use. */
   private @Nullable Boolean hasVectorExpressions;
 
+  private final int migration;
+
+  /** Null unless this is the result of migrations in memory. */
+  private final @Nullable Origin origin;
+
+  /** The result of {@link #migrated}. Computed on first use. */
+  private volatile @Nullable CatalogVersion migrated;
+
+  private record Origin(CatalogVersion stored, UnaryOperator<CatalogChange> storable) {}
+
   CatalogVersion(long version, CatalogEditor from) {
+    this(version, from, null);
+  }
+
+  private CatalogVersion(long version, CatalogEditor from, @Nullable Origin origin) {
+    this.origin = origin;
+    this.migration = from.migration;
     this.version = version;
     this.schemas = from.schemas;
     this.tables = from.tables;
@@ -132,10 +150,11 @@ public final class CatalogVersion implements Catalog {
         access.restricted().stream()
             .filter(each -> each.kind() != SecuredObject.Kind.FUNCTION)
             .toList(),
-        true,
+        migration > 0,
         dependencies.all(),
         access.defaults(),
-        extensions.valueList());
+        extensions.valueList(),
+        migration);
   }
 
   /**
@@ -152,6 +171,44 @@ public final class CatalogVersion implements Catalog {
   /** The same content under another number. */
   public CatalogVersion numbered(long newVersion) {
     return new CatalogVersion(newVersion, new CatalogEditor(this));
+  }
+
+  /** This version with its pending migrations applied in memory. */
+  public CatalogVersion migrated(Function<Catalog, PendingMigrations> migrations) {
+    if (migration >= LAST_MIGRATION) {
+      return this;
+    }
+    return migrated instanceof CatalogVersion known ? known : migrate(migrations);
+  }
+
+  private synchronized CatalogVersion migrate(Function<Catalog, PendingMigrations> migrations) {
+    if (migrated instanceof CatalogVersion known) {
+      return known;
+    }
+    PendingMigrations pending = migrations.apply(this);
+    CatalogEditor editor = new CatalogEditor(this);
+    pending.changes().forEach(editor::apply);
+    CatalogVersion result =
+        new CatalogVersion(version, editor, new Origin(this, pending.storable()));
+    migrated = result;
+    return result;
+  }
+
+  @Override
+  public int migration() {
+    return migration;
+  }
+
+  @Override
+  public CatalogVersion stored() {
+    return origin == null ? this : origin.stored();
+  }
+
+  @Override
+  public CatalogChange storable(CatalogChange change) {
+    return origin == null || change instanceof CatalogChange.SetMigration
+        ? change
+        : origin.storable().apply(change);
   }
 
   @Override

@@ -38,7 +38,7 @@ public record Collation(QualifiedName name, String locale, boolean deterministic
   }
 
   /** Whether a type, its elements or any of its fields have this collation. */
-  boolean isUsedBy(DataType type) {
+  public boolean isUsedBy(DataType type) {
     return type.parts().anyMatch(part -> equals(of(part)));
   }
 

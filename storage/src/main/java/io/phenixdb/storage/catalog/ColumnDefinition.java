@@ -43,6 +43,9 @@ public record ColumnDefinition(
   /** The {@link #declaredType} of VARCHAR without a length, which is otherwise shown as text. */
   public static final String VARCHAR = "varchar";
 
+  /** The {@link #declaredType} of OID, which is stored as BIGINT. */
+  public static final String OID = "oid";
+
   /** What the names of columns that keep an expression for indexes begin with. */
   public static final String INDEX_EXPRESSION = "$expression_";
 

@@ -27,12 +27,7 @@ public record Comment(Kind kind, long ownerId, String name, String text) {
     POLICY,
     GRAPH,
     SERVER,
-    COLLATION;
-
-    /** Whether manifests before version 15 have it. */
-    public boolean isInOldFormats() {
-      return compareTo(GRAPH) < 0;
-    }
+    COLLATION
   }
 
   /** The comment of an object. Tables, types and functions have theirs in their definitions. */

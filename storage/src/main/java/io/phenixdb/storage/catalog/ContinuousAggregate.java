@@ -62,6 +62,12 @@ public record ContinuousAggregate(
     return sources.getFirst();
   }
 
+  /** The same with other parts. */
+  public ContinuousAggregate withAdditive(List<AdditiveColumn> other) {
+    return new ContinuousAggregate(
+        staleTableId, bucketColumnId, sources, other, everyMicros, finalAfter, keepsFinalBuckets);
+  }
+
   ContinuousAggregate keepingFinalBuckets() {
     return new ContinuousAggregate(
         staleTableId, bucketColumnId, sources, additive, everyMicros, finalAfter, true);

@@ -183,6 +183,12 @@ public record FunctionDefinition(
         id, name, parameters, result, columns, rows, language, body, isStrict, comment, other);
   }
 
+  /** The same with another body. */
+  public FunctionDefinition withBody(String other) {
+    return new FunctionDefinition(
+        id, name, parameters, result, columns, rows, language, other, strict, comment, options);
+  }
+
   /** The same with another comment. */
   public FunctionDefinition withComment(@Nullable String other) {
     return new FunctionDefinition(

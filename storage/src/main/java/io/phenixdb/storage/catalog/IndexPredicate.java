@@ -21,8 +21,6 @@ import org.jspecify.annotations.Nullable;
  * @param template the predicate in SQL, with a quoted {@link #placeholder} for each term's column
  */
 public record IndexPredicate(List<Term> terms, String template) {
-  /** The revision of the protocol between nodes that knows predicates and sparse indexes. */
-  public static final int REVISION = 4;
 
   /** What the name of each placeholder begins with. */
   public static final String PLACEHOLDER_PREFIX = "$key_";

@@ -328,14 +328,6 @@ public record Partitioning(
                 .withConstraints(each.checks(), moved.apply(each.notNull())));
   }
 
-  /** Whether it is one level of ranges or lists over columns, with nothing but bounds. */
-  public boolean isPlain() {
-    return !byHash
-        && expressions.isEmpty()
-        && partitions.stream()
-            .allMatch(each -> each.equals(new Partition(each.viewId(), each.values(), each.to())));
-  }
-
   /** The views of some partitions and of all below them. */
   public static List<Long> viewIds(List<Partition> partitions) {
     List<Long> ids = new ArrayList<>();

@@ -9,15 +9,6 @@ import org.jspecify.annotations.Nullable;
  * @param name a column or field of the object, or empty for the object itself
  */
 public record Reference(long objectId, String name) implements Comparable<Reference> {
-  /** The text has ONLY before a partitioned table, and reads no rows there. */
-  public static final Reference ONLY_WITHOUT_PARTITIONS = toBuiltIn("$only");
-
-  /** The values in a definition of a table keep their own scale and padding. */
-  public static final Reference OWN_FORMS = toBuiltIn("$own_forms");
-
-  /** The text calls functions of patterns or time zones with PostgreSQL's meaning. */
-  public static final Reference POSTGRES_CALLS = toBuiltIn("$postgres_calls");
-
   /** A relation, graph, sequence, type or function. */
   public static Reference to(long objectId) {
     return new Reference(objectId, "");

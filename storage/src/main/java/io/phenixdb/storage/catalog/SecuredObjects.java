@@ -27,7 +27,7 @@ public record SecuredObjects(Catalog catalog) {
   public Stream<SecuredObject> in(String schema, Kind kind) {
     return switch (kind) {
       case SCHEMA -> Stream.of(SecuredObject.schema(schema));
-      case SERVER -> Stream.empty();
+      case SERVER, DATABASE -> Stream.empty();
       case COLLATION -> in(schema, catalog.collations()).map(Collation::secured);
       case FUNCTION ->
           catalog.functionsIn(schema).stream().map(each -> SecuredObject.of(kind, each.id()));
@@ -58,6 +58,7 @@ public record SecuredObjects(Catalog catalog) {
     return switch (object.kind()) {
       case SCHEMA ->
           catalog.hasSchema(object.schema()) ? new QualifiedName(object.schema(), "") : null;
+      case DATABASE -> new QualifiedName("", "");
       case SERVER ->
           catalog.servers().stream()
               .filter(server -> server.id() == id)

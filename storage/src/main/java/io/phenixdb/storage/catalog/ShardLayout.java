@@ -25,9 +25,6 @@ public record ShardLayout(ShardMap groups, @Nullable Grouping grouping) {
   /** The layout of a database without shards. */
   public static final ShardLayout NONE = new ShardLayout(ShardMap.NONE, null);
 
-  /** The first revision of the protocol between nodes that has a {@link Grouping}. */
-  public static final int REVISION = 5;
-
   /**
    * Shards that are numbered apart from their groups. The groups with shards come first.
    *

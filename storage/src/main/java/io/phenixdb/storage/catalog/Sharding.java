@@ -58,11 +58,6 @@ public record Sharding(
     return distributions.stream().anyMatch(each -> each.moving() != null);
   }
 
-  /** Whether it has something that releases without groups of shards lack. */
-  public boolean knowsGroups() {
-    return grouping != null || settings.containsKey(ShardSetting.SHARD_GROUPS.label());
-  }
-
   /** The distribution of a table, or null if shard 0 holds it alone. */
   public @Nullable Distribution of(long tableId) {
     for (Distribution distribution : distributions) {

@@ -47,15 +47,6 @@ public record StoredText(Kind kind, long ownerId, long partId, String part, Stri
       return this == VIEW || this == MATERIALIZED_VIEW || this == CONTINUOUS_AGGREGATE;
     }
 
-    /** Whether a new text of the PostgreSQL dialect gets {@link Reference#OWN_FORMS}. */
-    public boolean keepsOwnForms() {
-      return this == DEFAULT
-          || this == GENERATED
-          || this == CHECK
-          || this == POLICY
-          || this == TRIGGER;
-    }
-
     /** Whether the database stores what the text computes, and relies on that to stay right. */
     public boolean isMaterialized() {
       return this == GENERATED

@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param columns ordinals of the columns whose texts are searched as one
  * @param language name of the {@code TextLanguage} of the texts
- * @param options null for an index of an earlier release, and for one over lists of words
+ * @param options null for an index over lists of words, and for one that awaits its migration
  * @param predicate the rows of a partial index; null for all
  */
 public record TextIndexDefinition(
@@ -56,11 +56,6 @@ public record TextIndexDefinition(
   /** The same index with another analysis of its texts. */
   public TextIndexDefinition withOptions(@Nullable TextOptions others) {
     return new TextIndexDefinition(id, name, tableId, columns, language, others, predicate);
-  }
-
-  /** The same index as this release would create it. */
-  public TextIndexDefinition upgraded() {
-    return options == null && !isOfWordLists() ? withOptions(TextOptions.DEFAULT) : this;
   }
 
   /** Whether its column has values of the type tsvector. */

@@ -21,8 +21,6 @@ public record ViewDefinition(
     @Nullable CheckOption check,
     boolean barrier)
     implements SchemaMember {
-  /** The text of a table's first partition if the stored texts of the others may be outdated. */
-  public static final String DERIVED = "SELECT * FROM \"$partition\"";
 
   public ViewDefinition {
     columnNames = List.copyOf(columnNames);

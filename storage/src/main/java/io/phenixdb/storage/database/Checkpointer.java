@@ -138,7 +138,6 @@ final class Checkpointer {
     this.transactions = transactions;
     this.log = log;
     this.depot = depot;
-    depot.shareWith(log);
     this.indexFiles = indexFiles;
     this.versions = new VersionPurge(state, sequencer);
     this.retention = retention;

@@ -37,8 +37,6 @@ import java.util.function.LongSupplier;
  * the folder lacks.
  */
 record ClusterBackup(ClusterShardSet shards) {
-  /** The first revision of the protocol that has {@link Source#sendChanges}. */
-  private static final int INCREMENTAL_REVISION = 3;
 
   private static final int CHUNK_BYTES = 1 << 20;
 
@@ -143,10 +141,7 @@ record ClusterBackup(ClusterShardSet shards) {
           calls.ask(
               leader,
               Source.class,
-              source ->
-                  calls.revisionOf(leader) < INCREMENTAL_REVISION
-                      ? source.send(shard, moment, received::write)
-                      : source.sendChanges(shard, moment, received::write, stored));
+              source -> source.sendChanges(shard, moment, received::write, stored));
       received.complete();
       return report;
     } catch (IOException e) {

@@ -110,23 +110,10 @@ record ClusterFeeds(ClusterShardSet shards) implements FeedSources {
 
       @Override
       public List<Part> readAllAfter(List<Long> tableIds, long timestamp) {
-        if (shards.node().rpc().revisionOf(node) >= PagedFeed.REVISION) {
-          release();
-          conversation = shards.node().rpc().open(node, Replicas.class);
-          return PagedFeed.readAllAfter(
-              conversation.service(Replicas.class).paged(shard, horizon), tableIds, timestamp);
-        }
-        if (tableIds.size() == 1) {
-          return readAfter(tableIds.getFirst(), timestamp);
-        }
-        try {
-          return ask(feed -> feed.readAllAfter(tableIds, timestamp));
-        } catch (DatabaseException e) {
-          if (e.state() != SqlState.FEATURE_NOT_SUPPORTED) {
-            throw e;
-          }
-          return FeedSources.readEachAfter(this, tableIds, timestamp);
-        }
+        release();
+        conversation = shards.node().rpc().open(node, Replicas.class);
+        return PagedFeed.readAllAfter(
+            conversation.service(Replicas.class).paged(shard, horizon), tableIds, timestamp);
       }
 
       @Override

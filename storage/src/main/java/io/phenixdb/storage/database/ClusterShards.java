@@ -157,27 +157,14 @@ final class ClusterShards implements ShardControl {
 
   @Override
   public void setGroups(int count) {
-    if (!mayShareGroups()) {
-      throw new DatabaseException(
-          SqlState.FEATURE_NOT_SUPPORTED,
-          "shard_groups cannot be set until all nodes are known to be upgraded");
-    }
     remap(
         layout -> hasShards() ? layout.spreading(layout.shards(), target(count)) : layout,
         "SET shard_groups = " + count,
         List.of(new CatalogChange.SetShardSetting(ShardSetting.SHARD_GROUPS, count)));
   }
 
-  /** Whether all nodes know groups with several shards. It may ask them. */
-  boolean mayShareGroups() {
-    return first.catalog().sharding().knowsGroups()
-        || first.parts().log().isReadWith(ShardLayout.REVISION);
-  }
-
-  private ShardLayout.@Nullable Target target() {
-    return mayShareGroups()
-        ? target(ShardSetting.SHARD_GROUPS.in(first.catalog().sharding().settings()))
-        : null;
+  private ShardLayout.Target target() {
+    return target(ShardSetting.SHARD_GROUPS.in(first.catalog().sharding().settings()));
   }
 
   private ShardLayout.Target target(int setGroups) {

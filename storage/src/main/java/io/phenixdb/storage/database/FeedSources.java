@@ -5,7 +5,6 @@ import io.phenixdb.storage.runtime.protocol.MethodId;
 import io.phenixdb.storage.transaction.journal.LazyBatches;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Set;
 
@@ -32,22 +31,6 @@ interface FeedSources {
   /** Whether more commits may follow a portion. */
   static boolean isFull(List<Part> portion) {
     return portion.stream().mapToLong(Part::rows).sum() >= PORTION_ROWS;
-  }
-
-  /** As {@link Feed#readAllAfter}, for a node whose release reads one table at a time. */
-  static List<Part> readEachAfter(Feed feed, List<Long> tableIds, long timestamp) {
-    List<List<Part>> portions = tableIds.stream().map(id -> feed.readAfter(id, timestamp)).toList();
-    long end =
-        portions.stream()
-            .filter(FeedSources::isFull)
-            .mapToLong(portion -> portion.getLast().timestamp())
-            .min()
-            .orElse(Long.MAX_VALUE);
-    return portions.stream()
-        .flatMap(List::stream)
-        .filter(part -> part.timestamp() <= end)
-        .sorted(Comparator.comparingLong(Part::timestamp))
-        .toList();
   }
 
   /** What a commit has changed in one table on one shard. */

@@ -1,6 +1,7 @@
 package io.phenixdb.storage.database;
 
 import io.phenixdb.storage.catalog.Catalog;
+import io.phenixdb.storage.catalog.PendingMigrations;
 import io.phenixdb.storage.catalog.TableDefinition;
 import io.phenixdb.storage.catalog.TierDefinition;
 import io.phenixdb.storage.catalog.TierPlace;
@@ -65,6 +66,16 @@ abstract class ForwardingEngine implements StorageEngine {
   @Override
   public Catalog catalog() {
     return call(engine -> engine.catalog());
+  }
+
+  @Override
+  public void migrateInMemoryBy(Function<Catalog, PendingMigrations> migrations) {
+    register(engine -> engine.migrateInMemoryBy(migrations));
+  }
+
+  @Override
+  public boolean allNodesHave(int revision) {
+    return call(engine -> engine.allNodesHave(revision));
   }
 
   @Override

@@ -63,11 +63,6 @@ final class LocalReplicas implements ReplicaEngines {
   }
 
   @Override
-  public boolean mayShareGroups() {
-    return shards.mayShareGroups();
-  }
-
-  @Override
   public void splitGroup(int group, String reason) {
     shards.splitGroup(group, reason);
   }

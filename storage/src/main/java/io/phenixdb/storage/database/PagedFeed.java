@@ -16,8 +16,6 @@ import java.util.Map;
  * at a time, when they are needed. Confined to one thread.
  */
 interface PagedFeed {
-  /** The first revision of the protocol that has it. */
-  int REVISION = 5;
 
   /**
    * A portion of the feed.

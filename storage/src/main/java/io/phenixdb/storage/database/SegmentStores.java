@@ -10,7 +10,6 @@ import io.phenixdb.storage.delta.HotBudget;
 import io.phenixdb.storage.engine.report.EngineMetrics;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
-import io.phenixdb.storage.log.CommitLog;
 import io.phenixdb.storage.log.manifest.DatabaseDirectory;
 import io.phenixdb.storage.log.manifest.Manifest.SegmentFiles;
 import io.phenixdb.storage.runtime.file.NewFile;
@@ -34,7 +33,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.atomic.AtomicLong;
-import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 import java.util.zip.CRC32C;
 import org.jspecify.annotations.Nullable;
@@ -48,9 +46,6 @@ final class SegmentStores {
   private static final int COUNT_SHARE = 64;
   private static final long MAX_COUNT_BYTES = 256L << 20;
 
-  /** The revision of the protocol from which on nodes read segments of version 5. */
-  private static final int VERSION_5_REVISION = 4;
-
   private final ObjectStore local;
   private final ObjectStore cold;
   private final @Nullable RemotePlaces places;
@@ -63,9 +58,6 @@ final class SegmentStores {
   private final AtomicLong nextSegmentId = new AtomicLong(1);
   private final AtomicLong nextTemporary = new AtomicLong(1);
   private volatile @Nullable SegmentRepair repair;
-
-  /** Other nodes copy segments, so all of them must read the version that is written. */
-  private volatile BooleanSupplier writesVersion5 = () -> true;
 
   private SegmentStores(
       ObjectStore local,
@@ -243,17 +235,7 @@ final class SegmentStores {
                 home.disk(),
                 // Not elsewhere: the folder tells which key it is encrypted with.
                 home.path().resolve(folder("tables", table.name(), table.id()) + name));
-    return new SegmentWriter(
-        table.id(),
-        columnIds,
-        types,
-        new SegmentWriter.Encoding(tier == Tier.COLD, writesVersion5.getAsBoolean()),
-        temporary);
-  }
-
-  /** Writes only what all readers of a log can read. */
-  void shareWith(CommitLog log) {
-    writesVersion5 = () -> log.isReadWith(VERSION_5_REVISION);
+    return new SegmentWriter(table.id(), columnIds, types, tier == Tier.COLD, temporary);
   }
 
   /** Stores a finished segment, verifies what was stored, and opens it. */

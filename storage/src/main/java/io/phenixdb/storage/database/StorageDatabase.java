@@ -1,6 +1,7 @@
 package io.phenixdb.storage.database;
 
 import io.phenixdb.storage.catalog.Catalog;
+import io.phenixdb.storage.catalog.PendingMigrations;
 import io.phenixdb.storage.catalog.TableDefinition;
 import io.phenixdb.storage.catalog.TierDefinition;
 import io.phenixdb.storage.catalog.TierPlace;
@@ -423,7 +424,17 @@ final class StorageDatabase implements StorageEngine, ShardEngine {
 
   @Override
   public Catalog catalog() {
-    return state.published().catalog();
+    return transactions.migrated(state.published().catalog());
+  }
+
+  @Override
+  public void migrateInMemoryBy(Function<Catalog, PendingMigrations> migrations) {
+    transactions.migrateInMemoryBy(migrations);
+  }
+
+  @Override
+  public boolean allNodesHave(int revision) {
+    return parts.log().isReadWith(revision);
   }
 
   @Override

@@ -70,6 +70,9 @@ public interface ClusterControl {
    */
   void whenLeading(Consumer<Catalog> action);
 
+  /** Whether all nodes are known to have a revision of the protocol; true without a cluster. */
+  boolean allNodesHave(int revision);
+
   /** The Raft term in which this node leads shard 0; 0 on a follower and without a cluster. */
   long leaderTerm();
 

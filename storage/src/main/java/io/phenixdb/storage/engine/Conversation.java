@@ -33,9 +33,6 @@ public interface Conversation extends AutoCloseable {
   /** The status that the other side reported last, or 0. */
   long peerStatus();
 
-  /** The revision of the other side. It counts as 0 until its node has sent a call or reply. */
-  int peerRevision();
-
   /** Keeps the answering thread between calls while a condition holds, as for a lock. */
   void keepThreadWhile(BooleanSupplier condition);
 

@@ -31,9 +31,6 @@ public interface NodeCalls extends AutoCloseable {
   /** Does some calls in a conversation of their own. */
   <S, T extends @Nullable Object> T ask(String node, Class<S> service, Function<S, T> calls);
 
-  /** The protocol revision of another node; 0 until it has answered on the present connection. */
-  int revisionOf(String node);
-
   /** Sends heartbeats, and ends the conversations with nodes that send none. */
   void beat();
 

@@ -19,9 +19,6 @@ public interface ReplicaEngines {
   /** The committed shards and their settings. */
   Sharding sharding();
 
-  /** Whether all nodes know groups with several shards. It may ask them. */
-  boolean mayShareGroups();
-
   /** Gives half of a group to a new one, with a reason for the rows that move. */
   void splitGroup(int group, String reason);
 

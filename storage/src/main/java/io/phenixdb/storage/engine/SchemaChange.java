@@ -87,11 +87,6 @@ public interface SchemaChange {
     return true;
   }
 
-  /** Whether a node may apply the changes that cannot apply patches. */
-  default boolean reachesOlderNodes() {
-    return true;
-  }
-
   /** Ends one action of a statement. The next ones share its lock where they can. */
   default void endAction() {}
 

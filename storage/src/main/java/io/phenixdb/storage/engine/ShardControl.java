@@ -21,8 +21,8 @@ public interface ShardControl {
   /**
    * Adds shards, and gives them an equal share of the hash ring. Rows move afterwards.
    *
-   * @throws io.phenixdb.storage.error.DatabaseException 0A000 if a node runs an older release,
-   *     22023 and 54000 for the number, 25006 in a read-only database
+   * @throws io.phenixdb.storage.error.DatabaseException 22023 and 54000 for the number, 25006 in a
+   *     read-only database
    */
   void add(int count);
 

@@ -15,8 +15,7 @@ public interface ShardHosting extends ShardNodes, AutoCloseable {
    * Called on the leader of shard 0.
    *
    * @param seed for {@link ReplicaEngines#create}
-   * @throws io.phenixdb.storage.error.DatabaseException 0A000 if a node runs an older release,
-   *     55000 if a group gets no leader
+   * @throws io.phenixdb.storage.error.DatabaseException 55000 if a group gets no leader
    */
   void create(int firstShard, int lastShard, byte[] seed);
 

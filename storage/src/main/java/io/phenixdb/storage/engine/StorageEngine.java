@@ -1,8 +1,10 @@
 package io.phenixdb.storage.engine;
 
 import io.phenixdb.storage.catalog.Catalog;
+import io.phenixdb.storage.catalog.PendingMigrations;
 import io.phenixdb.storage.catalog.TableDefinition;
 import java.util.List;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -19,6 +21,12 @@ public interface StorageEngine
     extends ClusterControl, TierControl, EngineMaintenance, EngineStatus, AutoCloseable {
   /** The latest committed catalog. */
   Catalog catalog();
+
+  /**
+   * From now on, {@link #catalog} and transactions show a catalog with the migrations that its
+   * files lack applied in memory.
+   */
+  void migrateInMemoryBy(Function<Catalog, PendingMigrations> migrations);
 
   /**
    * A reader of single rows by a unique key or by a secondary index, or null when the catalog is

@@ -230,12 +230,6 @@ public interface Transaction extends AutoCloseable {
   @MethodId(-214327957)
   default void connectTo(int[] shards) {}
 
-  /** The oldest revision of the protocol among the nodes that serve some shards. */
-  @MethodId(1384027511)
-  default int revisionOf(int[] shards) {
-    return Since.CURRENT;
-  }
-
   /**
    * Lets an unused read-only transaction take a snapshot up to that old, so that any replica of a
    * shard can serve it.
@@ -359,14 +353,7 @@ public interface Transaction extends AutoCloseable {
    *     snapshot
    */
   @MethodId(1101)
-  @Since(1)
-  default boolean lockRow(TableDefinition table, long rowId, RowLockMode mode, boolean wait) {
-    boolean locked = claim(table, rowId, mode.strength(), wait);
-    if (locked) {
-      share(table, new long[] {rowId});
-    }
-    return locked;
-  }
+  boolean lockRow(TableDefinition table, long rowId, RowLockMode mode, boolean wait);
 
   /**
    * Locks rows as {@link #lockRow} does without waiting, in one call for each shard.
@@ -374,7 +361,6 @@ public interface Transaction extends AutoCloseable {
    * @return the positions of those that it has locked
    */
   @MethodId(2511)
-  @Since(5)
   default BitSet lockFreeRows(TableDefinition table, long[] rowIds, RowLockMode mode) {
     BitSet locked = new BitSet();
     for (int i = 0; i < rowIds.length; i++) {
@@ -393,13 +379,11 @@ public interface Transaction extends AutoCloseable {
    *     action; the locks stay
    */
   @MethodId(1102)
-  @Since(1)
-  default void lockKeys(TableDefinition table, int key, Batch values, DuplicateAction action) {}
+  void lockKeys(TableDefinition table, int key, Batch values, DuplicateAction action);
 
   /** Takes the locks of {@link #update} or {@link #delete} ahead of it, and fails like it. */
   @MethodId(1106)
-  @Since(1)
-  default void lockForWrite(TableDefinition table, long[] rowIds, boolean deletes) {}
+  void lockForWrite(TableDefinition table, long[] rowIds, boolean deletes);
 
   /**
    * Takes the lock under which more buckets of a continuous aggregate become final. Returns false
@@ -429,13 +413,8 @@ public interface Transaction extends AutoCloseable {
   void lock(TableDefinition table, LockMode mode, boolean atOnce);
 
   /** The same for LOCK TABLE, which also holds against other transactions of the same caller. */
-  @Since(1)
   @MethodId(1211)
-  default void lockExplicitly(TableDefinition table, LockMode mode, boolean atOnce) {
-    if (mode.blocksWriters()) {
-      lock(table, mode == LockMode.SHARE ? LockStrength.SHARED : LockStrength.EXCLUSIVE, atOnce);
-    }
-  }
+  void lockExplicitly(TableDefinition table, LockMode mode, boolean atOnce);
 
   /** Removes every visible row. */
   @MethodId(1568984314)

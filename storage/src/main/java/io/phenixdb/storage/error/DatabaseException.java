@@ -180,4 +180,11 @@ public final class DatabaseException extends RuntimeException {
   public @Nullable String hint() {
     return hint;
   }
+
+  /** The message with its detail, for a protocol that has one text for an error. */
+  public String withDetail() {
+    return detail() instanceof String more
+        ? getMessage() + ": " + more
+        : String.valueOf(getMessage());
+  }
 }

@@ -78,10 +78,8 @@ record PartitionedWrites(Branches branches, Router router) {
             ? new int[0]
             : Arrays.stream(router.shards()).filter(shard -> shard != group.shard()).toArray();
     BranchWrite write = new BranchWrite.Insert(table(), group.select(rows), spanning, others);
-    return branches.shipped().write(group.shard(), write, validation) instanceof List<Batch> output
-            && !output.isEmpty()
-        ? ((LongColumn) output.getFirst().column(0)).values()
-        : null;
+    List<Batch> output = branches.shipped().write(group.shard(), write, validation);
+    return !output.isEmpty() ? ((LongColumn) output.getFirst().column(0)).values() : null;
   }
 
   private long[] insertConsulting(Batch rows) {

@@ -36,9 +36,6 @@ record ShardedKeyLocks(Branches branches, Router router) {
   void lock(int key, Batch values, DuplicateAction action) {
     for (RowGroup group : route(key, values, action)) {
       Branch branch = branches.on(group.shard());
-      if (action != DuplicateAction.FAIL && branch.revision() == 0) {
-        branches.missKeyLocks();
-      }
       branch.transaction().lockKeys(router.table(), key, group.select(values), action);
     }
   }

@@ -38,12 +38,10 @@ import io.phenixdb.storage.engine.read.TextReader;
 import io.phenixdb.storage.engine.read.VectorReader;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
-import io.phenixdb.storage.runtime.protocol.Since;
 import io.phenixdb.storage.table.state.DatabaseState;
 import io.phenixdb.storage.transaction.BranchOperations.Settings;
 import io.phenixdb.storage.transaction.Branches;
 import io.phenixdb.storage.transaction.BranchlessReads;
-import io.phenixdb.storage.transaction.ChangePart;
 import io.phenixdb.storage.transaction.LocalBranch;
 import io.phenixdb.storage.transaction.SequenceUse;
 import io.phenixdb.storage.transaction.ShardAccess;
@@ -240,15 +238,14 @@ final class ShardedTransaction implements Transaction {
 
   @Override
   public void change(CatalogChange change) {
-    writes.changeCatalog(() -> branches.change(change));
+    writes.changeCatalog(() -> branches.change(catalog().storable(change)));
   }
 
   @Override
   public SchemaChange beginSchemaChange(SchemaChange.Watcher watcher) {
     LocalBranch home = branches.beginOnAll(catalog().sharding().layout());
-    return branches.begun().stream().allMatch(branch -> branch.revision() >= ChangePart.REVISION)
-        ? home.coordinateChange(new ShardedChange(this, writes, access), branches.begun(), watcher)
-        : this::change;
+    return home.coordinateChange(
+        new ShardedChange(this, writes, access), branches.begun(), watcher);
   }
 
   @Override
@@ -426,14 +423,6 @@ final class ShardedTransaction implements Transaction {
   }
 
   @Override
-  public int revisionOf(int[] shards) {
-    return needingBranches(shards)
-        .map(shard -> branches.on(shard).revision())
-        .min()
-        .orElse(Since.CURRENT);
-  }
-
-  @Override
   public void close() {
     rollback();
   }
@@ -506,7 +495,7 @@ final class ShardedTransaction implements Transaction {
 
   @Override
   public void adoptSnapshot(long timestamp, Catalog catalog) {
-    branches.startAt(new DatabaseState.Published(timestamp, (CatalogVersion) catalog));
+    branches.startAt(new DatabaseState.Published(timestamp, (CatalogVersion) catalog.stored()));
   }
 
   @Override
@@ -537,7 +526,7 @@ final class ShardedTransaction implements Transaction {
 
   @Override
   public Catalog catalog() {
-    return branches.catalog();
+    return coordinator.shards().home().migrated(branches.catalog());
   }
 
   @Override

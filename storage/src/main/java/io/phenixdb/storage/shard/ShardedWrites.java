@@ -44,7 +44,7 @@ record ShardedWrites(Branches branches, Routing routing, @Nullable KeyProbing pr
   }
 
   /** As {@link Transaction#modify}. */
-  @Nullable List<Batch> modify(TableDefinition table, int shard, ShardTask task, boolean isLast) {
+  List<Batch> modify(TableDefinition table, int shard, ShardTask task, boolean isLast) {
     var _ = routing.writing(table, isLast);
     return branches.shipped().write(shard, new BranchWrite.Task(task), validation(isLast));
   }

@@ -3,7 +3,6 @@ package io.phenixdb.storage.transaction;
 import io.phenixdb.storage.column.batch.BatchCursor;
 import io.phenixdb.storage.engine.ShardTask;
 import io.phenixdb.storage.engine.Transaction;
-import io.phenixdb.storage.runtime.protocol.Since;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -25,11 +24,6 @@ public interface Branch {
   /** What it has done so far. Asking costs no message. */
   Status status();
 
-  /** The revision of the protocol that its node speaks. */
-  default int revision() {
-    return Since.CURRENT;
-  }
-
   /** False for one from {@link ShardAccess#beginForWrite} until its write has reached a leader. */
   default boolean hasBegun() {
     return true;
@@ -44,7 +38,7 @@ public interface Branch {
   BatchCursor run(ShardTask task);
 
   /**
-   * Does a write. On another node it needs revision {@link BranchWrite#REVISION}.
+   * Does a write.
    *
    * @return null if it turns out not to have begun
    */

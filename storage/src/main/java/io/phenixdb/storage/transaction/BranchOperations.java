@@ -12,7 +12,6 @@ import io.phenixdb.storage.engine.Transaction;
 import io.phenixdb.storage.engine.read.TableReader;
 import io.phenixdb.storage.runtime.protocol.MethodId;
 import io.phenixdb.storage.runtime.protocol.Pipelined;
-import io.phenixdb.storage.runtime.protocol.Since;
 import io.phenixdb.storage.table.state.DatabaseState;
 import java.util.BitSet;
 import java.util.List;
@@ -83,8 +82,7 @@ public interface BranchOperations {
   /** Says whether the caller's lock waits have a timeout. At first they have none. */
   @Pipelined
   @MethodId(1105)
-  @Since(1)
-  default void setWaitsTimed(boolean timed) {}
+  void setWaitsTimed(boolean timed);
 
   /** Takes over changed settings. */
   @Pipelined
@@ -98,25 +96,21 @@ public interface BranchOperations {
 
   /** As {@link Transaction#releaseSnapshot}, until the next statement. */
   @Pipelined
-  @Since(1)
   @MethodId(1404)
-  default void releaseSnapshot() {}
+  void releaseSnapshot();
 
   /**
    * Undoes that. It keeps later snapshots readable while their {@link #startStatement} calls are
    * queued.
    */
-  @Since(1)
   @MethodId(1405)
-  default void retainSnapshots() {}
+  void retainSnapshots();
 
   /** As {@link Transaction#startAgain}. */
   @MethodId(-1246597925)
   void startAgain(Snapshot snapshot);
 
-  /**
-   * Begins this shard's part of a schema change. Like visits, it needs {@link ChangePart#REVISION}.
-   */
+  /** Begins this shard's part of a schema change. */
   @MethodId(1400)
   ChangePart beginChange();
 
@@ -210,12 +204,10 @@ public interface BranchOperations {
 
   /** As {@link Transaction#markLocks}, with the coordinator's number. */
   @Pipelined
-  @Since(1)
   @MethodId(1208)
-  default void markLocks(int mark) {}
+  void markLocks(int mark);
 
-  /** As {@link Transaction#releaseLocks}. An older node keeps them until the transaction ends. */
-  @Since(1)
+  /** As {@link Transaction#releaseLocks}. */
   @MethodId(1209)
-  default void releaseLocks(int mark) {}
+  void releaseLocks(int mark);
 }

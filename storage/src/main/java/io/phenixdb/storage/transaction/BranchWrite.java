@@ -8,8 +8,6 @@ import org.jspecify.annotations.Nullable;
 
 /** A write that needs nothing but its shard, and so takes one request to another node. */
 public sealed interface BranchWrite {
-  /** The first revision of the protocol that has these writes. */
-  int REVISION = 2;
 
   /**
    * Whether it may run in an older snapshot than its statement's, and so need not wait for the

@@ -69,7 +69,6 @@ public final class Branches {
   private long id;
   private boolean ended;
   private int lockMarks;
-  private boolean missedKeyLocks;
   private boolean crossChecked;
 
   /**
@@ -292,11 +291,6 @@ public final class Branches {
    */
   public boolean mayLockOneShardAlone() {
     return begun.isEmpty() && access.snapshotsWait() && !access.isOrdered();
-  }
-
-  /** Notes that an upsert could not lock its keys, because a leader runs an older release. */
-  public void missKeyLocks() {
-    missedKeyLocks = true;
   }
 
   void drop(Branch branch) {
@@ -691,9 +685,6 @@ public final class Branches {
                   validation));
     } catch (DatabaseException e) {
       counting.countFailure(e);
-      if (missedKeyLocks && e.state() == SqlState.UNIQUE_VIOLATION) {
-        throw CommitValidator.conflict("a key that it inserts (" + e.getMessage() + ")");
-      }
       throw e;
     }
     counting.finish(afterwards, start);

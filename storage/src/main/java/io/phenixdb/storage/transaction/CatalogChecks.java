@@ -3,10 +3,8 @@ package io.phenixdb.storage.transaction;
 import io.phenixdb.storage.catalog.CatalogChange;
 import io.phenixdb.storage.catalog.CatalogVersion;
 import io.phenixdb.storage.catalog.ColumnDefinition;
-import io.phenixdb.storage.catalog.IndexPredicate;
-import io.phenixdb.storage.catalog.QualifiedName;
-import io.phenixdb.storage.catalog.SearchIndexDefinition;
 import io.phenixdb.storage.catalog.TableDefinition;
+import io.phenixdb.storage.catalog.access.SecuredObject;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
 import java.util.List;
@@ -14,17 +12,16 @@ import java.util.Objects;
 
 /** Validates the keys and indexes of a catalog change before the change is logged. */
 record CatalogChecks(TransactionSystem system) {
+  private static final int DATABASE_PRIVILEGES_REVISION = 6;
 
   void check(CatalogChange change, CatalogVersion after) {
     switch (change) {
       case CatalogChange.AlterTable alter -> checkKeyColumns(alter.table());
       case CatalogChange.CreateVectorIndex create -> {
-        checkPredicate(create.index());
         TableDefinition table = Objects.requireNonNull(after.table(create.index().tableId()));
         system.factory().create(create.index(), table).close();
       }
       case CatalogChange.CreateTextIndex create -> {
-        checkPredicate(create.index());
         TableDefinition table = Objects.requireNonNull(after.table(create.index().tableId()));
         system.factory().create(create.index(), table).close();
       }
@@ -34,7 +31,7 @@ record CatalogChecks(TransactionSystem system) {
         }
       }
       case CatalogChange.CreateSchema ignored -> {}
-      case CatalogChange.Bind _ -> {}
+      case CatalogChange.Bind _, CatalogChange.SetMigration _ -> {}
       case CatalogChange.DropSchema ignored -> {}
       case CatalogChange.CreateTable create -> checkKeyColumns(create.table());
       case CatalogChange.DropTable ignored -> {}
@@ -45,9 +42,6 @@ record CatalogChecks(TransactionSystem system) {
       case CatalogChange.CreateIndex create -> {
         TableDefinition table = Objects.requireNonNull(after.table(create.index().tableId()));
         checkKeyColumns(table, create.index().columns());
-        if (create.index().isSparse()) {
-          requireUpgraded(create.index().name());
-        }
       }
       case CatalogChange.DropIndex ignored -> {}
       case CatalogChange.CreateSequence ignored -> {}
@@ -63,8 +57,8 @@ record CatalogChecks(TransactionSystem system) {
       case CatalogChange.PutRole _, CatalogChange.PutDefaultPrivileges _ -> {}
       case CatalogChange.DropRole ignored -> {}
       case CatalogChange.PutToken _, CatalogChange.DropToken _ -> {}
-      case CatalogChange.GrantPrivilege ignored -> {}
-      case CatalogChange.RevokePrivilege ignored -> {}
+      case CatalogChange.GrantPrivilege grant -> checkKnown(grant.grant().object());
+      case CatalogChange.RevokePrivilege revoke -> checkKnown(revoke.grant().object());
       case CatalogChange.SetOwner ignored -> {}
       case CatalogChange.SetRowSecurity ignored -> {}
       case CatalogChange.PutPolicy ignored -> {}
@@ -86,18 +80,13 @@ record CatalogChecks(TransactionSystem system) {
     }
   }
 
-  /** An older node would take a partial index for one of all rows. */
-  private void checkPredicate(SearchIndexDefinition index) {
-    if (index.predicate() != null) {
-      requireUpgraded(index.name());
-    }
-  }
-
-  private void requireUpgraded(QualifiedName index) {
-    if (!system.sequencer().log().isReadWith(IndexPredicate.REVISION)) {
+  /** A node of 0.5.0 would leave the cluster when it reads a privilege on the database. */
+  private void checkKnown(SecuredObject object) {
+    if (object.kind() == SecuredObject.Kind.DATABASE
+        && !system.sequencer().log().isReadWith(DATABASE_PRIVILEGES_REVISION)) {
       throw new DatabaseException(
           SqlState.FEATURE_NOT_SUPPORTED,
-          "index " + index + " cannot be created until all nodes are known to be upgraded");
+          "CONNECT and TEMPORARY cannot be granted or revoked until all nodes are known to be upgraded");
     }
   }
 

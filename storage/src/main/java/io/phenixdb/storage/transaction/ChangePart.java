@@ -15,8 +15,6 @@ import java.util.function.LongConsumer;
  * to the shard. Confined to the transaction's thread.
  */
 public interface ChangePart {
-  /** The first revision of the protocol that has these calls. */
-  int REVISION = 1;
 
   /** The tables that need new indexes, and about how many rows indexes and constraints read. */
   record Work(Set<Long> indexedTables, long rows) {}

@@ -50,9 +50,6 @@ import org.jspecify.annotations.Nullable;
 public final class CommitSequencer {
   private static final int MAX_ENCODING_BYTES = 1 << 16;
 
-  /** The revision of the protocol from which on nodes read early rows. */
-  private static final int EARLY_ROWS_REVISION = 4;
-
   private final DatabaseState state;
   private final CommitLog log;
   private final TimestampSource timestamps;
@@ -191,10 +188,7 @@ public final class CommitSequencer {
    */
   BulkCommit logSharedRows(EngineTransaction transaction, long waitMillis) {
     WriteSet writes = transaction.writeSet();
-    if (!log.isShared()
-        || !BulkCommit.isLarge(writes)
-        || writes.hasCatalogChanges()
-        || !log.isReadWith(EARLY_ROWS_REVISION)) {
+    if (!log.isShared() || !BulkCommit.isLarge(writes) || writes.hasCatalogChanges()) {
       return BulkCommit.NONE;
     }
     BulkCommit bulk = BulkCommit.of(transaction, state, this::runBetweenApplies);

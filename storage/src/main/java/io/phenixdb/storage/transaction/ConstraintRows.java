@@ -5,7 +5,6 @@ import io.phenixdb.storage.column.batch.Batch;
 import io.phenixdb.storage.engine.RowRules;
 import io.phenixdb.storage.engine.read.TableReader;
 import io.phenixdb.storage.runtime.protocol.MethodId;
-import io.phenixdb.storage.runtime.protocol.Since;
 import java.util.List;
 
 /**
@@ -28,10 +27,7 @@ public interface ConstraintRows {
      * parents that are gone by then.
      */
     @MethodId(1103)
-    @Since(1)
-    default long[] shareParents(Batch keys) {
-      return find(keys);
-    }
+    long[] shareParents(Batch keys);
 
     /**
      * Like {@link #findAll} for the children of removed keys, as they are committed now.
@@ -40,10 +36,7 @@ public interface ConstraintRows {
      *     the same ones
      */
     @MethodId(1104)
-    @Since(1)
-    default long[][] findChildren(Batch keys, boolean changes) {
-      return findAll(keys);
-    }
+    long[][] findChildren(Batch keys, boolean changes);
   }
 
   /** A table in the transaction. What it reads is no part of a serializable read set. */

@@ -434,7 +434,7 @@ final class EngineTransaction implements Transaction, LockingTransaction {
   public void adoptSnapshot(long timestamp, Catalog catalog) {
     checkActive();
     state.snapshots().rewind(pin, timestamp);
-    newSnapshot(() -> startAgain((CatalogVersion) catalog));
+    newSnapshot(() -> startAgain((CatalogVersion) catalog.stored()));
   }
 
   @Override
@@ -477,7 +477,7 @@ final class EngineTransaction implements Transaction, LockingTransaction {
 
   @Override
   public Catalog catalog() {
-    return writes.catalog();
+    return system.migrated(writes.catalog());
   }
 
   @Override
@@ -618,8 +618,9 @@ final class EngineTransaction implements Transaction, LockingTransaction {
   }
 
   @Override
-  public void change(CatalogChange change) {
+  public void change(CatalogChange wanted) {
     checkWritable();
+    CatalogChange change = catalog().storable(wanted);
     if (branch) {
       definitions().changeWithShards(change);
     } else {

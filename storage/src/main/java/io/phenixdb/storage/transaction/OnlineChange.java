@@ -83,12 +83,7 @@ final class OnlineChange implements SchemaChange {
 
   @Override
   public boolean supportsPass(TableDefinition table, List<ColumnDefinition> filled) {
-    return filled.isEmpty() || (scope.findsCopies(table) && !reachesOlderNodes());
-  }
-
-  @Override
-  public boolean reachesOlderNodes() {
-    return reachesNodesBefore(PatchWriter.REVISION);
+    return filled.isEmpty() || scope.findsCopies(table);
   }
 
   @Override

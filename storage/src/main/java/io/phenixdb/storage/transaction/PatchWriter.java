@@ -19,8 +19,6 @@ import java.util.function.LongSupplier;
  * transaction reads them until the columns are committed. Confined to the transaction's thread.
  */
 final class PatchWriter {
-  /** The first revision of the protocol whose nodes can apply patches. */
-  static final int REVISION = 1;
 
   private static final int COMMIT_BYTES = 1 << 20;
 

@@ -1,5 +1,7 @@
 package io.phenixdb.storage.transaction;
 
+import static java.util.Objects.requireNonNull;
+
 import io.phenixdb.storage.catalog.CatalogVersion;
 import io.phenixdb.storage.column.batch.Batch;
 import io.phenixdb.storage.engine.IsolationLevel;
@@ -29,9 +31,9 @@ public final class ShippedWrites {
    * Does a write on one shard.
    *
    * @param validation as for {@link Branches#commit} if that follows at once, and else null
-   * @return its output; null if it was not done, because the shard's leader runs an older release
+   * @return its output
    */
-  public @Nullable List<Batch> write(
+  public List<Batch> write(
       int shard, BranchWrite write, @Nullable Consumer<CatalogVersion> validation) {
     long startNanos = System.nanoTime();
     Long commitsUnder = null;
@@ -42,24 +44,22 @@ public final class ShippedWrites {
     }
     Branch branch = branches.forWrite(shard, write.toleratesLag() && mayLag(commitsUnder != null));
     BranchWrite.Result result = send(branch, write, commitsUnder);
-    if (result == null && !branch.hasBegun()) {
+    if (result == null) {
       branches.drop(branch);
       branch = branches.on(shard);
-      result = send(branch, write, commitsUnder);
+      result = requireNonNull(send(branch, write, commitsUnder));
     }
-    if (result != null && result.commitTimestamp() != 0) {
+    if (result.commitTimestamp() != 0) {
       commitTimestamp = result.commitTimestamp();
       access.committed(branch, commitTimestamp);
       home.sequencer().finish(null, startNanos);
     }
-    return result == null ? null : result.output();
+    return result.output();
   }
 
   private BranchWrite.@Nullable Result send(
       Branch branch, BranchWrite write, @Nullable Long commitsUnder) {
-    return branch.revision() < BranchWrite.REVISION
-        ? null
-        : branch.write(write, new BranchWrite.Options(branches.lagOf(branch), commitsUnder));
+    return branch.write(write, new BranchWrite.Options(branches.lagOf(branch), commitsUnder));
   }
 
   /** A transaction that keeps its snapshot would later read what its write has not met. */

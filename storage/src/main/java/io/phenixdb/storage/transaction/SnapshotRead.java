@@ -12,8 +12,6 @@ import org.jspecify.annotations.Nullable;
  * travel in one request.
  */
 public sealed interface SnapshotRead {
-  /** The first revision of the protocol that has them. */
-  int REVISION = 5;
 
   /** The shard that is read. */
   int shard();

@@ -2,6 +2,7 @@ package io.phenixdb.storage.transaction;
 
 import io.phenixdb.storage.catalog.Catalog;
 import io.phenixdb.storage.catalog.CatalogVersion;
+import io.phenixdb.storage.catalog.PendingMigrations;
 import io.phenixdb.storage.catalog.TableDefinition;
 import io.phenixdb.storage.engine.Durability;
 import io.phenixdb.storage.engine.IsolationLevel;
@@ -25,6 +26,7 @@ import java.util.Objects;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.LongAdder;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -53,6 +55,7 @@ public final class TransactionSystem {
   private volatile @Nullable Coordinator coordinator;
   private volatile @Nullable Coordinator standby;
 
+  private volatile @Nullable Function<Catalog, PendingMigrations> migrations;
   private volatile boolean closed;
   private volatile boolean retired;
 
@@ -385,5 +388,16 @@ public final class TransactionSystem {
   /** A random number that tells this engine from all others, also from its own earlier openings. */
   long instanceId() {
     return instanceId;
+  }
+
+  /** Sets what {@link #migrated} applies. */
+  public void migrateInMemoryBy(Function<Catalog, PendingMigrations> pending) {
+    migrations = pending;
+  }
+
+  /** A catalog as statements see it. */
+  public Catalog migrated(CatalogVersion stored) {
+    Function<Catalog, PendingMigrations> pending = migrations;
+    return pending == null ? stored : stored.migrated(pending);
   }
 }

@@ -141,7 +141,8 @@ class DirectoryTest {
     Path manifest = path.resolve("MANIFEST.json");
     Files.writeString(
         manifest,
-        Files.readString(manifest).replace("\"formatVersion\": 1", "\"formatVersion\": 99"));
+        Files.readString(manifest)
+            .replaceFirst("\"formatVersion\": \\d+", "\"formatVersion\": 999"));
     assertRefused(SqlState.FEATURE_NOT_SUPPORTED, path, true);
   }
 

@@ -6,7 +6,7 @@ import java.util.List;
 /**
  * A Maven module with Java sources.
  *
- * @param name its folder relative to the checkout, such as {@code integrations/jooq}
+ * @param name its folder relative to the checkout, such as {@code integrations/s3}
  * @param folder the working directory of its long tests
  * @param quickFolder the working directory of its quick tests
  * @param quickFlags JVM flags of its quick tests

@@ -55,7 +55,7 @@ public record Project(Path root, List<Module> modules) {
         throw new IllegalArgumentException(
             "there is no module '"
                 + folder
-                + "': name its folder, such as storage or integrations/jooq");
+                + "': name its folder, such as storage or integrations/s3");
       }
       found.addAll(below);
     }

@@ -93,7 +93,7 @@ final class Client {
     return at(cluster.url(), awaited, work);
   }
 
-  private static <T> T at(String url, String awaited, Work<T> work)
+  static <T> T at(String url, String awaited, Work<T> work)
       throws SQLException, InterruptedException {
     return patiently(
         awaited,

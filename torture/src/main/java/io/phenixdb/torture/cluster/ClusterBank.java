@@ -142,7 +142,7 @@ SELECT 'balance differs from ledger', id FROM account a WHERE balance <>
    */
   int checkOwners(String url) throws SQLException {
     try (SqlClient client = new SqlClient(url)) {
-      client.run(LATEST, "BEGIN READ ONLY");
+      client.run(LATEST, "BEGIN ISOLATION LEVEL REPEATABLE READ READ ONLY");
       audit(client);
       return checkOwners(client, "account", "id")
           + checkOwners(client, "ledger", "id")

@@ -18,9 +18,9 @@ import java.util.stream.IntStream;
 
 /**
  * A {@link Trial} that begins with an earlier release and upgrades one node after the other. While
- * the releases are mixed, each of them leads, rows move between tiers, and a node of the earlier
- * release copies the database. Required besides: no node leaves the cluster over what it cannot
- * read.
+ * the releases are mixed, each of them leads, rows move between tiers, and an upgraded node copies
+ * the database. Stored definitions keep their values. Required besides: no node leaves the cluster
+ * over what it cannot read.
  */
 public final class RollingUpgradeCampaign implements Campaign {
   private static final String TOO_NEW = "newer release";
@@ -52,6 +52,7 @@ public final class RollingUpgradeCampaign implements Campaign {
     Laboratory laboratory = trial.laboratory();
     List<Integer> order = new ArrayList<>(IntStream.range(0, Laboratory.NODES).boxed().toList());
     Collections.shuffle(order, trial.random());
+    StoredDefinitions definitions = new StoredDefinitions(trial);
     for (int node : order) {
       trial.history().hurry();
       new Breaker(laboratory, trial.random()).upgrade(node).run();
@@ -59,14 +60,17 @@ public final class RollingUpgradeCampaign implements Campaign {
       tally.count("nodes upgraded");
       if (node != order.getLast()) {
         writeWithLeader(trial, order.getLast());
+        definitions.changeAndVerify(tally);
         writeWithLeader(trial, node);
-        fallBehind(trial, order.getLast());
+        definitions.changeAndVerify(tally);
+        writeWithLeader(trial, order.getLast());
+        fallBehind(trial, node);
         tally.count("mixed clusters led by each release");
       }
     }
-    // Nodes of the earlier release have ignored the moves so far.
     trial.client().moveRows(Tier.COLD, "TRUE");
     trial.client().moveRows(trial.random());
+    definitions.changeAndVerify(tally);
     if (laboratory.timesLogged(TOO_NEW) > 0) {
       tally.fail("TOO NEW", "a node was sent what its release cannot read");
     }

@@ -61,7 +61,7 @@ final class TableModel {
   String text(ColumnType type, String value) {
     return switch (type.family()) {
       case LABEL -> labels.get(Integer.parseInt(value));
-      case LABELS -> labels(value).collect(Collectors.joining(",", "[", "]"));
+      case LABELS -> labels(value).collect(Collectors.joining(",", "{", "}"));
       case SCALAR, ROUNDED, OPAQUE -> value;
     };
   }
@@ -75,17 +75,11 @@ final class TableModel {
     if (value == null) {
       return "NULL";
     }
-    String text =
-        type.family() == ColumnType.Family.LABELS
-            ? labels(value).collect(Collectors.joining(",", "{", "}"))
-            : text(type, value);
+    String text = text(type, value);
     if (type.sql().startsWith("DECIMAL")) {
       return text;
     }
-    String literal = "'" + text.replace("'", "''") + "'";
-    return type.sql().startsWith("INTERVAL")
-        ? type.sql().replace("INTERVAL", "INTERVAL " + literal)
-        : literal;
+    return "'" + text.replace("'", "''") + "'";
   }
 
   String sql(ColumnType type) {

@@ -79,7 +79,10 @@ final class Bank {
     int payee = random.nextInt(1, ACCOUNTS + 1);
     int amount = random.nextInt(100);
     SessionRows.of(
-        session, random.nextBoolean() ? "BEGIN" : "BEGIN ISOLATION LEVEL READ COMMITTED");
+        session,
+        random.nextBoolean()
+            ? "BEGIN ISOLATION LEVEL REPEATABLE READ"
+            : "BEGIN ISOLATION LEVEL READ COMMITTED");
     SessionRows.of(
         session,
         "UPDATE account SET balance = balance - %s WHERE id = %s".formatted(amount, payer));

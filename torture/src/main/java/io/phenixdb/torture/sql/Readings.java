@@ -49,7 +49,7 @@ final class Readings {
               "berlin",
               "SELECT TIME_BUCKET('50 minutes', at, 'Europe/Berlin') AS b, SUM(v)"
                   + " FROM reading GROUP BY b"),
-          new View("monthly", "SELECT DATE_TRUNC('month', day), MAX(v) FROM reading GROUP BY 1"),
+          new View("monthly", "SELECT TIME_BUCKET('1 month', day), MAX(v) FROM reading GROUP BY 1"),
           new View(
               "sites",
               "SELECT TIME_BUCKET('3 hours', r.at), d.site, SUM(r.price)"

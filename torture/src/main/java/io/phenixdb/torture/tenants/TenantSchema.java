@@ -36,7 +36,7 @@ record TenantSchema(
       is_public(1) OR 'low'::clearance > 'high'
       OR TIMESTAMPTZ '2026-01-01 12:00:00' <> TIMESTAMPTZ '2026-01-01 12:00:00+00'
       OR '01/02/2026'::date <> DATE '2026-01-02'
-      OR CAST(CAST(length(tenant) AS DOUBLE) AS TEXT) NOT LIKE '%.0'
+      OR CAST(CAST(length(tenant) AS DOUBLE) AS TEXT) LIKE '%.0'
       """;
 
   /** How a condition finds the tenant. */

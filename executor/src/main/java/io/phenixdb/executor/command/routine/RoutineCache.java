@@ -19,7 +19,6 @@ import io.phenixdb.planner.rewrite.routine.DeclaredType;
 import io.phenixdb.planner.rewrite.routine.EmbeddedPlan;
 import io.phenixdb.planner.rewrite.routine.RoutineTypes;
 import io.phenixdb.storage.catalog.CatalogReads.Computed;
-import io.phenixdb.storage.catalog.Dialect;
 import io.phenixdb.storage.catalog.FunctionDefinition;
 import io.phenixdb.storage.column.type.DataType;
 import java.util.LinkedHashMap;
@@ -59,7 +58,6 @@ public final class RoutineCache {
       long owner,
       String body,
       Sql sql,
-      Dialect dialect,
       String user,
       List<String> searchPath,
       @Nullable DefinitionScope definition,
@@ -72,7 +70,6 @@ public final class RoutineCache {
           frame == null ? 0 : frame.owner(),
           frame == null ? "" : frame.definition().body(),
           sql,
-          context.dialect(),
           context.user(),
           context.searchPath(),
           context.definition(),

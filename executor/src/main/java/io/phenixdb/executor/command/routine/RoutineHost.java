@@ -38,10 +38,7 @@ public interface RoutineHost {
   /** Whether {@code session_replication_role} is {@code replica}. */
   boolean isReplica();
 
-  /**
-   * An error as a handler sees it: in the session's dialect, without values that the role may not
-   * read.
-   */
+  /** An error as a handler sees it: without values that the role may not read. */
   DatabaseException reported(DatabaseException error);
 
   /** Tells the client something. */

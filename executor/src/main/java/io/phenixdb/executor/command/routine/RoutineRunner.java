@@ -98,9 +98,7 @@ public final class RoutineRunner implements Routines {
       DeclaredType.Row nothing =
           new DeclaredType.Row(List.of(new DeclaredType.Field("", DataType.VARCHAR)));
       // PostgreSQL's functions in SQL return NULL, and the others an empty value.
-      boolean isNull =
-          definition.language() == FunctionDefinition.Language.SQL
-              && context.postgresOutput() != null;
+      boolean isNull = definition.language() == FunctionDefinition.Language.SQL;
       rows = List.of(new Row(nothing, new @Nullable Object[] {isNull ? null : new byte[0]}));
     }
     return switch (function.shape()) {

@@ -43,8 +43,8 @@ import org.jspecify.annotations.Nullable;
  * temporary file if need be, until all are written; then the AFTER triggers for rows fire, and last
  * those for the statement. Confined to the statement's thread.
  *
- * <p>In PostgreSQL's dialect, a row that an UPDATE moves to another partition fires the row
- * triggers for DELETE and INSERT after those of BEFORE UPDATE, and none of AFTER UPDATE.
+ * <p>A row that an UPDATE moves to another partition fires the row triggers for DELETE and INSERT
+ * after those of BEFORE UPDATE, and none of AFTER UPDATE.
  */
 final class TriggerQueue implements Triggers {
   private final RoutineRunner routines;
@@ -250,7 +250,7 @@ final class TriggerQueue implements Triggers {
   /** Empty if it makes no difference to any trigger whether the rows of an UPDATE move. */
   private Optional<RowMovement> movement(Change update) {
     TableDefinition table = update.table();
-    if (table.partitioning() == null || !host.planning().dialect().isPostgres()) {
+    if (table.partitioning() == null) {
       return Optional.empty();
     }
     return movements.computeIfAbsent(

@@ -10,8 +10,8 @@ import java.util.Map;
 import java.util.regex.Pattern;
 
 /**
- * Finds the relation that TG_RELID and TG_TABLE_NAME mean. In the PostgreSQL dialect, that of a row
- * trigger is the partition of its row. Confined to the statement's thread.
+ * Finds the relation that TG_RELID and TG_TABLE_NAME mean. That of a row trigger is the partition
+ * of its row. Confined to the statement's thread.
  */
 final class TriggerRelations {
   /** The search takes a query for each row, so it runs only for functions that read its result. */
@@ -33,7 +33,6 @@ final class TriggerRelations {
   long of(TriggerCall call, String body) {
     if (call.table().partitioning() == null
         || !call.trigger().eachRow()
-        || !host.planning().dialect().isPostgres()
         || !VARIABLES.matcher(body).find()) {
       return call.trigger().relationId();
     }

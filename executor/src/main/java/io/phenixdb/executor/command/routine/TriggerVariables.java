@@ -55,7 +55,9 @@ final class TriggerVariables {
         "tg_argv",
         new Value(
             DataType.array(DataType.VARCHAR),
-            trigger.arguments().stream().map(text -> Value.of(text).boxed()).toArray()));
+            trigger.arguments().isEmpty()
+                ? null
+                : trigger.arguments().stream().map(text -> Value.of(text).boxed()).toArray()));
     return scope;
   }
 

@@ -63,7 +63,7 @@ record Value(DataType type, @Nullable Object boxed) {
 
   /** The text that PostgreSQL shows, or null. */
   @Nullable String shown(ExecutionContext context) {
-    TextOutput output = context.datetimeOutput();
+    TextOutput output = context.textOutput();
     return boxed != null && ValueText.differsFromStandard(type, output)
         ? ValueText.of(BoxedValues.repeat(type, boxed, 1), 0, output)
         : text(context);

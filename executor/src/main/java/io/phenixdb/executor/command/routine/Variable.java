@@ -86,7 +86,7 @@ sealed interface Variable {
 
     void assign(Value other, ExecutionContext context) {
       set(other.as(type.type(), context));
-      assignedNull |= value == null && context.dialect().isPostgres();
+      assignedNull |= value == null;
     }
 
     /** Assigns an element of an array, at an index from 0. */
@@ -198,7 +198,7 @@ sealed interface Variable {
       Row row = fixed ? given.unpacked(type) : given;
       if (!fixed && !row.type().equals(assigned)) {
         assigned = row.type();
-        shape(context.dialect().isPostgres() ? assigned.unconstrained() : assigned);
+        shape(assigned.unconstrained());
       }
       absent = row.values() == null;
       for (int i = 0; i < fields.size(); i++) {

@@ -7,6 +7,7 @@ import io.phenixdb.jdbc.spi.ExecutionOptions;
 import io.phenixdb.jdbc.spi.KeyRequest;
 import io.phenixdb.jdbc.spi.RowProgress;
 import io.phenixdb.jdbc.wire.ColumnsCodec;
+import io.phenixdb.jdbc.wire.DriverFormat;
 import io.phenixdb.jdbc.wire.FrameProtocol;
 import io.phenixdb.jdbc.wire.ParameterCodec;
 import io.phenixdb.jdbc.wire.RouteRequest;
@@ -17,6 +18,7 @@ import io.phenixdb.jdbc.wire.WireOutput;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import org.apache.calcite.avatica.Meta.ConnectionHandle;
 import org.apache.calcite.avatica.Meta.StatementHandle;
 import org.jspecify.annotations.Nullable;
@@ -85,20 +87,7 @@ public final class FrameService {
         }
         yield ok().toByteArray();
       }
-      case OPEN -> {
-        meta.openConnection(
-            new ConnectionHandle(connectionId), SettingsCodec.readProperties(request));
-        // Release 0cf23f79 and earlier do not send the number of kinds.
-        meta.requireConnection(connectionId)
-            .knowsKinds(request.remaining() > 0 ? request.getByte() : 0);
-        boolean sized = FrameProtocol.hasSizedIntegers(request);
-        meta.requireConnection(connectionId).setSizedIntegers(sized);
-        WireOutput response = sized ? ok().putByte(FrameProtocol.SIZED_INTEGERS) : ok();
-        if (meta.requireConnection(connectionId).postgres() != null) {
-          response.putByte(FrameProtocol.POSTGRESQL);
-        }
-        yield response.toByteArray();
-      }
+      case OPEN -> open(connectionId, request);
       case CLOSE -> {
         meta.closeConnection(new ConnectionHandle(connectionId));
         yield ok().toByteArray();
@@ -117,6 +106,26 @@ public final class FrameService {
         yield ok().toByteArray();
       }
     };
+  }
+
+  private byte[] open(String connectionId, WireInput request) throws SQLException {
+    Map<String, String> properties = SettingsCodec.readProperties(request);
+    int kinds = FrameProtocol.readFlags(request);
+    int flags = FrameProtocol.readFlags(request);
+    if (kinds == 0 || flags == 0) {
+      throw SqlErrors.of(
+          "08004",
+          "the JDBC driver is older than release 0.5.0; replace it with this release's phenix-jdbc");
+    }
+    meta.openConnection(
+        new ConnectionHandle(connectionId),
+        properties,
+        (flags & FrameProtocol.CURRENT_FORMAT) != 0);
+    WireOutput response = ok().putByte(FrameProtocol.SIZED_INTEGERS);
+    if (meta.requireConnection(connectionId).forms().format() == DriverFormat.TEXTS) {
+      response.putByte(FrameProtocol.POSTGRESQL);
+    }
+    return response.toByteArray();
   }
 
   private byte[] routed(String connectionId, WireInput request) throws SQLException {
@@ -170,10 +179,11 @@ public final class FrameService {
     KeyRequest keys = FrameProtocol.readKeys(request);
     MetaStatement statement = meta.prepareOn(new ConnectionHandle(connectionId), sql, keys);
     WireOutput response = ok().putInt(statement.id());
-    ColumnsCodec.writeTypes(response, statement.parameters());
-    ColumnsCodec.write(response, statement.preparedColumns());
+    DriverFormat format = statement.connection().forms().format();
+    ColumnsCodec.writeTypes(response, statement.parameters(), format);
+    ColumnsCodec.write(response, statement.preparedColumns(), format);
     if (RoutedCall.on(statement.connection()) != null) {
-      RoutingKey.write(response, statement.routingKey()); // Earlier drivers do not read it.
+      RoutingKey.write(response, statement.routingKey());
     }
     return response.toByteArray();
   }
@@ -251,7 +261,7 @@ public final class FrameService {
       response.putText(warning);
     }
     if (newColumns) {
-      ColumnsCodec.write(response, outcome.columns());
+      ColumnsCodec.write(response, outcome.columns(), statement.connection().forms().format());
     }
     return response;
   }

@@ -1,10 +1,12 @@
 package io.phenixdb.executor.connection.avatica;
 
+import io.phenixdb.executor.connection.DeferredStatement;
 import io.phenixdb.executor.session.PreparedStatement;
 import io.phenixdb.executor.session.Session;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
 import java.util.List;
+import java.util.function.Supplier;
 import java.util.regex.Pattern;
 
 /**
@@ -57,16 +59,32 @@ final class LargeObjectSchema {
 
   private LargeObjectSchema() {}
 
-  /** Creates the table and the functions if a statement needs them and they do not exist. */
-  static void provideFor(Session session, String sql) {
-    if ((sql.contains("lo_") || sql.contains("LO_"))
-        && CALL.matcher(sql).find()
-        && lacksFunction(session, "SELECT lo_get(0)")
-        && lacksFunction(session, sql)) {
-      try (PreparedStatement create = session.prepare(DEFINITIONS)) {
-        create.execute(List.of(), 0, 0).close();
+  /**
+   * Prepares a statement. If it lacks a function for large objects, the table and the functions are
+   * created first. A statement that finds all its functions costs nothing more.
+   */
+  static PreparedStatement prepare(
+      Session session, String sql, Supplier<PreparedStatement> prepare) {
+    try {
+      PreparedStatement statement = prepare.get();
+      if (!(statement instanceof DeferredStatement) || !isMissingFor(session, sql)) {
+        return statement;
+      }
+    } catch (DatabaseException failure) {
+      if (failure.state() != SqlState.UNDEFINED_FUNCTION || !isMissingFor(session, sql)) {
+        throw failure;
       }
     }
+    try (PreparedStatement create = session.prepare(DEFINITIONS)) {
+      create.execute(List.of(), 0, 0).close();
+    }
+    return prepare.get();
+  }
+
+  private static boolean isMissingFor(Session session, String sql) {
+    return CALL.matcher(sql).find()
+        && lacksFunction(session, "SELECT lo_get(0)")
+        && lacksFunction(session, sql);
   }
 
   private static boolean lacksFunction(Session session, String sql) {

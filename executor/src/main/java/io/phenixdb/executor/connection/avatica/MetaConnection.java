@@ -1,12 +1,13 @@
 package io.phenixdb.executor.connection.avatica;
 
 import io.phenixdb.executor.session.Database;
+import io.phenixdb.executor.session.InitialSettings;
 import io.phenixdb.executor.session.Session;
 import io.phenixdb.executor.session.StatementActivity;
 import io.phenixdb.executor.session.transaction.TransactionalSession;
 import io.phenixdb.jdbc.error.SqlErrors;
 import io.phenixdb.jdbc.spi.RowProgress;
-import io.phenixdb.jdbc.value.ValueKind;
+import io.phenixdb.jdbc.url.Compatibility;
 import io.phenixdb.storage.engine.StorageEngine;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
@@ -39,23 +40,32 @@ final class MetaConnection {
   private final AtomicInteger nextStatement = new AtomicInteger(1);
   private volatile int running = NOTHING;
   private volatile long lastUsedNanos;
-  private volatile ValueForms forms;
-  private volatile @Nullable PostgresRules postgres;
-  private volatile boolean sizedIntegers = true;
+  private final ValueForms forms;
+  private final ColumnTypes types;
+  private final Compatibility compatibility;
+  private final InitialSettings initial;
+  private final @Nullable AbortRule abortRule;
   private volatile @Nullable CopyUpload upload;
 
   MetaConnection(
       Session session,
       Database database,
+      DriverLogin login,
       Supplier<ConnectionLimits> limits,
       LongSupplier nanoClock) {
     this.limits = limits;
     this.session = session;
-    this.forms = new DriverColumns(session, true);
+
     this.catalog = database.name();
     this.engine = database.engine();
     this.nanoClock = nanoClock;
     this.lastUsedNanos = nanoClock.getAsLong();
+    this.compatibility = login.compatibility();
+    this.forms = new ValueForms(session, login.format());
+    this.types = new ColumnTypes(forms, compatibility, () -> engine.catalog());
+    this.abortRule =
+        compatibility.abortsOnError() ? new AbortRule((TransactionalSession) session) : null;
+    this.initial = login.applyTo(session, database);
   }
 
   StorageEngine engine() {
@@ -66,35 +76,35 @@ final class MetaConnection {
     return session;
   }
 
-  /**
-   * Whether a {@code Long} means BIGINT. Remote drivers of earlier releases send every integer as
-   * one.
-   */
-  boolean hasSizedIntegers() {
-    return sizedIntegers;
-  }
-
-  void setSizedIntegers(boolean sized) {
-    sizedIntegers = sized;
-  }
-
   ValueForms forms() {
     return forms;
   }
 
-  /** Applies {@code compatibility=postgresql}, before the first statement. */
-  void actAsPostgres(ZoneId zone) {
-    postgres =
-        new PostgresRules(
-            (TransactionalSession) session,
-            zone,
-            engine.catalog().access().optionsOf(session.user()).settingsIn(catalog).keySet());
-    forms = new PostgresForms(session, engine::catalog);
+  ColumnTypes types() {
+    return types;
   }
 
-  /** The rules of {@code compatibility=postgresql}, or null. */
-  @Nullable PostgresRules postgres() {
-    return postgres;
+  Compatibility compatibility() {
+    return compatibility;
+  }
+
+  /** The settings to which RESET returns. */
+  InitialSettings initialSettings() {
+    return initial;
+  }
+
+  /** Null if a transaction survives an error. */
+  @Nullable AbortRule abortRule() {
+    return abortRule;
+  }
+
+  boolean isAborted() {
+    return abortRule != null && abortRule.isAborted();
+  }
+
+  /** An error in the form that the driver has asked for. */
+  SQLException presented(RuntimeException cause) {
+    return SqlFailures.sql(cause, compatibility.usesPgjdbcClasses());
   }
 
   /** The exception for a statement that has failed. The caller holds the lock. */
@@ -104,24 +114,17 @@ final class MetaConnection {
         cause instanceof DatabaseException known
             && known.state() == SqlState.CONFIGURATION_LIMIT_EXCEEDED
             && statements.size() >= limits.get().statements();
-    if (postgres instanceof PostgresRules rules && !repeated) {
-      rules.failed();
+    if (abortRule != null && !repeated) {
+      abortRule.failed();
     }
-    return SqlFailures.sql(cause, postgres != null);
+    return presented(cause);
   }
 
   void commit() {
-    if (postgres instanceof PostgresRules rules) {
-      rules.beforeCommit();
+    if (abortRule != null) {
+      abortRule.beforeCommit();
     }
     session.commit();
-  }
-
-  /** Notes how many kinds of values a remote driver knows. */
-  void knowsKinds(int count) {
-    if (count <= ValueKind.INTERVAL.ordinal()) {
-      forms = new DriverColumns(session, false);
-    }
   }
 
   /** The session's time zone. */

@@ -13,16 +13,14 @@ import io.phenixdb.jdbc.spi.KeyRequest;
 import io.phenixdb.jdbc.spi.SingleRowQuery;
 import io.phenixdb.jdbc.value.ColumnType;
 import io.phenixdb.jdbc.value.ResultColumns;
-import io.phenixdb.jdbc.value.TypedText;
 import io.phenixdb.jdbc.wire.RoutingKey;
 import io.phenixdb.planner.catalog.context.GeneratedKeys;
 import io.phenixdb.planner.plan.command.PlannedStatement.ResultColumn;
 import io.phenixdb.storage.column.batch.Batch;
-import java.math.BigInteger;
 import java.sql.SQLException;
-import java.util.ArrayList;
-import java.util.Arrays;
+import java.time.ZoneId;
 import java.util.List;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -53,10 +51,11 @@ final class MetaStatement {
   private final int id;
   private final @Nullable PreparedStatement prepared;
   private final boolean keysWanted;
-  private @Nullable TypedParameters typed;
+  private final @Nullable TypedParameters typed;
   private final List<ColumnType> parameters;
   private final ResultColumns preparedColumns;
   private List<ResultColumn> knownColumns = List.of();
+  private @Nullable ZoneId knownZone;
   private ResultColumns known = ResultColumns.NONE;
   private volatile @Nullable OpenResult open;
   private final @Nullable PointBatch point;
@@ -68,18 +67,17 @@ final class MetaStatement {
     this.id = id;
     if (text == null) {
       prepared = null;
+      typed = null;
       keysWanted = false;
       parameters = List.of();
       preparedColumns = ResultColumns.NONE;
     } else {
-      beforePreparing(text.sql());
+
       PreparedStatement statement = prepare(text.sql(), text.keys(), 0);
       prepared = statement;
       keysWanted = text.keys().wanted();
-      parameters = statement.parameters().stream().map(connection.forms()::parameter).toList();
-      if (connection.postgres() != null) {
-        typed = new TypedParameters(connection.session(), statement, preparation(text.keys(), 0));
-      }
+      parameters = statement.parameters().stream().map(connection.types()::parameter).toList();
+      typed = new TypedParameters(connection.session(), statement, preparation(text.keys(), 0));
       preparedColumns = statement.returnsRows() ? columns(statement.columns()) : ResultColumns.NONE;
     }
     PointQuery query = pointQuery();
@@ -87,13 +85,16 @@ final class MetaStatement {
   }
 
   private PreparedStatement prepare(String sql, KeyRequest keys, long timeoutMillis) {
-    return DeferredStatement.prepare(connection.session(), sql, preparation(keys, timeoutMillis));
+    return withLargeObjects(
+        sql,
+        () ->
+            DeferredStatement.prepare(connection.session(), sql, preparation(keys, timeoutMillis)));
   }
 
-  private void beforePreparing(String sql) {
-    if (connection.postgres() instanceof PostgresRules rules) {
-      rules.beforePreparing(sql);
-    }
+  private PreparedStatement withLargeObjects(String sql, Supplier<PreparedStatement> prepare) {
+    return connection.isAborted()
+        ? prepare.get()
+        : LargeObjectSchema.prepare(connection.session(), sql, prepare);
   }
 
   private Preparation preparation(KeyRequest keys, long timeoutMillis) {
@@ -125,16 +126,7 @@ final class MetaStatement {
     if (query == null) {
       return null;
     }
-    PointRows rows = new PointRows(query, this::columns, connection.forms());
-    return typed == null
-        ? rows
-        : values -> needsFullExecution(Arrays.asList(values)) ? null : rows.run(values);
-  }
-
-  /** A lookup by key knows neither typed texts nor aborted transactions. */
-  private boolean needsFullExecution(List<? extends @Nullable Object> values) {
-    return connection.postgres() instanceof PostgresRules rules
-        && (rules.isAborted() || values.stream().anyMatch(TypedText.class::isInstance));
+    return new PointRows(query, this::columns, connection);
   }
 
   /** Its distribution key, or null. The caller holds the connection's lock. */
@@ -158,7 +150,8 @@ final class MetaStatement {
     if (point == null
         || options.expected() == ExecutionOptions.Expected.COUNT
         || values.size() != parameters.size()
-        || needsFullExecution(values)) {
+        || connection.isAborted()
+        || TypedParameters.anyIn(values)) {
       return null;
     }
     connection.lock(id);
@@ -182,8 +175,10 @@ final class MetaStatement {
   }
 
   private ResultColumns columns(List<ResultColumn> columns) {
-    if (columns != knownColumns && !columns.equals(knownColumns)) {
-      known = connection.forms().columns(connection.catalog(), columns);
+    ZoneId zone = connection.zone();
+    if (!zone.equals(knownZone) || (columns != knownColumns && !columns.equals(knownColumns))) {
+      known = connection.types().columns(connection.catalog(), columns, zone);
+      knownZone = zone;
     }
     knownColumns = columns;
     return known;
@@ -195,7 +190,7 @@ final class MetaStatement {
     connection.lock(id);
     try {
       closeOpen();
-      if (typed != null) {
+      if (typed != null && TypedParameters.anyIn(values)) {
         return run(
             typed.statementFor(List.of(values)),
             TypedParameters.plain(values),
@@ -203,7 +198,7 @@ final class MetaStatement {
             keysWanted,
             null);
       }
-      return run(required(), asSent(values), options, keysWanted, null);
+      return run(required(), values, options, keysWanted, null);
     } catch (RuntimeException e) {
       throw connection.failure(e);
     } finally {
@@ -211,28 +206,20 @@ final class MetaStatement {
     }
   }
 
-  /** The values with a {@link BigInteger} for each integer whose width the driver has not sent. */
-  private List<? extends @Nullable Object> asSent(List<? extends @Nullable Object> values) {
-    if (connection.hasSizedIntegers()) {
-      return values;
-    }
-    List<@Nullable Object> unsized = new ArrayList<>(values);
-    unsized.replaceAll(value -> value instanceof Long number ? BigInteger.valueOf(number) : value);
-    return unsized;
-  }
-
   /** Prepares and runs a text. */
   Outcome execute(String sql, KeyRequest keys, ExecutionOptions options) throws SQLException {
     connection.lock(id);
     try {
       closeOpen();
-      beforePreparing(sql);
       PreparedStatement statement =
           keys.wanted()
               ? prepare(sql, keys, options.timeoutMillis())
-              : connection
-                  .session()
-                  .prepare(sql, Preparation.once(timeoutMillis(options.timeoutMillis())));
+              : withLargeObjects(
+                  sql,
+                  () ->
+                      connection
+                          .session()
+                          .prepare(sql, Preparation.once(timeoutMillis(options.timeoutMillis()))));
       try {
         Outcome outcome = run(statement, List.of(), options, keys.wanted(), statement);
         if (outcome.open() == null) {
@@ -284,19 +271,17 @@ final class MetaStatement {
         statement instanceof DeferredStatement deferred ? deferred.typedFor(values) : statement,
         options.expected(),
         keys);
-    PostgresRules rules = connection.postgres();
-    if (rules != null && !rules.admit(statement)) {
+    if (connection.abortRule() instanceof AbortRule rule && !rule.admit(statement)) {
       return new Outcome(0, null, ResultColumns.NONE, false, List.of());
     }
     Result result =
         statement.execute(values, options.maxRows(), timeoutMillis(options.timeoutMillis()));
-    if (rules != null) {
-      rules.succeeded(statement);
-    }
+
     List<String> warnings = result.warnings();
     long updateCount = result.updateCount();
-    if (result.columns().isEmpty()) {
+    if (result.columns().isEmpty() && (updateCount >= 0 || !statement.returnsRows())) {
       result.close();
+      connection.initialSettings().follow(statement);
       return new Outcome(updateCount, null, ResultColumns.NONE, false, warnings);
     }
     OpenResult opened = new OpenResult(connection, id, result, owned);
@@ -327,14 +312,12 @@ final class MetaStatement {
     connection.lock(id);
     try {
       closeOpen();
-      if (typed != null) {
+      if (typed != null && values.stream().anyMatch(TypedParameters::anyIn)) {
         return typed
             .statementFor(values)
             .executeBatch(values.stream().map(TypedParameters::plain).toList());
       }
-      return required()
-          .executeBatch(
-              connection.hasSizedIntegers() ? values : values.stream().map(this::asSent).toList());
+      return required().executeBatch(values);
     } catch (RuntimeException e) {
       throw connection.failure(e);
     } finally {

@@ -130,6 +130,9 @@ final class OpenResult {
     connection.lock(statementId);
     try {
       closeLocked();
+    } catch (DatabaseException e) {
+      // Closing ends the statement, which may find a conflict or commit.
+      throw SqlFailures.avatica(connection.failure(e));
     } finally {
       connection.unlock();
     }

@@ -14,13 +14,10 @@ import io.phenixdb.jdbc.spi.ExecutionOptions;
 import io.phenixdb.jdbc.spi.KeyRequest;
 import io.phenixdb.jdbc.spi.Prepared;
 import io.phenixdb.jdbc.spi.RowProgress;
-import io.phenixdb.jdbc.url.Compatibility;
 import io.phenixdb.storage.error.DatabaseException;
 import java.sql.BatchUpdateException;
 import java.sql.SQLException;
-import java.time.DateTimeException;
 import java.time.Duration;
-import java.time.ZoneId;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
@@ -175,15 +172,14 @@ public final class PhenixMeta extends StandardMeta implements DatabaseMeta {
 
   @Override
   public void openConnection(ConnectionHandle handle, @Nullable Map<String, String> info) {
+    openConnection(handle, info == null ? Map.of() : info, true);
+  }
+
+  /** Opens a connection; {@code current} is false for a driver of release 0.5.0. */
+  void openConnection(ConnectionHandle handle, Map<String, String> info, boolean current) {
     try {
       requirePlace();
-      Map<String, String> given = info == null ? Map.of() : info;
-      ZoneId postgresZone = postgresZone(given);
-      MetaConnection connection = admit(given);
-      open(handle, connection);
-      if (postgresZone != null) {
-        connection.actAsPostgres(postgresZone);
-      }
+      open(handle, admit(info, DriverLogin.of(info, current)));
     } catch (SQLException e) {
       throw SqlFailures.avatica(e);
     } catch (RuntimeException e) {
@@ -199,25 +195,12 @@ public final class PhenixMeta extends StandardMeta implements DatabaseMeta {
   public void openChecked(ConnectionHandle handle, Identity identity) throws SQLException {
     try {
       requirePlace();
-      open(handle, new MetaConnection(database.connect(identity), database, limits, nanoClock));
+      open(
+          handle,
+          new MetaConnection(
+              database.connect(identity), database, DriverLogin.DEFAULT, limits, nanoClock));
     } catch (RuntimeException e) {
       throw SqlFailures.sql(e);
-    }
-  }
-
-  /** The time zone of a client with {@code compatibility=postgresql}; null for any other. */
-  private static @Nullable ZoneId postgresZone(Map<String, String> info) throws SQLException {
-    if (Compatibility.of(info) != Compatibility.POSTGRESQL) {
-      return null;
-    }
-    String zone = info.get(Compatibility.SESSION_ZONE);
-    if (zone == null) {
-      throw SqlErrors.unsupported("compatibility=postgresql without PhenixDB's JDBC driver");
-    }
-    try {
-      return ZoneId.of(zone);
-    } catch (DateTimeException e) {
-      throw SqlErrors.of("22023", "the server does not know the time zone '" + zone + "'", e);
     }
   }
 
@@ -239,14 +222,14 @@ public final class PhenixMeta extends StandardMeta implements DatabaseMeta {
   }
 
   /** Logs a client in to the database that it names. */
-  private MetaConnection admit(Map<String, String> info) {
+  private MetaConnection admit(Map<String, String> info, DriverLogin wanted) {
     try {
       String name = info.getOrDefault("database", "");
       Identity identity =
           login.authenticate(
               info.getOrDefault("user", ""), info.getOrDefault("password", ""), name);
       Database chosen = database.sibling(name);
-      return new MetaConnection(chosen.connect(identity), chosen, limits, nanoClock);
+      return new MetaConnection(chosen.connect(identity), chosen, wanted, limits, nanoClock);
     } catch (DatabaseException refused) {
       onConnectionClosed.run();
       throw refused;
@@ -277,7 +260,7 @@ public final class PhenixMeta extends StandardMeta implements DatabaseMeta {
       try {
         return SessionProperties.sync(connection, change);
       } catch (DatabaseException e) {
-        throw SqlFailures.sql(e, connection.postgres() != null);
+        throw connection.presented(e);
       } finally {
         connection.unlock();
       }
@@ -312,7 +295,7 @@ public final class PhenixMeta extends StandardMeta implements DatabaseMeta {
       try {
         action.accept(connection);
       } catch (DatabaseException e) {
-        throw SqlFailures.sql(e, connection.postgres() != null);
+        throw connection.presented(e);
       } finally {
         connection.unlock();
       }
@@ -401,12 +384,10 @@ public final class PhenixMeta extends StandardMeta implements DatabaseMeta {
     MetaStatement statement = textStatement(handle);
     MetaConnection connection = statement.connection();
     // PostgreSQL's driver runs the queries of a batch, and discards their rows.
-    ExecutionOptions.Expected expected =
-        connection.postgres() == null
-            ? ExecutionOptions.Expected.COUNT
-            : ExecutionOptions.Expected.ANY;
+
     ExecutionOptions options =
-        new ExecutionOptions(0, 0, ExecutionOptions.DEFAULT_FETCH_SIZE, expected);
+        new ExecutionOptions(
+            0, 0, ExecutionOptions.DEFAULT_FETCH_SIZE, ExecutionOptions.Expected.ANY);
     connection.lock(handle.id);
     try {
       Session session = connection.session();

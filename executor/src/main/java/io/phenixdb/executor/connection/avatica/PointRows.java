@@ -10,6 +10,8 @@ import io.phenixdb.jdbc.value.RowCursor;
 import io.phenixdb.planner.plan.command.PlannedStatement.ResultColumn;
 import io.phenixdb.storage.column.batch.ColumnVector;
 import java.sql.SQLException;
+import java.time.ZoneId;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.Function;
@@ -23,25 +25,36 @@ final class PointRows implements SingleRowQuery {
   private final PointQuery query;
   private final Function<List<ResultColumn>, ResultColumns> describe;
   private final ValueForms forms;
+  private final MetaConnection connection;
   private boolean converts;
+
+  /** The zone that the columns were described for, or null if none of them depends on it. */
+  private @Nullable ZoneId zone;
+
   private @Nullable List<ResultColumn> described;
   private @Nullable ColumnVector[] columns = {};
   private Row row = new Row(List.of());
   private Execution.Rows rows = new Execution.Rows(ResultColumns.NONE, row);
 
   PointRows(
-      PointQuery query, Function<List<ResultColumn>, ResultColumns> describe, ValueForms forms) {
-    this.forms = forms;
+      PointQuery query,
+      Function<List<ResultColumn>, ResultColumns> describe,
+      MetaConnection connection) {
+    this.connection = connection;
+    this.forms = connection.forms();
     this.query = query;
     this.describe = describe;
   }
 
   @Override
   public Execution.@Nullable Rows run(@Nullable Object[] values) throws SQLException {
+    if (connection.isAborted() || TypedParameters.anyIn(Arrays.asList(values))) {
+      return null; // A lookup by key knows neither aborted transactions nor typed texts.
+    }
     try {
       @Nullable ColumnVector[] filled = columns;
       int position = query.run(values, filled);
-      if (query.columns() != described) {
+      if (query.columns() != described || (zone != null && !zone.equals(connection.zone()))) {
         adapt(query.columns());
         if (position == PointQuery.UNDECIDED) {
           filled = columns;
@@ -69,6 +82,10 @@ final class PointRows implements SingleRowQuery {
     row = new Row(result.types());
     rows = new Execution.Rows(result, row);
     described = wanted;
+    zone =
+        result.types().stream().anyMatch(type -> type.postgres().element().equals("timestamptz"))
+            ? connection.zone()
+            : null;
     converts = wanted.stream().anyMatch(column -> forms.converts(column.type()));
   }
 

@@ -20,12 +20,12 @@ final class SessionProperties {
   static Meta.ConnectionProperties sync(
       MetaConnection connection, Meta.ConnectionProperties change) {
     Session session = connection.session();
-    PostgresRules postgres = connection.postgres();
+
     if (change.isReadOnly() != null) {
       session.setReadOnly(change.isReadOnly());
     }
     if (change.getTransactionIsolation() != null) {
-      session.setIsolation(isolation(change.getTransactionIsolation(), postgres != null));
+      session.setIsolation(isolation(change.getTransactionIsolation()));
     }
     if (change.getSchema() != null) {
       session.setSchema(
@@ -34,8 +34,8 @@ final class SessionProperties {
               : change.getSchema());
     }
     if (change.isAutoCommit() != null && change.isAutoCommit() != session.autoCommit()) {
-      if (postgres != null && change.isAutoCommit()) {
-        postgres.beforeCommit();
+      if (change.isAutoCommit() && connection.abortRule() instanceof AbortRule rule) {
+        rule.beforeCommit();
       }
       session.setAutoCommit(change.isAutoCommit());
     }
@@ -43,9 +43,9 @@ final class SessionProperties {
         new ConnectionPropertiesImpl(
             session.autoCommit(),
             session.readOnly(),
-            level(session.isolation(), postgres != null),
+            level(session.isolation()),
             connection.catalog(),
-            postgres != null
+            connection.compatibility().showsPublic()
                     && session.schema().equals(Catalog.DEFAULT_SCHEMA)
                     && publicIsAlias(connection)
                 ? PUBLIC
@@ -54,11 +54,10 @@ final class SessionProperties {
     return now;
   }
 
-  /** READ UNCOMMITTED acts as READ COMMITTED, but PostgreSQL keeps its name. */
-  private static IsolationLevel isolation(int level, boolean postgres) {
+  /** READ UNCOMMITTED acts as READ COMMITTED, but keeps its name. */
+  private static IsolationLevel isolation(int level) {
     return switch (level) {
-      case Connection.TRANSACTION_READ_UNCOMMITTED ->
-          postgres ? IsolationLevel.READ_UNCOMMITTED : IsolationLevel.READ_COMMITTED;
+      case Connection.TRANSACTION_READ_UNCOMMITTED -> IsolationLevel.READ_UNCOMMITTED;
       case Connection.TRANSACTION_READ_COMMITTED -> IsolationLevel.READ_COMMITTED;
       case Connection.TRANSACTION_REPEATABLE_READ -> IsolationLevel.SNAPSHOT;
       case Connection.TRANSACTION_SERIALIZABLE -> IsolationLevel.SERIALIZABLE;
@@ -68,12 +67,9 @@ final class SessionProperties {
     };
   }
 
-  private static int level(IsolationLevel isolation, boolean postgres) {
+  private static int level(IsolationLevel isolation) {
     return switch (isolation) {
-      case READ_UNCOMMITTED ->
-          postgres
-              ? Connection.TRANSACTION_READ_UNCOMMITTED
-              : Connection.TRANSACTION_READ_COMMITTED;
+      case READ_UNCOMMITTED -> Connection.TRANSACTION_READ_UNCOMMITTED;
       case READ_COMMITTED -> Connection.TRANSACTION_READ_COMMITTED;
       case SNAPSHOT -> Connection.TRANSACTION_REPEATABLE_READ;
       case SERIALIZABLE -> Connection.TRANSACTION_SERIALIZABLE;

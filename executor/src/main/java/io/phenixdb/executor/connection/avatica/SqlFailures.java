@@ -21,20 +21,17 @@ import org.jspecify.annotations.Nullable;
 final class SqlFailures {
   private SqlFailures() {}
 
-  /** The message with its position and hint. */
-  private static String text(DatabaseException failure) {
-    return ErrorPosition.decorate(
-        String.valueOf(failure.getMessage()), failure.line(), failure.column(), failure.hint());
-  }
-
-  /** The message in the form of PostgreSQL's driver, which frameworks search. */
-  private static String postgresText(DatabaseException failure) {
-    return "ERROR: "
+  /** The message with its position, detail, hint and context. */
+  private static String text(DatabaseException failure, boolean postgres) {
+    // PostgreSQL's driver names the severity and indents the fields, and frameworks search for
+    // that.
+    String newLine = postgres ? "\n  " : "\n";
+    return (postgres ? "ERROR: " : "")
         + ErrorPosition.decorate(
             String.valueOf(failure.getMessage()), failure.line(), failure.column(), null)
-        + field("Detail", failure.detail())
-        + field("Hint", failure.hint())
-        + field("Where", failure.context());
+        + field(newLine + "Detail", failure.detail())
+        + field(newLine + "Hint", failure.hint())
+        + field(newLine + "Where", failure.context());
   }
 
   private static String fields(DatabaseException error, ErrorSubject subject) {
@@ -63,7 +60,7 @@ final class SqlFailures {
   }
 
   private static String field(String name, @Nullable String text) {
-    return text == null ? "" : "\n  " + name + ": " + text;
+    return text == null ? "" : name + ": " + text;
   }
 
   /** For JDBC. */
@@ -74,7 +71,7 @@ final class SqlFailures {
   /**
    * For JDBC.
    *
-   * @param postgres whether the connection has {@code compatibility=postgresql}
+   * @param postgres whether the error gets the form of PostgreSQL's driver
    */
   static SQLException sql(RuntimeException failure, boolean postgres) {
     if (failure instanceof AvaticaRuntimeException known) {
@@ -87,9 +84,9 @@ final class SqlFailures {
     }
     DatabaseException error = InternalErrors.reported(failure);
     if (postgres && error.subject() instanceof ErrorSubject subject) {
-      return ErrorFields.error(error.code(), postgresText(error), fields(error, subject), error);
+      return ErrorFields.error(error.code(), text(error, true), fields(error, subject), error);
     }
-    return SqlErrors.of(error.code(), postgres ? postgresText(error) : text(error), error);
+    return SqlErrors.of(error.code(), text(error, postgres), error);
   }
 
   /** For methods of {@code Meta}, which report errors unchecked. */

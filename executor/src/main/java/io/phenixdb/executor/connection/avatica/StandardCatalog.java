@@ -6,7 +6,6 @@ import io.phenixdb.executor.session.ValueConversion;
 import io.phenixdb.jdbc.metadata.MetadataTable;
 import io.phenixdb.jdbc.metadata.SystemCatalog;
 import io.phenixdb.jdbc.value.ColumnType;
-import io.phenixdb.jdbc.value.ReportedTypes;
 import io.phenixdb.jdbc.value.ValueKind;
 import io.phenixdb.storage.column.batch.Batch;
 import java.sql.SQLException;
@@ -17,8 +16,8 @@ import org.apache.calcite.avatica.Meta.MetaResultSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Tables, columns and types as stock Avatica clients ask for them: what {@code DatabaseMetaData} of
- * the driver gives. For one call.
+ * Tables, columns and types as stock Avatica clients ask for them, from the system tables. For one
+ * call.
  */
 final class StandardCatalog {
   private final String connectionId;
@@ -40,13 +39,12 @@ final class StandardCatalog {
   MetaResultSet ask(Question question) {
     connection.lock(0);
     try {
-      MetadataTable table =
-          question.answer(new SystemCatalog(this::rows, connection.catalog(), ReportedTypes.EXACT));
+      MetadataTable table = question.answer(new SystemCatalog(this::rows, connection.catalog()));
       return MetaResultSet.create(
           connectionId,
           connection.nextStatementId(),
           true,
-          table.columns().signature("", List.of()),
+          StandardColumns.signature("", table.columns(), List.of()),
           new Meta.Frame(0, true, represented(table)));
     } catch (SQLException e) {
       throw SqlFailures.avatica(e);

@@ -5,8 +5,6 @@ import io.phenixdb.jdbc.metadata.SystemCatalog;
 import io.phenixdb.jdbc.spi.ExecutionOptions;
 import io.phenixdb.jdbc.spi.ExecutionOptions.Expected;
 import io.phenixdb.jdbc.spi.KeyRequest;
-import io.phenixdb.jdbc.value.ColumnType;
-import io.phenixdb.jdbc.value.ResultColumns;
 import java.sql.SQLException;
 import java.time.Instant;
 import java.time.LocalDateTime;
@@ -16,8 +14,6 @@ import java.util.Calendar;
 import java.util.List;
 import java.util.Locale;
 import java.util.TimeZone;
-import org.apache.calcite.avatica.AvaticaParameter;
-import org.apache.calcite.avatica.Meta;
 import org.apache.calcite.avatica.MetaImpl;
 import org.apache.calcite.avatica.QueryState;
 import org.apache.calcite.avatica.proto.Requests;
@@ -60,15 +56,6 @@ abstract class StandardMeta extends MetaImpl implements ProtobufMeta {
         Math.max(0, maxRows), 0, ExecutionOptions.DEFAULT_FETCH_SIZE, Expected.ANY);
   }
 
-  private static Meta.Signature signature(
-      String sql, ResultColumns columns, List<ColumnType> parameterTypes) {
-    List<AvaticaParameter> parameters = new ArrayList<>();
-    for (ColumnType type : parameterTypes) {
-      parameters.add(ResultColumns.parameter(parameters.size() + 1, type));
-    }
-    return columns.signature(sql, parameters);
-  }
-
   private ExecuteResult result(
       StatementHandle handle, MetaStatement.Outcome outcome, int firstFrameRows)
       throws SQLException {
@@ -83,7 +70,7 @@ abstract class StandardMeta extends MetaImpl implements ProtobufMeta {
                 handle.connectionId,
                 handle.id,
                 false,
-                signature("", outcome.columns(), List.of()),
+                StandardColumns.signature("", outcome.columns(), List.of()),
                 rows.frame(open, 0, firstFrameRows))));
   }
 
@@ -94,7 +81,7 @@ abstract class StandardMeta extends MetaImpl implements ProtobufMeta {
       return new StatementHandle(
           connection.id,
           statement.id(),
-          signature(sql, statement.preparedColumns(), statement.parameters()));
+          StandardColumns.signature(sql, statement.preparedColumns(), statement.parameters()));
     } catch (SQLException e) {
       throw SqlFailures.avatica(e);
     }

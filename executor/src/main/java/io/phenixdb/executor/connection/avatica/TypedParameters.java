@@ -30,6 +30,16 @@ final class TypedParameters implements AutoCloseable {
     this.how = how;
   }
 
+  /** Whether one of some values is a typed text. */
+  static boolean anyIn(List<? extends @Nullable Object> values) {
+    for (int i = 0; i < values.size(); i++) {
+      if (values.get(i) instanceof TypedText) {
+        return true;
+      }
+    }
+    return false;
+  }
+
   /** The values with a string for each typed text. */
   static List<@Nullable Object> plain(List<? extends @Nullable Object> values) {
     List<@Nullable Object> plain = new ArrayList<>(values);

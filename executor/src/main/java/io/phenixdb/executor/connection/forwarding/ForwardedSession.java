@@ -9,7 +9,6 @@ import io.phenixdb.executor.session.Database;
 import io.phenixdb.executor.session.Identity;
 import io.phenixdb.executor.session.PreparedStatement;
 import io.phenixdb.executor.session.Result;
-import io.phenixdb.storage.catalog.Dialect;
 import io.phenixdb.storage.column.batch.Batch;
 import io.phenixdb.storage.column.codec.ByteReader;
 import io.phenixdb.storage.column.codec.ByteWriter;
@@ -242,9 +241,6 @@ public final class ForwardedSession implements NodeChannel.Receiver {
     session = opened;
     if (call.sendsCopyRows()) {
       opened.setCopySource(new ForwardedCopy(this::askForRows));
-    }
-    if (call.posixOffsets()) {
-      opened.setClientDialect(Dialect.POSTGRESQL);
     }
     sendsNotifications = call.takesNotifications();
     opened.inbox().onArrival(() -> events.add(Signal.NOTIFIED));

@@ -20,7 +20,6 @@ import io.phenixdb.executor.session.transaction.TransactionalSession;
 import io.phenixdb.executor.setting.SettingDefinition;
 import io.phenixdb.executor.value.codec.DateStyle;
 import io.phenixdb.executor.value.codec.DatetimeInput;
-import io.phenixdb.storage.catalog.Dialect;
 import io.phenixdb.storage.column.codec.ByteWriter;
 import io.phenixdb.storage.engine.IsolationLevel;
 import java.time.InstantSource;
@@ -285,12 +284,6 @@ final class ForwardingSession implements TransactionalSession {
   @Override
   public void setClient(ClientSocket socket, Supplier<List<SessionControl.Prepared>> prepared) {
     local.setClient(socket, prepared);
-  }
-
-  @Override
-  public void setClientDialect(Dialect dialect) {
-    local.setClientDialect(dialect);
-    route.setClientDialect(dialect);
   }
 
   @Override

@@ -45,7 +45,7 @@ record Request(Call call, @Nullable SessionState state, List<Long> closed) {
    * @param user whom the follower has authenticated
    * @param takesNotifications whether they are sent as they arrive
    * @param sendsCopyRows whether its client can send rows while COPY runs
-   * @param posixOffsets whether {@link Session#setClientDialect} chose PostgreSQL's dialect
+   * @param posixOffsets always true; it makes a leader of release 0.5.0 follow PostgreSQL's rules
    * @param token that the user has logged in with, or null
    */
   record Open(

@@ -4,7 +4,6 @@ import io.phenixdb.executor.connection.EmbeddedSession;
 import io.phenixdb.executor.connection.SessionState;
 import io.phenixdb.executor.session.CopySource;
 import io.phenixdb.executor.session.Identity;
-import io.phenixdb.storage.catalog.Dialect;
 import io.phenixdb.storage.column.codec.ByteWriter;
 import io.phenixdb.storage.engine.StorageEngine;
 import io.phenixdb.storage.error.DatabaseException;
@@ -51,7 +50,6 @@ final class Route implements AutoCloseable {
   private long catalogVersion;
   private @Nullable CopySource copySource;
   private boolean takesNotifications;
-  private Dialect clientDialect = Dialect.STANDARD;
 
   /** The leader was not reached, and nothing was sent. */
   static final class NoLeader extends Exception {
@@ -75,10 +73,6 @@ final class Route implements AutoCloseable {
 
   void setCopySource(@Nullable CopySource source) {
     copySource = source;
-  }
-
-  void setClientDialect(Dialect dialect) {
-    clientDialect = dialect;
   }
 
   /** Has the leader send notifications as they arrive. */
@@ -274,7 +268,7 @@ final class Route implements AutoCloseable {
             local.user(),
             takesNotifications,
             copySource != null,
-            clientDialect.isPostgres(),
+            true,
             token,
             local.identity().trusted());
     Reply.Answer answer = opened.call(call, new ByteWriter(0), null, null).head().answer();

@@ -34,7 +34,7 @@ public record RecordsOperator(PhysicalPlan.Records plan, Operator input) impleme
     }
     RecordText records =
         FileFormats.named(plan.format()).records(columns, plan.options(), context.zone());
-    boolean postgres = context.dialect().isPostgres() && !plan.format().equals("json");
+    boolean postgres = !plan.format().equals("json");
     return new Cursor(records, postgres ? new PostgresTexts(input, context) : input.open(context));
   }
 
@@ -56,7 +56,7 @@ public record RecordsOperator(PhysicalPlan.Records plan, Operator input) impleme
 
     PostgresTexts(Operator input, ExecutionContext context) {
       this.rows = input.open(context);
-      this.datetimes = context.datetimeOutput();
+      this.datetimes = context.textOutput();
     }
 
     @Override

@@ -10,7 +10,6 @@ import io.phenixdb.storage.column.batch.ColumnBuilder;
 import io.phenixdb.storage.column.batch.ColumnVector;
 import io.phenixdb.storage.column.type.DataType;
 import io.phenixdb.storage.column.type.Layout;
-import io.phenixdb.storage.column.type.TypeKind;
 import io.phenixdb.storage.error.DatabaseException;
 import org.jspecify.annotations.Nullable;
 
@@ -67,9 +66,7 @@ public final class CastEvaluator implements Evaluator {
           : Columns.broadcast(evaluate(ONE_ROW, context), size);
     }
     ColumnVector column = constant ? operand.single(context) : operand.evaluate(input, context);
-    // Fragments from release fa9bea57 call a CHAR column VARCHAR.
-    boolean filled = column.type().kind() == TypeKind.CHAR && type.kind() == TypeKind.VARCHAR;
-    if (retype && !filled) {
+    if (retype) {
       return Columns.retype(column, type);
     }
     ColumnVector fast = NumericCasts.whole(column, type);

@@ -173,10 +173,13 @@ interface Conversion {
         return own;
       }
     }
-    TextOutput styles = column.type().extension() == null ? null : context.postgresOutput();
-    return Objects.requireNonNull(
-        styles == null
-            ? ValueText.standard(column, row, context.zone())
-            : ValueText.of(column, row, styles));
+    // A cast spells a Boolean out, and JSON has the brackets of the console's notation.
+    TextOutput styles =
+        column.type().extension() != null
+            ? context.textOutput()
+            : column.type().kind() == TypeKind.BOOLEAN || to.kind() == TypeKind.JSON
+                ? TextOutput.standard(context.zone())
+                : TextOutput.postgres(context.zone());
+    return Objects.requireNonNull(ValueText.of(column, row, styles));
   }
 }

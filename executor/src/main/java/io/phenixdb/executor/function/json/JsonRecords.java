@@ -8,7 +8,6 @@ import io.phenixdb.executor.value.codec.CastText;
 import io.phenixdb.executor.value.codec.DatetimeInput;
 import io.phenixdb.executor.value.codec.JsonText;
 import io.phenixdb.executor.value.codec.RowCodec;
-import io.phenixdb.planner.catalog.context.Warnings;
 import io.phenixdb.storage.column.type.DataType;
 import io.phenixdb.storage.column.type.RowType;
 import io.phenixdb.storage.column.type.TypeKind;
@@ -144,7 +143,9 @@ public final class JsonRecords {
     if (component.kind() != TypeKind.JSON) {
       List<Integer> shape = shape(item);
       if (shape == null) {
-        Warnings.raise("the elements of a JSON array differ in their dimensions, and are kept so");
+        throw new DatabaseException(
+            SqlState.INVALID_TEXT_REPRESENTATION,
+            "malformed JSON array: its elements differ in their dimensions");
       } else if (shape.contains(0)) {
         return new Object[0];
       }

@@ -208,7 +208,8 @@ final class RegexTranslator {
     switch (c) {
       case 'w' -> out.append("[" + WORD + "]");
       case 'W' -> out.append("[^" + WORD + "]");
-      case 'd', 'D', 's', 'S', 'A', 'z', 'b', 'B' -> out.append('\\').appendCodePoint(c);
+      case 'd', 'D', 's', 'S', 'A', 'z' -> out.append('\\').appendCodePoint(c);
+      case 'b', 'B' -> asciiBoundary(c);
       case 'Z' -> out.append("\\z");
       case 'm' -> constraint(WORD_START);
       case 'M' -> constraint(WORD_END);
@@ -219,6 +220,15 @@ final class RegexTranslator {
       case '1', '2', '3', '4', '5', '6', '7', '8', '9' -> backReference();
       default -> literal(character(c));
     }
+  }
+
+  /** Without its suffix, the escape would silently mean something else than in PostgreSQL. */
+  private void asciiBoundary(int letter) {
+    if (!take("{ascii}")) {
+      throw invalid(
+          "\\b and \\B are no word boundaries in PostgreSQL; write \\y or \\Y for one, and [\\b] for a backspace");
+    }
+    out.append('\\').appendCodePoint(letter);
   }
 
   private void constraint(String text) {

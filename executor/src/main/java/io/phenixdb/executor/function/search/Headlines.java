@@ -26,10 +26,7 @@ final class Headlines {
           "\\s*(\\w+)\\s*=\\s*(?:([\"'])((?:(?!\\2).|\\2\\2)*+)\\2|([^,]*?))\\s*(?:,|$)",
           Pattern.DOTALL);
 
-  /**
-   * In the standard dialect MinWords and ShortWord have no effect: an excerpt is as long as it may
-   * be.
-   */
+  /** In TS_EXCERPT, MinWords and ShortWord have no effect: an excerpt is as long as it may be. */
   private static final Set<String> NAMES =
       Set.of(
           "startsel",

@@ -57,8 +57,8 @@ public final class SearchFunctions {
       case TS_RANK_CD -> args -> TsQueryFunctions.rank(args, false, true);
       case WEIGHTED_RANK -> args -> TsQueryFunctions.rank(args, true, false);
       case WEIGHTED_RANK_CD -> args -> TsQueryFunctions.rank(args, true, true);
-      case TS_HEADLINE -> args -> Headlines.of(args, false);
-      case POSTGRES_HEADLINE -> args -> Headlines.of(args, true);
+      case TS_EXCERPT -> args -> Headlines.of(args, false);
+      case TS_HEADLINE -> args -> Headlines.of(args, true);
     };
   }
 

@@ -32,12 +32,14 @@ import java.lang.management.ManagementFactory;
 import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.math.RoundingMode;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 
 /** PostgreSQL's functions that tools call to learn about the server and to read its notations. */
 public enum AdministrationFunction implements ComputedFunction {
@@ -51,8 +53,16 @@ public enum AdministrationFunction implements ComputedFunction {
           .varying(Stability.SESSION)
           .named("$INPUT_IS_VALID")
           .hidden()),
-  /** Arguments: the OID of a type, its modifier. */
+  /** The arguments of this and the next three are the OID of a type and its modifier. */
   CHAR_MAX_LENGTH(takes(BIGINT, INTEGER).gives(INTEGER).nullable().named("_PG_CHAR_MAX_LENGTH")),
+  NUMERIC_PRECISION(
+      takes(BIGINT, INTEGER).gives(INTEGER).nullable().named("_PG_NUMERIC_PRECISION")),
+  NUMERIC_SCALE(takes(BIGINT, INTEGER).gives(INTEGER).nullable().named("_PG_NUMERIC_SCALE")),
+  DATETIME_PRECISION(
+      takes(BIGINT, INTEGER).gives(INTEGER).nullable().named("_PG_DATETIME_PRECISION")),
+
+  /** The specific name of a routine in {@code information_schema}, from its name and its OID. */
+  NAMECONCATOID(takes(VARCHAR, BIGINT).gives(VARCHAR)),
   PG_SIZE_BYTES(takes(VARCHAR).gives(BIGINT)),
   PG_WAL_LSN_DIFF(takes(PG_LSN, PG_LSN).gives(NUMERIC)),
   /** The configuration is read once. */
@@ -108,11 +118,15 @@ public enum AdministrationFunction implements ComputedFunction {
               (args, row) ->
                   identifiers(args.string(0, row), args.count() < 2 || args.longAt(1, row) != 0);
           case INPUT_IS_VALID -> (args, row) -> args.isNull(0, row) ? null : isValid(args, row);
-          case CHAR_MAX_LENGTH ->
+          case CHAR_MAX_LENGTH, NUMERIC_PRECISION, NUMERIC_SCALE, DATETIME_PRECISION ->
               (args, row) ->
                   PostgresType.of(args.longAt(0, row)) instanceof PostgresType known
-                      ? known.maxLength(args.intAt(1, row))
+                      ? sizeOf(known, args.intAt(1, row))
                       : null;
+          case NAMECONCATOID ->
+              (args, row) ->
+                  (args.string(0, row) + "_" + Integer.toUnsignedLong((int) args.longAt(1, row)))
+                      .getBytes(StandardCharsets.UTF_8);
           case PG_SIZE_BYTES -> (args, row) -> bytes(args.string(0, row));
           case PG_WAL_LSN_DIFF ->
               (args, row) ->
@@ -211,5 +225,15 @@ public enum AdministrationFunction implements ComputedFunction {
 
   private static DatabaseException invalid(String text, String what) {
     return Errors.invalidArgument("'" + text + "' is not a valid " + what);
+  }
+
+  /** The length, precision or scale that this function reads from the modifier of a type. */
+  private @Nullable Integer sizeOf(PostgresType type, int modifier) {
+    return switch (this) {
+      case NUMERIC_PRECISION -> type.numericPrecision(modifier);
+      case NUMERIC_SCALE -> type.numericScale(modifier);
+      case DATETIME_PRECISION -> type.datetimePrecision(modifier);
+      default -> type.maxLength(modifier);
+    };
   }
 }

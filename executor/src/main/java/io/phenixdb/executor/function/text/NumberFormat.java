@@ -5,6 +5,7 @@ import io.phenixdb.executor.value.Errors;
 import io.phenixdb.executor.value.codec.CastText;
 import io.phenixdb.storage.column.type.DataType;
 import java.math.BigDecimal;
+import java.math.MathContext;
 import java.math.RoundingMode;
 import java.util.ArrayList;
 import java.util.List;
@@ -118,6 +119,14 @@ final class NumberFormat {
 
   private boolean has(String name) {
     return parts.stream().anyMatch(part -> part.name().equals(name));
+  }
+
+  /** A finite double as C rounds it for this format: from its binary value, and ties to even. */
+  BigDecimal rounded(double value) {
+    BigDecimal exact = new BigDecimal(value);
+    return has("EEEE")
+        ? exact.round(new MathContext(fractionPlaces + 1, RoundingMode.HALF_EVEN))
+        : exact.setScale(fractionPlaces + shift, RoundingMode.HALF_EVEN);
   }
 
   /** A number in this format; digits become # where there are too few places. */

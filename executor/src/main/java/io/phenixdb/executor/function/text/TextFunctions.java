@@ -2,7 +2,6 @@ package io.phenixdb.executor.function.text;
 
 import io.phenixdb.executor.function.Arguments;
 import io.phenixdb.executor.function.RowFunction;
-import io.phenixdb.executor.function.datetime.IntervalArithmetic;
 import io.phenixdb.executor.function.datetime.TimestampText;
 import io.phenixdb.executor.value.codec.DateTimes;
 import io.phenixdb.executor.value.codec.Decimals;
@@ -12,7 +11,6 @@ import io.phenixdb.storage.column.batch.ColumnBuilder;
 import io.phenixdb.storage.column.batch.DoubleColumn;
 import io.phenixdb.storage.column.batch.LongColumn;
 import io.phenixdb.storage.column.type.Infinity;
-import io.phenixdb.storage.column.type.Interval;
 import io.phenixdb.storage.column.type.TypeKind;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
@@ -152,18 +150,10 @@ public final class TextFunctions {
                     DateTimes.local(DateTimes.toLocal(args.longAt(0, row), zone)), zone, format);
             default ->
                 IntervalCodec.isInterval(args.type(0))
-                    ? TimestampText.ofInterval(shownInterval(args, row), format)
+                    ? TimestampText.ofInterval(args.interval(0, row), format)
                     : number(args, row, NumberFormat.of(format));
           });
     };
-  }
-
-  /** Outside of the PostgreSQL port, whole days are never counted as hours. */
-  private static Interval shownInterval(Arguments args, int row) {
-    Interval interval = args.interval(0, row);
-    return args.context().postgresOutput() == null
-        ? IntervalArithmetic.justifyHours(interval)
-        : interval;
   }
 
   private static String number(Arguments args, int row, NumberFormat written) {
@@ -174,9 +164,11 @@ public final class TextFunctions {
       return format.write(value.doubleValue());
     }
     return format.write(
-        args.column(0) instanceof DoubleColumn
-            ? BigDecimal.valueOf(args.doubleAt(0, row))
-            : finite);
+        args.count() > 2 && args.type(0).kind() == TypeKind.DOUBLE
+            ? format.rounded(args.doubleAt(0, row))
+            : args.column(0) instanceof DoubleColumn
+                ? BigDecimal.valueOf(args.doubleAt(0, row))
+                : finite);
   }
 
   static RowFunction hex(Arguments args) {

@@ -5,16 +5,21 @@ import io.phenixdb.executor.function.RowFunction;
 import io.phenixdb.executor.function.comparison.DomainValues;
 import io.phenixdb.executor.function.comparison.Extremes;
 import io.phenixdb.executor.function.comparison.PartitionHash;
+import io.phenixdb.executor.value.BoxedValues;
 import io.phenixdb.executor.value.codec.TextOutput;
 import io.phenixdb.executor.value.codec.ValueText;
 import io.phenixdb.planner.catalog.builtin.ValueFunction;
 import io.phenixdb.planner.catalog.system.PostgresType;
 import io.phenixdb.planner.plan.physical.ElementIdentifier;
 import io.phenixdb.storage.column.type.DataType;
+import java.nio.charset.StandardCharsets;
+import java.time.ZoneId;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Functions that describe values: their type, their digits, how many are NULL, and human-readable
@@ -37,6 +42,16 @@ public final class ValueFunctions {
       case NUM_NULLS -> args -> (row, out) -> out.appendLong(nulls(args, row));
       case NUM_NONNULLS -> args -> (row, out) -> out.appendLong(args.count() - nulls(args, row));
       case POSTGRES_TEXT -> ValueFunctions::postgresText;
+      case STANDARD_TEXT -> args -> (row, out) -> out.appendString(standardText(args, 0, row));
+      case STANDARD_ELEMENTS ->
+          args ->
+              (row, out) ->
+                  BoxedValues.append(
+                      out,
+                      elementTexts(
+                          args.type(0),
+                          BoxedValues.get(args.column(0), args.position(0, row)),
+                          args.context().zone()));
       case PG_SIZE_PRETTY -> args -> (row, out) -> out.appendString(size(args.longAt(0, row)));
       case ELEMENT_ID -> args -> (row, out) -> out.appendString(elementId(args, row));
       case DOMAIN_VALUE -> DomainValues::of;
@@ -52,11 +67,23 @@ public final class ValueFunctions {
   private static String elementId(Arguments args, int row) {
     List<String> key = new ArrayList<>();
     for (int i = 1; i < args.count(); i++) {
-      key.add(
-          Objects.requireNonNull(
-              ValueText.standard(args.column(i), args.position(i, row), args.context().zone())));
+      key.add(standardText(args, i, row));
     }
     return new ElementIdentifier(args.string(0, row), key).text();
+  }
+
+  private static String standardText(Arguments args, int index, int row) {
+    return Objects.requireNonNull(
+        ValueText.standard(args.column(index), args.position(index, row), args.context().zone()));
+  }
+
+  private static @Nullable Object elementTexts(DataType type, @Nullable Object value, ZoneId zone) {
+    if (value == null) {
+      return null;
+    }
+    return type.component() instanceof DataType element
+        ? Arrays.stream((Object[]) value).map(each -> elementTexts(element, each, zone)).toArray()
+        : ValueText.standard(type, value, zone).getBytes(StandardCharsets.UTF_8);
   }
 
   private static long nulls(Arguments args, int row) {
@@ -103,10 +130,7 @@ public final class ValueFunctions {
   }
 
   private static RowFunction postgresText(Arguments args) {
-    // The binder chose this form: a definition keeps it in a session of the other dialect.
-    TextOutput styles =
-        Objects.requireNonNullElseGet(
-            args.context().postgresOutput(), () -> TextOutput.postgres(args.context().zone()));
+    TextOutput styles = args.context().textOutput();
     return (row, out) ->
         out.appendString(
             Objects.requireNonNull(ValueText.of(args.column(0), args.position(0, row), styles)));

@@ -1,7 +1,6 @@
 package io.phenixdb.executor.monitor.cost;
 
 import io.phenixdb.executor.monitor.workload.StatementStatistics;
-import io.phenixdb.planner.security.access.AccessCheck;
 import io.phenixdb.storage.catalog.Catalog;
 import io.phenixdb.storage.catalog.SystemVersioning;
 import io.phenixdb.storage.catalog.TableDefinition;
@@ -55,7 +54,7 @@ public record Accounting(StorageEngine engine, StatementStatistics statements, C
   private static Account account(String schema, String role) {
     return new Account(
         schema.startsWith(Catalog.TEMPORARY_SCHEMA_PREFIX) ? "pg_temp" : schema,
-        role.equals(AccessControl.NO_USER) ? AccessCheck.FOUNDER : role);
+        role.equals(AccessControl.NO_USER) ? AccessControl.FOUNDER : role);
   }
 
   private Usage rows(long tableId) {

@@ -96,7 +96,7 @@ public final class HypotheticalPlans {
     for (String schema : origin.laterSchemas().reversed()) {
       context = context.preferring(schema);
     }
-    return context.preferring(origin.schema()).withDialect(origin.dialect());
+    return context.preferring(origin.schema());
   }
 
   private @Nullable PlannedStatement definition(String sql, PlanningContext context) {

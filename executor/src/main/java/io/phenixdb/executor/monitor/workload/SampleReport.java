@@ -10,7 +10,11 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** A {@link StatementSample} in the form of a {@link StatementReport}. */
+/**
+ * A {@link StatementSample} in the form of a {@link StatementReport}.
+ *
+ * @param dialect ignored, but nodes of 0.5.0 require it
+ */
 record SampleReport(
     String sql,
     List<Value> values,
@@ -72,7 +76,7 @@ record SampleReport(
         origin.privilegesOf(),
         origin.schema(),
         origin.laterSchemas(),
-        origin.dialect(),
+        Dialect.POSTGRESQL,
         origin.casts().types().entrySet().stream()
             .map(each -> new Cast(each.getKey(), each.getValue()))
             .toList(),
@@ -87,13 +91,7 @@ record SampleReport(
         sql,
         values.stream().map(Value::value).toList(),
         new StatementOrigin(
-            role,
-            privilegesOf,
-            schema,
-            laterSchemas,
-            dialect,
-            new ParameterCasts(types),
-            catalogVersion),
+            role, privilegesOf, schema, laterSchemas, new ParameterCasts(types), catalogVersion),
         scope == null ? null : scope.bound());
   }
 }

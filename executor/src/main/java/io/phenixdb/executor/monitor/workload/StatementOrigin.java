@@ -1,7 +1,6 @@
 package io.phenixdb.executor.monitor.workload;
 
 import io.phenixdb.planner.cache.parameter.ParameterCasts;
-import io.phenixdb.storage.catalog.Dialect;
 import java.util.List;
 
 /**
@@ -16,6 +15,5 @@ public record StatementOrigin(
     String privilegesOf,
     String schema,
     List<String> laterSchemas,
-    Dialect dialect,
     ParameterCasts casts,
     long catalogVersion) {}

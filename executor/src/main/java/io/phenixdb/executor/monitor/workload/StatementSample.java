@@ -46,7 +46,6 @@ public record StatementSample(
             origin.privilegesOf(),
             origin.schema(),
             origin.laterSchemas(),
-            origin.dialect(),
             ParameterCasts.NONE,
             -1),
         variables);

@@ -62,7 +62,6 @@ public final class StatementTracker {
             context.user(),
             context.schema(),
             context.laterSchemas(),
-            context.dialect(),
             ParameterCasts.NONE,
             context.catalog().version());
     StatementTracker tracker = new StatementTracker(session, origin, false);

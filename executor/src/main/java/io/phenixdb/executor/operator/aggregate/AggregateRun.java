@@ -162,6 +162,9 @@ public final class AggregateRun {
     if (result.is(ExtendedKind.NUMERIC)) {
       return new NumericAccumulator(AggregateFunction.AVG, argument, result);
     }
+    if (result.is(ExtendedKind.INTERVAL)) {
+      return new IntervalAccumulator(argument, result, true);
+    }
     return type.layout() == Layout.DOUBLE
         ? new DoubleSumAccumulator(argument, result, true)
         : new ExactSumAccumulator(argument, type, result, AggregateFunction.AVG);

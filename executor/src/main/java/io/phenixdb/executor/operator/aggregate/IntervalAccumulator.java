@@ -9,7 +9,7 @@ import io.phenixdb.storage.column.type.DataType;
 import io.phenixdb.storage.column.type.Interval;
 
 /** SUM and AVG of INTERVAL, field by field. */
-final class IntervalAccumulator implements DecomposableAccumulator {
+final class IntervalAccumulator implements AverageMerger.Averaging {
   private static final int BYTES_PER_GROUP = 2 * Long.BYTES + 2 * Integer.BYTES;
 
   private final int argument;
@@ -54,6 +54,11 @@ final class IntervalAccumulator implements DecomposableAccumulator {
         addToSum(groups[row], IntervalCodec.get(column, row));
       }
     }
+  }
+
+  @Override
+  public void addCount(int group, long more) {
+    counts[group] += more;
   }
 
   @Override

@@ -31,9 +31,6 @@ final class ValueSlots {
 
   private int ownedChunks = 1;
 
-  /** The type of the input. Fragments from release fa9bea57 call a CHAR column VARCHAR. */
-  private DataType storedType;
-
   private int[] chunkOfGroup = {};
   private int[] rowOfGroup = {};
   private int groupCount;
@@ -44,7 +41,6 @@ final class ValueSlots {
 
   ValueSlots(DataType type) {
     this.type = type;
-    this.storedType = type;
     chunks.add(Columns.nulls(type, 1));
   }
 
@@ -84,9 +80,6 @@ final class ValueSlots {
     if (chunks.size() == ownedChunks || chunks.getLast() != source) {
       chunks.add(source);
     }
-    if (!source.isNull(sourceRow)) {
-      storedType = source.type();
-    }
     chunkOfGroup[group] = chunks.size() - 1;
     rowOfGroup[group] = sourceRow;
   }
@@ -124,7 +117,7 @@ final class ValueSlots {
     ColumnVector[] borrowed =
         chunks.subList(ownedChunks, chunks.size()).toArray(ColumnVector[]::new);
     replaceChunks(
-        ownedChunks, new ColumnGather(borrowed, sources, rows, borrowingCount).column(storedType));
+        ownedChunks, new ColumnGather(borrowed, sources, rows, borrowingCount).column(type));
     borrowingCount = 0;
     if (garbageBytes > MIN_GARBAGE_BYTES + sizeBytes() / 3) {
       compact();
@@ -134,7 +127,7 @@ final class ValueSlots {
   private void compact() {
     storedBytes = 0;
     garbageBytes = 0;
-    replaceChunks(EMPTY + 1, gather(groupCount).column(storedType));
+    replaceChunks(EMPTY + 1, gather(groupCount).column(type));
     for (int group = 0; group < groupCount; group++) {
       if (!isEmpty(group)) {
         chunkOfGroup[group] = EMPTY + 1;

@@ -97,10 +97,10 @@ record ValueBinder(SourceDialect dialect) {
   }
 
   private Object extended(DataType type, Object value) {
-    if (dialect == SourceDialect.PHENIXDB) {
-      return ValueText.standard(type, value, ZoneOffset.UTC);
-    }
     String text = ValueText.of(type, value, UTC);
+    if (dialect == SourceDialect.PHENIXDB) {
+      return text;
+    }
     if (type.is(ExtendedKind.NUMERIC)) {
       return decimal(type, value, CastText.parseDecimal(text, type));
     } else if (!type.is(ExtendedKind.INTERVAL) || dialect != SourceDialect.H2) {

@@ -261,7 +261,7 @@ final class ValueReader {
     return CastText.parse(
         text,
         as,
-        dialect == SourceDialect.POSTGRESQL
+        dialect == SourceDialect.POSTGRESQL || dialect == SourceDialect.PHENIXDB
             ? new DatetimeInput(UTC.zone(), UTC.order(), UTC.clock(), false)
             : UTC);
   }

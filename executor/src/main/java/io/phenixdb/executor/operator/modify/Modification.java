@@ -29,8 +29,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The frame of a modification: reads the input to its end before the first write, unless the
- * statement cannot meet its own rows, and undoes everything when it fails. In the PostgreSQL
- * dialect, each row of a {@link RowByRowOperator} is written before the next is computed.
+ * statement cannot meet its own rows, and undoes everything when it fails. Each row of a {@link
+ * RowByRowOperator} is written before the next is computed.
  */
 public abstract sealed class Modification implements CompiledModification
     permits InsertModification,
@@ -118,12 +118,12 @@ public abstract sealed class Modification implements CompiledModification
           HistoryTable.ownerOf(plan.table(), transaction.catalog()) instanceof TableDefinition owner
               ? new HistoryRun(plan, owner, transaction, new DirectWriter(context, triggers))
               : start(context, output, writer.apply(triggers));
-      Operator rows = input.rows(triggered && context.dialect().isPostgres());
+      Operator rows = input.rows(triggered);
       feed(
           triggered ? new TriggeredRun(run, triggers, changes(plan)) : run,
           rows,
           context,
-          isWrittenByRow(rows, context) || (streams && !triggered));
+          isWrittenByRow(rows) || (streams && !triggered));
       scope.complete(transaction, position);
       done = true;
       return measured(run, output, profile, started);
@@ -139,14 +139,14 @@ public abstract sealed class Modification implements CompiledModification
     OperatorProfile profile = context.profile(plan);
     long started = profile == null ? 0 : System.nanoTime();
     RowEvaluators.Output output = evaluators.output(context);
-    Operator rows = input.rows(begin(writer.triggers()) && context.dialect().isPostgres());
+    Operator rows = input.rows(begin(writer.triggers()));
     Run run = start(context, output, writer);
     if (plan instanceof ModifyPlan.Lock) {
       feed(run, rows, context, true); // It reads no further than its limit.
       return measured(run, output, profile, started);
     }
-    if (isWrittenByRow(rows, context)) {
-      boolean early = isWrittenByRow(input.rows(false), context);
+    if (isWrittenByRow(rows)) {
+      boolean early = isWrittenByRow(input.rows(false));
       try (BatchCursor cursor = rows.open(context)) {
         for (Batch row = cursor.next(); row != null; row = cursor.next()) {
           writer.memory().add(row);
@@ -172,8 +172,8 @@ public abstract sealed class Modification implements CompiledModification
     return measured(run, output, profile, started);
   }
 
-  private static boolean isWrittenByRow(Operator rows, ExecutionContext context) {
-    return rows instanceof RowByRowOperator && context.dialect().isPostgres();
+  private static boolean isWrittenByRow(Operator rows) {
+    return rows instanceof RowByRowOperator;
   }
 
   private static ModifyResult measured(

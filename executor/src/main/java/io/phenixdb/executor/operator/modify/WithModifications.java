@@ -23,8 +23,8 @@ import java.util.List;
  * in the same order; (4) foreign keys are checked. So every part reads the state before the
  * statement, and runs once whether it is read or not.
  *
- * <p>In the PostgreSQL dialect, one step may call volatile routines that see the changes so far.
- * These are then made before it.
+ * <p>One step may call volatile routines that see the changes so far. These are then made before
+ * it.
  */
 public final class WithModifications implements CompiledModification {
   private final ModifyPlan.WithModifications plan;
@@ -130,14 +130,14 @@ public final class WithModifications implements CompiledModification {
         DeferredWriter writer = new DeferredWriter(context, triggers.triggers())) {
       long counted = 0;
       for (Part part : parts) {
-        applyBefore(returned.size(), context, writer);
+        applyBefore(returned.size(), writer);
         MaterializedRows rows = new MaterializedRows(part, part.types(), context);
         returned.add(rows);
         long changed = part.source().run(context, writer, rows);
         counted += plan.counted().contains(part.name()) ? changed : 0;
         context.setWorkingTable(part.name(), rows);
       }
-      applyBefore(parts.size(), context, writer);
+      applyBefore(parts.size(), writer);
       ModifyResult own = last.run(context, writer);
       ModifyResult result =
           plan.last() instanceof ModifyPlan
@@ -156,8 +156,8 @@ public final class WithModifications implements CompiledModification {
     }
   }
 
-  private void applyBefore(int step, ExecutionContext context, DeferredWriter writer) {
-    if (step == early && context.dialect().isPostgres()) {
+  private void applyBefore(int step, DeferredWriter writer) {
+    if (step == early) {
       writer.apply();
     }
   }

@@ -17,8 +17,6 @@ import org.jspecify.annotations.Nullable;
 /** The rows of a working table that the coordinator sends with a fragment. */
 @WireName("BroadcastRows")
 record BroadcastRows(List<Batch> batches) implements FragmentCodecs.Value {
-  /** The first revision of the protocol in which a fragment may have working tables. */
-  static final int REVISION = 3;
 
   private static final long MAX_BYTES = 8 << 20;
 

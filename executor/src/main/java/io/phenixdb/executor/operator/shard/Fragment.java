@@ -19,7 +19,6 @@ import org.jspecify.annotations.Nullable;
 
 /** A compiled plan fragment. Thread-safe. */
 final class Fragment {
-  private static final int SEARCH_REVISION = 5;
 
   private final BiFunction<RunOptions, ExecutionContext, BatchCursor> run;
   private final List<PhysicalPlan> operators;
@@ -46,14 +45,6 @@ final class Fragment {
     this.broadcasts = List.of();
     this.run =
         (_, context) -> Cursors.of(ModificationOutput.of(compiled, context, countReads(context)));
-  }
-
-  /** The oldest revision of the protocol whose nodes can run it. */
-  int revision() {
-    if (search().isPresent()) {
-      return SEARCH_REVISION;
-    }
-    return broadcasts.isEmpty() ? 0 : BroadcastRows.REVISION;
   }
 
   /** The session's settings that it may read. */

@@ -23,7 +23,6 @@ public final class ShardGatherOperator implements Operator {
 
   private final ShardGather plan;
   private final Fragment fragment;
-  private final int revision;
   private final List<Evaluator> values;
   private final ShardSelector selector;
   private final @Nullable ShardSearch search;
@@ -38,7 +37,6 @@ public final class ShardGatherOperator implements Operator {
       ShardGather plan, CompiledPlan fragment, Function<Expression, Evaluator> compiler) {
     this.plan = plan;
     this.fragment = new Fragment(fragment);
-    this.revision = this.fragment.revision();
     this.values = plan.values().stream().map(compiler).toList();
     this.selector = new ShardSelector(plan, compiler);
     this.search =
@@ -49,7 +47,6 @@ public final class ShardGatherOperator implements Operator {
   private ShardGatherOperator(ShardGatherOperator wider, RunOptions.Narrowing more) {
     this.plan = wider.plan;
     this.fragment = wider.fragment;
-    this.revision = wider.revision;
     this.values = wider.values;
     this.selector = wider.selector;
     this.search = wider.search;
@@ -85,14 +82,11 @@ public final class ShardGatherOperator implements Operator {
     if (broadcasts != null && selector.isCurrent(transaction.catalog())) {
       int[] shards = selector.select(parameters, context);
       transaction.connectTo(shards);
-      if (revision == 0 || transaction.revisionOf(shards) >= revision) {
-        RunOptions options = options(Math.max(1, shards.length), readsAhead, context);
-        FragmentTask task =
-            new FragmentTask(fragment, parameters, broadcasts, run, options, context);
-        assert task.survivesEncoding(transaction.catalog()) : "cannot send " + plan.input();
-        return ShardRuns.start(
-            task, shards.length, splits(context), part -> transaction.run(shards[part], task));
-      }
+      RunOptions options = options(Math.max(1, shards.length), readsAhead, context);
+      FragmentTask task = new FragmentTask(fragment, parameters, broadcasts, run, options, context);
+      assert task.survivesEncoding(transaction.catalog()) : "cannot send " + plan.input();
+      return ShardRuns.start(
+          task, shards.length, splits(context), part -> transaction.run(shards[part], task));
     }
     FragmentTask whole =
         new FragmentTask(

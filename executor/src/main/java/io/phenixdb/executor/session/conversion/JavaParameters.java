@@ -7,9 +7,9 @@ import io.phenixdb.executor.value.codec.CastText;
 import io.phenixdb.executor.value.codec.DateTimes;
 import io.phenixdb.executor.value.codec.DatetimeInput;
 import io.phenixdb.executor.value.codec.Decimals;
+import io.phenixdb.executor.value.codec.TextOutput;
 import io.phenixdb.executor.value.codec.TypeCodec;
 import io.phenixdb.executor.value.codec.ValueText;
-import io.phenixdb.storage.catalog.Dialect;
 import io.phenixdb.storage.column.type.DataType;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
@@ -178,9 +178,12 @@ final class JavaParameters {
       case BigDecimal decimal -> bounded(decimal, type).toPlainString();
       case Boolean bool -> bool ? "true" : "false";
       case Character character -> character.toString();
+      case Double number -> ValueText.of(DataType.DOUBLE, number, TextOutput.postgres(zone));
+      case Float number ->
+          ValueText.of(DataType.REAL, number.doubleValue(), TextOutput.postgres(zone));
       case Number number -> number.toString();
       case UUID uuid -> uuid.toString();
-      case float[] vector -> ValueText.vector(vector, false, Dialect.STANDARD);
+      case float[] vector -> ValueText.vector(vector, false, true);
       case byte[] bytes -> new String(bytes, StandardCharsets.UTF_8);
       case LocalDate date ->
           DateTimes.isInfiniteDate(DateTimes.days(date))

@@ -9,7 +9,11 @@ import io.phenixdb.executor.session.SessionRegistry;
 import io.phenixdb.planner.cache.PlanCache;
 import io.phenixdb.storage.catalog.Catalog;
 import io.phenixdb.storage.catalog.CatalogChange;
+import io.phenixdb.storage.catalog.access.AccessControl;
+import io.phenixdb.storage.catalog.access.AccessList;
 import io.phenixdb.storage.catalog.access.ObjectOwner;
+import io.phenixdb.storage.catalog.access.Privilege;
+import io.phenixdb.storage.catalog.access.PrivilegeGrant;
 import io.phenixdb.storage.catalog.access.SecuredObject;
 import io.phenixdb.storage.database.DatabaseFiles;
 import io.phenixdb.storage.delta.HotShare;
@@ -285,6 +289,18 @@ public final class DatabaseGroup implements Databases {
         .access()
         .tokens()
         .forEach(token -> changes.add(new CatalogChange.DropToken(token.name())));
+    // As in PostgreSQL, the privileges on the template itself are not copied.
+    for (Privilege privilege : SecuredObject.Kind.DATABASE.privileges()) {
+      SecuredObject object = SecuredObject.database(privilege);
+      AccessList list = engine.catalog().access().on(object);
+      list.grants().forEach(grant -> changes.add(new CatalogChange.RevokePrivilege(grant)));
+      if (list.restricted() || !list.grants().isEmpty()) {
+        changes.add(
+            new CatalogChange.GrantPrivilege(
+                new PrivilegeGrant(
+                    AccessControl.PUBLIC, privilege, object, false, AccessControl.NO_USER)));
+      }
+    }
     if (owner != null) {
       changes.add(
           new CatalogChange.SetOwner(
@@ -392,6 +408,17 @@ public final class DatabaseGroup implements Databases {
         roleLocks.release(owner, request);
       }
     };
+  }
+
+  @Override
+  public void change(String name, List<CatalogChange> changes) {
+    var unused =
+        locked(() -> {
+          if (names().contains(name)) {
+            SharedRoles.repeat(List.of(get(name)), changes);
+          }
+          return name;
+        });
   }
 
   private void requireDroppable(String source, List<CatalogChange> changes) {

@@ -95,7 +95,7 @@ final class SharedRoles {
           first =
               new DatabaseException(
                   SqlState.TRANSACTION_RESOLUTION_UNKNOWN,
-                  "the transaction is committed, but database %s lacks its changes of roles (%s); restart the server, and check pg_roles"
+                  "the transaction is committed, but database %s lacks its changes of roles or privileges (%s); restart the server, and check pg_roles"
                       .formatted(database.name(), failure.getMessage()),
                   failure);
         }

@@ -29,11 +29,6 @@ public final class TransactionEffects {
 
     /** A savepoint that was set before it has been released. */
     default void savepointReleased() {}
-
-    /** Whether ROLLBACK TO SAVEPOINT leaves it in place. */
-    default boolean survivesSavepoint() {
-      return false;
-    }
   }
 
   /**
@@ -61,16 +56,6 @@ public final class TransactionEffects {
   /** A number that changes whenever a position is marked or returned to. */
   public long marks() {
     return marks;
-  }
-
-  /** Like {@link #rollbackTo}, but keeps the effects that survive a savepoint. */
-  void rollbackToSavepoint(int position) {
-    marks++;
-    for (int i = effects.size() - 1; i >= position; i--) {
-      if (!effects.get(i).survivesSavepoint()) {
-        effects.remove(i).end();
-      }
-    }
   }
 
   /** Tells the effects after the position of a savepoint that it has been released. */

@@ -152,7 +152,7 @@ public final class TransactionMachine {
     Savepoint savepoint = releaseAfter(name);
     cursors.closeSince(savepoint.cursors());
     storage.undo(savepoint.writes(), savepoint.locks());
-    effects.rollbackToSavepoint(savepoint.effects());
+    effects.rollbackTo(savepoint.effects());
     state = state.after(Event.ROLLBACK_TO_SAVEPOINT);
   }
 

@@ -14,6 +14,8 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.TreeMap;
+import java.util.function.BiConsumer;
 import java.util.function.UnaryOperator;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -32,7 +34,9 @@ final class AccessLists {
           Privilege.REFERENCES,
           Privilege.EXECUTE,
           Privilege.USAGE,
-          Privilege.CREATE);
+          Privilege.CREATE,
+          Privilege.TEMPORARY,
+          Privilege.CONNECT);
 
   private static final Pattern ITEM =
       Pattern.compile("((?:\"[^\"]*+\")++|[^=]*+)=([a-zA-Z*]*+)/(.+)");
@@ -76,6 +80,31 @@ final class AccessLists {
     items.add(ofOwner(object.kind(), owner));
     granted.forEach((parties, privileges) -> items.add(item(parties, privileges)));
     return items;
+  }
+
+  /** The access control list of a database; null while it is the default. */
+  static @Nullable List<String> ofDatabase(AccessControl access, String database, String owner) {
+    Map<String, Map<Privilege, Boolean>> granted = new TreeMap<>();
+    BiConsumer<String, Privilege> add =
+        (role, privilege) ->
+            granted
+                .computeIfAbsent(
+                    role.equals(AccessControl.PUBLIC) ? "" : role,
+                    _ -> new EnumMap<>(Privilege.class))
+                .put(privilege, false);
+    for (Privilege privilege : SecuredObject.Kind.DATABASE.privileges()) {
+      AccessList list = access.on(SecuredObject.database(privilege));
+      list.grants().forEach(grant -> add.accept(grant.grantee(), privilege));
+      add.accept(list.restricted() ? owner : AccessControl.PUBLIC, privilege);
+      add.accept(owner, privilege);
+    }
+    add.accept(owner, Privilege.CREATE);
+    access.roles().stream()
+        .filter(role -> role.traits().createsSchemasIn().contains(database))
+        .forEach(role -> add.accept(role.name(), Privilege.CREATE));
+    List<String> items = new ArrayList<>();
+    granted.forEach((role, privileges) -> items.add(item(new Parties(role, owner), privileges)));
+    return items.equals(defaults("d", owner)) ? null : items;
   }
 
   /** The list of default privileges. One for a schema has only what it adds to that for all. */
@@ -150,8 +179,6 @@ final class AccessLists {
       Map<Character, String> words = new LinkedHashMap<>();
       ORDER.forEach(privilege -> words.put(letter(privilege), privilege.name()));
       words.put('t', "TRIGGER");
-      words.put('T', "TEMPORARY");
-      words.put('c', "CONNECT");
       words.forEach((letter, word) -> {
         if (item.group(2).indexOf(letter) >= 0) {
           rows.add(
@@ -192,6 +219,8 @@ final class AccessLists {
       case REFERENCES -> 'x';
       case USAGE -> 'U';
       case CREATE -> 'C';
+      case TEMPORARY -> 'T';
+      case CONNECT -> 'c';
     };
   }
 }

@@ -60,7 +60,7 @@ final class ActivityRows {
           "usesysid",
           objects.principals().oid(session.user()),
           "usename",
-          session.user(),
+          context.roleName(session.user()),
           "application_name",
           session.applicationName(),
           "backend_start",

@@ -94,11 +94,10 @@ record Attribute(
     return new Attribute(
         number,
         column.name(),
-        column.declaredType() == null
-            ? typeOid(column.type(), column.domainId(), catalog)
-            : column.type().component() == null
-                ? PostgresType.VARCHAR.oid()
-                : PostgresType.VARCHAR.arrayOid(),
+        column.declaredType() instanceof String name
+                && PostgresType.named(name) instanceof PostgresType declared
+            ? (column.type().component() == null ? declared.oid() : declared.arrayOid())
+            : typeOid(column.type(), column.domainId(), catalog),
         domain
             ? PostgresType.NO_MODIFIER
             : column.type().kind() == TypeKind.INTERVAL_MONTH
@@ -125,7 +124,7 @@ record Attribute(
     String sql = column.defaultSql();
     DataType own = column.type();
     boolean varchar =
-        column.declaredType() != null
+        ColumnDefinition.VARCHAR.equals(column.declaredType())
             || own.parts()
                 .limit(own.dimensions() + 1)
                 .anyMatch(part -> PostgresType.of(part) == PostgresType.VARCHAR);

@@ -40,22 +40,28 @@ final class CatalogCache {
   private final Map<Key, IndexedRows> wholeTables = new ConcurrentHashMap<>();
   private final Map<Key, IndexedRows> partialTables = new ConcurrentHashMap<>();
 
-  private record Key(String table, SchemaNames schemas, Coverage coverage) {}
+  private record Key(String table, String founder, SchemaNames schemas, Coverage coverage) {}
 
   /** The cache of a version, which shares its directory and its roles with that of another one. */
   CatalogCache(CatalogVersion catalog, long functionsVersion, @Nullable CatalogCache other) {
     this.functionsVersion = functionsVersion;
     this.directory = (other == null ? ObjectDirectory.empty() : other.directory).at(catalog);
-    this.principals = new Principals(catalog.access(), other == null ? null : other.principals);
+    this.principals =
+        new Principals(
+            catalog.access(), catalog.access().founder(), other == null ? null : other.principals);
   }
 
   /** Rows of a table for the sessions that name objects alike. */
   IndexedRows rows(
-      String table, SchemaNames schemas, Coverage coverage, Supplier<IndexedRows> producer) {
+      String table,
+      String founder,
+      SchemaNames schemas,
+      Coverage coverage,
+      Supplier<IndexedRows> producer) {
     if (partialTables.size() > MAX_PARTIAL_TABLES) {
       partialTables.clear();
     }
     return (coverage instanceof Coverage.Some ? partialTables : wholeTables)
-        .computeIfAbsent(new Key(table, schemas, coverage), _ -> producer.get());
+        .computeIfAbsent(new Key(table, founder, schemas, coverage), _ -> producer.get());
   }
 }

@@ -48,11 +48,13 @@ public final class CatalogObjects {
       RelationReader.SYSTEM_TABLES.stream().collect(Collectors.toMap(Relation::oid, each -> each));
 
   private final CatalogCache cache;
+  private final Principals principals;
   private final Catalog catalog;
   private final RelationReader relations;
   private final RelationReader.ColumnsOfView columns;
 
-  CatalogObjects(CatalogCache cache, RelationReader.ColumnsOfView columns) {
+  CatalogObjects(CatalogCache cache, Principals principals, RelationReader.ColumnsOfView columns) {
+    this.principals = principals;
     this.cache = cache;
     this.catalog = cache.directory.catalog();
     this.columns = columns;
@@ -132,7 +134,12 @@ public final class CatalogObjects {
   }
 
   Principals principals() {
-    return cache.principals;
+    return principals;
+  }
+
+  /** The name that the session has for the bootstrap superuser. */
+  public String founder() {
+    return principals.founder();
   }
 
   /** The comments of the objects with an OID, and perhaps of others. */

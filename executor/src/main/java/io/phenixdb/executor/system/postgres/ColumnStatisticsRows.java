@@ -98,7 +98,7 @@ record ColumnStatisticsRows(
   }
 
   private List<String> texts(Stream<Object> values, ColumnDefinition column) {
-    TextOutput output = context.datetimeOutput();
+    TextOutput output = context.textOutput();
     return values.map(value -> ValueText.of(column.type(), value, output)).toList();
   }
 

@@ -13,7 +13,6 @@ import io.phenixdb.planner.catalog.system.PostgresType;
 import io.phenixdb.planner.printer.dump.PostgresGraphText;
 import io.phenixdb.planner.printer.postgres.PostgresText;
 import io.phenixdb.planner.security.policy.RowConditions;
-import io.phenixdb.planner.syntax.stored.DialectComment;
 import io.phenixdb.storage.catalog.Catalog;
 import io.phenixdb.storage.catalog.Collation;
 import io.phenixdb.storage.catalog.ColumnDefinition;
@@ -22,7 +21,6 @@ import io.phenixdb.storage.catalog.Partitioning;
 import io.phenixdb.storage.catalog.PropertyGraphDefinition;
 import io.phenixdb.storage.catalog.QualifiedName;
 import io.phenixdb.storage.catalog.SequenceDefinition;
-import io.phenixdb.storage.catalog.StoredText;
 import io.phenixdb.storage.catalog.TableDefinition;
 import io.phenixdb.storage.catalog.access.RoleDefinition;
 import io.phenixdb.storage.engine.SequencePlace;
@@ -39,6 +37,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** Computes the functions about the catalog for one statement. */
@@ -50,7 +49,7 @@ final class FunctionCalls implements CatalogCalls {
   private final TypeNames types;
   private final ObjectNames names;
   private final SessionNaming naming;
-  private final DumpDialects dialects;
+
   private final FunctionTexts functions;
   private final PrivilegeCalls privileges;
   private final Sizes sizes;
@@ -92,7 +91,7 @@ final class FunctionCalls implements CatalogCalls {
     this.types = new TypeNames(objects, schemas);
     this.names = new ObjectNames(objects, schemas, types);
     this.functions = new FunctionTexts(objects, schemas, types);
-    this.dialects = new DumpDialects(objects.catalog(), schemas.forDump());
+
     this.naming = new SessionNaming(objects, schemas);
     this.privileges = new PrivilegeCalls(objects, names, context.user(), context.sessions());
   }
@@ -103,17 +102,22 @@ final class FunctionCalls implements CatalogCalls {
     return switch (function) {
       case OBJECT_OID -> oid(arguments);
       case OBJECT_NAME -> names.text(reference(first), (Long) Objects.requireNonNull(arguments[1]));
+      case OBJECT_NAMES ->
+          ((List<?>) present(arguments[1]))
+              .stream()
+                  .map(oid -> oid == null ? null : names.text(reference(first), (Long) oid))
+                  .toList();
       case FORMAT_TYPE -> type(first, (Long) arguments[1]);
+      case OIDVECTORTYPES ->
+          ((List<?>) present(first))
+              .stream().map(oid -> type(oid, null)).collect(Collectors.joining(", "));
       case PG_GET_CONSTRAINTDEF -> constraint((Long) first, isTrue(arguments, 1));
       case PG_GET_INDEXDEF -> index(names.relation(present(first)), arguments);
       case PG_GET_VIEWDEF -> {
         Relation view = names.relation(present(first));
         // A width in place of the flag means a pretty text too.
         boolean pretty = arguments.length > 1 && !Boolean.FALSE.equals(arguments[1]);
-        yield view != null
-                && DefinitionTexts.view(view, objects, pretty, naming) instanceof String query
-            ? dialects.of(view.oid(), text -> text.kind().isView()) + query
-            : null;
+        yield view == null ? null : DefinitionTexts.view(view, objects, pretty, naming);
       }
       case PG_GET_PROPGRAPHDEF -> graph(names.relation(present(first)));
       case PG_DESCRIBE_OBJECT ->
@@ -181,7 +185,12 @@ final class FunctionCalls implements CatalogCalls {
       case HAS_DATABASE_PRIVILEGE -> {
         @Nullable Object[] all = privileges.withRole(arguments, 3);
         yield privileges.onDatabase(
-            all[0], all[1] instanceof String named ? named : database, (String) present(all[2]));
+            all[0],
+            all[1] instanceof String named
+                ? named
+                : ServerRows.databaseName((Long) present(all[1]), context),
+            database,
+            (String) present(all[2]));
       }
 
       case HAS_FUNCTION_PRIVILEGE -> {
@@ -342,13 +351,6 @@ final class FunctionCalls implements CatalogCalls {
     PostgresType reference = reference(arguments[0]);
     String text = (String) present(arguments[1]);
     Long oid = names.find(reference, text);
-    if (oid == null
-        && reference == PostgresType.REGROLE
-        && text.equals(user)
-        && objects.catalog().access().isOpen()) {
-      // Without roles, every user acts as the founder.
-      return objects.principals().oid(Principals.FOUNDER);
-    }
     if (oid == null && !isTrue(arguments, 2)) {
       throw ObjectNames.undefined(reference, text);
     }
@@ -369,10 +371,7 @@ final class FunctionCalls implements CatalogCalls {
 
   private @Nullable String constraint(@Nullable Long oid, boolean pretty) {
     TableConstraint constraint = oid == null ? null : objects.constraint(oid);
-    return constraint == null
-        ? null
-        : DialectComment.insert(
-            dialects.of(constraint), DefinitionTexts.constraint(constraint, pretty, naming));
+    return constraint == null ? null : DefinitionTexts.constraint(constraint, pretty, naming);
   }
 
   private String expression(String sql, @Nullable Object owner) {
@@ -380,9 +379,8 @@ final class FunctionCalls implements CatalogCalls {
       return PostgresText.expression(sql, naming);
     }
     Relation relation = names.relation(oid);
-    return dialects.ofExpression(oid, sql)
-        + PostgresText.expression(
-            sql, TypedNaming.of(naming, relation == null ? null : relation.table()));
+    return PostgresText.expression(
+        sql, TypedNaming.of(naming, relation == null ? null : relation.table()));
   }
 
   private @Nullable String index(@Nullable Relation relation, @Nullable Object[] arguments) {
@@ -397,9 +395,7 @@ final class FunctionCalls implements CatalogCalls {
           ? ""
           : DefinitionTexts.key(keys.get(column - 1), TypedNaming.of(naming, index.table()));
     }
-    return DialectComment.insert(
-        dialects.of(index),
-        DefinitionTexts.index(index, isTrue(arguments, 2) ? names::text : schemas::full, naming));
+    return DefinitionTexts.index(index, isTrue(arguments, 2) ? names::text : schemas::full, naming);
   }
 
   private boolean isFiltered(Relation relation) {
@@ -424,10 +420,7 @@ final class FunctionCalls implements CatalogCalls {
     if (relation != null
         && relation.table() instanceof TableDefinition table
         && PartitionTable.level(table) instanceof Partitioning level) {
-      return (level.expressions().isEmpty()
-              ? ""
-              : dialects.ofExpression(relation.oid(), level.expressions().getFirst()))
-          + PartitionTexts.key(table, level, naming);
+      return PartitionTexts.key(table, level, naming);
     }
     return null;
   }
@@ -453,16 +446,10 @@ final class FunctionCalls implements CatalogCalls {
 
   private @Nullable String trigger(@Nullable Long oid, boolean pretty) {
     return oid != null && objects.trigger(oid) instanceof TableTrigger trigger
-        ? DialectComment.insert(
-            dialects.of(
-                ObjectIds.of(trigger.definition().tableId()),
-                text ->
-                    text.kind() == StoredText.Kind.TRIGGER
-                        && text.partId() == trigger.definition().id()),
-            functions.definition(
-                new DumpRules(objects, schemas).shown(trigger),
-                objects,
-                pretty ? names::text : schemas::full))
+        ? functions.definition(
+            new DumpRules(objects, schemas).shown(trigger),
+            objects,
+            pretty ? names::text : schemas::full)
         : null;
   }
 
@@ -484,9 +471,7 @@ final class FunctionCalls implements CatalogCalls {
           function.traits().standardBody() ? functions.body(function) : null;
       case PG_GET_FUNCTION_RESULT ->
           function.traits().procedure() ? null : functions.result(function);
-      case PG_GET_FUNCTION_ARGUMENTS ->
-          dialects.of(oid, text -> text.kind() != StoredText.Kind.SIGNATURE)
-              + functions.arguments(function, true);
+      case PG_GET_FUNCTION_ARGUMENTS -> functions.arguments(function, true);
       default -> functions.arguments(function, false);
     };
   }

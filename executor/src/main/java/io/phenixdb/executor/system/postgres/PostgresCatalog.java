@@ -12,6 +12,7 @@ import io.phenixdb.planner.catalog.statistics.TableStatistics;
 import io.phenixdb.planner.catalog.system.SystemTable;
 import io.phenixdb.storage.catalog.Catalog;
 import io.phenixdb.storage.catalog.CatalogVersion;
+import io.phenixdb.storage.catalog.access.AccessControl;
 import io.phenixdb.storage.column.batch.Batch;
 import io.phenixdb.storage.engine.StorageEngine;
 import io.phenixdb.storage.log.effects.CommitTimestamp;
@@ -149,8 +150,14 @@ public final class PostgresCatalog {
   }
 
   private CatalogObjects objects(CatalogCache cache, ExecutionContext context) {
+    AccessControl access = cache.directory.catalog().access();
+    String user = context.sessionUser();
+    Principals principals =
+        access.role(user) == null && access.isSuperuser(context.sessions().rightsOf(user))
+            ? cache.principals.withFounder(access.founderFor(user))
+            : cache.principals;
     return new CatalogObjects(
-        cache, view -> viewColumns.of(view, cache.directory.catalog(), context));
+        cache, principals, view -> viewColumns.of(view, cache.directory.catalog(), context));
   }
 
   /** The objects of the catalog that a statement sees. */
@@ -213,7 +220,9 @@ public final class PostgresCatalog {
               .select(keys));
     }
     found.addAll(
-        cache.rows(table.name(), schemas, coverage, () -> produce.apply(coverage)).select(keys));
+        cache
+            .rows(table.name(), objects.founder(), schemas, coverage, () -> produce.apply(coverage))
+            .select(keys));
     ExtensionRows extensions = new ExtensionRows(objects, schemas);
     if (table.name().equals("pg_description")
         && (!(keys.get(table.columnOrdinal("objoid")) instanceof ScanKeys.Numbers oids)
@@ -275,7 +284,7 @@ public final class PostgresCatalog {
 
   private @Nullable Consumer<CatalogRows> changing(
       String table, CatalogObjects objects, SchemaNames schemas, ExecutionContext context) {
-    ServerRows rows = new ServerRows(context);
+    ServerRows rows = new ServerRows(context, objects);
     StatisticsRows statistics =
         new StatisticsRows(
             engine, sessions, statements, counters, schemas, sizes(objects, context), context);

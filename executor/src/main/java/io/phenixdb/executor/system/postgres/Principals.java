@@ -1,10 +1,8 @@
 package io.phenixdb.executor.system.postgres;
 
-import io.phenixdb.planner.security.access.AccessCheck;
 import io.phenixdb.storage.catalog.access.AccessControl;
 import io.phenixdb.storage.catalog.access.PredefinedRole;
 import io.phenixdb.storage.catalog.access.RoleDefinition;
-import io.phenixdb.storage.catalog.access.RoleOptions;
 import io.phenixdb.storage.catalog.access.SecuredObject;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -17,32 +15,34 @@ import org.jspecify.annotations.Nullable;
 
 /** The roles of a version of the catalog with their OIDs. Immutable. */
 final class Principals {
-  /**
-   * The owner of objects that belong to no role, which stands for the user who opened the database.
-   */
-  static final String FOUNDER = AccessCheck.FOUNDER;
-
   private static final long FOUNDER_OID = 10;
 
   private final AccessControl access;
+  private final String founder;
   private final Map<String, Long> oids;
   private final Map<Long, RoleDefinition> roles;
 
-  /** The roles of a version. Their OIDs are shared with another version that has the same roles. */
-  Principals(AccessControl access, @Nullable Principals other) {
+  /**
+   * The roles of a version. Their OIDs are shared with another version that has the same roles.
+   *
+   * @param founder the name of the bootstrap superuser
+   */
+  Principals(AccessControl access, String founder, @Nullable Principals other) {
     this.access = access;
-    if (other != null && other.access.roles().equals(access.roles())) {
+    this.founder = founder;
+    if (other != null
+        && other.founder.equals(founder)
+        && other.access.roles().equals(access.roles())) {
       this.oids = other.oids;
       this.roles = other.roles;
       return;
     }
     this.oids = new HashMap<>();
     this.roles = new LinkedHashMap<>();
-    if (access.role(FOUNDER) == null) {
-      add(
-          FOUNDER_OID,
-          new RoleDefinition(FOUNDER, true, true, true, null, List.of())
-              .with(new RoleOptions(true, false, true, true, -1, null, List.of(), List.of())));
+    oids.put(AccessControl.NO_USER, FOUNDER_OID);
+    oids.put(AccessControl.FOUNDER, FOUNDER_OID);
+    if (access.role(founder) == null) {
+      add(FOUNDER_OID, RoleDefinition.founder(founder));
     }
     for (PredefinedRole role : PredefinedRole.values()) {
       if (access.predefined(role.roleName()) != null) {
@@ -53,13 +53,23 @@ final class Principals {
     List<RoleDefinition> sorted = new ArrayList<>(access.roles());
     sorted.sort(Comparator.comparing(RoleDefinition::name));
     for (RoleDefinition role : sorted) {
-      add(role.name().equals(FOUNDER) ? FOUNDER_OID : ids.of(0, role.name()), role);
+      add(role.name().equals(founder) ? FOUNDER_OID : ids.of(0, role.name()), role);
     }
   }
 
   private void add(long oid, RoleDefinition role) {
     oids.put(role.name(), oid);
     roles.put(oid, role);
+  }
+
+  /** The name of the bootstrap superuser. */
+  String founder() {
+    return founder;
+  }
+
+  /** The roles as a session sees them that has a name for the bootstrap superuser. */
+  Principals withFounder(String name) {
+    return name.equals(founder) ? this : new Principals(access, name, null);
   }
 
   /** All roles by OID. */
@@ -75,7 +85,7 @@ final class Principals {
   /** The owner of an object. */
   String owner(@Nullable SecuredObject object) {
     String owner = object == null ? AccessControl.NO_USER : access.owner(object);
-    return owner.equals(AccessControl.NO_USER) ? FOUNDER : owner;
+    return owner.equals(AccessControl.NO_USER) ? founder : owner;
   }
 
   /** The OID of the owner of an object. */

@@ -47,10 +47,13 @@ final class PrivilegeCalls {
   private String role(@Nullable Object argument) {
     if (argument instanceof Long oid) {
       RoleDefinition role = objects.principals().roles().get(oid);
-      return role == null ? Long.toString(oid) : role.name();
+      return role == null ? Long.toString(oid) : role(role.name());
     }
     String name = (String) argument;
-    if (name == null || name.equals(Principals.FOUNDER) && isFounder()) {
+    if (name == null
+        || (objects.principals().oid(name) != null
+            && !name.equals(AccessControl.PUBLIC)
+            && objects.catalog().access().role(name) == null)) {
       return AccessControl.NO_USER;
     }
     if (!name.equals(user) && objects.principals().oid(name) == null) {
@@ -58,10 +61,6 @@ final class PrivilegeCalls {
           SqlState.UNDEFINED_OBJECT, "role \"" + name + "\" does not exist");
     }
     return session.rightsOf(name);
-  }
-
-  private boolean isFounder() {
-    return objects.catalog().access().role(Principals.FOUNDER) == null;
   }
 
   /** Whether a role has one of some privileges on a relation; null where there is none. */
@@ -130,15 +129,21 @@ final class PrivilegeCalls {
     return found == null || any(role(role), found.secured(), privileges);
   }
 
-  /** Whether a role has one of some privileges on the current database. */
-  boolean onDatabase(@Nullable Object role, String database, String privileges) {
+  /** Whether a role has one of some privileges on a database. */
+  boolean onDatabase(
+      @Nullable Object role, String database, String ownDatabase, String privileges) {
     String user = role(role);
+    AccessControl access =
+        database.equals(ownDatabase)
+            ? objects.catalog().access()
+            : session.engineOf(database).catalog().access();
     return Arrays.stream(privileges.toUpperCase(Locale.ROOT).split(","))
         .map(String::strip)
         .anyMatch(privilege ->
             switch (privilege) {
-              case "CONNECT", "TEMP", "TEMPORARY" -> true;
-              case "CREATE" -> objects.catalog().access().mayCreateSchemas(user, database);
+              case "CONNECT" -> access.mayUseDatabase(user, Privilege.CONNECT);
+              case "TEMP", "TEMPORARY" -> access.mayUseDatabase(user, Privilege.TEMPORARY);
+              case "CREATE" -> access.mayCreateSchemas(user, database);
               default -> throw unknown(privilege);
             });
   }

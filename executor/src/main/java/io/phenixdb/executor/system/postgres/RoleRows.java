@@ -168,7 +168,7 @@ final class RoleRows {
   void defaultPrivileges(CatalogRows rows) {
     NamedIds ids = new NamedIds();
     for (DefaultPrivileges each : objects.catalog().access().defaults()) {
-      String owner = each.owner().equals(AccessControl.NO_USER) ? Principals.FOUNDER : each.owner();
+      String owner = each.owner().equals(AccessControl.NO_USER) ? objects.founder() : each.owner();
       String kind =
           switch (each.kind()) {
             case SEQUENCE -> "S";

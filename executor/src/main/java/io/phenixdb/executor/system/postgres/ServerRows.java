@@ -10,7 +10,11 @@ import io.phenixdb.executor.value.TimeZones;
 import io.phenixdb.parser.text.PostgresEncoding;
 import io.phenixdb.planner.catalog.system.PostgresType;
 import io.phenixdb.planner.catalog.system.SettingNames;
+import io.phenixdb.storage.catalog.access.AccessControl;
+import io.phenixdb.storage.catalog.access.SecuredObject;
 import io.phenixdb.storage.column.type.Interval;
+import io.phenixdb.storage.error.DatabaseException;
+import io.phenixdb.storage.error.SqlState;
 import java.time.Instant;
 import java.time.ZoneId;
 import java.time.ZoneOffset;
@@ -49,7 +53,10 @@ final class ServerRows {
 
   private final ExecutionContext context;
 
-  ServerRows(ExecutionContext context) {
+  private final CatalogObjects objects;
+
+  ServerRows(ExecutionContext context, CatalogObjects objects) {
+    this.objects = objects;
     this.context = context;
   }
 
@@ -62,19 +69,36 @@ final class ServerRows {
         : 1 << 30 | (name.hashCode() & (1 << 30) - 1);
   }
 
-  /** The databases of the server. */
+  /** The name of the database with an OID; 3D000 if there is none. */
+  static String databaseName(long oid, ExecutionContext context) {
+    return context.sessions().databases().stream()
+        .filter(name -> databaseOid(name, context) == oid)
+        .findAny()
+        .orElseThrow(() ->
+            new DatabaseException(
+                SqlState.INVALID_CATALOG_NAME, "database with OID " + oid + " does not exist"));
+  }
+
+  /** The databases of the server. Only the session's own shows its owner and privileges. */
   void databases(CatalogRows rows) {
     context.sessions().databases().forEach(name -> database(rows, name));
   }
 
   private void database(CatalogRows rows, String name) {
+    SecuredObject owned =
+        name.equals(context.catalogName()) ? AccessControl.DEFAULT_USAGE.object() : null;
     rows.add(
         "oid",
         databaseOid(name, context),
         "datname",
         name,
         "datdba",
-        10,
+        objects.principals().ownerOid(owned),
+        "datacl",
+        owned == null
+            ? null
+            : AccessLists.ofDatabase(
+                objects.catalog().access(), name, objects.principals().owner(owned)),
         "encoding",
         PostgresEncoding.UTF8.number(),
         "datlocprovider",
@@ -127,7 +151,7 @@ final class ServerRows {
       String unit = Timeouts.includes(name) ? "ms" : SIZE_UNITS.get(name);
       rows.add(
           "name",
-          context.dialect().isPostgres() ? SettingNames.ofPostgres(name) : name,
+          SettingNames.ofPostgres(name),
           "setting",
           inUnit(name, value),
           "unit",

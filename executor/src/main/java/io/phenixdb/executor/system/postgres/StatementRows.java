@@ -4,7 +4,6 @@ import io.phenixdb.executor.monitor.workload.Counters;
 import io.phenixdb.executor.monitor.workload.StatementStatistics;
 import io.phenixdb.executor.monitor.workload.TrackedStatement;
 import io.phenixdb.executor.operator.ExecutionContext;
-import io.phenixdb.planner.security.access.AccessCheck;
 import io.phenixdb.storage.catalog.Tier;
 import io.phenixdb.storage.catalog.access.AccessControl;
 import io.phenixdb.storage.catalog.access.PredefinedRole;
@@ -145,7 +144,7 @@ final class StatementRows {
     return objects.principals().oid(roleName(statement));
   }
 
-  private static String roleName(TrackedStatement statement) {
-    return statement.role().equals(AccessControl.NO_USER) ? AccessCheck.FOUNDER : statement.role();
+  private String roleName(TrackedStatement statement) {
+    return statement.role().equals(AccessControl.NO_USER) ? objects.founder() : statement.role();
   }
 }

@@ -25,7 +25,9 @@ record TypedNaming(ObjectNaming objects, Map<String, String> types) implements O
     for (ColumnDefinition column : table.columns()) {
       if (column.domainId() == 0 && PostgresType.of(column.type()) instanceof PostgresType type) {
         types.put(
-            column.name(), (column.declaredType() == null ? type : PostgresType.VARCHAR).sqlName());
+            column.name(),
+            (ColumnDefinition.VARCHAR.equals(column.declaredType()) ? PostgresType.VARCHAR : type)
+                .sqlName());
       }
     }
     return new TypedNaming(objects, types);

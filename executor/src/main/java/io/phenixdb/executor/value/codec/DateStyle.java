@@ -7,11 +7,11 @@ import java.util.Locale;
 /**
  * The setting DateStyle.
  *
- * @param format how the PostgreSQL port writes dates and timestamps
+ * @param format how dates and timestamps are written
  * @param order how ambiguous input is read, and whether SQL and POSTGRES write the day first
  */
 public record DateStyle(Format format, DateOrder order) {
-  public static final DateStyle DEFAULT = new DateStyle(Format.ISO, DateOrder.YMD);
+  public static final DateStyle DEFAULT = new DateStyle(Format.ISO, DateOrder.MDY);
 
   /** The output formats. */
   public enum Format {

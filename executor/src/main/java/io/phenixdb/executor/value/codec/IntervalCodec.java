@@ -102,7 +102,7 @@ public final class IntervalCodec implements TypeCodec {
     return fitted(datetimes.interval(text, first, last(range)), type);
   }
 
-  /** The standard dialect has its own forms for months alone, and for days and time alone. */
+  /** The console has its own forms for months alone, and for days and time alone. */
   @Override
   public String text(byte[] value, DataType type, TextOutput output) {
     Interval interval = Interval.decode(value);

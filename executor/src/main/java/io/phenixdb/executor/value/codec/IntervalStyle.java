@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.StringJoiner;
 
-/** The setting IntervalStyle: how the PostgreSQL port writes intervals. */
+/** The setting IntervalStyle: how intervals are written. */
 public enum IntervalStyle {
   /** {@code 1 day 02:03:04}. */
   POSTGRES,

@@ -3,7 +3,6 @@ package io.phenixdb.executor.value.codec;
 import io.phenixdb.executor.value.TimeZones;
 import io.phenixdb.executor.value.codec.DateStyle.Format;
 import io.phenixdb.parser.datetime.DateOrder;
-import io.phenixdb.storage.catalog.Dialect;
 import io.phenixdb.storage.column.type.DataType;
 import io.phenixdb.storage.column.type.Infinity;
 import io.phenixdb.storage.column.type.TypeKind;
@@ -14,12 +13,13 @@ import java.time.format.DateTimeFormatter;
 import java.util.Locale;
 
 /**
- * The dialect and the settings that the texts of values depend on.
+ * The settings that the texts of values depend on.
  *
+ * @param console whether values have the notation of the console, not that of PostgreSQL
  * @param escapesBytes whether binary values are written in the escape format, not in hexadecimal
  */
 public record TextOutput(
-    Dialect dialect,
+    boolean console,
     ZoneId zone,
     DateStyle dateStyle,
     IntervalStyle intervalStyle,
@@ -32,19 +32,24 @@ public record TextOutput(
     return DateTimeFormatter.ofPattern(pattern, Locale.ENGLISH);
   }
 
-  /** The output in PostgreSQL's default styles. */
-  public static TextOutput postgres(ZoneId zone) {
-    return new TextOutput(
-        Dialect.POSTGRESQL, zone, DateStyle.DEFAULT, IntervalStyle.POSTGRES, false);
+  /** The output in PostgreSQL's notation. */
+  public TextOutput(
+      ZoneId zone, DateStyle dateStyle, IntervalStyle intervalStyle, boolean escapesBytes) {
+    this(false, zone, dateStyle, intervalStyle, escapesBytes);
   }
 
-  /** The output over JDBC and in the console. */
+  /** The output in PostgreSQL's default styles. */
+  public static TextOutput postgres(ZoneId zone) {
+    return new TextOutput(zone, DateStyle.DEFAULT, IntervalStyle.POSTGRES, false);
+  }
+
+  /** The output in the console and in files. */
   public static TextOutput standard(ZoneId zone) {
-    return new TextOutput(Dialect.STANDARD, zone, DateStyle.DEFAULT, IntervalStyle.POSTGRES, false);
+    return new TextOutput(true, zone, DateStyle.DEFAULT, IntervalStyle.POSTGRES, false);
   }
 
   boolean isPostgres() {
-    return dialect.isPostgres();
+    return !console;
   }
 
   /** The output inside rows and ranges, which only have PostgreSQL's syntax. */

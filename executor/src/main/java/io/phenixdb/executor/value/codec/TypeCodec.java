@@ -47,7 +47,7 @@ public interface TypeCodec {
   /** The value of a text, fitted to the type; an error of class 22 for a text that is none. */
   byte[] parse(String text, DataType type, DatetimeInput datetimes);
 
-  /** The text of a value. In PostgreSQL's dialect, {@link #parse} reads it back without a loss. */
+  /** The text of a value. In PostgreSQL's notation, {@link #parse} reads it back without a loss. */
   String text(byte[] value, DataType type, TextOutput output);
 
   /** The text that a cast to a type of texts gives, or null where that is the usual text. */

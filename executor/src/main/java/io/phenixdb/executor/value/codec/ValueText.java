@@ -3,7 +3,6 @@ package io.phenixdb.executor.value.codec;
 import static java.util.Objects.requireNonNull;
 
 import io.phenixdb.executor.value.BoxedValues;
-import io.phenixdb.storage.catalog.Dialect;
 import io.phenixdb.storage.column.batch.ColumnVector;
 import io.phenixdb.storage.column.type.DataType;
 import io.phenixdb.storage.column.type.ExtendedKind;
@@ -20,9 +19,8 @@ import org.jspecify.annotations.Nullable;
  * The text of values in results, casts, files and messages. Extended types have theirs in a {@link
  * TypeCodec}. Stateless.
  *
- * <p>Where the standard dialect writes {@code true}, {@code 1.0E15}, {@code [1,2]} and {@code 1
- * 02:00:00}, PostgreSQL's writes {@code t}, {@code 1e+15}, {@code {1,2}} and {@code 1 day
- * 02:00:00}.
+ * <p>Where the console writes {@code true}, {@code 1.0E15}, {@code [1,2]} and {@code 1 02:00:00},
+ * PostgreSQL writes {@code t}, {@code 1e+15}, {@code {1,2}} and {@code 1 day 02:00:00}.
  */
 public final class ValueText {
   private ValueText() {}
@@ -34,7 +32,10 @@ public final class ValueText {
       case NULL -> "NULL";
       case BOOLEAN -> (Long) value != 0 ? (postgres ? "t" : "true") : (postgres ? "f" : "false");
       case TINYINT, SMALLINT, INTEGER, BIGINT -> value.toString();
-      case REAL -> real(((Double) value).floatValue(), output.dialect());
+      case REAL ->
+          postgres
+              ? PostgresNumbers.of(((Double) value).floatValue())
+              : Float.toString(((Double) value).floatValue());
       case DOUBLE -> postgres ? PostgresNumbers.of((Double) value) : value.toString();
       case DECIMAL -> Decimals.of(value, type).toPlainString();
       case CHAR, VARCHAR, JSON -> new String((byte[]) value, StandardCharsets.UTF_8);
@@ -43,8 +44,7 @@ public final class ValueText {
           output.text(type, (Long) value);
       case UUID -> uuid(ByteBuffer.wrap((byte[]) value));
       case ARRAY -> array(requireNonNull(type.component()), (Object[]) value, output);
-      case VECTOR ->
-          vector((float[]) value, type.element() == VectorElement.BINARY, output.dialect());
+      case VECTOR -> vector((float[]) value, type.element() == VectorElement.BINARY, postgres);
       case ENUM -> requireNonNull(type.enumeration()).text((Long) value);
       case EXTENDED -> TypeCodec.of(type).text((byte[]) value, type, output);
     };
@@ -57,12 +57,12 @@ public final class ValueText {
         : of(column.type(), requireNonNull(BoxedValues.get(column, row)), output);
   }
 
-  /** The text of a value in the standard dialect. */
+  /** The text of a value in the console's notation. */
   public static String standard(DataType type, Object value, ZoneId zone) {
     return of(type, value, TextOutput.standard(zone));
   }
 
-  /** The text of a row in the standard dialect, or null. */
+  /** The text of a row in the console's notation, or null. */
   public static @Nullable String standard(ColumnVector column, int row, ZoneId zone) {
     return of(column, row, TextOutput.standard(zone));
   }
@@ -96,10 +96,6 @@ public final class ValueText {
     };
   }
 
-  private static String real(float value, Dialect dialect) {
-    return dialect.isPostgres() ? PostgresNumbers.of(value) : Float.toString(value);
-  }
-
   private static String binary(byte[] value, TextOutput output) {
     if (output.escapesBytes()) {
       return BinaryText.escaped(value);
@@ -114,8 +110,8 @@ public final class ValueText {
   }
 
   /** The text of a vector. PostgreSQL writes one of bits as a bit string. */
-  public static String vector(float[] values, boolean bits, Dialect dialect) {
-    if (bits && dialect.isPostgres()) {
+  public static String vector(float[] values, boolean bits, boolean postgres) {
+    if (bits && postgres) {
       StringBuilder digits = new StringBuilder(values.length);
       for (float value : values) {
         digits.append(value == 0 ? '0' : '1');
@@ -127,7 +123,7 @@ public final class ValueText {
       if (i > 0) {
         text.append(',');
       }
-      if (dialect.isPostgres()) {
+      if (postgres) {
         PostgresNumbers.append(text, values[i]);
       } else {
         text.append(values[i]);
@@ -156,7 +152,7 @@ public final class ValueText {
         : text;
   }
 
-  /** An element of an array in PostgreSQL's dialect, in quotes where it needs them. */
+  /** An element of an array in PostgreSQL's notation, in quotes where it needs them. */
   public static String quoted(String text) {
     boolean needed = text.isEmpty() || text.equalsIgnoreCase("NULL");
     for (int i = 0; i < text.length() && !needed; i++) {

@@ -160,7 +160,7 @@ public final class VectorCodec implements TypeCodec {
 
   @Override
   public String text(byte[] value, DataType type, TextOutput output) {
-    return ValueText.vector(components(value), false, output.dialect());
+    return ValueText.vector(components(value), false, output.isPostgres());
   }
 
   @Override

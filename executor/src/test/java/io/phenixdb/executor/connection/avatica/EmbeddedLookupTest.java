@@ -115,6 +115,7 @@ class EmbeddedLookupTest {
             connection.prepareStatement("SELECT points FROM person WHERE id = ?");
         Connection other = DriverManager.getConnection(URL)) {
       assertEquals(List.of(List.of(10)), rows(byId, 1L));
+      connection.setTransactionIsolation(Connection.TRANSACTION_REPEATABLE_READ);
       connection.setAutoCommit(false);
       run("UPDATE person SET points = 11 WHERE id = 1");
       assertEquals(List.of(List.of(11)), rows(byId, 1L));
@@ -217,7 +218,7 @@ class EmbeddedLookupTest {
       assertEquals("Eve", second.getString(1));
       assertEquals(List.of("a", "b"), List.of((Object[]) tags.getArray()));
       assertEquals(byId, second.getStatement());
-      assertState("0A000", () -> second.updateInt(2, 5));
+      assertState("24000", () -> second.updateInt(2, 5));
       assertState("0A000", second::previous);
       second.close();
       assertThrows(SQLException.class, second::next);

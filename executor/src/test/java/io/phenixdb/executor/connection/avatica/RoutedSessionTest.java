@@ -246,4 +246,18 @@ class RoutedSessionTest extends RoutingFixture {
     assertEquals(List.of(2, 1, 1, 0, 1, 1), reached);
     meta.closeConnection(handle);
   }
+
+  @Test
+  void aCompatibleConnectionRoutesAndAbortsOnTheOtherNode() throws SQLException {
+    int key = keyOn(1);
+    reconnect("compatibility=postgresql&routing=transactions");
+    assertEquals("0", runOn(1, SELECT, key));
+    connection.setAutoCommit(false);
+    runOn(1, UPDATE, key);
+    assertFails("22012", () -> run("SELECT 1 / n FROM t WHERE id <> ?", key));
+    assertFails("25P02", () -> run(UPDATE, key));
+    connection.commit();
+    assertEquals("0", runOn(1, SELECT, key));
+    assertEquals("public", connection.getSchema());
+  }
 }

@@ -13,7 +13,6 @@ import io.phenixdb.executor.session.PreparingSession;
 import io.phenixdb.executor.session.Session;
 import io.phenixdb.executor.session.conversion.JavaValues;
 import io.phenixdb.executor.session.transaction.TransactionalSession;
-import io.phenixdb.storage.catalog.Dialect;
 import io.phenixdb.storage.column.codec.ByteReader;
 import io.phenixdb.storage.column.codec.ByteWriter;
 import io.phenixdb.storage.engine.IsolationLevel;
@@ -96,8 +95,7 @@ class ForwardingTest {
         EmbeddedSession first = (EmbeddedSession) database.connect("me");
         EmbeddedSession second = (EmbeddedSession) database.connect("me")) {
       SessionState initial = SessionState.of(second);
-      first.setClientDialect(Dialect.POSTGRESQL);
-      second.setClientDialect(Dialect.POSTGRESQL);
+
       first.setOption("timezone", "UTC+3");
       first.setOption("app.tenant", "a");
       first.setOption("synchronous_commit", "off");

@@ -138,8 +138,8 @@ class ValueAccumulatorTest {
   @Test
   void mergedCharValuesIgnoreTrailingBlanks() {
     List<DataType> padded = List.of(DataType.character(2));
-    Accumulator max = max();
-    Accumulator other = max();
+    Accumulator max = max(padded.getFirst());
+    Accumulator other = max(padded.getFirst());
     max.add(Values.batch(padded, Values.row("a ")), new int[1]);
     other.add(Values.batch(padded, Values.row("a\t")), new int[1]);
     max.merge(other, new int[1], 1);
@@ -147,7 +147,11 @@ class ValueAccumulatorTest {
   }
 
   private static Accumulator max() {
-    Accumulator max = new ValueAccumulator(AggregateFunction.MAX, 0, DataType.VARCHAR);
+    return max(DataType.VARCHAR);
+  }
+
+  private static Accumulator max(DataType type) {
+    Accumulator max = new ValueAccumulator(AggregateFunction.MAX, 0, type);
     max.ensure(MANY_GROUPS);
     return max;
   }

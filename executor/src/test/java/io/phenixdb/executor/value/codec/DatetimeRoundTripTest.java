@@ -4,7 +4,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 
 import io.phenixdb.parser.datetime.DateOrder;
-import io.phenixdb.storage.catalog.Dialect;
 import io.phenixdb.storage.column.type.DataType;
 import io.phenixdb.storage.column.type.Infinity;
 import java.time.Instant;
@@ -35,8 +34,7 @@ class DatetimeRoundTripTest {
     Random random = new Random(SEED);
     for (int i = 0; i < 300; i++) {
       ZoneId zone = ZONES.get(i % ZONES.size());
-      TextOutput output =
-          new TextOutput(Dialect.POSTGRESQL, zone, style, IntervalStyle.POSTGRES, false);
+      TextOutput output = new TextOutput(zone, style, IntervalStyle.POSTGRES, false);
       DatetimeInput input = new DatetimeInput(zone, style.order(), CLOCK);
       long limit = i % 2 == 0 ? 2_000_000_000_000_000L : 200_000_000_000_000_000L;
       long micros = i < 2 ? (1 - 2 * i) * Infinity.TIMESTAMP : random.nextLong(-limit, limit);
@@ -50,7 +48,7 @@ class DatetimeRoundTripTest {
   @EnumSource(IntervalStyle.class)
   void intervalsInEveryStyle(IntervalStyle style) {
     ZoneId zone = ZONES.getFirst();
-    TextOutput output = new TextOutput(Dialect.POSTGRESQL, zone, DateStyle.DEFAULT, style, false);
+    TextOutput output = new TextOutput(zone, DateStyle.DEFAULT, style, false);
     Random random = new Random(SEED);
     for (int i = 0; i < 300; i++) {
       long micros = random.nextInt(-i, i + 1) * (long) Math.pow(60, random.nextInt(8));

@@ -8,7 +8,6 @@ import io.phenixdb.executor.session.Result;
 import io.phenixdb.executor.session.ValueConversion;
 import io.phenixdb.jdbc.metadata.MetadataTable;
 import io.phenixdb.jdbc.metadata.SystemCatalog;
-import io.phenixdb.jdbc.value.ReportedTypes;
 import io.phenixdb.planner.plan.command.PlannedStatement.ResultColumn;
 import io.phenixdb.server.spi.ProductVersion;
 import io.phenixdb.storage.column.batch.Batch;
@@ -64,7 +63,7 @@ final class CatalogMetadata {
 
   CatalogMetadata(FlightSession session) {
     this.session = session;
-    this.catalog = new SystemCatalog(this::query, session.database().name(), ReportedTypes.EXACT);
+    this.catalog = new SystemCatalog(this::query, session.database().name());
   }
 
   /** The answer to a command, or null if it is no catalog command. */

@@ -21,7 +21,7 @@ final class FlightErrors {
       default -> {
         DatabaseException error = InternalErrors.reported(failure);
         yield status(error.code())
-            .withDescription(error.getMessage() + " (SQLSTATE " + error.code() + ")")
+            .withDescription(error.withDetail() + " (SQLSTATE " + error.code() + ")")
             .toRuntimeException();
       }
     };

@@ -228,9 +228,7 @@ final class AggregateBinder {
   private @Nullable RelDataType arrayType() {
     DataType element =
         arguments.size() == 1 ? Expressions.typeOf(arguments.getFirst()) : DataType.NULL;
-    if (!binder.coercion().dialect().isPostgres()
-        || element.kind() != TypeKind.VARCHAR
-        || element.precision() == DataType.UNBOUNDED) {
+    if (element.kind() != TypeKind.VARCHAR || element.precision() == DataType.UNBOUNDED) {
       return null;
     }
     DataType unlimited = DataType.varchar(Math.max(element.precision(), MAX_POSTGRES_LENGTH));
@@ -346,15 +344,14 @@ final class AggregateBinder {
     }
 
     RexNode sum = plain("SUM", durations());
-    return binder.coercion().dialect().isPostgres()
-            && Expressions.typeOf(arguments.getFirst()).kind() == TypeKind.REAL
+    return Expressions.typeOf(arguments.getFirst()).kind() == TypeKind.REAL
         ? binder.coercion().convert(sum, DataType.REAL)
         : sum;
   }
 
   /** In PostgreSQL the hours of a sum do not carry into days, which only INTERVAL can show. */
   private RexNode duration(RexNode value) {
-    return binder.coercion().dialect().isPostgres() && Casts.isInterval(Expressions.typeOf(value))
+    return Casts.isInterval(Expressions.typeOf(value))
         ? binder.coercion().convert(value, DataType.INTERVAL)
         : value;
   }
@@ -363,7 +360,7 @@ final class AggregateBinder {
     return arguments.stream().map(this::duration).toList();
   }
 
-  /** For PostgreSQL's clients the mean of exact numbers is their sum divided as a NUMERIC. */
+  /** The mean of exact numbers is their sum divided as a NUMERIC. */
   private RexNode average() {
     if (fixedTerms() instanceof RexNode terms) {
       return binder.call(
@@ -377,7 +374,7 @@ final class AggregateBinder {
     boolean exact =
         Casts.isInteger(type)
             || (type.kind() == TypeKind.DECIMAL && type.precision() <= MAX_SUMMED_DIGITS);
-    if (!exact || !binder.coercion().dialect().isPostgres()) {
+    if (!exact) {
       return plain("AVG", durations());
     }
     if (!RexUtil.isDeterministic(arguments.getFirst())) {
@@ -393,7 +390,7 @@ final class AggregateBinder {
 
   private RexNode variance(String name) {
     RexNode exact =
-        arguments.size() == 1 && binder.coercion().keepsOwnForms()
+        arguments.size() == 1
             ? new ExactVariances(
                     binder,
                     syntax.call(),

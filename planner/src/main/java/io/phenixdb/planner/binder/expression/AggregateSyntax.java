@@ -103,7 +103,7 @@ public record AggregateSyntax(
   }
 
   /** Whether a call is OVER, FILTER or another clause around a function. */
-  static boolean isClause(SqlCall call) {
+  public static boolean isClause(SqlCall call) {
     return switch (call.getKind()) {
       case OVER, FILTER, WITHIN_GROUP, WITHIN_DISTINCT, IGNORE_NULLS, RESPECT_NULLS -> true;
       default -> false;

@@ -49,8 +49,7 @@ final class CallBinder {
       Set.of("POINT", "LINE", "LSEG", "BOX", "PATH", "POLYGON", "CIRCLE");
 
   /** Operators of Calcite's grammar and the functions that they stand for. */
-  private static final Map<String, String> OPERATORS =
-      Map.of("&", "BITAND", "<<", "LEFTSHIFT", "CEILING", "CEIL");
+  private static final Map<String, String> OPERATORS = Map.of("<<", "LEFTSHIFT", "CEILING", "CEIL");
 
   /** Functions whose arguments are only evaluated if they are needed. */
   private static final Set<String> CONDITIONAL = Set.of("COALESCE");

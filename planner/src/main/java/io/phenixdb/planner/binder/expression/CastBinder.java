@@ -137,9 +137,7 @@ final class CastBinder {
     if (name instanceof SearchTypeNameSpec search && !safe) {
       return binder.call(search.isQuery() ? "$AS_TSQUERY" : "$AS_TSVECTOR", place, value);
     }
-    if (coercion.dialect().isPostgres()
-        && name.getTypeName().names.equals(List.of("char"))
-        && isText(value)) {
+    if (name.getTypeName().names.equals(List.of("char")) && isText(value)) {
       return binder.call("$FIRST_BYTE", place, value);
     }
     if (name instanceof IntervalTypeNameSpec interval) {
@@ -213,10 +211,7 @@ final class CastBinder {
     return TypeResolver.resolve(name, make, binder.relations().context());
   }
 
-  /**
-   * An interval stays in a narrow type that holds it. Only for PostgreSQL's clients the fields of
-   * the name cut it short.
-   */
+  /** An interval stays in a narrow type that holds it. The fields of the type name cut it short. */
   private RexNode interval(RexNode value, IntervalTypeNameSpec name, boolean safe, SqlNode place) {
     SqlIntervalQualifier fields = name.qualifier();
     DataType from = typeOf(value);
@@ -224,8 +219,7 @@ final class CastBinder {
       return binder.call("INTERVAL", place, value, make.text(fields.getStartUnit().name()));
     }
     boolean anyFields = fields.timeUnitRange == TimeUnitRange.DAY_TO_SECOND;
-    boolean exact =
-        name.isPlain() ? name.digits() >= 0 : coercion.dialect().isPostgres() && !anyFields;
+    boolean exact = name.isPlain() ? name.digits() >= 0 : !anyFields;
     boolean interval = Casts.isInterval(from) || from.is(ExtendedKind.INTERVAL);
     if (!exact
         && interval
@@ -237,11 +231,7 @@ final class CastBinder {
     }
     RelDataType type =
         exact || name.isPlain() || (anyFields && Casts.isText(from))
-            ? make.type(
-                coercion.keepsOwnForms()
-                    ? TypeResolver.postgresInterval(name)
-                    : TypeResolver.interval(name),
-                false)
+            ? make.type(TypeResolver.postgresInterval(name), false)
             : make.types().createSqlIntervalType(fields);
     // The fields give a number in the text its unit, and the narrow types do not know them.
     boolean needsFields = Casts.isText(from) && Casts.isInterval(TypeMapping.dataType(type));

@@ -403,9 +403,9 @@ public final class ColumnReferences {
     return value;
   }
 
-  /** In PostgreSQL's dialect a row of a table has the table's type, whatever its aliases are. */
+  /** A row of a table has the table's type, whatever its aliases are. */
   private RexNode rowValue(Source source) {
-    boolean typed = source.table() != null && functions.coercion().dialect().isPostgres();
+    boolean typed = source.table() != null;
     return wholeRow(
         source,
         column ->

@@ -24,8 +24,8 @@ import org.apache.calcite.sql.SqlTypeNameSpec;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Binds {@code pg_typeof} in PostgreSQL's dialect. A column or a cast may declare a domain, or
- * another name for its type, that the type of a value does not have. Used for one call.
+ * Binds {@code pg_typeof} . A column or a cast may declare a domain, or another name for its type,
+ * that the type of a value does not have. Used for one call.
  */
 record DeclaredTypeNames(ExpressionBinder binder, Scope scope) {
   /** The name of the type of an argument. */

@@ -13,21 +13,21 @@ import io.phenixdb.planner.binder.value.Coercion;
 import io.phenixdb.planner.binder.value.CommonTypes;
 import io.phenixdb.planner.binder.value.Comparisons;
 import io.phenixdb.planner.binder.value.Expressions;
+import io.phenixdb.planner.binder.value.FixedScales;
 import io.phenixdb.planner.binder.value.Functions;
 import io.phenixdb.planner.binder.value.Rows;
 import io.phenixdb.planner.catalog.builtin.RegisteredFunction;
-import io.phenixdb.planner.catalog.context.Warnings;
 import io.phenixdb.planner.catalog.system.BuiltInCollations;
 import io.phenixdb.planner.logical.lookup.CatalogNames;
 import io.phenixdb.planner.rewrite.routine.VariableUse;
 import io.phenixdb.planner.syntax.Assigned;
 import io.phenixdb.planner.syntax.DomainValue;
+import io.phenixdb.planner.syntax.IndexKey;
 import io.phenixdb.planner.syntax.Preferring;
 import io.phenixdb.planner.syntax.error.StatementErrors;
 import io.phenixdb.planner.syntax.stored.StoredExpression;
 import io.phenixdb.storage.catalog.Collation;
 import io.phenixdb.storage.column.type.DataType;
-import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -94,6 +94,10 @@ public final class ExpressionBinder {
   /** An expression; a string literal or a parameter is still {@link Untyped}. */
   public RexNode bind(SqlNode node, Scope scope) {
     CancelPoint.check();
+    return coercion.noteStep(node, bound(node, scope));
+  }
+
+  private RexNode bound(SqlNode node, Scope scope) {
     return switch (node) {
       case SqlIdentifier name -> columns.resolve(name, scope);
       case SqlLiteral literal -> literals.bind(literal);
@@ -128,22 +132,6 @@ public final class ExpressionBinder {
     return coercion.condition(bind(node, scope), construct, node);
   }
 
-  /** Binds an expression of a MERGE action for a row without a match. */
-  private RexNode ofOneSide(SqlNode value, Preferring side, Scope scope) {
-    Scope both = scope.withInnermost(names -> names.preferring(side.preferred()));
-    try {
-      return bind(value, scope.withInnermost(names -> names.only(side.preferred())));
-    } catch (DatabaseException error) {
-      if (error.state() != SqlState.UNDEFINED_COLUMN && error.state() != SqlState.UNDEFINED_TABLE) {
-        throw error;
-      }
-      if (coercion.dialect().isPostgres()) {
-        Warnings.raise("WHEN NOT MATCHED reads the side without a row, whose columns are NULL");
-      }
-      return bind(value, both);
-    }
-  }
-
   private RexNode call(SqlCall call, Scope scope) {
     if (call.getOperator() instanceof StoredExpression stored) {
       return relations.in(
@@ -152,12 +140,20 @@ public final class ExpressionBinder {
     if (call.getOperator() instanceof Assigned assigned) {
       return casts.assigned(call.operand(0), assigned.type(), scope);
     }
+    if (call.getOperator() instanceof IndexKey) {
+      RexNode key = bind(call.<SqlNode>operand(0), scope);
+      return Expressions.typeOf(key).equals(DataType.ANY_CHAR)
+          ? coercion.padding().asText(key)
+          : new FixedScales(coercion).ofAnyScale(key);
+    }
     if (call.getOperator() instanceof DomainValue domain) {
       return new DomainChecks(this, call, domain.isStored())
           .checked(bind(call.<SqlNode>operand(0), scope), domain.domainId());
     }
     if (call.getOperator() instanceof Preferring preferring) {
-      return ofOneSide(call.operand(0), preferring, scope);
+      return bind(
+          call.<SqlNode>operand(0),
+          scope.withInnermost(names -> names.only(preferring.preferred())));
     }
     if (CollateOperator.nameOf(call) instanceof SqlIdentifier collation) {
       return collated(bind(call.<SqlNode>operand(0), scope), collation);

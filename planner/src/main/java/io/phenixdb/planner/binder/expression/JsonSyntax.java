@@ -62,8 +62,7 @@ final class JsonSyntax {
     List<RexNode> arguments =
         binder.bind(call.getOperandList().subList(1, call.operandCount()), scope);
     boolean ofArrays =
-        coercion.dialect().isPostgres()
-            && CallBinder.nameOf(call).equals("JSON_OBJECT")
+        CallBinder.nameOf(call).equals("JSON_OBJECT")
             && arguments.size() == 2
             && arguments.stream().allMatch(JsonSyntax::isArray);
     return binder

@@ -45,12 +45,10 @@ final class LiteralBinder {
   RexNode bind(SqlLiteral literal) {
     return switch (literal) {
       case SqlCharStringLiteral text -> Untyped.literal(make, text.getValueAs(String.class), text);
-      case SqlNumericLiteral number when number.isExact() ->
-          coercion.literals().number(number.getValueAs(BigDecimal.class), number.isInteger());
-      case SqlNumericLiteral number when coercion.dialect().isPostgres() ->
-          coercion.literals().number(number.getValueAs(BigDecimal.class), false);
       case SqlNumericLiteral number ->
-          read(number.getValueAs(BigDecimal.class).toString(), DataType.DOUBLE, number);
+          coercion
+              .literals()
+              .number(number.getValueAs(BigDecimal.class), number.isExact() && number.isInteger());
       case SqlIntervalLiteral interval -> interval(interval);
       case SqlUnknownLiteral typed -> tagged(typed);
       case SqlAbstractDateTimeLiteral moment ->
@@ -69,35 +67,33 @@ final class LiteralBinder {
    */
   private RexNode interval(SqlIntervalLiteral literal) {
     IntervalText fields = IntervalLiterals.value(literal);
-    if (coercion.dialect().isPostgres()) {
-      SqlIntervalLiteral.IntervalValue written =
-          literal.getValueAs(SqlIntervalLiteral.IntervalValue.class);
-      SqlIntervalQualifier qualifier = written.getIntervalQualifier();
-      if (qualifier.getStartUnit() == TimeUnit.DAY
-          && written.getSign() > 0
-          && written.getIntervalLiteral().strip().startsWith("-")
-          && fields.micros() < 0) {
-        Duration time = Duration.of(-fields.micros(), ChronoUnit.MICROS);
-        return coercion
-            .literals()
-            .interval(
-                String.format(
-                    Locale.ROOT,
-                    "-%d %d:%02d:%02d.%06d",
-                    -fields.days(),
-                    time.toHours(),
-                    time.toMinutesPart(),
-                    time.toSecondsPart(),
-                    time.toNanosPart() / 1000),
-                literal,
-                false);
-      }
-      int digits = qualifier.getStartPrecisionPreservingDefault();
-      if (qualifier.getStartUnit() == TimeUnit.SECOND
-          && qualifier.useDefaultFractionalSecondPrecision()
-          && digits >= 0) {
-        fields = fields.roundedTo(Math.min(digits, DatetimeField.MAX_SCALE));
-      }
+    SqlIntervalLiteral.IntervalValue written =
+        literal.getValueAs(SqlIntervalLiteral.IntervalValue.class);
+    SqlIntervalQualifier qualifier = written.getIntervalQualifier();
+    if (qualifier.getStartUnit() == TimeUnit.DAY
+        && written.getSign() > 0
+        && written.getIntervalLiteral().strip().startsWith("-")
+        && fields.micros() < 0) {
+      Duration time = Duration.of(-fields.micros(), ChronoUnit.MICROS);
+      return coercion
+          .literals()
+          .interval(
+              String.format(
+                  Locale.ROOT,
+                  "-%d %d:%02d:%02d.%06d",
+                  -fields.days(),
+                  time.toHours(),
+                  time.toMinutesPart(),
+                  time.toSecondsPart(),
+                  time.toNanosPart() / 1000),
+              literal,
+              false);
+    }
+    int digits = qualifier.getStartPrecisionPreservingDefault();
+    if (qualifier.getStartUnit() == TimeUnit.SECOND
+        && qualifier.useDefaultFractionalSecondPrecision()
+        && digits >= 0) {
+      fields = fields.roundedTo(Math.min(digits, DatetimeField.MAX_SCALE));
     }
     return coercion.literals().interval(fields, literal.getTypeName().isYearMonth());
   }

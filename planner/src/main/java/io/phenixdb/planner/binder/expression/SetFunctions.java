@@ -51,6 +51,7 @@ public final class SetFunctions {
   private static final Map<String, Simple> SIMPLE =
       Map.ofEntries(
           simple("GENERATE_SERIES", "SERIES", ""),
+          simple("GENERATE_DATES", "$DATE_SERIES", ""),
           simple("GENERATE_SUBSCRIPTS", "ARRAY_SUBSCRIPTS", ""),
           simple("JSON_ARRAY_ELEMENTS", "JSON_ELEMENTS", "value"),
           simple("JSONB_ARRAY_ELEMENTS", "JSONB_ELEMENTS", "value"),
@@ -202,10 +203,7 @@ public final class SetFunctions {
     boolean ofRows =
         BuiltinOperator.functionOf(array) instanceof InterpretedFunction function
             && function.shape() == InterpretedFunction.Shape.VALUES;
-    return new Result(
-        binder.coercion().dialect().isPostgres() && !ofRows ? make.flattened(array) : array,
-        List.of("unnest"),
-        List::of);
+    return new Result(ofRows ? array : make.flattened(array), List.of("unnest"), List::of);
   }
 
   /** Rows that are arrays of texts; each column is given as its name and its type. */

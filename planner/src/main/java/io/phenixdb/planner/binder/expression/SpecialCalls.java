@@ -109,10 +109,10 @@ final class SpecialCalls {
           new PopulatedRecords(binder, scope).populate(CallBinder.nameOf(call), call);
       case "JSON_MEMBER" -> new PopulatedRecords(binder, scope).member(call);
       case "PG_TYPEOF" ->
-          call.operandCount() == 1 && binder.coercion().dialect().isPostgres()
+          call.operandCount() == 1
               ? new DeclaredTypeNames(binder, scope).bind(call.operand(0), call)
               : null;
-      case "PATH_ELEMENT" -> call.operandCount() == 0 ? null : pathElement(call);
+      case "PATH_ELEMENT" -> call.operandCount() == 0 ? null : binder.rows().row(arguments(call));
       case "PATH_DEPTH" -> call.operandCount() == 1 ? pathDepth(call) : null;
       case "PG_INPUT_IS_VALID" -> call.operandCount() == 2 ? inputIsValid(call) : null;
       case "HYBRID_RANK" ->
@@ -254,19 +254,6 @@ final class SpecialCalls {
       }
     }
     return binder.call("$SHARD_OF_KEY", call, arguments.toArray(RexNode[]::new));
-  }
-
-  /** What SEARCH or CYCLE keeps of one column. Only the PostgreSQL dialect makes it a row. */
-  private RexNode pathElement(SqlCall call) {
-    if (binder.coercion().dialect().isPostgres()) {
-      return binder.rows().row(arguments(call));
-    }
-    return binder.bind(
-        call.operandCount() == 1
-            ? call.<SqlNode>operand(0)
-            : SqlStdOperatorTable.ARRAY_VALUE_CONSTRUCTOR.createCall(
-                call.getParserPosition(), call.getOperandList()),
-        scope);
   }
 
   private RexNode pathDepth(SqlCall call) {

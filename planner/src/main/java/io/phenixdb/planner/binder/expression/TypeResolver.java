@@ -144,9 +144,7 @@ public final class TypeResolver {
           names.use(Reference.toBuiltIn(name.names.getLast()));
         }
       });
-      return defined == null
-              && name.names.getLast().equals(PostgresType.BPCHAR.typeName())
-              && context.keepsOwnForms()
+      return defined == null && name.names.getLast().equals(PostgresType.BPCHAR.typeName())
           ? make.type(DataType.ANY_CHAR, false)
           : Objects.requireNonNull(type);
     }
@@ -170,7 +168,7 @@ public final class TypeResolver {
   private static boolean isHiddenByTable(
       RelDataType builtIn, SqlIdentifier name, PlanningContext context) {
     return TypeMapping.dataType(builtIn).extension() instanceof ExtendedKind kind
-        && kind.needsManifest15()
+        && kind.yieldsToTables()
         && !context.prefersBuiltIns(name.names)
         && context.find(name.names, context.catalog()::table) != null;
   }

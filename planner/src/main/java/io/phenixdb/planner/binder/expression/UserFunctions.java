@@ -1,6 +1,5 @@
 package io.phenixdb.planner.binder.expression;
 
-import io.phenixdb.parser.expression.BitwiseAnd;
 import io.phenixdb.parser.routine.TypeReference;
 import io.phenixdb.parser.tree.Identifiers;
 import io.phenixdb.planner.binder.scope.Algebra;
@@ -23,6 +22,7 @@ import io.phenixdb.storage.catalog.ColumnDefinition;
 import io.phenixdb.storage.catalog.FunctionDefinition;
 import io.phenixdb.storage.catalog.Reference;
 import io.phenixdb.storage.catalog.TableDefinition;
+import io.phenixdb.storage.catalog.ViewDefinition;
 import io.phenixdb.storage.column.type.DataType;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
@@ -158,9 +158,7 @@ public final class UserFunctions {
     RexNode inlined = inlined(function, result, call, scope);
     // A subquery would not see the rows that the statement has changed so far.
     boolean seesChanges =
-        function.isVolatile()
-            && binder.coercion().dialect().isPostgres()
-            && binder.relations().readsOfChangedTables() > reads;
+        function.isVolatile() && binder.relations().readsOfChangedTables() > reads;
     // A subquery that reads no column would run once for all rows.
     return seesChanges
             || (make.volatileCalls() > before
@@ -270,6 +268,17 @@ public final class UserFunctions {
           }
           boolean oneRowValue =
               columns.size() == 1 && binder.rows().fields(columns.getFirst()) != null;
+          List<String> declared =
+              function.result() == null ? List.of() : columnNames(function.result());
+          if (!names.equals(declared)
+              && names.size() == declared.size()
+              && names.containsAll(declared)) {
+            throw StatementErrors.unsupported(
+                call,
+                "the query of function %s has the columns of its result in another order"
+                    .formatted(function.name().name()),
+                "list them in the order " + String.join(", ", declared));
+          }
           if (function.result() != null && hasColumnsOfQuery(function.result()) && oneRowValue) {
             names = Rows.names(columns.getFirst());
             columns = Objects.requireNonNull(binder.rows().fields(columns.getFirst()));
@@ -286,6 +295,8 @@ public final class UserFunctions {
             List<RexNode> fields = binder.rows().fields(result);
             columns = fields == null ? List.of(result) : fields;
             names = fields == null ? List.of(function.name().name()) : Rows.names(result);
+          } else if (names.size() == declared.size()) {
+            names = declared;
           }
           Relation all =
               computed == null
@@ -307,14 +318,22 @@ public final class UserFunctions {
         || context.find(names, context.catalog()::view) != null;
   }
 
-  /**
-   * For PostgreSQL's clients, a query with other names than its result's table is matched by
-   * position.
-   */
+  /** The names of the columns of the table or view that a type names; else none. */
+  private List<String> columnNames(String type) {
+    PlanningContext context = binder.relations().context();
+    List<String> name = Identifiers.folded(type);
+    if (context.find(name, context.catalog()::table) instanceof TableDefinition table) {
+      return table.visibleColumns().stream().map(ColumnDefinition::name).toList();
+    }
+    return context.find(name, context.catalog()::view) instanceof ViewDefinition view
+        ? view.columnNames()
+        : List.of();
+  }
+
+  /** A query with other names than its result's table is matched by position. */
   private boolean takesColumnsOfTable(String type, List<String> names) {
     PlanningContext context = binder.relations().context();
-    return context.dialect().isPostgres()
-        && context.find(Identifiers.folded(type), context.catalog()::table)
+    return context.find(Identifiers.folded(type), context.catalog()::table)
             instanceof TableDefinition table
         && table.visibleColumns().size() == names.size()
         && !table.visibleColumns().stream().map(ColumnDefinition::name).allMatch(names::contains);
@@ -348,13 +367,7 @@ public final class UserFunctions {
   }
 
   private SqlNode body(FunctionDefinition function) {
-    return binder
-        .relations()
-        .prepared(
-            BitwiseAnd.parsing(
-                binder.relations().context().dialect().isPostgres()
-                    && !function.traits().standardBody(),
-                () -> StoredSql.body(function)));
+    return binder.relations().prepared(StoredSql.body(function));
   }
 
   /** The item of a body that is {@code SELECT item}, if it needs no query around it. */

@@ -15,10 +15,8 @@ import io.phenixdb.planner.syntax.error.StatementErrors;
 import io.phenixdb.storage.catalog.PropertyGraphDefinition;
 import io.phenixdb.storage.error.SqlState;
 import java.util.ArrayList;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
-import java.util.Set;
 import java.util.function.Predicate;
 import org.apache.calcite.rex.RexNode;
 import org.apache.calcite.sql.SqlCall;
@@ -82,17 +80,7 @@ public final class PatternBinder {
 
   private BoundQuery bind() {
     List<SqlNode> items = written.columns().stream().map(PatternBinder::named).toList();
-    BoundQuery query = context.selects().bind(items, context.outer(), match, this::rows);
-    Set<String> seen = new HashSet<>();
-    for (String name : query.names()) {
-      if (!seen.add(name) && !context.binder().relations().context().dialect().isPostgres()) {
-        throw StatementErrors.at(
-            seen.size() < items.size() ? written.columns().get(seen.size()) : written,
-            SqlState.DUPLICATE_COLUMN,
-            "column \"" + name + "\" of GRAPH_TABLE appears twice; give one another name with AS");
-      }
-    }
-    return query;
+    return context.selects().bind(items, context.outer(), match, this::rows);
   }
 
   /** The conditions on whole matches. Those inside a quantified part belong to its search. */

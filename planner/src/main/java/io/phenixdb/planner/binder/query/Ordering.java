@@ -155,12 +155,6 @@ final class Ordering {
 
   /** A number of rows; null for none. */
   private @Nullable RexNode count(@Nullable SqlNode node, Scope scope) {
-    if (node instanceof SqlDynamicParam parameter
-        && !binder.relations().context().dialect().isPostgres()) {
-      return binder
-          .coercion()
-          .convert(binder.bind(parameter, scope), DataType.INTEGER); // as JDBC metadata says
-    }
     RexNode count =
         node == null
             ? null

@@ -158,8 +158,7 @@ final class SelectBinder {
     if (distinctOn.isEmpty()) {
       rows = withElements(rows, arrays);
       order = select.isDistinct() ? order : order.stream().map(this::ofAnyScale).toList();
-    } else if (readsAny(distinctOn, order, arrays)
-        || (order.isEmpty() && binder.coercion().dialect().isPostgres())) {
+    } else if (readsAny(distinctOn, order, arrays) || order.isEmpty()) {
       rows = firstOfEach(withElements(rows, arrays), distinctOn, order);
     } else {
       rows = withElements(firstOfEach(rows, distinctOn, order), arrays);

@@ -9,7 +9,6 @@ import io.phenixdb.planner.binder.scope.OrderKey;
 import io.phenixdb.planner.binder.scope.Origin;
 import io.phenixdb.planner.binder.scope.Scope;
 import io.phenixdb.planner.binder.value.Rows;
-import io.phenixdb.planner.catalog.context.Warnings;
 import io.phenixdb.planner.catalog.system.SystemTableDefinitions;
 import io.phenixdb.planner.logical.lookup.RelationNames;
 import io.phenixdb.planner.rewrite.routine.VariableUse;
@@ -48,15 +47,13 @@ record SelectList(List<Item> items) {
             items.add(new Item(column.name(), column.value(), column.origin(), column.computed())));
         continue;
       }
-      if (node instanceof SqlCall as
-          && as.getKind() == SqlKind.AS
-          && binder.coercion().dialect().isPostgres()) {
-        warnOfTrailingJunk(as);
+      if (node instanceof SqlCall as && as.getKind() == SqlKind.AS) {
+        refuseTrailingJunk(as);
       }
       SqlNode expression = SqlUtil.stripAs(node);
       Column column =
           expression instanceof SqlIdentifier name
-              ? binder.columns().column(name, scope)
+              ? noted(name, binder.columns().column(name, scope), binder)
               : new Column(
                   "",
                   value(expression, scope, binder),
@@ -65,7 +62,7 @@ record SelectList(List<Item> items) {
                   expression.getKind() != SqlKind.CAST);
       items.add(
           new Item(
-              Objects.requireNonNullElse(ItemNames.of(node), "column" + (items.size() + 1)),
+              Objects.requireNonNullElse(ItemNames.of(node), "?column?"),
               column.value(),
               column.origin(),
               column.computed()));
@@ -213,17 +210,24 @@ record SelectList(List<Item> items) {
     return binder.coercion().declared(binder.bind(item, scope));
   }
 
-  /** A malformed number such as {@code 10k} or {@code 1e} passes for a number with an alias. */
-  private static void warnOfTrailingJunk(SqlCall as) {
+  /** A malformed number such as {@code 10k} or {@code 1e} would pass for a number with an alias. */
+  private static void refuseTrailingJunk(SqlCall as) {
     SqlParserPos value = as.operand(0).getParserPosition();
     if ((as.operand(0) instanceof SqlNumericLiteral || as.operand(0) instanceof SqlDynamicParam)
         && as.operand(1) instanceof SqlIdentifier alias
         && !alias.getParserPosition().isQuoted()
         && alias.getParserPosition().getLineNum() == value.getEndLineNum()
         && alias.getParserPosition().getColumnNum() == value.getEndColumnNum() + 1) {
-      Warnings.raise(
-          "\"%s\" directly after a number is read as an alias; put a blank or AS before it"
-              .formatted(alias));
+      throw StatementErrors.at(
+          alias,
+          SqlState.SYNTAX_ERROR,
+          "trailing junk after a number: \"" + alias + "\"",
+          "put a blank or AS before an alias");
     }
+  }
+
+  private static Column noted(SqlIdentifier name, Column column, ExpressionBinder binder) {
+    var _ = binder.coercion().noteStep(name, column.value());
+    return column;
   }
 }

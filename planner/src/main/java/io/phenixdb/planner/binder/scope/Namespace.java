@@ -4,10 +4,7 @@ import io.phenixdb.planner.logical.table.HiddenColumns;
 import io.phenixdb.planner.syntax.error.StatementErrors;
 import io.phenixdb.storage.error.SqlState;
 import java.util.List;
-import java.util.Map;
-import java.util.Set;
 import java.util.function.Predicate;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.calcite.rel.type.RelDataTypeFactory;
 import org.apache.calcite.rex.RexInputRef;
@@ -95,26 +92,5 @@ public record Namespace(List<Source> sources, List<Column> columns) {
     return new Namespace(
         sources.stream().filter(source -> aliases.test(source.alias())).toList(),
         columns.stream().filter(column -> !others.contains(column)).toList());
-  }
-
-  /** The same names, but unqualified ones find the columns of the items with some aliases first. */
-  public Namespace preferring(Predicate<String> aliases) {
-    Map<Boolean, List<Column>> ofItem =
-        sources.stream()
-            .collect(
-                Collectors.partitioningBy(
-                    source -> !aliases.test(source.alias()),
-                    Collectors.flatMapping(
-                        source -> source.columns().stream(), Collectors.toList())));
-    Set<String> others =
-        ofItem.getOrDefault(false, List.of()).stream()
-            .map(Column::name)
-            .collect(Collectors.toSet());
-    List<Column> own = ofItem.getOrDefault(true, List.of());
-    return new Namespace(
-        sources,
-        columns.stream()
-            .filter(column -> !others.contains(column.name()) || !own.contains(column))
-            .toList());
   }
 }

@@ -13,7 +13,6 @@ import io.phenixdb.planner.logical.type.PhenixTypeSystem;
 import io.phenixdb.planner.logical.type.TypeMapping;
 import io.phenixdb.planner.logical.type.WiderTypes;
 import io.phenixdb.storage.column.type.DataType;
-import io.phenixdb.storage.column.type.ExtendedKind;
 import io.phenixdb.storage.column.type.Layout;
 import io.phenixdb.storage.column.type.TypeKind;
 import java.util.List;
@@ -88,11 +87,8 @@ final class Arithmetic {
     return Untyped.of(value) != null ? coercion.like(value, type) : coercion.convert(value, type);
   }
 
-  /** For PostgreSQL's clients a time minus a string that is a time too is an interval. */
+  /** A time minus a string that is a time too is an interval. */
   private boolean isTimeOfDay(@Nullable String text) {
-    if (!coercion.dialect().isPostgres()) {
-      return false;
-    }
     try {
       return text == null || DatetimeParser.time(text, DateOrder.YMD).timeMicros() != null;
     } catch (DatetimeSyntaxException notATime) {
@@ -109,7 +105,7 @@ final class Arithmetic {
             && second.isNumeric()
             && (first.layout() == Layout.DOUBLE || second.layout() == Layout.DOUBLE);
     if (!inexact && (first.kind() == TypeKind.EXTENDED || second.kind() == TypeKind.EXTENDED)) {
-      return coercion.dialect().isPostgres() ? null : wholeDays(operator, left, right);
+      return null;
     }
     if (RexLiteral.isNullLiteral(left)
         && RexLiteral.isNullLiteral(right)
@@ -119,8 +115,7 @@ final class Arithmetic {
     if (first.isNumeric() && second.isNumeric()) {
       return ofNumbers(operator, left, right);
     }
-    if (coercion.dialect().isPostgres()
-        && (Casts.isInterval(first) || Casts.isInterval(second))
+    if ((Casts.isInterval(first) || Casts.isInterval(second))
         && !isDatetime(first)
         && !isDatetime(second)) {
       return null;
@@ -128,39 +123,13 @@ final class Arithmetic {
     return switch (operator) {
       case ADD -> sum(left, right) instanceof RexNode sum ? sum : sum(right, left);
       case SUBTRACT -> difference(left, right);
-      case MULTIPLY ->
-          scaled(operator, left, right) instanceof RexNode product
-              ? product
-              : scaled(operator, right, left);
-      case DIVIDE -> scaled(operator, left, right);
       default -> null;
     };
   }
 
-  /** A date stays one when months and days are added to it. Null for other operands. */
-  private @Nullable RexNode wholeDays(ArithmeticOperator operator, RexNode left, RexNode right) {
-    boolean plus = operator == ArithmeticOperator.ADD;
-    if (plus && typeOf(right).kind() == TypeKind.DATE && typeOf(left).is(ExtendedKind.INTERVAL)) {
-      return wholeDays(operator, right, left);
-    }
-    if (typeOf(left).kind() != TypeKind.DATE
-        || !typeOf(right).is(ExtendedKind.INTERVAL)
-        || !(plus || operator == ArithmeticOperator.SUBTRACT)
-        || !IntervalTypes.isWholeDays(right)) {
-      return null;
-    }
-    return make.call(
-        plus ? DatetimeFunction.DATETIME_PLUS : DatetimeFunction.DATETIME_MINUS,
-        DataType.DATE,
-        left,
-        right);
-  }
-
   private RexNode ofNumbers(ArithmeticOperator operator, RexNode left, RexNode right) {
     DataType common = Objects.requireNonNull(WiderTypes.of(typeOf(left), typeOf(right)));
-    if (common.kind() == TypeKind.DECIMAL
-        && operator == ArithmeticOperator.DIVIDE
-        && coercion.dialect().isPostgres()) {
+    if (common.kind() == TypeKind.DECIMAL && operator == ArithmeticOperator.DIVIDE) {
       return make.call(NumericFunction.NUMERIC_DIVIDE, DataType.NUMERIC, left, right);
     }
     if (common.kind() == TypeKind.DECIMAL) {
@@ -170,18 +139,9 @@ final class Arithmetic {
       boolean rounds =
           operator == ArithmeticOperator.MULTIPLY
               && type.scale() < typeOf(first).scale() + typeOf(second).scale();
-      return rounds && coercion.dialect().isPostgres()
+      return rounds
           ? make.call(NumericFunction.NUMERIC_MULTIPLY, DataType.NUMERIC, left, right)
           : make.call(operator, type, first, second);
-    }
-    if (operator == ArithmeticOperator.MODULO
-        && Casts.isInteger(common)
-        && !coercion.dialect().isPostgres()) {
-      // The remainder has the divisor's type, as in the standard.
-      return coercion.convert(
-          make.call(
-              operator, common, coercion.convert(left, common), coercion.convert(right, common)),
-          typeOf(right));
     }
     return make.call(
         operator, common, coercion.convert(left, common), coercion.convert(right, common));
@@ -197,7 +157,7 @@ final class Arithmetic {
         Objects.requireNonNull(
             switch (operator) {
               case MULTIPLY -> rules.deriveDecimalMultiplyType(make.types(), left, right);
-              case DIVIDE -> rules.deriveDecimalDivideType(make.types(), left, right);
+
               case MODULO -> rules.deriveDecimalModType(make.types(), left, right);
               default -> rules.deriveDecimalPlusType(make.types(), left, right);
             }));
@@ -221,9 +181,7 @@ final class Arithmetic {
     if (Casts.isMoment(first) && second.kind() == TypeKind.TIME) {
       return shifted(left, sinceMidnight(right), false);
     }
-    if (first.kind() == TypeKind.TIME
-        && second.kind() == TypeKind.TIME
-        && coercion.keepsOwnForms()) {
+    if (first.kind() == TypeKind.TIME && second.kind() == TypeKind.TIME) {
       // Only INTERVAL keeps 24 hours apart from a day.
       return null;
     }
@@ -239,7 +197,7 @@ final class Arithmetic {
     return combined(ArithmeticOperator.SUBTRACT, left, right);
   }
 
-  /** A date or time and an interval, a date and a number of days, or two intervals of one kind. */
+  /** A date or time and an interval, or a date and a number of days. */
   private @Nullable RexNode combined(ArithmeticOperator operator, RexNode left, RexNode right) {
     DataType first = typeOf(left);
     DataType second = typeOf(right);
@@ -247,40 +205,26 @@ final class Arithmetic {
     if (first.kind() == TypeKind.DATE && Casts.isInteger(second)) {
       RexNode day =
           make.builder().makeConstant(MICROS_PER_DAY, IntervalTypes.of(make, true, false));
-      RexNode days = Objects.requireNonNull(scaled(ArithmeticOperator.MULTIPLY, day, right));
+      RexNode days =
+          make.call(
+              ArithmeticOperator.MULTIPLY,
+              make.type(day.getType(), right.getType().isNullable()),
+              List.of(day, coercion.convert(right, DataType.BIGINT)));
       return make.call(
           plus ? DatetimeFunction.DATETIME_PLUS : DatetimeFunction.DATETIME_MINUS,
           DataType.DATE,
           left,
           days);
     }
-    if (!Casts.isInterval(second)) {
-      return null;
-    }
-    if (isDatetime(first)) {
-      return shifted(left, right, plus);
-    }
-    if (first.kind() != second.kind()) {
-      return null;
-    }
-    RelDataType type =
-        first.kind() == TypeKind.INTERVAL_MONTH
-            ? left.getType()
-            : IntervalTypes.union(make, left.getType(), right.getType());
-    List<RexNode> operands = List.of(left, right);
-    return make.call(operator, make.type(type, Expressions.anyNullable(operands)), operands);
+    return Casts.isInterval(second) && isDatetime(first) ? shifted(left, right, plus) : null;
   }
 
   private RexNode shifted(RexNode moment, RexNode interval, boolean plus) {
     DataType given = typeOf(moment);
     DataType type =
         switch (given.kind()) {
-          case DATE ->
-              coercion.dialect().isPostgres() || IntervalTypes.hasTime(interval.getType())
-                  ? DataType.TIMESTAMP
-                  : given;
           case TIME -> DataType.TIME;
-          case TIMESTAMP -> DataType.TIMESTAMP;
+          case DATE, TIMESTAMP -> DataType.TIMESTAMP;
           default -> DataType.TIMESTAMP_TZ;
         };
     boolean onTheClock =
@@ -302,28 +246,6 @@ final class Arithmetic {
         DatetimeFunction.DATETIME_DIFFERENCE,
         type,
         List.of(time, make.builder().makeConstant(0L, time.getType())));
-  }
-
-  /**
-   * An interval times or divided by a number. A fraction of a month needs the full interval type.
-   */
-  private @Nullable RexNode scaled(ArithmeticOperator operator, RexNode interval, RexNode factor) {
-    if (!Casts.isInterval(typeOf(interval)) || !typeOf(factor).isNumeric()) {
-      return null;
-    }
-    boolean whole = operator == ArithmeticOperator.MULTIPLY && Casts.isInteger(typeOf(factor));
-    if (!whole && typeOf(interval).kind() == TypeKind.INTERVAL_MONTH) {
-      return null;
-    }
-    RelDataType type =
-        whole
-            ? interval.getType()
-            : IntervalTypes.of(make, IntervalTypes.hasDays(interval.getType()), true);
-    List<RexNode> operands =
-        List.of(
-            interval,
-            Casts.isInteger(typeOf(factor)) ? coercion.convert(factor, DataType.BIGINT) : factor);
-    return make.call(operator, make.type(type, Expressions.anyNullable(operands)), operands);
   }
 
   private static boolean isDatetime(DataType type) {

@@ -83,8 +83,7 @@ public final class BlankPadding {
 
   private boolean isComparedAsChar(RexNode value) {
     boolean limited = elementType(value).precision() != DataType.UNBOUNDED;
-    return spellings.getOrDefault(
-        value, value instanceof RexDynamicParam || (limited && coercion.dialect().isPostgres()));
+    return spellings.getOrDefault(value, value instanceof RexDynamicParam || limited);
   }
 
   /** A value without the trailing blanks that do not count beside a CHAR. */

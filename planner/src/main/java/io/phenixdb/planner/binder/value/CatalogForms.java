@@ -124,10 +124,8 @@ public final class CatalogForms {
                         && !(Untyped.of(call.get(0)) instanceof Untyped untyped
                             && untyped.text() == null)
                     ? functions.make().text("unknown")
-                    : functions.coercion().dialect().isPostgres()
-                        ? functions.declared(
-                            call.to(call.name(), functions.make().flattened(call.get(0))))
-                        : null));
+                    : functions.declared(
+                        call.to(call.name(), functions.make().flattened(call.get(0))))));
     for (String type :
         List.of("regclass", "regtype", "regproc", "regprocedure", "regnamespace", "regrole")) {
       forms.put(
@@ -309,10 +307,9 @@ public final class CatalogForms {
             .make()
             .text(
                 Identifiers.text(
-                        context.dialect().isPostgres()
-                                && context
-                                    .schemaNamed(PlanningContext.POSTGRES_DEFAULT_SCHEMA)
-                                    .equals(sequence.name().schema())
+                        context
+                                .schemaNamed(PlanningContext.POSTGRES_DEFAULT_SCHEMA)
+                                .equals(sequence.name().schema())
                             ? PlanningContext.POSTGRES_DEFAULT_SCHEMA
                             : sequence.name().schema())
                     + "."

@@ -15,7 +15,6 @@ import io.phenixdb.planner.logical.type.Casts;
 import io.phenixdb.planner.logical.type.ReferenceSqlType;
 import io.phenixdb.planner.logical.type.TypeMapping;
 import io.phenixdb.planner.syntax.error.StatementErrors;
-import io.phenixdb.storage.catalog.Dialect;
 import io.phenixdb.storage.column.type.DataType;
 import io.phenixdb.storage.column.type.EnumType;
 import io.phenixdb.storage.column.type.ExtendedKind;
@@ -46,7 +45,6 @@ public final class Coercion {
   private final ParameterTypes parameters;
   private final Supplier<PlanningContext> context;
   private @Nullable ResolvedNames recorder;
-  private boolean commonForms;
 
   /**
    * Conversions that record the types of parameters.
@@ -55,30 +53,15 @@ public final class Coercion {
    */
   public Coercion(Expressions make, ParameterTypes parameters, Supplier<PlanningContext> context) {
     this.make = make;
-    this.literals = new Literals(make, () -> context.get().dialect());
+    this.literals = new Literals(make);
     this.padding = new BlankPadding(this, make);
     this.parameters = parameters;
     this.context = context;
   }
 
-  /** The dialect of the text being bound. Do not keep it: it changes inside a definition. */
-  public Dialect dialect() {
-    return context.get().dialect();
-  }
-
   /** See {@link PlanningContext#followsDateStyle}. */
   boolean followsDateStyle() {
     return context.get().followsDateStyle();
-  }
-
-  /** See {@link PlanningContext#keepsOwnForms}. */
-  public boolean keepsOwnForms() {
-    return !commonForms && context.get().keepsOwnForms();
-  }
-
-  /** Binds as in the definitions of a table from now on, for one that is about to be stored. */
-  public void useCommonForms() {
-    commonForms = true;
   }
 
   /** Makes the expressions. */
@@ -99,6 +82,14 @@ public final class Coercion {
   /** Begins to record the types of literals, and the enumerations that become text. */
   public void recordTo(ResolvedNames names) {
     recorder = names;
+  }
+
+  /** Notes a {@link ResolvedNames.Step}, and returns its value. */
+  public RexNode noteStep(@Nullable SqlNode node, RexNode value) {
+    if (recorder != null) {
+      recorder.steps.add(new ResolvedNames.Step(node, value));
+    }
+    return value;
   }
 
   /** Notes an expression of a type that has an operand of another. */
@@ -151,7 +142,7 @@ public final class Coercion {
     if (text != null && Casts.isInterval(type)) {
       return literals.interval(text, untyped.place(), type.kind() == TypeKind.INTERVAL_MONTH);
     }
-    if (Casts.isInterval(type) && dialect().isPostgres()) {
+    if (Casts.isInterval(type)) {
       // The parameter may have both months and days.
       return read(untyped, make.type(DataType.INTERVAL, false), false);
     }
@@ -309,13 +300,17 @@ public final class Coercion {
     }
     DataType to = TypeMapping.dataType(target);
     noteComputed(typeOf(node), to);
-    if (dialect().isPostgres() && Casts.isText(to) && PostgresTexts.differs(this, node)) {
-      return convert(PostgresTexts.of(make, node), target, safe);
+    if (ObjectNames.hasNamedElements(node.getType())
+        && Casts.isText(Objects.requireNonNullElse(to.component(), to))) {
+      return convert(ObjectNames.withNames(make, node), target, safe);
+    }
+    if (Casts.isText(to) && PostgresTexts.differs(this, node)) {
+      return convert(PostgresTexts.of(make, noteStep(null, node)), target, safe);
     }
     if (PostgresTexts.elementsDiffer(this, typeOf(node), to)) {
       return convert(PostgresTexts.ofElements(this, node), target, safe);
     }
-    if (to.is(ExtendedKind.CITEXT) && typeOf(node).kind() == TypeKind.CHAR && keepsOwnForms()) {
+    if (to.is(ExtendedKind.CITEXT) && typeOf(node).kind() == TypeKind.CHAR) {
       return convert(padding.asText(node), target, safe);
     }
     RexNode same = target instanceof ReferenceSqlType ? null : literals.exactly(node, to);

@@ -3,7 +3,6 @@ package io.phenixdb.planner.binder.value;
 import static io.phenixdb.planner.binder.value.Expressions.typeOf;
 
 import io.phenixdb.planner.catalog.builtin.RowValueFunction;
-import io.phenixdb.planner.catalog.context.Warnings;
 import io.phenixdb.planner.logical.operator.BuiltinOperator;
 import io.phenixdb.planner.logical.type.CastContext;
 import io.phenixdb.planner.logical.type.Casts;
@@ -19,7 +18,6 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Set;
 import org.apache.calcite.linq4j.Ord;
 import org.apache.calcite.rel.type.RelDataType;
 import org.apache.calcite.rex.RexCall;
@@ -34,7 +32,6 @@ import org.jspecify.annotations.Nullable;
  * statement.
  */
 public final class CommonTypes {
-  private static final Set<String> COMPARING = Set.of("GREATEST", "LEAST");
 
   private final Coercion coercion;
   private final Expressions make;
@@ -64,8 +61,8 @@ public final class CommonTypes {
     if (known == null && values.stream().allMatch(value -> Untyped.of(value) == null)) {
       return values; // All of them are NULL.
     }
-    List<RexNode> typed =
-        read(values, known == null ? make.type(DataType.VARCHAR, false) : known, construct);
+    RelDataType read = known == null ? make.type(DataType.VARCHAR, false) : known;
+    List<RexNode> typed = values.stream().map(value -> coercion.like(value, read)).toList();
     RelDataType common = known;
     for (RexNode value : typed) {
       common =
@@ -78,37 +75,13 @@ public final class CommonTypes {
     return typed.stream().map(value -> coercion.convert(value, result)).toList();
   }
 
-  /** In PostgreSQL's dialect, exact numbers beside a REAL become REAL. */
+  /** Exact numbers beside a REAL become REAL. */
   private boolean staysReal(List<RexNode> values) {
-    return coercion.dialect().isPostgres()
-        && values.stream().anyMatch(value -> typeOf(value).kind() == TypeKind.REAL)
+    return values.stream().anyMatch(value -> typeOf(value).kind() == TypeKind.REAL)
         && values.stream()
             .allMatch(value ->
                 Expressions.isFlexible(value)
                     || (typeOf(value).isNumeric() && typeOf(value).kind() != TypeKind.DOUBLE));
-  }
-
-  /** Types the untyped values. If a string is no scalar of the type, all strings stay text. */
-  private List<RexNode> read(List<RexNode> values, RelDataType known, String construct) {
-    try {
-      return values.stream().map(value -> coercion.like(value, known)).toList();
-    } catch (DatabaseException invalid) {
-      if (!invalid.state().code().startsWith("22")
-          || !isTextLeniently(TypeMapping.dataType(known))) {
-        throw invalid;
-      }
-      if (coercion.dialect().isPostgres() && COMPARING.contains(construct)) {
-        Warnings.raise(construct + " compares its arguments as strings: " + invalid.getMessage());
-      }
-      return values.stream().map(coercion::resolved).toList();
-    }
-  }
-
-  private static boolean isTextLeniently(DataType type) {
-    return type.isNumeric()
-        || Casts.isMoment(type)
-        || type.kind() == TypeKind.BOOLEAN
-        || type.kind() == TypeKind.TIME;
   }
 
   private RelDataType require(
@@ -135,8 +108,8 @@ public final class CommonTypes {
   /** The type in which the values of two types are shown together, or null. */
   @Nullable RelDataType holding(RelDataType left, RelDataType right) {
     RelDataType common = of(left, right);
-    if (common == null || !coercion.keepsOwnForms()) {
-      return common;
+    if (common == null) {
+      return null;
     }
     DataType own = WiderTypes.keepingForms(TypeMapping.dataType(left), TypeMapping.dataType(right));
     return own == null

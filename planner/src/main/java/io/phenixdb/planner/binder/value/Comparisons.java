@@ -145,9 +145,7 @@ public final class Comparisons {
     RexNode right = beside(givenRight, left);
     DataType first = typeOf(left);
     DataType second = typeOf(right);
-    if (coercion.dialect().isPostgres()
-        && first.extension() instanceof ExtendedKind figure
-        && MEASURED.contains(figure)) {
+    if (first.extension() instanceof ExtendedKind figure && MEASURED.contains(figure)) {
       throw StatementErrors.unsupported(
           place,
           "comparing values of type " + figure.typeName() + " is not supported",

@@ -17,7 +17,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.function.BiPredicate;
 import java.util.function.BinaryOperator;
 import org.apache.calcite.rel.type.RelDataType;
 import org.apache.calcite.rex.RexCall;
@@ -55,7 +54,7 @@ final class DatetimeForms {
     forms.put("TIME_BUCKETS", DatetimeForms::buckets);
     forms.put("DATE_TRUNC", Form.of(2, DatetimeForms::ofInstant));
     forms.put("TIMEZONE", Form.of(2, DatetimeForms::ofInstant));
-    forms.put("MAKE_INTERVAL", DatetimeForms::interval);
+
     forms.put("MAKE_TIMESTAMPTZ", DatetimeForms::moment);
     forms.put("TIMESTAMPTZ", DatetimeForms::instant);
     forms.put("CURRENT_TIME", DatetimeForms::currentTime);
@@ -66,8 +65,8 @@ final class DatetimeForms {
   }
 
   /**
-   * The result is a DECIMAL with as many fractional digits as the field has. For PostgreSQL's
-   * clients DATE_PART gives a DOUBLE, and a field with a fraction a NUMERIC.
+   * DATE_PART gives a DOUBLE. EXTRACT gives a whole DECIMAL, or a NUMERIC for a field with a
+   * fraction.
    */
   private static RexNode extract(Functions functions, Call call) {
     Expressions make = functions.make();
@@ -76,25 +75,21 @@ final class DatetimeForms {
     RexNode resolved =
         functions.declared(
             call.to("EXTRACT", field == null ? call.get(0) : make.text(field.name()), call.get(1)));
-    boolean ownForms = functions.coercion().keepsOwnForms();
     if (field == null) {
-      return ownForms && call.name().equals("DATE_PART")
+      return call.name().equals("DATE_PART")
           ? functions.coercion().convert(resolved, DataType.DOUBLE)
           : resolved;
     }
-    DataType type = fieldType(field);
-    if (functions.coercion().dialect().isPostgres()) {
-      type =
-          call.name().equals("DATE_PART")
-              ? DataType.DOUBLE
-              : (field.scale() == 0 || call.type(1).kind() == TypeKind.DATE)
-                      && !mentionsInfinity(call.get(1))
-                  ? DataType.decimal(DataType.MAX_LONG_DECIMAL_PRECISION, 0)
-                  : DataType.NUMERIC;
-    }
+    DataType type =
+        call.name().equals("DATE_PART")
+            ? DataType.DOUBLE
+            : (field.scale() == 0 || call.type(1).kind() == TypeKind.DATE)
+                    && !mentionsInfinity(call.get(1))
+                ? DataType.decimal(DataType.MAX_LONG_DECIMAL_PRECISION, 0)
+                : DataType.NUMERIC;
     if (BuiltinOperator.functionOf(resolved) != DatetimeFunction.EXTRACT) {
       // A constant was folded with six fractional digits, which a NUMERIC would keep.
-      return ownForms && type.equals(DataType.NUMERIC) && !Expressions.isFlexible(call.get(1))
+      return type.equals(DataType.NUMERIC) && !Expressions.isFlexible(call.get(1))
           ? make.call(
               DatetimeFunction.EXTRACT,
               make.type(type, true),
@@ -105,11 +100,9 @@ final class DatetimeForms {
         DatetimeFunction.EXTRACT, make.type(type, true), ((RexCall) resolved).getOperands());
   }
 
-  /**
-   * For PostgreSQL's clients a date as the second argument is its midnight in the session's zone.
-   */
+  /** A date as the second argument is its midnight in the session's zone. */
   private static @Nullable RexNode ofInstant(Functions functions, Call call) {
-    return functions.coercion().dialect().isPostgres() && call.type(1).kind() == TypeKind.DATE
+    return call.type(1).kind() == TypeKind.DATE
         ? functions.declared(
             call.to(
                 call.name(),
@@ -130,10 +123,6 @@ final class DatetimeForms {
       throw call.undefined();
     }
     return functions.coercion().convert(functions.call(call.renamed("+")), DataType.TIMESTAMP_TZ);
-  }
-
-  private static DataType fieldType(DatetimeField field) {
-    return DataType.decimal(DataType.MAX_LONG_DECIMAL_PRECISION, field.scale());
   }
 
   /** A function such as YEAR(d), whose result is a whole number. */
@@ -286,13 +275,11 @@ final class DatetimeForms {
             : ValueForms.rounded(functions, call);
   }
 
-  /** In PostgreSQL's dialect it has the session's offset. */
+  /** The time of day with the session's offset. */
   private static RexNode currentTime(Functions functions, Call call) {
-    return functions.coercion().dialect().isPostgres()
-        ? functions
-            .coercion()
-            .convert(functions.call(call.renamed("CURRENT_TIMESTAMP")), DataType.TIMETZ)
-        : functions.call(call.renamed("LOCALTIME"));
+    return functions
+        .coercion()
+        .convert(functions.call(call.renamed("CURRENT_TIMESTAMP")), DataType.TIMETZ);
   }
 
   /** {@code CURRENT_TIMESTAMP(3)} and its kin. */
@@ -306,31 +293,6 @@ final class DatetimeForms {
     return functions
         .coercion()
         .convert(now, new DataType(typeOf(now).kind(), precision, 0, null, null));
-  }
-
-  /**
-   * Arguments: years, months, weeks, days, hours, minutes, seconds. The result has the narrowest
-   * type for the fields that are given, as a literal has.
-   */
-  private static RexNode interval(Functions functions, Call call) {
-    Expressions make = functions.make();
-    RexNode interval = functions.declared(call);
-    BiPredicate<Integer, Integer> given =
-        (from, to) ->
-            call.arguments().stream()
-                .limit(to)
-                .skip(from)
-                .anyMatch(argument -> !argument.equals(make.integer(0)));
-    if (functions.coercion().dialect().isPostgres()) {
-      return interval;
-    }
-    boolean dayTime = given.test(2, 7);
-    if (given.test(0, 2)) {
-      return dayTime ? interval : functions.coercion().convert(interval, DataType.INTERVAL_MONTH);
-    }
-    return functions
-        .coercion()
-        .convert(interval, IntervalTypes.of(make, given.test(2, 4), given.test(4, 7) || !dayTime));
   }
 
   /**

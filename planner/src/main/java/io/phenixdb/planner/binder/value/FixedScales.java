@@ -31,8 +31,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Computes a choice among exact numbers of different scales as a DECIMAL. Such a choice is a
- * NUMERIC in the PostgreSQL dialect, but a DECIMAL is much faster, and is what an index on the
- * expression holds. It serves where the scale cannot show, or is computed separately.
+ * NUMERIC , but a DECIMAL is much faster, and is what an index on the expression holds. It serves
+ * where the scale cannot show, or is computed separately.
  *
  * <pre>
  * NUMERIC   CASE WHEN c THEN price ELSE 0 END
@@ -62,9 +62,6 @@ public final class FixedScales {
 
   /** An expression that equals the given one but may have more trailing zeros. */
   public RexNode ofAnyScale(RexNode node) {
-    if (!coercion.keepsOwnForms()) {
-      return node;
-    }
     if (DataType.NUMERIC.equals(typeOf(node).component())
         && make.elements(node) instanceof List<RexNode> elements
         && !elements.isEmpty()

@@ -4,6 +4,8 @@ import io.phenixdb.planner.catalog.builtin.ScalarFunction;
 import io.phenixdb.planner.catalog.context.PlanningContext;
 import io.phenixdb.planner.logical.operator.Overload;
 import io.phenixdb.planner.logical.operator.Registry;
+import io.phenixdb.planner.syntax.error.StatementErrors;
+import io.phenixdb.storage.error.SqlState;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -60,6 +62,7 @@ public final class Functions {
     ValueForms.addTo(forms);
     DatetimeForms.addTo(forms);
     JsonForms.addTo(forms);
+    StandardForms.addTo(forms);
     CatalogForms.addTo(forms);
     OperatorFunctions.addTo(forms);
     return Map.copyOf(forms);
@@ -72,10 +75,8 @@ public final class Functions {
 
   /** A bound call; 42883 if no function of its name takes its arguments. */
   public RexNode call(Call given) {
-    if (coercion.dialect().isPostgres()) {
-      LenientArguments.warn(given);
-    }
-    Call call = PostgresTexts.written(coercion, ReleasedCalls.asStored(given, context(), make()));
+    requireScalarNames(given);
+    Call call = PostgresTexts.written(coercion, given);
     Form form = FORMS.get(call.name());
     RexNode special = form == null ? null : form.bind(this, call);
     return special != null ? special : declared(call);
@@ -115,5 +116,18 @@ public final class Functions {
   /** Where names are looked up at the moment. */
   public PlanningContext context() {
     return context.get();
+  }
+
+  private static void requireScalarNames(Call call) {
+    boolean buildsObject =
+        call.name().equals("JSON_BUILD_OBJECT") || call.name().equals("JSONB_BUILD_OBJECT");
+    for (int i = 0; buildsObject && i < call.size(); i += 2) {
+      if (call.type(i).row() != null || call.type(i).component() != null) {
+        throw StatementErrors.at(
+            call.place(),
+            SqlState.INVALID_ARGUMENT,
+            "the name of a JSON member must be a scalar, not a row or an array");
+      }
+    }
   }
 }

@@ -16,7 +16,7 @@ import org.apache.calcite.sql.type.SqlTypeName;
  * The planner's types for intervals of days and time. They differ in which fields a value may have,
  * which decides how it is added: a day keeps the time on the clock, 24 hours do not. Stateless.
  */
-final class IntervalTypes {
+public final class IntervalTypes {
   /** The first arguments of MAKE_INTERVAL: years, months, weeks and days. */
   private static final int FIELDS_OF_DATE = 4;
 
@@ -36,18 +36,20 @@ final class IntervalTypes {
     return of(make, hasDays(left) || hasDays(right), hasTime(left) || hasTime(right));
   }
 
-  static boolean hasDays(RelDataType type) {
+  /** Whether the values of a type may have days. */
+  public static boolean hasDays(RelDataType type) {
     SqlIntervalQualifier qualifier = type.getIntervalQualifier();
     return qualifier != null && qualifier.getStartUnit() == TimeUnit.DAY;
   }
 
-  static boolean hasTime(RelDataType type) {
+  /** Whether the values of a type may have hours, minutes or seconds. */
+  public static boolean hasTime(RelDataType type) {
     return SqlTypeName.DAY_INTERVAL_TYPES.contains(type.getSqlTypeName())
         && type.getSqlTypeName() != SqlTypeName.INTERVAL_DAY;
   }
 
   /** Whether an INTERVAL is known to have months and days alone. */
-  static boolean isWholeDays(RexNode interval) {
+  public static boolean isWholeDays(RexNode interval) {
     if (!(interval instanceof RexCall call)) {
       return false;
     }

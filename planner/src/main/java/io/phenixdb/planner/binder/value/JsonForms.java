@@ -11,11 +11,8 @@ import io.phenixdb.storage.column.type.TypeKind;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.stream.IntStream;
-import java.util.stream.Stream;
 import org.apache.calcite.rel.type.RelDataType;
 import org.apache.calcite.rex.RexNode;
-import org.apache.calcite.sql.fun.SqlStdOperatorTable;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -42,7 +39,7 @@ final class JsonForms {
                 .coercion()
                 .convert(functions.call(call.renamed("JSONB_OBJECT")), DataType.JSON));
     forms.put("JSONB_OBJECT", JsonForms::ofTextArrays);
-    forms.put("TO_JSON", Form.of(1, JsonForms::ofRow));
+
     forms.put(
         "ROW_TO_JSON", Form.of(1, (functions, call) -> functions.call(call.renamed("TO_JSON"))));
     forms.put(
@@ -57,25 +54,6 @@ final class JsonForms {
                         call.get(1),
                         functions.make().text("{}"),
                         functions.make().truth(true)))));
-  }
-
-  /** Only PostgreSQL's clients get a row without blanks; for others it is written as any object. */
-  private static @Nullable RexNode ofRow(Functions functions, Call call) {
-    Expressions make = functions.make();
-    List<RexNode> fields = new Rows(functions.coercion()).fields(call.get(0));
-    if (fields == null || functions.context().dialect().isPostgres()) {
-      return null;
-    }
-    List<String> names = Rows.names(call.get(0));
-    List<RexNode> members =
-        IntStream.range(0, fields.size())
-            .boxed()
-            .flatMap(i -> Stream.of(make.text(names.get(i)), fields.get(i)))
-            .toList();
-    RexNode object = functions.call(new Call("JSON_BUILD_OBJECT", members, call.place()));
-    return call.get(0).getType().isNullable()
-        ? make.when(make.test(SqlStdOperatorTable.IS_NOT_NULL, call.get(0)), object)
-        : object;
   }
 
   private static @Nullable RexNode path(Functions functions, Call call, String function) {

@@ -3,12 +3,10 @@ package io.phenixdb.planner.binder.value;
 import io.phenixdb.parser.datetime.IntervalText;
 import io.phenixdb.parser.expression.IntervalLiterals;
 import io.phenixdb.planner.logical.operator.ConstantOperator;
-import io.phenixdb.storage.catalog.Dialect;
 import io.phenixdb.storage.column.type.DataType;
 import io.phenixdb.storage.column.type.TypeKind;
 import java.math.BigDecimal;
 import java.util.Locale;
-import java.util.function.Supplier;
 import org.apache.calcite.rex.RexCall;
 import org.apache.calcite.rex.RexLiteral;
 import org.apache.calcite.rex.RexNode;
@@ -23,11 +21,9 @@ public final class Literals {
   private static final int MAX_NUMBER_CHARACTERS = 100;
 
   private final Expressions make;
-  private final Supplier<Dialect> dialect;
 
-  Literals(Expressions make, Supplier<Dialect> dialect) {
+  Literals(Expressions make) {
     this.make = make;
-    this.dialect = dialect;
   }
 
   /**
@@ -60,7 +56,7 @@ public final class Literals {
   }
 
   /** The type that holds the number in a text; NUMERIC for any other text, such as NaN. */
-  static DataType decimalType(String text) {
+  public static DataType decimalType(String text) {
     try {
       return text.length() > MAX_NUMBER_CHARACTERS
           ? DataType.NUMERIC
@@ -140,9 +136,9 @@ public final class Literals {
           .makeConstant((long) value.months(), make.type(DataType.INTERVAL_MONTH, false));
     }
     // One number of microseconds cannot tell a day from 24 hours.
-    boolean oneNumber = (value.days() == 0 && !dialect.get().isPostgres()) || value.isDayTime();
+
     if (value.months() != 0
-        || !oneNumber
+        || !value.isDayTime()
         || Math.abs(value.days()) >= Long.MAX_VALUE / MICROS_PER_DAY
         || value.micros() == Long.MIN_VALUE) {
       return ofAllFields(value, DataType.INTERVAL);
@@ -153,12 +149,9 @@ public final class Literals {
             IntervalTypes.of(make, value.days() != 0 || !dayTime, value.micros() != 0));
   }
 
-  /**
-   * The interval of a text. In PostgreSQL's dialect, a cast reads a sign that depends on
-   * intervalstyle.
-   */
+  /** The interval of a text. A sign that depends on intervalstyle is read by a cast at run time. */
   public RexNode interval(String text, SqlNode place, boolean yearMonth) {
-    return dialect.get().isPostgres() && IntervalLiterals.hasAmbiguousSign(text)
+    return IntervalLiterals.hasAmbiguousSign(text)
         ? make.literal(make.text(text), make.type(DataType.INTERVAL, false))
         : interval(IntervalLiterals.parse(place.getParserPosition(), text), yearMonth);
   }

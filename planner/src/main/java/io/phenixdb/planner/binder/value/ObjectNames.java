@@ -28,6 +28,22 @@ public final class ObjectNames {
     return type instanceof ReferenceSqlType || type instanceof ZeroBasedSqlType;
   }
 
+  /** Whether a type is an array of {@code regclass} or its kin, whose elements leave as names. */
+  public static boolean hasNamedElements(RelDataType type) {
+    return type.getComponentType() instanceof ReferenceSqlType;
+  }
+
+  /** The names of the objects in such an array; any other value as it is. */
+  public static RexNode withNames(Expressions make, RexNode value) {
+    return value.getType().getComponentType() instanceof ReferenceSqlType element
+        ? make.call(
+            CatalogFunction.OBJECT_NAMES,
+            DataType.array(DataType.VARCHAR),
+            make.text(element.reference().typeName()),
+            value)
+        : value;
+  }
+
   /** The conversion, or null if it is none of these. */
   static @Nullable RexNode converted(
       Coercion coercion, RexNode value, RelDataType target, boolean safe) {

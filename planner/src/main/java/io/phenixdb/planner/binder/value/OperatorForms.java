@@ -6,7 +6,6 @@ import io.phenixdb.planner.catalog.builtin.ArithmeticOperator;
 import io.phenixdb.planner.catalog.builtin.ArrayFunction;
 import io.phenixdb.planner.catalog.builtin.JsonFunction;
 import io.phenixdb.planner.catalog.builtin.ScalarFunction;
-import io.phenixdb.planner.catalog.builtin.SearchFunction;
 import io.phenixdb.planner.logical.operator.Overload;
 import io.phenixdb.planner.logical.operator.Registry;
 import io.phenixdb.planner.logical.type.Casts;
@@ -20,8 +19,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 import org.apache.calcite.rel.type.RelDataType;
-import org.apache.calcite.rex.RexCall;
 import org.apache.calcite.rex.RexNode;
+import org.apache.calcite.sql.SqlDynamicParam;
 import org.apache.calcite.sql.SqlKind;
 import org.jspecify.annotations.Nullable;
 
@@ -68,15 +67,6 @@ final class OperatorForms {
     forms.put(
         "ARRAYS_OVERLAP",
         (functions, call) -> hasQuery(call) ? functions.call(call.renamed("TSQUERY_AND")) : null);
-    forms.put(
-        "TS_HEADLINE",
-        (functions, call) ->
-            functions.coercion().dialect().isPostgres()
-                    && functions.declared(call) instanceof RexCall bound
-                ? functions
-                    .make()
-                    .call(SearchFunction.POSTGRES_HEADLINE, bound.getType(), bound.getOperands())
-                : null);
     forms.put("LENGTH", OperatorForms::length);
     forms.put("JSON_PATH_MATCHED", Form.of(2, OperatorForms::matches));
   }
@@ -146,13 +136,22 @@ final class OperatorForms {
       return functions.call(call.renamed("PG_WAL_LSN_DIFF"));
     }
     List<RexNode> operands = functions.arithmetic().typed(operator, call.get(0), call.get(1));
+    if (operator == ArithmeticOperator.SUBTRACT
+        && call.type(0).is(ExtendedKind.TIMETZ)
+        && call.type(1).kind() == TypeKind.TIME) {
+      // The time is a duration here, and the result keeps its zone.
+      operands =
+          List.of(
+              operands.get(0), functions.coercion().convert(operands.get(1), DataType.INTERVAL));
+    }
     if (operator == ArithmeticOperator.ADD && isDeclaredReversed(call.type(0), call.type(1))) {
       operands = operands.reversed();
     }
     if (operands.stream().allMatch(operand -> Untyped.of(operand) != null)) {
-      if (functions.coercion().dialect().isPostgres()
-          || call.text(0) != null
-          || call.text(1) != null) {
+      if (call.arguments().stream()
+          .noneMatch(each ->
+              Untyped.of(each) instanceof Untyped open
+                  && open.place() instanceof SqlDynamicParam)) {
         throw call.undefined();
       }
       // A guess for two parameters, which the types of their values replace.

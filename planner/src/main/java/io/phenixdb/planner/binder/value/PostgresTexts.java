@@ -32,11 +32,10 @@ final class PostgresTexts {
           "JSON_BUILD_ARRAY",
           "JSONB_BUILD_ARRAY",
           "JSON_BUILD_OBJECT",
-          "JSONB_BUILD_OBJECT");
-
-  /** The definitions of a table keep the console's texts in these, and in nested values. */
-  private static final Set<String> OF_TRANSIENT_JSON =
-      Set.of("ARRAY_TO_JSON", "JSON_ARRAY_WITHOUT_NULLS", "JSON_OBJECT_WITHOUT_NULLS");
+          "JSONB_BUILD_OBJECT",
+          "ARRAY_TO_JSON",
+          "JSON_ARRAY_WITHOUT_NULLS",
+          "JSON_OBJECT_WITHOUT_NULLS");
 
   private PostgresTexts() {}
 
@@ -61,8 +60,7 @@ final class PostgresTexts {
     return from.component() != null
         && to.component() != null
         && Casts.isText(innermost(to))
-        && differs(coercion, innermost(from))
-        && coercion.keepsOwnForms();
+        && differs(coercion, innermost(from));
   }
 
   /** An array with the text of each element. */
@@ -81,13 +79,15 @@ final class PostgresTexts {
    */
   static Call written(Coercion coercion, Call given) {
     Call call = OF_TEXTS.contains(given.name()) ? withObjectNames(coercion, given) : given;
-    boolean texts = coercion.dialect().isPostgres() && OF_TEXTS.contains(call.name());
+    boolean texts = OF_TEXTS.contains(call.name());
     if (call.name().equals("ARRAY_TO_STRING") && call.size() > 0) {
+      call =
+          ObjectNames.hasNamedElements(call.get(0).getType())
+              ? withObjectNames(coercion, call)
+              : call;
       return joined(coercion, call);
     }
-    boolean json =
-        OF_JSON.contains(call.name())
-            || (OF_TRANSIENT_JSON.contains(call.name()) && coercion.keepsOwnForms());
+    boolean json = OF_JSON.contains(call.name());
     if (!texts && !json) {
       return call;
     }
@@ -104,15 +104,14 @@ final class PostgresTexts {
     arguments.replaceAll(value ->
         ObjectNames.isShownAsText(value.getType())
             ? coercion.convert(value, DataType.VARCHAR)
-            : value);
+            : ObjectNames.withNames(coercion.make(), value));
     return new Call(call.name(), arguments, call.place());
   }
 
   private static Call joined(Coercion coercion, Call call) {
     DataType element = innermost(call.type(0));
     if (call.type(0).component() == null
-        || !(differs(coercion, element) || element.kind() == TypeKind.BOOLEAN)
-        || !coercion.keepsOwnForms()) {
+        || !(differs(coercion, element) || element.kind() == TypeKind.BOOLEAN)) {
       return call;
     }
     List<RexNode> arguments = new ArrayList<>(call.arguments());
@@ -133,7 +132,7 @@ final class PostgresTexts {
     if (isInterval(type)) {
       return coercion.convert(value, DataType.VARCHAR);
     }
-    return !asText && coercion.dialect().isPostgres() ? forJson(coercion, value) : value;
+    return asText ? value : forJson(coercion, value);
   }
 
   /**
@@ -141,19 +140,19 @@ final class PostgresTexts {
    * 1.0, narrow intervals into an INTERVAL, and object identifiers into names.
    */
   private static RexNode forJson(Coercion coercion, RexNode value) {
+    if (ObjectNames.hasNamedElements(value.getType())) {
+      return ObjectNames.withNames(coercion.make(), value);
+    }
     if (value.getType() instanceof ReferenceSqlType && ObjectNames.isShownAsText(value.getType())) {
       return coercion.convert(value, DataType.VARCHAR);
     }
     Expressions make = coercion.make();
     DataType type = Expressions.typeOf(value);
-    DataType element =
-        coercion.keepsOwnForms()
-            ? innermost(type)
-            : Objects.requireNonNullElse(type.component(), type);
+    DataType element = innermost(type);
     if (element.layout() == Layout.DOUBLE) {
       return coercion.convert(of(make, value), withInnermost(type, DataType.NUMERIC));
     }
-    if (Casts.isInterval(element) && coercion.keepsOwnForms()) {
+    if (Casts.isInterval(element)) {
       return coercion.convert(value, withInnermost(type, DataType.INTERVAL));
     }
     if (type.row() == null
@@ -177,13 +176,13 @@ final class PostgresTexts {
     return type.component() instanceof DataType element ? innermost(element) : type;
   }
 
-  private static DataType withInnermost(DataType type, DataType other) {
+  static DataType withInnermost(DataType type, DataType other) {
     return type.component() instanceof DataType element
         ? DataType.array(withInnermost(element, other))
         : other;
   }
 
-  private static boolean isInterval(DataType type) {
+  static boolean isInterval(DataType type) {
     return Casts.isInterval(type) || type.is(ExtendedKind.INTERVAL);
   }
 }

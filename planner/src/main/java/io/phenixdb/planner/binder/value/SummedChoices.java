@@ -120,8 +120,7 @@ public final class SummedChoices {
     return AggregateOperator.functionOf(call.getAggregation(), call.getArgList().size())
             == AggregateFunction.SUM
         && !call.isDistinct()
-        && TypeMapping.dataType(call.getType()).equals(DataType.NUMERIC)
-        && coercion.keepsOwnForms();
+        && TypeMapping.dataType(call.getType()).equals(DataType.NUMERIC);
   }
 
   private AggregateCall like(

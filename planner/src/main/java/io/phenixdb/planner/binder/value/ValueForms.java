@@ -87,6 +87,7 @@ final class ValueForms {
                     : null));
     forms.put("TO_CHAR", Form.of(2, ValueForms::formatted));
     forms.put("SERIES", ValueForms::series);
+    forms.put("$DATE_SERIES", Form.of(3, ValueForms::dates));
     forms.put("ARRAY_FILL", ValueForms::filled);
     forms.put("QUOTE_LITERAL", Form.of(1, ValueForms::quoted));
     forms.put("TIMEOFDAY", Form.of(0, ValueForms::timeOfDay));
@@ -106,6 +107,7 @@ final class ValueForms {
     for (String name : List.of("ROUND", "TRUNC")) {
       forms.put(name, ValueForms::rounded);
     }
+    forms.put("TRUNCATE", (functions, call) -> call.size() == 2 ? rounded(functions, call) : null);
     for (String name : List.of("POWER", "POW", "^", "EXP", "LN", "LOG", "LOG10", "SQRT")) {
       forms.put(name, ValueForms::exactly);
     }
@@ -139,9 +141,6 @@ final class ValueForms {
    */
   static @Nullable RexNode rounded(Functions functions, Call call) {
     Coercion coercion = functions.coercion();
-    if (!coercion.dialect().isPostgres()) {
-      return null;
-    }
     if (call.size() == 1 && Casts.isInteger(call.type(0))) {
       return functions.declared(
           call.to(call.name(), coercion.convert(call.get(0), DataType.DOUBLE)));
@@ -156,7 +155,7 @@ final class ValueForms {
 
   /** A call with an integer as a DECIMAL, where PostgreSQL has the function only for NUMERIC. */
   private static @Nullable RexNode ofDecimal(Functions functions, Call call) {
-    return call.size() == 2 && Casts.isInteger(call.type(0)) && functions.coercion().keepsOwnForms()
+    return call.size() == 2 && Casts.isInteger(call.type(0))
         ? functions.declared(
             call.to(
                 call.name(),
@@ -172,7 +171,6 @@ final class ValueForms {
   private static @Nullable RexNode sign(Functions functions, Call call) {
     boolean integer = Casts.isInteger(call.type(0));
     return (integer || call.type(0).kind() == TypeKind.DECIMAL)
-            && functions.coercion().keepsOwnForms()
         ? functions
             .coercion()
             .convert(functions.declared(call), integer ? DataType.DOUBLE : DataType.decimal(1, 0))
@@ -231,26 +229,22 @@ final class ValueForms {
   }
 
   /**
-   * For PostgreSQL's clients a root, power or logarithm of a DECIMAL is a NUMERIC, as is a
-   * logarithm of integers with a base.
+   * A root, power or logarithm of a DECIMAL is a NUMERIC, as is a logarithm of integers with a
+   * base.
    */
   private static @Nullable RexNode exactly(Functions functions, Call call) {
     List<DataType> types = call.arguments().stream().map(Expressions::typeOf).toList();
     boolean hasBase = call.name().equals("LOG") && types.size() == 2;
-    if (!functions.coercion().dialect().isPostgres()
-        || !(hasBase || types.stream().anyMatch(type -> type.kind() == TypeKind.DECIMAL))
+    if (!(hasBase || types.stream().anyMatch(type -> type.kind() == TypeKind.DECIMAL))
         || types.stream().anyMatch(type -> type.layout() == Layout.DOUBLE)) {
       return null;
     }
     return ofNumerics(functions, call);
   }
 
-  /**
-   * For PostgreSQL's clients AGE reads an untyped argument with a time zone, also beside a date.
-   */
+  /** AGE reads an untyped argument with a time zone, also beside a date. */
   private static @Nullable RexNode age(Functions functions, Call call) {
-    if (!functions.coercion().dialect().isPostgres()
-        || call.arguments().stream().allMatch(value -> Untyped.of(value) == null)
+    if (call.arguments().stream().allMatch(value -> Untyped.of(value) == null)
         || call.arguments().stream()
             .anyMatch(value ->
                 Untyped.of(value) == null && Expressions.typeOf(value).kind() != TypeKind.DATE)) {
@@ -336,8 +330,7 @@ final class ValueForms {
   private static RexNode promoted(Coercion coercion, Call call) {
     DataType own = call.type(0);
     DataType other = call.type(1);
-    if (!coercion.keepsOwnForms()
-        || !own.isNumeric()
+    if (!own.isNumeric()
         || own.layout() == Layout.DOUBLE
         || !other.isNumeric()
         || Casts.isInteger(other)) {
@@ -402,9 +395,7 @@ final class ValueForms {
     DataType type = Expressions.typeOf(values.getFirst());
     if (ofTime) {
       RexNode step = coercion.like(call.get(2), make.type(DataType.INTERVAL_MICROS, false));
-      boolean narrow =
-          Casts.isInterval(Expressions.typeOf(step)) && !IntervalTypes.hasTime(step.getType());
-      if (type.kind() == TypeKind.DATE && (!narrow || functions.context().dialect().isPostgres())) {
+      if (type.kind() == TypeKind.DATE) {
         values.replaceAll(value -> coercion.convert(value, DataType.TIMESTAMP_TZ));
       }
       values.add(Expressions.isFlexible(step) ? make.nullOf(DataType.INTERVAL_MICROS) : step);
@@ -419,6 +410,19 @@ final class ValueForms {
         make.type(
             make.types().createArrayType(make.type(values.getFirst().getType(), false), -1), true),
         values);
+  }
+
+  /** The values of GENERATE_DATES as an array. Arguments: first, last, step. */
+  private static RexNode dates(Functions functions, Call call) {
+    Coercion coercion = functions.coercion();
+    return coercion.convert(
+        functions.call(
+            call.to(
+                "SERIES",
+                coercion.convert(call.get(0), DataType.TIMESTAMP),
+                coercion.convert(call.get(1), DataType.TIMESTAMP),
+                call.get(2))),
+        DataType.array(DataType.DATE));
   }
 
   /** The blanks that pad a CHAR take up bytes. */
@@ -438,12 +442,9 @@ final class ValueForms {
     return functions.declared(call.to(call.name(), padded));
   }
 
-  /**
-   * A third argument limits the digits of a floating-point number. Stored expressions keep all, as
-   * their indexes do.
-   */
+  /** A third argument limits the digits of a floating-point number. */
   private static @Nullable RexNode formatted(Functions functions, Call call) {
-    if (call.type(0).layout() != Layout.DOUBLE || !functions.context().isTransientPostgres()) {
+    if (call.type(0).layout() != Layout.DOUBLE) {
       return null;
     }
     Expressions make = functions.make();

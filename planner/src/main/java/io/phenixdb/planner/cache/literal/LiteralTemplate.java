@@ -3,7 +3,6 @@ package io.phenixdb.planner.cache.literal;
 import io.phenixdb.parser.grammar.Literal;
 import io.phenixdb.planner.binder.value.Literals;
 import io.phenixdb.planner.cache.parameter.ParameterCasts;
-import io.phenixdb.storage.catalog.Dialect;
 import io.phenixdb.storage.column.type.DataType;
 import io.phenixdb.storage.column.type.Layout;
 import io.phenixdb.storage.column.type.TypeKind;
@@ -67,12 +66,12 @@ public record LiteralTemplate(String sql, Key key, List<Object> values) {
   }
 
   /** The template of a text in which the given literals of a statement are {@link #blanked}. */
-  static LiteralTemplate of(String sql, String text, List<Literal> literals, Dialect dialect) {
+  static LiteralTemplate of(String sql, String text, List<Literal> literals) {
     List<Object> values = new ArrayList<>(literals.size());
     List<DataType> types = new ArrayList<>(literals.size());
     int rowCountDigits = 0;
     for (Literal literal : literals) {
-      Object value = value(literal, dialect);
+      Object value = value(literal);
       values.add(value);
       types.add(type(literal, value));
       rowCountDigits += literal.role() == Literal.Role.ROW_COUNT ? literal.text().length() : 0;
@@ -115,13 +114,11 @@ public record LiteralTemplate(String sql, Key key, List<Object> values) {
         || (magnitude >= Double.MIN_NORMAL && magnitude <= Double.MAX_VALUE);
   }
 
-  /** For PostgreSQL's clients a number with an exponent is exact. */
-  private static Object value(Literal literal, Dialect dialect) {
+  /** A number with an exponent is exact. */
+  private static Object value(Literal literal) {
     return switch (literal.kind()) {
       case INTEGER -> Long.valueOf(literal.text());
-      case DECIMAL -> new BigDecimal(literal.text());
-      case APPROXIMATE ->
-          dialect.isPostgres() ? new BigDecimal(literal.text()) : Double.valueOf(literal.text());
+      case DECIMAL, APPROXIMATE -> new BigDecimal(literal.text());
       case STRING, DATE, TIMESTAMP -> literal.text();
     };
   }

@@ -5,7 +5,6 @@ import io.phenixdb.parser.grammar.Literal;
 import io.phenixdb.parser.grammar.LiteralScanner;
 import io.phenixdb.storage.catalog.Catalog;
 import io.phenixdb.storage.catalog.ColumnDefinition;
-import io.phenixdb.storage.catalog.Dialect;
 import io.phenixdb.storage.catalog.TableDefinition;
 import io.phenixdb.storage.runtime.memory.Caches;
 import java.util.ArrayList;
@@ -52,7 +51,7 @@ public final class StatementShapes {
   }
 
   /** The template of a statement, or null when it is to be planned as it is. */
-  public @Nullable LiteralTemplate template(String sql, Catalog catalog, Dialect dialect) {
+  public @Nullable LiteralTemplate template(String sql, Catalog catalog) {
     List<Literal> literals =
         sql.length() > MAX_CHARACTERS || catalog.version() < 0
             ? List.of()
@@ -84,7 +83,7 @@ public final class StatementShapes {
     // The same string object makes the later comparisons of keys cheap.
     String text =
         replaced.size() == literals.size() ? shape.text : LiteralTemplate.blanked(sql, replaced);
-    return LiteralTemplate.of(sql, text, replaced, dialect);
+    return LiteralTemplate.of(sql, text, replaced);
   }
 
   /**

@@ -6,7 +6,6 @@ import io.phenixdb.planner.optimizer.selectivity.SampleValues;
 import io.phenixdb.planner.optimizer.selectivity.ValueEstimates;
 import io.phenixdb.planner.plan.command.PlannedStatement;
 import io.phenixdb.storage.catalog.Catalog;
-import io.phenixdb.storage.catalog.Dialect;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
 import org.jspecify.annotations.Nullable;
@@ -25,8 +24,8 @@ public final class TemplatePlanner {
   }
 
   /** See {@link StatementShapes#template}. */
-  public @Nullable LiteralTemplate template(String sql, Catalog catalog, Dialect dialect) {
-    return shapes.template(sql, catalog, dialect);
+  public @Nullable LiteralTemplate template(String sql, Catalog catalog) {
+    return shapes.template(sql, catalog);
   }
 
   /**

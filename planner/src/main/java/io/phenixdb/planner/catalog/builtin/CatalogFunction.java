@@ -26,8 +26,12 @@ public enum CatalogFunction implements ScalarFunction {
   OBJECT_OID(about(takes(VARCHAR, VARCHAR, BOOLEAN).requiring(2), BIGINT).hidden()),
   /** Arguments: a type such as regclass, an OID; the name, or the number of what has none. */
   OBJECT_NAME(about(takes(VARCHAR, BIGINT), VARCHAR).hidden()),
+  /** OBJECT_NAME for each element of an array. */
+  OBJECT_NAMES(about(takes(VARCHAR, ANY), TEXTS).hidden()),
   /** Arguments: a type, its modifier or NULL; the type in SQL. */
   FORMAT_TYPE(about(takes(ANY, INTEGER), VARCHAR).seesNulls()),
+  /** The types of an {@code oidvector} in SQL, separated by commas. */
+  OIDVECTORTYPES(about(takes(DataType.array(BIGINT)), VARCHAR)),
   PG_GET_CONSTRAINTDEF(about(takes(ANY, BOOLEAN).requiring(1), VARCHAR)),
   /** Arguments: an index [, a column of it from 1 or 0 for all, whether it is to look nice]. */
   PG_GET_INDEXDEF(about(takes(ANY, INTEGER, BOOLEAN).requiring(1), VARCHAR)),

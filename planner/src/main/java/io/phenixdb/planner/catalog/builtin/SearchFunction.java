@@ -15,6 +15,7 @@ import static io.phenixdb.storage.column.type.DataType.array;
 
 import io.phenixdb.storage.column.type.DataType;
 import io.phenixdb.storage.column.type.RowType;
+import io.phenixdb.storage.runtime.protocol.WireName;
 import java.util.List;
 
 /** Functions of full-text search. */
@@ -122,14 +123,11 @@ public enum SearchFunction implements ScalarFunction {
   /**
    * Arguments: a language, which may be missing; a text; a query; options, which may be missing.
    */
+  @WireName("POSTGRES_HEADLINE")
   TS_HEADLINE(takes(VARCHAR, VARCHAR, VARCHAR, VARCHAR).requiring(2).gives(VARCHAR)),
-  /** The same in PostgreSQL's dialect. */
-  POSTGRES_HEADLINE(
-      takes(VARCHAR, VARCHAR, VARCHAR, VARCHAR)
-          .requiring(2)
-          .gives(VARCHAR)
-          .named("$POSTGRES_HEADLINE")
-          .hidden());
+  /** Takes the arguments of TS_HEADLINE, and returns MaxWords words around the first match. */
+  @WireName("TS_HEADLINE")
+  TS_EXCERPT(takes(VARCHAR, VARCHAR, VARCHAR, VARCHAR).requiring(2).gives(VARCHAR));
 
   /** Arguments of {@link #MATCH_SCORE} before the texts. */
   public static final int BEFORE_TEXTS = 5;

@@ -18,7 +18,7 @@ public enum SessionFunction implements ScalarFunction {
           .varying(Stability.SESSION)),
   SESSION_USER(
       takes().gives(VARCHAR).named("SESSION_USER", "SYSTEM_USER").varying(Stability.SESSION)),
-  /** In PostgreSQL's dialect it is NULL if no schema of the search path exists. */
+  /** It is NULL if no schema of the search path exists. */
   CURRENT_SCHEMA(takes().gives(VARCHAR).nullable().varying(Stability.SESSION)),
   CURRENT_CATALOG(
       takes()

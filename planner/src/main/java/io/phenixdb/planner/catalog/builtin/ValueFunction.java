@@ -23,6 +23,11 @@ public enum ValueFunction implements ScalarFunction {
 
   /** A value as the PostgreSQL port writes it. */
   POSTGRES_TEXT(takes(ANY).gives(VARCHAR).hidden()),
+
+  /** The text of a value in the standard notation: {@code 100.0}, {@code [a,b]}. */
+  STANDARD_TEXT(takes(ANY).gives(VARCHAR)),
+  /** An array with that text of each element. The binder gives the result its dimensions. */
+  STANDARD_ELEMENTS(takes(ANY).gives(DataType.array(VARCHAR)).named("$STANDARD_ELEMENTS").hidden()),
   /** Arguments: a modulus, then the key of a row; the remainder that chooses its hash partition. */
   PARTITION_REMAINDER(takes(ANY, ANY).repeating().gives(INTEGER).seesNulls().hidden()),
   /** The same in two steps: the hash of one value, and the remainder for a modulus and hashes. */

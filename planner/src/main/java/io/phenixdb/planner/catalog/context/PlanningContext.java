@@ -1,7 +1,5 @@
 package io.phenixdb.planner.catalog.context;
 
-import static java.util.Objects.requireNonNull;
-
 import io.phenixdb.planner.catalog.statistics.ColumnStatistics;
 import io.phenixdb.planner.catalog.statistics.TableStatistics;
 import io.phenixdb.planner.catalog.system.PostgresType;
@@ -9,7 +7,6 @@ import io.phenixdb.planner.catalog.system.SystemTableDefinitions;
 import io.phenixdb.storage.catalog.Binding;
 import io.phenixdb.storage.catalog.Catalog;
 import io.phenixdb.storage.catalog.CatalogReads;
-import io.phenixdb.storage.catalog.Dialect;
 import io.phenixdb.storage.catalog.FunctionDefinition;
 import io.phenixdb.storage.catalog.QualifiedName;
 import io.phenixdb.storage.catalog.Reference;
@@ -43,7 +40,6 @@ import org.jspecify.annotations.Nullable;
  *     may only read
  * @param optimizer which rules run, and whether they are checked
  * @param exactSearch which vector searches are exact
- * @param dialect of the text being planned
  * @param externalAccess whether statements may read and write what lies outside of the database:
  *     files, backups, other stores
  * @param rowSecurity whether policies filter rows; without it, a statement that they would filter
@@ -65,7 +61,6 @@ public record PlanningContext(
     boolean internal,
     OptimizerSettings optimizer,
     ExactSearch exactSearch,
-    Dialect dialect,
     boolean externalAccess,
     boolean rowSecurity,
     GeneratedKeys generatedKeys,
@@ -109,7 +104,6 @@ public record PlanningContext(
         false,
         OptimizerSettings.DEFAULT,
         ExactSearch.NESTED,
-        Dialect.STANDARD,
         true,
         true,
         generatedKeys,
@@ -238,9 +232,9 @@ public record PlanningContext(
         : name;
   }
 
-  /** Whether the session gives the default schema this name, so that it cannot be another's. */
+  /** Whether the name is PostgreSQL's for the default schema, and no other schema has it. */
   public boolean isDefaultSchema(String name) {
-    return dialect.isPostgres() && name.equals(POSTGRES_DEFAULT_SCHEMA) && !catalog.hasSchema(name);
+    return name.equals(POSTGRES_DEFAULT_SCHEMA) && !catalog.hasSchema(name);
   }
 
   /**
@@ -248,12 +242,7 @@ public record PlanningContext(
    * definitions of a table, whose results are stored and must not depend on the session.
    */
   public boolean followsDateStyle() {
-    return styledDates && isTransientPostgres();
-  }
-
-  /** Whether an expression is of the PostgreSQL dialect, and no table stores its results. */
-  public boolean isTransientPostgres() {
-    if (!dialect.isPostgres()) {
+    if (!styledDates) {
       return false;
     }
     if (definition != null) {
@@ -262,31 +251,6 @@ public record PlanningContext(
     }
     return !(resolution.binding() instanceof Binding binding)
         || catalog.table(binding.ownerId()) == null;
-  }
-
-  /**
-   * Whether values that share a type keep their own scale and padding, as in PostgreSQL. They do
-   * not in indexes, partition keys, the definitions of a table that an earlier release stored, and
-   * the immutable functions that these call, whose stored results must stay valid.
-   */
-  public boolean keepsOwnForms() {
-    if (!dialect.isPostgres() || isTransientPostgres()) {
-      return dialect.isPostgres();
-    }
-    if (resolution.binding() instanceof Binding marked && marked.uses(Reference.OWN_FORMS)) {
-      return true;
-    }
-    long ownerId =
-        definition != null ? definition.objectId() : requireNonNull(resolution.binding()).ownerId();
-    return switch (SchemaMember.of(catalog, ownerId)) {
-      case FunctionDefinition function ->
-          function.traits().volatility() != FunctionDefinition.Volatility.IMMUTABLE;
-      case TableDefinition table ->
-          table.continuous() == null
-              && resolution.binding() instanceof Binding binding
-              && binding.sql().equals(table.query());
-      case null, default -> false;
-    };
   }
 
   /** The type of a name that users have defined, or null; the default schema's is always found. */
@@ -327,7 +291,6 @@ public record PlanningContext(
         internal,
         optimizer,
         exactSearch,
-        dialect,
         externalAccess,
         rowSecurity,
         generatedKeys,
@@ -359,7 +322,7 @@ public record PlanningContext(
 
   /** The same for another user, such as the owner of a view. */
   public PlanningContext withUser(String other) {
-    return with(other, token, dialect, definition, resolution);
+    return with(other, token, definition, resolution);
   }
 
   /** Plans something, and records what that looks up in the catalog. */
@@ -367,14 +330,9 @@ public record PlanningContext(
     return CatalogReads.during(catalog, recorded -> planning.apply(with(recorded, statistics)));
   }
 
-  /** The same for text in another dialect. */
-  public PlanningContext withDialect(Dialect other) {
-    return with(other, definition, resolution);
-  }
-
   /** The same with the limits of a token, or without any for null. */
   public PlanningContext withToken(@Nullable TokenLimits other) {
-    return with(user, other, dialect, definition, resolution);
+    return with(user, other, definition, resolution);
   }
 
   /** The same inside a view, or inside a policy or a constraint of a table. */
@@ -395,7 +353,7 @@ public record PlanningContext(
 
   /** The same inside a stored definition, or outside of any for null. */
   public PlanningContext inside(@Nullable DefinitionScope other) {
-    return with(dialect, other, Resolution.NONE);
+    return with(other, Resolution.NONE);
   }
 
   /** The same for the query of a view. */
@@ -408,30 +366,19 @@ public record PlanningContext(
     return inside(view.name(), view.id()).bound(view.id(), Objects.requireNonNull(view.query()));
   }
 
-  /** The same with the dialect and the objects that a stored text was bound to. */
+  /** The same with the objects that a stored text was bound to. */
   public PlanningContext bound(long ownerId, String sql) {
     return bound(catalog.binding(ownerId, sql));
   }
 
-  /**
-   * Whether the text is one that a client of the PostgreSQL dialect has written, and no stored or
-   * composed one.
-   */
-  public boolean readsPostgresText() {
-    return dialect.isPostgres() && !internal && resolution.binding() == null;
-  }
-
   /** The same with a binding, or without any for null. */
   public PlanningContext bound(@Nullable Binding binding) {
-    return with(
-        binding == null ? dialect : Objects.requireNonNullElse(binding.dialect(), dialect),
-        definition,
-        new Resolution(binding, null));
+    return with(definition, new Resolution(binding, null));
   }
 
   /** The same for a text whose names are recorded. */
   public PlanningContext recordingTo(ResolvedNames names) {
-    return with(dialect, definition, new Resolution(resolution.binding(), names));
+    return with(definition, new Resolution(resolution.binding(), names));
   }
 
   /** Tells the recorder, if there is one, what a name means. */
@@ -441,14 +388,13 @@ public record PlanningContext(
     }
   }
 
-  private PlanningContext with(Dialect rules, @Nullable DefinitionScope scope, Resolution other) {
-    return with(user, token, rules, scope, other);
+  private PlanningContext with(@Nullable DefinitionScope scope, Resolution other) {
+    return with(user, token, scope, other);
   }
 
   private PlanningContext with(
       String role,
       @Nullable TokenLimits limits,
-      Dialect rules,
       @Nullable DefinitionScope scope,
       Resolution other) {
     return new PlanningContext(
@@ -462,7 +408,6 @@ public record PlanningContext(
         internal,
         optimizer,
         exactSearch,
-        rules,
         externalAccess,
         rowSecurity,
         generatedKeys,

@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import org.apache.calcite.rex.RexNode;
 import org.apache.calcite.sql.SqlIdentifier;
 import org.apache.calcite.sql.SqlJoin;
 import org.apache.calcite.sql.SqlNode;
@@ -57,6 +58,16 @@ public final class ResolvedNames {
 
   /** The columns of the result. */
   public final List<Output> result = new ArrayList<>();
+
+  /** The expressions in the order in which they were bound. */
+  public final List<Step> steps = new ArrayList<>();
+
+  /**
+   * A bound expression.
+   *
+   * @param node its syntax; null where the value was converted to text instead
+   */
+  public record Step(@Nullable SqlNode node, RexNode value) {}
 
   /** A column of the result. */
   public record Output(String label, DataType type) {}

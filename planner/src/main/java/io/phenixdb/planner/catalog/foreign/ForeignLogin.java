@@ -14,7 +14,8 @@ import org.jspecify.annotations.Nullable;
 public record ForeignLogin(ForeignServer server, ForeignServer.@Nullable UserMapping mapping) {
   /** How a user reaches a server; 42704 without a user mapping. */
   public static ForeignLogin of(ForeignServer server, String user, AccessControl access) {
-    ForeignServer.UserMapping mapping = server.mappingFor(user);
+    ForeignServer.UserMapping mapping =
+        server.mappingFor(user.equals(AccessControl.NO_USER) ? access.founder() : user);
     if (mapping == null && !access.isSuperuser(user)) {
       throw new DatabaseException(
           SqlState.UNDEFINED_OBJECT,

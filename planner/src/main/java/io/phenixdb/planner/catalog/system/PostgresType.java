@@ -263,6 +263,36 @@ public enum PostgresType {
         };
   }
 
+  /** The bits of an integer or a float, or the declared digits of a NUMERIC; else null. */
+  public @Nullable Integer numericPrecision(int modifier) {
+    return switch (this) {
+      case INT2, INT4, INT8 -> lengthBytes * Byte.SIZE;
+      case FLOAT4 -> Float.PRECISION;
+      case FLOAT8 -> Double.PRECISION;
+      case NUMERIC -> modifier < 0 ? null : (modifier - HEADER) >> 16;
+      default -> null;
+    };
+  }
+
+  /** The fractional digits of an integer or a NUMERIC that declares them; else null. */
+  public @Nullable Integer numericScale(int modifier) {
+    return switch (this) {
+      case INT2, INT4, INT8 -> 0;
+      case NUMERIC -> modifier < 0 ? null : (modifier - HEADER) & 0xffff;
+      default -> null;
+    };
+  }
+
+  /** The fractional digits of the seconds of a date, a time or an interval; else null. */
+  public @Nullable Integer datetimePrecision(int modifier) {
+    return switch (this) {
+      case DATE -> 0;
+      case TIME, TIMETZ, TIMESTAMP, TIMESTAMPTZ, INTERVAL ->
+          Math.min(modifier & 0xffff, DataType.TIMESTAMP.precision());
+      default -> null;
+    };
+  }
+
   /** Its name in pg_type. */
   public String typeName() {
     return name().toLowerCase(Locale.ROOT);

@@ -2,10 +2,8 @@ package io.phenixdb.planner.logical.lookup;
 
 import io.phenixdb.parser.tree.OnlyName;
 import io.phenixdb.planner.catalog.context.PlanningContext;
-import io.phenixdb.storage.catalog.Binding;
 import io.phenixdb.storage.catalog.Catalog;
 import io.phenixdb.storage.catalog.Partitioning;
-import io.phenixdb.storage.catalog.Reference;
 import io.phenixdb.storage.catalog.TableDefinition;
 import io.phenixdb.storage.catalog.ViewDefinition;
 import org.apache.calcite.sql.SqlIdentifier;
@@ -25,22 +23,11 @@ public final class OnlyPartitioned {
 
   /** Whether an item of FROM or the target of a change is a name with ONLY that has no rows. */
   public static boolean isEmpty(SqlNode item, PlanningContext context) {
-    if (!(item instanceof OnlyName name) || name.includesPartitions() || ignoresOnly(context)) {
+    if (!(item instanceof OnlyName name) || name.includesPartitions()) {
       return false;
     }
     Partitioning level = partitioning(name, context);
-    if (level == null || level.widthSql() != null) {
-      return false;
-    }
-    context.note(names -> names.use(Reference.ONLY_WITHOUT_PARTITIONS));
-    return true;
-  }
-
-  /** Definitions that were stored while ONLY had no effect on partitions keep their rows. */
-  private static boolean ignoresOnly(PlanningContext context) {
-    return context.resolution().binding() instanceof Binding binding
-        ? !binding.uses(Reference.ONLY_WITHOUT_PARTITIONS)
-        : context.definition() != null && context.resolution().recorder() != null;
+    return level != null && level.widthSql() == null;
   }
 
   private static @Nullable Partitioning partitioning(SqlIdentifier name, PlanningContext context) {

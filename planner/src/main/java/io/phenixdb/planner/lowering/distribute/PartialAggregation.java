@@ -148,6 +148,7 @@ final class PartialAggregation {
           case COUNT_ROWS, COUNT, BIT_XOR, GROUPING -> true;
           case SUM, AVG ->
               argumentType(call).isNumeric()
+                  || argumentType(call).is(ExtendedKind.INTERVAL)
                   || argumentType(call).kind() == TypeKind.INTERVAL_MONTH
                   || argumentType(call).kind() == TypeKind.INTERVAL_MICROS;
           default -> IGNORE_DUPLICATES.contains(call.function());
@@ -199,6 +200,8 @@ final class PartialAggregation {
     DataType argument = argumentType(call);
     if (call.type().is(ExtendedKind.NUMERIC)) {
       return partialCall(call, AggregateFunction.SUM, DataType.NUMERIC);
+    } else if (argument.is(ExtendedKind.INTERVAL)) {
+      return partialCall(call, AggregateFunction.SUM, DataType.INTERVAL);
     } else if (argument.layout() == Layout.DOUBLE) {
       return partialCall(call, AggregateFunction.SUM, DataType.DOUBLE);
     }

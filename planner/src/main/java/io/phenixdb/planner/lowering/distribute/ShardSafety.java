@@ -50,7 +50,7 @@ public final class ShardSafety {
       case SessionFunction _, CatalogFunction _, LockFunction _, InterpretedFunction _ -> false;
       case ShardFunction.SHARD_OF_KEY -> true;
       case SearchFunction.EMBED, SearchFunction.EMBED_LATER -> false; // A node may lack the model.
-      // Nodes of release fa9bea57 lack them.
+      // Nodes of 0.5.0 refuse them in fragments.
       case ArrayFunction.ARRAY_UNPADDED, ArrayFunction.ARRAY_TRUNCATED -> false;
       default -> function instanceof Enum<?> && function.isSteadyFor(Stability.SESSION);
     };

@@ -92,7 +92,7 @@ final class OuterDomain {
     RelDataType type =
         ((PhenixTypeFactory) builder.getTypeFactory())
             .of(DataType.VARCHAR, value.getType().isNullable());
-    // The standard dialect writes 24 hours as one day.
+    // The console's notation writes 24 hours as one day.
     return builder.makeCall(
         type, new BuiltinOperator(ValueFunction.POSTGRES_TEXT, type), List.of(value));
   }

@@ -36,26 +36,28 @@ public sealed interface Command extends PlannedStatement {
    * @param warning a sentence for a SQLWarning, or null
    * @param restarts of sequences, after the changes
    * @param skipped why IF [NOT] EXISTS found nothing to do, once for each object
+   * @param elsewhere by the name of another database, what changes there after the commit
    */
   record ChangeCatalog(
       String tag,
       List<CatalogChange> changes,
       @Nullable String warning,
       List<RestartSequence> restarts,
-      List<String> skipped)
+      List<String> skipped,
+      Map<String, List<CatalogChange>> elsewhere)
       implements Command {
     public ChangeCatalog(String tag, List<CatalogChange> changes, @Nullable String warning) {
-      this(tag, changes, warning, List.of(), List.of());
+      this(tag, changes, warning, List.of(), List.of(), Map.of());
     }
 
     /** The same statement with other changes. */
     public ChangeCatalog with(List<CatalogChange> others) {
-      return new ChangeCatalog(tag, others, warning, restarts, skipped);
+      return new ChangeCatalog(tag, others, warning, restarts, skipped, elsewhere);
     }
 
     /** The same statement, which skips objects for these reasons. */
     public ChangeCatalog skipping(List<String> reasons) {
-      return new ChangeCatalog(tag, changes, warning, restarts, List.copyOf(reasons));
+      return new ChangeCatalog(tag, changes, warning, restarts, List.copyOf(reasons), elsewhere);
     }
   }
 

@@ -1,9 +1,11 @@
 package io.phenixdb.planner.plan.command;
 
+import io.phenixdb.planner.catalog.system.PostgresType;
 import io.phenixdb.planner.plan.physical.ModifyPlan;
 import io.phenixdb.planner.plan.physical.PhysicalPlan;
 import io.phenixdb.planner.plan.physical.ShardGather;
 import io.phenixdb.storage.column.type.DataType;
+import io.phenixdb.storage.column.type.TypeKind;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -26,6 +28,8 @@ public sealed interface PlannedStatement
    * @param column name in the table, or empty
    * @param enumerationId the id of the enumeration whose labels the texts are, or 0
    * @param isVoid whether it is the empty result of a function that returns nothing
+   * @param computed whether no column or cast declares its type, whose scale then only holds its
+   *     values
    */
   record ResultColumn(
       String label,
@@ -36,7 +40,8 @@ public sealed interface PlannedStatement
       String column,
       boolean autoIncrement,
       long enumerationId,
-      boolean isVoid) {
+      boolean isVoid,
+      boolean computed) {
     /** A column that holds no labels. */
     public ResultColumn(
         String label,
@@ -46,13 +51,29 @@ public sealed interface PlannedStatement
         String table,
         String column,
         boolean autoIncrement) {
-      this(label, type, nullable, schema, table, column, autoIncrement, 0, false);
+      this(label, type, nullable, schema, table, column, autoIncrement, 0, false, false);
     }
 
     /** The same with another type. */
     public ResultColumn withType(DataType other) {
       return new ResultColumn(
-          label, other, nullable, schema, table, column, autoIncrement, enumerationId, isVoid);
+          label,
+          other,
+          nullable,
+          schema,
+          table,
+          column,
+          autoIncrement,
+          enumerationId,
+          isVoid,
+          computed);
+    }
+
+    /** The type modifier that clients are told. A computed number has none, as in PostgreSQL. */
+    public int modifier() {
+      return computed && type.parts().anyMatch(part -> part.kind() == TypeKind.DECIMAL)
+          ? PostgresType.NO_MODIFIER
+          : PostgresType.modifier(type);
     }
   }
 

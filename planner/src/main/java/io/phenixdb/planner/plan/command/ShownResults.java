@@ -105,7 +105,8 @@ public final class ShownResults {
                 column.column(),
                 column.autoIncrement(),
                 column.type().anyEnumeration() instanceof EnumType labels ? labels.id() : 0,
-                column.isVoid()))
+                column.isVoid(),
+                column.computed()))
         .toList();
   }
 }

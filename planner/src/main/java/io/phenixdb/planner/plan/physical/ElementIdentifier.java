@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
  * starts with a quote. Different elements therefore have different texts.
  *
  * @param table the alias of the element table; empty if it is left out
- * @param key the key columns as texts of the standard dialect
+ * @param key the key columns as texts in the console's notation
  */
 public record ElementIdentifier(String table, List<String> key) {
   public ElementIdentifier {

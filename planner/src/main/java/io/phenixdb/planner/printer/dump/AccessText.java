@@ -10,6 +10,7 @@ import io.phenixdb.storage.catalog.SecuredObjects;
 import io.phenixdb.storage.catalog.TableDefinition;
 import io.phenixdb.storage.catalog.access.AccessControl;
 import io.phenixdb.storage.catalog.access.DefaultPrivileges;
+import io.phenixdb.storage.catalog.access.Privilege;
 import io.phenixdb.storage.catalog.access.PrivilegeGrant;
 import io.phenixdb.storage.catalog.access.RoleDefinition;
 import io.phenixdb.storage.catalog.access.RoleOptions;
@@ -20,6 +21,7 @@ import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
@@ -29,6 +31,8 @@ import java.util.stream.Stream;
 
 /** Writes roles, row policies, owners and privileges as statements. Immutable. */
 final class AccessText {
+  private static final String OWN_DATABASE = "\"current_catalog\"";
+
   private final Catalog catalog;
   private final AccessControl access;
 
@@ -215,6 +219,10 @@ final class AccessText {
 
   /** Each privilege is granted in the name of its grantor, once that role may grant it. */
   List<String> grants() {
+    Map<SecuredObject, String> names = new HashMap<>(this.names);
+    for (Privilege privilege : SecuredObject.Kind.DATABASE.privileges()) {
+      names.put(SecuredObject.database(privilege), OWN_DATABASE);
+    }
     List<PrivilegeGrant> open = new ArrayList<>(access.grants());
     open.removeIf(grant -> !names.containsKey(grant.object()));
     open.sort(Comparator.comparing(this::grant));
@@ -263,7 +271,7 @@ final class AccessText {
         .formatted(
             grant.privilege(),
             kind == SecuredObject.Kind.VIEW ? "TABLE" : kind.words().toUpperCase(Locale.ROOT),
-            names.get(grant.object()),
+            names.getOrDefault(grant.object(), OWN_DATABASE),
             Identifiers.text(grant.grantee()),
             grant.grantable() ? " WITH GRANT OPTION" : "");
   }

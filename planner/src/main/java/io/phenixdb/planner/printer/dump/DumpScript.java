@@ -16,7 +16,6 @@ import io.phenixdb.storage.catalog.Binding;
 import io.phenixdb.storage.catalog.Catalog;
 import io.phenixdb.storage.catalog.CheckDefinition;
 import io.phenixdb.storage.catalog.ColumnDefinition;
-import io.phenixdb.storage.catalog.Dialect;
 import io.phenixdb.storage.catalog.ForeignKeyDefinition;
 import io.phenixdb.storage.catalog.FunctionDefinition;
 import io.phenixdb.storage.catalog.IdentityKind;
@@ -126,32 +125,19 @@ public final class DumpScript {
     steps.add(DumpStep.of(statement));
   }
 
-  /**
-   * A statement with texts of an object, in their dialect. An unbound text may need its owner's
-   * schema.
-   */
+  /** A statement with texts of an object. An unbound text may need its owner's schema. */
   private void add(SchemaMember object, String statement) {
     List<StoredText> texts =
         (object instanceof PropertyGraphDefinition graph ? graph.tableIds() : List.of(object.id()))
             .stream()
                 .flatMap(id -> StoredTexts.of(catalog, id).stream())
                 .filter(each -> statement.contains(each.sql()))
-                .sorted(Comparator.comparingInt(each -> each.sql().length()))
                 .toList();
     use(
         texts.stream().anyMatch(each -> catalog.binding(each.ownerId(), each.sql()) == null)
             ? object.name().schema()
             : usualSchema());
-    boolean postgres =
-        !texts.isEmpty()
-            && catalog.binding(texts.getLast().ownerId(), texts.getLast().sql())
-                instanceof Binding binding
-            && binding.dialect() == Dialect.POSTGRESQL;
-    (postgres
-            ? Stream.of("SET catalog_names = postgresql", statement, "SET catalog_names = standard")
-            : Stream.of(statement))
-        .map(DumpStep::of)
-        .forEach(steps::add);
+    steps.add(DumpStep.of(statement));
   }
 
   private String usualSchema() {
@@ -175,14 +161,13 @@ public final class DumpScript {
       return false;
     }
     return catalog.binding(owner.id(), sql) instanceof Binding binding
-        ? binding.dialect() == Dialect.POSTGRESQL
-            || binding.references().stream()
-                .map(Reference::objectId)
-                .anyMatch(id ->
-                    id > 0
-                        && id != owner.id()
-                        && catalog.sequence(id) == null
-                        && (catalog.type(id) == null || owner instanceof TypeDefinition))
+        ? binding.references().stream()
+            .map(Reference::objectId)
+            .anyMatch(id ->
+                id > 0
+                    && id != owner.id()
+                    && catalog.sequence(id) == null
+                    && (catalog.type(id) == null || owner instanceof TypeDefinition))
         : catalog.functions().stream()
             .anyMatch(each -> FunctionBodies.mentions(sql, each.name().name()));
   }
@@ -199,7 +184,11 @@ public final class DumpScript {
               + catalog.sharding().layout().shards().owners().length);
     }
     for (String name : catalog.schemas()) {
-      if (isPermanent(name) && !name.equals(Catalog.DEFAULT_SCHEMA)) {
+      if (name.equals(PlanningContext.POSTGRES_DEFAULT_SCHEMA)) {
+        // CREATE SCHEMA would take this name for the default schema.
+        add("CREATE SCHEMA \"public$\"");
+        add("ALTER SCHEMA \"public$\" RENAME TO public");
+      } else if (isPermanent(name) && !name.equals(Catalog.DEFAULT_SCHEMA)) {
         add("CREATE SCHEMA " + Identifiers.text(name));
       }
     }

@@ -1,5 +1,6 @@
 package io.phenixdb.planner.printer.dump;
 
+import io.phenixdb.parser.text.SqlTokens;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -13,7 +14,16 @@ public record DumpStep(
     @Nullable String statement, @Nullable String rowsQuery, @Nullable String warning) {
 
   static DumpStep of(String statement) {
-    return new DumpStep(statement, null, null);
+    return new DumpStep(withText(statement), null, null);
+  }
+
+  /** A stored cast to TEXT says VARCHAR, which a client's statement would take literally. */
+  private static String withText(String statement) {
+    StringBuilder text = new StringBuilder();
+    for (SqlTokens token = new SqlTokens(statement); token.next(); ) {
+      text.append(statement.startsWith(" AS VARCHAR)", token.start() - 4) ? "TEXT" : token.text());
+    }
+    return text.toString();
   }
 
   static DumpStep warning(String sentence) {

@@ -45,7 +45,7 @@ public record GraphSupplement(PropertyGraphDefinition graph, Catalog catalog) {
             .map(what ->
                 "-- WARNING: pg_dump leaves out " + what + " of graph " + graph.name() + "\n")
             .collect(Collectors.joining())
-        + PostgresSupplement.marked(new DdlText(catalog).of(graph), graph.tableIds(), catalog)
+        + new DdlText(catalog).of(graph)
         + ";";
   }
 }

@@ -2,13 +2,11 @@ package io.phenixdb.planner.printer.dump;
 
 import io.phenixdb.planner.statement.ddl.scope.ObjectText;
 import io.phenixdb.planner.statement.ddl.session.DdlText;
-import io.phenixdb.planner.syntax.stored.DialectComment;
 import io.phenixdb.storage.catalog.AggregateRetention;
 import io.phenixdb.storage.catalog.Catalog;
 import io.phenixdb.storage.catalog.ColumnDefinition;
 import io.phenixdb.storage.catalog.Partitioning;
 import io.phenixdb.storage.catalog.SequenceDefinition;
-import io.phenixdb.storage.catalog.StoredText;
 import io.phenixdb.storage.catalog.SystemVersioning;
 import io.phenixdb.storage.catalog.TableDefinition;
 import io.phenixdb.storage.catalog.VectorIndexDefinition;
@@ -18,7 +16,6 @@ import io.phenixdb.storage.index.vector.Distance;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
-import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -70,7 +67,7 @@ public record PostgresSupplement(TableDefinition table, Catalog catalog) {
     DdlText text = new DdlText(catalog);
     List<String> all = new ArrayList<>(statements.period());
     if (table.continuous() != null) {
-      all.add(marked(statements.materialization(state), List.of(table.id()), catalog));
+      all.add(statements.materialization(state));
     }
     if (table.versioning() instanceof SystemVersioning versioning && !declaresTimes(versioning)) {
       all.add(statements.alter("ADD SYSTEM VERSIONING" + DdlText.ages(versioning)));
@@ -87,30 +84,10 @@ public record PostgresSupplement(TableDefinition table, Catalog catalog) {
             statements.tierPolicies().stream()
                 .anyMatch(policy -> policy.target().equals(tier.place())))
         .forEach(tier -> all.add(DdlText.of(tier)));
-    statements
-        .tiering()
-        .forEach(statement -> all.add(marked(statement, List.of(table.id()), catalog)));
+    statements.tiering().forEach(all::add);
     return Stream.concat(
             omissions().stream().map(DumpStep::warning), all.stream().map(DumpStep::of))
         .toList();
-  }
-
-  /** A statement with the dialect of the texts that it has of some tables. */
-  static String marked(String statement, List<Long> tableIds, Catalog catalog) {
-    Set<StoredText.Kind> kinds =
-        Set.of(
-            StoredText.Kind.CONTINUOUS_AGGREGATE,
-            StoredText.Kind.TIER_POLICY,
-            StoredText.Kind.PROPERTY);
-    for (long id : tableIds) {
-      String comment =
-          DialectComment.of(
-              catalog, id, text -> kinds.contains(text.kind()) && statement.contains(text.sql()));
-      if (!comment.isEmpty()) {
-        return DialectComment.insert(comment, statement);
-      }
-    }
-    return statement;
   }
 
   private boolean declaresTimes(SystemVersioning versioning) {

@@ -1,7 +1,6 @@
 package io.phenixdb.planner.printer.postgres;
 
 import io.phenixdb.parser.CanonicalText;
-import io.phenixdb.parser.expression.BitwiseAnd;
 import io.phenixdb.parser.tree.CopyingShuttle;
 import io.phenixdb.planner.binder.macro.ItemNames;
 import io.phenixdb.planner.logical.lookup.RelationNames;
@@ -95,7 +94,7 @@ public final class PostgresText {
   }
 
   private static SqlNode prepared(SqlNode stored, ObjectNaming naming) {
-    return BitwiseAnd.asCalls(RelationNames.replaced(stored, naming::parts));
+    return RelationNames.replaced(stored, naming::parts);
   }
 
   /** Whether no clause depends on the names of a query's columns; collects its select lists. */

@@ -76,7 +76,7 @@ public sealed interface DeclaredType {
                   new Field(
                       column.label(),
                       column.type().kind() == TypeKind.NULL ? DataType.VARCHAR : column.type(),
-                      column.table().isEmpty()))
+                      column.computed()))
               .toList());
     }
 
@@ -104,7 +104,8 @@ public sealed interface DeclaredType {
   /**
    * A field of a row.
    *
-   * @param computed whether it is a result of a query that is no column of a table
+   * @param computed whether it is a result of a query that is neither a column of a table nor a
+   *     cast
    */
   record Field(String name, DataType type, boolean computed) {
     /** A field with a declared type. */

@@ -94,7 +94,7 @@ public record RoutineTypes(PlanningContext context, QueryPlanning queries) {
   }
 
   private DataType resolved(String text) {
-    // A routine and its callers must agree on this type, whatever their dialects are.
+    // A routine and its callers must agree on this type.
     return switch (text.toLowerCase(Locale.ROOT).replace(" ", "")) {
       case "bpchar" -> DataType.ANY_CHAR;
       case "bpchar[]" -> DataType.array(DataType.ANY_CHAR);

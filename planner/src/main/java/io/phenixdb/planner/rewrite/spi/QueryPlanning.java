@@ -28,8 +28,8 @@ public interface QueryPlanning {
   List<PlannedStatement.ResultColumn> columns(SqlNode query);
 
   /**
-   * The same for a new table. In PostgreSQL's dialect a computed DECIMAL becomes NUMERIC, so that
-   * its scale does not round later values.
+   * The same for a new table. A computed DECIMAL becomes NUMERIC, so that its scale does not round
+   * later values.
    */
   List<PlannedStatement.ResultColumn> tableColumns(SqlNode query);
 
@@ -80,11 +80,11 @@ public interface QueryPlanning {
   /** The storage type that a type in SQL text stands for. */
   DataType type(SqlDataTypeSpec type);
 
-  /** A text that is equal for queries that are bound to the same operators and types. */
-  String digest(SqlNode query);
-
   /** Validates a query, which stays as it is, and tells what its names mean. */
   ResolvedNames resolvedNames(SqlNode query);
+
+  /** Binds a query and records the findings, which remain if that fails. */
+  void resolve(SqlNode query, ResolvedNames names, boolean inlinesFunctions);
 
   /** Planning of other queries in another context. */
   QueryPlanning in(PlanningContext other);

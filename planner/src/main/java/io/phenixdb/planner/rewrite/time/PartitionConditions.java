@@ -193,7 +193,6 @@ public final class PartitionConditions {
         : new Binding(
             table.id(),
             String.join(", ", keys),
-            all.isEmpty() ? null : all.getFirst().dialect(),
             all.stream().flatMap(each -> each.references().stream()).toList());
   }
 

@@ -29,9 +29,6 @@ import org.jspecify.annotations.Nullable;
  * but for the context.
  */
 public final class AccessCheck {
-  /** The name under which clients see the owner of what belongs to no role. */
-  public static final String FOUNDER = "phenix";
-
   private final Catalog catalog;
   private final AccessControl access;
   private final String user;
@@ -252,10 +249,14 @@ public final class AccessCheck {
     }
   }
 
-  /** Refuses who may not create objects in a schema. Every role may create temporary ones. */
+  /** Refuses who may not create objects in a schema. */
   public void requireCreate(String schema) {
     SecuredObject object = SecuredObject.schema(schema);
-    if (!schema.equals(temporarySchema) && !access.has(user, Privilege.CREATE, object)) {
+    if (schema.equals(temporarySchema)) {
+      if (!access.mayUseDatabase(user, Privilege.TEMPORARY)) {
+        throw refused("user " + user + " lacks the privilege TEMPORARY on this database");
+      }
+    } else if (!access.has(user, Privilege.CREATE, object)) {
       throw refused(
           "user "
               + user

@@ -369,7 +369,7 @@ public final class StatementAuthorization {
       // RolePlanner and GrantPlanner make these after checks of their own.
       case CatalogChange.PutRole _, CatalogChange.PutDefaultPrivileges _ -> {}
       case CatalogChange.DropRole ignored -> {}
-      case CatalogChange.Bind _ -> {}
+      case CatalogChange.Bind _, CatalogChange.SetMigration _ -> {}
       case CatalogChange.PutToken _, CatalogChange.DropToken _ -> {}
       case CatalogChange.GrantPrivilege ignored -> {}
       case CatalogChange.RevokePrivilege ignored -> {}

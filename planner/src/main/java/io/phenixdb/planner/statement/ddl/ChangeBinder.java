@@ -18,7 +18,6 @@ import io.phenixdb.storage.catalog.Catalog;
 import io.phenixdb.storage.catalog.CatalogChange;
 import io.phenixdb.storage.catalog.CatalogDifference;
 import io.phenixdb.storage.catalog.DependencyGraph;
-import io.phenixdb.storage.catalog.Dialect;
 import io.phenixdb.storage.catalog.Lineage;
 import io.phenixdb.storage.catalog.Reference;
 import io.phenixdb.storage.catalog.StoredText;
@@ -91,19 +90,6 @@ public final class ChangeBinder {
       }
       default -> command;
     };
-  }
-
-  /** The changes that bind the texts of earlier releases. Invalid ones stay as they are. */
-  public List<CatalogChange> bindUnbound() {
-    for (long ownerId : before.dependencies().unboundOwners()) {
-      for (StoredText text : StoredTexts.of(before, ownerId)) {
-        if (before.binding(ownerId, text.sql()) == null
-            && stored(text) instanceof ResolvedText resolved) {
-          bindings.put(text, resolved.binding(null));
-        }
-      }
-    }
-    return joined(withDerived(withTexts(List.of())), bindChange());
   }
 
   private static List<CatalogChange> joined(List<CatalogChange> first, List<CatalogChange> second) {
@@ -199,10 +185,7 @@ public final class ChangeBinder {
     Binding model = model(text, difference);
     try {
       ResolvedText written = model == null ? then.resolveNew(text) : then.resolve(text, model);
-      bindings.put(
-          text,
-          then.explicit(written, constants)
-              .binding(model == null ? scope.context().dialect() : model.dialect()));
+      bindings.put(text, then.explicit(written, constants).binding());
     } catch (RuntimeException e) {
       // A function may name objects that come later, and a default fails when a row needs it.
       DatabaseException fault = Definitions.fault(e);
@@ -265,11 +248,7 @@ public final class ChangeBinder {
         throw refusal(old, "uses the labels of the enumeration as text");
       }
     }
-    Dialect dialect =
-        before.binding(old.ownerId(), old.sql()) instanceof Binding binding
-            ? binding.dialect()
-            : null;
-    bindings.put(text, resolved.binding(dialect).of(text.ownerId(), sql));
+    bindings.put(text, resolved.binding().of(text.ownerId(), sql));
     followers.put(text, resolved);
   }
 
@@ -367,7 +346,7 @@ public final class ChangeBinder {
       if (now.ownRowUses() != old.ownRowUses()) {
         throw refusal(old.text(), "has an alias with the new name");
       }
-      bindings.put(text, now.binding(binding.dialect()));
+      bindings.put(text, now.binding());
     });
   }
 

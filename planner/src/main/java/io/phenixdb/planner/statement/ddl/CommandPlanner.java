@@ -275,15 +275,12 @@ public final class CommandPlanner {
       case AlterSystem alter -> SessionPlanner.system(alter);
       case UseSchema use -> new SessionPlanner(scope).use(use);
       case ShowParameter show ->
-          new Command.ShowOption(
-              scope.context().dialect().isPostgres()
-                  ? SettingNames.ofPostgres(SessionPlanner.optionName(show.name()))
-                  : SessionPlanner.optionName(show.name()));
+          new Command.ShowOption(SettingNames.ofPostgres(SessionPlanner.optionName(show.name())));
       case ShowObjects show -> new ShowPlanner(scope).show(show);
       case ShowCreate show -> new ShowPlanner(scope).showCreate(show);
       case DescribeTable describe -> new ShowPlanner(scope).describe(describe);
       case DescribeQuery describe -> new ShowPlanner(scope).describe(describe);
-      case PrepareNamed prepare -> NamedStatementPlanner.prepare(prepare, context.dialect());
+      case PrepareNamed prepare -> NamedStatementPlanner.prepare(prepare);
       case ExecuteNamed execute -> NamedStatementPlanner.execute(execute);
       case DeallocateNamed deallocate -> {
         SqlIdentifier name = deallocate.name();

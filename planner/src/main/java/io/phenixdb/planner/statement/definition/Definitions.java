@@ -12,7 +12,6 @@ import io.phenixdb.storage.catalog.Binding;
 import io.phenixdb.storage.catalog.Catalog;
 import io.phenixdb.storage.catalog.CatalogDifference;
 import io.phenixdb.storage.catalog.DependencyGraph;
-import io.phenixdb.storage.catalog.Dialect;
 import io.phenixdb.storage.catalog.FunctionDefinition;
 import io.phenixdb.storage.catalog.Reference;
 import io.phenixdb.storage.catalog.SchemaMember;
@@ -65,11 +64,7 @@ public record Definitions(PlanningContext context, QueryPlanning queries) {
 
   /** Binds a text that the session has written. */
   public ResolvedText resolveNew(StoredText text) {
-    ResolvedText resolved = ResolvedText.of(text, contextOf(text), queries);
-    if (context.dialect().isPostgres() && text.kind().keepsOwnForms()) {
-      resolved.names().use(Reference.OWN_FORMS);
-    }
-    return resolved;
+    return ResolvedText.of(text, contextOf(text), queries);
   }
 
   /**
@@ -77,14 +72,23 @@ public record Definitions(PlanningContext context, QueryPlanning queries) {
    * schema.
    */
   public ResolvedText resolve(StoredText text, @Nullable Binding binding) {
-    return ResolvedText.of(
-        text,
-        contextOf(text)
-            .inside(
-                text.owner(catalog()).name(),
-                text.kind() == Kind.TRIGGER ? text.partId() : text.ownerId())
-            .bound(binding),
-        queries);
+    return ResolvedText.of(text, contextOf(text, binding), queries);
+  }
+
+  /** The syntax tree of a text, which may be the body of a function as it was written. */
+  public SqlNode parse(StoredText text) {
+    return text.kind() == Kind.BODY && text.owner(catalog()) instanceof FunctionDefinition function
+        ? StoredSql.body(function)
+        : ResolvedText.parse(text);
+  }
+
+  /** The context in which {@link #resolve} binds a text. */
+  public PlanningContext contextOf(StoredText text, @Nullable Binding binding) {
+    return contextOf(text)
+        .inside(
+            text.owner(catalog()).name(),
+            text.kind() == Kind.TRIGGER ? text.partId() : text.ownerId())
+        .bound(binding);
   }
 
   /** The same with the catalog's binding; null for a text that is invalid. */
@@ -168,7 +172,7 @@ public record Definitions(PlanningContext context, QueryPlanning queries) {
   private ResolvedText respelled(ResolvedText old, String sql) {
     return sql.equals(old.text().sql())
         ? old
-        : ResolvedText.of(old.text().with(sql), old.context().bound(old.binding(null)), queries);
+        : ResolvedText.of(old.text().with(sql), old.context().bound(old.binding()), queries);
   }
 
   /** The text that has the same meaning after a change; see {@link RenamedText}. */
@@ -184,7 +188,7 @@ public record Definitions(PlanningContext context, QueryPlanning queries) {
     return catalog().binding(text.ownerId(), text.sql()) instanceof Binding binding
         ? binding.references()
         : tryResolve(text) instanceof ResolvedText resolved
-            ? resolved.binding(null).references()
+            ? resolved.binding().references()
             : List.of();
   }
 
@@ -236,23 +240,12 @@ public record Definitions(PlanningContext context, QueryPlanning queries) {
     Binding binding = catalog().binding(text.ownerId(), text.sql());
     try {
       ResolvedText now = resolve(text, binding);
-      if (binding != null && binding.dialect() != null) {
-        return null;
-      }
       if (!new ExplicitText(now, constants, false)
           .write()
           .equals(new ExplicitText(now, ConstantTexts.UNCHANGED, false).write())) {
         return "is ambiguous: the value of a constant depends on the session" + REMEDY;
       }
-      SqlNode query = ResolvedText.asQuery(text, now.tree(), now.context(), queries);
-      return (text.kind() == Kind.POLICY || text.kind() == Kind.VIEW)
-              && Stream.of(Dialect.values())
-                      .map(each -> queries.in(now.context().withDialect(each)).digest(query))
-                      .distinct()
-                      .count()
-                  > 1
-          ? "is ambiguous: its meaning depends on the setting catalog_names" + REMEDY
-          : null;
+      return null;
     } catch (RuntimeException e) {
       DatabaseException fault = fault(e);
       return StoredCalls.isMissingFunction(fault)

@@ -15,7 +15,6 @@ import io.phenixdb.planner.syntax.Trees;
 import io.phenixdb.planner.syntax.error.PlanningLimits;
 import io.phenixdb.planner.syntax.stored.StoredSql;
 import io.phenixdb.storage.catalog.Binding;
-import io.phenixdb.storage.catalog.Dialect;
 import io.phenixdb.storage.catalog.FunctionDefinition;
 import io.phenixdb.storage.catalog.Reference;
 import io.phenixdb.storage.catalog.SchemaMember;
@@ -63,15 +62,12 @@ public record ResolvedText(
             .forEach(part -> names.use(Reference.to(part.definedId())));
       }
     }
-    if (context.resolution().binding() instanceof Binding old && old.uses(Reference.OWN_FORMS)) {
-      names.use(Reference.OWN_FORMS);
-    }
     return new ResolvedText(text, tree, names, context);
   }
 
   /** The findings as the catalog stores them. */
-  public Binding binding(@Nullable Dialect dialect) {
-    return new Binding(text.ownerId(), text.sql(), dialect, List.copyOf(names.references));
+  public Binding binding() {
+    return new Binding(text.ownerId(), text.sql(), List.copyOf(names.references));
   }
 
   /** How many names are columns of the row that the text is evaluated for. */
@@ -87,7 +83,8 @@ public record ResolvedText(
     return names.result;
   }
 
-  private static SqlNode parse(StoredText text) {
+  /** The syntax tree of a text. */
+  static SqlNode parse(StoredText text) {
     String sql = text.sql();
     return switch (text.kind()) {
       case VIEW, MATERIALIZED_VIEW, CONTINUOUS_AGGREGATE -> StoredSql.query(sql);
@@ -104,7 +101,7 @@ public record ResolvedText(
   }
 
   /** A query in which the names of a text mean what they mean in its definition. */
-  static SqlNode asQuery(
+  public static SqlNode asQuery(
       StoredText text, SqlNode tree, PlanningContext context, QueryPlanning queries) {
     if (text.kind().isView()) {
       return tree;

@@ -85,7 +85,7 @@ final class JoinedReturning {
 
   /**
    * The clause of a MERGE, or null unless it reads the source. Its {@code *} is the target's
-   * columns, after those of the source in the PostgreSQL dialect.
+   * columns, after those of the source .
    */
   static @Nullable JoinedReturning ofMerge(
       @Nullable SqlNodeList returning,
@@ -109,8 +109,7 @@ final class JoinedReturning {
                     scope.columns(Selects.all(source)).stream().map(ResultColumn::label))
                 .anyMatch(foreign::contains);
     boolean showsSource =
-        scope.context().dialect().isPostgres()
-            && returning.stream().anyMatch(JoinedReturning::isBareStar)
+        returning.stream().anyMatch(JoinedReturning::isBareStar)
             && names(source).noneMatch(String::isEmpty);
     List<String> starred =
         Stream.concat(showsSource ? names(source) : Stream.empty(), Stream.of(target.alias()))

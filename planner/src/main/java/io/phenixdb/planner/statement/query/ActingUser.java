@@ -6,7 +6,6 @@ import io.phenixdb.planner.logical.table.ReadGuard;
 import io.phenixdb.planner.rewrite.time.PartitionConditions;
 import io.phenixdb.planner.security.access.AccessCheck;
 import io.phenixdb.planner.syntax.Selects;
-import io.phenixdb.storage.catalog.Dialect;
 import io.phenixdb.storage.catalog.SequenceDefinition;
 import io.phenixdb.storage.catalog.TableDefinition;
 import io.phenixdb.storage.catalog.ViewDefinition;
@@ -97,11 +96,6 @@ final class ActingUser {
 
   boolean isDescribing() {
     return describing;
-  }
-
-  /** Binds text that was written in a dialect. */
-  <T> T in(Dialect dialect, Supplier<T> binding) {
-    return as(acting.withDialect(dialect), binding);
   }
 
   /** Plans in another context. */

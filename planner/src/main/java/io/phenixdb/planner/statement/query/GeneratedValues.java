@@ -11,6 +11,7 @@ import io.phenixdb.planner.plan.physical.Expression;
 import io.phenixdb.planner.plan.physical.Operands;
 import io.phenixdb.planner.rewrite.spi.QueryPlanning;
 import io.phenixdb.planner.syntax.Assigned;
+import io.phenixdb.planner.syntax.IndexKey;
 import io.phenixdb.planner.syntax.stored.StoredExpression;
 import io.phenixdb.storage.catalog.Binding;
 import io.phenixdb.storage.catalog.Catalog;
@@ -29,7 +30,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
+import org.apache.calcite.sql.SqlNode;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -93,10 +96,14 @@ final class GeneratedValues {
   }
 
   private Expression value(TableDefinition table, ColumnDefinition column, String sql) {
+    UnaryOperator<SqlNode> held = column.isHidden() ? IndexKey::of : tree -> tree;
     return column.isIndexTerms()
-        ? terms(planning.storedExpression(StoredExpression.of(table.id(), sql), table), column)
+        ? terms(
+            planning.storedExpression(StoredExpression.of(table.id(), sql, held), table), column)
         : planning.storedExpression(
-            StoredExpression.of(table.id(), sql, tree -> Assigned.to(column.type(), tree)), table);
+            StoredExpression.of(
+                table.id(), sql, tree -> Assigned.to(column.type(), held.apply(tree))),
+            table);
   }
 
   private static @Nullable RegisteredFunction mutableCall(Expression value) {

@@ -60,9 +60,9 @@ final class ResultColumns {
             .map(column ->
                 ObjectNames.isShownAsText(column.getType())
                     ? binder.coercion().convert(column, DataType.VARCHAR)
-                    : shownType(column.getType()) != null
+                    : column.getType().getComponentType() instanceof ZeroBasedSqlType
                         ? binder.call("$VECTOR_TEXTS", SqlNodeList.EMPTY, column)
-                        : column)
+                        : ObjectNames.withNames(binder.make(), column))
             .toList();
     return new BoundQuery(binder.algebra().project(rows, values, query.names()), query.columns());
   }
@@ -109,7 +109,7 @@ final class ResultColumns {
       columns.add(
           isVoid(query.rel(), i)
               ? new PlannedStatement.ResultColumn(
-                  output.name(), type, declared.isNullable(), "", "", "", false, 0, true)
+                  output.name(), type, declared.isNullable(), "", "", "", false, 0, true, false)
               : column(output, type, declared.isNullable(), catalog));
     }
     return columns;
@@ -119,7 +119,8 @@ final class ResultColumns {
       BoundQuery.Output output, DataType type, boolean nullable, Catalog catalog) {
     Origin origin = output.origin();
     if (origin == null) {
-      return new PlannedStatement.ResultColumn(output.name(), type, nullable, "", "", "", false);
+      return new PlannedStatement.ResultColumn(
+          output.name(), type, nullable, "", "", "", false, 0, false, output.computed());
     }
     TableDefinition table = catalog.table(new QualifiedName(origin.schema(), origin.table()));
     int ordinal = table == null ? -1 : table.columnOrdinal(origin.column());
@@ -132,7 +133,10 @@ final class ResultColumns {
         origin.schema(),
         origin.table(),
         origin.column(),
-        column != null && isNumbered(column));
+        column != null && isNumbered(column),
+        0,
+        false,
+        output.computed());
   }
 
   private static boolean isVoid(RelNode rel, int field) {
@@ -167,7 +171,7 @@ final class ResultColumns {
 
   /** The type in which values leave a query, or null if they leave it as they are. */
   private static @Nullable DataType shownType(RelDataType type) {
-    if (type.getComponentType() instanceof ZeroBasedSqlType) {
+    if (type.getComponentType() instanceof ZeroBasedSqlType || ObjectNames.hasNamedElements(type)) {
       return DataType.array(DataType.VARCHAR);
     }
     return ObjectNames.isShownAsText(type) ? DataType.VARCHAR : null;

@@ -31,7 +31,6 @@ import io.phenixdb.planner.security.policy.RowConditions;
 import io.phenixdb.planner.syntax.Selects;
 import io.phenixdb.planner.syntax.Trees;
 import io.phenixdb.planner.syntax.error.StatementErrors;
-import io.phenixdb.storage.catalog.Dialect;
 import io.phenixdb.storage.catalog.QualifiedName;
 import io.phenixdb.storage.catalog.TableDefinition;
 import io.phenixdb.storage.catalog.ViewDefinition;
@@ -309,10 +308,6 @@ public final class StatementScope implements QueryPlanning {
         body -> {
           Map<String, RelNode> before = new LinkedHashMap<>();
           BoundQuery bound = relations.collecting(before, () -> withNames(body, binding));
-          if (bound.columns().isEmpty() && !context.dialect().isPostgres()) {
-            throw StatementErrors.unsupported(
-                body, "a result without columns needs the PostgreSQL port", "write SELECT 1");
-          }
           PhysicalPlan plan = plan(before, bound.rel());
           return new PlannedStatement.Query(plan, columns(bound, plan), parameters());
         });
@@ -328,7 +323,7 @@ public final class StatementScope implements QueryPlanning {
     BoundQuery bound = user.describing(() -> withNames(query, this::bind));
     List<PlannedStatement.ResultColumn> columns =
         columns(bound, null).stream().map(each -> each.withType(each.type().storable())).toList();
-    return context.dialect().isPostgres() ? ResultColumns.unconstrained(columns, bound) : columns;
+    return ResultColumns.unconstrained(columns, bound);
   }
 
   private List<PlannedStatement.ResultColumn> columns(
@@ -348,11 +343,6 @@ public final class StatementScope implements QueryPlanning {
   }
 
   @Override
-  public String digest(SqlNode query) {
-    return RelOptUtil.toString(user.describing(() -> bind(CopyingShuttle.copy(query))).rel());
-  }
-
-  @Override
   public ResolvedNames resolvedNames(SqlNode query) {
     try {
       return resolvedNames(query, true);
@@ -364,6 +354,12 @@ public final class StatementScope implements QueryPlanning {
 
   private ResolvedNames resolvedNames(SqlNode query, boolean inlinesFunctions) {
     ResolvedNames names = new ResolvedNames();
+    resolve(query, names, inlinesFunctions);
+    return names;
+  }
+
+  @Override
+  public void resolve(SqlNode query, ResolvedNames names, boolean inlinesFunctions) {
     StatementScope scope = new StatementScope(user.context().recordingTo(names), services);
     scope.coercion.recordTo(names);
     scope.binder.expressions().userFunctions().setInlining(inlinesFunctions);
@@ -371,7 +367,6 @@ public final class StatementScope implements QueryPlanning {
         .columns(CopyingShuttle.copy(query))
         .forEach(
             column -> names.result.add(new ResolvedNames.Output(column.label(), column.type())));
-    return names;
   }
 
   @Override
@@ -439,9 +434,6 @@ public final class StatementScope implements QueryPlanning {
     }
 
     StatementScope scope = new StatementScope(user.context().withTable(table), services);
-    if (stored) {
-      scope.coercion.useCommonForms();
-    }
     try {
       return scope.scalarsOf(List.of(expression), source(table, alias), table);
     } finally {
@@ -451,9 +443,7 @@ public final class StatementScope implements QueryPlanning {
 
   @Override
   public Expression storedExpression(SqlNode expression, TableDefinition table) {
-    return user.in(
-        Dialect.STANDARD,
-        () -> user.inside(table, () -> expression(expression, table, table.name().name())));
+    return user.inside(table, () -> expression(expression, table, table.name().name()));
   }
 
   @Override
@@ -462,7 +452,7 @@ public final class StatementScope implements QueryPlanning {
         () ->
             user.with(
                 table, 1, () -> scalars(List.of(condition), source(table, table.name().name())));
-    return user.in(Dialect.STANDARD, () -> user.inside(table, planning)).expressions().getFirst();
+    return user.inside(table, planning).expressions().getFirst();
   }
 
   /** Plans the default of a column, whose names mean what they mean for its table. */

@@ -2,7 +2,6 @@ package io.phenixdb.planner.syntax.stored;
 
 import io.phenixdb.planner.catalog.context.PlanningContext;
 import io.phenixdb.storage.catalog.Binding;
-import io.phenixdb.storage.catalog.Dialect;
 import io.phenixdb.storage.catalog.FunctionDefinition;
 import io.phenixdb.storage.catalog.TableDefinition;
 import java.util.function.UnaryOperator;
@@ -42,8 +41,7 @@ public final class StoredExpression extends SqlSpecialOperator {
    */
   public static SqlNode overRows(TableDefinition table, @Nullable Binding binding, String sql) {
     return in(
-        context ->
-            context.withDialect(Dialect.STANDARD).inside(table.name(), table.id()).bound(binding),
+        context -> context.inside(table.name(), table.id()).bound(binding),
         StoredSql.expression(sql));
   }
 

@@ -51,12 +51,11 @@ public final class StoredSql {
 
   /** The only statement in the body of a function, which is stored as it was written. */
   public static SqlNode body(FunctionDefinition function) {
-    return ReleasedFrames.migrated(
-        function.body(), statement(function.body(), function.bindsJsonTightly()));
+    return statement(function.body(), function.bindsJsonTightly());
   }
 
   private static SqlNode parse(String sql, Function<String, SqlNode> parser) {
-    return ReleasedFrames.migrated(sql, JsonPrecedence.parsing(true, () -> parser.apply(sql)));
+    return JsonPrecedence.parsing(true, () -> parser.apply(sql));
   }
 
   /**

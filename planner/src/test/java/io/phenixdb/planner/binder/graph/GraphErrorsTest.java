@@ -44,7 +44,6 @@ final class GraphErrorsTest {
         "42601 | (a)^-[e IS knows]->*(b) COLUMNS (a.id)",
         "42601 | (a)^-[a IS knows]->(b) COLUMNS (a.id)",
         "42601 | (a IS person) COLUMNS (^a.id + 1)",
-        "42701 | (a IS person) COLUMNS (a.id, ^a.name AS id)",
         "42803 | (a)-[e IS knows]->{1,2}(b) COLUMNS (^e.since)",
         "42601 | ANY CHEAPEST (a)^-[e IS knows]->*(b) COLUMNS (a.id)",
         "42601 | (a) ^((x)-[IS knows]->(y)-[IS knows]->(z))+ (b) COLUMNS (a.id)",

@@ -8,7 +8,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.phenixdb.parser.grammar.Literal;
 import io.phenixdb.parser.grammar.LiteralScanner;
 import io.phenixdb.storage.catalog.CatalogVersion;
-import io.phenixdb.storage.catalog.Dialect;
 import io.phenixdb.storage.column.type.DataType;
 import java.math.BigDecimal;
 import java.util.List;
@@ -24,10 +23,8 @@ class LiteralTemplateTest {
 
   /** The template of a statement that follows one whose digits 5 and letters x are others. */
   private @Nullable LiteralTemplate template(String sql) {
-    assertNull(
-        shapes.template(
-            sql.replace('5', '6').replace("x'", "y'"), CatalogVersion.empty(), Dialect.STANDARD));
-    return shapes.template(sql, CatalogVersion.empty(), Dialect.STANDARD);
+    assertNull(shapes.template(sql.replace('5', '6').replace("x'", "y'"), CatalogVersion.empty()));
+    return shapes.template(sql, CatalogVersion.empty());
   }
 
   private void assertTemplate(String sql, String text, Object... values) {
@@ -51,7 +48,7 @@ class LiteralTemplateTest {
         7L,
         -8L,
         -1L,
-        2.0);
+        new BigDecimal("2"));
     assertTemplate(
         "DELETE FROM t WHERE (a, b) > (5, 'é') AND EXISTS (SELECT 1 WHERE d < DATE '2026-01-01')",
         "DELETE FROM t WHERE (a, b) > (?, ?) AND EXISTS (SELECT 1 WHERE d < ?)",
@@ -82,9 +79,7 @@ class LiteralTemplateTest {
     String sql = "SELECT a::varchar(5) FROM t WHERE id = 5";
     shapes.reject(Objects.requireNonNull(template(sql)));
     assertEquals(
-        List.of(5L),
-        Objects.requireNonNull(shapes.template(sql, CatalogVersion.empty(), Dialect.STANDARD))
-            .values());
+        List.of(5L), Objects.requireNonNull(shapes.template(sql, CatalogVersion.empty())).values());
   }
 
   @Test
@@ -97,7 +92,7 @@ class LiteralTemplateTest {
             DataType.INTEGER,
             DataType.BIGINT,
             DataType.decimal(18, 1),
-            DataType.DOUBLE,
+            DataType.decimal(18, 0),
             DataType.NULL,
             DataType.NULL),
         Objects.requireNonNull(template).key().types());

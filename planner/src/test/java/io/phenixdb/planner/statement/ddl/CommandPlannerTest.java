@@ -422,7 +422,7 @@ final class CommandPlannerTest {
   void sessionsHaveTheirCommands() {
     fixture.define("CREATE SCHEMA s");
     assertEquals(new Command.SetSchema("s"), fixture.command("USE s"));
-    assertEquals(new Command.SetSchema("s"), fixture.command("SET search_path = s"));
+    assertEquals(new Command.SetOption("search_path", "s"), fixture.command("SET search_path = s"));
     assertEquals(
         new Command.SetOption("statement_timeout", "1000"),
         fixture.command("SET statement_timeout = 1000"));

@@ -12,7 +12,6 @@ import io.phenixdb.planner.plan.command.PlannedStatement.ResultColumn;
 import io.phenixdb.server.postgres.message.ClientMessage;
 import io.phenixdb.server.postgres.type.ParameterValue;
 import io.phenixdb.server.postgres.type.WireType;
-import io.phenixdb.storage.catalog.Dialect;
 import io.phenixdb.storage.column.type.DataType;
 import io.phenixdb.storage.column.type.TypeKind;
 import io.phenixdb.storage.error.DatabaseException;
@@ -207,7 +206,7 @@ final class PreparedText implements AutoCloseable {
         ? ValueText.vector(
             vector,
             oids[index] == PostgresType.BIT.oid() || oids[index] == PostgresType.VARBIT.oid(),
-            Dialect.POSTGRESQL)
+            true)
         : read;
   }
 

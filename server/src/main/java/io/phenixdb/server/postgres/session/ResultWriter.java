@@ -99,7 +99,7 @@ final class ResultWriter implements RowWriter {
           .int16(origin.number())
           .int32(own == null ? oid(columns.get(i)) : (int) (array ? own.arrayOid() : own.oid()))
           .int16(own == null || array ? WireType.lengthBytes(type) : own.lengthBytes())
-          .int32(PostgresType.modifier(type))
+          .int32(columns.get(i).modifier())
           .int16(formats.binary(i) ? 1 : 0);
     }
     out.end();

@@ -7,7 +7,6 @@ import io.phenixdb.executor.value.codec.IntervalStyle;
 import io.phenixdb.executor.value.codec.TextOutput;
 import io.phenixdb.parser.text.PostgresEncoding;
 import io.phenixdb.server.postgres.message.ServerOutput;
-import io.phenixdb.storage.catalog.Dialect;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -117,7 +116,6 @@ final class SettingReports {
       dateStyleSetting = setting;
     }
     return new TextOutput(
-        Dialect.POSTGRESQL,
         session.zone(),
         dateStyle,
         IntervalStyle.of(session.option(SettingDefinition.INTERVAL_STYLE)),

@@ -33,6 +33,9 @@ public final class AccessControl {
   /** The user of a session that gave none. */
   public static final String NO_USER = "";
 
+  /** The name of the {@linkplain #founder bootstrap superuser} until another one is stored. */
+  public static final String FOUNDER = "phenix";
+
   /** The grant that a new database has without listing it: everybody may use the default schema. */
   public static final PrivilegeGrant DEFAULT_USAGE =
       new PrivilegeGrant(
@@ -137,6 +140,41 @@ public final class AccessControl {
   public boolean needsLogin() {
     // All roles agree.
     return read(all -> !all.roles.isEmpty() && !all.roles.values().iterator().next().keepsOpen());
+  }
+
+  /** Whether a stored role may log in. From then on, only known names can connect. O(roles). */
+  public boolean hasUsers() {
+    return roles().stream().anyMatch(RoleDefinition::login);
+  }
+
+  /**
+   * The name of the bootstrap superuser, which every database has. It is the user of a session that
+   * gave none, and owners and grantors know it as {@link #NO_USER}. It is stored only when a
+   * statement needs that, under the name that the session has. O(roles).
+   */
+  public String founder() {
+    return roles().stream()
+        .filter(role -> role.traits().founder())
+        .map(RoleDefinition::name)
+        .findFirst()
+        .orElse(FOUNDER);
+  }
+
+  /**
+   * What a session with a superuser's rights calls the bootstrap superuser: by its own user's name,
+   * as long as neither is stored.
+   */
+  public String founderFor(String sessionUser) {
+    String name = founder();
+    return role(name) == null && role(sessionUser) == null && !sessionUser.equals(NO_USER)
+        ? sessionUser
+        : name;
+  }
+
+  /** Whether a user has CONNECT or TEMPORARY on this database, as its owner does. */
+  public boolean mayUseDatabase(String user, Privilege privilege) {
+    return has(user, privilege, SecuredObject.database(privilege))
+        || actsAs(user, PredefinedRole.DATABASE_OWNER);
   }
 
   /** All roles but the predefined ones, by name. */
@@ -421,6 +459,14 @@ public final class AccessControl {
                       .filter(membership -> !membership.role().equals(name))
                       .toList()));
     }
+    // Nobody could log in any more if only a bootstrap superuser without credentials remained.
+    if (changed.size() == 1
+        && changed.valueList().getFirst() instanceof RoleDefinition last
+        && last.traits().founder()
+        && last.password() == null
+        && tokensOf(last.name()).isEmpty()) {
+      changed = changed.with(last.name(), RoleDefinition.founder(last.name()).with(last.traits()));
+    }
     return new AccessControl(
         changed,
         lists,
@@ -435,7 +481,9 @@ public final class AccessControl {
     AccessControl rest = this;
     for (SecuredObject object : objectsOf(List.of(name))) {
       AccessList old = on(object);
-      if (old.owner().equals(name) && !object.kind().hasOwnerInOldFormats()) {
+      if (old.owner().equals(name)
+          && (object.kind() == SecuredObject.Kind.TYPE
+              || object.kind() == SecuredObject.Kind.COLLATION)) {
         rest = rest.with(object, new AccessList(NO_USER, old.grants(), old.restricted()));
       }
     }

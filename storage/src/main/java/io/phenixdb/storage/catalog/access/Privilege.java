@@ -19,5 +19,9 @@ public enum Privilege {
   /** Creating objects in a schema. */
   CREATE,
   /** Calling a function or procedure. */
-  EXECUTE
+  EXECUTE,
+  /** Creating temporary objects in the database. */
+  TEMPORARY,
+  /** Beginning a session in the database. */
+  CONNECT
 }

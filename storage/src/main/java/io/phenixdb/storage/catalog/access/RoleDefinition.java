@@ -97,6 +97,13 @@ public record RoleDefinition(
     return "role " + name;
   }
 
+  /** The {@linkplain AccessControl#founder bootstrap superuser} under a name. */
+  public static RoleDefinition founder(String name) {
+    RoleOptions options =
+        new RoleOptions(true, false, true, true, -1, null, List.of(), List.of(), true);
+    return new RoleDefinition(name, true, true, true, null, List.of(), options, true);
+  }
+
   /** A role that cannot log in and has no attributes. */
   public static RoleDefinition plain(String name) {
     return new RoleDefinition(name, false, false, false, null, List.of(), null, true);

@@ -15,6 +15,7 @@ import org.jspecify.annotations.Nullable;
  * @param validUntil when its password expires, or null
  * @param settings what its sessions begin with
  * @param createsSchemasIn the databases on which it has the privilege CREATE
+ * @param founder whether it is the {@linkplain AccessControl#founder bootstrap superuser}
  */
 public record RoleOptions(
     boolean createDb,
@@ -24,10 +25,11 @@ public record RoleOptions(
     int connectionLimit,
     @Nullable Moment validUntil,
     List<Setting> settings,
-    List<String> createsSchemasIn) {
+    List<String> createsSchemasIn,
+    boolean founder) {
   /** The options of a role that has none. */
   public static final RoleOptions NONE =
-      new RoleOptions(false, false, false, false, -1, null, List.of(), List.of());
+      new RoleOptions(false, false, false, false, -1, null, List.of(), List.of(), false);
 
   /** A point in time, in microseconds since 1970. */
   public record Moment(long micros) {}
@@ -68,7 +70,8 @@ public record RoleOptions(
         connectionLimit,
         validUntil,
         others,
-        createsSchemasIn);
+        createsSchemasIn,
+        founder);
   }
 
   /** The same with the privilege CREATE on a database granted or revoked. */
@@ -84,7 +87,8 @@ public record RoleOptions(
         Stream.concat(
                 createsSchemasIn.stream().filter(each -> !each.equals(database)),
                 granted ? Stream.of(database) : Stream.empty())
-            .toList());
+            .toList(),
+        founder);
   }
 
   /** The same without what concerns a database. */

@@ -9,7 +9,8 @@ import org.jspecify.annotations.Nullable;
  * An object that has an owner and privileges.
  *
  * @param id 0 for a schema or a collation
- * @param schema the name of a schema, or the quoted and qualified name of a collation; else empty
+ * @param schema the name of a schema, or the quoted and qualified name of a collation, or the
+ *     privilege on the database; else empty
  */
 public record SecuredObject(Kind kind, long id, String schema)
     implements Comparable<SecuredObject> {
@@ -44,12 +45,9 @@ public record SecuredObject(Kind kind, long id, String schema)
     /** An enumeration, a composite type or a domain. */
     TYPE,
     /** A collation, known by its name. */
-    COLLATION;
-
-    /** Whether manifests before version 15 have owners for it. */
-    public boolean hasOwnerInOldFormats() {
-      return this != TYPE && this != COLLATION;
-    }
+    COLLATION,
+    /** The database that the catalog belongs to; see {@link SecuredObject#database}. */
+    DATABASE;
 
     /** The privileges that can be granted on it: what ALL stands for. */
     public Set<Privilege> privileges() {
@@ -59,6 +57,7 @@ public record SecuredObject(Kind kind, long id, String schema)
         case VIEW ->
             EnumSet.of(Privilege.SELECT, Privilege.INSERT, Privilege.UPDATE, Privilege.DELETE);
         case GRAPH -> EnumSet.of(Privilege.SELECT);
+        case DATABASE -> EnumSet.of(Privilege.TEMPORARY, Privilege.CONNECT);
         case COLLATION -> EnumSet.noneOf(Privilege.class);
         case SEQUENCE -> EnumSet.of(Privilege.SELECT, Privilege.UPDATE, Privilege.USAGE);
         case SERVER, TYPE -> EnumSet.of(Privilege.USAGE);
@@ -78,6 +77,7 @@ public record SecuredObject(Kind kind, long id, String schema)
         case SERVER -> "foreign server";
         case TYPE -> "type";
         case COLLATION -> "collation";
+        case DATABASE -> "database";
       };
     }
   }
@@ -85,6 +85,14 @@ public record SecuredObject(Kind kind, long id, String schema)
   /** A schema. */
   public static SecuredObject schema(String name) {
     return new SecuredObject(Kind.SCHEMA, 0, name);
+  }
+
+  /**
+   * The database as the object of CONNECT or TEMPORARY. Each has an access list of its own, because
+   * PUBLIC can lose one and keep the other.
+   */
+  public static SecuredObject database(Privilege privilege) {
+    return new SecuredObject(Kind.DATABASE, 0, privilege.name());
   }
 
   /** A collation. */
@@ -111,6 +119,7 @@ public record SecuredObject(Kind kind, long id, String schema)
       case FUNCTION -> Privilege.EXECUTE;
       case SCHEMA -> schema.equals(DEFAULT_SCHEMA) ? Privilege.USAGE : null;
       case TYPE -> Privilege.USAGE;
+      case DATABASE -> Privilege.valueOf(schema);
       case TABLE, VIEW, SEQUENCE, GRAPH, SERVER, COLLATION -> null;
     };
   }

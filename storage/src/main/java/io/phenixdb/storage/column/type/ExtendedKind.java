@@ -79,8 +79,8 @@ public enum ExtendedKind {
   POLYGON,
   CIRCLE;
 
-  /** Whether manifests before version 15, and the releases that wrote them, lack it. */
-  public boolean needsManifest15() {
+  /** Whether the row type of a table of the same name takes precedence over it. */
+  public boolean yieldsToTables() {
     return compareTo(TSTZRANGE) > 0;
   }
 

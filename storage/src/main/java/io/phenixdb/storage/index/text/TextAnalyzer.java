@@ -53,7 +53,7 @@ public final class TextAnalyzer {
   /**
    * The analyzer of a full-text index.
    *
-   * @param options null for an index of an earlier release, in which markup is words
+   * @param options null for an index that does not normalize, and in which markup is words
    */
   public static TextAnalyzer ofIndex(TextLanguage language, @Nullable TextOptions options) {
     return OF_INDEXES.get(

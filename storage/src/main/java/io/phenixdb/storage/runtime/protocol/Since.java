@@ -12,8 +12,11 @@ import java.lang.annotation.Target;
 @Retention(RetentionPolicy.RUNTIME)
 @Target(ElementType.METHOD)
 public @interface Since {
-  /** The revision of the protocol that this code speaks. Release 7e9813f1 speaks revision 0. */
+  /** The revision of the protocol that this code speaks. */
   int CURRENT = 6;
+
+  /** The revision of the previous release, 0.5.0. Older nodes are refused. */
+  int OLDEST = 5;
 
   /** The first revision that has the method. */
   int value();

@@ -13,7 +13,6 @@ import io.phenixdb.storage.table.state.DatabaseState;
 import io.phenixdb.storage.table.state.QuorumWait;
 import io.phenixdb.storage.transaction.Branch;
 import io.phenixdb.storage.transaction.BranchOperations;
-import io.phenixdb.storage.transaction.BranchWrite;
 import io.phenixdb.storage.transaction.Branches;
 import io.phenixdb.storage.transaction.ConstraintRows;
 import io.phenixdb.storage.transaction.LocalBranch;
@@ -209,9 +208,6 @@ final class ClusterAccess implements ShardAccess {
         leader,
         transaction,
         conversation -> {
-          if (conversation.peerRevision() < BranchWrite.REVISION) {
-            return null;
-          }
           RemoteBranch branch = new RemoteBranch(shard, conversation, transaction::catalog, false);
           branch.service().beginForWrite(shard, start, rows, this::awaitLock, mayLag);
           return branch;

@@ -29,8 +29,6 @@ import org.jspecify.annotations.Nullable;
  */
 record ClusterCommit(
     ClusterNode node, ShardAccess.Commit commit, Function<Branch, BranchService> services) {
-  /** The first revision of the protocol that has queues. */
-  private static final int QUEUE_REVISION = 2;
 
   /** How long a commit tries the queues before it locks the sequencers. */
   private static final long QUEUE_PATIENCE_NANOS = TimeUnit.SECONDS.toNanos(1);
@@ -121,8 +119,7 @@ record ClusterCommit(
   }
 
   private boolean canQueue() {
-    return !(commit.participants().getFirst() instanceof LocalBranch home && home.changesCatalog())
-        && commit.participants().stream().allMatch(branch -> branch.revision() >= QUEUE_REVISION);
+    return !(commit.participants().getFirst() instanceof LocalBranch home && home.changesCatalog());
   }
 
   /** Null if the queues stay closed. A commit must not wait for one while it is in another. */

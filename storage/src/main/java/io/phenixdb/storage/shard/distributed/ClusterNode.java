@@ -411,7 +411,7 @@ public final class ClusterNode implements ShardDirectory, AutoCloseable {
     }
   }
 
-  /** The locks on all nodes that answer soon. Those of an older release do not. */
+  /** The locks on all nodes that answer soon. */
   public List<LockInfo> locks(boolean onlyWaiting) {
     return peers().askAll(peer -> peer.locks(onlyWaiting)).values().stream()
         .flatMap(List::stream)

@@ -22,8 +22,8 @@ import org.jspecify.annotations.Nullable;
  * <ul>
  *   <li>It takes a ticket in the {@link CommitQueue}. It is then validated and appended in its
  *       turn, by a thread of the queue, or else holds the turn while the coordinator validates.
- *   <li>It closes the queue and locks the sequencer. Catalog changes and coordinators of release
- *       7e9813f1 do that.
+ *   <li>It closes the queue and locks the sequencer. Catalog changes do that, and commits that find
+ *       a queue closed for too long.
  * </ul>
  *
  * <p>Confined to the branch's thread, except for a turn that the queue runs.

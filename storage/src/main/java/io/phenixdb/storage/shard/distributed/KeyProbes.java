@@ -37,7 +37,7 @@ final class KeyProbes implements KeyProbing {
     Map<String, List<Integer>> byLeader = new HashMap<>();
     for (int shard : shards) {
       String leader = node.nodes().leader(shard);
-      if (leader == null || !node.peers().takesBatches(leader)) {
+      if (leader == null) {
         return false;
       }
       byLeader.computeIfAbsent(leader, _ -> new ArrayList<>()).add(shard);

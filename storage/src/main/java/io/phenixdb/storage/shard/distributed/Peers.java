@@ -91,15 +91,6 @@ public final class Peers {
     throw QuorumWait.unavailable("a leader of shard " + shard);
   }
 
-  /** Whether a node is known to have the calls that {@link RequestBatches} send. */
-  boolean takesBatches(String node) {
-    return has(node, RequestBatches.REVISION);
-  }
-
-  private boolean has(String node, int revision) {
-    return node.equals(nodes.self()) || rpc.revisionOf(node) >= revision;
-  }
-
   <T extends @Nullable Object> T ask(String node, Function<PeerService, T> call) {
     if (node.equals(nodes.self())) {
       return call.apply(answers);
@@ -144,12 +135,6 @@ public final class Peers {
   /** The answers of those nodes, this one included, that give one soon. */
   <T> Map<String, T> askAll(Function<PeerService, T> call) {
     return answersOf(nodes.nodes().stream(), node -> ask(node, call));
-  }
-
-  /** The same with another call for the nodes that are not known to have a revision. */
-  <T> Map<String, T> askAll(
-      int revision, Function<PeerService, T> call, Function<PeerService, T> older) {
-    return answersOf(nodes.nodes().stream(), node -> ask(node, has(node, revision) ? call : older));
   }
 
   /** The answers of a service on those other nodes that give one soon. */

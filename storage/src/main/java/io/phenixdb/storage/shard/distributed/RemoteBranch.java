@@ -124,9 +124,4 @@ final class RemoteBranch implements Branch {
   public boolean isLost() {
     return conversation.hasEnded();
   }
-
-  @Override
-  public int revision() {
-    return conversation.peerRevision();
-  }
 }

@@ -47,9 +47,7 @@ final class RemoteLookups {
 
   PointLookup.@Nullable Found lookUp(int shard, PointLookup lookup, ColumnVector[] key) {
     String leader = node.nodes().leader(shard);
-    return leader == null
-            || leader.equals(node.nodes().self())
-            || !node.peers().takesBatches(leader)
+    return leader == null || leader.equals(node.nodes().self())
         ? null
         : RequestBatches.await(requests.submit(new Route(leader, lookup), new Key(shard, key)));
   }

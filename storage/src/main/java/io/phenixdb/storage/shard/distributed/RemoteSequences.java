@@ -27,9 +27,7 @@ final class RemoteSequences {
   /** The result of a use; null if a transaction on shard 0 has to do it. */
   @Nullable Long use(SequenceUse use) {
     String leader = node.nodes().leader(0);
-    return leader == null
-            || leader.equals(node.nodes().self())
-            || !node.peers().takesBatches(leader)
+    return leader == null || leader.equals(node.nodes().self())
         ? null
         : RequestBatches.await(requests.submit(leader, use));
   }

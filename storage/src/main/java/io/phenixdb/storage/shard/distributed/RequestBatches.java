@@ -24,8 +24,6 @@ import org.jspecify.annotations.Nullable;
  * @param <A> an answer
  */
 final class RequestBatches<R, Q, A> {
-  /** The first revision of the protocol that has batched calls. */
-  static final int REVISION = 2;
 
   private static final int MAX_REQUESTS = 256;
 

@@ -28,7 +28,6 @@ final class SnapshotHorizon {
 
   /** {@link LiveSnapshots} as they travel. */
   record Snapshots(long allFrom, Set<Long> older, Set<Long> serializable) {
-    private static final int REVISION = 5;
 
     static Snapshots of(LiveSnapshots live) {
       return new Snapshots(live.allFrom(), live.older(), live.serializable());
@@ -45,12 +44,7 @@ final class SnapshotHorizon {
 
   synchronized void advance() {
     LiveSnapshots live = LiveSnapshots.from(node.clock().now());
-    Map<String, LiveSnapshots> answers =
-        node.peers()
-            .askAll(
-                Snapshots.REVISION,
-                peer -> peer.liveSnapshots().live(),
-                peer -> LiveSnapshots.from(peer.oldestSnapshot()));
+    Map<String, LiveSnapshots> answers = node.peers().askAll(peer -> peer.liveSnapshots().live());
     long nanos = System.nanoTime();
     answers.forEach((peer, snapshots) -> reports.put(peer, new Report(snapshots, nanos)));
     node.nodes()

@@ -49,12 +49,9 @@ final class SnapshotReads {
             node.threads(), (leader, batch) -> node.peers().ask(leader, peer -> peer.read(batch)));
   }
 
-  /** Whether another node leads a shard that is known to take reads without a branch. */
+  /** Whether another node leads a shard that takes reads without a branch. */
   boolean isElsewhere(@Nullable String leader) {
-    return leader != null
-        && !leader.equals(node.nodes().self())
-        && node.home().recorder() == null
-        && node.rpc().revisionOf(leader) >= SnapshotRead.REVISION;
+    return leader != null && !leader.equals(node.nodes().self()) && node.home().recorder() == null;
   }
 
   /** As {@link io.phenixdb.storage.transaction.ShardAccess#read}. */

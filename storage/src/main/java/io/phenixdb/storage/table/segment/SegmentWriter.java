@@ -42,30 +42,9 @@ public final class SegmentWriter implements AutoCloseable {
   public SegmentWriter(
       long tableId, int[] columnIds, DataType[] types, boolean heavy, @Nullable NewFile temporary)
       throws IOException {
-    this(tableId, columnIds, types, new Encoding(heavy, true), temporary);
-  }
-
-  /**
-   * How blocks are encoded.
-   *
-   * @param heavy whether bytes count more than time: the cold tier
-   * @param omitsNullVectors whether the format version may be 5
-   */
-  public record Encoding(boolean heavy, boolean omitsNullVectors) {}
-
-  /** Begins a segment with an encoding. */
-  public SegmentWriter(
-      long tableId,
-      int[] columnIds,
-      DataType[] types,
-      Encoding encoding,
-      @Nullable NewFile temporary)
-      throws IOException {
     this.tableId = tableId;
-    this.heavy = encoding.heavy();
-    this.omitsNullVectors =
-        encoding.omitsNullVectors()
-            && Arrays.stream(types).anyMatch(type -> type.layout() == Layout.VECTOR);
+    this.heavy = heavy;
+    this.omitsNullVectors = Arrays.stream(types).anyMatch(type -> type.layout() == Layout.VECTOR);
     columns.add(new SegmentColumn(SegmentFooter.ROW_ID, DataType.BIGINT));
     columns.add(new SegmentColumn(SegmentFooter.BEGIN, DataType.BIGINT));
     for (int i = 0; i < columnIds.length; i++) {

@@ -7,25 +7,14 @@ import io.phenixdb.storage.catalog.CatalogChange;
 import io.phenixdb.storage.catalog.CatalogVersion;
 import io.phenixdb.storage.catalog.ColumnDefinition;
 import io.phenixdb.storage.catalog.ContinuousAggregate;
-import io.phenixdb.storage.catalog.ForeignKeyDefinition;
-import io.phenixdb.storage.catalog.ForeignKeyDefinition.ReferentialAction;
-import io.phenixdb.storage.catalog.FunctionDefinition;
 import io.phenixdb.storage.catalog.IdentityKind;
-import io.phenixdb.storage.catalog.KeyDefinition;
 import io.phenixdb.storage.catalog.Partitioning;
 import io.phenixdb.storage.catalog.QualifiedName;
 import io.phenixdb.storage.catalog.SystemVersioning;
 import io.phenixdb.storage.catalog.TableDefinition;
 import io.phenixdb.storage.catalog.Tier;
-import io.phenixdb.storage.catalog.TierDefinition;
-import io.phenixdb.storage.catalog.TierMirror;
 import io.phenixdb.storage.catalog.TieringDefinition;
 import io.phenixdb.storage.catalog.ValidTime;
-import io.phenixdb.storage.catalog.access.AccessControl;
-import io.phenixdb.storage.catalog.access.DefaultPrivileges;
-import io.phenixdb.storage.catalog.access.RoleDefinition;
-import io.phenixdb.storage.catalog.access.RoleOptions;
-import io.phenixdb.storage.catalog.access.SecuredObject;
 import io.phenixdb.storage.column.type.DataType;
 import io.phenixdb.storage.log.LogPosition;
 import io.phenixdb.storage.log.effects.CommitEffects.SequenceAdvance;
@@ -119,48 +108,12 @@ class ManifestFormatTest {
     }
   }
 
-  /** An older release must refuse what it would drop, and open everything else. */
   @Test
-  void onlyACatalogWithNewerPartsHasTheNewerVersion() throws IOException {
-    CatalogVersion plain = CatalogVersion.empty();
-    FunctionDefinition function =
-        new FunctionDefinition(
-            1,
-            new QualifiedName("main", "f"),
-            List.of(),
-            "INTEGER",
-            List.of(),
-            false,
-            FunctionDefinition.Language.SQL,
-            "SELECT 1",
-            false,
-            null,
-            null);
-    assertEquals(1L, writtenVersion(plain));
-    assertEquals(2L, writtenVersion(plain.apply(new CatalogChange.PutFunction(function), 1)));
-  }
-
-  @Test
-  void aRoleNeedsVersion17OnlyForWhatEarlierReleasesWouldNotEnforce() throws IOException {
-    RoleDefinition role = RoleDefinition.plain("ann");
-    assertEquals(
-        1L, writtenVersion(CatalogVersion.empty().apply(new CatalogChange.PutRole(role), 1)));
-    for (CatalogChange change :
-        List.of(
-            new CatalogChange.PutRole(role.with(RoleOptions.NONE.creatingSchemasIn("shop", true))),
-            new CatalogChange.PutRole(
-                role.withMemberships(List.of(new RoleDefinition.Membership("pg_monitor", false)))),
-            new CatalogChange.PutDefaultPrivileges(
-                new DefaultPrivileges("", "", SecuredObject.Kind.FUNCTION, List.of(), true)))) {
-      assertEquals(17L, writtenVersion(CatalogVersion.empty().apply(change, 1)));
-    }
-  }
-
-  @Test
-  void aTierNeedsTheVersionThatItCameWith() throws IOException {
-    assertEquals(2L, writtenVersion(withTier("/disk", null)));
-    assertEquals(3L, writtenVersion(withTier("s3://bucket", null)));
-    assertEquals(5L, writtenVersion(withTier("/disk", TierMirror.PARQUET)));
+  void evenAnEmptyCatalogHasTheVersionOfThePage() throws IOException {
+    assertTrue(
+        Files.readString(PAGE)
+            .contains(
+                "The latest format version is " + writtenVersion(CatalogVersion.empty()) + "."));
   }
 
   private static TableDefinition table(
@@ -195,14 +148,14 @@ class ManifestFormatTest {
   }
 
   @Test
-  void aTableWithHistoryNeedsTheVersionThatItCameWithAndIsReadAsItWas() throws IOException {
+  void aTableWithHistoryIsReadAsItWas() throws IOException {
     TableDefinition table =
         table(
             new SystemVersioning(
                 9, 2, 3, List.of(new TieringDefinition.Step(null, 12, 0)), SystemVersioning.ALWAYS),
             null);
     CatalogVersion catalog = CatalogVersion.empty().apply(new CatalogChange.CreateTable(table), 1);
-    assertEquals(8L, writtenVersion(catalog));
+    writtenVersion(catalog);
     CatalogVersion read = CatalogVersion.of(ManifestFile.read(new LocalDisk(), folder).catalog());
     assertEquals(table, read.table(1));
     assertEquals("$history_of_t", read.table(9).name().name());
@@ -210,17 +163,17 @@ class ManifestFormatTest {
   }
 
   @Test
-  void aTableWithAPeriodNeedsTheVersionThatItCameWithAndIsReadAsItWas() throws IOException {
+  void aTableWithAPeriodIsReadAsItWas() throws IOException {
     TableDefinition table =
         table(null, new ValidTime("p", 2, 3, List.of(new ValidTime.Key("k", List.of(1)))));
     CatalogVersion catalog = CatalogVersion.empty().apply(new CatalogChange.CreateTable(table), 1);
-    assertEquals(9L, writtenVersion(catalog));
+    writtenVersion(catalog);
     CatalogVersion read = CatalogVersion.of(ManifestFile.read(new LocalDisk(), folder).catalog());
     assertEquals(table, read.table(1));
   }
 
   @Test
-  void continuousAggregatesAndPartitionsNeedTheVersionThatTheyCameWith() throws IOException {
+  void continuousAggregatesAndPartitionsAreReadAsTheyWere() throws IOException {
     ContinuousAggregate continuous =
         new ContinuousAggregate(
             9,
@@ -240,95 +193,15 @@ class ManifestFormatTest {
             List.of());
     for (TableDefinition table :
         List.of(table(null, null, continuous, null), table(null, null, null, partitioning))) {
+      writtenVersion(CatalogVersion.empty().apply(new CatalogChange.CreateTable(table), 1));
       assertEquals(
-          10L,
-          writtenVersion(CatalogVersion.empty().apply(new CatalogChange.CreateTable(table), 1)));
+          table, CatalogVersion.of(ManifestFile.read(new LocalDisk(), folder).catalog()).table(1));
     }
   }
 
   private static ColumnDefinition column(int id, String name) {
     return new ColumnDefinition(
         id, name, DataType.TIMESTAMP_TZ, false, null, IdentityKind.NONE, 0, null);
-  }
-
-  private static CatalogVersion withTier(String location, @Nullable TierMirror mirror) {
-    TierDefinition tier = new TierDefinition(1, "archive", location, mirror);
-    return CatalogVersion.empty().apply(new CatalogChange.CreateTier(tier), 1);
-  }
-
-  @Test
-  void aColumnWhoseOldRowsHoldAValueNeedsTheNewerVersion() throws IOException {
-    ColumnDefinition column =
-        new ColumnDefinition(1, "c", DataType.BIGINT, true, null, IdentityKind.NONE, 0, null);
-    for (String initial : new String[] {null, "AAAA"}) {
-      TableDefinition table =
-          new TableDefinition(
-              1,
-              new QualifiedName("main", "t"),
-              List.of(column.withInitial(initial)),
-              null,
-              List.of(),
-              List.of(),
-              List.of(),
-              null,
-              null);
-      CatalogVersion catalog =
-          CatalogVersion.empty().apply(new CatalogChange.CreateTable(table), 1);
-      assertEquals(initial == null ? 1L : 2L, writtenVersion(catalog));
-    }
-  }
-
-  @Test
-  void aForeignKeyNeedsTheVersionThatItsActionCameWith() throws IOException {
-    assertEquals(1L, writtenVersion(withForeignKey(ReferentialAction.CASCADE, null)));
-    assertEquals(
-        2L, writtenVersion(withForeignKey(ReferentialAction.CASCADE, ReferentialAction.CASCADE)));
-    assertEquals(6L, writtenVersion(withForeignKey(ReferentialAction.RESTRICT, null)));
-    assertEquals(
-        6L, writtenVersion(withForeignKey(ReferentialAction.CASCADE, ReferentialAction.RESTRICT)));
-  }
-
-  @Test
-  void disabledForeignKeysAndARestrictedDefaultSchemaNeedVersion15() throws IOException {
-    CatalogVersion plain = withForeignKey(ReferentialAction.CASCADE, null);
-    TableDefinition table = plain.table(1);
-    TableDefinition disabled =
-        table.withForeignKeys(List.of(table.foreignKeys().getFirst().disabled(false, true)));
-    assertEquals(15L, writtenVersion(plain.apply(new CatalogChange.AlterTable(disabled), 2)));
-    assertEquals(
-        15L,
-        writtenVersion(
-            plain.apply(new CatalogChange.RevokePrivilege(AccessControl.DEFAULT_USAGE), 2)));
-  }
-
-  private static CatalogVersion withForeignKey(
-      ReferentialAction onDelete, @Nullable ReferentialAction onUpdate) {
-    ColumnDefinition column =
-        new ColumnDefinition(1, "c", DataType.BIGINT, true, null, IdentityKind.NONE, 0, null);
-    TableDefinition table =
-        new TableDefinition(
-            1,
-            new QualifiedName("main", "t"),
-            List.of(column),
-            new KeyDefinition("k", List.of(0)),
-            List.of(),
-            List.of(
-                new ForeignKeyDefinition(
-                    "f",
-                    List.of(0),
-                    1,
-                    List.of(0),
-                    onDelete,
-                    onUpdate,
-                    false,
-                    false,
-                    false,
-                    false,
-                    null)),
-            List.of(),
-            null,
-            null);
-    return CatalogVersion.empty().apply(new CatalogChange.CreateTable(table), 1);
   }
 
   private Object writtenVersion(CatalogVersion catalog) throws IOException {

@@ -50,9 +50,12 @@ final class KeptExpressions {
 
   /** Those of the table of a path; null when it has none. */
   static @Nullable KeptExpressions of(AccessPath path, PlanLowering lowering) {
-    return path.table().columns().stream().noneMatch(ColumnDefinition::isGenerated)
-        ? null
-        : new KeptExpressions(path, lowering, lowering.generated(path.table()));
+    if (path.table().columns().stream().noneMatch(ColumnDefinition::isGenerated)) {
+      return null;
+    }
+    Map<Integer, Expression> kept = new LinkedHashMap<>(lowering.generated(path.table()));
+    kept.replaceAll((_, value) -> UnpaddedChoices.of(value));
+    return new KeptExpressions(path, lowering, kept);
   }
 
   /**

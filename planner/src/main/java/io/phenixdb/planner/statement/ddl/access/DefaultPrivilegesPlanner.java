@@ -8,6 +8,7 @@ import io.phenixdb.parser.access.GrantTarget;
 import io.phenixdb.planner.plan.command.Command;
 import io.phenixdb.planner.security.access.AccessCheck;
 import io.phenixdb.planner.statement.ddl.scope.DdlScope;
+import io.phenixdb.planner.statement.ddl.scope.RoleNames;
 import io.phenixdb.planner.syntax.error.StatementErrors;
 import io.phenixdb.storage.catalog.CatalogChange;
 import io.phenixdb.storage.catalog.access.AccessControl;

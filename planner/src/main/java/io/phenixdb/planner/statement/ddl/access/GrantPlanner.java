@@ -8,6 +8,7 @@ import io.phenixdb.planner.logical.lookup.CatalogNames;
 import io.phenixdb.planner.plan.command.Command;
 import io.phenixdb.planner.security.access.AccessCheck;
 import io.phenixdb.planner.statement.ddl.scope.DdlScope;
+import io.phenixdb.planner.statement.ddl.scope.RoleNames;
 import io.phenixdb.planner.syntax.error.StatementErrors;
 import io.phenixdb.storage.catalog.Catalog;
 import io.phenixdb.storage.catalog.CatalogChange;
@@ -63,7 +64,7 @@ public final class GrantPlanner {
     if (target == null) {
       changes.addAll(new MembershipPlanner(scope).plan(clauses));
     } else if (target == GrantTarget.DATABASE) {
-      changes.addAll(new DatabaseGrantPlanner(scope).plan(clauses));
+      return new DatabaseGrantPlanner(scope).plan(statement);
     } else {
       for (SqlNode object : clauses.objects()) {
         new SecuredNames(scope)

@@ -5,6 +5,7 @@ import io.phenixdb.parser.access.MemberOption;
 import io.phenixdb.parser.access.RoleClause;
 import io.phenixdb.planner.security.access.AccessCheck;
 import io.phenixdb.planner.statement.ddl.scope.DdlScope;
+import io.phenixdb.planner.statement.ddl.scope.RoleNames;
 import io.phenixdb.planner.syntax.error.StatementErrors;
 import io.phenixdb.storage.catalog.CatalogChange;
 import io.phenixdb.storage.catalog.access.AccessControl;
@@ -15,6 +16,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.SequencedMap;
 import org.apache.calcite.sql.SqlNode;
 import org.apache.calcite.sql.SqlNodeList;
 
@@ -25,7 +27,7 @@ import org.apache.calcite.sql.SqlNodeList;
 final class MembershipPlanner {
   private final DdlScope scope;
   private final AccessControl access;
-  private final Map<String, RoleDefinition> changed = new LinkedHashMap<>();
+  private final SequencedMap<String, RoleDefinition> changed = new LinkedHashMap<>();
 
   MembershipPlanner(DdlScope scope) {
     this.scope = scope;
@@ -60,7 +62,7 @@ final class MembershipPlanner {
     return (SqlNodeList) clauses.getOrDefault(clause, SqlNodeList.EMPTY);
   }
 
-  /** A user that is no role has all privileges already. */
+  /** The bootstrap superuser has all privileges already. */
   private List<RoleDefinition> members(SqlNodeList names) {
     RoleNames roles = new RoleNames(scope);
     return names.stream()
@@ -78,6 +80,9 @@ final class MembershipPlanner {
     String user = scope.context().user();
     if (!access.manages(user, group) && !access.administers(user, group.name())) {
       new AccessCheck(scope.context()).requireSuperuser("grant role " + group.name());
+    }
+    if (access.role(group.name()) == null) {
+      changed.putFirst(group.name(), group);
     }
     return group;
   }

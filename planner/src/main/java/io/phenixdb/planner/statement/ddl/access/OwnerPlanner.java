@@ -5,12 +5,13 @@ import static java.util.Objects.requireNonNull;
 import io.phenixdb.parser.access.AlterOwner;
 import io.phenixdb.parser.access.OwnedStatement;
 import io.phenixdb.parser.ddl.CreateSchema;
-import io.phenixdb.planner.logical.lookup.CatalogNames;
 import io.phenixdb.planner.plan.command.Command;
 import io.phenixdb.planner.security.access.AccessCheck;
 import io.phenixdb.planner.statement.ddl.alter.DropSet;
 import io.phenixdb.planner.statement.ddl.schema.Partitions;
 import io.phenixdb.planner.statement.ddl.scope.DdlScope;
+import io.phenixdb.planner.statement.ddl.scope.RoleNames;
+import io.phenixdb.planner.syntax.error.StatementErrors;
 import io.phenixdb.storage.catalog.Catalog;
 import io.phenixdb.storage.catalog.CatalogChange;
 import io.phenixdb.storage.catalog.QualifiedName;
@@ -23,6 +24,7 @@ import io.phenixdb.storage.catalog.access.PrivilegeGrant;
 import io.phenixdb.storage.catalog.access.RowPolicy;
 import io.phenixdb.storage.catalog.access.SecuredObject;
 import io.phenixdb.storage.catalog.access.SecuredObject.Kind;
+import io.phenixdb.storage.error.SqlState;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -48,20 +50,8 @@ public final class OwnerPlanner {
 
   /** Plans ALTER ... OWNER TO. */
   public Command plan(AlterOwner statement) {
-    String role = CatalogNames.last(statement.role());
     SecuredObject object =
         new SecuredNames(scope).resolve(statement.kind(), statement.name()).getFirst();
-    // A dump names the owner of what belongs to no role; where it is loaded the loader owns it.
-    boolean founder = role.equals(AccessCheck.FOUNDER) && access.role(role) == null;
-    if (founder && access.owner(object).equals(AccessControl.NO_USER)) {
-      return DdlScope.changed(statement.title(), changes);
-    }
-    // Earlier releases accepted any role for a type or a server.
-    if (founder
-        || (access.isOpen() && (object.kind() == Kind.TYPE || object.kind() == Kind.SERVER))) {
-      return DdlScope.ignored(
-          statement.title(), role + " is no role here and the owner stays as it is");
-    }
     String owner = newOwner(statement.role());
     new AccessCheck(scope.context()).requireOwner(object);
     give(object, owner);
@@ -114,8 +104,14 @@ public final class OwnerPlanner {
 
   /** A role whose privileges the user has. */
   private String ownRole(SqlNode name) {
-    return actedFor(
-        new RoleNames(scope).role(name).name(), access.withInherited(scope.context().user()));
+    String role = new RoleNames(scope).ownerOrNobody(name);
+    if (role.equals(AccessControl.NO_USER)) {
+      throw StatementErrors.at(
+          name,
+          SqlState.DEPENDENT_OBJECTS_STILL_EXIST,
+          "the objects of the bootstrap superuser are required by the database system");
+    }
+    return actedFor(role, access.withInherited(scope.context().user()));
   }
 
   /** A role that the user may switch to. */
@@ -172,6 +168,7 @@ public final class OwnerPlanner {
           }
         }
         case COLLATION -> drops.add(requireNonNull(catalog.collations().get(name)));
+        case DATABASE -> throw new IllegalStateException("the database has no owner entry");
         case SERVER -> changes.add(new CatalogChange.DropServer(id));
         case SCHEMA -> changes.add(new CatalogChange.DropSchema(object.schema()));
       }

@@ -6,6 +6,7 @@ import io.phenixdb.parser.access.PolicyStatement;
 import io.phenixdb.planner.logical.lookup.CatalogNames;
 import io.phenixdb.planner.plan.command.Command;
 import io.phenixdb.planner.statement.ddl.scope.DdlScope;
+import io.phenixdb.planner.statement.ddl.scope.RoleNames;
 import io.phenixdb.planner.statement.query.StatementScope;
 import io.phenixdb.planner.syntax.Selects;
 import io.phenixdb.planner.syntax.error.StatementErrors;
@@ -72,8 +73,10 @@ public final class PolicyPlanner {
         statement.title(), List.of(new CatalogChange.DropPolicy(table.id(), name)));
   }
 
-  private static Command put(PolicyStatement statement, RowPolicy policy) {
-    return DdlScope.changed(statement.title(), List.of(new CatalogChange.PutPolicy(policy)));
+  private Command put(PolicyStatement statement, RowPolicy policy) {
+    return DdlScope.changed(
+        statement.title(),
+        new RoleNames(scope).storing(policy.roles(), List.of(new CatalogChange.PutPolicy(policy))));
   }
 
   private Command renamed(

@@ -11,6 +11,7 @@ import io.phenixdb.planner.logical.lookup.CatalogNames;
 import io.phenixdb.planner.plan.command.Command;
 import io.phenixdb.planner.security.access.AccessCheck;
 import io.phenixdb.planner.statement.ddl.scope.DdlScope;
+import io.phenixdb.planner.statement.ddl.scope.RoleNames;
 import io.phenixdb.planner.statement.ddl.session.SessionPlanner;
 import io.phenixdb.planner.syntax.error.StatementErrors;
 import io.phenixdb.storage.catalog.CatalogChange;
@@ -56,8 +57,7 @@ public final class RolePlanner {
     String name = CatalogNames.last(clauses.name());
     if (access.role(name) != null) {
       String taken = "role \"" + name + "\" already exists";
-      // Scripts for earlier releases had to create the predefined roles.
-      if (clauses.ifNotExists() || access.predefined(name) != null) {
+      if (clauses.ifNotExists()) {
         return DdlScope.skipped(statement.title(), taken);
       }
       throw StatementErrors.at(clauses.name(), SqlState.DUPLICATE_OBJECT, taken);
@@ -117,7 +117,8 @@ public final class RolePlanner {
                 ? new RoleOptions.Moment(scope.context().session().moment(text(end)))
                 : old.validUntil(),
             old.settings(),
-            old.createsSchemasIn());
+            old.createsSchemasIn(),
+            old.founder() && option(clauses, RoleOption.SUPERUSER, true));
     boolean login = option(clauses, RoleOption.LOGIN, before.login());
     String password = password(clauses.values().get(RoleClause.PASSWORD), before);
     return new RoleDefinition(

@@ -249,7 +249,7 @@ public record AlterTablePlanner(DdlScope scope) {
 
   /** Each action as a statement of its own. Constraints are dropped first, as in PostgreSQL. */
   private Command oneByOne(AlterTable statement) {
-    if (scope.context().dialect().isPostgres() && readsRetypedColumn(statement)) {
+    if (readsRetypedColumn(statement)) {
       if (scope.names().findTable(statement.table()) instanceof TableDefinition table
           && table.lineage() == null
           && new Inheritance(scope.catalog()).children(table).isEmpty()) {

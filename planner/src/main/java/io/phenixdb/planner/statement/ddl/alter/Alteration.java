@@ -252,7 +252,12 @@ public final class Alteration {
     if (assignments.isEmpty() || table.isForeign()) {
       changes.addAll(last);
       return new Command.ChangeCatalog(
-          tag, changes, warnings.isEmpty() ? null : String.join("; ", warnings), restarts, skipped);
+          tag,
+          changes,
+          warnings.isEmpty() ? null : String.join("; ", warnings),
+          restarts,
+          skipped,
+          Map.of());
     }
     if (!restarts.isEmpty()) {
       throw StatementErrors.unsupported(

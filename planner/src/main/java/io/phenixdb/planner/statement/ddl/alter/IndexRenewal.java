@@ -89,20 +89,13 @@ public record IndexRenewal(DdlScope scope) {
                     .flatMap(index ->
                         Stream.of(
                             new CatalogChange.DropIndex(index.id()),
-                            upgraded(index.creation().apply(scope.newId(), index.name())))),
+                            index.creation().apply(scope.newId(), index.name()))),
                 // A comment goes with its index.
                 scope.catalog().comments().stream()
                     .filter(comment ->
                         indexes.stream().anyMatch(index -> index.isAbout(comment, scope.catalog())))
                     .map(CatalogChange.PutComment::new))
             .toList());
-  }
-
-  /** Only REINDEX changes how a full-text index of an earlier release analyzes its texts. */
-  private static CatalogChange upgraded(CatalogChange creation) {
-    return creation instanceof CatalogChange.CreateTextIndex(var index)
-        ? new CatalogChange.CreateTextIndex(index.upgraded())
-        : creation;
   }
 
   /** The table that has an index or a key of a name, or null. */

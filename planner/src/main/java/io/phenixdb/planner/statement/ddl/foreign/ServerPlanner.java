@@ -13,6 +13,7 @@ import io.phenixdb.planner.security.access.AccessCheck;
 import io.phenixdb.planner.statement.ddl.alter.DropSet;
 import io.phenixdb.planner.statement.ddl.scope.DdlScope;
 import io.phenixdb.planner.statement.ddl.scope.ForeignOptions;
+import io.phenixdb.planner.statement.ddl.scope.RoleNames;
 import io.phenixdb.planner.syntax.error.StatementErrors;
 import io.phenixdb.storage.catalog.CatalogChange;
 import io.phenixdb.storage.catalog.ForeignServer;
@@ -144,16 +145,15 @@ public final class ServerPlanner {
           statement.title(), "server \"" + statement.server().getSimple() + "\" does not exist");
     }
     ForeignServer server = ForeignOptions.server(scope, statement.server());
-    String role =
+    AccessControl access = scope.catalog().access();
+    String founder = access.founderFor(scope.context().session().user());
+    String named =
         statement.role() instanceof SqlIdentifier name ? name.getSimple() : scope.context().user();
-    if (!role.equals(AccessControl.PUBLIC) && scope.catalog().access().role(role) == null) {
+    String role = named.equals(AccessControl.NO_USER) ? founder : named;
+    boolean isFounder = role.equals(founder) && access.isSuperuser(scope.context().user());
+    if (!role.equals(AccessControl.PUBLIC) && access.role(role) == null && !isFounder) {
       return skipOrRefuse(
-          statement,
-          lenient,
-          SqlState.UNDEFINED_OBJECT,
-          statement.role() == null
-              ? "the current user is no role; create one, or write FOR PUBLIC"
-              : "role \"" + role + "\" does not exist");
+          statement, lenient, SqlState.UNDEFINED_OBJECT, "role \"" + role + "\" does not exist");
     }
     ForeignServer.UserMapping old = server.mapping(role);
     if (creates == (old != null)) {
@@ -188,7 +188,10 @@ public final class ServerPlanner {
     return DdlScope.skipped(statement.title(), sentence);
   }
 
-  private static Command put(Statement statement, ForeignServer server) {
-    return DdlScope.changed(statement.title(), List.of(new CatalogChange.PutServer(server)));
+  private Command put(Statement statement, ForeignServer server) {
+    List<String> roles = server.mappings().stream().map(ForeignServer.UserMapping::role).toList();
+    return DdlScope.changed(
+        statement.title(),
+        new RoleNames(scope).storing(roles, List.of(new CatalogChange.PutServer(server))));
   }
 }

@@ -4,7 +4,6 @@ import io.phenixdb.parser.graph.AlterElementTable;
 import io.phenixdb.parser.graph.AlterPropertyGraph;
 import io.phenixdb.parser.graph.EdgeTable;
 import io.phenixdb.parser.graph.VertexTable;
-import io.phenixdb.planner.catalog.context.Warnings;
 import io.phenixdb.planner.logical.lookup.CatalogNames;
 import io.phenixdb.planner.plan.command.Command;
 import io.phenixdb.planner.statement.ddl.alter.DropSet;
@@ -126,9 +125,8 @@ public record AlterGraphPlanner(DdlScope scope) {
   }
 
   /**
-   * Definitions that use the graph are bound again. Those that lose a label or a property are
-   * dropped, with CASCADE. Those that lose an element table stay, because programs drop a table and
-   * add it again.
+   * Definitions that use the graph are bound again. Those that lose an element table, a label or a
+   * property are dropped, with CASCADE.
    */
   private List<CatalogChange> withDependents(
       SqlNode statement, PropertyGraphDefinition old, CatalogChange change) {
@@ -138,22 +136,21 @@ public record AlterGraphPlanner(DdlScope scope) {
     for (StoredText text : scope.definitions().dependents(Reference.to(old.id()))) {
       if (scope.definitions().in(after).tryResolve(text) instanceof ResolvedText resolved) {
         Stream.ofNullable(after.binding(text.ownerId(), text.sql()))
-            .forEach(binding -> bindings.add(resolved.binding(binding.dialect())));
+            .forEach(_ -> bindings.add(resolved.binding()));
       } else if (scope.definitions().tryResolve(text) != null) {
         broken.add(text);
       }
     }
     List<CatalogChange> changes = new ArrayList<>();
-    if (statement instanceof AlterElementTable alter) {
-      DropSet drops = new DropSet(scope, alter.cascade());
-      drops.addDependents(
-          Reference.to(old.id()), "a part of property graph " + old.name(), broken::contains);
-      changes.addAll(drops.changes(statement));
-    } else {
-      for (StoredText text : broken) {
-        Warnings.raise(text.title(scope.catalog()) + " fails until the graph has what it uses");
-      }
-    }
+    DropSet drops =
+        new DropSet(
+            scope,
+            statement instanceof AlterElementTable alter
+                ? alter.cascade()
+                : ((AlterPropertyGraph) statement).cascade());
+    drops.addDependents(
+        Reference.to(old.id()), "a part of property graph " + old.name(), broken::contains);
+    changes.addAll(drops.changes(statement));
     changes.add(change);
     if (!bindings.isEmpty()) {
       changes.add(new CatalogChange.Bind(bindings));

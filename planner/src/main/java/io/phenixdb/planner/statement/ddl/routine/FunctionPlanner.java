@@ -168,7 +168,7 @@ public final class FunctionPlanner {
         TypeReference.of(type).kind() == TypeReference.Kind.TYPE_OF
             ? types.scalar(type).toString()
             : type;
-    return scope.context().dialect().isPostgres() ? withoutModifier(named) : named;
+    return withoutModifier(named);
   }
 
   /** The text of a parameter's type without its length or precision, which PostgreSQL ignores. */

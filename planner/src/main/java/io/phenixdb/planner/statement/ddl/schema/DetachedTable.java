@@ -5,7 +5,6 @@ import io.phenixdb.parser.ddl.LikeTable;
 import io.phenixdb.planner.plan.command.Command;
 import io.phenixdb.planner.statement.ddl.scope.DdlScope;
 import io.phenixdb.planner.statement.ddl.table.CreateTablePlanner;
-import io.phenixdb.planner.statement.ddl.table.PartitionViews;
 import io.phenixdb.planner.statement.ddl.table.PartitionedRelation;
 import io.phenixdb.planner.statement.ddl.table.TableDraft;
 import io.phenixdb.planner.syntax.Trees;
@@ -87,9 +86,6 @@ record DetachedTable(DdlScope scope, PartitionedRelation partition) {
     changes.add(new CatalogChange.AlterTable(Partitions.without(old, Set.of(partition.id()))));
     TableDefinition table = Objects.requireNonNull(catalog.table(partition.name()));
     Partitioning own = table.partitioning();
-    if (own != null) {
-      changes.addAll(PartitionViews.changes(table, catalog));
-    }
     changes.addAll(searchIndexes().creation(table, now));
     for (TriggerDefinition trigger : catalog.triggersOf(old.id())) {
       boolean below = own != null && own.ofView(trigger.relationId()) != null;

@@ -188,7 +188,6 @@ public final class PartitionPlanner {
           Partition partition = attached.as(computed);
 
           List<CatalogChange> views = new ArrayList<>(dropped);
-          views.addAll(PartitionViews.changes(with(partition), partition.tree(), scope.catalog()));
           views.add(view(partition, other.name()));
           List<CatalogChange> kept =
               new ArrayList<>(attached.rightsAndComments(partition.viewId()));

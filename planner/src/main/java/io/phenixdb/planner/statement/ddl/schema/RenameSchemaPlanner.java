@@ -52,7 +52,9 @@ public final class RenameSchemaPlanner {
   /** The command. */
   public Command plan() {
     requireMovable();
-    SchemaPlanner.requireFree(statement.newName(), scope);
+    if (!SchemaPlanner.isDropped(newName, scope)) {
+      SchemaPlanner.requireFree(statement.newName(), scope);
+    }
 
     changes.add(new CatalogChange.CreateSchema(newName));
     moveTypes();

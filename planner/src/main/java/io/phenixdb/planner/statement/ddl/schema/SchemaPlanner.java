@@ -37,13 +37,11 @@ public final class SchemaPlanner {
    */
   public static Command create(CreateSchema statement, DdlScope scope) {
     String name = CatalogNames.last(statement.name());
-    Catalog catalog = scope.catalog();
-    boolean usual = scope.context().isDefaultSchema(name);
 
     if (exists(name, scope) && statement.ifNotExists()) {
       return DdlScope.skipped(statement.title(), "schema \"" + name + "\" already exists");
     }
-    if (usual && names(catalog).noneMatch(each -> each.schema().equals(Catalog.DEFAULT_SCHEMA))) {
+    if (isDropped(name, scope)) {
       return DdlScope.changed(statement.title(), List.of());
     }
     requireFree(statement.name(), scope);
@@ -66,6 +64,12 @@ public final class SchemaPlanner {
     return DdlScope.changed(
         statement.title(),
         List.of(new CatalogChange.CreateSchema(name), new CatalogChange.DropSchema(name, true)));
+  }
+
+  /** Whether the name is that of the default schema, which counts as dropped while it is empty. */
+  static boolean isDropped(String name, DdlScope scope) {
+    return scope.context().isDefaultSchema(name)
+        && names(scope.catalog()).noneMatch(each -> each.schema().equals(Catalog.DEFAULT_SCHEMA));
   }
 
   private static boolean exists(String name, DdlScope scope) {

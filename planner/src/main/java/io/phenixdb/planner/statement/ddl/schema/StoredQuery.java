@@ -44,13 +44,7 @@ record StoredQuery(String sql, List<ResultColumn> columns, List<SchemaMember> ob
 
   private static StoredQuery of(SqlNode query, DdlScope scope, StoredText.Kind kind) {
     DdlScope.requireNoParameters(query, "a view");
-    StoredText text =
-        new StoredText(
-            kind,
-            0,
-            0,
-            "",
-            CanonicalText.of(VarcharCasts.marked(query, scope.context().dialect())));
+    StoredText text = new StoredText(kind, 0, 0, "", CanonicalText.of(VarcharCasts.marked(query)));
     List<ResultColumn> columns = scope.queries().columns(query);
     ResolvedText explicit =
         scope.definitions().explicit(scope.definitions().resolveNew(text), ConstantTexts.UNCHANGED);

@@ -41,7 +41,7 @@ import org.jspecify.annotations.Nullable;
 public record DdlScope(PlanningContext context, QueryPlanning queries, CatalogNames names) {
 
   private static final Set<TimeUnitRange> NARROW_INTERVALS =
-      Set.of(TimeUnitRange.DAY_TO_SECOND, TimeUnitRange.YEAR_TO_MONTH, TimeUnitRange.MONTH);
+      Set.of(TimeUnitRange.YEAR_TO_MONTH, TimeUnitRange.MONTH);
 
   /** The scope of a statement. */
   public static DdlScope of(PlanningContext context, QueryPlanning queries) {
@@ -112,7 +112,12 @@ public record DdlScope(PlanningContext context, QueryPlanning queries, CatalogNa
 
   /** The type of a new column, domain or attribute. */
   public DataType storedType(SqlDataTypeSpec written) {
-    return withFields(queries().type(written).storable(), written.getTypeNameSpec());
+    DataType type = queries().type(written);
+    if (!type.storable().equals(type)) {
+      throw StatementErrors.unsupported(
+          written, "bpchar without a length cannot be stored", "write TEXT or CHAR(n)");
+    }
+    return withFields(type, written.getTypeNameSpec());
   }
 
   /**

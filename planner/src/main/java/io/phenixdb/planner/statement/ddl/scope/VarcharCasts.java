@@ -3,7 +3,6 @@ package io.phenixdb.planner.statement.ddl.scope;
 import io.phenixdb.parser.tree.CopyingShuttle;
 import io.phenixdb.planner.catalog.system.SystemTableDefinitions;
 import io.phenixdb.planner.syntax.Calls;
-import io.phenixdb.storage.catalog.Dialect;
 import java.util.List;
 import java.util.Objects;
 import org.apache.calcite.rel.type.RelDataType;
@@ -23,9 +22,9 @@ import org.apache.calcite.sql.parser.SqlParserPos;
 public final class VarcharCasts extends CopyingShuttle {
   private VarcharCasts() {}
 
-  /** The tree with {@code pg_catalog.varchar} in such casts, if it is in PostgreSQL's dialect. */
-  public static SqlNode marked(SqlNode tree, Dialect dialect) {
-    return dialect.isPostgres() && Calls.anyIn(tree, VarcharCasts::isUnmarked)
+  /** The tree with {@code pg_catalog.varchar} in such casts. */
+  public static SqlNode marked(SqlNode tree) {
+    return Calls.anyIn(tree, VarcharCasts::isUnmarked)
         ? Objects.requireNonNull(tree.accept(new VarcharCasts()))
         : tree;
   }

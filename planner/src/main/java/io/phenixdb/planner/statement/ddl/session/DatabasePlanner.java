@@ -7,12 +7,14 @@ import io.phenixdb.planner.logical.lookup.CatalogNames;
 import io.phenixdb.planner.plan.command.Command;
 import io.phenixdb.planner.statement.ddl.scope.DdlScope;
 import io.phenixdb.planner.statement.ddl.scope.Options;
+import io.phenixdb.planner.statement.ddl.scope.RoleNames;
 import io.phenixdb.planner.syntax.error.StatementErrors;
 import io.phenixdb.storage.catalog.access.AccessControl;
 import io.phenixdb.storage.error.SqlState;
 import java.nio.charset.StandardCharsets;
 import java.util.Locale;
 import java.util.Set;
+import org.apache.calcite.sql.SqlIdentifier;
 import org.apache.calcite.sql.SqlNode;
 import org.jspecify.annotations.Nullable;
 
@@ -73,17 +75,11 @@ public final class DatabasePlanner {
     return new Command.CreateDatabase(name, template, owner, statement.conditional());
   }
 
-  /** While there are no roles, everybody owns everything. */
+  /** The role that owns a new database; null for the bootstrap superuser. */
   private static @Nullable String owner(SqlNode place, String role, DdlScope scope) {
-    AccessControl access = scope.catalog().access();
-    if (access.role(role) == null && role.equals(scope.context().session().user())) {
-      return null;
-    }
-    if (!access.isOpen() && access.role(role) == null) {
-      throw StatementErrors.at(
-          place, SqlState.UNDEFINED_OBJECT, "role \"" + role + "\" does not exist");
-    }
-    return access.isOpen() ? null : role;
+    String owner =
+        new RoleNames(scope).ownerOrNobody(new SqlIdentifier(role, place.getParserPosition()));
+    return owner.equals(AccessControl.NO_USER) ? null : owner;
   }
 
   private static Command drop(DatabaseStatement statement, String name) {

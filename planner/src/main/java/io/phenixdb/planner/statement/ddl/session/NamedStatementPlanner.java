@@ -10,7 +10,6 @@ import io.phenixdb.planner.plan.command.NamedStatement;
 import io.phenixdb.planner.statement.ddl.routine.FunctionPlanner;
 import io.phenixdb.planner.statement.query.ExecuteArguments;
 import io.phenixdb.planner.syntax.Calls;
-import io.phenixdb.storage.catalog.Dialect;
 import java.util.List;
 import org.apache.calcite.sql.SqlIdentifier;
 
@@ -19,7 +18,7 @@ public final class NamedStatementPlanner {
   private NamedStatementPlanner() {}
 
   /** Plans PREPARE. PostgreSQL ignores the lengths and precisions of the types. */
-  public static Command prepare(PrepareNamed prepare, Dialect dialect) {
+  public static Command prepare(PrepareNamed prepare) {
     int parameters =
         Calls.within(prepare.statement(), SqlIdentifier.class).stream()
             .mapToInt(ExecuteArguments::parameterNumber)
@@ -27,7 +26,7 @@ public final class NamedStatementPlanner {
     List<String> types =
         prepare.types().stream()
             .map(CanonicalText::of)
-            .map(type -> dialect.isPostgres() ? FunctionPlanner.withoutModifier(type) : type)
+            .map(FunctionPlanner::withoutModifier)
             .toList();
     String sql = CanonicalText.of(BuiltInCalls.qualified(prepare.statement()));
     return new Command.PrepareNamed(

@@ -181,7 +181,7 @@ public record SessionPlanner(DdlScope scope) {
           ? text
           : Identifiers.text(text);
     }
-    return statement.isOn() && scope.context().dialect().isPostgres() ? "on" : text;
+    return statement.isOn() ? "on" : text;
   }
 
   /** An interval east of Greenwich as POSIX names it, which every session reads alike. */
@@ -196,9 +196,8 @@ public record SessionPlanner(DdlScope scope) {
     SqlNode value = statement.value();
     if (value != null && (name.equals("schema") || name.equals("search_path"))) {
       String text = Options.text(value, value);
-      boolean list = value instanceof SqlLiteral && text.contains(",");
+
       return name.equals("search_path")
-              && (list || text.equals("$user") || scope.context().dialect().isPostgres())
           ? new Command.SetOption(name, value(statement))
           : schema(value, text);
     }

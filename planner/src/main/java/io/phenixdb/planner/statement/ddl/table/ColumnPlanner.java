@@ -3,7 +3,6 @@ package io.phenixdb.planner.statement.ddl.table;
 import io.phenixdb.parser.CanonicalText;
 import io.phenixdb.parser.ddl.IdentityColumn;
 import io.phenixdb.parser.ddl.SequenceOptions;
-import io.phenixdb.planner.catalog.context.Warnings;
 import io.phenixdb.planner.logical.lookup.CatalogNames;
 import io.phenixdb.planner.plan.command.PlannedStatement.ResultColumn;
 import io.phenixdb.planner.statement.ddl.scope.DdlScope;
@@ -67,9 +66,13 @@ public record ColumnPlanner(DdlScope scope) {
     while (name instanceof SqlCollectionTypeNameSpec array) {
       name = array.getElementTypeName();
     }
+    if (column.domainId() == 0
+        && name.getTypeName().names.getLast().equalsIgnoreCase(ColumnDefinition.OID)
+        && column.type().parts().anyMatch(DataType.BIGINT::equals)) {
+      return column.declaredAs(ColumnDefinition.OID, false);
+    }
     // TEXT, JSON and the text search types are subclasses.
-    if (!scope.context().dialect().isPostgres()
-        || !(name instanceof SqlBasicTypeNameSpec basic)
+    if (!(name instanceof SqlBasicTypeNameSpec basic)
         || basic.getClass() != SqlBasicTypeNameSpec.class) {
       return column.declaredAs(null, false);
     }
@@ -114,9 +117,7 @@ public record ColumnPlanner(DdlScope scope) {
           column.generatedAs(
               time
                   ? VersioningPlanner.generation(generation, type)
-                  : GenerationPlanner.text(
-                      VarcharCasts.marked(generation, scope.context().dialect()),
-                      draft.name.name())));
+                  : GenerationPlanner.text(VarcharCasts.marked(generation), draft.name.name())));
       return;
     }
     if (identity == null) {
@@ -200,13 +201,8 @@ public record ColumnPlanner(DdlScope scope) {
           "the column is " + type + " but the default is " + column.type(),
           "write a CAST");
     }
-    if (value instanceof SqlCharStringLiteral
-        && !type.isCharacter()
-        && scope.context().dialect().isPostgres()) {
-      // Each INSERT that uses an invalid default fails.
-      Warnings.insteadOfError(() -> {
-        var _ = scope.queries().columns(selectOf(Trees.cast(value, type)));
-      });
+    if (value instanceof SqlCharStringLiteral && !type.isCharacter()) {
+      var _ = scope.queries().columns(selectOf(Trees.cast(value, type)));
     }
     return text;
   }

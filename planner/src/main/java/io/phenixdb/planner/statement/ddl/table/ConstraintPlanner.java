@@ -157,7 +157,7 @@ public final class ConstraintPlanner {
     TableDefinition table = draft.definition();
     SqlNode bare = DdlScope.overOneRow(condition, draft.name.name(), "a CHECK constraint");
     // Before binding, which may rewrite the tree.
-    String text = CanonicalText.of(VarcharCasts.marked(bare, scope.context().dialect()));
+    String text = CanonicalText.of(VarcharCasts.marked(bare));
     Expression planned = scope.queries().expression(bare, table, draft.name.name());
     GenerationPlanner.refuseSystemColumns(condition, table, planned, "a CHECK constraint");
     DataType type = planned.type();

@@ -81,14 +81,10 @@ public final class ContinuousAggregatePlanner {
     ContinuousAggregate old = Objects.requireNonNull(view.continuous());
     TableDraft draft = new TableDraft(view);
     draft.continuous =
-        new ContinuousAggregate(
-            old.staleTableId(),
-            old.bucketColumnId(),
-            old.sources(),
-            old.additive().isEmpty() ? List.of() : AdditiveColumns.of(planner.query, planner::type),
-            old.everyMicros(),
-            old.finalAfter(),
-            old.keepsFinalBuckets());
+        old.withAdditive(
+            old.additive().isEmpty()
+                ? List.of()
+                : AdditiveColumns.of(planner.query, planner::type));
     return draft.definition();
   }
 
@@ -125,7 +121,7 @@ public final class ContinuousAggregatePlanner {
         Verification.withAllRules(() -> scope.queries().query(query.overStoredRows()).plan()))) {
       throw AggregateQuery.refused(
           "depends on its tables alone, not on the moment, the session's time zone or chance",
-          "name zones with AT TIME ZONE or as an argument of TIME_BUCKET, and leave conditions on"
+          "cut a DATE with TIME_BUCKET, name zones with AT TIME ZONE or as an argument of TIME_BUCKET, and leave conditions on"
               + " the present to the queries that read it");
     }
   }

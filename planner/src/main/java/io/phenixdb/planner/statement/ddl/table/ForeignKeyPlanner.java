@@ -3,7 +3,6 @@ package io.phenixdb.planner.statement.ddl.table;
 import static java.util.Objects.requireNonNull;
 
 import io.phenixdb.parser.ddl.TableConstraint;
-import io.phenixdb.planner.catalog.context.Warnings;
 import io.phenixdb.planner.logical.lookup.CatalogNames;
 import io.phenixdb.planner.statement.ddl.scope.DdlScope;
 import io.phenixdb.planner.statement.ddl.scope.KeyTypes;
@@ -38,7 +37,7 @@ record ForeignKeyPlanner(DdlScope scope) {
           "the foreign key has " + columns.size() + " columns and refers to " + targets.size());
     }
     requireSameTypes(draft, constraint, columns, referenced, targets);
-    warnOfGeneratedColumns(draft, constraint, columns);
+    requireNoGeneratedColumns(draft, constraint, columns);
     KeyDefinition key =
         keyOf(referenced, targets)
             .orElseThrow(() ->
@@ -70,7 +69,7 @@ record ForeignKeyPlanner(DdlScope scope) {
   }
 
   /** A generated column keeps its value, so an action that sets it fails with 23503. */
-  private void warnOfGeneratedColumns(
+  private void requireNoGeneratedColumns(
       TableDraft draft, TableConstraint constraint, List<Integer> columns) {
     TableConstraint.Reference reference = requireNonNull(constraint.reference());
     Set<TableConstraint.ReferentialAction> setting =
@@ -81,11 +80,12 @@ record ForeignKeyPlanner(DdlScope scope) {
         reference.onUpdate() == TableConstraint.ReferentialAction.CASCADE
             || setting.contains(reference.onUpdate())
             || setting.contains(reference.onDelete());
-    if (sets
-        && scope.context().dialect().isPostgres()
-        && columns.stream().anyMatch(column -> draft.columns.get(column).isGenerated())) {
-      Warnings.raise(
-          "the action of a foreign key cannot set a generated column; use NO ACTION or RESTRICT");
+    if (sets && columns.stream().anyMatch(column -> draft.columns.get(column).isGenerated())) {
+      throw StatementErrors.at(
+          constraint,
+          SqlState.SYNTAX_ERROR,
+          "the action of a foreign key cannot set a generated column",
+          "use NO ACTION or RESTRICT");
     }
   }
 

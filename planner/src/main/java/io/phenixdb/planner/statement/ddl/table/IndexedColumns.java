@@ -7,6 +7,7 @@ import io.phenixdb.planner.catalog.embedding.LaterEmbedding;
 import io.phenixdb.planner.logical.lookup.CatalogNames;
 import io.phenixdb.planner.statement.ddl.scope.DdlScope;
 import io.phenixdb.planner.syntax.Calls;
+import io.phenixdb.planner.syntax.IndexKey;
 import io.phenixdb.planner.syntax.Trees;
 import io.phenixdb.planner.syntax.error.StatementErrors;
 import io.phenixdb.planner.syntax.stored.StoredExpression;
@@ -159,7 +160,9 @@ public final class IndexedColumns {
   }
 
   private DataType typeOf(String sql) {
-    return scope.queries().typeOf(StoredExpression.of(draft.id, sql), draft.definition());
+    return scope
+        .queries()
+        .typeOf(StoredExpression.of(draft.id, sql, IndexKey::of), draft.definition());
   }
 
   /** As PostgreSQL names them. */

@@ -146,10 +146,7 @@ final class LikePlanner {
 
   private ColumnDefinition copy(ColumnDefinition column, List<CatalogChange> changes) {
     // In PostgreSQL a serial column has only a default, which names its sequence.
-    boolean shares =
-        column.identity() == IdentityKind.SERIAL
-            && like.includes(Part.DEFAULTS)
-            && scope.context().dialect().isPostgres();
+    boolean shares = column.identity() == IdentityKind.SERIAL && like.includes(Part.DEFAULTS);
     String defaultSql =
         shares ? ColumnChanges.sharedDefault(column, scope.catalog()) : column.defaultSql();
     SequenceDefinition sequence = like.includes(Part.IDENTITY) && !shares ? sequence(column) : null;

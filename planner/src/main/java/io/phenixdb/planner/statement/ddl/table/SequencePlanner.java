@@ -18,6 +18,7 @@ import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import org.apache.calcite.sql.SqlIdentifier;
 import org.apache.calcite.sql.SqlNode;
@@ -80,7 +81,8 @@ public record SequencePlanner(DdlScope scope) {
             List.of(new CatalogChange.AlterSequence(changed)),
             null,
             restarts,
-            List.of());
+            List.of(),
+            Map.of());
   }
 
   /** What RESTART among some options does; nothing without it. */

@@ -19,9 +19,6 @@ public record TextOptions(
   /** Those of an index that names none. */
   public static final TextOptions DEFAULT = new TextOptions(false, null, false, true);
 
-  /** The revision of the protocol between nodes that knows these options. */
-  public static final int REVISION = 4;
-
   /** The revision that knows {@link #keepsMarkup}. */
   public static final int MARKUP_REVISION = 6;
 

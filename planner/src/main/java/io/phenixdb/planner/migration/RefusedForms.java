@@ -1,0 +1,186 @@
+package io.phenixdb.planner.migration;
+
+import io.phenixdb.parser.tree.Identifiers;
+import io.phenixdb.planner.binder.macro.ItemNames;
+import io.phenixdb.planner.catalog.context.PlanningContext;
+import io.phenixdb.planner.syntax.SelectBuilder;
+import io.phenixdb.planner.syntax.Trees;
+import io.phenixdb.storage.catalog.ColumnDefinition;
+import io.phenixdb.storage.catalog.FunctionDefinition;
+import io.phenixdb.storage.catalog.StoredText;
+import io.phenixdb.storage.catalog.TableDefinition;
+import io.phenixdb.storage.catalog.ViewDefinition;
+import io.phenixdb.storage.column.type.DataType;
+import io.phenixdb.storage.column.type.TypeKind;
+import java.util.List;
+import java.util.Set;
+import java.util.regex.Pattern;
+import org.apache.calcite.sql.SqlCharStringLiteral;
+import org.apache.calcite.sql.SqlIdentifier;
+import org.apache.calcite.sql.SqlJoin;
+import org.apache.calcite.sql.SqlKind;
+import org.apache.calcite.sql.SqlLiteral;
+import org.apache.calcite.sql.SqlNode;
+import org.apache.calcite.sql.SqlNodeList;
+import org.apache.calcite.sql.SqlOrderBy;
+import org.apache.calcite.sql.SqlSelect;
+import org.apache.calcite.sql.SqlWith;
+import org.apache.calcite.sql.SqlWithItem;
+
+/**
+ * Spells out the forms that both dialects of an earlier release had and PostgreSQL lacks.
+ * Stateless.
+ */
+final class RefusedForms {
+  private static final Set<SqlKind> MATCHING =
+      Set.of(SqlKind.POSIX_REGEX_CASE_SENSITIVE, SqlKind.POSIX_REGEX_CASE_INSENSITIVE);
+
+  /** A bracket expression or an escape of a regular expression. */
+  private static final Pattern ESCAPE =
+      Pattern.compile("\\[\\^?+]?+(?:\\[:\\w++:]|\\\\.|[^]])*+]|\\\\.", Pattern.DOTALL);
+
+  private RefusedForms() {}
+
+  /** {@code \b} and {@code \B} were ASCII word boundaries. */
+  static void wordBoundaries(Site site) {
+    boolean takesPattern =
+        MATCHING.contains(site.node.getKind())
+            || site.name.startsWith("REGEXP_")
+            || (site.name.equals("SUBSTRING") && site.operands.size() == 2);
+    if (!takesPattern || site.operands.size() < 2) {
+      return;
+    }
+    Site.walk(
+        site.operands.get(1),
+        site.node,
+        (part, _) -> {
+          if (part instanceof SqlCharStringLiteral literal) {
+            String old = literal.getValueAs(String.class);
+            String spelled =
+                ESCAPE
+                    .matcher(old)
+                    .replaceAll(found ->
+                        found.group().equalsIgnoreCase("\\b")
+                                && !old.startsWith("{ascii}", found.end())
+                            ? "$0{ascii}"
+                            : "$0");
+            if (!spelled.equals(old)) {
+              site.edit(part, _ -> SqlLiteral.createCharString(spelled, part.getParserPosition()));
+            }
+          }
+        });
+  }
+
+  /** The text of a row or an array was the name of a JSON member. */
+  static void memberNames(Site site) {
+    if (site.name.equals("JSON_BUILD_OBJECT") || site.name.equals("JSONB_BUILD_OBJECT")) {
+      for (int i = 0; i < site.operands.size(); i += 2) {
+        if (site.type(i).row() != null || site.type(i).component() != null) {
+          site.cast(site.operands.get(i), DataType.VARCHAR);
+        }
+      }
+    }
+  }
+
+  /** A function that returned the rows of a table or view had the column names of its query. */
+  static void resultNames(Site site) {
+    PlanningContext context = site.trace.context;
+    if (site.parent != null
+        || site.trace.text.kind() != StoredText.Kind.BODY
+        || !(site.trace.text.owner(context.catalog()) instanceof FunctionDefinition function)
+        || function.result() == null) {
+      return;
+    }
+    List<String> type = Identifiers.folded(function.result());
+    List<String> declared =
+        context.find(type, context.catalog()::table) instanceof TableDefinition table
+            ? table.visibleColumns().stream().map(ColumnDefinition::name).toList()
+            : context.find(type, context.catalog()::view) instanceof ViewDefinition view
+                ? view.columnNames()
+                : List.of();
+    SqlNode query = site.node instanceof SqlOrderBy ordered ? ordered.query : site.node;
+    if (query instanceof SqlSelect select
+        && declared.size() > 1
+        && select.getSelectList().size() == declared.size()
+        && !select.getSelectList().stream().map(ItemNames::of).toList().equals(declared)) {
+      site.doubt("other column names than its result, or another order");
+    }
+  }
+
+  /** The row of a table had the aliases of its columns, as that of a subquery has. */
+  static void rowNames(Site site) {
+    if (site.has(Semantics.STANDARD)
+        && site.node.getKind() == SqlKind.AS
+        && site.operands.size() > 2
+        && site.trace.names.objects.get(site.operands.getFirst()) instanceof TableDefinition table
+        && site.trace.names.steps.stream()
+            .anyMatch(step ->
+                step.node() instanceof SqlIdentifier name
+                    && name.names.getFirst().equals(site.operands.get(1).toString())
+                    && (name.isSimple() || name.isStar())
+                    && site.type(name).row() != null)) {
+      List<SqlNode> all =
+          Trees.names(table.visibleColumns().stream().map(ColumnDefinition::name).toList());
+      site.edit(site.operands.getFirst(), each -> SelectBuilder.select(all).from(each).build());
+    }
+  }
+
+  /** A string that was no value of the common type made texts of all values beside it. */
+  static void unfitStrings(Site site) {
+    for (List<SqlNode> values : CommonTypeRules.together(site)) {
+      if (values.stream()
+          .anyMatch(each ->
+              each instanceof SqlCharStringLiteral literal
+                  && site.trace.refused(literal.getValueAs(String.class)))) {
+        for (SqlNode value : values) {
+          if (site.type(value).kind() != TypeKind.NULL && !site.type(value).isCharacter()) {
+            TextRules.asText(site, value);
+            site.cast(value, DataType.VARCHAR);
+          }
+        }
+      }
+    }
+  }
+
+  /**
+   * An unnamed column was named by its position. This writes those names where others can read
+   * them: in the queries of FROM and WITH, and in that of a view.
+   */
+  static void nameColumns(SqlNode tree, boolean isView) {
+    if (isView) {
+      nameItems(tree);
+    }
+    Site.walk(
+        tree,
+        null,
+        (node, _) -> {
+          if (node instanceof SqlSelect select && select.getFrom() instanceof SqlNode from) {
+            nameItems(from);
+          } else if (node instanceof SqlWithItem item && item.columnList == null) {
+            nameItems(item.query);
+          }
+        });
+  }
+
+  private static void nameItems(SqlNode relation) {
+    switch (relation) {
+      case SqlSelect select -> {
+        SqlNodeList items = select.getSelectList();
+        for (int i = 0; i < items.size(); i++) {
+          if (!(items.get(i) instanceof SqlIdentifier) && ItemNames.of(items.get(i)) == null) {
+            items.set(i, Trees.as(items.get(i), "column" + (i + 1)));
+          }
+        }
+      }
+      case SqlOrderBy ordered -> nameItems(ordered.query);
+      case SqlWith with -> nameItems(with.body);
+      case SqlJoin join ->
+          List.of(join.getLeft(), join.getRight()).forEach(RefusedForms::nameItems);
+      default -> {
+        if (relation.isA(SqlKind.SET_QUERY) || relation.isA(Set.of(SqlKind.AS, SqlKind.LATERAL))) {
+          nameItems(Site.children(relation).getFirst());
+        }
+      }
+    }
+  }
+}

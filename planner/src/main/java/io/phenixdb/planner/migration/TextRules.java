@@ -1,0 +1,249 @@
+package io.phenixdb.planner.migration;
+
+import io.phenixdb.parser.expression.DistinctOn;
+import io.phenixdb.parser.expression.Variadic;
+import io.phenixdb.planner.binder.expression.SetFunctions;
+import io.phenixdb.planner.binder.value.Expressions;
+import io.phenixdb.planner.logical.type.Casts;
+import io.phenixdb.planner.syntax.Calls;
+import io.phenixdb.planner.syntax.Trees;
+import io.phenixdb.storage.catalog.StoredText.Kind;
+import io.phenixdb.storage.column.type.DataType;
+import io.phenixdb.storage.column.type.ExtendedKind;
+import io.phenixdb.storage.column.type.Layout;
+import io.phenixdb.storage.column.type.TypeKind;
+import java.util.List;
+import java.util.Set;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.apache.calcite.rex.RexCall;
+import org.apache.calcite.rex.RexNode;
+import org.apache.calcite.sql.SqlKind;
+import org.apache.calcite.sql.SqlLiteral;
+import org.apache.calcite.sql.SqlNode;
+import org.apache.calcite.sql.SqlOrderBy;
+import org.apache.calcite.sql.SqlSelect;
+import org.apache.calcite.sql.fun.SqlStdOperatorTable;
+import org.apache.calcite.sql.parser.SqlParserPos;
+import org.apache.calcite.sql.type.SqlTypeName;
+
+/** Restores the texts of doubles, arrays and intervals, and the padding of CHAR. Stateless. */
+final class TextRules {
+  private static final Set<String> OF_OBJECTS =
+      Set.of(
+          "JSON_BUILD_OBJECT",
+          "JSONB_BUILD_OBJECT",
+          "JSON_OBJECT",
+          "JSON_OBJECT_AGG",
+          "JSONB_OBJECT_AGG",
+          "JSON_OBJECT_AGG_STRICT",
+          "JSONB_OBJECT_AGG_STRICT");
+
+  private static final Pattern OF_VALUES =
+      Pattern.compile(
+          "TO_JSONB?|(ROW|ARRAY)_TO_JSON|JSONB?_(BUILD_)?ARRAY|JSONB?_AGG(_STRICT)?|JSON_ARRAYAGG.*");
+
+  private TextRules() {}
+
+  static boolean isInterval(DataType type) {
+    return Casts.isInterval(type) || type.is(ExtendedKind.INTERVAL);
+  }
+
+  /** Whether PostgreSQL writes a value in another way than the standard dialect did. */
+  private static boolean differs(DataType type) {
+    return isInterval(type)
+        || type.layout() == Layout.DOUBLE
+        || type.kind() == TypeKind.ARRAY
+        || type.kind() == TypeKind.VECTOR
+        || type.is(ExtendedKind.VECTOR)
+        || type.is(ExtendedKind.HALFVEC);
+  }
+
+  /** Whether the text of a type differs, or was in the ISO format and follows datestyle today. */
+  private static boolean changed(Site site, DataType type) {
+    Kind kind = site.trace.text.kind();
+    return differs(type)
+        || ((kind == Kind.VIEW || (kind == Kind.BODY && site.trace.binding == null))
+            && type.parts()
+                .anyMatch(t -> Casts.isMoment(t) || t.toString().matches("(DATE|TS).*RANGE")));
+  }
+
+  /** Gives a value that is converted to text the text that it had. */
+  static void asText(Site site, SqlNode value) {
+    if (site.has(Semantics.STANDARD) && changed(site, site.type(value))) {
+      site.wrap(value, "standard_text");
+    }
+  }
+
+  /** Casts to text, and the implicit conversions of operators and functions. */
+  static void conversions(Site site) {
+    List<RexNode> converted = site.trace.convertedToText(site.node);
+    boolean writes = Set.of("CONCAT", "CONCAT_WS", "FORMAT").contains(site.name);
+    for (SqlNode operand : site.operands) {
+      if (Variadic.is(operand) && site.has(Semantics.COMMON_FORMS)) {
+        SqlNode array = Site.children(operand).getFirst();
+        DataType element = innermost(site.type(array));
+        if (writes && (element.kind() == TypeKind.BOOLEAN || changed(site, element))) {
+          site.wrap(array, "standard_texts");
+        } else if (site.name.contains("_BUILD_") && differs(element)) {
+          site.doubt("a VARIADIC array in JSON");
+        }
+      } else if (site.name.equals("CONCAT_WS")
+          && site.has(Semantics.STANDARD)
+          && site.type(operand).kind() == TypeKind.CHAR) {
+        site.cast(operand, DataType.VARCHAR);
+      } else if (site.name.equals("CAST") && site.trace.value(operand) == null) {
+        elementsAsText(site, operand);
+      } else if (writes
+          || converted.contains(site.trace.value(operand))
+          || castsToText(site, operand)) {
+        asText(site, operand);
+      }
+    }
+  }
+
+  /** Whether the node, or the binder for it, casts an operand to text. */
+  private static boolean castsToText(Site site, SqlNode operand) {
+    return site.type(operand).component() == null
+        && site.trace.value(site.node) instanceof RexCall call
+        && Stream.concat(Stream.of(call), call.getOperands().stream())
+            .anyMatch(each ->
+                each instanceof RexCall cast
+                    && cast.getOperator().getName().contains("CAST")
+                    && Expressions.typeOf(cast).isCharacter()
+                    && cast.getOperands().contains(site.trace.value(operand)));
+  }
+
+  /** The cast of ARRAY[...] converts each element. */
+  private static void elementsAsText(Site site, SqlNode value) {
+    if (value.getKind() == SqlKind.ARRAY_VALUE_CONSTRUCTOR) {
+      Site.children(value).forEach(each -> elementsAsText(site, each));
+    } else if (innermost(site.type()).isCharacter() && site.type(value).component() == null) {
+      asText(site, value);
+    }
+  }
+
+  private static DataType innermost(DataType type) {
+    return type.parts().reduce((_, inner) -> inner).orElse(type);
+  }
+
+  static void json(Site site) {
+    boolean object = OF_OBJECTS.contains(site.name) || site.name.startsWith("JSON_OBJECTAGG");
+    if (!site.has(site.name.equals("ARRAY_TO_JSON") ? Semantics.COMMON_FORMS : Semantics.STANDARD)
+        || !(object || OF_VALUES.matcher(site.name).matches())) {
+      return;
+    }
+    List<SqlNode> values =
+        site.operands.stream()
+            .filter(each ->
+                !(each instanceof SqlLiteral flag && flag.getTypeName() == SqlTypeName.SYMBOL))
+            .toList();
+    boolean alone = site.name.endsWith("TO_JSON");
+    for (int i = 0; i < values.size(); i++) {
+      SqlNode value = values.get(i);
+      DataType type = site.type(value);
+      if (object && i % 2 == 0) {
+        // Today, JSON_OBJECT reads a literal in braces as an array of names.
+        if (differs(type) || (value instanceof SqlLiteral && value.toString().contains("'{"))) {
+          site.wrap(value, "standard_text");
+        }
+      } else if (alone && values.size() == 1 && type.row() != null) {
+        site.rename("standard_row_to_json");
+      } else if (site.name.contains("AGG") && type.row() != null) {
+        site.wrap(value, "standard_row_to_json");
+      } else if (type.parts()
+          .anyMatch(part -> isInterval(part) || part.layout() == Layout.DOUBLE)) {
+        if (alone) {
+          site.edit(site.node, each -> Trees.call("standard_json", Site.children(each).getFirst()));
+        } else {
+          site.wrap(value, "standard_json");
+        }
+      }
+    }
+  }
+
+  /** A VARCHAR(n) was compared with its trailing blanks, and bpchar was a name of VARCHAR. */
+  static void padding(Site site) {
+    if (site.has(Semantics.STANDARD)
+        && (site.node.isA(SqlKind.COMPARISON)
+            || site.node.isA(SqlKind.BINARY_COMPARISON)
+            || site.node.getKind() == SqlKind.BETWEEN
+            || site.name.equals("NULLIF"))
+        && compared(site.node).anyMatch(each -> site.type(each).kind() == TypeKind.CHAR)) {
+      for (SqlNode operand : compared(site.node).toList()) {
+        DataType type = site.type(operand);
+        if (type.kind() == TypeKind.VARCHAR && type.precision() != DataType.UNBOUNDED) {
+          site.cast(operand, DataType.VARCHAR);
+        }
+      }
+    } else if (site.has(Semantics.COMMON_FORMS)
+        && site.node.getKind() == SqlKind.CAST
+        && site.type().equals(DataType.ANY_CHAR)) {
+      site.edit(site.operands.getLast(), _ -> Trees.type(DataType.VARCHAR));
+    } else if (site.has(Semantics.COMMON_FORMS)
+        && site.name.endsWith("CAST")
+        && site.type().is(ExtendedKind.CITEXT)
+        && site.type(0).kind() == TypeKind.CHAR) {
+      site.wrap(site.operands.getFirst(), "standard_text");
+    }
+  }
+
+  /** The operands of a comparison, with the fields of rows and the items of subqueries. */
+  private static Stream<SqlNode> compared(SqlNode comparison) {
+    return Site.children(comparison).stream()
+        .flatMap(each ->
+            each.isA(SqlKind.QUERY)
+                ? CommonTypeRules.rows(each).stream().flatMap(List::stream)
+                : each.getKind() == SqlKind.ROW ? compared(each) : Stream.of(each));
+  }
+
+  static void functions(Site site) {
+    DataType first = site.type(0);
+    DataType element = innermost(first);
+    if (site.name.equals("TO_CHAR") && first.layout() == Layout.DOUBLE) {
+      if (site.has(Semantics.IN_TABLE) || first.kind() == TypeKind.DOUBLE) {
+        site.rename("standard_to_char");
+      }
+    } else if (site.has(Semantics.COMMON_FORMS) && first.component() != null) {
+      if (site.name.equals("ARRAY_TO_STRING")
+          && (changed(site, element) || element.kind() == TypeKind.BOOLEAN)) {
+        site.rename("standard_array_to_string");
+      } else if (site.node.getKind() == SqlKind.CAST
+          && changed(site, element)
+          && site.type().component() != null
+          && site.type().parts().anyMatch(DataType::isCharacter)) {
+        site.wrap(site.operands.getFirst(), "standard_texts");
+      }
+    }
+    if (site.has(Semantics.STANDARD)) {
+      ofStandard(site, first);
+    }
+  }
+
+  private static void ofStandard(Site site, DataType first) {
+    if (site.name.equals("TS_HEADLINE")) {
+      site.rename("ts_excerpt");
+    } else if (site.name.equals("TO_CHAR") && first.is(ExtendedKind.INTERVAL)) {
+      site.wrap(site.operands.getFirst(), "justify_hours");
+    } else if (site.name.equals("PG_TYPEOF")) {
+      site.doubt("pg_typeof");
+    } else if (site.name.equals("UNNEST")
+        && site.operands.stream().anyMatch(each -> site.type(each).dimensions() > 1)) {
+      site.doubt("unnest of an array with several dimensions");
+    } else if (site.name.equals("PATH_ELEMENT")) {
+      // The paths of SEARCH and CYCLE had values or arrays in place of rows.
+      site.edit(
+          site.node,
+          each ->
+              site.operands.size() == 1
+                  ? Site.children(each).getFirst()
+                  : SqlStdOperatorTable.ARRAY_VALUE_CONSTRUCTOR.createCall(
+                      SqlParserPos.ZERO, Site.children(each)));
+    } else if (site.node instanceof SqlSelect select
+        && !(site.parent instanceof SqlOrderBy)
+        && !DistinctOn.keys(select.getQualify()).isEmpty()
+        && Calls.anyIn(select.getSelectList(), call -> SetFunctions.has(Site.nameOf(call)))) {
+      site.doubt("a set-returning function beside DISTINCT ON");
+    }
+  }
+}
