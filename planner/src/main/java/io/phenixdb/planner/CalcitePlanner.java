@@ -4,8 +4,11 @@ import static java.util.Objects.requireNonNull;
 
 import com.github.benmanes.caffeine.cache.Cache;
 import io.phenixdb.parser.PhenixParser;
+import io.phenixdb.parser.ddl.CreateTable;
+import io.phenixdb.parser.dml.WithStatement;
 import io.phenixdb.parser.expression.BitwiseAnd;
 import io.phenixdb.parser.graph.EntityStatement;
+import io.phenixdb.parser.routine.CallProcedure;
 import io.phenixdb.parser.statement.ExplainStatement;
 import io.phenixdb.parser.tree.Statement;
 import io.phenixdb.planner.binder.value.TypingTrace;
@@ -42,7 +45,7 @@ import io.phenixdb.planner.rewrite.graph.EntityStatements;
 import io.phenixdb.planner.rewrite.routine.DeclaredType;
 import io.phenixdb.planner.rewrite.routine.EmbeddedPlan;
 import io.phenixdb.planner.rewrite.routine.RoutineTypes;
-import io.phenixdb.planner.rewrite.routine.VariableBinder;
+import io.phenixdb.planner.rewrite.routine.VariableParameters;
 import io.phenixdb.planner.rewrite.routine.Variables;
 import io.phenixdb.planner.rewrite.spi.StatementTree;
 import io.phenixdb.planner.security.access.StatementAuthorization;
@@ -63,7 +66,6 @@ import io.phenixdb.storage.catalog.Catalog;
 import io.phenixdb.storage.catalog.PendingMigrations;
 import io.phenixdb.storage.catalog.access.AccessControl;
 import io.phenixdb.storage.engine.RowRules;
-import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.runtime.memory.Caches;
 import java.lang.invoke.MethodHandles;
 import java.util.BitSet;
@@ -256,10 +258,12 @@ public final class CalcitePlanner implements StatementPlanner {
 
   @Override
   public PlannedStatement plan(Substatement part, PlanningContext context) {
+    StatementTree own = (StatementTree) part;
     try {
       return PlanningLimits.ofBuilt(
-          () -> ((StatementTree) part).syntax().apply(context.catalog()),
-          tree -> planFor(tree, context, new SampleValues(List.of())));
+          () -> own.syntax().apply(context.catalog()),
+          tree ->
+              planFor(tree, context.withVariables(own.variables()), new SampleValues(List.of())));
     } catch (RuntimeException | StackOverflowError | AssertionError e) {
       throw PlanningErrors.translate(e);
     }
@@ -307,24 +311,28 @@ public final class CalcitePlanner implements StatementPlanner {
 
   @Override
   public EmbeddedPlan plan(String sql, PlanningContext context, Variables variables) {
-    VariableBinder binder = new VariableBinder(variables);
-    while (true) {
-      try {
-        PlannedStatement planned =
-            translating(
-                sql,
-                context,
-                () -> binder.parse(sql),
-                statement -> plan(statement, context, variables.tables()));
-        if (!binder.hasFoundColumns()) {
-          return new EmbeddedPlan(planned, binder.bindings(), variables.tables());
-        }
-      } catch (DatabaseException e) {
-        if (!binder.hasFoundColumns()) {
-          throw e;
-        }
-      }
-    }
+    VariableParameters parameters = new VariableParameters(variables);
+    PlannedStatement planned =
+        translating(
+            sql,
+            context,
+            () -> PhenixParser.parseReplacing(sql, parameters::noteWritten),
+            statement ->
+                plan(
+                    statement,
+                    seesVariables(statement) ? context.withVariables(parameters) : context,
+                    variables.tables()));
+    return new EmbeddedPlan(planned, parameters.bindings(), variables.tables());
+  }
+
+  /** Definitions and utility statements see no variables, as in PostgreSQL. */
+  private static boolean seesVariables(SqlNode statement) {
+    return !(statement instanceof Statement)
+        || statement instanceof CallProcedure
+        || statement instanceof ExplainStatement
+        || statement instanceof WithStatement
+        || statement instanceof EntityStatement
+        || (statement instanceof CreateTable create && create.query() != null);
   }
 
   @Override

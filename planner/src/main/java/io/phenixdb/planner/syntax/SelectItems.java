@@ -43,6 +43,10 @@ public record SelectItems(SqlNodeList items) {
     }
     if (node instanceof SqlIdentifier name && name.isSimple()) {
       for (SqlNode item : items) {
+        if (item instanceof SqlIdentifier column
+            && column.names.getLast().equals(name.getSimple())) {
+          return item;
+        }
         if (item.getKind() == SqlKind.AS
             && ((SqlIdentifier) ((SqlCall) item).operand(1)).getSimple().equals(name.getSimple())) {
           return SqlUtil.stripAs(item);

@@ -82,9 +82,7 @@ abstract class PlannerRules {
                       : type.getSimpleName()));
     }
     assertEquals(
-        new TreeSet<>(
-            List.of("CalcitePlanner", "VariableBinder", "StoredSql", "FileRewriter: parseType")),
-        callers);
+        new TreeSet<>(List.of("CalcitePlanner", "StoredSql", "FileRewriter: parseType")), callers);
   }
 
   /** The named classes derive one definition from another, or check the shape of a text. */

@@ -440,14 +440,13 @@ final class Interpreter {
 
   private void call(Step.Call call, Scope scope) {
     Statements.First first = statements.first(Step.Source.of(call.sql()), scope, false);
-    List<Integer> receivers = ((Command.RunProcedure) first.done().statement()).receivers();
+    List<List<String>> receivers = ((Command.RunProcedure) first.done().statement()).receivers();
     for (int i = 0; i < receivers.size(); i++) {
-      if (receivers.get(i) < 0) {
+      if (receivers.get(i).isEmpty()) {
         throw new DatabaseException(
             SqlState.SYNTAX_ERROR, "the argument for an output parameter must be a variable");
       }
-      assignments.assign(
-          first.done().bindings().get(receivers.get(i)).names(), first.row().get(i), scope);
+      assignments.assign(receivers.get(i), first.row().get(i), scope);
     }
   }
 

@@ -119,19 +119,18 @@ public final class RoutineCache {
       @Nullable Object[] values = new @Nullable Object[bindings.size()];
       for (int i = 0; i < values.length; i++) {
         EmbeddedPlan.Binding binding = bindings.get(i);
-        Variable.Scalar variable =
+        Value value =
             switch (scope.find(binding.names())) {
-              case Variable.Scalar scalar when scalar.type().equals(binding.type()) -> scalar;
+              case Variable.Scalar scalar when scalar.type().equals(binding.type()) -> scalar.get();
               case Variable.Fields row when row.type().equals(binding.type()) ->
-                  binding.field() == EmbeddedPlan.Binding.PRESENT
-                      ? row.presence()
-                      : row.field(binding.field());
+                  binding.field() == EmbeddedPlan.Binding.WHOLE
+                      ? row.get().packed()
+                      : row.field(binding.field()).get();
               case null, default -> null;
             };
-        if (variable == null) {
+        if (value == null) {
           return null;
         }
-        Value value = variable.get();
         values[i] =
             i >= wanted.size() || value.type().equals(wanted.get(i))
                 ? value.boxed()

@@ -1,7 +1,7 @@
 package io.phenixdb.executor.command.routine;
 
 import io.phenixdb.executor.operator.Triggers;
-import io.phenixdb.planner.rewrite.routine.RowVariables;
+import io.phenixdb.planner.rewrite.routine.TriggerFunctions;
 import io.phenixdb.planner.rewrite.time.PartitionConditions;
 import io.phenixdb.storage.catalog.Partitioning;
 import io.phenixdb.storage.catalog.TableDefinition;
@@ -35,10 +35,10 @@ final class RowMovement {
     this.conditions = new PartitionConditions(table);
     // A row that leaves the partition which the statement names is an error, not a movement.
     this.moves =
-        conditions.areApart(RowVariables.OLD, RowVariables.NEW)
+        conditions.areApart(TriggerFunctions.OLD, TriggerFunctions.NEW)
             + (change.partitionId() == 0
                 ? ""
-                : " AND " + conditions.within(change.partitionId(), RowVariables.NEW));
+                : " AND " + conditions.within(change.partitionId(), TriggerFunctions.NEW));
     List<Integer> ids =
         Objects.requireNonNull(table.partitioning())
             .levels()

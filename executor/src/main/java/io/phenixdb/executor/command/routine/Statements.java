@@ -20,7 +20,6 @@ import io.phenixdb.planner.plan.command.Command;
 import io.phenixdb.planner.plan.command.PlannedStatement;
 import io.phenixdb.planner.plan.command.StatementTag;
 import io.phenixdb.planner.rewrite.routine.DeclaredType;
-import io.phenixdb.planner.rewrite.routine.EmbeddedPlan;
 import io.phenixdb.storage.column.batch.Batch;
 import io.phenixdb.storage.column.batch.BatchCursor;
 import io.phenixdb.storage.column.type.DataType;
@@ -65,11 +64,7 @@ final class Statements {
    * @param type of its rows; without fields where it has none
    * @param count how many rows it has changed or, for a query, given
    */
-  record Done(
-      PlannedStatement statement,
-      List<EmbeddedPlan.Binding> bindings,
-      DeclaredType.Row type,
-      long count) {}
+  record Done(PlannedStatement statement, DeclaredType.Row type, long count) {}
 
   /** Takes the rows of a statement. */
   interface Receiver {
@@ -250,8 +245,7 @@ final class Statements {
     }
     List<Sql> all = Body.split(text);
     Done done =
-        new Done(
-            new Command.ChangeCatalog("", List.of(), null), List.of(), DeclaredType.Row.RECORD, 0);
+        new Done(new Command.ChangeCatalog("", List.of(), null), DeclaredType.Row.RECORD, 0);
     for (int i = 0; i < all.size(); i++) {
       // Line 0 keeps the text apart from the same one in the body, which sees the variables.
       done =
@@ -352,9 +346,9 @@ final class Statements {
       result.returning().forEach(batch -> receiver.take(type, batch));
       count = result.updateCount();
     } else {
-      return command(prepared.plan(), parameters, receiver);
+      return command(statement, parameters, receiver);
     }
-    return new Done(statement, prepared.plan().bindings(), type, count);
+    return new Done(statement, type, count);
   }
 
   private ExecutionContext execution(
@@ -383,8 +377,8 @@ final class Statements {
     return count;
   }
 
-  private Done command(EmbeddedPlan plan, @Nullable Object[] parameters, Receiver receiver) {
-    PlannedStatement statement = plan.statement();
+  private Done command(
+      PlannedStatement statement, @Nullable Object[] parameters, Receiver receiver) {
     switch (statement) {
       case Command.Begin _,
           Command.Commit _,
@@ -411,7 +405,6 @@ final class Statements {
     outcome.rows().forEach(batch -> receiver.take(type, batch));
     return new Done(
         statement,
-        plan.bindings(),
         type,
         outcome.rows().isEmpty()
             ? Math.max(0, outcome.updateCount())

@@ -1,6 +1,6 @@
 package io.phenixdb.executor.command.routine;
 
-import io.phenixdb.planner.rewrite.routine.RowVariables;
+import io.phenixdb.planner.rewrite.routine.TriggerFunctions;
 import io.phenixdb.storage.catalog.TableDefinition;
 import io.phenixdb.storage.catalog.TriggerDefinition;
 import io.phenixdb.storage.engine.Transaction;
@@ -27,6 +27,6 @@ public record TriggerCall(
 
   /** The variable of the row that determines the partition. */
   String rowVariable() {
-    return oldRow == null ? RowVariables.NEW : RowVariables.OLD;
+    return oldRow == null ? TriggerFunctions.NEW : TriggerFunctions.OLD;
   }
 }

@@ -4,7 +4,7 @@ import io.phenixdb.executor.operator.ExecutionContext;
 import io.phenixdb.parser.routine.VariableConflict;
 import io.phenixdb.planner.catalog.system.ObjectIds;
 import io.phenixdb.planner.rewrite.routine.DeclaredType;
-import io.phenixdb.planner.rewrite.routine.RowVariables;
+import io.phenixdb.planner.rewrite.routine.TriggerFunctions;
 import io.phenixdb.storage.catalog.QualifiedName;
 import io.phenixdb.storage.catalog.TableDefinition;
 import io.phenixdb.storage.catalog.TriggerDefinition;
@@ -38,10 +38,10 @@ final class TriggerVariables {
     Scope scope = new Scope("", conflict, tables);
     DeclaredType.Row type = DeclaredType.Row.of(call.table());
     scope
-        .declare(RowVariables.NEW, new Variable.Fields(RowVariables.NEW, type))
+        .declare(TriggerFunctions.NEW, new Variable.Fields(TriggerFunctions.NEW, type))
         .assign(new Row(type, visible(call.newRow(), call.table())), context);
     scope
-        .declare(RowVariables.OLD, new Variable.Fields(RowVariables.OLD, type))
+        .declare(TriggerFunctions.OLD, new Variable.Fields(TriggerFunctions.OLD, type))
         .assign(new Row(type, visible(call.oldRow(), call.table())), context);
     scope.declare("tg_op", Value.of(call.event().name()));
     scope.declare("tg_name", Value.of(trigger.name()));

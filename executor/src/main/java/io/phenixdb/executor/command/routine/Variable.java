@@ -189,11 +189,6 @@ sealed interface Variable {
           && fields.stream().allMatch(field -> field.value == null && !field.assignedNull);
     }
 
-    /** A BOOLEAN that is false if the row is NULL now. */
-    Scalar presence() {
-      return new Scalar(name, DataType.BOOLEAN, isNull() ? 0L : 1L);
-    }
-
     void assign(Row given, ExecutionContext context) {
       Row row = fixed ? given.unpacked(type) : given;
       if (!fixed && !row.type().equals(assigned)) {

@@ -74,6 +74,7 @@ public final class ColumnReferences {
 
   private final BiFunction<SqlNode, Scope, RexNode> expressions;
   private final NameRecorder recorder;
+  private final VariableReferences variables;
 
   /**
    * Names for a statement.
@@ -84,6 +85,7 @@ public final class ColumnReferences {
     this.expressions = expressions;
     this.functions = functions;
     this.recorder = new NameRecorder(functions::context);
+    this.variables = new VariableReferences(functions::context, expressions);
     this.make = functions.make();
     this.rows = new Rows(functions.coercion());
   }
@@ -93,17 +95,32 @@ public final class ColumnReferences {
     return recorder;
   }
 
-  /** The value of a name: a column, a field of one, a whole row or a function without arguments. */
+  /** The value of a name: a column, variable, field, whole row or function without arguments. */
   RexNode resolve(SqlIdentifier name, Scope scope) {
     return column(name, scope).value();
   }
 
   /** The same with its origin. */
   public Column column(SqlIdentifier name, Scope scope) {
-    if (name.isStar()) {
-      return new Column("", rowValue(source(name, scope)));
+    if (name.isStar() && name.names.size() == 1) {
+      throw StatementErrors.at(name, SqlState.SYNTAX_ERROR, "* is not allowed here");
     }
-    Column column = name.isSimple() ? simple(name, scope) : qualified(name, scope);
+    if (name.isSimple() && isFunction(name)) {
+      String text = name.getSimple();
+      return new Column(
+          text, functions.call(new Call(text.toUpperCase(Locale.ROOT), List.of(), name)));
+    }
+    Column column =
+        variables.value(
+            name,
+            () ->
+                name.isStar()
+                    ? row(name, scope)
+                    : name.isSimple() ? simple(name, scope) : qualified(name, scope));
+    if (column == null) {
+      column = fieldOfColumn(name, scope);
+    }
+
     if (column.constant() != null) {
       return new Column(column.name(), column.constant());
     }
@@ -140,28 +157,8 @@ public final class ColumnReferences {
         && !name.isComponentQuoted(0);
   }
 
-  /** Whether a name means a column or a whole row of a FROM clause around it. */
-  static boolean exists(SqlIdentifier name, Scope start) {
-    if (!name.isSimple()) {
-      return start.source(name.skipLast(1).names, name) instanceof Source source
-          && (name.isStar()
-              || Namespace.find(source.columns(), name.names.getLast(), name) != null
-              || start.inPatterns(variables -> variables.property(name, start)) != null);
-    }
-    for (Scope scope = start; scope != null; scope = scope.parent()) {
-      if (Namespace.find(scope.names().columns(), name.getSimple(), name) != null) {
-        return true;
-      }
-    }
-    return start.source(name.names, name) != null;
-  }
-
-  private Column simple(SqlIdentifier name, Scope scope) {
+  private @Nullable Column simple(SqlIdentifier name, Scope scope) {
     String text = name.getSimple();
-    String function = text.toUpperCase(Locale.ROOT);
-    if (isFunction(name)) {
-      return new Column(text, functions.call(new Call(function, List.of(), name)));
-    }
     Column column = unqualified(name, scope);
     if (column != null) {
       recorder.noteColumns(name, List.of(column), scope);
@@ -173,16 +170,29 @@ public final class ColumnReferences {
           ? source.columns().getFirst().named(text)
           : new Column(text, rowValue(source));
     }
-    if (text.equals(XMIN) && rowVersion(scope.names().columns(), name) instanceof Column version) {
-      return version;
+    return text.equals(XMIN) ? rowVersion(scope.names().columns(), name) : null;
+  }
+
+  /** The last meaning of a name: {@code c.f} for {@code (c).f}. Raises the error if it has none. */
+  private Column fieldOfColumn(SqlIdentifier name, Scope scope) {
+    if (name.isSimple()) {
+      throw name.getSimple().matches("\\$\\d+")
+          ? StatementErrors.at(
+              name,
+              SqlState.UNDEFINED_PARAMETER,
+              "there is no parameter " + name + " outside of PREPARE; write ?")
+          : undefined(name, "\"" + name.getSimple() + "\"", scope.visibleColumns());
     }
-    if (text.matches("\\$\\d+")) {
-      throw StatementErrors.at(
-          name,
-          SqlState.UNDEFINED_PARAMETER,
-          "there is no parameter " + text + " outside of PREPARE; write ?");
+    for (int length = Math.min(MAX_QUALIFIER_PARTS, name.names.size() - 1); length > 0; length--) {
+      if (scope.source(name.names.subList(0, length), name) instanceof Source source) {
+        throw undefined(name, source.alias() + "." + name.names.get(length), source.visible());
+      }
     }
-    throw undefined(name, "\"" + text + "\"", scope.visibleColumns());
+    Column row = name.isStar() ? null : unqualified(name.getComponent(0), scope);
+    if (row == null || Rows.names(row.value()).isEmpty()) {
+      throw missingTable(name);
+    }
+    return fields(row, name, 0, scope);
   }
 
   /**
@@ -223,9 +233,8 @@ public final class ColumnReferences {
 
   private @Nullable Column unqualified(SqlIdentifier name, Scope start) {
     for (Scope scope = start; scope != null; scope = scope.parent()) {
-      Column column =
-          name.isSimple() ? Namespace.find(scope.names().columns(), name.getSimple(), name) : null;
-      if (column == null && name.isSimple() && name.getSimple().equals(TABLE_OID)) {
+      Column column = Namespace.find(scope.names().columns(), name.getSimple(), name);
+      if (column == null && name.getSimple().equals(TABLE_OID)) {
         column =
             Namespace.find(
                 scope.names().sources().stream()
@@ -245,14 +254,14 @@ public final class ColumnReferences {
     return null;
   }
 
-  private Column qualified(SqlIdentifier name, Scope scope) {
+  private @Nullable Column qualified(SqlIdentifier name, Scope scope) {
     List<String> parts = name.names;
     for (int length = Math.min(MAX_QUALIFIER_PARTS, parts.size() - 1); length > 0; length--) {
       Source source = source(parts.subList(0, length), name, scope);
       if (source != null) {
         Column column = Namespace.find(source.columns(), parts.get(length), name);
         if (column == null && length == 1) {
-          column = scope.inPatterns(variables -> variables.property(name, scope));
+          column = scope.inPatterns(pattern -> pattern.property(name, scope));
         }
         if (column == null) {
           column =
@@ -276,21 +285,34 @@ public final class ColumnReferences {
                           List.of(name.getComponent(0, length).plusStar())),
                       scope));
         }
-        if (column == null) {
-          throw undefined(name, source.alias() + "." + parts.get(length), source.visible());
-        }
-        return fields(column, name, length, scope);
+        return column == null ? argument(name, scope) : fields(column, name, length, scope);
       }
     }
-    Column parameter = unqualified(name, scope);
-    if (parameter != null) {
-      return parameter;
+    return argument(name, scope);
+  }
+
+  /** The argument of an inlined function that a qualified name begins with, with its fields. */
+  private @Nullable Column argument(SqlIdentifier name, Scope scope) {
+    for (int length = 2; length > 0; length--) {
+      if (argumentNamed(name.getComponent(0, length), scope) instanceof Column argument
+          && (length == name.names.size() || !Rows.names(argument.value()).isEmpty())) {
+        return fields(argument, name, length - 1, scope);
+      }
     }
-    Column row = unqualified(name.getComponent(0), scope);
-    if (row == null || Rows.names(row.value()).isEmpty()) {
-      throw missingTable(name);
-    }
-    return fields(row, name, 0, scope);
+    return null;
+  }
+
+  private static @Nullable Column argumentNamed(SqlIdentifier name, Scope scope) {
+    return scope.outermost().fallback().find(name, null) instanceof RexNode value
+        ? new Column(name.names.getLast(), value)
+        : null;
+  }
+
+  /** The row that {@code t.*} stands for as a value, or null. */
+  private @Nullable Column row(SqlIdentifier star, Scope scope) {
+    return source(star.skipLast(1).names, star, scope) instanceof Source source
+        ? new Column("", rowValue(source))
+        : argumentNamed(star.skipLast(1), scope);
   }
 
   /** Whether {@code t.f} can stand for {@code f(t)}. */
@@ -357,8 +379,11 @@ public final class ColumnReferences {
   public List<Column> star(SqlIdentifier name, Scope scope) {
     List<Column> columns =
         name.names.size() > 1
-            ? source(name, scope).visible()
+            ? variables.fields(name, () -> columnsOf(name, scope))
             : scope.names().columns().stream().filter(column -> !column.isHidden()).toList();
+    if (columns == null) {
+      throw missingTable(name);
+    }
     if (name.names.size() == 1 && scope.names().sources().isEmpty()) {
       throw StatementErrors.at(name, SqlState.SYNTAX_ERROR, "SELECT * needs a FROM clause");
     }
@@ -376,15 +401,15 @@ public final class ColumnReferences {
     return source;
   }
 
-  private Source source(SqlIdentifier star, Scope scope) {
-    if (star.names.size() == 1) {
-      throw StatementErrors.at(star, SqlState.SYNTAX_ERROR, "* is not allowed here");
+  private @Nullable List<Column> columnsOf(SqlIdentifier star, Scope scope) {
+    if (source(star.skipLast(1).names, star, scope) instanceof Source source) {
+      return source.visible();
     }
-    Source source = source(star.names.subList(0, star.names.size() - 1), star, scope);
-    if (source == null) {
-      throw missingTable(star);
-    }
-    return source;
+    return row(star, scope) instanceof Column row && rows.fields(row.value()) != null
+        ? Rows.names(row.value()).stream()
+            .map(field -> new Column(field, rows.field(row.value(), field, star)))
+            .toList()
+        : null;
   }
 
   /**

@@ -19,7 +19,6 @@ import io.phenixdb.planner.binder.value.Rows;
 import io.phenixdb.planner.catalog.builtin.RegisteredFunction;
 import io.phenixdb.planner.catalog.system.BuiltInCollations;
 import io.phenixdb.planner.logical.lookup.CatalogNames;
-import io.phenixdb.planner.rewrite.routine.VariableUse;
 import io.phenixdb.planner.syntax.Assigned;
 import io.phenixdb.planner.syntax.DomainValue;
 import io.phenixdb.planner.syntax.IndexKey;
@@ -101,14 +100,7 @@ public final class ExpressionBinder {
     return switch (node) {
       case SqlIdentifier name -> columns.resolve(name, scope);
       case SqlLiteral literal -> literals.bind(literal);
-      case SqlDynamicParam parameter -> {
-        if (parameter instanceof VariableUse variable
-            && !variable.hidesColumns()
-            && ColumnReferences.exists(variable.name(), scope)) {
-          variable.meetColumn();
-        }
-        yield coercion.parameter(parameter);
-      }
+      case SqlDynamicParam parameter -> coercion.parameter(parameter);
       case SqlIntervalQualifier unit -> literals.unit(unit);
       case SqlCase choice -> choice(choice, scope);
       case SqlCall call -> call(call, scope);

@@ -6,9 +6,7 @@ import io.phenixdb.planner.syntax.Calls;
 import java.util.HashSet;
 import java.util.Set;
 import java.util.function.Predicate;
-import org.apache.calcite.sql.SqlIdentifier;
 import org.apache.calcite.sql.SqlNode;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Tells, before it is bound, whether a condition inside a path may read more than some elements. If
@@ -30,17 +28,6 @@ record OuterNames(Set<String> variables, Scope outer) {
   boolean areIn(SqlNode condition, Predicate<String> own) {
     return Calls.names(condition).stream()
         .filter(name -> !own.test(name.names.getFirst()))
-        .anyMatch(name -> variables.contains(name.names.getFirst()) || isKnown(name, outer));
-  }
-
-  /** Whether a name may mean a column of a query or a parameter of a function. */
-  static boolean isKnown(SqlIdentifier name, @Nullable Scope scope) {
-    return scope != null
-        && (scope.names().sources().stream().anyMatch(source -> name.names.contains(source.alias()))
-            || scope.names().columns().stream()
-                .anyMatch(column -> column.name().equals(name.names.getFirst()))
-            || (!(scope.fallback() instanceof Scope.Variables)
-                && scope.fallback().find(name, null) != null)
-            || isKnown(name, scope.parent()));
+        .anyMatch(name -> variables.contains(name.names.getFirst()) || outer.knows(name));
   }
 }

@@ -143,7 +143,8 @@ final class PatternScope implements Scope.Variables {
     }
     if (name.isSimple()
         && context.tables().isProperty(name.getSimple())
-        && !OuterNames.isKnown(name, context.outer())) {
+        && !context.outer().knows(name)
+        && !context.binder().relations().context().isVariable(name.names)) {
       throw StatementErrors.at(
           name,
           SqlState.UNDEFINED_COLUMN,

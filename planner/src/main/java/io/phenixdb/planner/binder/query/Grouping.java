@@ -5,6 +5,7 @@ import io.phenixdb.planner.binder.expression.ExpressionBinder;
 import io.phenixdb.planner.binder.scope.AggregateUse;
 import io.phenixdb.planner.binder.scope.Algebra;
 import io.phenixdb.planner.binder.scope.Clause;
+import io.phenixdb.planner.binder.scope.Namespace;
 import io.phenixdb.planner.binder.scope.Relation;
 import io.phenixdb.planner.binder.scope.Scope;
 import io.phenixdb.planner.binder.scope.Source;
@@ -13,7 +14,6 @@ import io.phenixdb.planner.logical.convention.Plans;
 import io.phenixdb.planner.logical.convention.Retyping;
 import io.phenixdb.planner.logical.scalar.ConstantFolder;
 import io.phenixdb.planner.plan.physical.AggregateFunction;
-import io.phenixdb.planner.rewrite.routine.VariableUse;
 import io.phenixdb.planner.syntax.error.StatementErrors;
 import io.phenixdb.storage.catalog.KeyDefinition;
 import io.phenixdb.storage.catalog.Reference;
@@ -51,6 +51,7 @@ import org.apache.calcite.rex.RexShuttle;
 import org.apache.calcite.rex.RexSubQuery;
 import org.apache.calcite.rex.RexUtil;
 import org.apache.calcite.sql.SqlCall;
+import org.apache.calcite.sql.SqlIdentifier;
 import org.apache.calcite.sql.SqlKind;
 import org.apache.calcite.sql.SqlNode;
 import org.apache.calcite.sql.SqlNodeList;
@@ -181,16 +182,17 @@ final class Grouping {
 
   /** A name is a column of FROM before it is an alias of the select list. */
   private RexNode key(SqlNode node, SelectList list) {
-    VariableUse.yieldToResultColumn(node, list::names);
-    RexNode item = list.atPosition(node, "GROUP BY");
+    RexNode item =
+        node instanceof SqlIdentifier name
+                && Namespace.find(scope.names().columns(), name.names.getFirst(), name) == null
+            ? list.named(name)
+            : list.atPosition(node, "GROUP BY");
     RexNode key =
         item != null
             ? item
             : binder.bind(
                 node,
-                scope
-                    .in(Clause.GROUP_BY)
-                    .with((name, column) -> column == null ? list.named(name) : null));
+                list.visibleIn(scope.in(Clause.GROUP_BY), _ -> true, binder.relations().context()));
     ImmutableBitSet columns = algebra.columnsOf(List.of(key));
     if (columns.intersects(algebra.columnsOf(List.copyOf(scope.level().windows().values())))) {
       Clause.GROUP_BY.requireWindows(node);

@@ -116,12 +116,11 @@ final class SelectBinder {
         select.getGroup() != null
             || select.getHaving() != null
             || !scope.level().aggregates().isEmpty();
-    /* A column comes before an alias of the same name, unless grouping has removed it. */
     Scope aliased =
-        scope.with((name, column) ->
-            column != null && (!grouped || grouping.keeps(column.value()))
-                ? null
-                : list.named(name));
+        list.visibleIn(
+            scope,
+            column -> !grouped || grouping.keeps(column.value()),
+            binder.relations().context());
     RexNode having = condition(select.getHaving(), aliased.in(Clause.HAVING), "HAVING");
     RexNode qualify =
         condition(

@@ -9,15 +9,16 @@ import io.phenixdb.planner.binder.scope.OrderKey;
 import io.phenixdb.planner.binder.scope.Origin;
 import io.phenixdb.planner.binder.scope.Scope;
 import io.phenixdb.planner.binder.value.Rows;
+import io.phenixdb.planner.catalog.context.PlanningContext;
 import io.phenixdb.planner.catalog.system.SystemTableDefinitions;
 import io.phenixdb.planner.logical.lookup.RelationNames;
-import io.phenixdb.planner.rewrite.routine.VariableUse;
 import io.phenixdb.planner.syntax.error.StatementErrors;
 import io.phenixdb.storage.error.SqlState;
 import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.function.Predicate;
 import org.apache.calcite.rex.RexNode;
 import org.apache.calcite.sql.SqlCall;
 import org.apache.calcite.sql.SqlDynamicParam;
@@ -186,6 +187,22 @@ record SelectList(List<Item> items) {
     return found.isEmpty() ? null : found.getFirst();
   }
 
+  /**
+   * A scope in which an expression may name the items, which PostgreSQL does not allow. Any other
+   * meaning of a name therefore comes first.
+   *
+   * @param usable tells the columns of FROM that the clause can read
+   */
+  Scope visibleIn(Scope scope, Predicate<Column> usable, PlanningContext context) {
+    return scope.with((name, column) ->
+        (column == null
+                ? (scope.parent() instanceof Scope outer && outer.knows(name))
+                    || context.isVariable(name.names)
+                : usable.test(column))
+            ? null
+            : named(name));
+  }
+
   /** The keys of an ORDER BY. A number or a bare name means an item before anything else. */
   List<OrderKey> order(List<SqlNode> keys, Scope scope, ExpressionBinder binder) {
     if (keys.size() == 1 && OrderKey.expression(keys.getFirst()) instanceof AllItems) {
@@ -200,7 +217,6 @@ record SelectList(List<Item> items) {
 
   /** One key of ORDER BY or DISTINCT ON. */
   RexNode key(SqlNode node, String clause, Scope scope, ExpressionBinder binder) {
-    VariableUse.yieldToResultColumn(node, this::names);
     RexNode item = node instanceof SqlIdentifier ? named(node) : atPosition(node, clause);
     return binder.coercion().resolved(item != null ? item : binder.bind(node, scope));
   }

@@ -112,6 +112,19 @@ public record Scope(
     return new Scope(parent, names, clause, level, all, fallback);
   }
 
+  /** The scope of the whole statement or function body around this one. */
+  public Scope outermost() {
+    return parent == null ? this : parent.outermost();
+  }
+
+  /** Whether a name may mean a column or a row of a query, or a parameter of a function. */
+  public boolean knows(SqlIdentifier name) {
+    return names.sources().stream().anyMatch(source -> name.names.contains(source.alias()))
+        || names.columns().stream().anyMatch(column -> column.name().equals(name.names.getFirst()))
+        || (!(fallback instanceof Variables) && fallback.find(name, null) != null)
+        || (parent != null && parent.knows(name));
+  }
+
   /** The query of WITH that a name in FROM means, or null. */
   public @Nullable CommonTable table(SqlIdentifier name) {
     CommonTable found = name.isSimple() ? tables.get(name.getSimple()) : null;

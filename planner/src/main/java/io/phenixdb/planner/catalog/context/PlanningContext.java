@@ -373,12 +373,22 @@ public record PlanningContext(
 
   /** The same with a binding, or without any for null. */
   public PlanningContext bound(@Nullable Binding binding) {
-    return with(definition, new Resolution(binding, null));
+    return with(definition, new Resolution(binding, null, null));
   }
 
   /** The same for a text whose names are recorded. */
   public PlanningContext recordingTo(ResolvedNames names) {
-    return with(definition, new Resolution(resolution.binding(), names));
+    return with(definition, new Resolution(resolution.binding(), names, resolution.variables()));
+  }
+
+  /** The same for a statement of a routine, or of none for null. */
+  public PlanningContext withVariables(@Nullable RoutineVariables variables) {
+    return with(definition, new Resolution(resolution.binding(), resolution.recorder(), variables));
+  }
+
+  /** Whether the routine around the text has a variable of a name. */
+  public boolean isVariable(List<String> name) {
+    return resolution.variables() != null && resolution.variables().has(name);
   }
 
   /** Tells the recorder, if there is one, what a name means. */

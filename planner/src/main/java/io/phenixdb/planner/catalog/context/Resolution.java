@@ -9,8 +9,12 @@ import org.jspecify.annotations.Nullable;
  *
  * @param binding what a stored text has meant since it was defined; else null
  * @param recorder receives what the names mean now; null unless a definition is being bound
+ * @param variables those of the routine that the text is a statement of; else null
  */
-public record Resolution(@Nullable Binding binding, @Nullable ResolvedNames recorder) {
+public record Resolution(
+    @Nullable Binding binding,
+    @Nullable ResolvedNames recorder,
+    @Nullable RoutineVariables variables) {
   /** For the text of a statement. */
-  public static final Resolution NONE = new Resolution(null, null);
+  public static final Resolution NONE = new Resolution(null, null, null);
 }

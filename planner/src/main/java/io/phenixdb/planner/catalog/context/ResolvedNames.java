@@ -47,6 +47,9 @@ public final class ResolvedNames {
   /** The parts of identifiers that name columns of relations or fields of types. */
   public final IdentityHashMap<SqlParserPos, Set<Part>> parts = new IdentityHashMap<>();
 
+  /** The variables of a routine that identifiers stand for. */
+  public final Entries<List<String>> variables = new Entries<>();
+
   /** The items of FROM. */
   public final Entries<Item> items = new Entries<>();
 

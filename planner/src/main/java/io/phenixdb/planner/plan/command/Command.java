@@ -393,14 +393,14 @@ public sealed interface Command extends PlannedStatement {
    *
    * @param arguments a query for one row of them, or null without any
    * @param columns the output parameters
-   * @param receivers for each of those, the statement's parameter that is its argument, or -1
+   * @param receivers for each of those, the name that is its argument; empty for any other argument
    */
   record RunProcedure(
       String tag,
       InterpretedFunction procedure,
       PlannedStatement.@Nullable Query arguments,
       List<PlannedStatement.ResultColumn> columns,
-      List<Integer> receivers)
+      List<List<String>> receivers)
       implements Command {
     @Override
     public List<DataType> parameters() {

@@ -1,7 +1,7 @@
 package io.phenixdb.planner.printer.dump;
 
 import io.phenixdb.parser.CanonicalText;
-import io.phenixdb.planner.rewrite.routine.RowVariables;
+import io.phenixdb.planner.rewrite.routine.TriggerFunctions;
 import io.phenixdb.planner.rewrite.time.PartitionConditions;
 import io.phenixdb.planner.syntax.Calls;
 import io.phenixdb.planner.syntax.Trees;
@@ -61,8 +61,8 @@ public final class FlattenedTriggers {
 
   /** Whether the row that fires a trigger is in a partition. */
   private static String within(long partitionId, TriggerDefinition trigger, TableDefinition table) {
-    String ofOld = within(partitionId, RowVariables.OLD, table);
-    String ofNew = within(partitionId, RowVariables.NEW, table);
+    String ofOld = within(partitionId, TriggerFunctions.OLD, table);
+    String ofNew = within(partitionId, TriggerFunctions.NEW, table);
     if (!trigger.events().contains(TriggerDefinition.Event.INSERT)) {
       return ofOld;
     }

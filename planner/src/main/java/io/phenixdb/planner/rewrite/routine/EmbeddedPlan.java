@@ -21,18 +21,18 @@ public record EmbeddedPlan(
   /**
    * A variable as a parameter.
    *
-   * @param field the position of the field that is meant where the variable is a row
+   * @param field the position of a field of a row, or {@link #WHOLE}
    */
   public record Binding(List<String> names, DeclaredType type, int field) {
-    /** In place of a field: whether the row is not NULL. */
-    public static final int PRESENT = -1;
+    /** Stands for the variable itself in place of a field. */
+    public static final int WHOLE = -1;
 
     /** The type of the value. */
     public DataType valueType() {
       return switch (type) {
         case DeclaredType.Scalar scalar -> scalar.type();
         case DeclaredType.Row row ->
-            field == PRESENT ? DataType.BOOLEAN : row.fields().get(field).type();
+            field == WHOLE ? DataType.of(row.asValue()) : row.fields().get(field).type();
       };
     }
   }

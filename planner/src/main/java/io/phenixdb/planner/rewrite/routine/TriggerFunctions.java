@@ -22,6 +22,12 @@ import org.jspecify.annotations.Nullable;
  * Stateless.
  */
 public final class TriggerFunctions {
+  /** The name of a trigger's row as it will be. */
+  public static final String NEW = "new";
+
+  /** The name of a trigger's row as it was. */
+  public static final String OLD = "old";
+
   private static final String SCHEMA = "pg_catalog";
 
   /** The arguments before the text columns: the tsvector column, and the language or its column. */

@@ -1,6 +1,7 @@
 package io.phenixdb.planner.rewrite.spi;
 
 import io.phenixdb.parser.dml.UpdateStatement;
+import io.phenixdb.planner.catalog.context.RoutineVariables;
 import io.phenixdb.planner.logical.table.HiddenColumns;
 import io.phenixdb.planner.plan.command.Command;
 import io.phenixdb.planner.plan.command.Substatement;
@@ -13,14 +14,22 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 import org.apache.calcite.sql.SqlNode;
 import org.apache.calcite.sql.parser.SqlParserPos;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The syntax of a {@link Substatement}. Stored texts in it are {@code StoredExpression}s, which
  * keep their bindings.
  *
  * @param syntax builds the tree from the catalog that the statement runs in
+ * @param variables those of the routine that runs the command, if the tree may name them; else null
  */
-public record StatementTree(Function<Catalog, SqlNode> syntax) implements Substatement {
+public record StatementTree(Function<Catalog, SqlNode> syntax, @Nullable RoutineVariables variables)
+    implements Substatement {
+  /** A statement that names no variables. */
+  public StatementTree(Function<Catalog, SqlNode> syntax) {
+    this(syntax, null);
+  }
+
   /** A statement that is the same in every catalog. */
   public static Substatement of(SqlNode statement) {
     return new StatementTree(_ -> statement);

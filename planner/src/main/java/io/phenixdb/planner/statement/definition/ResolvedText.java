@@ -6,7 +6,7 @@ import io.phenixdb.planner.catalog.context.PlanningContext;
 import io.phenixdb.planner.catalog.context.ResolvedNames;
 import io.phenixdb.planner.rewrite.routine.Polymorphism;
 import io.phenixdb.planner.rewrite.routine.RoutineTypes;
-import io.phenixdb.planner.rewrite.routine.RowVariables;
+import io.phenixdb.planner.rewrite.routine.TriggerFunctions;
 import io.phenixdb.planner.rewrite.spi.QueryPlanning;
 import io.phenixdb.planner.syntax.Assigned;
 import io.phenixdb.planner.syntax.Calls;
@@ -110,9 +110,7 @@ public record ResolvedText(
         text.target(context.catalog()) instanceof DataType type ? Assigned.to(type, tree) : tree;
     return switch (text.owner(context.catalog())) {
       case TableDefinition table when text.kind() == Kind.TRIGGER ->
-          select(
-              select(RowVariables.withFields(tree, table), row(table, RowVariables.NEW)),
-              row(table, RowVariables.OLD));
+          select(select(tree, row(table, TriggerFunctions.NEW)), row(table, TriggerFunctions.OLD));
       case TableDefinition table when text.kind() != Kind.DEFAULT ->
           select(value, row(table, table.name().name()));
       case ViewDefinition view -> select(value, row(view, view.name().name()));

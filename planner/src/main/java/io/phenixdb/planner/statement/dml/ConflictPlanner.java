@@ -16,6 +16,7 @@ import io.phenixdb.planner.statement.query.StatementScope;
 import io.phenixdb.planner.syntax.Assigned;
 import io.phenixdb.planner.syntax.Calls;
 import io.phenixdb.planner.syntax.SelectBuilder;
+import io.phenixdb.planner.syntax.Selects;
 import io.phenixdb.planner.syntax.Trees;
 import io.phenixdb.planner.syntax.error.StatementErrors;
 import io.phenixdb.storage.catalog.ColumnDefinition;
@@ -202,6 +203,10 @@ record ConflictPlanner(StatementScope scope, TargetTable target) {
             : target.partition() instanceof ViewDefinition partition
                 ? List.of(new PartitionConditions(target.definition()).syntax(partition.id()))
                 : List.of();
+    if (scope.context().resolution().variables() != null) {
+      // As in PostgreSQL these are expressions, in which a variable of a routine is ambiguous.
+      var unused = scope.columns(Selects.of(clause.columns(), target.shown(), null));
+    }
     // An unknown column is reported even if the table has no key.
     clause
         .columns()

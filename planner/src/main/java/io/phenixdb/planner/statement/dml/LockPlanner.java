@@ -3,15 +3,12 @@ package io.phenixdb.planner.statement.dml;
 import static java.util.Objects.requireNonNull;
 
 import io.phenixdb.parser.dml.RowLock;
-import io.phenixdb.planner.binder.macro.ItemNames;
-import io.phenixdb.planner.binder.scope.OrderKey;
 import io.phenixdb.planner.logical.table.HiddenColumns;
 import io.phenixdb.planner.plan.command.PlannedStatement;
 import io.phenixdb.planner.plan.command.PlannedStatement.Modification;
 import io.phenixdb.planner.plan.physical.Expression;
 import io.phenixdb.planner.plan.physical.ModifyPlan;
 import io.phenixdb.planner.plan.physical.PhysicalPlan;
-import io.phenixdb.planner.rewrite.routine.VariableUse;
 import io.phenixdb.planner.statement.query.StatementScope;
 import io.phenixdb.planner.syntax.Calls;
 import io.phenixdb.planner.syntax.SelectItems;
@@ -26,7 +23,6 @@ import io.phenixdb.storage.engine.RowLockMode;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 import org.apache.calcite.sql.SqlCall;
 import org.apache.calcite.sql.SqlDynamicParam;
 import org.apache.calcite.sql.SqlIdentifier;
@@ -223,14 +219,6 @@ record LockPlanner(StatementScope scope, boolean part) {
             lock.select().getWhere());
     if (lock.order().isEmpty()) {
       return select;
-    }
-    for (SqlNode key : lock.order()) {
-      VariableUse.yieldToResultColumn(
-          OrderKey.expression(key),
-          () ->
-              lock.select().getSelectList().stream()
-                  .flatMap(item -> Stream.ofNullable(ItemNames.of(item)))
-                  .toList());
     }
     SqlNodeList order =
         new SelectItems(lock.select().getSelectList()).expressions(lock.order(), position);

@@ -86,7 +86,11 @@ final class PastRows extends SqlShuttle {
     return super.visit(call);
   }
 
-  private SqlIdentifier rows(PastTable past) {
+  private SqlIdentifier rows(PastTable written) {
+    PastTable past =
+        namesVariable(written.first()) || namesVariable(written.last())
+            ? withOwnMoments(written)
+            : written;
     SqlIdentifier name = past.table();
     if (name.isSimple() && defined.contains(name.getSimple())) {
       throw StatementErrors.unsupported(
@@ -146,10 +150,17 @@ final class PastRows extends SqlShuttle {
         past.getParserPosition(), past.table(), past.range(), own(past.first()), own(past.last()));
   }
 
+  /** A variable in a moment must meet no column of the table. */
+  private boolean namesVariable(@Nullable SqlNode moment) {
+    return moment != null
+        && Calls.names(moment).stream().anyMatch(name -> context.isVariable(name.names));
+  }
+
   private @Nullable SqlNode own(@Nullable SqlNode moment) {
     if (moment == null
-        || !Calls.anyIn(
-            moment, call -> call.isA(SqlKind.QUERY) || names.findFunction(call) != null)) {
+        || !(namesVariable(moment)
+            || Calls.anyIn(
+                moment, call -> call.isA(SqlKind.QUERY) || names.findFunction(call) != null))) {
       return moment;
     }
     SqlNode value = relations.defineAsNow(Selects.of(List.of(moment), null, null));

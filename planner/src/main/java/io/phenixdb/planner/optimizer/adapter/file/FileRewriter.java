@@ -26,6 +26,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import org.apache.calcite.sql.SqlCall;
 import org.apache.calcite.sql.SqlDataTypeSpec;
 import org.apache.calcite.sql.SqlIdentifier;
@@ -104,6 +105,15 @@ public final class FileRewriter {
     Map<FileOption, SqlNode> given = new EnumMap<>(FileOption.class);
     for (SqlNode operand : call.getOperandList().subList(1, call.operandCount())) {
       option(operand, function, given);
+    }
+    for (SqlNode value :
+        Stream.concat(Stream.of(call.<SqlNode>operand(0)), given.values().stream()).toList()) {
+      if (Calls.names(value).stream().anyMatch(word -> context.isVariable(word.names))) {
+        throw StatementErrors.unsupported(
+            value,
+            "a file and its options cannot be variables",
+            "build the statement with EXECUTE");
+      }
     }
     SqlNode format = given.remove(FileOption.FORMAT);
     SqlNode columns = given.getOrDefault(FileOption.COLUMNS, given.get(FileOption.TYPES));

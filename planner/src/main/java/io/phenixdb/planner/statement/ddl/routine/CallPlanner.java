@@ -21,6 +21,7 @@ import java.util.stream.IntStream;
 import org.apache.calcite.sql.SqlCall;
 import org.apache.calcite.sql.SqlCharStringLiteral;
 import org.apache.calcite.sql.SqlDynamicParam;
+import org.apache.calcite.sql.SqlIdentifier;
 import org.apache.calcite.sql.SqlKind;
 import org.apache.calcite.sql.SqlNode;
 import org.apache.calcite.sql.SqlUtil;
@@ -47,10 +48,10 @@ public final class CallPlanner {
           call, SqlState.WRONG_OBJECT_TYPE, name + " is a function", "run it with SELECT");
     }
     List<SqlNode> arguments = calls.arguments(procedure, call);
-    List<Integer> receivers =
+    List<List<String>> receivers =
         IntStream.range(0, arguments.size())
             .filter(i -> procedure.inputs().get(i).isOutput())
-            .mapToObj(i -> parameterOf(arguments.get(i)))
+            .mapToObj(i -> nameOf(arguments.get(i)))
             .toList();
     return new Command.RunProcedure(
         statement.title(),
@@ -71,11 +72,12 @@ public final class CallPlanner {
         : scope.queries().columns(select(List.of(CopyingShuttle.copy(argument)))).getFirst().type();
   }
 
-  private static int parameterOf(SqlNode argument) {
-    if (argument.getKind() == SqlKind.CAST) {
-      return parameterOf(((SqlCall) argument).operand(0));
-    }
-    return argument instanceof SqlDynamicParam parameter ? parameter.getIndex() : -1;
+  /** The name under the cast to the type of a parameter. */
+  private static List<String> nameOf(SqlNode argument) {
+    return argument.getKind() == SqlKind.CAST
+            && ((SqlCall) argument).operand(0) instanceof SqlIdentifier name
+        ? name.names
+        : List.of();
   }
 
   private static SqlNode select(List<SqlNode> items) {

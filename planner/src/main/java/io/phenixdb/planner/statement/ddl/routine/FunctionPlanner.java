@@ -69,7 +69,7 @@ public final class FunctionPlanner {
             && written.names.getFirst().equals(PlanningContext.POSTGRES_TEMPORARY_SCHEMA);
     QualifiedName name =
         temporary ? scope.names().createdTemporary(written) : scope.names().created(written);
-    FunctionDefinition fresh = definition(0, name, clauses, null);
+    FunctionDefinition fresh = definition(0, name, clauses, clauses.body(), null);
     check(statement, fresh);
     var _ = fresh.withTypes(this::usable);
     FunctionDefinition known = names.twin(fresh);
@@ -80,9 +80,17 @@ public final class FunctionPlanner {
     if (temporary && !scope.names().hasTemporarySchema()) {
       changes.add(new CatalogChange.CreateSchema(name.schema()));
     }
+    String body =
+        isAtomic(clauses) && !isBoundOnce(clauses)
+            ? new AtomicBody(fresh, scope)
+                .text(
+                    Body.split(clauses.body()).stream()
+                        .map(sql -> StoredSql.statement(sql.text()))
+                        .toList())
+            : clauses.body();
     changes.add(
         new CatalogChange.PutFunction(
-            definition(known == null ? scope.newId() : known.id(), name, clauses, known)));
+            definition(known == null ? scope.newId() : known.id(), name, clauses, body, known)));
     return DdlScope.changed(statement.title(), changes);
   }
 
@@ -94,6 +102,7 @@ public final class FunctionPlanner {
       long id,
       QualifiedName name,
       CreateFunction.Clauses clauses,
+      String body,
       @Nullable FunctionDefinition replaced) {
     boolean restricted = replaced != null && replaced.traits().restricted();
     FunctionDefinition plain =
@@ -107,7 +116,7 @@ public final class FunctionPlanner {
             clauses.procedural()
                 ? FunctionDefinition.Language.PLPGSQL
                 : FunctionDefinition.Language.SQL,
-            isBoundOnce(clauses) ? WrittenSql.storedQuery(clauses.body()) : clauses.body(),
+            isBoundOnce(clauses) ? WrittenSql.storedQuery(body) : body,
             false,
             replaced == null ? null : replaced.comment(),
             new FunctionDefinition.Options(
@@ -118,7 +127,7 @@ public final class FunctionPlanner {
                 restricted,
                 null,
                 isBoundOnce(clauses),
-                FunctionDefinition.hasJsonOperator(clauses.body())));
+                FunctionDefinition.hasJsonOperator(body)));
     return changed(plain.withTypes(this::resolved), clauses.traits());
   }
 
@@ -153,10 +162,13 @@ public final class FunctionPlanner {
   }
 
   private static boolean isBoundOnce(CreateFunction.Clauses clauses) {
+    return isAtomic(clauses) && InterpretedCalls.isOneQuery(clauses.body());
+  }
+
+  private static boolean isAtomic(CreateFunction.Clauses clauses) {
     return clauses.standardBody()
         && !clauses.procedural()
-        && clauses.parameters().stream().noneMatch(each -> Polymorphism.is(each.type()))
-        && InterpretedCalls.isOneQuery(clauses.body());
+        && clauses.parameters().stream().noneMatch(each -> Polymorphism.is(each.type()));
   }
 
   /**

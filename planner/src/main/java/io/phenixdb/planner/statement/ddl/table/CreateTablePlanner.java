@@ -175,7 +175,9 @@ public final class CreateTablePlanner {
     if (!statement.clauses().withData()) {
       return DdlScope.changed(statement.title(), changes);
     }
-    Substatement insert = StatementTree.of(Trees.insert(name, List.of(), rows));
+    Substatement insert =
+        new StatementTree(
+            _ -> Trees.insert(name, List.of(), rows), scope.context().resolution().variables());
     return new Command.CreateTableAs(changes, insert, scope.queries().parameters());
   }
 }
