@@ -4,8 +4,8 @@ import com.google.re2j.Pattern;
 import io.phenixdb.executor.function.regex.AsciiProgram.CharacterSet;
 import io.phenixdb.executor.function.regex.AsciiProgram.Operation;
 import io.phenixdb.executor.function.regex.AsciiProgram.Step;
+import io.phenixdb.executor.function.regex.RegexNode.Repetition;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -23,11 +23,9 @@ final class AsciiCompiler {
   private static final int MAX_PATTERN_LENGTH = 1_000;
   private static final int UNBOUNDED = -1;
 
-  private final String pattern;
   private final int flags;
   private final Map<String, CharacterSet> sets = new HashMap<>();
-  private int at;
-  private int groups;
+
   private boolean supported = true;
 
   /**
@@ -53,18 +51,18 @@ final class AsciiCompiler {
     }
   }
 
-  private AsciiCompiler(String pattern, int flags) {
-    this.pattern = pattern;
+  private AsciiCompiler(int flags) {
     this.flags = flags;
   }
 
   /** The program, or null if the pattern is left to RE2/J. */
   static @Nullable AsciiProgram compile(Pattern linear) {
-    if (linear.pattern().length() > MAX_PATTERN_LENGTH) {
+    if (linear.pattern().length() > MAX_PATTERN_LENGTH
+        || !(RegexParser.parse(linear.pattern()) instanceof RegexNode tree)) {
       return null;
     }
-    AsciiCompiler compiler = new AsciiCompiler(linear.pattern(), linear.flags());
-    Fragment whole = compiler.alternatives().then(Fragment.of(Operation.MATCH, 0, 0));
+    AsciiCompiler compiler = new AsciiCompiler(linear.flags());
+    Fragment whole = compiler.fragment(tree).then(Fragment.of(Operation.MATCH, 0, 0));
     List<Step> steps = new ArrayList<>();
     int branches = 0;
     for (Step step : whole.steps()) {
@@ -81,22 +79,43 @@ final class AsciiCompiler {
     return compiler.supported && branches <= AsciiProgram.MAX_BRANCHES
         ? new AsciiProgram(
             steps.toArray(Step[]::new),
-            compiler.groups,
+            linear.groupCount(),
             (linear.flags() & Pattern.LONGEST_MATCH) != 0,
             whole.mayBeEmpty() ? null : whole.first())
         : null;
   }
 
-  private Fragment alternatives() {
-    Fragment one = Fragment.EMPTY;
-    while (supported && at < pattern.length() && "|)".indexOf(pattern.charAt(at)) < 0) {
-      one = one.then(repeated(atom()));
-      supported &= one.size() <= MAX_STEPS;
-    }
-    if (!supported || !take("|")) {
-      return one;
-    }
-    Fragment other = alternatives();
+  private Fragment fragment(RegexNode node) {
+    return switch (node) {
+      case RegexNode.Characters(String source) -> {
+        CharacterSet set = sets.computeIfAbsent(source, this::characters);
+        yield new Fragment(List.of(new Step(Operation.READ, set)), set, false);
+      }
+      case RegexNode.Constraint(String source) ->
+          source.equals("\\A") || (source.equals("^") && (flags & Pattern.MULTILINE) == 0)
+              ? Fragment.of(Operation.AT_START, 0, 0)
+              : source.equals("\\z") ? Fragment.of(Operation.AT_END, 0, 0) : unsupported();
+      case RegexNode.BackReference _ -> unsupported();
+      case RegexNode.Group(int number, RegexNode body) ->
+          Fragment.of(Operation.SAVE, 2 * number, 0)
+              .then(fragment(body))
+              .then(Fragment.of(Operation.SAVE, 2 * number + 1, 0));
+      case RegexNode.Sequence(List<RegexNode> items) ->
+          items.stream().map(this::fragment).reduce(Fragment.EMPTY, this::bounded);
+      case RegexNode.Choice(List<RegexNode> branches) ->
+          branches.reversed().stream()
+              .map(this::fragment)
+              .reduce((other, one) -> either(one, other))
+              .orElseThrow();
+      case Repetition repetition -> repeated(repetition);
+    };
+  }
+
+  private Fragment bounded(Fragment first, Fragment next) {
+    return first.size() + next.size() > MAX_STEPS ? unsupported() : first.then(next);
+  }
+
+  private static Fragment either(Fragment one, Fragment other) {
     Fragment both =
         Fragment.of(Operation.BRANCH, 1, one.size() + 2)
             .then(one)
@@ -104,28 +123,6 @@ final class AsciiCompiler {
             .then(other);
     return new Fragment(
         both.steps(), one.first().or(other.first()), one.mayBeEmpty() || other.mayBeEmpty());
-  }
-
-  private Fragment atom() {
-    int start = at;
-    if (take("(")) {
-      return group();
-    } else if (take("\\A") || ((flags & Pattern.MULTILINE) == 0 && take("^"))) {
-      return Fragment.of(Operation.AT_START, 0, 0);
-    } else if (take("\\z")) {
-      return Fragment.of(Operation.AT_END, 0, 0);
-    } else if (take("^") || take("$") || take("\\b") || take("\\B")) {
-      return unsupported();
-    } else if (take("[")) {
-      at = pattern.indexOf(']', at) + 1; // The translator writes a literal bracket as a code.
-    } else if (take("\\x") || take("\\p") || take("\\P")) {
-      at = pattern.indexOf('}', at) + 1;
-    } else {
-      take("\\");
-      at = pattern.offsetByCodePoints(at, 1);
-    }
-    CharacterSet set = sets.computeIfAbsent(pattern.substring(start, at), this::characters);
-    return new Fragment(List.of(new Step(Operation.READ, set)), set, false);
   }
 
   private CharacterSet characters(String atom) {
@@ -143,47 +140,12 @@ final class AsciiCompiler {
         .reduce(CharacterSet.NONE, CharacterSet::or);
   }
 
-  private Fragment group() {
-    int number = take("?:") ? 0 : ++groups;
-    if (pattern.startsWith("?", at)) {
-      return unsupported();
-    }
-    Fragment inner = alternatives();
-    take(")");
-    return number == 0
-        ? inner
-        : Fragment.of(Operation.SAVE, 2 * number, 0)
-            .then(inner)
-            .then(Fragment.of(Operation.SAVE, 2 * number + 1, 0));
-  }
-
-  private Fragment repeated(Fragment body) {
-    if (take("*")) {
-      return repeated(body, 0, UNBOUNDED);
-    } else if (take("+")) {
-      return repeated(body, 1, UNBOUNDED);
-    } else if (take("?")) {
-      return repeated(body, 0, 1);
-    } else if (!take("{")) {
-      return body;
-    }
-    int end = pattern.indexOf('}', at);
-    String[] bounds = pattern.substring(at, end).split(",", -1);
-    at = end + 1;
-    if (Arrays.stream(bounds).anyMatch(bound -> bound.length() > 1 && bound.startsWith("0"))) {
-      return unsupported(); // RE2/J reads these braces as literal characters.
-    }
-    String most = bounds[bounds.length - 1];
-    return repeated(
-        body, Integer.parseInt(bounds[0]), most.isEmpty() ? UNBOUNDED : Integer.parseInt(most));
-  }
-
-  private Fragment repeated(Fragment body, int least, int most) {
-    boolean lazy = take("?");
-    if (body.mayBeEmpty()
-        || most == 0
-        || pattern.startsWith("{", at)
-        || (long) body.size() * Math.max(least, most) > MAX_STEPS) {
+  private Fragment repeated(Repetition repetition) {
+    Fragment body = fragment(repetition.body());
+    boolean lazy = repetition.own() == RegexNode.Preference.SHORTEST;
+    int least = repetition.min();
+    int most = repetition.max() == Repetition.UNBOUNDED ? UNBOUNDED : repetition.max();
+    if (body.mayBeEmpty() || most == 0 || (long) body.size() * Math.max(least, most) > MAX_STEPS) {
       return unsupported();
     }
     Fragment tail = most == UNBOUNDED ? loop(body, lazy) : Fragment.EMPTY;
@@ -211,11 +173,5 @@ final class AsciiCompiler {
   private Fragment unsupported() {
     supported = false;
     return Fragment.EMPTY;
-  }
-
-  private boolean take(String text) {
-    boolean found = pattern.startsWith(text, at);
-    at += found ? text.length() : 0;
-    return found;
   }
 }

@@ -6,6 +6,7 @@ import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -13,7 +14,8 @@ import org.jspecify.annotations.Nullable;
  * prefers the longest match unless a quantifier is non-greedy. A pattern with back references or
  * lookaround needs the backtracking matcher of {@code java.util.regex}, whose work is bounded. A
  * pattern that searches many texts is also compiled for the {@link BoundedBacktracker}, which is
- * several times quicker on short ASCII texts. Thread-safe.
+ * several times quicker on short ASCII texts. Where these may choose another match than PostgreSQL,
+ * {@link PreferredMatch} corrects them. Thread-safe.
  */
 public final class Regex {
   private static final int MAX_PATTERN_LENGTH = 100_000;
@@ -26,10 +28,17 @@ public final class Regex {
   /** The pattern in RE2/J; null if it needs the backtracking matcher. */
   private final @Nullable Pattern linear;
 
+  /** Null if the libraries choose the same matches as PostgreSQL. */
+  private final @Nullable MatchRules rules;
+
   private final AtomicInteger searches = new AtomicInteger();
   private volatile @Nullable AsciiProgram program;
 
-  private Regex(Function<CharSequence, RegexSearch.Engine> engines, @Nullable Pattern linear) {
+  private Regex(
+      Function<CharSequence, RegexSearch.Engine> engines,
+      @Nullable Pattern linear,
+      @Nullable MatchRules rules) {
+    this.rules = rules;
     this.engines = engines;
     this.linear = linear;
   }
@@ -77,26 +86,32 @@ public final class Regex {
           return new RegexSearch.LibraryEngine(
               matcher::find, matcher::start, matcher::end, matcher.groupCount());
         },
-        compiled);
+        compiled,
+        rules(translation, source -> Pattern.compile(source, compiled.flags())::matches));
   }
 
   private static Regex backtracking(RegexTranslator.Translation translation) {
-    RegexOptions options = translation.options();
+    int flags = translation.options().javaFlags();
     java.util.regex.Pattern compiled =
-        java.util.regex.Pattern.compile(
-            translation.pattern(),
-            java.util.regex.Pattern.UNIX_LINES
-                | java.util.regex.Pattern.UNICODE_CASE
-                | (options.ignoreCase() ? java.util.regex.Pattern.CASE_INSENSITIVE : 0)
-                | (options.dotAll() ? java.util.regex.Pattern.DOTALL : 0)
-                | (options.multiline() ? java.util.regex.Pattern.MULTILINE : 0));
+        java.util.regex.Pattern.compile(translation.watched(), flags);
     return new Regex(
         text -> {
           java.util.regex.Matcher matcher = compiled.matcher(text).useTransparentBounds(true);
           return new RegexSearch.LibraryEngine(
               matcher::find, matcher::start, matcher::end, matcher.groupCount());
         },
-        null);
+        null,
+        rules(
+            translation,
+            source -> java.util.regex.Pattern.compile(source, flags).asMatchPredicate()));
+  }
+
+  private static @Nullable MatchRules rules(
+      RegexTranslator.Translation translation, Function<String, Predicate<String>> library) {
+    return RegexParser.parse(translation.pattern()) instanceof RegexNode tree
+            && MatchRules.areNeeded(tree, !translation.backtracks() && !translation.lazy())
+        ? new MatchRules(tree, translation.options(), library)
+        : null;
   }
 
   /**
@@ -105,9 +120,21 @@ public final class Regex {
    * @param cancellation throws when the statement is cancelled
    */
   public RegexSearch search(String text, Runnable cancellation) {
+    RegexSearch.Engine library = library(text, cancellation);
+    return new RegexSearch(
+        text,
+        rules == null
+            ? library
+            : new PreferredMatch(
+                rules,
+                library,
+                new WatchedText(text, new StepBudget(text.length(), cancellation))));
+  }
+
+  private RegexSearch.Engine library(String text, Runnable cancellation) {
     AsciiProgram quick = program;
     if (quick != null && BoundedBacktracker.ascii(text) instanceof byte[] ascii) {
-      return new RegexSearch(text, new BoundedBacktracker(quick, ascii));
+      return new BoundedBacktracker(quick, ascii);
     }
     if (linear != null
         && quick == null
@@ -115,12 +142,12 @@ public final class Regex {
       program = AsciiCompiler.compile(linear);
     }
     Runnable check = linear == null ? new StepBudget(text.length(), cancellation) : cancellation;
-    return new RegexSearch(text, engines.apply(new WatchedText(text, check)));
+    return engines.apply(new WatchedText(text, check));
   }
 
   /** Whether the expression matches anywhere in a text. */
   public boolean isFoundIn(String text, Runnable cancellation) {
-    return search(text, cancellation).next();
+    return new RegexSearch(text, library(text, cancellation)).next();
   }
 
   static DatabaseException invalid(String pattern, String reason) {

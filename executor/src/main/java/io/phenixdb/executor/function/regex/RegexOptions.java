@@ -1,6 +1,7 @@
 package io.phenixdb.executor.function.regex;
 
 import io.phenixdb.executor.value.Errors;
+import java.util.regex.Pattern;
 
 /**
  * The flags of a regular expression.
@@ -14,6 +15,15 @@ public record RegexOptions(
     boolean ignoreCase, boolean dotAll, boolean multiline, boolean expanded, boolean literal) {
   /** The options without any flag. */
   public static final RegexOptions DEFAULT = new RegexOptions(false, true, false, false, false);
+
+  /** The flags of {@code java.util.regex}. */
+  int javaFlags() {
+    return Pattern.UNIX_LINES
+        | Pattern.UNICODE_CASE
+        | (ignoreCase ? Pattern.CASE_INSENSITIVE : 0)
+        | (dotAll ? Pattern.DOTALL : 0)
+        | (multiline ? Pattern.MULTILINE : 0);
+  }
 
   /**
    * These options changed by PostgreSQL's flag letters; the last one wins. {@code g} is ignored.

@@ -14,7 +14,7 @@ final class RegexTranslator {
   private static final String WORD = "\\p{L}\\p{N}_";
   private static final String WORD_START = "(?:(?<![" + WORD + "])(?=[" + WORD + "]))";
   private static final String WORD_END = "(?:(?<=[" + WORD + "])(?![" + WORD + "]))";
-  private static final String WORD_EDGE = "(?:" + WORD_START + "|" + WORD_END + ")";
+  private static final String WORD_EDGE = "(?=" + WORD_START + "|" + WORD_END + ")";
   private static final List<String> LOOKAROUNDS = List.of("?=", "?!", "?<=", "?<!");
   private static final int MAX_NESTING = 1_000;
 
@@ -33,10 +33,12 @@ final class RegexTranslator {
    * A translated pattern.
    *
    * @param options those that were given, changed by the flags at the start of the pattern
+   * @param watched the pattern with the {@link #TICK}s that the backtracking matcher needs
    * @param backtracks whether it has back references or lookaround, which RE2 lacks
    * @param lazy whether it has a non-greedy quantifier
    */
-  record Translation(String pattern, RegexOptions options, boolean backtracks, boolean lazy) {}
+  record Translation(
+      String pattern, RegexOptions options, String watched, boolean backtracks, boolean lazy) {}
 
   private final String pattern;
 
@@ -60,11 +62,13 @@ final class RegexTranslator {
 
   /** Translates a pattern; 2201B if it is malformed. The engines find the remaining faults. */
   static Translation translate(String pattern, RegexOptions options) {
-    Translation plain = translate(pattern, options, "");
-    return plain.backtracks() ? translate(pattern, options, TICK) : plain;
+    RegexTranslator plain = translated(pattern, options, "");
+    RegexTranslator watched = plain.backtracks ? translated(pattern, options, TICK) : plain;
+    return new Translation(
+        plain.out.toString(), plain.options, watched.out.toString(), plain.backtracks, plain.lazy);
   }
 
-  private static Translation translate(String pattern, RegexOptions options, String tick) {
+  private static RegexTranslator translated(String pattern, RegexOptions options, String tick) {
     RegexTranslator translator = new RegexTranslator(pattern, options, tick);
     if (!options.literal()) {
       translator.prefix();
@@ -72,8 +76,7 @@ final class RegexTranslator {
     while (translator.at < pattern.length()) {
       translator.item();
     }
-    return new Translation(
-        translator.out.toString(), translator.options, translator.backtracks, translator.lazy);
+    return translator;
   }
 
   /** {@code ***=}, {@code ***:} and flags such as {@code (?ix)}. */
@@ -127,15 +130,14 @@ final class RegexTranslator {
       literal('{');
       return;
     }
-    int start = at - 1;
-    number(10, 1, 4);
-    if (take(",") && !pattern.startsWith("}", at)) {
-      number(10, 1, 4);
+    String counts = "{" + number(10, 1, 4);
+    if (take(",")) {
+      counts += pattern.startsWith("}", at) ? "," : "," + number(10, 1, 4);
     }
     if (!take("}")) {
       throw invalid("a repetition count is not closed by }");
     }
-    quantifier(pattern.substring(start, at));
+    quantifier(counts + "}");
   }
 
   private void quantifier(String text) {

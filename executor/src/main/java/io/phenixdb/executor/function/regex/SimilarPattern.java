@@ -19,14 +19,13 @@ public final class SimilarPattern {
   /** The text of that expression. */
   public static String expression(String pattern, int escape) {
     int[] characters = pattern.codePoints().toArray();
-    boolean separated = escape >= 0 && pattern.contains(Character.toString(escape) + '"');
+
     StringBuilder out = new StringBuilder("^(?:");
     int separators = 0;
     int i = 0;
     while (i < characters.length) {
       int c = characters[i++];
-      // The part before the first separator takes as little as it can.
-      String lazy = separated && separators == 0 ? "?" : "";
+
       if (c == escape) {
         if (i < characters.length && characters[i] == '"') {
           out.append(separator(++separators, pattern));
@@ -38,8 +37,7 @@ public final class SimilarPattern {
         i = bracket(characters, i, escape, out);
       } else {
         switch (c) {
-          case '%' -> out.append(".*").append(lazy);
-          case '*', '+', '?' -> out.appendCodePoint(c).append(lazy);
+          case '%' -> out.append(".*");
           case '_' -> out.append('.');
           case '(' -> out.append("(?:");
           case '\\', '.', '^', '$' -> out.append('\\').appendCodePoint(c);
@@ -54,7 +52,8 @@ public final class SimilarPattern {
     if (number > 2) {
       throw Regex.invalid(pattern, "it has more than two separators");
     }
-    return number == 1 ? ")(" : ")(?:";
+    // The part before the first separator takes as little as it can, and the next as much.
+    return number == 1 ? "){1,1}?(" : "){1,1}(?:";
   }
 
   /** Copies the brackets whose content starts at an index; returns the index after them. */
