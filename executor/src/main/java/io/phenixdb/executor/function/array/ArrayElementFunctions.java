@@ -77,6 +77,16 @@ final class ArrayElementFunctions {
     out.endArray();
   }
 
+  /** In PostgreSQL, the first assignment to an empty array sets its lower bound. */
+  private static void requireLowerBoundOne(int length, long position) {
+    if (length == 0 && position > 1) {
+      throw new DatabaseException(
+          SqlState.FEATURE_NOT_SUPPORTED,
+          "an array cannot start at position %s; assign position 1 of the empty array first"
+              .formatted(position));
+    }
+  }
+
   /** An array with another element at a position, behind its end too. */
   static void set(Arguments args, int row, ColumnBuilder out) {
     if (args.isNull(1, row)) {
@@ -87,6 +97,7 @@ final class ArrayElementFunctions {
     int start = missing ? 0 : start(args, 0, row);
     int length = missing ? 0 : end(args, 0, row) - start;
     long position = args.longAt(1, row);
+    requireLowerBoundOne(length, position);
     if (position < 1 || position > length + (long) MOST_ADDED) {
       throw new DatabaseException(
           SqlState.ARRAY_ELEMENT_ERROR,
@@ -197,6 +208,7 @@ final class ArrayElementFunctions {
     int length = missing ? 0 : end(args, 0, row) - start;
     long first = args.longAt(1, row);
     long last = args.longAt(2, row) == Integer.MAX_VALUE ? length : args.longAt(2, row);
+    requireLowerBoundOne(length, first);
     int source = start(args, 3, row);
     int given = end(args, 3, row) - source;
     if (first < 1 || last < first || first > length + (long) MOST_ADDED || last - first >= given) {
