@@ -44,15 +44,19 @@ final class CommonTypeRules {
         && text.endsWith(" ")) {
       site.wrap(site.operands.getLast(), "rtrim");
     }
-    if (ON_ARRAYS.contains(site.name) && site.type().component() != null) {
-      unifyElements(site);
+    if (ON_ARRAYS.contains(site.name) && site.type().component() instanceof DataType element) {
+      unifyElements(site, element);
     }
     if (site.node instanceof SqlIdentifier name
         && Set.of(TypeKind.EXTENDED, TypeKind.REAL, TypeKind.CHAR).contains(site.type().kind())
-        && site.trace.valueInFullJoins(name) instanceof RexCall merged
-        && oldType(site, columnTypes(merged).toList()) instanceof DataType old
-        && (old.kind() != site.type().kind() || site.trace.value(name) instanceof RexCall)) {
-      site.restore(old);
+        && site.trace.withFullJoins(name) instanceof Trace full) {
+      if (full.value(name) == null) {
+        site.doubt("a column that USING merges in a lateral join");
+      } else if (full.value(name) instanceof RexCall merged
+          && oldType(site, columnTypes(merged).toList()) instanceof DataType old
+          && (old.kind() != site.type().kind() || site.trace.value(name) instanceof RexCall)) {
+        site.restore(old);
+      }
     }
   }
 
@@ -72,10 +76,7 @@ final class CommonTypeRules {
               .toList());
     }
     if (site.node.isA(SqlKind.SET_QUERY) || site.node.getKind() == SqlKind.VALUES) {
-      List<List<SqlNode>> rows = rows(site.node);
-      return IntStream.range(0, rows.stream().mapToInt(List::size).min().orElse(0))
-          .mapToObj(i -> rows.stream().map(row -> row.get(i)).toList())
-          .toList();
+      return columns(rows(site.node));
     }
     return switch (site.name) {
       case "COALESCE", "GREATEST", "LEAST", "ARRAY", "GENERATE_SERIES" -> List.of(operands);
@@ -85,6 +86,12 @@ final class CommonTypeRules {
               : List.of();
       default -> List.of();
     };
+  }
+
+  private static List<List<SqlNode>> columns(List<List<SqlNode>> rows) {
+    return IntStream.range(0, rows.stream().mapToInt(List::size).min().orElse(0))
+        .mapToObj(i -> rows.stream().map(row -> row.get(i)).toList())
+        .toList();
   }
 
   /** The select lists and rows that a query puts together. */
@@ -102,17 +109,26 @@ final class CommonTypeRules {
   }
 
   private static void unify(Site site, List<SqlNode> values) {
-    if (values.stream().allMatch(each -> site.trace.value(each) != null)
+    if (values.stream().anyMatch(each -> each.getKind() == SqlKind.ROW)
+        && values.stream()
+            .allMatch(
+                each -> each.getKind() == SqlKind.ROW || SqlUtil.isNullLiteral(each, false))) {
+      columns(values.stream().map(Site::children).filter(row -> !row.isEmpty()).toList())
+          .forEach(fields -> unify(site, fields));
+    } else if (values.stream().allMatch(each -> site.trace.value(each) != null)
         && oldType(site, values.stream().map(each -> typeOf(site, each, values)).toList())
             instanceof DataType common) {
       values.forEach(each -> convert(site, each, typeOf(site, each, values), common));
     }
   }
 
-  private static void unifyElements(Site site) {
+  private static void unifyElements(Site site, DataType element) {
     List<DataType> elements =
         site.operands.stream()
-            .map(site::type)
+            .map(each ->
+                each instanceof SqlCharStringLiteral && element.kind() == TypeKind.CHAR
+                    ? DataType.VARCHAR
+                    : site.type(each))
             .map(type -> Objects.requireNonNullElse(type.component(), type))
             .toList();
     if (oldType(site, elements) instanceof DataType common) {

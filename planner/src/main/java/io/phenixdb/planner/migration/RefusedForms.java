@@ -14,12 +14,10 @@ import io.phenixdb.storage.column.type.DataType;
 import io.phenixdb.storage.column.type.TypeKind;
 import java.util.List;
 import java.util.Set;
-import java.util.regex.Pattern;
 import org.apache.calcite.sql.SqlCharStringLiteral;
 import org.apache.calcite.sql.SqlIdentifier;
 import org.apache.calcite.sql.SqlJoin;
 import org.apache.calcite.sql.SqlKind;
-import org.apache.calcite.sql.SqlLiteral;
 import org.apache.calcite.sql.SqlNode;
 import org.apache.calcite.sql.SqlNodeList;
 import org.apache.calcite.sql.SqlOrderBy;
@@ -32,44 +30,7 @@ import org.apache.calcite.sql.SqlWithItem;
  * Stateless.
  */
 final class RefusedForms {
-  private static final Set<SqlKind> MATCHING =
-      Set.of(SqlKind.POSIX_REGEX_CASE_SENSITIVE, SqlKind.POSIX_REGEX_CASE_INSENSITIVE);
-
-  /** A bracket expression or an escape of a regular expression. */
-  private static final Pattern ESCAPE =
-      Pattern.compile("\\[\\^?+]?+(?:\\[:\\w++:]|\\\\.|[^]])*+]|\\\\.", Pattern.DOTALL);
-
   private RefusedForms() {}
-
-  /** {@code \b} and {@code \B} were ASCII word boundaries. */
-  static void wordBoundaries(Site site) {
-    boolean takesPattern =
-        MATCHING.contains(site.node.getKind())
-            || site.name.startsWith("REGEXP_")
-            || (site.name.equals("SUBSTRING") && site.operands.size() == 2);
-    if (!takesPattern || site.operands.size() < 2) {
-      return;
-    }
-    Site.walk(
-        site.operands.get(1),
-        site.node,
-        (part, _) -> {
-          if (part instanceof SqlCharStringLiteral literal) {
-            String old = literal.getValueAs(String.class);
-            String spelled =
-                ESCAPE
-                    .matcher(old)
-                    .replaceAll(found ->
-                        found.group().equalsIgnoreCase("\\b")
-                                && !old.startsWith("{ascii}", found.end())
-                            ? "$0{ascii}"
-                            : "$0");
-            if (!spelled.equals(old)) {
-              site.edit(part, _ -> SqlLiteral.createCharString(spelled, part.getParserPosition()));
-            }
-          }
-        });
-  }
 
   /** The text of a row or an array was the name of a JSON member. */
   static void memberNames(Site site) {
@@ -167,7 +128,9 @@ final class RefusedForms {
       case SqlSelect select -> {
         SqlNodeList items = select.getSelectList();
         for (int i = 0; i < items.size(); i++) {
-          if (!(items.get(i) instanceof SqlIdentifier) && ItemNames.of(items.get(i)) == null) {
+          SqlNode last = items.get(i);
+          last = last.getKind() == SqlKind.DOT ? Site.children(last).getLast() : last;
+          if (!(last instanceof SqlIdentifier) && ItemNames.of(items.get(i)) == null) {
             items.set(i, Trees.as(items.get(i), "column" + (i + 1)));
           }
         }

@@ -1,11 +1,9 @@
 package io.phenixdb.planner.migration;
 
-import io.phenixdb.parser.expression.DistinctOn;
 import io.phenixdb.parser.expression.Variadic;
-import io.phenixdb.planner.binder.expression.SetFunctions;
 import io.phenixdb.planner.binder.value.Expressions;
+import io.phenixdb.planner.binder.value.ObjectNames;
 import io.phenixdb.planner.logical.type.Casts;
-import io.phenixdb.planner.syntax.Calls;
 import io.phenixdb.planner.syntax.Trees;
 import io.phenixdb.storage.catalog.StoredText.Kind;
 import io.phenixdb.storage.column.type.DataType;
@@ -13,6 +11,7 @@ import io.phenixdb.storage.column.type.ExtendedKind;
 import io.phenixdb.storage.column.type.Layout;
 import io.phenixdb.storage.column.type.TypeKind;
 import java.util.List;
+import java.util.Locale;
 import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -21,10 +20,6 @@ import org.apache.calcite.rex.RexNode;
 import org.apache.calcite.sql.SqlKind;
 import org.apache.calcite.sql.SqlLiteral;
 import org.apache.calcite.sql.SqlNode;
-import org.apache.calcite.sql.SqlOrderBy;
-import org.apache.calcite.sql.SqlSelect;
-import org.apache.calcite.sql.fun.SqlStdOperatorTable;
-import org.apache.calcite.sql.parser.SqlParserPos;
 import org.apache.calcite.sql.type.SqlTypeName;
 
 /** Restores the texts of doubles, arrays and intervals, and the padding of CHAR. Stateless. */
@@ -62,15 +57,21 @@ final class TextRules {
   /** Whether the text of a type differs, or was in the ISO format and follows datestyle today. */
   private static boolean changed(Site site, DataType type) {
     Kind kind = site.trace.text.kind();
+    boolean styled =
+        kind == Kind.VIEW
+            || kind == Kind.PROPERTY
+            || (kind == Kind.BODY && site.trace.binding == null)
+            || !Casts.isMoment(type);
     return differs(type)
-        || ((kind == Kind.VIEW || (kind == Kind.BODY && site.trace.binding == null))
+        || (styled
             && type.parts()
                 .anyMatch(t -> Casts.isMoment(t) || t.toString().matches("(DATE|TS).*RANGE")));
   }
 
   /** Gives a value that is converted to text the text that it had. */
   static void asText(Site site, SqlNode value) {
-    if (site.has(Semantics.STANDARD) && changed(site, site.type(value))) {
+    if (hasObjectNames(site, value)
+        || (site.has(Semantics.STANDARD) && changed(site, site.type(value)))) {
       site.wrap(value, "standard_text");
     }
   }
@@ -86,7 +87,7 @@ final class TextRules {
         if (writes && (element.kind() == TypeKind.BOOLEAN || changed(site, element))) {
           site.wrap(array, "standard_texts");
         } else if (site.name.contains("_BUILD_") && differs(element)) {
-          site.doubt("a VARIADIC array in JSON");
+          spread(site, array, element);
         }
       } else if (site.name.equals("CONCAT_WS")
           && site.has(Semantics.STANDARD)
@@ -100,6 +101,26 @@ final class TextRules {
         asText(site, operand);
       }
     }
+  }
+
+  /** The elements of a VARIADIC array in JSON had the texts of single arguments. */
+  private static void spread(Site site, SqlNode array, DataType element) {
+    if (array.getKind() != SqlKind.ARRAY_VALUE_CONSTRUCTOR || site.type(array).dimensions() > 1) {
+      site.doubt("a VARIADIC array in JSON");
+      return;
+    }
+    List<SqlNode> elements = Site.children(array);
+    for (int i = 0; i < elements.size(); i++) {
+      site.cast(elements.get(i), element);
+      boolean isName = site.name.endsWith("OBJECT") && i % 2 == 0;
+      site.wrap(elements.get(i), isName ? "standard_text" : "standard_json");
+    }
+    site.edit(
+        site.node,
+        each ->
+            Trees.call(
+                site.name.toLowerCase(Locale.ROOT),
+                Site.children(Site.children(Site.children(each).getLast()).getFirst())));
   }
 
   /** Whether the node, or the binder for it, casts an operand to text. */
@@ -127,6 +148,14 @@ final class TextRules {
     return type.parts().reduce((_, inner) -> inner).orElse(type);
   }
 
+  /** Whether a row has a field of type regclass or its kin, which was written as a number. */
+  private static boolean hasObjectNames(Site site, SqlNode row) {
+    return site.trace.value(row) instanceof RexCall value
+        && site.type(row).row() != null
+        && value.getOperands().stream()
+            .anyMatch(field -> ObjectNames.isShownAsText(field.getType()));
+  }
+
   static void json(Site site) {
     boolean object = OF_OBJECTS.contains(site.name) || site.name.startsWith("JSON_OBJECTAGG");
     if (!site.has(site.name.equals("ARRAY_TO_JSON") ? Semantics.COMMON_FORMS : Semantics.STANDARD)
@@ -151,9 +180,11 @@ final class TextRules {
         site.rename("standard_row_to_json");
       } else if (site.name.contains("AGG") && type.row() != null) {
         site.wrap(value, "standard_row_to_json");
-      } else if (type.parts()
-          .anyMatch(part -> isInterval(part) || part.layout() == Layout.DOUBLE)) {
-        if (alone) {
+      } else if (hasObjectNames(site, value)
+          || type.parts().anyMatch(part -> isInterval(part) || part.layout() == Layout.DOUBLE)) {
+        if (site.name.equals("ARRAY_TO_JSON")) {
+          site.rename("standard_array_to_json");
+        } else if (alone) {
           site.edit(site.node, each -> Trees.call("standard_json", Site.children(each).getFirst()));
         } else {
           site.wrap(value, "standard_json");
@@ -178,8 +209,11 @@ final class TextRules {
       }
     } else if (site.has(Semantics.COMMON_FORMS)
         && site.node.getKind() == SqlKind.CAST
-        && site.type().equals(DataType.ANY_CHAR)) {
-      site.edit(site.operands.getLast(), _ -> Trees.type(DataType.VARCHAR));
+        && innermost(site.type()).equals(DataType.ANY_CHAR)) {
+      boolean array = site.type().component() != null;
+      site.edit(
+          site.operands.getLast(),
+          _ -> Trees.type(array ? DataType.array(DataType.VARCHAR) : DataType.VARCHAR));
     } else if (site.has(Semantics.COMMON_FORMS)
         && site.name.endsWith("CAST")
         && site.type().is(ExtendedKind.CITEXT)
@@ -225,25 +259,8 @@ final class TextRules {
       site.rename("ts_excerpt");
     } else if (site.name.equals("TO_CHAR") && first.is(ExtendedKind.INTERVAL)) {
       site.wrap(site.operands.getFirst(), "justify_hours");
-    } else if (site.name.equals("PG_TYPEOF")) {
-      site.doubt("pg_typeof");
-    } else if (site.name.equals("UNNEST")
-        && site.operands.stream().anyMatch(each -> site.type(each).dimensions() > 1)) {
-      site.doubt("unnest of an array with several dimensions");
-    } else if (site.name.equals("PATH_ELEMENT")) {
-      // The paths of SEARCH and CYCLE had values or arrays in place of rows.
-      site.edit(
-          site.node,
-          each ->
-              site.operands.size() == 1
-                  ? Site.children(each).getFirst()
-                  : SqlStdOperatorTable.ARRAY_VALUE_CONSTRUCTOR.createCall(
-                      SqlParserPos.ZERO, Site.children(each)));
-    } else if (site.node instanceof SqlSelect select
-        && !(site.parent instanceof SqlOrderBy)
-        && !DistinctOn.keys(select.getQualify()).isEmpty()
-        && Calls.anyIn(select.getSelectList(), call -> SetFunctions.has(Site.nameOf(call)))) {
-      site.doubt("a set-returning function beside DISTINCT ON");
+    } else if (site.name.equals("PG_TYPEOF") && !(site.operands.getFirst() instanceof SqlLiteral)) {
+      site.rename("standard_typeof");
     }
   }
 }

@@ -318,7 +318,15 @@ final class TimeRules {
       replace(site, ALL_NEGATIVE, "\\1 ago");
     } else if (site.type(0).parts().anyMatch(DataType::isCharacter)
         && site.type().parts().anyMatch(TextRules::isInterval)) {
-      site.doubt("a cast of several texts to intervals");
+      // In the text of an array, an element with a blank is in quotes.
+      String quoted = ALL_NEGATIVE.replace('^', '"').replace('$', '"');
+      site.cast(site.operands.getFirst(), DataType.VARCHAR);
+      site.wrap(
+          site.operands.getFirst(),
+          "regexp_replace",
+          Trees.text(quoted),
+          Trees.text("\"\\1 ago\""),
+          Trees.text("g"));
     }
     if (!(site.operands.getLast() instanceof SqlDataTypeSpec type
         && type.getTypeNameSpec() instanceof IntervalTypeNameSpec interval

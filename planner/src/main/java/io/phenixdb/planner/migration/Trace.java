@@ -80,8 +80,8 @@ final class Trace {
     }
   }
 
-  /** The value of a name that USING merges, if the joins were full and so read both sides. */
-  @Nullable RexNode valueInFullJoins(SqlIdentifier name) {
+  /** The trace with full joins, in which a name that USING merges reads both sides; else null. */
+  @Nullable Trace withFullJoins(SqlIdentifier name) {
     SqlNode full = CopyingShuttle.copy(tree);
     List<String> merged = new ArrayList<>();
     Site.walk(
@@ -94,9 +94,7 @@ final class Trace {
             join.setOperand(2, JoinType.FULL.symbol(SqlParserPos.ZERO));
           }
         });
-    return merged.contains(name.toString())
-        ? new Trace(definitions, text, binding, full).value(name)
-        : null;
+    return merged.contains(name.toString()) ? new Trace(definitions, text, binding, full) : null;
   }
 
   /** Whether the binder stopped because a string is no value of the type that it needs. */

@@ -38,7 +38,8 @@ final class Translation {
   private static final List<Consumer<Site>> RULES =
       List.of(
           ReleasedCalls::rewrite,
-          RefusedForms::wordBoundaries,
+          PatternRules::wordBoundaries,
+          PatternRules::firstMatches,
           RefusedForms::memberNames,
           RefusedForms::resultNames,
           RefusedForms::rowNames,
@@ -49,7 +50,8 @@ final class Translation {
           CommonTypeRules::rewrite,
           NumberRules::rewrite,
           TimeRules::rewrite,
-          TextRules::functions);
+          TextRules::functions,
+          QueryRules::rewrite);
 
   private final Definitions definitions;
   private final StoredText text;

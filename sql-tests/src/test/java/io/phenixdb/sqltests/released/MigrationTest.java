@@ -130,6 +130,15 @@ class MigrationTest {
         .toList();
   }
 
+  private static List<String> warnings(Path directory) {
+    try (EmbeddedDatabase database =
+        (EmbeddedDatabase) EmbeddedDatabase.open(forReading(directory))) {
+      return database.pendingMigrations().stream()
+          .filter(line -> line.startsWith("warning"))
+          .toList();
+    }
+  }
+
   @Test
   void aDirectoryIsMigratedOnce() throws Exception {
     assertEquals(1, storedMigration(directory));
@@ -167,20 +176,28 @@ class MigrationTest {
     Path values =
         unzipped("values-a6149935.zip", Files.createDirectory(folder.resolve("values")))
             .resolve("database");
-    try (EmbeddedDatabase database = (EmbeddedDatabase) EmbeddedDatabase.open(forReading(values))) {
-      assertEquals(
-          List.of("doubted_json", "doubted_rows", "doubted_spans"),
-          database.pendingMigrations().stream()
-              .filter(line -> line.startsWith("warning"))
-              .map(line -> line.replaceFirst(".*main\\.(\\w+) may give other results.*", "$1"))
-              .sorted()
-              .toList());
-    }
+    assertEquals(List.of(), warnings(values));
     List<String> lines = new ArrayList<>(List.of("SET datestyle = 'German' => done"));
     lines.addAll(answers("values"));
     lines.add("UPDATE span SET s = s || ' ' => done");
     lines.addAll(answers("values").stream().filter(line -> line.contains("v_span")).toList());
     assertAnswers(values, lines);
+  }
+
+  /**
+   * The answers are those that release a6149935 gave for {@code released/spellings-a6149935.sql}.
+   */
+  @Test
+  void patternsSetsAndRowsKeepTheirValues() throws Exception {
+    Path root = unzipped("spellings-a6149935.zip", Files.createDirectory(folder.resolve("more")));
+    assertEquals(
+        List.of(
+            "warning: view main.doubted_lateral may give other results, because it has a column that USING merges in a lateral join"),
+        warnings(root.resolve("database")));
+    List<String> lines = new ArrayList<>(List.of("SET datestyle = 'German' => done"));
+    lines.addAll(answers("spellings"));
+    lines.add("CHECK DATABASE => ");
+    assertAnswers(root.resolve("database"), lines);
   }
 
   @Test

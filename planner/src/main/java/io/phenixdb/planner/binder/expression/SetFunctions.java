@@ -71,6 +71,7 @@ public final class SetFunctions {
   private static final Set<String> OTHERS =
       Set.of(
           "UNNEST",
+          "STANDARD_UNNEST",
           "JSON_EACH",
           "JSONB_EACH",
           "JSON_EACH_TEXT",
@@ -148,6 +149,10 @@ public final class SetFunctions {
     }
     return switch (call.name()) {
       case "UNNEST" -> unnest(call.get(0), call.place());
+      case "STANDARD_UNNEST" ->
+          typeOf(call.get(0)).dimensions() > 1
+              ? new Result(call.get(0), List.of("unnest"), List::of)
+              : unnest(call.get(0), call.place());
       case "_PG_EXPANDARRAY" ->
           new Result(
               binder.call("ARRAY_PAIRS", call.place(), call.get(0)),

@@ -21,9 +21,11 @@ final class StandardForms {
   private StandardForms() {}
 
   static void addTo(Map<String, Form> forms) {
-    for (String name : List.of("ROUND", "TRUNC", "TO_CHAR", "ARRAY_TO_STRING")) {
+    for (String name : List.of("ROUND", "TRUNC", "TO_CHAR", "ARRAY_TO_STRING", "ARRAY_TO_JSON")) {
       forms.put(PREFIX + name, (functions, call) -> functions.declared(call.renamed(name)));
     }
+    forms.put(
+        PREFIX + "TYPEOF", (functions, call) -> functions.declared(call.renamed("PG_TYPEOF")));
     forms.put(PREFIX + "TEXTS", Form.of(1, StandardForms::texts));
     forms.put(PREFIX + "JSON", Form.of(1, (functions, call) -> json(functions, call, call.get(0))));
     forms.put(PREFIX + "ROW_TO_JSON", Form.of(1, StandardForms::object));

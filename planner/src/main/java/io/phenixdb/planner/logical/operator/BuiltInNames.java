@@ -31,7 +31,7 @@ public final class BuiltInNames {
       json_agg_strict json_object_agg_strict jsonb_agg_strict jsonb_object_agg_strict range_agg range_intersect_agg
       aclexplode pg_input_is_valid pg_partition_tree skeys svals _pg_truetypid _pg_truetypmod xmlagg
       pg_sleep_for generate_dates standard_array_to_string standard_interval standard_json standard_round
-      standard_row_to_json standard_texts standard_to_char standard_trunc
+      standard_row_to_json standard_texts standard_to_char standard_trunc standard_typeof standard_array_to_json
       """;
 
   private static final Set<String> NAMES =
