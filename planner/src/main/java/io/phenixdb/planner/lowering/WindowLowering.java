@@ -13,6 +13,7 @@ import io.phenixdb.planner.logical.operator.WindowOperator;
 import io.phenixdb.planner.logical.scalar.RexLowering;
 import io.phenixdb.planner.logical.type.Casts;
 import io.phenixdb.planner.logical.type.TypeMapping;
+import io.phenixdb.planner.logical.type.WiderTypes;
 import io.phenixdb.planner.plan.physical.AggregateCall;
 import io.phenixdb.planner.plan.physical.Expression;
 import io.phenixdb.planner.plan.physical.PhysicalPlan;
@@ -23,6 +24,7 @@ import io.phenixdb.planner.plan.physical.WindowFrame;
 import io.phenixdb.planner.plan.physical.WindowFunction;
 import io.phenixdb.storage.column.type.DataType;
 import io.phenixdb.storage.column.type.ExtendedKind;
+import io.phenixdb.storage.column.type.Layout;
 import io.phenixdb.storage.column.type.TypeKind;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
@@ -30,6 +32,8 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.stream.Stream;
 import org.apache.calcite.rel.core.Project;
 import org.apache.calcite.rex.RexFieldCollation;
 import org.apache.calcite.rex.RexInputRef;
@@ -101,8 +105,7 @@ final class WindowLowering {
         new RexShuttle() {
           @Override
           public RexNode visitOver(RexOver over) {
-            return new RexInputRef(
-                java.util.Objects.requireNonNull(positions.get(over)), over.getType());
+            return new RexInputRef(Objects.requireNonNull(positions.get(over)), over.getType());
           }
         };
     List<Expression> expressions = new ArrayList<>();
@@ -136,7 +139,9 @@ final class WindowLowering {
       boolean nullsFirst =
           key.right.contains(SqlKind.NULLS_FIRST)
               || (descending && !key.right.contains(SqlKind.NULLS_LAST));
-      orderBy.add(new SortKey(column(key.left), descending, nullsFirst));
+      Expression value = lowering.expression(key.left);
+      Expression compared = RexLowering.cast(value, comparedType(value.type(), window), false);
+      orderBy.add(new SortKey(column(compared), descending, nullsFirst));
     }
     List<Integer> arguments = over.getOperands().stream().map(this::column).toList();
     WindowFunction function = WindowOperator.functionOf(over);
@@ -207,34 +212,62 @@ final class WindowLowering {
     }
     boolean minus = (kind == WindowFrame.Kind.PRECEDING) != orderBy.getFirst().descending();
     Expression key = computed.get(orderBy.getFirst().column());
-    if (Casts.isInteger(key.type()) && Casts.isInteger(offset.type())) {
-      return new WindowFrame.Bound(kind, column(offset), -1);
+    boolean ofLongs = Casts.isInteger(key.type()) || key.type().kind() == TypeKind.TIME;
+    return new WindowFrame.Bound(
+        kind, column(offset), ofLongs ? -1 : column(shifted(key, offset, minus)));
+  }
+
+  /**
+   * The type that holds a sort key and the ends of its RANGE frame without rounding or overflow.
+   */
+  private static DataType comparedType(DataType key, RexWindow window) {
+    List<DataType> offsets =
+        Stream.of(window.getLowerBound(), window.getUpperBound())
+            .flatMap(bound -> Stream.ofNullable(bound.getOffset()))
+            .map(offset -> TypeMapping.dataType(offset.getType()))
+            .toList();
+    if (window.isRows()
+        || offsets.isEmpty()
+        || (Casts.isInteger(key) && offsets.stream().allMatch(Casts::isInteger))) {
+      return key;
+    } else if (!key.isNumeric() || key.layout() == Layout.DOUBLE) {
+      return switch (key.kind()) {
+        case DATE -> DataType.TIMESTAMP;
+        case INTERVAL_MONTH, INTERVAL_MICROS -> DataType.INTERVAL;
+        case REAL -> DataType.DOUBLE;
+        default -> key;
+      };
     }
-    if (key.type().kind() == TypeKind.TIME) {
-      return new WindowFrame.Bound(
-          kind, column(RexLowering.cast(offset, DataType.INTERVAL_MICROS, false)), -1);
+    DataType common = WiderTypes.asDecimal(key);
+    for (DataType offset : offsets) {
+      common = Objects.requireNonNullElse(WiderTypes.of(common, offset), common);
     }
-    return new WindowFrame.Bound(kind, column(offset), column(shifted(key, offset, minus)));
+    return common.kind() == TypeKind.DECIMAL && common.precision() < DataType.MAX_DECIMAL_PRECISION
+        ? DataType.decimal(common.precision() + 1, common.scale())
+        : DataType.NUMERIC;
   }
 
   private static Expression shifted(Expression key, Expression offset, boolean minus) {
     return switch (key.type().kind()) {
-      case DATE, TIMESTAMP, TIMESTAMP_TZ ->
+      case TIMESTAMP ->
           new Expression.Call(
               minus ? DatetimeFunction.DATETIME_MINUS : DatetimeFunction.DATETIME_PLUS,
               List.of(key, offset),
-              key.type());
+              DataType.TIMESTAMP);
+      // Days keep the time that clocks show.
+      case TIMESTAMP_TZ ->
+          new Expression.Call(
+              minus
+                  ? IntervalFunction.TIMESTAMP_TZ_MINUS_INTERVAL
+                  : IntervalFunction.TIMESTAMP_TZ_PLUS_INTERVAL,
+              List.of(key, RexLowering.cast(offset, DataType.INTERVAL, false)),
+              DataType.TIMESTAMP_TZ);
       case EXTENDED -> shiftedExtended(key, offset, minus);
-      default -> {
-        boolean interval =
-            offset.type().kind() == TypeKind.INTERVAL_MONTH
-                || offset.type().kind() == TypeKind.INTERVAL_MICROS;
-        Expression amount = interval ? offset : RexLowering.cast(offset, key.type(), false);
-        yield new Expression.Call(
-            minus ? ArithmeticOperator.SUBTRACT : ArithmeticOperator.ADD,
-            List.of(key, amount),
-            key.type());
-      }
+      default ->
+          new Expression.Call(
+              minus ? ArithmeticOperator.SUBTRACT : ArithmeticOperator.ADD,
+              List.of(key, RexLowering.cast(offset, key.type(), false)),
+              key.type());
     };
   }
 

@@ -2,8 +2,10 @@ package io.phenixdb.planner.migration;
 
 import io.phenixdb.parser.CanonicalText;
 import io.phenixdb.parser.tree.Identifiers;
+import io.phenixdb.planner.binder.continuous.AggregateQuery;
 import io.phenixdb.planner.statement.ddl.scope.DdlScope;
 import io.phenixdb.planner.statement.ddl.table.ContinuousAggregatePlanner;
+import io.phenixdb.planner.statement.ddl.table.TableDraft;
 import io.phenixdb.planner.statement.definition.Definitions;
 import io.phenixdb.planner.syntax.Trees;
 import io.phenixdb.storage.catalog.Binding;
@@ -176,22 +178,28 @@ final class DefinitionMigration {
   /** Without parts, a continuous aggregate recomputes a bucket for new rows. */
   private void deriveParts(TableDefinition before) {
     TableDefinition view = Objects.requireNonNull(catalog().table(before.id()));
-    if (Objects.equals(view.query(), before.query())) {
-      return;
-    }
-    DdlScope scope = upgrade.scope();
+    DdlScope scope = upgrade.scope().in(upgrade.scope().context().insideQuery(view));
     TableDefinition derived;
     try {
-      derived =
-          ContinuousAggregatePlanner.withNewParts(
-              view, scope.in(scope.context().insideQuery(view)));
+      TableDraft draft =
+          new TableDraft(
+              Objects.equals(view.query(), before.query())
+                  ? view
+                  : ContinuousAggregatePlanner.withNewParts(view, scope));
+      // Only a zone that was a bare literal got the margin for changes of clocks.
+      draft.continuous =
+          Objects.requireNonNull(draft.continuous)
+              .withSources(AggregateQuery.of(view, scope.context(), scope.queries()).sources());
+      derived = draft.definition();
     } catch (RuntimeException e) {
       upgrade.warnings.add(
           "materialized view %s must be created again (%s)"
               .formatted(view.name(), Definitions.fault(e).getMessage()));
       derived = MixedCluster.withParts(view, List.of());
     }
-    upgrade.apply(List.of(new CatalogChange.AlterTable(derived)));
+    if (!derived.equals(view)) {
+      upgrade.apply(List.of(new CatalogChange.AlterTable(derived)));
+    }
   }
 
   /**

@@ -1,5 +1,5 @@
 /**
- * Expansions before binding: graph patterns, change feeds, routines, continuous aggregates.
+ * Expansions before binding: graph patterns, change feeds, routines, partitions.
  *
  * <p>Internal: not part of the public API.
  */

@@ -230,7 +230,7 @@ public final class Trees {
   }
 
   /** A window with the default frame. */
-  public static SqlWindow window(List<SqlNode> partition, List<SqlNode> order) {
+  private static SqlWindow window(List<SqlNode> partition, List<SqlNode> order) {
     SqlLiteral inRows = SqlLiteral.createBoolean(false, ZERO);
     return SqlWindow.create(
         null, null, list(partition), list(order), inRows, null, null, null, ZERO);

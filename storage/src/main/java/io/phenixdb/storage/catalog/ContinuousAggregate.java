@@ -62,7 +62,13 @@ public record ContinuousAggregate(
     return sources.getFirst();
   }
 
-  /** The same with other parts. */
+  /** The definition with other sources. */
+  public ContinuousAggregate withSources(List<Source> other) {
+    return new ContinuousAggregate(
+        staleTableId, bucketColumnId, other, additive, everyMicros, finalAfter, keepsFinalBuckets);
+  }
+
+  /** The definition with other parts. */
   public ContinuousAggregate withAdditive(List<AdditiveColumn> other) {
     return new ContinuousAggregate(
         staleTableId, bucketColumnId, sources, other, everyMicros, finalAfter, keepsFinalBuckets);

@@ -18,6 +18,7 @@ import java.time.ZoneId;
 import java.time.ZoneOffset;
 import java.time.zone.ZoneOffsetTransition;
 import java.util.function.IntFunction;
+import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -132,32 +133,31 @@ final class TimeBuckets {
     }
   }
 
-  /** TIME_BUCKETS(first, last, width [, zone]): every start that TIME_BUCKET gives between them. */
+  /**
+   * TIME_BUCKETS(first, last, width [, zone]): every start that TIME_BUCKET gives between them, in
+   * order. Where clocks change, a bucket may come twice or before an earlier one.
+   */
   static RowFunction between(Arguments args) {
 
     IntFunction<ZoneId> zones =
         args.count() > 3 ? args.meaning(3, TimeZones::require) : row -> ZoneOffset.UTC;
     return (row, out) -> {
       boolean months = isMonths(args, 2, row);
-      long origin = months ? FIRST_OF_YEAR : args.type(2).isNumeric() ? 0 : MONDAY;
+      long origin = args.type(2).isNumeric() ? 0 : defaultOrigin(args, months);
       long width = width(args, 2, row);
       ZoneId zone = zones.apply(row);
       boolean dates = out.elements().type().kind() == TypeKind.DATE;
       long last = micros(args, 1, row, null);
       requireFinite(micros(args, 0, row, null), "start");
       requireFinite(last, "end");
-      long latest = Long.MIN_VALUE;
+      LongStream.Builder starts = LongStream.builder();
       int count = 0;
       for (long moment = micros(args, 0, row, null); moment <= last; ) {
         long local = DateTimes.toLocal(moment, zone);
         long localStart = start(months, width, origin, local);
         long start =
             moment(localStart, local, moment, zone, months || width >= DateTimes.MICROS_PER_DAY);
-        start = dates ? Math.floorDiv(start, DateTimes.MICROS_PER_DAY) : start;
-        if (start > latest) {
-          out.elements().appendLong(start);
-          latest = start;
-        }
+        starts.add(dates ? Math.floorDiv(start, DateTimes.MICROS_PER_DAY) : start);
         if (++count > MAX_BUCKETS) {
           throw new DatabaseException(
               SqlState.PROGRAM_LIMIT_EXCEEDED,
@@ -170,6 +170,12 @@ final class TimeBuckets {
                 ? DateTimes.plusMonthsMicros(localStart, width)
                 : Math.addExact(localStart, width);
         moment = Math.min(moment + (localEnd - local), nextClockChange(moment, zone));
+      }
+      long[] sorted = starts.build().sorted().toArray();
+      for (int i = 0; i < sorted.length; i++) {
+        if (i == 0 || sorted[i] != sorted[i - 1]) {
+          out.elements().appendLong(sorted[i]);
+        }
       }
       out.endArray();
     };

@@ -57,25 +57,10 @@ public final class Truncation {
     if (floor == micros) {
       return value;
     }
-    long days = field == DatetimeField.WEEK ? 7 : field == DatetimeField.DAY ? 1 : 0;
-    long next =
-        IntervalArithmetic.shifted(
-            floor, Interval.of(months(field), days, days == 0 ? field.micros() : 0), zone);
+    long next = IntervalArithmetic.shifted(floor, field.length(), zone);
     return kind == TypeKind.DATE
         ? DateTimes.day(next)
         : kind == TypeKind.TIME ? next % DateTimes.MICROS_PER_DAY : next;
-  }
-
-  private static long months(DatetimeField field) {
-    return switch (field) {
-      case MONTH -> 1;
-      case QUARTER -> 3;
-      case YEAR -> 12;
-      case DECADE -> 120;
-      case CENTURY -> 1200;
-      case MILLENNIUM -> 12_000;
-      default -> 0;
-    };
   }
 
   private static long floorInstant(DatetimeField field, long micros, ZoneId zone) {
@@ -87,7 +72,7 @@ public final class Truncation {
 
   /** An interval without what is less than a unit. */
   private static Interval wholeUnits(DatetimeField field, Interval interval) {
-    long months = months(field);
+    long months = field.length().months();
     if (months > 0) {
       return Interval.of(interval.months() / months * months, 0, 0);
     }

@@ -10,10 +10,12 @@ import io.phenixdb.storage.column.batch.ColumnVector;
 import io.phenixdb.storage.column.batch.DoubleColumn;
 import io.phenixdb.storage.column.batch.LongColumn;
 import io.phenixdb.storage.column.type.ExtendedKind;
+import io.phenixdb.storage.column.type.TypeKind;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
 import java.util.List;
 import java.util.function.IntBinaryOperator;
+import java.util.function.IntToLongFunction;
 
 /**
  * The frame of each row: rows {@code starts[i] .. ends[i] - 1}, perhaps empty, before exclusion.
@@ -143,13 +145,14 @@ final class Frames {
     while (last > first && keys.isNull(last - 1)) {
       last--;
     }
+    // As in PostgreSQL, a bound never moves back, although months and days vary in length.
+    int low = first;
     for (int i = from; i < to; i++) {
       checkOffset(offsets, i);
       if (keys.isNull(i)) {
         out[i] = start ? partitions.peerStarts()[i] : partitions.peerEnds()[i];
         continue;
       }
-      int low = first;
       int high = last;
       while (low < high) {
         int middle = (low + high) >>> 1;
@@ -170,10 +173,15 @@ final class Frames {
     ColumnVector keys = partitions.rows().column(key.column());
     if (bound.valueColumn() < 0) {
       LongColumn numbers = (LongColumn) keys;
-      LongColumn offsets = (LongColumn) partitions.rows().column(bound.offsetColumn());
+      ColumnVector offsets = partitions.rows().column(bound.offsetColumn());
+      // A time of day ignores the months and days of an interval.
+      IntToLongFunction amounts =
+          keys.type().kind() == TypeKind.TIME
+              ? row -> IntervalCodec.get(offsets, row).micros()
+              : ((LongColumn) offsets)::get;
       int sign = (bound.kind() == WindowFrame.Kind.PRECEDING) == key.descending() ? 1 : -1;
       return (other, row) -> {
-        long value = numbers.get(row) + sign * offsets.get(row);
+        long value = numbers.get(row) + sign * amounts.applyAsLong(row);
         boolean overflow = Long.compare(value, numbers.get(row)) == -sign;
         return overflow ? -sign : Long.compare(numbers.get(other), value);
       };

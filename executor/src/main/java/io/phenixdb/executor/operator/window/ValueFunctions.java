@@ -7,7 +7,6 @@ import io.phenixdb.storage.column.batch.ColumnVector;
 import io.phenixdb.storage.column.batch.LongColumn;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
-import java.util.function.IntPredicate;
 
 /** The functions that take a value from another row: LAG, LEAD, FIRST_, LAST_ and NTH_VALUE. */
 final class ValueFunctions {
@@ -16,13 +15,13 @@ final class ValueFunctions {
   static ColumnVector ofFrame(WindowCall call, Partitions partitions, Frames frames) {
     FrameRows rows = new FrameRows(partitions, frames);
     ColumnVector values = partitions.rows().column(call.arguments().getFirst());
-    IntPredicate passes = call.ignoreNulls() ? i -> !values.isNull(i) : i -> true;
+    CountedRows counted = new CountedRows(values, call.ignoreNulls());
     boolean last = call.function() == WindowFunction.LAST_VALUE;
     int size = partitions.rows().size();
     int[] positions = new int[size];
     for (int row = 0; row < size; row++) {
       long nth = call.function() == WindowFunction.NTH_VALUE ? nth(call, partitions, row) : 1;
-      positions[row] = nth < 0 ? -1 : rows.find(row, nth, last, passes);
+      positions[row] = nth < 0 ? -1 : rows.find(row, nth, last, counted);
     }
     return values.gather(positions, size);
   }
@@ -44,12 +43,13 @@ final class ValueFunctions {
 
   static ColumnVector shifted(WindowCall call, Partitions partitions) {
     ColumnVector values = partitions.rows().column(call.arguments().getFirst());
+    CountedRows counted = new CountedRows(values, call.ignoreNulls());
     int[] sources = new int[values.size()];
     for (int p = 0; p < partitions.count(); p++) {
       int from = partitions.starts()[p];
       int to = partitions.starts()[p + 1];
       for (int row = from; row < to; row++) {
-        sources[row] = shifted(call, partitions, values, row, from, to);
+        sources[row] = shifted(call, partitions, counted, row, from, to);
       }
     }
     boolean hasDefault = call.arguments().size() > 2;
@@ -73,7 +73,7 @@ final class ValueFunctions {
   private static final int UNKNOWN = -2;
 
   private static int shifted(
-      WindowCall call, Partitions partitions, ColumnVector values, int row, int from, int to) {
+      WindowCall call, Partitions partitions, CountedRows counted, int row, int from, int to) {
     long offset = 1;
     if (call.arguments().size() > 1) {
       LongColumn offsets = (LongColumn) partitions.rows().column(call.arguments().get(1));
@@ -85,18 +85,10 @@ final class ValueFunctions {
     // Beyond any partition, and safe to negate and to add.
     long rows = Math.max(-Integer.MAX_VALUE, Math.min(Integer.MAX_VALUE, offset));
     long step = call.function() == WindowFunction.LEAD ? rows : -rows;
-    if (!call.ignoreNulls() || step == 0) {
-      long at = row + step;
-      return at < from || at >= to ? OUTSIDE : (int) at;
+    if (step == 0) {
+      return row;
     }
-    long left = Math.abs(step);
-    int direction = step > 0 ? 1 : -1;
-    for (int i = row + direction; i >= from && i < to; i += direction) {
-      if (!values.isNull(i) && --left == 0) {
-        return i;
-      }
-    }
-    return OUTSIDE;
+    return step > 0 ? counted.find(row + 1, to, step, false) : counted.find(from, row, -step, true);
   }
 
   private static void append(ColumnBuilder out, ColumnVector column, int row) {

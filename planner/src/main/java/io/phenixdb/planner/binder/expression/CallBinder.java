@@ -3,6 +3,7 @@ package io.phenixdb.planner.binder.expression;
 import io.phenixdb.parser.expression.Variadic;
 import io.phenixdb.parser.graph.ElementPredicate;
 import io.phenixdb.parser.type.TypeNames;
+import io.phenixdb.planner.binder.scope.Gaps;
 import io.phenixdb.planner.binder.scope.Scope;
 import io.phenixdb.planner.binder.value.Call;
 import io.phenixdb.planner.binder.value.Expressions;
@@ -72,6 +73,10 @@ final class CallBinder {
           "%s needs a variable of a graph pattern; %s is none"
               .formatted(predicate.title(), predicate.element()));
     }
+    if (scope.level().gaps() instanceof Gaps gaps
+        && gaps.call(call, scope) instanceof RexNode filled) {
+      return filled;
+    }
     if (AggregateSyntax.isClause(call) || binder.userFunctions().isAggregate(call)) {
       return aggregate(call, scope);
     }
@@ -140,9 +145,16 @@ final class CallBinder {
 
   private RexNode aggregate(SqlCall call, Scope scope) {
     AggregateSyntax syntax = AggregateSyntax.of(call);
-    return syntax.window() == null
-        ? new AggregateBinder(binder, syntax, scope).bind()
-        : new WindowBinder(binder, syntax, scope).bind();
+    if (syntax.window() != null) {
+      return new WindowBinder(binder, syntax, scope).bind();
+    }
+    RexNode result = new AggregateBinder(binder, syntax, scope).bind();
+    for (Scope around = scope; around != null; around = around.parent()) {
+      if (around.level().gaps() instanceof Gaps gaps) {
+        return gaps.aggregate(result);
+      }
+    }
+    return result;
   }
 
   /** The arguments without the names of named notation. */

@@ -16,7 +16,6 @@ import io.phenixdb.planner.binder.value.Expressions;
 import io.phenixdb.planner.binder.value.FixedScales;
 import io.phenixdb.planner.binder.value.Functions;
 import io.phenixdb.planner.binder.value.Rows;
-import io.phenixdb.planner.catalog.builtin.RegisteredFunction;
 import io.phenixdb.planner.catalog.system.BuiltInCollations;
 import io.phenixdb.planner.logical.lookup.CatalogNames;
 import io.phenixdb.planner.syntax.Assigned;
@@ -339,13 +338,6 @@ public final class ExpressionBinder {
   /** Binds the calls of user-defined functions. */
   public UserFunctions userFunctions() {
     return userFunctions;
-  }
-
-  /** Whether a call without clauses is one of a built-in, user-defined or Java aggregate. */
-  public boolean isAggregate(SqlCall call) {
-    return AggregateSyntax.isAggregate(call)
-        || userFunctions.isAggregate(call)
-        || javaCalls().kindOf(call) == RegisteredFunction.Kind.AGGREGATE;
   }
 
   /** Binds the calls of registered Java functions. */

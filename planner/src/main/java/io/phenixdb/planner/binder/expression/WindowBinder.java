@@ -304,10 +304,13 @@ public final class WindowBinder {
     }
     RexNode key = order.getFirst().value();
     boolean numeric = Expressions.typeOf(key).isNumeric();
-    RexNode typed =
-        binder
-            .coercion()
-            .like(offset, numeric ? key.getType() : make.type(DataType.INTERVAL_MICROS, false));
+    DataType wanted =
+        switch (Expressions.typeOf(key).kind()) {
+          case DECIMAL -> DataType.NUMERIC;
+          case REAL -> DataType.DOUBLE;
+          default -> numeric ? Expressions.typeOf(key) : DataType.INTERVAL_MICROS;
+        };
+    RexNode typed = binder.coercion().like(offset, make.type(wanted, false));
     DataType type = Expressions.typeOf(typed);
     boolean fits =
         numeric

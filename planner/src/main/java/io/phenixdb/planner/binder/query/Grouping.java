@@ -5,6 +5,7 @@ import io.phenixdb.planner.binder.expression.ExpressionBinder;
 import io.phenixdb.planner.binder.scope.AggregateUse;
 import io.phenixdb.planner.binder.scope.Algebra;
 import io.phenixdb.planner.binder.scope.Clause;
+import io.phenixdb.planner.binder.scope.Gaps;
 import io.phenixdb.planner.binder.scope.Namespace;
 import io.phenixdb.planner.binder.scope.Relation;
 import io.phenixdb.planner.binder.scope.Scope;
@@ -108,11 +109,12 @@ final class Grouping {
   }
 
   private ImmutableBitSet computedColumns() {
-    return algebra.columnsOf(
-        Stream.concat(
-                scope.level().aggregates().values().stream(),
-                scope.level().windows().values().stream())
-            .toList());
+    List<RexInputRef> columns = new ArrayList<>(scope.level().aggregates().values());
+    columns.addAll(scope.level().windows().values());
+    if (scope.level().gaps() instanceof Gaps gaps) {
+      columns.addAll(gaps.columns());
+    }
+    return algebra.columnsOf(columns);
   }
 
   private List<Set<RexNode>> product(List<SqlNode> elements, SelectList list, SqlNode place) {

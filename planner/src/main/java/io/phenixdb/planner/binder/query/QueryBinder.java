@@ -8,7 +8,6 @@ import io.phenixdb.planner.binder.scope.Relation;
 import io.phenixdb.planner.binder.scope.Relations;
 import io.phenixdb.planner.binder.scope.Scope;
 import io.phenixdb.planner.binder.search.HybridRanks;
-import io.phenixdb.planner.binder.time.GapFilling;
 import io.phenixdb.planner.binder.value.Coercion;
 import io.phenixdb.planner.binder.value.Expressions;
 import io.phenixdb.planner.syntax.Selects;
@@ -107,12 +106,8 @@ public final class QueryBinder {
    *
    * @param open whether string literals and parameters among its columns may stay untyped
    */
-  BoundQuery bind(SqlNode written, Scope scope, boolean open) {
+  BoundQuery bind(SqlNode query, Scope scope, boolean open) {
     CancelPoint.check();
-    SqlNode query =
-        written instanceof SqlCall call
-            ? GapFilling.resolved(call, expressions::isAggregate)
-            : written;
     return switch (query) {
       case SqlWith with -> commonTables.bind(with, scope, inner -> bind(with.body, inner, open));
       case SqlOrderBy ordered -> ordered(ordered, scope, open);

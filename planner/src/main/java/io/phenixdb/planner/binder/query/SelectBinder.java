@@ -13,6 +13,7 @@ import io.phenixdb.planner.binder.scope.OrderKey;
 import io.phenixdb.planner.binder.scope.Relation;
 import io.phenixdb.planner.binder.scope.Scope;
 import io.phenixdb.planner.binder.search.HybridRanks;
+import io.phenixdb.planner.binder.time.GapFilling;
 import io.phenixdb.planner.binder.value.Expressions;
 import io.phenixdb.planner.binder.value.FixedScales;
 import io.phenixdb.planner.binder.value.Untyped;
@@ -43,8 +44,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Binds one SELECT. All clauses are bound over the columns of FROM first. Then the operators are
- * stacked in the standard's order: WHERE, grouping, HAVING, windows, QUALIFY, set-returning
- * functions, DISTINCT.
+ * stacked in the standard's order: WHERE, grouping, gap filling, HAVING, windows, QUALIFY,
+ * set-returning functions, DISTINCT.
  */
 final class SelectBinder {
   private final QueryBinder queries;
@@ -105,10 +106,11 @@ final class SelectBinder {
                 Clause.SELECT)
             .with(fallback);
     NamedWindows.define(select.getWindowList(), scope.level());
+    GapFilling gaps = GapFilling.begin(select, Grouping.hasSets(select.getGroup()), binder, scope);
     SelectList list = SelectList.bind(select.getSelectList(), scope, binder);
-    Relation rows =
-        algebra.filter(
-            from.get(), condition(select.getWhere(), outer.child(names, Clause.WHERE), "WHERE"));
+    Relation rows = from.get();
+    RexNode where = condition(select.getWhere(), outer.child(names, Clause.WHERE), "WHERE");
+    rows = algebra.filter(rows, where);
 
     Grouping grouping = new Grouping(binder, scope);
     grouping.bindKeys(select.getGroup(), list);
@@ -151,7 +153,11 @@ final class SelectBinder {
       distinctOn = distinctOn.stream().map(ofGroups).toList();
       windows = rekeyed(windows, ofGroups);
       arrays = rekeyed(arrays, ofGroups);
-      rows = algebra.filter(grouping.aggregate(rows), having);
+      rows =
+          gaps == null
+              ? grouping.aggregate(rows)
+              : gaps.filled(rows, where, ofGroups, grouping::aggregate);
+      rows = algebra.filter(rows, having);
     }
     rows = algebra.filter(algebra.extend(rows, windows), qualify);
     if (distinctOn.isEmpty()) {

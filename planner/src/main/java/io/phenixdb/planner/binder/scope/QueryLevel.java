@@ -7,6 +7,7 @@ import org.apache.calcite.rex.RexInputRef;
 import org.apache.calcite.rex.RexNode;
 import org.apache.calcite.sql.SqlNode;
 import org.apache.calcite.sql.SqlWindow;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The calls that are computed below the select list of one SELECT: aggregates, window functions and
@@ -19,6 +20,17 @@ public final class QueryLevel {
   private final Map<RexNode, RexInputRef> arrays = new LinkedHashMap<>();
   private final Map<Integer, SqlNode> uses = new HashMap<>();
   private final Map<String, SqlWindow> namedWindows = new HashMap<>();
+  private @Nullable Gaps gaps;
+
+  /** The gap filling of the query, or null. */
+  public @Nullable Gaps gaps() {
+    return gaps;
+  }
+
+  /** Makes the query one that fills gaps, before its expressions are bound. */
+  public void setGaps(Gaps gaps) {
+    this.gaps = gaps;
+  }
 
   /** The aggregates and their results. */
   public Map<AggregateUse, RexInputRef> aggregates() {

@@ -1,5 +1,5 @@
 /**
- * Expands the syntax for time series: gap filling, time windows and forecasts.
+ * Binds the clauses for time series: gap filling, time windows and forecasts.
  *
  * <p>Internal: not part of the public API.
  */

@@ -191,11 +191,7 @@ public final class Coercion {
     if (recorder != null
         && !type.isCharacter()
         && !untyped.place().getParserPosition().equals(SqlParserPos.ZERO)) {
-      // Gap filling reads a bound a second time, as a local time.
-      recorder.literals.merge(
-          untyped.place().getParserPosition(),
-          type,
-          (first, next) -> first.kind() == TypeKind.TIMESTAMP_TZ ? first : next);
+      recorder.literals.put(untyped.place().getParserPosition(), type);
     }
     if (safe || type.equals(DataType.VARCHAR) || target instanceof ReferenceSqlType) {
       return convert(make.text(text), target, safe);

@@ -51,7 +51,6 @@ final class DatetimeForms {
         Form.of(2, (functions, call) -> units(functions, call, call.text(1), call.get(0))));
     forms.put("TIME_BUCKET", DatetimeForms::bucket);
     forms.put(TimeBucketCalls.WITH_ORIGIN, DatetimeForms::bucket);
-    forms.put("TIME_BUCKETS", DatetimeForms::buckets);
     forms.put("DATE_TRUNC", Form.of(2, DatetimeForms::ofInstant));
     forms.put("TIMEZONE", Form.of(2, DatetimeForms::ofInstant));
 
@@ -184,25 +183,6 @@ final class DatetimeForms {
               : coercion.like(call.get(i), offset ? interval : time.getType()));
     }
     return functions.declared(new Call("TIME_BUCKET", arguments, call.place()));
-  }
-
-  /** Arguments: first moment, last moment, width [, zone]. */
-  private static RexNode buckets(Functions functions, Call call) {
-    Coercion coercion = functions.coercion();
-    Expressions make = functions.make();
-    List<RexNode> arguments =
-        new ArrayList<>(
-            new CommonTypes(coercion)
-                .unify(call.arguments().subList(0, 2), "TIME_BUCKET_GAPFILL", call.place()));
-    RelDataType type = arguments.getFirst().getType();
-    arguments.add(
-        coercion.like(
-            call.get(2),
-            typeOf(arguments.getFirst()).isNumeric()
-                ? type
-                : make.type(DataType.INTERVAL_MICROS, false)));
-    call.arguments().stream().skip(3).map(coercion::resolved).forEach(arguments::add);
-    return make.call(DatetimeFunction.TIME_BUCKETS, make.type(make.arrayOf(type), true), arguments);
   }
 
   /** The parts of a moment in a zone, which is the session's unless it is given. */

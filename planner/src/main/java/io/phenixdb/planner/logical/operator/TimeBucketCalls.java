@@ -8,7 +8,6 @@ import org.apache.calcite.sql.SqlCall;
 import org.apache.calcite.sql.SqlCharStringLiteral;
 import org.apache.calcite.sql.SqlIdentifier;
 import org.apache.calcite.sql.SqlKind;
-import org.apache.calcite.sql.SqlLiteral;
 import org.apache.calcite.sql.SqlNode;
 import org.apache.calcite.sql.SqlUtil;
 import org.jspecify.annotations.Nullable;
@@ -60,15 +59,5 @@ public final class TimeBucketCalls {
     return operand instanceof SqlCharStringLiteral text
         ? IntervalLiterals.of(text.getParserPosition(), text.getValueAs(String.class))
         : operand;
-  }
-
-  /**
-   * Whether the third argument of an arranged call may be a time zone, as far as its syntax tells.
-   */
-  public static boolean mayHaveZone(SqlCall call) {
-    return call.operandCount() > 2
-        && (call.operand(2) instanceof SqlCharStringLiteral
-            || !(call.operand(2) instanceof SqlLiteral))
-        && !call.getOperator().getName().equals(WITH_ORIGIN);
   }
 }

@@ -1,5 +1,6 @@
 package io.phenixdb.planner.logical.type;
 
+import io.phenixdb.storage.column.type.Interval;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
 import java.util.Arrays;
@@ -73,6 +74,21 @@ public enum DatetimeField {
       case HOUR -> TimeUnit.HOURS.toMicros(1);
       case DAY -> TimeUnit.DAYS.toMicros(1);
       default -> 0;
+    };
+  }
+
+  /** The length of the field's unit; zero for a field that is no unit. */
+  public Interval length() {
+    return switch (this) {
+      case DAY -> Interval.of(0, 1, 0);
+      case WEEK -> Interval.of(0, 7, 0);
+      case MONTH -> Interval.of(1, 0, 0);
+      case QUARTER -> Interval.of(3, 0, 0);
+      case YEAR -> Interval.of(12, 0, 0);
+      case DECADE -> Interval.of(120, 0, 0);
+      case CENTURY -> Interval.of(1200, 0, 0);
+      case MILLENNIUM -> Interval.of(12_000, 0, 0);
+      default -> Interval.of(0, 0, micros());
     };
   }
 

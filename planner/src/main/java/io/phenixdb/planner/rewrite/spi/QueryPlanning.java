@@ -24,6 +24,9 @@ public interface QueryPlanning {
   /** Plans a query (SELECT, VALUES, WITH, set operation). */
   PlannedStatement.Query query(SqlNode query);
 
+  /** Binds a query for inspection. It needs no privileges, has no policies, and must not run. */
+  RelNode described(SqlNode query);
+
   /** Validates a query and tells its columns without planning it. */
   List<PlannedStatement.ResultColumn> columns(SqlNode query);
 

@@ -1,8 +1,8 @@
 package io.phenixdb.planner.statement.query;
 
+import io.phenixdb.planner.binder.continuous.AggregateQueries;
 import io.phenixdb.planner.binder.scope.BoundQuery;
 import io.phenixdb.planner.logical.table.ReadGuard;
-import io.phenixdb.planner.rewrite.time.AggregateQueries;
 import io.phenixdb.planner.security.access.AccessCheck;
 import io.phenixdb.planner.security.policy.RowConditions;
 import io.phenixdb.storage.catalog.ColumnDefinition;
@@ -86,7 +86,7 @@ final class ContinuousViews {
   }
 
   private BoundQuery rows(TableDefinition view, Function<AggregateQueries, SqlNode> query) {
-    AggregateQueries queries = new AggregateQueries(view, user.context().catalog());
+    AggregateQueries queries = new AggregateQueries(view, user.context(), relations.planning());
     expanding.push(view.id());
     try {
       return user.asOwnerOf(

@@ -314,6 +314,11 @@ public final class StatementScope implements QueryPlanning {
   }
 
   @Override
+  public RelNode described(SqlNode query) {
+    return user.describing(() -> bind(query)).rel();
+  }
+
+  @Override
   public List<PlannedStatement.ResultColumn> columns(SqlNode query) {
     return columns(user.describing(() -> withNames(query, this::bind)), null);
   }

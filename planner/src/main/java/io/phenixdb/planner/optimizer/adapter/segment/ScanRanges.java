@@ -2,6 +2,7 @@ package io.phenixdb.planner.optimizer.adapter.segment;
 
 import io.phenixdb.planner.catalog.builtin.SpanFunction;
 import io.phenixdb.planner.logical.convention.PlanLowering;
+import io.phenixdb.planner.logical.scalar.Bound;
 import io.phenixdb.planner.optimizer.selectivity.ConstantValue;
 import io.phenixdb.planner.plan.physical.Expression;
 import io.phenixdb.planner.plan.physical.Immutability;
@@ -59,8 +60,8 @@ final class ScanRanges {
       for (RexNode part : RelOptUtil.conjunctions(expanded)) {
         if (isStale(part)) {
           addStale((RexCall) part);
-        } else if (part instanceof RexCall call && call.getOperands().size() == 2) {
-          addBound(call.getOperands().get(0), call.getKind(), call.getOperands().get(1));
+        } else {
+          Bound.of(part).forEach(this::addBound);
         }
       }
     }
@@ -78,32 +79,22 @@ final class ScanRanges {
     }
   }
 
-  private void addBound(RexNode left, SqlKind kind, RexNode right) {
-    if (right instanceof RexInputRef && !(left instanceof RexInputRef)) {
-      addBound(right, kind.reverse(), left);
-      return;
-    }
-    boolean lower =
-        kind == SqlKind.EQUALS
-            || kind == SqlKind.GREATER_THAN
-            || kind == SqlKind.GREATER_THAN_OR_EQUAL;
-    boolean upper =
-        kind == SqlKind.EQUALS || kind == SqlKind.LESS_THAN || kind == SqlKind.LESS_THAN_OR_EQUAL;
-    if ((lower || upper)
-        && left instanceof RexInputRef reference
+  private void addBound(Bound bound) {
+    if ((bound.isLower() || bound.isUpper())
+        && bound.value() instanceof RexInputRef reference
         && reference.getIndex() < path.table().columns().size()
         && KeyEncoder.preservesOrder(path.table().columns().get(reference.getIndex()).type())
-        && isBound(right)
-        && keys.sameLayout(reference.getIndex(), right)) {
-      Expression bound = lowering.expression(right);
-      if (Immutability.isSteadyInStatement(bound)) {
-        add(reference.getIndex(), lower ? bound : null, upper ? bound : null);
+        && isLimit(bound.limit())
+        && keys.sameLayout(reference.getIndex(), bound.limit())) {
+      Expression limit = lowering.expression(bound.limit());
+      if (Immutability.isSteadyInStatement(limit)) {
+        add(reference.getIndex(), bound.isLower() ? limit : null, bound.isUpper() ? limit : null);
       }
     }
   }
 
   /** Times are compared with what is computed, too: from the present, or in the session's zone. */
-  private static boolean isBound(RexNode node) {
+  private static boolean isLimit(RexNode node) {
     return node instanceof RexLiteral
         || node instanceof RexDynamicParam
         || ConstantValue.number(node) != null

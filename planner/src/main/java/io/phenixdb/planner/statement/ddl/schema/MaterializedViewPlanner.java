@@ -3,11 +3,11 @@ package io.phenixdb.planner.statement.ddl.schema;
 import io.phenixdb.parser.ddl.ContinuousRefresh;
 import io.phenixdb.parser.ddl.CreateMaterializedView;
 import io.phenixdb.parser.ddl.RefreshMaterializedView;
+import io.phenixdb.planner.binder.continuous.AggregateQueries;
 import io.phenixdb.planner.logical.lookup.CatalogNames;
 import io.phenixdb.planner.plan.command.Command;
 import io.phenixdb.planner.plan.command.Substatement;
 import io.phenixdb.planner.rewrite.spi.StatementTree;
-import io.phenixdb.planner.rewrite.time.AggregateQueries;
 import io.phenixdb.planner.statement.ddl.scope.DdlScope;
 import io.phenixdb.planner.statement.ddl.table.ContinuousAggregatePlanner;
 import io.phenixdb.planner.statement.ddl.table.TableDraft;
@@ -74,7 +74,8 @@ public record MaterializedViewPlanner(DdlScope scope) {
       throw undefined(scope, statement.name());
     }
     if (table.continuous() != null) {
-      return new AggregateQueries(table, scope.catalog()).refresh(statement.withData());
+      return new AggregateQueries(table, scope.context(), scope.queries())
+          .refresh(statement.withData());
     }
     return new Command.RefreshView(table, statement.withData() ? filling(table) : null);
   }

@@ -2,6 +2,7 @@ package io.phenixdb.planner.statement.ddl.schema;
 
 import io.phenixdb.parser.CanonicalText;
 import io.phenixdb.parser.ddl.CreateMaterializedView;
+import io.phenixdb.planner.binder.continuous.AggregateQuery;
 import io.phenixdb.planner.logical.lookup.CatalogNames;
 import io.phenixdb.planner.plan.command.PlannedStatement.ResultColumn;
 import io.phenixdb.planner.statement.ddl.scope.DdlScope;
@@ -37,9 +38,13 @@ record StoredQuery(String sql, List<ResultColumn> columns, List<SchemaMember> ob
 
   /** The same for a materialized view. A continuous aggregate reads one table, by plain names. */
   static StoredQuery of(CreateMaterializedView.Clauses view, DdlScope scope) {
-    return view.refresh() == null
-        ? of(view.query(), scope)
-        : of(view.query(), scope, StoredText.Kind.CONTINUOUS_AGGREGATE);
+    if (view.refresh() == null) {
+      return of(view.query(), scope);
+    }
+    StoredQuery written = of(view.query(), scope, StoredText.Kind.CONTINUOUS_AGGREGATE);
+    SqlNode dated =
+        AggregateQuery.of(written.sql(), scope.context(), scope.queries()).withBucketsAsDates();
+    return dated == null ? written : of(dated, scope, StoredText.Kind.CONTINUOUS_AGGREGATE);
   }
 
   private static StoredQuery of(SqlNode query, DdlScope scope, StoredText.Kind kind) {

@@ -2,10 +2,10 @@ package io.phenixdb.planner.statement.ddl.table;
 
 import io.phenixdb.parser.ddl.ContinuousRefresh;
 import io.phenixdb.parser.ddl.TierStep;
+import io.phenixdb.planner.binder.continuous.AdditiveColumns;
+import io.phenixdb.planner.binder.continuous.AggregateQuery;
 import io.phenixdb.planner.plan.physical.RepeatableRows;
 import io.phenixdb.planner.plan.verification.Verification;
-import io.phenixdb.planner.rewrite.time.AdditiveColumns;
-import io.phenixdb.planner.rewrite.time.AggregateQuery;
 import io.phenixdb.planner.statement.ddl.scope.DdlScope;
 import io.phenixdb.planner.syntax.error.StatementErrors;
 import io.phenixdb.planner.syntax.stored.StoredExpression;
@@ -33,7 +33,7 @@ public final class ContinuousAggregatePlanner {
   /** Plans for a query with full names; 0A000 for one that cannot be kept up bucket by bucket. */
   public ContinuousAggregatePlanner(DdlScope scope, String sql) {
     this.scope = scope;
-    this.query = new AggregateQuery(sql, scope.catalog());
+    this.query = AggregateQuery.of(sql, scope.context(), scope.queries());
   }
 
   /** Adds the hidden columns, and what the view follows. */
@@ -76,30 +76,28 @@ public final class ContinuousAggregatePlanner {
 
   /** A continuous aggregate whose query has other names in it, with the parts of that query. */
   public static TableDefinition withNewParts(TableDefinition view, DdlScope scope) {
-    ContinuousAggregatePlanner planner =
-        new ContinuousAggregatePlanner(scope, Objects.requireNonNull(view.query()));
+    AggregateQuery query = AggregateQuery.of(view, scope.context(), scope.queries());
     ContinuousAggregate old = Objects.requireNonNull(view.continuous());
     TableDraft draft = new TableDraft(view);
     draft.continuous =
         old.withAdditive(
             old.additive().isEmpty()
                 ? List.of()
-                : AdditiveColumns.of(planner.query, planner::type));
+                : AdditiveColumns.of(query, part -> type(part, query, scope)));
     return draft.definition();
   }
 
   private DataType type(SqlNode aggregate) {
+    return type(aggregate, query, scope);
+  }
+
+  private static DataType type(SqlNode aggregate, AggregateQuery query, DdlScope scope) {
     SqlNode typed = AdditiveColumns.typeQuery(query, aggregate);
     return scope.queries().columns(typed).getFirst().type();
   }
 
   /** Rows that were computed yesterday must be those that would be computed today. */
   private void requireRepeatable() {
-    if (query.hasDistinctOn()) {
-      throw AggregateQuery.refused(
-          "has no DISTINCT ON, whose groups may span buckets",
-          "group by the buckets, and pick values with FIRST or LAST");
-    }
     for (SqlCall call : query.calls()) {
       if (call.getOperator() instanceof SqlFunction function
           && scope.catalog().functions().stream()
@@ -121,7 +119,7 @@ public final class ContinuousAggregatePlanner {
         Verification.withAllRules(() -> scope.queries().query(query.overStoredRows()).plan()))) {
       throw AggregateQuery.refused(
           "depends on its tables alone, not on the moment, the session's time zone or chance",
-          "cut a DATE with TIME_BUCKET, name zones with AT TIME ZONE or as an argument of TIME_BUCKET, and leave conditions on"
+          "name zones with AT TIME ZONE or as an argument of TIME_BUCKET, and leave conditions on"
               + " the present to the queries that read it");
     }
   }

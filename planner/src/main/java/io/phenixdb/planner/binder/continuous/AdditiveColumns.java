@@ -1,4 +1,4 @@
-package io.phenixdb.planner.rewrite.time;
+package io.phenixdb.planner.binder.continuous;
 
 import static io.phenixdb.planner.syntax.Trees.apply;
 import static io.phenixdb.planner.syntax.Trees.call;
@@ -13,13 +13,10 @@ import io.phenixdb.storage.catalog.ContinuousAggregate.AdditiveColumn;
 import io.phenixdb.storage.column.type.DataType;
 import io.phenixdb.storage.column.type.TypeKind;
 import java.util.ArrayList;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
-import java.util.OptionalInt;
-import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.IntStream;
 import org.apache.calcite.sql.SqlCall;
@@ -27,12 +24,8 @@ import org.apache.calcite.sql.SqlFunction;
 import org.apache.calcite.sql.SqlIdentifier;
 import org.apache.calcite.sql.SqlKind;
 import org.apache.calcite.sql.SqlNode;
-import org.apache.calcite.sql.SqlNodeList;
-import org.apache.calcite.sql.SqlNumericLiteral;
 import org.apache.calcite.sql.fun.SqlStdOperatorTable;
 import org.apache.calcite.sql.util.SqlShuttle;
-import org.apache.calcite.sql.validate.SqlValidatorUtil;
-import org.apache.calcite.util.Litmus;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -89,11 +82,8 @@ public final class AdditiveColumns {
 
   private List<AdditiveColumn> find() {
     List<SqlNode> items = query.items();
-    Set<Integer> keys = keys();
-    if (keys.isEmpty()
-        || query.select().getHaving() != null
-        || query.select().isDistinct()
-        || query.timed().table().continuous() != null) {
+    List<Integer> keys = query.additiveKeys();
+    if (keys.isEmpty()) {
       return List.of();
     }
     for (int i = 0; i < items.size(); i++) {
@@ -116,34 +106,6 @@ public final class AdditiveColumns {
                     merges.get(i) instanceof SqlNode merge ? CanonicalText.of(merge) : null))
             .toList()
         : List.of();
-  }
-
-  /** The ordinals of the items that rows are grouped by; none when one of those is not shown. */
-  private Set<Integer> keys() {
-    Set<Integer> keys = new HashSet<>();
-    SqlNodeList groups = query.select().getGroup();
-    for (SqlNode group : groups == null ? SqlNodeList.EMPTY : groups) {
-      OptionalInt item =
-          IntStream.range(0, query.items().size()).filter(i -> means(group, i)).findFirst();
-      if (item.isEmpty()) {
-        return Set.of();
-      }
-      keys.add(item.getAsInt());
-    }
-    return keys.contains(query.bucketOrdinal()) ? keys : Set.of();
-  }
-
-  /** A name is that of a column before it is an alias. */
-  private boolean means(SqlNode group, int ordinal) {
-    if (group instanceof SqlNumericLiteral number) {
-      return number.toValue().equals(Integer.toString(ordinal + 1));
-    }
-    return group.equalsDeep(query.items().get(ordinal), Litmus.IGNORE)
-        || (group instanceof SqlIdentifier name
-            && name.isSimple()
-            && query.tables().stream().allMatch(t -> t.columnOrdinal(name.getSimple()) < 0)
-            && name.getSimple()
-                .equals(SqlValidatorUtil.alias(query.select().getSelectList().get(ordinal))));
   }
 
   /** An aggregate without its FILTER. */

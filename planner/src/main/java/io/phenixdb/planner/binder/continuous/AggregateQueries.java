@@ -1,4 +1,4 @@
-package io.phenixdb.planner.rewrite.time;
+package io.phenixdb.planner.binder.continuous;
 
 import static io.phenixdb.planner.syntax.SelectBuilder.select;
 import static io.phenixdb.planner.syntax.Trees.and;
@@ -10,14 +10,15 @@ import static io.phenixdb.planner.syntax.Trees.nullOf;
 import static io.phenixdb.planner.syntax.Trees.number;
 import static io.phenixdb.planner.syntax.Trees.unionAll;
 
+import io.phenixdb.planner.catalog.context.PlanningContext;
 import io.phenixdb.planner.logical.table.HiddenColumns;
 import io.phenixdb.planner.plan.command.Command;
+import io.phenixdb.planner.rewrite.spi.QueryPlanning;
 import io.phenixdb.planner.rewrite.spi.StatementTree;
 import io.phenixdb.planner.rewrite.tiering.TierAge;
 import io.phenixdb.planner.syntax.Trees;
 import io.phenixdb.planner.syntax.stored.StoredSql;
 import io.phenixdb.storage.catalog.AggregateRetention;
-import io.phenixdb.storage.catalog.Catalog;
 import io.phenixdb.storage.catalog.ContinuousAggregate;
 import io.phenixdb.storage.catalog.ContinuousAggregate.AdditiveColumn;
 import io.phenixdb.storage.catalog.StaleTable.Kind;
@@ -75,13 +76,13 @@ public final class AggregateQueries {
   private final SqlNode bucket;
   private final ContinuousAggregate.@Nullable Age finalAge;
 
-  /** The queries of a view in a catalog. */
-  public AggregateQueries(TableDefinition view, Catalog catalog) {
+  /** The queries of a view. */
+  public AggregateQueries(TableDefinition view, PlanningContext context, QueryPlanning planning) {
     this.view = view;
     this.continuous = Objects.requireNonNull(view.continuous());
-    this.query = AggregateQuery.of(view, catalog);
+    this.query = AggregateQuery.of(view, context, planning);
     this.bucket = column(query.bucketOrdinal());
-    this.finalAge = AggregateRetention.finalAge(view, catalog);
+    this.finalAge = AggregateRetention.finalAge(view, context.catalog());
   }
 
   /** The tables in the FROM of the view's query. */
@@ -170,11 +171,9 @@ public final class AggregateQueries {
   private SqlNode finalBefore() {
     return finalAge == null
         ? nullOf(DataType.BIGINT)
-        : query
-            .buckets()
-            .bucketOf(
-                new TierAge(finalAge.months(), finalAge.micros())
-                    .timeIn(query.time().type(), TieringDefinition.LAST_ZONE));
+        : query.ownBucketOf(
+            new TierAge(finalAge.months(), finalAge.micros())
+                .timeIn(query.time().type(), TieringDefinition.LAST_ZONE));
   }
 
   private SqlNode rowIsNew() {
@@ -188,15 +187,14 @@ public final class AggregateQueries {
   /** A condition on the time itself lets the scan skip blocks; of even buckets it is exact. */
   private SqlNode rowIsStale(Kind kind) {
     Buckets buckets = query.buckets();
-    DataType type = query.time().type();
     SqlNode time = name(query.timed().alias(), query.time().name());
-    if (buckets.areEven(type)) {
-      return within(time, kind, 0, buckets.length(type) - 1);
+    if (buckets.areEven()) {
+      return within(time, kind, 0, buckets.length() - 1);
     }
-    SqlNode exact = isStale(buckets.bucketOf(time), kind);
+    SqlNode exact = isStale(query.ownBucketOf(time), kind);
     return kind == Kind.ADDED
         ? exact
-        : and(within(time, kind, buckets.margin(type), buckets.length(type)), exact);
+        : and(within(time, kind, buckets.margin(), buckets.length()), exact);
   }
 
   private SqlNode isStale(SqlNode start, Kind kind) {

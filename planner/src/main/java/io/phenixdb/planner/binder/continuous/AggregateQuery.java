@@ -1,13 +1,18 @@
-package io.phenixdb.planner.rewrite.time;
+package io.phenixdb.planner.binder.continuous;
 
 import static io.phenixdb.planner.syntax.Trees.and;
+import static io.phenixdb.planner.syntax.Trees.as;
+import static io.phenixdb.planner.syntax.Trees.cast;
 import static io.phenixdb.planner.syntax.Trees.list;
+import static io.phenixdb.planner.syntax.Trees.name;
 import static io.phenixdb.planner.syntax.Trees.number;
 
 import io.phenixdb.parser.CanonicalText;
-import io.phenixdb.parser.expression.DistinctOn;
 import io.phenixdb.parser.tree.CopyingShuttle;
+import io.phenixdb.planner.binder.macro.ItemNames;
+import io.phenixdb.planner.catalog.context.PlanningContext;
 import io.phenixdb.planner.logical.lookup.TableNameShuttle;
+import io.phenixdb.planner.rewrite.spi.QueryPlanning;
 import io.phenixdb.planner.syntax.Calls;
 import io.phenixdb.planner.syntax.stored.StoredSql;
 import io.phenixdb.storage.catalog.Catalog;
@@ -16,15 +21,17 @@ import io.phenixdb.storage.catalog.ContinuousAggregate;
 import io.phenixdb.storage.catalog.QualifiedName;
 import io.phenixdb.storage.catalog.SystemVersioning;
 import io.phenixdb.storage.catalog.TableDefinition;
-import io.phenixdb.storage.column.type.TypeKind;
+import io.phenixdb.storage.column.type.DataType;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
 import java.util.ArrayList;
+import java.util.Collections;
+import java.util.IdentityHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Locale;
 import java.util.Objects;
 import java.util.Set;
+import java.util.function.IntPredicate;
 import java.util.stream.IntStream;
 import org.apache.calcite.sql.JoinType;
 import org.apache.calcite.sql.SqlCall;
@@ -35,6 +42,7 @@ import org.apache.calcite.sql.SqlNode;
 import org.apache.calcite.sql.SqlSelect;
 import org.apache.calcite.sql.SqlUtil;
 import org.apache.calcite.sql.parser.SqlParserPos;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The query of a continuous aggregate, taken apart: each of its rows follows from the rows that one
@@ -43,8 +51,6 @@ import org.apache.calcite.sql.parser.SqlParserPos;
 public final class AggregateQuery {
   private static final Set<JoinType> JOINS =
       Set.of(JoinType.INNER, JoinType.LEFT, JoinType.CROSS, JoinType.COMMA);
-  private static final Set<SqlKind> GROUPINGS =
-      Set.of(SqlKind.ROLLUP, SqlKind.CUBE, SqlKind.GROUPING_SETS);
 
   /**
    * A table in FROM.
@@ -56,17 +62,23 @@ public final class AggregateQuery {
   private final Catalog catalog;
   private final SqlSelect select;
   private final List<Input> inputs = new ArrayList<>();
+  private final SelectLineage lineage;
   private final int bucketOrdinal;
   private final Buckets buckets;
   private final Input timed;
+  private final ColumnDefinition time;
+
+  /** The query of {@link #timed}, if that is a continuous aggregate. */
+  private final @Nullable AggregateQuery inner;
 
   /**
-   * Takes a query with full names apart.
+   * Binds a query with full names.
    *
-   * @throws DatabaseException 0A000 for one that cannot be kept up bucket by bucket
+   * @param showsBuckets which of the items may be taken for the buckets
    */
-  public AggregateQuery(String sql, Catalog catalog) {
-    this.catalog = catalog;
+  private AggregateQuery(
+      String sql, PlanningContext context, QueryPlanning planning, IntPredicate showsBuckets) {
+    this.catalog = context.catalog();
     if (!(StoredSql.query(sql) instanceof SqlSelect one) || one.getFrom() == null) {
       throw refused(
           "is one SELECT from tables, without WITH, UNION, ORDER BY or LIMIT",
@@ -74,23 +86,50 @@ public final class AggregateQuery {
     }
     this.select = one;
     addInputs(Objects.requireNonNull(one.getFrom()), false);
-    calls().stream().skip(1).forEach(AggregateQuery::requireOfOneBucket);
-    List<SqlNode> items = items();
+    SelectLineage bound =
+        new SelectLineage(planning.described(CopyingShuttle.copy(overStoredRows())));
+    this.lineage = bound;
     this.bucketOrdinal =
-        IntStream.range(0, items.size())
-            .filter(i -> Buckets.of(items.get(i)) != null)
+        IntStream.range(0, bound.items().size())
+            .filter(showsBuckets)
+            .filter(i ->
+                Buckets.of(bound.items().get(i)) instanceof Buckets each
+                    && isTime(bound.source(each.time())))
             .findFirst()
             .orElseThrow(() ->
                 refused(
-                    "shows and groups by buckets of time",
-                    "write SELECT TIME_BUCKET(INTERVAL '1' HOUR, column), ... GROUP BY 1"));
-    this.buckets = Objects.requireNonNull(Buckets.of(items.get(bucketOrdinal)));
-    this.timed = inputOf(buckets.time());
+                    "shows TIME_BUCKET or DATE_TRUNC of a column, with a constant width",
+                    "take a column of a table that precedes any LEFT JOIN, or the buckets of"
+                        + " another continuous aggregate"));
+    this.buckets = Objects.requireNonNull(Buckets.of(bound.items().get(bucketOrdinal)));
+    SelectLineage.Source source = Objects.requireNonNull(bound.source(buckets.time()));
+    this.timed = inputs.get(source.input());
+    this.time = timed.table().columns().get(timed.table().columnOrdinal(source.column()));
+    this.inner = timed.table().continuous() == null ? null : of(timed.table(), context, planning);
+  }
+
+  /**
+   * The query of a new view.
+   *
+   * @throws DatabaseException 0A000 for one that cannot be kept up bucket by bucket
+   */
+  public static AggregateQuery of(String sql, PlanningContext context, QueryPlanning planning) {
+    AggregateQuery query = new AggregateQuery(sql, context, planning, _ -> true);
+    if (query.lineage.combinesGroups()) {
+      throw refused(
+          "has no subqueries, window functions, DISTINCT ON or grouping sets",
+          "write those in the queries that read it");
+    }
+    return query;
   }
 
   /** The query of a view that exists. */
-  static AggregateQuery of(TableDefinition view, Catalog catalog) {
-    return new AggregateQuery(Objects.requireNonNull(view.query()), catalog);
+  public static AggregateQuery of(
+      TableDefinition view, PlanningContext context, QueryPlanning planning) {
+    PlanningContext inside = context.unrestricted().insideQuery(view);
+    int ordinal = view.ordinalOf(Objects.requireNonNull(view.continuous()).bucketColumnId());
+    return new AggregateQuery(
+        Objects.requireNonNull(view.query()), inside, planning.in(inside), i -> i == ordinal);
   }
 
   /** The error that a query is not what it has to be. */
@@ -129,41 +168,18 @@ public final class AggregateQuery {
     inputs.add(new Input(table, alias, optional));
   }
 
-  private static void requireOfOneBucket(SqlCall call) {
-    if (call.isA(SqlKind.QUERY) || call.getKind() == SqlKind.OVER) {
-      throw refused(
-          "has no subqueries and window functions", "write those in the queries that read it");
+  /** Whether every row has a column, and writers record its values. */
+  private boolean isTime(SelectLineage.@Nullable Source source) {
+    if (source == null
+        || source.input() >= inputs.size()
+        || inputs.get(source.input()).optional()) {
+      return false;
     }
-    if (GROUPINGS.contains(call.getKind())
-        || call.getOperator().getName().equalsIgnoreCase("TIME_BUCKET_GAPFILL")) {
-      throw refused(
-          "has no " + call.getOperator().getName().toUpperCase(Locale.ROOT),
-          "write that in the queries that read it");
-    }
-  }
-
-  private Input inputOf(SqlIdentifier time) {
-    String column = time.names.getLast();
-    for (Input input : inputs) {
-      int ordinal = input.table().columnOrdinal(column);
-      boolean named =
-          time.isSimple() || time.names.get(time.names.size() - 2).equals(input.alias());
-      if (named && ordinal >= 0 && !input.optional() && isTime(input.table(), ordinal)) {
-        return input;
-      }
-    }
-    throw refused(
-        "cannot make its buckets of " + time,
-        "take a column of a table that precedes any LEFT JOIN, or the buckets of another"
-            + " continuous aggregate");
-  }
-
-  private static boolean isTime(TableDefinition table, int ordinal) {
-    ColumnDefinition column = table.columns().get(ordinal);
-    ContinuousAggregate continuous = table.continuous();
-    return continuous == null
-        ? SystemVersioning.words(table, column) == null && column.type().kind() != TypeKind.TIME
-        : continuous.bucketColumnId() == column.id();
+    TableDefinition table = inputs.get(source.input()).table();
+    int ordinal = table.columnOrdinal(source.column());
+    return table.continuous() instanceof ContinuousAggregate continuous
+        ? ordinal == table.ordinalOf(continuous.bucketColumnId())
+        : ordinal >= 0 && SystemVersioning.words(table, table.columns().get(ordinal)) == null;
   }
 
   /** The query itself, then all calls in it. */
@@ -171,23 +187,48 @@ public final class AggregateQuery {
     return Calls.within(select, SqlCall.class);
   }
 
-  /** The names of columns in an expression. */
-  static List<SqlIdentifier> columnsIn(SqlNode expression) {
-    return Calls.within(expression, SqlIdentifier.class);
-  }
-
-  SqlSelect select() {
-    return select;
-  }
-
   /** The select list without its aliases. */
   List<SqlNode> items() {
     return select.getSelectList().stream().map(item -> SqlUtil.stripAs(item)).toList();
   }
 
-  /** Whether the query has DISTINCT ON. */
-  public boolean hasDistinctOn() {
-    return !DistinctOn.keys(select.getQualify()).isEmpty();
+  /** The ordinals of the items that show the keys; none if a key is not shown. */
+  private List<Integer> keyOrdinals() {
+    List<Integer> ordinals =
+        lineage.keys().stream()
+            .map(key ->
+                Buckets.unconverted(key).equals(buckets.call())
+                    ? bucketOrdinal
+                    : lineage.items().indexOf(key))
+            .toList();
+    return ordinals.contains(-1) ? List.of() : ordinals;
+  }
+
+  /** The ordinals of the keys if each row is one group of a base table's rows; else none. */
+  List<Integer> additiveKeys() {
+    List<Integer> keys = keyOrdinals();
+    return keys.contains(bucketOrdinal) && !lineage.changesGroups() && inner == null
+        ? keys
+        : List.of();
+  }
+
+  /**
+   * The query with buckets that are dates, where DATE_TRUNC makes them midnight in the session's
+   * zone; else null. A view must have the same rows for all of its readers.
+   */
+  public @Nullable SqlNode withBucketsAsDates() {
+    List<Integer> keys = keyOrdinals();
+    if (!buckets.areMidnightsOfSession() || keys.size() < lineage.keys().size()) {
+      return null;
+    }
+    SqlNode day = cast(name(timed.alias(), time.name()), DataType.TIMESTAMP);
+    String label = Objects.requireNonNull(ItemNames.of(select.getSelectList().get(bucketOrdinal)));
+    SqlSelect dated = CopyingShuttle.copy(select);
+    dated.getSelectList().set(bucketOrdinal, as(cast(ownBucketOf(day), DataType.DATE), label));
+    if (select.getGroup() != null) {
+      dated.setGroupBy(list(keys.stream().map(i -> number(i + 1L)).toList()));
+    }
+    return dated;
   }
 
   /** The tables in FROM. */
@@ -211,33 +252,37 @@ public final class AggregateQuery {
 
   /** The column whose time makes the buckets. */
   ColumnDefinition time() {
-    return timed.table().columns().get(timed.table().columnOrdinal(buckets.time().names.getLast()));
+    return time;
+  }
+
+  /** The item that shows the buckets, with another time in the place of its column. */
+  SqlNode ownBucketOf(SqlNode other) {
+    SqlNode item = items().get(bucketOrdinal);
+    Set<SqlNode> columns = Collections.newSetFromMap(new IdentityHashMap<>());
+    columns.addAll(Calls.within(item, SqlIdentifier.class));
+    return CopyingShuttle.copy(
+        Calls.withNames(item, name -> columns.contains(name) ? other : name));
   }
 
   /** The bucket that a time of the base table falls into, through all views between. */
-  SqlNode bucketOf(SqlNode time) {
-    boolean direct = timed.table().continuous() == null;
-    return buckets.bucketOf(direct ? time : of(timed.table(), catalog).bucketOf(time));
+  SqlNode bucketOf(SqlNode baseTime) {
+    return ownBucketOf(inner == null ? baseTime : inner.bucketOf(baseTime));
   }
 
   /** The base tables that the query depends on, that of the time first. */
   public List<ContinuousAggregate.Source> sources() {
     Set<ContinuousAggregate.Source> sources = new LinkedHashSet<>();
-    ContinuousAggregate inner = timed.table().continuous();
-    long gap = buckets.gap(time().type());
-    if (inner == null) {
+    ContinuousAggregate below = timed.table().continuous();
+    long gap = buckets.gap();
+    if (below == null) {
       sources.add(
-          new ContinuousAggregate.Source(
-              timed.table().id(), time().id(), gap, buckets.margin(time().type())));
+          new ContinuousAggregate.Source(timed.table().id(), time().id(), gap, buckets.margin()));
     } else {
-      ContinuousAggregate.Source base = inner.timed();
+      ContinuousAggregate.Source base = below.timed();
       sources.add(
           new ContinuousAggregate.Source(
-              base.tableId(),
-              base.timeColumnId(),
-              gap,
-              base.margin() + buckets.margin(time().type())));
-      inner.sources().stream().skip(1).forEach(sources::add);
+              base.tableId(), base.timeColumnId(), gap, base.margin() + buckets.margin()));
+      below.sources().stream().skip(1).forEach(sources::add);
     }
     for (Input input : inputs) {
       if (!input.equals(timed)) {
