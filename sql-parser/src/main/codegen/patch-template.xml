@@ -1285,6 +1285,14 @@
       <replacevalue><![CDATA[e = ExpressionBeforeIn() { args.add(e); }
         <IN>]]></replacevalue>
     </change-template>
+    <change-template why="A number that ends with a point is no integer. An exponent says so in the text of a tree too.">
+      <replacetoken><![CDATA[    <DECIMAL_NUMERIC_LITERAL> {
+        return SqlLiteral.createExactNumeric(token.image, getPos());]]></replacetoken>
+      <replacevalue><![CDATA[    <DECIMAL_NUMERIC_LITERAL> {
+        return token.image.endsWith(".")
+            ? SqlLiteral.createApproxNumeric(token.image + "E0", getPos())
+            : SqlLiteral.createExactNumeric(token.image, getPos());]]></replacevalue>
+    </change-template>
     <change-template why="Decimal numbers may have underscores between their digits.">
       <replacetoken><![CDATA[    | "."(["0"-"9"])+
     >]]></replacetoken>

@@ -173,7 +173,7 @@ final class SessionRoutineHost implements RoutineHost {
           SqlState.INVALID_TRANSACTION_TERMINATION,
           "invalid transaction termination: the routine runs inside a transaction block");
     }
-    statement.chain(commit, () -> transactions.begin(!transactions.readOnly(), true));
+    statement.chain(commit, transactions::beginChained);
   }
 
   @Override

@@ -190,6 +190,13 @@ final class TransactionScope {
     return StatementUnit.within(transaction, this, writes);
   }
 
+  /** Begins the transaction in which a procedure continues after COMMIT or ROLLBACK. */
+  StatementUnit beginChained() {
+    StatementUnit unit = begin(!readOnly(), true);
+    start = clock.instant();
+    return unit;
+  }
+
   private Transaction beginOwn(boolean writes) {
     Transaction again = kept.take();
     if (again == null) {
@@ -549,6 +556,7 @@ final class TransactionScope {
   /** The transaction of a single statement has ended. */
   void ended(boolean committed) {
     if (!isOpen()) {
+      start = null;
       effects.end(committed);
     }
   }

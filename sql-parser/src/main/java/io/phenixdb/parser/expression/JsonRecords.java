@@ -118,7 +118,7 @@ final class JsonRecords {
             position, FunctionOperator.call("json_field_text", position, operands), column.type());
   }
 
-  private static boolean mayHaveRows(SqlTypeNameSpec type) {
+  static boolean mayHaveRows(SqlTypeNameSpec type) {
     return type instanceof SqlCollectionTypeNameSpec array
         ? mayHaveRows(array.getElementTypeName())
         : type.getClass() == SqlUserDefinedTypeNameSpec.class;

@@ -6,13 +6,17 @@ import java.util.ArrayList;
 import java.util.List;
 import org.apache.calcite.sql.JoinConditionType;
 import org.apache.calcite.sql.JoinType;
+import org.apache.calcite.sql.SqlCollectionTypeNameSpec;
 import org.apache.calcite.sql.SqlDataTypeSpec;
 import org.apache.calcite.sql.SqlIdentifier;
 import org.apache.calcite.sql.SqlJoin;
 import org.apache.calcite.sql.SqlLiteral;
 import org.apache.calcite.sql.SqlNode;
 import org.apache.calcite.sql.SqlNodeList;
+import org.apache.calcite.sql.SqlOperator;
 import org.apache.calcite.sql.SqlSelect;
+import org.apache.calcite.sql.SqlTypeNameSpec;
+import org.apache.calcite.sql.fun.SqlCase;
 import org.apache.calcite.sql.fun.SqlLibraryOperators;
 import org.apache.calcite.sql.fun.SqlStdOperatorTable;
 import org.apache.calcite.sql.parser.SqlParserPos;
@@ -143,18 +147,30 @@ public record JsonTable(SqlNode document, SqlNode path, List<Column> columns) {
         column.path() != null
             ? column.path()
             : SqlLiteral.createCharString("$." + column.name().getSimple(), position);
-    boolean json =
-        column.kind() == Kind.JSON || column.type().getTypeNameSpec() instanceof JsonTypeNameSpec;
+    SqlOperator cast = column.strict() ? SqlStdOperatorTable.CAST : SqlLibraryOperators.SAFE_CAST;
+    SqlNode exists = SqlStdOperatorTable.JSON_EXISTS.createCall(position, row, path);
+    if (column.kind() == Kind.EXISTS) {
+      return cast.createCall(position, exists, column.type());
+    }
+    SqlTypeNameSpec type = column.type().getTypeNameSpec();
+    boolean json = column.kind() == Kind.JSON || type instanceof JsonTypeNameSpec;
+    boolean composed = type instanceof SqlCollectionTypeNameSpec || JsonRecords.mayHaveRows(type);
     SqlNode found =
-        column.kind() == Kind.EXISTS
-            ? SqlStdOperatorTable.JSON_EXISTS.createCall(position, row, path)
-            : FunctionOperator.call(
-                json ? "json_path_value" : "json_path_scalar", position, List.of(row, path));
-    SqlNode typed =
-        (column.strict() ? SqlStdOperatorTable.CAST : SqlLibraryOperators.SAFE_CAST)
-            .createCall(position, found, column.type());
+        FunctionOperator.call(
+            json || composed ? "json_path_value" : "json_path_scalar",
+            position,
+            List.of(row, path));
+    SqlNode typed = cast.createCall(position, found, column.type());
+    if (composed) {
+      typed = FunctionOperator.call("json_member", position, List.of(typed));
+    }
     return column.otherwise() == null
         ? typed
-        : SqlStdOperatorTable.COALESCE.createCall(position, typed, column.otherwise());
+        : new SqlCase(
+            position,
+            null,
+            SqlNodeList.of(exists),
+            SqlNodeList.of(typed),
+            SqlStdOperatorTable.CAST.createCall(position, column.otherwise(), column.type()));
   }
 }

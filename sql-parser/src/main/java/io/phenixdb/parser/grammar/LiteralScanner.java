@@ -7,8 +7,9 @@ import java.util.List;
 
 /**
  * Finds the literals of a statement with the parser's token manager, without parsing it. The role
- * of a literal is guessed from the tokens around it. Positions in ORDER BY, GROUP BY and DISTINCT
- * ON are not reported, because an expression would mean something else there.
+ * of a literal is guessed from the tokens around it. What looks like a position in ORDER BY, GROUP
+ * BY or DISTINCT ON is not reported. The binder rejects a template that has a parameter for a
+ * position nonetheless.
  */
 public final class LiteralScanner implements GeneratedParserConstants {
   private final String sql;

@@ -1,7 +1,9 @@
 package io.phenixdb.parser.vector;
 
+import io.phenixdb.parser.error.ParseError;
 import org.apache.calcite.sql.SqlBinaryOperator;
 import org.apache.calcite.sql.SqlCall;
+import org.apache.calcite.sql.SqlDataTypeSpec;
 import org.apache.calcite.sql.SqlKind;
 import org.apache.calcite.sql.SqlLiteral;
 import org.apache.calcite.sql.SqlNode;
@@ -29,6 +31,12 @@ public final class ColonCastOperator extends SqlBinaryOperator {
       @Nullable SqlLiteral functionQualifier,
       SqlParserPos position,
       @Nullable SqlNode... operands) {
+    if (!(operands[1] instanceof SqlDataTypeSpec)) {
+      throw ParseError.syntax(
+          operands[1].getParserPosition(),
+          "a subscript or a field cannot follow the name of a type",
+          "put the cast in parentheses, as in (x::jsonb)['a']");
+    }
     return VectorLiterals.cast(SqlStdOperatorTable.CAST, position, operands[0], operands[1]);
   }
 }

@@ -181,13 +181,31 @@ final class JsonAccess {
   }
 
   private static void keys(Arguments args, int row, Collection<String> keys, ColumnBuilder out) {
+    JsonPath.members(object(args, row), 0, (key, start) -> keys.add(key));
+    keys.forEach(key -> out.elements().appendString(key));
+    out.endArray();
+  }
+
+  static void members(Arguments args, int row, ColumnBuilder out) {
+    JsonText reader = object(args, row);
+    JsonPath.members(
+        reader,
+        0,
+        (key, start) -> {
+          StringBuilder pair = new StringBuilder("[");
+          JsonText.quote(pair, key);
+          pair.append(',').append(reader.text(), start, reader.skipValue(start));
+          out.elements().appendString(pair.append(']').toString());
+        });
+    out.endArray();
+  }
+
+  private static JsonText object(Arguments args, int row) {
     JsonText reader = reader(args, row);
     if (reader.at(0) != '{') {
       throw mismatch("an object", reader);
     }
-    JsonPath.members(reader, 0, (key, start) -> keys.add(key));
-    keys.forEach(key -> out.elements().appendString(key));
-    out.endArray();
+    return reader;
   }
 
   static String typeOf(JsonText reader) {

@@ -77,14 +77,12 @@ public final class JsonClauses {
     String wrapper = args.string(2, row);
     try {
       List<JsonItem> items = items(args, args.string(0, row), path);
-      boolean single =
-          items.size() == 1 && (items.getFirst().isArray() || items.getFirst().isObject());
-      if (single && !wrapper.equals("WITH_UNCONDITIONAL_ARRAY")) {
+      if (items.size() == 1 && !wrapper.equals("WITH_UNCONDITIONAL_ARRAY")) {
         return JsonDocuments.compact(items.getFirst().text());
       } else if (!items.isEmpty() && wrapper.equals("WITHOUT_ARRAY")) {
         throw new DatabaseException(
             SqlState.SINGLE_JSON_ITEM_REQUIRED,
-            "JSON_QUERY without a wrapper needs a single array or object");
+            "JSON_QUERY without a wrapper needs a single value");
       } else if (!items.isEmpty()) {
         return JsonDocuments.compact(
             JsonEditing.array(items.stream().map(JsonItem::text).toList()));

@@ -76,10 +76,11 @@ public final class JsonFunctions {
       case JSON_PATH_MATCHED -> args -> new PathFunctions(args, false)::matchSilently;
       case JSON_ELEMENTS -> args -> (row, out) -> JsonAccess.elements(args, row, false, out);
       case JSON_ELEMENTS_TEXT -> args -> (row, out) -> JsonAccess.elements(args, row, true, out);
+      case JSON_MEMBERS -> args -> (row, out) -> JsonAccess.members(args, row, out);
       case JSON_KEYS -> JsonAccess::keys;
       case JSON_SORTED_KEYS -> JsonAccess::sortedKeys;
       case JSON_VALUE -> args -> new PathFunctions(args, false)::scalar;
-      case JSON_QUERY -> args -> new PathFunctions(args, false)::container;
+      case JSON_QUERY -> args -> new PathFunctions(args, false)::value;
       case JSON_EXISTS -> args -> new PathFunctions(args, false)::found;
     };
   }

@@ -93,10 +93,9 @@ final class PathFunctions {
   }
 
   /** JSON_QUERY. */
-  void container(int row, ColumnBuilder out) {
+  void value(int row, ColumnBuilder out) {
     List<String> values = valuesOrNone(row);
-    boolean one = values.size() == 1 && "{[".indexOf(values.getFirst().charAt(0)) >= 0;
-    append(out, one ? values.getFirst() : null);
+    append(out, values.size() == 1 ? values.getFirst() : null);
   }
 
   /** JSON_EXISTS. */

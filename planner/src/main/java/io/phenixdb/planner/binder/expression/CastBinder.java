@@ -75,7 +75,10 @@ final class CastBinder {
             ? new IntervalTypeNameSpec(fields, fields.getParserPosition())
             : ((SqlDataTypeSpec) target).getTypeNameSpec();
     RexNode value = cast(cast.operand(0), name, cast.getKind() == SqlKind.SAFE_CAST, cast, scope);
-    coercion.padding().written(value, isTextName(name));
+    value =
+        isTextName(name) || DeclaredTypeNames.isVarchar(name)
+            ? coercion.padding().cast(value, isTextName(name))
+            : coercion.padding().written(value, false);
     return name instanceof ResolvedTypeName resolved
             && Collation.of(resolved.type()) instanceof Collation collation
             && collation.isLinguistic()

@@ -76,7 +76,7 @@ record DeclaredTypeNames(ExpressionBinder binder, Scope scope) {
     };
   }
 
-  private static boolean isVarchar(SqlTypeNameSpec type) {
+  static boolean isVarchar(SqlTypeNameSpec type) {
     return type instanceof SqlCollectionTypeNameSpec array
         ? isVarchar(array.getElementTypeName())
         : type.getClass() == SqlBasicTypeNameSpec.class

@@ -5,6 +5,8 @@ import io.phenixdb.parser.expression.CollateOperator;
 import io.phenixdb.parser.expression.IntervalSum;
 import io.phenixdb.planner.binder.scope.Algebra;
 import io.phenixdb.planner.binder.scope.BoundQuery;
+import io.phenixdb.planner.binder.scope.Origin;
+import io.phenixdb.planner.binder.scope.Relation;
 import io.phenixdb.planner.binder.scope.Relations;
 import io.phenixdb.planner.binder.scope.Scope;
 import io.phenixdb.planner.binder.value.Call;
@@ -17,6 +19,7 @@ import io.phenixdb.planner.binder.value.FixedScales;
 import io.phenixdb.planner.binder.value.Functions;
 import io.phenixdb.planner.binder.value.Rows;
 import io.phenixdb.planner.catalog.system.BuiltInCollations;
+import io.phenixdb.planner.catalog.system.PostgresType;
 import io.phenixdb.planner.logical.lookup.CatalogNames;
 import io.phenixdb.planner.syntax.Assigned;
 import io.phenixdb.planner.syntax.DomainValue;
@@ -25,6 +28,7 @@ import io.phenixdb.planner.syntax.Preferring;
 import io.phenixdb.planner.syntax.error.StatementErrors;
 import io.phenixdb.planner.syntax.stored.StoredExpression;
 import io.phenixdb.storage.catalog.Collation;
+import io.phenixdb.storage.catalog.ColumnDefinition;
 import io.phenixdb.storage.column.type.DataType;
 import io.phenixdb.storage.error.SqlState;
 import java.util.ArrayList;
@@ -303,6 +307,24 @@ public final class ExpressionBinder {
   /** A subquery; all of its columns have types. */
   public BoundQuery query(SqlNode query, Scope scope) {
     return queries.apply(query, scope);
+  }
+
+  /** The rows of a query or a table, with new ids for their columns. */
+  public Relation relation(BoundQuery query) {
+    Relation rows = algebra.relation(query.rel());
+    DeclaredDomains tables = new DeclaredDomains(this, Scope.root());
+    for (int i = 0; i < query.columns().size(); i++) {
+      Origin origin = query.columns().get(i).origin();
+      coercion
+          .padding()
+          .declared(
+              rows.column(i),
+              () ->
+                  tables.definition(origin) instanceof ColumnDefinition column
+                      && column.declaredType() instanceof String type
+                      && PostgresType.named(type) == PostgresType.VARCHAR);
+    }
+    return rows;
   }
 
   /** Converts values. */

@@ -6,6 +6,7 @@ import io.phenixdb.planner.binder.value.Expressions;
 import io.phenixdb.planner.logical.type.TypeMapping;
 import io.phenixdb.storage.column.type.DataType;
 import java.util.List;
+import java.util.Set;
 import org.apache.calcite.rex.RexNode;
 import org.apache.calcite.sql.SqlCall;
 import org.apache.calcite.sql.SqlDataTypeSpec;
@@ -32,7 +33,7 @@ record PopulatedRecords(ExpressionBinder binder, Scope scope) {
   @Nullable RexNode member(SqlCall call) {
     if (call.operandCount() != 1
         || !(call.operand(0) instanceof SqlCall cast)
-        || cast.getKind() != SqlKind.CAST
+        || !cast.isA(Set.of(SqlKind.CAST, SqlKind.SAFE_CAST))
         || !(cast.operand(1) instanceof SqlDataTypeSpec name)) {
       return null;
     }
@@ -42,13 +43,14 @@ record PopulatedRecords(ExpressionBinder binder, Scope scope) {
             TypeResolver.resolve(name.getTypeNameSpec(), make, binder.relations().context()));
     RexNode json = binder.value(cast.operand(0), scope);
     if (type.parts().allMatch(part -> part.row() == null)) {
-      return binder.cast(
-          binder.call(
-              "JSON_PATH_TEXT",
-              call,
-              json,
-              make.array(make.type(DataType.VARCHAR, false), List.of())),
-          name);
+      RexNode noSteps = make.array(make.type(DataType.VARCHAR, false), List.of());
+      return binder
+          .casts()
+          .cast(
+              binder.call("JSON_PATH_TEXT", call, json, noSteps),
+              name.getTypeNameSpec(),
+              cast.getKind() == SqlKind.SAFE_CAST,
+              name);
     }
     RexNode row =
         binder.call(

@@ -261,13 +261,13 @@ final class Predicates {
     if (operands.size() > 2 && "".equals(Untyped.textOf(operands.get(2)))) {
       operands.set(2, make.text(NO_ESCAPE));
     }
+    if (call.getKind() == SqlKind.SIMILAR && isCaseless(operands.subList(0, 1))) {
+      operands.replaceAll(text -> binder.call("LOWER", call, text));
+    }
     String name =
         call.getKind() == SqlKind.SIMILAR
             ? "SIMILAR TO"
-            : operator.isCaseSensitive()
-                    && !Expressions.typeOf(operands.getFirst()).is(ExtendedKind.CITEXT)
-                ? "LIKE"
-                : "ILIKE";
+            : operator.isCaseSensitive() && !isCaseless(operands) ? "LIKE" : "ILIKE";
     if (operands.stream()
         .anyMatch(operand -> Expressions.typeOf(operand).kind() == TypeKind.VARBINARY)) {
       throw StatementErrors.unsupported(
@@ -300,7 +300,11 @@ final class Predicates {
 
   private RexNode regex(SqlCall call, Scope scope) {
     List<RexNode> operands = binder.bind(call.getOperandList(), scope);
-    RexNode flags = make.text(call.getKind() == SqlKind.POSIX_REGEX_CASE_INSENSITIVE ? "i" : "");
+    RexNode flags =
+        make.text(
+            call.getKind() == SqlKind.POSIX_REGEX_CASE_INSENSITIVE || isCaseless(operands)
+                ? "i"
+                : "");
     int path =
         isOf(operands.get(0), DataType.LTREE) || isOf(operands.get(1), DataType.LQUERY) ? 0 : 1;
     boolean ofPaths =
@@ -311,6 +315,15 @@ final class Predicates {
             ? binder.call("LTQ_REGEX", call, operands.get(path), operands.get(1 - path))
             : binder.call("REGEXP_LIKE", call, operands.get(0), operands.get(1), flags);
     return ((SqlPosixRegexOperator) call.getOperator()).isNegated() ? make.not(matches) : matches;
+  }
+
+  /** Whether a pattern is matched with a CITEXT, or with an untyped value beside one. */
+  private static boolean isCaseless(List<RexNode> operands) {
+    return operands.stream()
+        .limit(2)
+        .filter(operand -> !Expressions.isFlexible(operand))
+        .limit(1)
+        .anyMatch(operand -> typeOf(operand).is(ExtendedKind.CITEXT));
   }
 
   /** Whether a value has a type or is an array of it. */

@@ -116,7 +116,7 @@ final class Subqueries {
   /** A comparison with any or all rows of a query. */
   RexNode quantified(
       List<RexNode> values, SqlKind comparison, boolean all, SqlNode query, Scope scope) {
-    Relation rows = algebra.relation(binder.query(query, scope).rel());
+    Relation rows = binder.relation(binder.query(query, scope));
     List<RexNode> left =
         values.size() == 1 && rows.ids().size() > 1
             ? Objects.requireNonNullElse(binder.rows().fields(values.getFirst()), values)

@@ -35,10 +35,15 @@ import java.util.Arrays;
 import java.util.Comparator;
 import java.util.Iterator;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
+import java.util.function.Predicate;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.apache.calcite.rel.hint.RelHint;
+import org.apache.calcite.rex.RexInputRef;
 import org.apache.calcite.rex.RexNode;
+import org.apache.calcite.sql.JoinType;
 import org.apache.calcite.sql.SqlCall;
 import org.apache.calcite.sql.SqlHint;
 import org.apache.calcite.sql.SqlIdentifier;
@@ -58,11 +63,22 @@ final class FromBinder {
   private final ExpressionBinder binder;
   private final Algebra algebra;
   private final Scope outer;
+  private final Predicate<String> wholeRows;
 
   /** An item of FROM, or a join of several, with the names that it defines. */
   record Bound(Relation rows, Namespace names) {}
 
   FromBinder(QueryBinder queries, Scope outer) {
+    this(queries, outer, _ -> false);
+  }
+
+  /**
+   * A binder for one clause.
+   *
+   * @param wholeRows tells the aliases of the items whose rows may be read as values
+   */
+  FromBinder(QueryBinder queries, Scope outer, Predicate<String> wholeRows) {
+    this.wholeRows = wholeRows;
     this.queries = queries;
     this.binder = queries.expressions();
     this.algebra = binder.algebra();
@@ -98,9 +114,7 @@ final class FromBinder {
     }
     if (call instanceof SqlJoin join) {
       Bound left = item(join.getLeft(), before);
-      return new JoinBinder(
-              binder, outer, join, left, item(join.getRight(), before.and(left.names())))
-          .bind();
+      return joined(outer, join, left, item(join.getRight(), before.and(left.names())));
     }
     if (call.isA(SqlKind.QUERY)) {
       return query(queries.bind(call, outer), "");
@@ -153,10 +167,48 @@ final class FromBinder {
       Namespace beside = earlier == null ? Namespace.EMPTY : earlier.names();
       binder.columns().recorder().noteItem(join.getLeft(), joined.names());
       Bound right = item(join.getRight(), before.and(beside).and(joined.names()));
-      joined = new JoinBinder(binder, outer.child(beside, Clause.FROM), join, joined, right).bind();
+      joined = joined(outer.child(beside, Clause.FROM), join, joined, right);
       joined = step instanceof SqlJoin ? joined : withMergedAlias(joined, step);
     }
     return earlier == null ? joined : new JoinBinder(binder, outer, comma, earlier, joined).bind();
+  }
+
+  private Bound joined(Scope scope, SqlJoin join, Bound left, Bound right) {
+    JoinType type = join.getJoinType();
+    return new JoinBinder(
+            binder,
+            scope,
+            join,
+            type.generatesNullsOnLeft() ? withPresence(left) : left,
+            type.generatesNullsOnRight() ? withPresence(right) : right)
+        .bind();
+  }
+
+  /** Gives subqueries a column that tells a row of NULLs from one that an outer join lacks. */
+  private Bound withPresence(Bound side) {
+    Predicate<Source> needsOne =
+        source ->
+            source.table() == null
+                && !source.optional()
+                && !source.scalar()
+                && wholeRows.test(source.alias());
+    if (side.names().sources().stream().noneMatch(needsOne)) {
+      return side;
+    }
+    RexNode always = binder.make().truth(true);
+    RexInputRef present = algebra.newColumn(always.getType());
+    Column marker = new Column(HiddenColumns.PRESENT, present);
+    List<Source> sources =
+        side.names().sources().stream()
+            .map(source ->
+                needsOne.test(source)
+                    ? source.with(
+                        Stream.concat(source.columns().stream(), Stream.of(marker)).toList())
+                    : source)
+            .toList();
+    return new Bound(
+        algebra.extend(side.rows(), Map.of(always, present)),
+        new Namespace(sources, side.names().columns()));
   }
 
   private static boolean hasUsedColumns(Namespace side, SqlJoin join) {
@@ -204,7 +256,7 @@ final class FromBinder {
     if (!hints.isEmpty() && !isStored(name, named)) {
       refuseTiers(name, hints);
     }
-    Relation rows = algebra.relation(named.rows().rel());
+    Relation rows = binder.relation(named.rows());
     List<Column> columns = new ArrayList<>(columns(queries, named.rows(), rows));
     binder.columns().recorder().noteTable(name, columns);
     List<String> order = named.order();
@@ -241,7 +293,7 @@ final class FromBinder {
   }
 
   private Bound query(BoundQuery query, String alias) {
-    Relation rows = algebra.relation(query.rel());
+    Relation rows = binder.relation(query);
     return new Bound(rows, Namespace.of(new Source(alias, columns(queries, query, rows))));
   }
 

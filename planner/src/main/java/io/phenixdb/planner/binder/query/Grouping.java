@@ -56,6 +56,7 @@ import org.apache.calcite.sql.SqlIdentifier;
 import org.apache.calcite.sql.SqlKind;
 import org.apache.calcite.sql.SqlNode;
 import org.apache.calcite.sql.SqlNodeList;
+import org.apache.calcite.sql.SqlNumericLiteral;
 import org.apache.calcite.sql.fun.SqlStdOperatorTable;
 import org.apache.calcite.util.ImmutableBitSet;
 import org.jspecify.annotations.Nullable;
@@ -68,11 +69,21 @@ final class Grouping {
   private final ExpressionBinder binder;
   private final Algebra algebra;
   private final Scope scope;
+  private boolean severalSets;
 
   /** The keys and their columns above the aggregation. A column of FROM keeps its id. */
   private final Map<RexNode, RexInputRef> keys = new LinkedHashMap<>();
 
   private List<Set<RexNode>> sets = List.of(new HashSet<>());
+
+  /** The position in the select list by which each key was first named. */
+  private final Map<RexNode, Integer> firstItems = new HashMap<>();
+
+  /** The keys for other items with the same expressions, by position. A set may have only one. */
+  private final Map<Integer, RexInputRef> copies = new HashMap<>();
+
+  /** The expressions of those keys. */
+  private final Map<RexNode, RexNode> copied = new HashMap<>();
 
   Grouping(ExpressionBinder binder, Scope scope) {
     this.binder = binder;
@@ -105,6 +116,7 @@ final class Grouping {
           .forEach(value -> sets.getFirst().add(add(value)));
       return;
     }
+    severalSets = hasSets(elements);
     sets = product(elements, list, elements);
   }
 
@@ -160,7 +172,7 @@ final class Grouping {
           operands.stream().flatMap(operand -> sets(operand, list).stream()).toList();
       case ROLLUP -> prefixes(parts.get());
       case CUBE -> subsets(parts.get(), element);
-      default -> List.of(Set.of(add(key(element, list))));
+      default -> List.of(Set.of(add(ofItsItem(key(element, list), element, list))));
     };
   }
 
@@ -184,11 +196,7 @@ final class Grouping {
 
   /** A name is a column of FROM before it is an alias of the select list. */
   private RexNode key(SqlNode node, SelectList list) {
-    RexNode item =
-        node instanceof SqlIdentifier name
-                && Namespace.find(scope.names().columns(), name.names.getFirst(), name) == null
-            ? list.named(name)
-            : list.atPosition(node, "GROUP BY");
+    RexNode item = isAlias(node) ? list.named(node) : list.atPosition(node, "GROUP BY");
     RexNode key =
         item != null
             ? item
@@ -202,6 +210,40 @@ final class Grouping {
       Clause.GROUP_BY.requireAggregates(node);
     }
     return binder.coercion().resolved(key);
+  }
+
+  /** In grouping sets, two items of the select list are two keys even if they are equal. */
+  private RexNode ofItsItem(RexNode key, SqlNode written, SelectList list) {
+    int item = list.values().indexOf(key);
+    if (!severalSets || item == list.values().lastIndexOf(key)) {
+      return key;
+    }
+    if (written instanceof SqlNumericLiteral position) {
+      item = position.intValue(true) - 1;
+    } else if (isAlias(written) && list.named(written) != null) {
+      item = list.names().indexOf(((SqlIdentifier) written).getSimple());
+    }
+    if (!(firstItems.putIfAbsent(key, item) instanceof Integer first) || first == item) {
+      return key;
+    }
+    RexInputRef copy = copies.computeIfAbsent(item, _ -> algebra.newColumn(key.getType()));
+    copied.put(copy, key);
+    return copy;
+  }
+
+  /** A select list whose items read their own keys. */
+  SelectList withOwnKeys(SelectList list) {
+    List<SelectList.Item> items = new ArrayList<>(list.items());
+    copies.forEach((position, key) -> {
+      SelectList.Item item = items.get(position);
+      items.set(position, new SelectList.Item(item.name(), key, item.origin(), item.computed()));
+    });
+    return new SelectList(items);
+  }
+
+  private boolean isAlias(SqlNode node) {
+    return node instanceof SqlIdentifier name
+        && Namespace.find(scope.names().columns(), name.names.getFirst(), name) == null;
   }
 
   private RexNode add(RexNode key) {
@@ -381,7 +423,8 @@ final class Grouping {
               inputs));
       ids.add(algebra.newColumn(count).getIndex());
     }
-    RelNode input = inputs.isEmpty() ? rows.rel() : algebra.project(rows, inputs, null);
+    List<RexNode> values = inputs.stream().map(each -> copied.getOrDefault(each, each)).toList();
+    RelNode input = inputs.isEmpty() ? rows.rel() : algebra.project(rows, values, null);
     /* An aggregation computes each grouping set once, so repeated sets need further ones. */
     List<Set<ImmutableBitSet>> layers = new ArrayList<>();
     for (Set<RexNode> set : sets) {

@@ -18,6 +18,7 @@ import io.phenixdb.planner.binder.value.Expressions;
 import io.phenixdb.planner.binder.value.FixedScales;
 import io.phenixdb.planner.binder.value.Untyped;
 import io.phenixdb.planner.plan.physical.WindowFunction;
+import io.phenixdb.planner.syntax.Calls;
 import io.phenixdb.planner.syntax.error.StatementErrors;
 import io.phenixdb.storage.column.type.DataType;
 import io.phenixdb.storage.error.SqlState;
@@ -84,8 +85,20 @@ final class SelectBinder {
    */
   Ordering.Unordered bind(SqlNodeList orderList, HybridRanks.Page page, boolean open) {
     HybridRanks.resolve(select, orderList, page, new TableNames(binder, outer));
-    FromBinder.Bound from = new FromBinder(queries, outer).bind(select.getFrom());
+    FromBinder.Bound from =
+        new FromBinder(queries, outer, alias -> mayReadRow(alias, orderList))
+            .bind(select.getFrom());
     return bind(from.names(), Scope.Fallback.NONE, from::rows, orderList, open);
+  }
+
+  /** False if the query cannot read the whole row of an item of FROM, whose name it has once. */
+  private boolean mayReadRow(String alias, SqlNodeList orderList) {
+    return Stream.concat(Calls.names(select).stream(), Calls.names(orderList).stream())
+            .filter(name -> !name.isStar() || !select.getSelectList().contains(name))
+            .filter(name ->
+                (name.isStar() ? name.names.getFirst() : name.names.getLast()).equals(alias))
+            .count()
+        > 1;
   }
 
   /** The select list over the variables of a graph pattern, whose rows are made afterwards. */
@@ -107,13 +120,14 @@ final class SelectBinder {
             .with(fallback);
     NamedWindows.define(select.getWindowList(), scope.level());
     GapFilling gaps = GapFilling.begin(select, Grouping.hasSets(select.getGroup()), binder, scope);
-    SelectList list = SelectList.bind(select.getSelectList(), scope, binder);
+    SelectList written = SelectList.bind(select.getSelectList(), scope, binder);
     Relation rows = from.get();
     RexNode where = condition(select.getWhere(), outer.child(names, Clause.WHERE), "WHERE");
     rows = algebra.filter(rows, where);
 
     Grouping grouping = new Grouping(binder, scope);
-    grouping.bindKeys(select.getGroup(), list);
+    grouping.bindKeys(select.getGroup(), written);
+    SelectList list = grouping.withOwnKeys(written);
     boolean grouped =
         select.getGroup() != null
             || select.getHaving() != null

@@ -9,6 +9,7 @@ import io.phenixdb.planner.binder.scope.OrderKey;
 import io.phenixdb.planner.binder.scope.Origin;
 import io.phenixdb.planner.binder.scope.Scope;
 import io.phenixdb.planner.binder.value.Rows;
+import io.phenixdb.planner.binder.value.TypingTrace;
 import io.phenixdb.planner.catalog.context.PlanningContext;
 import io.phenixdb.planner.catalog.system.SystemTableDefinitions;
 import io.phenixdb.planner.logical.lookup.RelationNames;
@@ -155,7 +156,7 @@ record SelectList(List<Item> items) {
     if (!(node instanceof SqlNumericLiteral number) || !number.isInteger()) {
       return null;
     }
-    double position = number.getValueAs(BigDecimal.class).doubleValue();
+    double position = TypingTrace.inspected(number.getValueAs(BigDecimal.class)).doubleValue();
     if (position < 1 || position > items.size()) {
       throw StatementErrors.at(
           node,

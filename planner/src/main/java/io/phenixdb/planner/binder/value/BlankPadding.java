@@ -7,12 +7,16 @@ import io.phenixdb.planner.catalog.builtin.TextFunction;
 import io.phenixdb.planner.logical.operator.BuiltinOperator;
 import io.phenixdb.storage.column.type.DataType;
 import io.phenixdb.storage.column.type.TypeKind;
+import java.util.HashMap;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
+import org.apache.calcite.rex.RexCall;
 import org.apache.calcite.rex.RexDynamicParam;
+import org.apache.calcite.rex.RexInputRef;
 import org.apache.calcite.rex.RexNode;
 import org.apache.calcite.rex.RexUtil;
 
@@ -20,8 +24,8 @@ import org.apache.calcite.rex.RexUtil;
  * Removes the trailing blanks that do not count in a comparison with a CHAR.
  *
  * <p>PostgreSQL compares a string literal, a parameter and a VARCHAR as a CHAR, but not a TEXT.
- * TEXT and VARCHAR without a length are one type here, so for a constant its spelling decides.
- * Confined to one statement.
+ * TEXT and VARCHAR without a length are one type here, so the spelling of a cast or the declaration
+ * of a column decides. Confined to one statement.
  */
 public final class BlankPadding {
   private final Coercion coercion;
@@ -29,6 +33,9 @@ public final class BlankPadding {
 
   /** Whether literals, parameters and their casts are compared as CHAR, by identity. */
   private final Map<RexNode, Boolean> spellings = new IdentityHashMap<>();
+
+  /** Whether columns are declared VARCHAR, by their ids. */
+  private final Map<Integer, BooleanSupplier> declarations = new HashMap<>();
 
   BlankPadding(Coercion coercion, Expressions make) {
     this.coercion = coercion;
@@ -47,6 +54,26 @@ public final class BlankPadding {
       spellings.put(value, !asText);
     }
     return value;
+  }
+
+  /** Notes how to learn whether a column is declared VARCHAR. */
+  public void declared(RexInputRef column, BooleanSupplier asVarchar) {
+    declarations.put(column.getIndex(), asVarchar);
+  }
+
+  /** The result of a cast to TEXT or VARCHAR as a node of its own, which remembers the spelling. */
+  public RexNode cast(RexNode value, boolean asText) {
+    if (elementType(value).kind() != TypeKind.VARCHAR) {
+      return value;
+    }
+    RexNode own =
+        switch (value) {
+          case RexInputRef column -> new RexInputRef(column.getIndex(), column.getType());
+          case RexCall call -> call.clone(call.getType(), call.getOperands());
+          default -> value;
+        };
+    spellings.put(own, !asText);
+    return own;
   }
 
   /** Two texts, or two arrays of texts, in the form in which they are compared. */
@@ -83,7 +110,13 @@ public final class BlankPadding {
 
   private boolean isComparedAsChar(RexNode value) {
     boolean limited = elementType(value).precision() != DataType.UNBOUNDED;
-    return spellings.getOrDefault(value, value instanceof RexDynamicParam || limited);
+    return spellings.get(value) instanceof Boolean spelled
+        ? spelled
+        : limited
+            || value instanceof RexDynamicParam
+            || (value instanceof RexInputRef column
+                && declarations.get(column.getIndex()) instanceof BooleanSupplier asVarchar
+                && asVarchar.getAsBoolean());
   }
 
   /** A value without the trailing blanks that do not count beside a CHAR. */

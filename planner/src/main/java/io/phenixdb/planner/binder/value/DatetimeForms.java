@@ -18,10 +18,12 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.function.BinaryOperator;
+import java.util.function.IntFunction;
 import org.apache.calcite.rel.type.RelDataType;
 import org.apache.calcite.rex.RexCall;
 import org.apache.calcite.rex.RexNode;
 import org.apache.calcite.sql.SqlKind;
+import org.apache.calcite.sql.fun.SqlStdOperatorTable;
 import org.jspecify.annotations.Nullable;
 
 /** Functions of dates and times that take a field name or expand to other functions. Stateless. */
@@ -234,17 +236,27 @@ final class DatetimeForms {
                   ends.get(first + 1),
                   make.builder().makeNullLiteral(ends.get(first).getType()))));
     }
+    // The standard's formula, whose result is NULL wherever an unknown end could decide it.
+    IntFunction<RexNode> beginsInside =
+        later ->
+            make.and(
+                List.of(
+                    before.apply(starts.get(1 - later), starts.get(later)),
+                    make.or(
+                        List.of(
+                            before.apply(starts.get(later), stops.get(1 - later)),
+                            before.apply(stops.get(later), stops.get(1 - later))))));
+    RexNode known =
+        make.and(
+            stops.stream().map(stop -> make.test(SqlStdOperatorTable.IS_NOT_NULL, stop)).toList());
     return make.or(
         List.of(
-            comparisons.compare(SqlKind.EQUALS, starts.get(0), starts.get(1), call.place()),
             make.and(
                 List.of(
-                    before.apply(starts.get(0), starts.get(1)),
-                    before.apply(starts.get(1), stops.get(0)))),
-            make.and(
-                List.of(
-                    before.apply(starts.get(1), starts.get(0)),
-                    before.apply(starts.get(0), stops.get(1))))));
+                    comparisons.compare(SqlKind.EQUALS, starts.get(0), starts.get(1), call.place()),
+                    make.when(known, make.truth(true)))),
+            beginsInside.apply(0),
+            beginsInside.apply(1)));
   }
 
   /** {@code FLOOR(moment TO unit)} and its kin, which also round numbers. */

@@ -77,6 +77,9 @@ public final class Functions {
   public RexNode call(Call given) {
     requireScalarNames(given);
     Call call = PostgresTexts.written(coercion, given);
+    if (new CaselessForms(this, call).bind() instanceof RexNode caseless) {
+      return caseless;
+    }
     Form form = FORMS.get(call.name());
     RexNode special = form == null ? null : form.bind(this, call);
     return special != null ? special : declared(call);

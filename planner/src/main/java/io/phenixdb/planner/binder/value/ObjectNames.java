@@ -5,6 +5,7 @@ import io.phenixdb.planner.catalog.builtin.CatalogFunction;
 import io.phenixdb.planner.catalog.builtin.ScalarFunction;
 import io.phenixdb.planner.catalog.system.PostgresType;
 import io.phenixdb.planner.logical.operator.BuiltinOperator;
+import io.phenixdb.planner.logical.operator.Registry;
 import io.phenixdb.planner.logical.type.Casts;
 import io.phenixdb.planner.logical.type.ReferenceSqlType;
 import io.phenixdb.planner.logical.type.TypeMapping;
@@ -42,6 +43,16 @@ public final class ObjectNames {
             make.text(element.reference().typeName()),
             value)
         : value;
+  }
+
+  /** The name of an object, as a text whose cast to an integer is its OID. */
+  static RexNode asName(Coercion coercion, RexNode value, PostgresType type) {
+    Expressions make = coercion.make();
+    return make.call(
+        Registry.SCALARS.named(ReferenceSqlType.NAME_FUNCTION).getFirst().function(),
+        DataType.VARCHAR,
+        make.text(type.typeName()),
+        coercion.convert(value, DataType.VARCHAR));
   }
 
   /** The conversion, or null if it is none of these. */

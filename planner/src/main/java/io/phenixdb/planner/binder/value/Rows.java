@@ -2,6 +2,7 @@ package io.phenixdb.planner.binder.value;
 
 import io.phenixdb.planner.catalog.builtin.RowValueFunction;
 import io.phenixdb.planner.logical.operator.BuiltinOperator;
+import io.phenixdb.planner.logical.type.ReferenceSqlType;
 import io.phenixdb.planner.logical.type.TypeMapping;
 import io.phenixdb.planner.syntax.error.StatementErrors;
 import io.phenixdb.storage.column.type.DataType;
@@ -35,7 +36,7 @@ public final class Rows {
 
   /** A row with named fields. */
   public RexNode row(List<String> names, List<RexNode> values) {
-    List<RexNode> typed = values.stream().map(coercion::typed).toList();
+    List<RexNode> typed = values.stream().map(coercion::typed).map(this::named).toList();
     List<RowType.Field> fields =
         IntStream.range(0, typed.size())
             .mapToObj(
@@ -43,6 +44,13 @@ public final class Rows {
             .toList();
     return make.call(
         RowValueFunction.ROW, make.type(DataType.of(RowType.of(fields)), false), typed);
+  }
+
+  /** A row keeps a {@code regclass} or its kin as its name, as a column does. */
+  private RexNode named(RexNode value) {
+    return value.getType() instanceof ReferenceSqlType type
+        ? ObjectNames.asName(coercion, value, type.reference())
+        : value;
   }
 
   /** The fields of a row value; null for a value of another type. */

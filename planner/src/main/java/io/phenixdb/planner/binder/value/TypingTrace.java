@@ -36,7 +36,7 @@ public final class TypingTrace {
   }
 
   /** Records that binding depends on the value of a literal; returns that value. */
-  static <T> T inspected(T value) {
+  public static <T> T inspected(T value) {
     if (CURRENT.isBound()) {
       CURRENT.get().decisions.add(value);
     }

@@ -188,7 +188,9 @@ public enum JsonFunction implements ScalarFunction {
           .written("JSON_VALUE")),
   JSON_QUERY(
       takes(JSON, VARCHAR).gives(JSON).nullable().named("JSON_PATH_VALUE").written("JSON_QUERY")),
-  JSON_EXISTS(bound());
+  JSON_EXISTS(bound()),
+  /** The members of an object in their order, each as a JSON array of its name and its value. */
+  JSON_MEMBERS(takes(JSON).gives(array(JSON)).hidden());
 
   private final Declaration declaration;
 

@@ -17,8 +17,17 @@ import org.jspecify.annotations.Nullable;
 public final class ColumnOrigins {
   private ColumnOrigins() {}
 
-  /** The column that a field comes from, or null when it is computed or not known. */
+  /** The column whose statistics suit a field, or null when it is computed or not known. */
   public static @Nullable KnownColumn of(RelNode rel, int field) {
+    return of(rel, field, false);
+  }
+
+  /** The column that all values of a field come from, except for NULL; else null. */
+  public static @Nullable KnownColumn only(RelNode rel, int field) {
+    return of(rel, field, true);
+  }
+
+  private static @Nullable KnownColumn of(RelNode rel, int field, boolean certain) {
     RelNode node = rel.stripped();
     AccessPath path = AccessPath.of(node);
     if (path != null) {
@@ -28,22 +37,37 @@ public final class ColumnOrigins {
     return switch (node) {
       case Project project ->
           project.getProjects().get(field) instanceof RexInputRef reference
-              ? of(project.getInput(), reference.getIndex())
+              ? of(project.getInput(), reference.getIndex(), certain)
               : null;
-      case Filter filter -> of(filter.getInput(), field);
-      case OptimizerBarrier barrier -> of(barrier.getInput(), field);
-      case Sort sort -> of(sort.getInput(), field);
+      case Filter filter -> of(filter.getInput(), field, certain);
+      case OptimizerBarrier barrier -> of(barrier.getInput(), field, certain);
+      case Sort sort -> of(sort.getInput(), field, certain);
       case Join join -> {
         int left = join.getLeft().getRowType().getFieldCount();
-        yield field < left ? of(join.getLeft(), field) : of(join.getRight(), field - left);
+        yield field < left
+            ? of(join.getLeft(), field, certain)
+            : of(join.getRight(), field - left, certain);
       }
       case Aggregate aggregate ->
           field < aggregate.getGroupCount()
-              ? of(aggregate.getInput(), aggregate.getGroupSet().nth(field))
+              ? of(aggregate.getInput(), aggregate.getGroupSet().nth(field), certain)
               : null;
-      // The branches are assumed to hold similar values, as the partitions of a table do.
-      case Union union -> of(union.getInput(0), field);
+      case Union union -> {
+        // An estimate assumes that the branches hold similar values, as partitions do.
+        KnownColumn first = of(union.getInput(0), field, certain);
+        yield !certain
+                || union.getInputs().stream().allMatch(input -> isSame(first, only(input, field)))
+            ? first
+            : null;
+      }
       default -> null;
     };
+  }
+
+  private static boolean isSame(@Nullable KnownColumn one, @Nullable KnownColumn other) {
+    return one != null
+        && other != null
+        && one.table().id() == other.table().id()
+        && one.ordinal() == other.ordinal();
   }
 }

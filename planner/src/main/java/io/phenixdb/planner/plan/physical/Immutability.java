@@ -8,6 +8,7 @@ import io.phenixdb.planner.catalog.builtin.InterpretedFunction;
 import io.phenixdb.planner.catalog.builtin.LibraryFunction;
 import io.phenixdb.planner.catalog.builtin.LogicOperator;
 import io.phenixdb.planner.catalog.builtin.RegisteredFunction;
+import io.phenixdb.planner.catalog.builtin.RowValueFunction;
 import io.phenixdb.planner.catalog.builtin.Stability;
 import io.phenixdb.planner.catalog.builtin.ValueFunction;
 import io.phenixdb.storage.catalog.FunctionDefinition;
@@ -64,10 +65,35 @@ public final class Immutability {
 
   /** A moment as anything else depends on the session's time zone, and "today" on the clock. */
   private static boolean isImmutable(Expression.Cast cast) {
+    if (!(cast.operand() instanceof Expression.Constant)
+        && usesZone(cast.operand().type(), cast.type())) {
+      return false;
+    }
     return (isMoment(cast.operand()) == isMoment(cast)
             || isNull(cast.operand())
             || readsText(cast, DatetimeParser::isFixedInstant))
         && !readsText(cast, DatetimeParser::isRelative);
+  }
+
+  /** Whether a conversion gives a zone to a time, or takes it from elements, fields or bounds. */
+  private static boolean usesZone(DataType from, DataType to) {
+    return (to.is(ExtendedKind.TIMETZ) && !from.is(ExtendedKind.TIMETZ))
+        || ((holdsMoments(from) || holdsMoments(to)) && !zones(from).equals(zones(to)));
+  }
+
+  private static List<Boolean> zones(DataType type) {
+    return type.parts()
+        .filter(part -> part.component() == null && part.row() == null)
+        .map(part ->
+            part.kind() == TypeKind.TIMESTAMP_TZ
+                || part.is(ExtendedKind.TSTZRANGE)
+                || part.is(ExtendedKind.TSTZMULTIRANGE))
+        .toList();
+  }
+
+  /** Whether it is an array, a row or a range with timestamps with time zone in it. */
+  private static boolean holdsMoments(DataType type) {
+    return type.kind() != TypeKind.TIMESTAMP_TZ && zones(type).contains(true);
   }
 
   /** Whether a cast reads a constant date or time whose value differs between sessions. */
@@ -98,6 +124,11 @@ public final class Immutability {
 
   private static boolean isImmutable(Expression.Call call) {
     boolean zoned = isMoment(call) || call.arguments().stream().anyMatch(Immutability::isMoment);
+    // A text shows the moments inside a value in the session's zone.
+    zoned |=
+        (call.type().isCharacter() || call.type().kind() == TypeKind.JSON)
+            && call.function() != RowValueFunction.FIELD
+            && call.arguments().stream().anyMatch(argument -> holdsMoments(argument.type()));
     return switch (call.function()) {
       // These compare moments, or choose among them.
       case LogicOperator operator -> true;

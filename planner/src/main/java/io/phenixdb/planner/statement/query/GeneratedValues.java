@@ -28,6 +28,7 @@ import java.util.ArrayList;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.TreeMap;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
@@ -52,6 +53,24 @@ final class GeneratedValues {
   /** The expressions of a table by the ordinals of their columns. */
   Map<Integer, Expression> of(TableDefinition table) {
     return known.computeIfAbsent(table, this::planned);
+  }
+
+  /**
+   * Those that a query may read from their columns. A function may have been replaced since it
+   * computed the values of a generated column.
+   */
+  Map<Integer, Expression> current(TableDefinition table) {
+    Map<Integer, Expression> current = new TreeMap<>(of(table));
+    current.keySet().removeIf(ordinal -> callsRoutine(table, table.columns().get(ordinal)));
+    return current;
+  }
+
+  private boolean callsRoutine(TableDefinition table, ColumnDefinition column) {
+    return !column.isHidden()
+        && catalog.get().binding(table.id(), Objects.requireNonNull(column.generationSql()))
+            instanceof Binding binding
+        && binding.references().stream()
+            .anyMatch(used -> catalog.get().function(used.objectId()) != null);
   }
 
   private Map<Integer, Expression> planned(TableDefinition table) {

@@ -403,7 +403,7 @@ public final class StatementScope implements QueryPlanning {
 
   private QueryPipeline pipeline() {
     return new QueryPipeline(
-        context, services, cluster.getRexBuilder(), binder::accuracyPercent, this::generated);
+        context, services, cluster.getRexBuilder(), binder::accuracyPercent, generated::current);
   }
 
   @Override

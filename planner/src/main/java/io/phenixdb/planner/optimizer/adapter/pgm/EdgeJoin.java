@@ -1,6 +1,8 @@
 package io.phenixdb.planner.optimizer.adapter.pgm;
 
 import io.phenixdb.planner.optimizer.adapter.segment.AccessPath;
+import io.phenixdb.planner.optimizer.estimate.ColumnOrigins;
+import io.phenixdb.planner.optimizer.selectivity.KnownColumn;
 import io.phenixdb.storage.catalog.Catalog;
 import io.phenixdb.storage.catalog.ForeignKeyDefinition;
 import io.phenixdb.storage.catalog.PropertyGraphDefinition;
@@ -12,8 +14,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import org.apache.calcite.plan.RelOptUtil;
-import org.apache.calcite.rel.metadata.RelColumnOrigin;
-import org.apache.calcite.rel.metadata.RelMetadataQuery;
 import org.apache.calcite.rex.RexInputRef;
 import org.apache.calcite.rex.RexNode;
 import org.jspecify.annotations.Nullable;
@@ -136,8 +136,8 @@ record EdgeJoin(
   }
 
   /** Whether the vertex that the input names is there for each edge: by origin or foreign key. */
-  boolean hasOwnVertices(RelMetadataQuery query) {
-    return isReferenced(ownColumns(), ownVertex()) || comesFromVertices(query);
+  boolean hasOwnVertices() {
+    return isReferenced(ownColumns(), ownVertex()) || comesFromVertices();
   }
 
   /** Whether each edge leads to a vertex: a foreign key over columns that are never NULL. */
@@ -147,19 +147,12 @@ record EdgeJoin(
             .noneMatch(column -> path.table().columns().get(column).nullable());
   }
 
-  private boolean comesFromVertices(RelMetadataQuery query) {
+  private boolean comesFromVertices() {
     for (int i = 0; i < vertexKey.size(); i++) {
-      if (!(vertexKey.get(i) instanceof RexInputRef reference)) {
-        return false;
-      }
-      RelColumnOrigin origin = query.getColumnOrigin(sides.kept(), reference.getIndex());
-      TableDefinition table =
-          origin == null ? null : origin.getOriginTable().unwrap(TableDefinition.class);
-      if (origin == null
-          || table == null
-          || origin.isDerived()
-          || table.id() != ownVertex().tableId()
-          || origin.getOriginColumnOrdinal() != ownVertex().keyColumns().get(i)) {
+      if (!(vertexKey.get(i) instanceof RexInputRef reference)
+          || !(ColumnOrigins.only(sides.kept(), reference.getIndex()) instanceof KnownColumn origin)
+          || origin.table().id() != ownVertex().tableId()
+          || origin.ordinal() != ownVertex().keyColumns().get(i)) {
         return false;
       }
     }

@@ -75,10 +75,9 @@ public final class ExpandRule extends RelOptRule {
       List<EdgeJoin> ways = EdgeJoin.of(JoinSides.of(join, right), context.catalog());
       for (EdgeJoin edges : ways) {
         boolean complete =
-            edges.hasOwnVertices(query)
+            edges.hasOwnVertices()
                 && (edges.hasOtherVertices()
-                    || ways.stream()
-                        .anyMatch(far -> edges.isOpposite(far) && far.hasOwnVertices(query))
+                    || ways.stream().anyMatch(far -> edges.isOpposite(far) && far.hasOwnVertices())
                     || (above != null && above.joins(edges)));
         if (complete && (Rule.EXPAND.isForced() || isCheap(edges, query))) {
           return rebuild(edges);
