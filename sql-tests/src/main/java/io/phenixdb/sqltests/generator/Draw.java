@@ -8,13 +8,13 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /** Random choices, and the state of the statement that is being drawn. Confined to one thread. */
-final class Draw {
+public final class Draw {
   private final Random random;
 
   private int aliases;
   private int budget;
 
-  Draw(long seed) {
+  public Draw(long seed) {
     this.random = new Random(seed);
   }
 
@@ -44,39 +44,39 @@ final class Draw {
     return sql;
   }
 
-  String alias(String prefix) {
+  public String alias(String prefix) {
     return prefix + ++aliases;
   }
 
-  boolean chance(int percent) {
+  public boolean chance(int percent) {
     return random.nextInt(100) < percent;
   }
 
   /** A number from the least to the most, both included. */
-  int number(int least, int most) {
+  public int number(int least, int most) {
     return random.nextInt(least, most + 1);
   }
 
-  <T> T of(List<T> options) {
+  public <T> T of(List<T> options) {
     return options.get(random.nextInt(options.size()));
   }
 
-  String of(String... options) {
+  public String of(String... options) {
     return of(List.of(options));
   }
 
-  <T> List<T> shuffled(List<T> items) {
+  public <T> List<T> shuffled(List<T> items) {
     List<T> copy = new ArrayList<>(items);
     Collections.shuffle(copy, random);
     return copy;
   }
 
   /** From the least to the most different items, as far as there are so many. */
-  <T> List<T> some(List<T> items, int least, int most) {
+  public <T> List<T> some(List<T> items, int least, int most) {
     return shuffled(items).subList(0, Math.min(items.size(), number(least, most)));
   }
 
-  <T> List<T> times(int least, int most, Supplier<T> item) {
+  public <T> List<T> times(int least, int most, Supplier<T> item) {
     return Stream.generate(item).limit(number(least, most)).toList();
   }
 

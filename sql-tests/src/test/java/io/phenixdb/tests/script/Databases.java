@@ -11,7 +11,7 @@ import java.sql.SQLException;
 import java.sql.Statement;
 
 /** A fresh database, reached in one of several ways. Closed by its user. */
-final class Databases implements AutoCloseable {
+public final class Databases implements AutoCloseable {
   private final AutoCloseable server;
   private final String url;
   private final Connection keeper;
@@ -23,7 +23,7 @@ final class Databases implements AutoCloseable {
   }
 
   /** The ways to reach a database. */
-  enum Way {
+  public enum Way {
     EMBEDDED,
     REMOTE,
     /** The PostgreSQL port, through pgjdbc. */
@@ -38,7 +38,7 @@ final class Databases implements AutoCloseable {
     }
   }
 
-  static Databases open(Way way, String name) throws SQLException {
+  public static Databases open(Way way, String name) throws SQLException {
     return switch (way) {
       case EMBEDDED -> new Databases(() -> {}, "jdbc:phenix:mem:" + name);
       case SHARDED -> open(Way.EMBEDDED, name + "-sharded").withShards();
@@ -82,7 +82,7 @@ final class Databases implements AutoCloseable {
     return this;
   }
 
-  Connection connect() throws SQLException {
+  public Connection connect() throws SQLException {
     return DriverManager.getConnection(url);
   }
 

@@ -14,7 +14,7 @@ import java.util.List;
  * memory}, the superuser {@code phenix}, and the extensions that PhenixDB has built in. Closed by
  * its user.
  */
-final class RealPostgres implements AutoCloseable {
+public final class RealPostgres implements AutoCloseable {
   private static final List<String> EXTENSIONS =
       List.of(
           "vector",
@@ -34,7 +34,7 @@ final class RealPostgres implements AutoCloseable {
     this.server = server;
   }
 
-  static RealPostgres start(Path bin) throws Exception {
+  public static RealPostgres start(Path bin) throws Exception {
     TestPostgres server = TestPostgres.start(bin);
     try (Connection connection = DriverManager.getConnection(server.url("postgres"));
         Statement statement = connection.createStatement()) {
@@ -57,7 +57,7 @@ final class RealPostgres implements AutoCloseable {
   }
 
   /** Drops the database and the roles of the script before, and connects to a new database. */
-  Connection connectToNewDatabase() throws SQLException {
+  public Connection connectToNewDatabase() throws SQLException {
     try (Connection connection = DriverManager.getConnection(server.url("postgres"));
         Statement statement = connection.createStatement()) {
       statement.execute("DROP DATABASE IF EXISTS memory WITH (FORCE)");

@@ -1,0 +1,106 @@
+package io.phenixdb.tests.program;
+
+import java.sql.Connection;
+import java.sql.JDBCType;
+import java.sql.ResultSet;
+import java.sql.ResultSetMetaData;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * What a statement gave, and what the tables held after it.
+ *
+ * @param state the SQLSTATE of an error, else empty
+ * @param result the types and then the sorted rows, or the count of changed rows
+ * @param contents the rows of each table in the order of a scan
+ */
+record Answer(
+    String state, String message, List<String> result, Map<String, List<String>> contents) {
+
+  static Answer of(Connection connection, String sql) {
+    try (Statement statement = connection.createStatement()) {
+      statement.setEscapeProcessing(false);
+      List<String> result = new ArrayList<>();
+      if (statement.execute(sql)) {
+        read(statement.getResultSet(), result);
+      } else if (sql.matches("(?s)(INSERT|UPDATE|DELETE|MERGE|WITH) .*")) {
+        result.add("count " + statement.getUpdateCount());
+      }
+      return new Answer("", "", result, Map.of());
+    } catch (SQLException e) {
+      return new Answer(String.valueOf(e.getSQLState()), e.getMessage(), List.of(), Map.of());
+    }
+  }
+
+  private static void read(ResultSet rows, List<String> result) throws SQLException {
+    ResultSetMetaData columns = rows.getMetaData();
+    List<String> values = new ArrayList<>();
+    for (int i = 1; i <= columns.getColumnCount(); i++) {
+      values.add(JDBCType.valueOf(columns.getColumnType(i)).getName());
+    }
+    String types = String.join("|", values);
+    while (rows.next()) {
+      for (int i = 1; i <= values.size(); i++) {
+        values.set(i - 1, rows.getString(i));
+      }
+      result.add(String.join("|", values));
+    }
+    Collections.sort(result);
+    result.addFirst(types);
+  }
+
+  boolean failed() {
+    return !state.isEmpty();
+  }
+
+  /** This answer with the contents of the tables. */
+  Answer in(Connection connection, List<String> tables) throws SQLException {
+    Map<String, List<String>> found = new TreeMap<>();
+    for (String table : Stream.concat(tables.stream(), Stream.of("note")).toList()) {
+      List<String> rows = new ArrayList<>();
+      // The sequence has gaps where changes were undone.
+      String query =
+          table.equals("note")
+              ? "SELECT (rank() OVER (ORDER BY step), event, x, y)::text FROM note"
+              : "SELECT r::text FROM ONLY " + table + " AS r";
+      try (Statement statement = connection.createStatement();
+          ResultSet result = statement.executeQuery(query)) {
+        while (result.next()) {
+          rows.add(result.getString(1));
+        }
+      }
+      found.put(table, rows);
+    }
+    return new Answer(state, message, result, found);
+  }
+
+  private List<String> lines() {
+    List<String> lines = new ArrayList<>(List.of("state " + state + ", result " + result));
+    contents.forEach((table, rows) -> lines.add(table + " " + rows.stream().sorted().toList()));
+    return lines;
+  }
+
+  boolean agreesWith(Answer other) {
+    return lines().equals(other.lines());
+  }
+
+  /** What rarely depends on the order of rows: the error, and the numbers of rows. */
+  List<Object> outline() {
+    return List.of(state, result.size(), contents.values().stream().map(List::size).toList());
+  }
+
+  /** The parts that another answer does not have. */
+  String without(Answer other) {
+    return Stream.concat(
+            lines().stream().filter(line -> !other.lines().contains(line)),
+            message.lines().limit(1))
+        .collect(Collectors.joining("\n--   "));
+  }
+}

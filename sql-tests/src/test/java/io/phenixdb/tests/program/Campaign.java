@@ -1,0 +1,108 @@
+package io.phenixdb.tests.program;
+
+import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
+
+import io.phenixdb.tests.script.Databases;
+import java.sql.Connection;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+
+/** Runs programs on new databases, and reduces those that go wrong. Confined to one thread. */
+final class Campaign {
+
+  private final Connection peer;
+  private final Set<String> refusals = new HashSet<>();
+  final Map<String, Integer> counts = new TreeMap<>();
+  final List<String> findings = new ArrayList<>();
+
+  /** The last statement of the program is the one that went wrong. */
+  private record Finding(Program program, Answer actual, Answer expected) {
+    boolean resembles(Finding other) {
+      return actual.state().equals(other.actual.state())
+          && expected.state().equals(other.expected.state());
+    }
+  }
+
+  /** The schema {@code public} of PostgreSQL is replaced for each program. */
+  Campaign(Connection peer) {
+    this.peer = peer;
+  }
+
+  void run(long seed, Databases.Way way) throws Exception {
+    counts.merge("programs", 1, Integer::sum);
+    if (run(Program.of(seed), way, counts) instanceof Finding found) {
+      // A refusal is clear from its message, which is reported once.
+      if (found.actual.state().equals("0A000")
+          && !refusals.add(found.actual.message().replaceAll("\\d", ""))) {
+        return;
+      }
+      Finding small = reduced(found, way);
+      findings.add(
+          "-- Seed %s, %s\n%s;\n-- PhenixDB:\n--   %s\n-- PostgreSQL:\n--   %s\n"
+              .formatted(
+                  seed,
+                  way,
+                  String.join(";\n", small.program.statements()),
+                  small.actual.without(small.expected),
+                  small.expected.without(small.actual)));
+      System.out.println(findings.getLast());
+    }
+  }
+
+  private Finding reduced(Finding found, Databases.Way way) {
+    Finding[] small = {found};
+    new Reduction(
+            found.program,
+            shorter -> {
+              Finding again = assertDoesNotThrow(() -> run(shorter, way, new TreeMap<>()));
+              boolean same =
+                  again != null && again.program.equals(shorter) && again.resembles(found);
+              small[0] = same ? again : small[0];
+              return same;
+            })
+        .run();
+    return small[0];
+  }
+
+  private @Nullable Finding run(Program program, Databases.Way way, Map<String, Integer> seen)
+      throws Exception {
+    try (Databases database = Databases.open(way, "program");
+        Connection own = database.connect()) {
+      Judge judge = new Judge(peer);
+      List<String> tables = new ArrayList<>();
+      Answer before = Answer.of(own, "SELECT 1");
+      List<String> statements = program.statements();
+      for (int i = 0; i < statements.size(); i++) {
+        String sql = statements.get(i);
+        Answer actual = Answer.of(own, sql);
+        if (!actual.failed()) {
+          program.tables().stream()
+              .filter(each -> sql.startsWith("CREATE TABLE " + each + " "))
+              .forEach(tables::add);
+        }
+        actual = actual.in(own, tables);
+        Judge.Ruling ruling = judge.judge(sql, actual, before, tables);
+        seen.merge(ruling.verdict().toString(), 1, Integer::sum);
+        seen.merge(
+            actual.failed() ? "failed with " + actual.state() : "succeeded", 1, Integer::sum);
+        if (ruling.verdict() == Judge.Verdict.WRONG) {
+          return new Finding(program.without(i + 1, statements.size()), actual, ruling.expected());
+        } else if (ruling.verdict() == Judge.Verdict.DEPENDS_ON_THE_ORDER) {
+          break;
+        }
+        before = actual;
+        if (!before.contents().getOrDefault("note", List.of()).isEmpty()) {
+          Answer.of(own, "DELETE FROM note");
+          Answer.of(peer, "DELETE FROM note");
+        }
+      }
+      Answer check = Answer.of(own, "CHECK DATABASE");
+      return check.result().size() == 1 ? null : new Finding(program, check, before);
+    }
+  }
+}

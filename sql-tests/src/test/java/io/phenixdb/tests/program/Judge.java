@@ -1,0 +1,117 @@
+package io.phenixdb.tests.program;
+
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Random;
+
+/**
+ * PostgreSQL's side of one program. SQL leaves open in which order a statement visits rows, and
+ * triggers can see that order. So a statement that disagrees is undone, and tried again with the
+ * tables in other physical orders and with other join methods. Confined to one thread.
+ */
+final class Judge {
+  private static final int ORDERS = 24;
+  private static final List<String> JOINS = List.of("nestloop", "hashjoin", "mergejoin");
+
+  private final Connection connection;
+  private final Random random = new Random(1);
+  private boolean inTransaction;
+
+  enum Verdict {
+    RIGHT,
+    RIGHT_IN_ANOTHER_ORDER,
+    /** The answers of PostgreSQL differ among themselves, and none is the given one. */
+    DEPENDS_ON_THE_ORDER,
+    WRONG
+  }
+
+  record Ruling(Verdict verdict, Answer expected) {}
+
+  Judge(Connection connection) throws SQLException {
+    this.connection = connection;
+    run("ROLLBACK; DROP SCHEMA public CASCADE; CREATE SCHEMA public");
+    run("SET enable_indexscan = off; SET enable_bitmapscan = off; SET jit = off");
+  }
+
+  private void run(String sql) throws SQLException {
+    try (Statement statement = connection.createStatement()) {
+      statement.execute(sql);
+    }
+  }
+
+  /**
+   * Runs a statement, whose effects are kept if it agrees.
+   *
+   * @param before has the rows in the order in which the other database scanned them
+   */
+  Ruling judge(String sql, Answer actual, Answer before, List<String> tables) throws SQLException {
+    if (sql.matches("(BEGIN|COMMIT|ROLLBACK|SAVEPOINT|RELEASE).*")) {
+      inTransaction = sql.equals("BEGIN") || (inTransaction && sql.contains(" "));
+      Answer expected = Answer.of(connection, sql).in(connection, tables);
+      return new Ruling(expected.agreesWith(actual) ? Verdict.RIGHT : Verdict.WRONG, expected);
+    }
+    Answer first = attempt(sql, actual, "", tables);
+    if (first.agreesWith(actual)) {
+      return new Ruling(Verdict.RIGHT, first);
+    }
+    boolean same = true;
+    boolean sameOutline = true;
+    for (int i = 0; i < ORDERS; i++) {
+      Answer other = attempt(sql, actual, reordering(before, tables, i), tables);
+      if (other.agreesWith(actual)) {
+        return new Ruling(Verdict.RIGHT_IN_ANOTHER_ORDER, other);
+      }
+      same &= other.agreesWith(first);
+      sameOutline &= other.outline().equals(first.outline());
+    }
+    boolean wrong = same || (sameOutline && !first.outline().equals(actual.outline()));
+    return new Ruling(wrong ? Verdict.WRONG : Verdict.DEPENDS_ON_THE_ORDER, first);
+  }
+
+  /** The first orders are those of the other database and of the keys. CLUSTER fires no trigger. */
+  private String reordering(Answer before, List<String> tables, int attempt) {
+    StringBuilder sql = new StringBuilder();
+    for (String table : tables) {
+      List<Integer> keys = new ArrayList<>();
+      for (String row : before.contents().getOrDefault(table, List.of())) {
+        keys.add(Integer.valueOf(row.substring(1, row.indexOf(','))));
+      }
+      if (attempt / JOINS.size() == 1) {
+        Collections.sort(keys);
+      } else if (attempt >= JOINS.size()) {
+        Collections.shuffle(keys, random);
+      }
+      sql.append(
+          "CREATE INDEX o ON %s (array_position(ARRAY%s::int[], id)); CLUSTER %1$s USING o; DROP INDEX o; "
+              .formatted(table, keys));
+    }
+    for (int i = 0; i < JOINS.size(); i++) {
+      sql.append("SET LOCAL enable_%s = %s; ".formatted(JOINS.get(i), attempt % JOINS.size() == i));
+    }
+    return sql.toString();
+  }
+
+  private Answer attempt(String sql, Answer actual, String preparation, List<String> tables)
+      throws SQLException {
+    run(inTransaction ? "SAVEPOINT attempt" : "BEGIN");
+    String undo = inTransaction ? "ROLLBACK TO attempt; RELEASE attempt" : "ROLLBACK";
+    // Tables with pending trigger events cannot be reordered, which counts as another answer.
+    Answer answer = Answer.of(connection, preparation);
+    answer = answer.failed() ? answer : Answer.of(connection, sql);
+    if (!answer.failed() && !inTransaction) {
+      Answer deferred = Answer.of(connection, "SET CONSTRAINTS ALL IMMEDIATE");
+      answer = deferred.failed() ? deferred : answer;
+    }
+    if (answer.failed()) {
+      run(undo);
+      return answer.in(connection, tables);
+    }
+    answer = answer.in(connection, tables);
+    run(!answer.agreesWith(actual) ? undo : inTransaction ? "RELEASE attempt" : "COMMIT");
+    return answer;
+  }
+}

@@ -1,0 +1,157 @@
+package io.phenixdb.tests.program;
+
+import io.phenixdb.sqltests.generator.Draw;
+import io.phenixdb.tests.program.Scope.Calls;
+import io.phenixdb.tests.program.World.Relation;
+import java.util.List;
+import java.util.stream.Collectors;
+
+/** Draws modifications. */
+record Writes(Draw draw, World world, Terms terms) {
+
+  /** A modification that returns so many integers; none for 0. */
+  String statement(Scope scope, int width) {
+    Relation table = draw.of(draw.chance(50) ? world.relations(World.Kind.TABLE) : world.relations);
+    Terms.Source target = terms.named(table, scope);
+    int kind = draw.number(0, 99);
+    String text =
+        kind < 35
+            ? insert(table, target, scope)
+            : kind < 70
+                ? update(table, target)
+                : kind < 85 ? delete(target) : merge(table, target, scope);
+    return width == 0
+        ? text
+        : text
+            + " RETURNING "
+            + String.join(", ", draw.times(width, width, () -> terms.item(target.scope())));
+  }
+
+  /** A modification in WITH, whose rows a query or an insertion reads. */
+  String nested(Scope scope) {
+    Scope outer = scope.with(List.of("m.x", "m.y", "m.x", "m.y"));
+    String with = "WITH m (x, y) AS (" + statement(scope.atMost(Calls.STABLE), 2) + ") ";
+    return draw.chance(50)
+        ? with + "SELECT %s, %s FROM m".formatted(terms.item(outer), terms.value(outer, 1))
+        : with + "INSERT INTO note (x, y) SELECT m.x, " + terms.item(outer) + " FROM m";
+  }
+
+  private String key(Scope scope) {
+    return scope.names().isEmpty() || draw.chance(50)
+        ? Integer.toString(draw.number(1, 9))
+        : "coalesce(%s, 0) + %s".formatted(terms.atom(scope), draw.number(0, 5));
+  }
+
+  private String insert(Relation table, Terms.Source target, Scope scope) {
+    String column = draw.of(table.values());
+    String rows =
+        draw.chance(65)
+            ? "VALUES "
+                + String.join(
+                    ", ",
+                    draw.times(1, 3, () -> "(%s, %s)".formatted(key(scope), terms.item(scope))))
+            : selected(scope);
+    String conflict =
+        table.kind() == World.Kind.VIEW
+            ? ""
+            : terms.either(
+                List.of(
+                    () -> "",
+                    () -> " ON CONFLICT DO NOTHING",
+                    () -> {
+                      Scope both =
+                          scope.with(
+                              List.of(
+                                  "excluded.id",
+                                  "excluded." + column,
+                                  target.key(),
+                                  target.alias() + "." + column));
+                      return " ON CONFLICT (id) DO UPDATE SET %s%s"
+                          .formatted(
+                              assignments(table, both),
+                              terms.sometimes(30, () -> " WHERE " + terms.condition(both, 1)));
+                    }));
+    return "INSERT INTO %s (id, %s) %s%s".formatted(target.text(), column, rows, conflict);
+  }
+
+  private String selected(Scope outer) {
+    Terms.Source from = terms.named(draw.of(world.relations), outer);
+    return "SELECT %s + %s, %s FROM %s WHERE %s ORDER BY %1$s LIMIT 3"
+        .formatted(
+            from.key(),
+            draw.number(0, 6),
+            terms.item(from.scope()),
+            from.text(),
+            terms.condition(from.scope().atMost(Calls.STABLE), 1));
+  }
+
+  private String assignments(Relation table, Scope scope) {
+    List<String> columns = draw.some(table.values(), 1, 2);
+    if (columns.size() == 2 && draw.chance(30)) {
+      return "(%s) = (SELECT %s, %s)"
+          .formatted(String.join(", ", columns), terms.item(scope), terms.atom(scope));
+    }
+    return columns.stream()
+        .map(column -> column + " = " + (draw.chance(5) ? "DEFAULT" : terms.item(scope)))
+        .collect(Collectors.joining(", "));
+  }
+
+  private String update(Relation table, Terms.Source target) {
+    String start = "UPDATE " + only() + target.text() + " SET ";
+    if (draw.chance(15)) {
+      Terms.Source other = terms.source(target.scope().atMost(Calls.STABLE));
+      return start + assignments(table, other.scope()) + " FROM " + joined(target, other);
+    }
+    return draw.chance(12)
+        ? start
+            + "id = %s WHERE %s = %s"
+                .formatted(key(target.scope()), target.key(), draw.number(1, 5))
+        : start + assignments(table, target.scope()) + where(target);
+  }
+
+  private String only() {
+    return terms.sometimes(5, () -> "ONLY ");
+  }
+
+  private String where(Terms.Source target) {
+    return draw.chance(35)
+        ? " WHERE %s = %s".formatted(target.key(), terms.atom(target.scope()))
+        : terms.where(target.scope(), 2);
+  }
+
+  private String joined(Terms.Source target, Terms.Source other) {
+    return "%s WHERE %s = %s.%s"
+        .formatted(other.text(), other.key(), target.alias(), draw.of(target.columns()));
+  }
+
+  private String delete(Terms.Source target) {
+    return "DELETE FROM "
+        + only()
+        + target.text()
+        + (draw.chance(15)
+            ? " USING " + joined(target, terms.source(target.scope().atMost(Calls.STABLE)))
+            : " WHERE " + terms.condition(target.scope(), 1));
+  }
+
+  private String merge(Relation table, Terms.Source target, Scope scope) {
+    List<String> given = List.of("v.k", "v.x");
+    Scope both = target.scope().with(given);
+    String rows =
+        draw.some(List.of(1, 2, 3, 4, 5, 6, 7), 1, 3).stream()
+            .map(key -> "(%s, %s)".formatted(key, terms.atom(scope)))
+            .collect(Collectors.joining(", "));
+    return "MERGE INTO %s USING (VALUES %s) AS v (k, x) ON %s = v.k%s WHEN MATCHED THEN %s%s"
+        .formatted(
+            target.text(),
+            rows,
+            target.key(),
+            terms.sometimes(
+                30, () -> " WHEN MATCHED AND %s THEN DELETE".formatted(terms.condition(both, 1))),
+            draw.chance(90) ? "UPDATE SET " + assignments(table, both) : "DO NOTHING",
+            terms.sometimes(
+                80,
+                () ->
+                    " WHEN NOT MATCHED THEN INSERT (id, %s) VALUES (v.k, %s)"
+                        .formatted(draw.of(table.values()), terms.item(scope.with(given)))));
+  }
+}
