@@ -38,6 +38,7 @@ import io.phenixdb.planner.plan.command.PlannedStatement;
 import io.phenixdb.planner.plan.command.ShownResults;
 import io.phenixdb.planner.plan.command.Substatement;
 import io.phenixdb.planner.plan.physical.ConstantEvaluation;
+import io.phenixdb.planner.plan.physical.Effects;
 import io.phenixdb.planner.plan.physical.PhysicalPlan;
 import io.phenixdb.planner.plan.physical.ReferentialUpdate;
 import io.phenixdb.planner.plan.verification.Verification;
@@ -63,6 +64,7 @@ import io.phenixdb.planner.syntax.Trees;
 import io.phenixdb.planner.syntax.error.PlanningErrors;
 import io.phenixdb.planner.syntax.error.PlanningLimits;
 import io.phenixdb.storage.catalog.Catalog;
+import io.phenixdb.storage.catalog.FunctionDefinition;
 import io.phenixdb.storage.catalog.PendingMigrations;
 import io.phenixdb.storage.catalog.access.AccessControl;
 import io.phenixdb.storage.engine.RowRules;
@@ -446,8 +448,23 @@ public final class CalcitePlanner implements StatementPlanner {
     }
     boolean defines =
         !context.catalog().servers().isEmpty() && CommandPlanner.onlyDefines(statement);
-    StatementScope scope =
-        new StatementScope(defines ? context.withoutForeignSources() : context, services);
+    PlanningContext own = defines ? context.withoutForeignSources() : context;
+    StatementScope scope = new StatementScope(own, services);
+    PlannedStatement local = planIn(scope, statement, tables);
+    if (scope.inlinesVolatileReads()
+        && PlannedStatement.physicalPlan(local) instanceof PhysicalPlan plan
+        && Effects.callsRoutine(plan, FunctionDefinition::isVolatile)) {
+      // An inlined function would not see what the other one writes.
+      scope = new StatementScope(own, services);
+      scope.noteAnyTableChanges();
+      local = planIn(scope, statement, tables);
+    }
+    return services.substitute() == null ? FragmentPlanner.plan(local, context) : local;
+  }
+
+  private PlannedStatement planIn(
+      StatementScope scope, SqlNode statement, Map<String, DeclaredType.Row> tables) {
+    PlanningContext context = scope.context();
     tables.forEach(
         (name, row) -> scope.addNamed(scope.reading(Trees.withItem(name), name, row.columns())));
     PlannedStatement planned = ModificationPlanner.plan(statement, scope);
@@ -458,10 +475,8 @@ public final class CalcitePlanner implements StatementPlanner {
               : statement;
       planned = commands.plan(command, scope.context(), scope);
     }
-    PlannedStatement local =
-        planned == null
-            ? scope.query(statement)
-            : StatementAuthorization.authorize(planned, context, scope::isAuthorized);
-    return services.substitute() == null ? FragmentPlanner.plan(local, context) : local;
+    return planned == null
+        ? scope.query(statement)
+        : StatementAuthorization.authorize(planned, context, scope::isAuthorized);
   }
 }

@@ -262,11 +262,14 @@ final class DefinitionCommands {
         .forEach(table -> context.transaction().lock(table, LockMode.ACCESS_EXCLUSIVE, false));
     try (Triggers triggers =
         context.execution(new @Nullable Object[0], null).routines().triggers()) {
-      truncate
-          .tables()
-          .forEach(
-              table -> triggers.begin(Triggers.Change.of(table, TriggerDefinition.Event.TRUNCATE)));
+      List<Triggers.Change> changes =
+          truncate.tables().stream()
+              .map(table ->
+                  new Triggers.Change(table, TriggerDefinition.Event.TRUNCATE, List.of(), 0))
+              .toList();
+      changes.forEach(triggers::begin);
       empty(truncate, context);
+      changes.forEach(triggers::end);
       triggers.finish();
     }
     return Outcome.DONE;

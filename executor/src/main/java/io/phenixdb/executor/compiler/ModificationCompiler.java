@@ -25,10 +25,9 @@ import io.phenixdb.planner.plan.physical.PhysicalPlan;
 import io.phenixdb.planner.plan.physical.ReferentialUpdate;
 import io.phenixdb.planner.plan.physical.ShardGather;
 import io.phenixdb.planner.plan.physical.SubqueryPlans;
+import io.phenixdb.storage.catalog.FunctionDefinition;
 import io.phenixdb.storage.catalog.TableDefinition;
 import io.phenixdb.storage.column.batch.Batch;
-import io.phenixdb.storage.column.type.DataType;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.function.BiFunction;
 import org.jspecify.annotations.Nullable;
@@ -53,18 +52,15 @@ final class ModificationCompiler {
   }
 
   private WithModifications compile(ModifyPlan.WithModifications plan) {
-    List<WithModifications.Part> parts = new ArrayList<>();
-    for (PhysicalPlan.NamedQuery part : plan.parts()) {
-      List<DataType> types = PlanCompiler.types(part.plan());
-      parts.add(
-          part.plan() instanceof ModifyPlan.OfTable modification
-              ? WithModifications.Part.of(part.name(), compile(modification), types)
-              : WithModifications.Part.of(part.name(), plans.operator(part.plan()), types));
-    }
-    int early = EarlyWrites.position(plan);
-    return plan.last() instanceof ModifyPlan.OfTable last
-        ? WithModifications.before(compile(last), plan, parts, early)
-        : WithModifications.before(plans.operator(plan.last()), plan, parts, early);
+    List<WithModifications.Step> steps =
+        plan.inputs().stream()
+            .<WithModifications.Step>map(step ->
+                step instanceof ModifyPlan.OfTable change
+                    ? new WithModifications.Step.Change(compile(change))
+                    : new WithModifications.Step.Query(plans.operator(step)))
+            .toList();
+    return new WithModifications(
+        plan, steps, Effects.callsRoutine(plan, FunctionDefinition::isVolatile));
   }
 
   private Modification compile(ModifyPlan.OfTable plan) {
@@ -83,6 +79,7 @@ final class ModificationCompiler {
               conflict(insert.onConflict()),
               independent(insert.input(), insert.table().id()),
               rows instanceof RowByRowOperator
+                      || Effects.callsRoutine(plan, FunctionDefinition::mayReadTables)
                   ? null
                   : ParameterRowsCompiler.compile(insert, expressions));
       case ModifyPlan.Update update ->
@@ -146,8 +143,8 @@ final class ModificationCompiler {
     }
     return new ConflictRule(
         conflict.key(),
+        expressions.compileAll(conflict.shared()),
         conflict.update() == null ? null : expressions.compileAll(conflict.update()),
-        conflict.assigned(),
         expressions.compileOptional(conflict.where()),
         expressions.compileOptional(conflict.reachable()));
   }

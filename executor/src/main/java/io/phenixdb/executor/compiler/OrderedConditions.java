@@ -6,7 +6,6 @@ import io.phenixdb.planner.catalog.builtin.LogicOperator;
 import io.phenixdb.planner.plan.physical.CallOrder;
 import io.phenixdb.planner.plan.physical.Expression;
 import io.phenixdb.planner.plan.physical.IndexOrder;
-import io.phenixdb.planner.plan.physical.JoinKind;
 import io.phenixdb.planner.plan.physical.KeyCondition;
 import io.phenixdb.planner.plan.physical.Operands;
 import io.phenixdb.planner.plan.physical.PhysicalPlan;
@@ -16,8 +15,8 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Moves the {@linkplain CallOrder ordered calls} in the condition of a scan or an inner join to a
- * filter, which can get its rows one at a time. Stateless.
+ * Moves the {@linkplain CallOrder ordered calls} in the condition of a scan to a filter, which can
+ * get its rows one at a time. Stateless.
  */
 final class OrderedConditions {
   private OrderedConditions() {}
@@ -39,12 +38,6 @@ final class OrderedConditions {
                           .toList(),
                       index.order() instanceof IndexOrder order ? order.withoutLimit() : null,
                       index.notes()));
-      case PhysicalPlan.NestedLoopJoin join when join.kind() == JoinKind.INNER ->
-          split(plan, join.condition(), rest -> with(join, rest));
-      case PhysicalPlan.HashJoin join when join.kind() == JoinKind.INNER ->
-          split(plan, join.condition(), rest -> with(join, rest));
-      case PhysicalPlan.KeyLookupJoin join when join.kind() == JoinKind.INNER ->
-          split(plan, join.condition(), rest -> with(join, rest));
       default -> null;
     };
   }
@@ -79,40 +72,5 @@ final class OrderedConditions {
         filter,
         scan.columns(),
         scan.notes());
-  }
-
-  private static PhysicalPlan with(
-      PhysicalPlan.NestedLoopJoin join, @Nullable Expression condition) {
-    return new PhysicalPlan.NestedLoopJoin(
-        join.left(), join.right(), join.kind(), condition, join.columns(), join.notes());
-  }
-
-  private static PhysicalPlan with(PhysicalPlan.HashJoin join, @Nullable Expression condition) {
-    return new PhysicalPlan.HashJoin(
-        join.left(),
-        join.right(),
-        join.kind(),
-        join.leftKeys(),
-        join.rightKeys(),
-        join.nullSafe(),
-        condition,
-        join.columns(),
-        join.notes());
-  }
-
-  private static PhysicalPlan with(
-      PhysicalPlan.KeyLookupJoin join, @Nullable Expression condition) {
-    return new PhysicalPlan.KeyLookupJoin(
-        join.input(),
-        join.table(),
-        join.key(),
-        join.index(),
-        join.keyValues(),
-        join.tableColumns(),
-        join.tiers(),
-        join.kind(),
-        condition,
-        join.columns(),
-        join.notes());
   }
 }

@@ -4,6 +4,7 @@ import io.phenixdb.executor.expression.Evaluator;
 import io.phenixdb.executor.file.copy.FileScanOperator;
 import io.phenixdb.executor.file.copy.RecordsOperator;
 import io.phenixdb.executor.function.number.DecimalArithmetic;
+import io.phenixdb.executor.operator.CommandOperator;
 import io.phenixdb.executor.operator.CompiledModification;
 import io.phenixdb.executor.operator.CompiledPlan;
 import io.phenixdb.executor.operator.ExecutionContext;
@@ -58,6 +59,7 @@ import io.phenixdb.executor.value.Errors;
 import io.phenixdb.planner.catalog.context.OptimizerSettings;
 import io.phenixdb.planner.plan.command.PlannedStatement;
 import io.phenixdb.planner.plan.physical.AdaptivePlan;
+import io.phenixdb.planner.plan.physical.Effects;
 import io.phenixdb.planner.plan.physical.Expression;
 import io.phenixdb.planner.plan.physical.JoinKind;
 import io.phenixdb.planner.plan.physical.ModifyPlan;
@@ -70,6 +72,7 @@ import io.phenixdb.planner.plan.physical.ReferentialUpdate;
 import io.phenixdb.planner.plan.physical.RepeatedParts;
 import io.phenixdb.planner.plan.physical.ShardGather;
 import io.phenixdb.planner.plan.verification.Verification;
+import io.phenixdb.storage.catalog.FunctionDefinition;
 import io.phenixdb.storage.catalog.TableDefinition;
 import io.phenixdb.storage.column.batch.Batch;
 import io.phenixdb.storage.column.type.DataType;
@@ -115,16 +118,20 @@ public final class PlanCompiler implements PlanRunner {
 
   private PlanCompiler(
       PlanCompiler ofDatabase, @Nullable PhysicalPlan statement, OptimizerSettings settings) {
-    this(ofDatabase, statement, settings, false);
+    this(
+        ofDatabase,
+        statement,
+        settings,
+        statement == null ? RowPipelines.NONE : RowPipelines.of(statement));
   }
 
   private PlanCompiler(
       PlanCompiler ofDatabase,
       @Nullable PhysicalPlan statement,
       OptimizerSettings settings,
-      boolean triggered) {
+      RowPipelines pipelines) {
     this.repeated = statement == null ? null : RepeatedParts.of(statement);
-    this.pipelines = statement == null ? RowPipelines.NONE : RowPipelines.of(statement, triggered);
+    this.pipelines = pipelines;
     this.foreignServers = ofDatabase.foreignServers;
     this.recentFilters = ofDatabase.recentFilters;
     this.verification = ofDatabase.verification;
@@ -144,7 +151,7 @@ public final class PlanCompiler implements PlanRunner {
   /** The input of a modification whose table has triggers; null if they make no difference. */
   @Nullable Operator triggeredInput(ModifyPlan.OfTable change) {
     return RowPipelines.dependsOnTriggers(change)
-        ? new PlanCompiler(this, change, settings, true)
+        ? new PlanCompiler(this, change, settings, new RowPipelines(true))
             .input(change, ReadColumns.all(change.input()))
         : null;
   }
@@ -170,7 +177,13 @@ public final class PlanCompiler implements PlanRunner {
 
   @Override
   public CompiledPlan compile(PhysicalPlan plan) {
-    return new CompiledPlan(plan, within(plan).operator(plan));
+    Operator root = within(plan).operator(plan);
+    boolean hidesWrites =
+        repeated == null
+            && Effects.callsRoutine(plan, FunctionDefinition::isVolatile)
+            && (Effects.readsTables(plan)
+                || Effects.callsRoutine(plan, function -> !function.isVolatile()));
+    return new CompiledPlan(plan, hidesWrites ? new CommandOperator(root) : root);
   }
 
   @Override
@@ -224,16 +237,15 @@ public final class PlanCompiler implements PlanRunner {
     return new ProfiledOperator(plan, ThreadBound.by(plan) ? (Operator) operator::open : operator);
   }
 
-  /** The rows of the only input of an operator, in the batches that it may take. */
+  /** The rows of the first input of an operator, in the batches that it may take. */
   Operator input(PhysicalPlan plan, ReadColumns read) {
-    PhysicalPlan source = plan.inputs().getFirst();
-    return pipelines.feeding(plan, source, operator(source, read));
+    return pipelines.feeding(plan, operator(plan.inputs().getFirst(), read));
   }
 
   private Operator unmeasured(PhysicalPlan plan, ReadColumns read) {
     if (pipelines.withFilterAbove(plan) instanceof PhysicalPlan.Filter filter) {
       return new FilterOperator(
-          pipelines.feeding(plan, filter.input(), operator(filter.input())),
+          pipelines.feeding(plan, operator(filter.input())),
           expressions.compile(filter.condition()));
     }
     return switch (plan) {
@@ -247,7 +259,7 @@ public final class PlanCompiler implements PlanRunner {
       case PhysicalPlan.KeyLookupJoin join ->
           new KeyLookupJoinOperator(
               join,
-              operator(join.input(), read.below(join)),
+              input(join, read.below(join)),
               expressions.compileAll(join.keyValues()),
               expressions.compileOptional(join.condition()));
       case PhysicalPlan.VectorSearch search ->
@@ -293,7 +305,7 @@ public final class PlanCompiler implements PlanRunner {
               values, pipelines.isByRow(values) ? 1 : Batch.TARGET_ROWS, expressions);
       case PhysicalPlan.TableFunction function ->
           new TableFunctionOperator(
-              operator(function.input()),
+              input(function, ReadColumns.all(function.input())),
               TableFunctionCalls.compile(function, expressions),
               function.withOrdinality(),
               function.outer(),
@@ -327,7 +339,7 @@ public final class PlanCompiler implements PlanRunner {
               types(join.right()));
       case PhysicalPlan.NestedLoopJoin join ->
           new HashJoinOperator(
-              operator(join.left()),
+              input(join, ReadColumns.all(join.left())),
               operator(join.right()),
               join.kind(),
               List.of(),
@@ -579,7 +591,7 @@ public final class PlanCompiler implements PlanRunner {
     }
     ReadColumns built = read.right(join);
     return new HashJoinOperator(
-        operator(join.left(), read.left(join)),
+        input(join, read.left(join)),
         built.of(operator(join.right(), built), types(join.right())),
         join.kind(),
         leftKeys,

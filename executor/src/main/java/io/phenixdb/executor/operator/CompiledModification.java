@@ -26,6 +26,11 @@ public interface CompiledModification {
     return run(context);
   }
 
+  /** Whether a routine or subquery may read a table after the statement has written a row. */
+  default boolean readsAfterWrites() {
+    return false;
+  }
+
   /** Whether the planner can learn something from a profile of its executions. */
   default boolean isWorthProfiling() {
     return true;

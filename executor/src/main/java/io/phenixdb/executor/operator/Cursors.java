@@ -3,13 +3,13 @@ package io.phenixdb.executor.operator;
 import io.phenixdb.storage.column.batch.Batch;
 import io.phenixdb.storage.column.batch.BatchCursor;
 import io.phenixdb.storage.error.DatabaseException;
-import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** Cursors over batches that are there already, and reading cursors to their end. */
+/** Cursors over batches that are there already, and wrappers of other cursors. */
 public final class Cursors {
   private static final BatchCursor EMPTY =
       new BatchCursor() {
@@ -39,21 +39,22 @@ public final class Cursors {
     return mapping(batches, Function.identity());
   }
 
-  /**
-   * Reads an operator to its end and closes it.
-   *
-   * @param buffer counts the batches against the memory budget
-   */
-  public static List<Batch> drain(Operator operator, ExecutionContext context, Buffer buffer) {
-    List<Batch> batches = new ArrayList<>();
-    try (BatchCursor cursor = operator.open(context)) {
-      for (Batch batch = cursor.next(); batch != null; batch = cursor.next()) {
-        context.checkCancelled();
-        buffer.add(batch);
-        batches.add(batch);
+  /** A cursor that is opened when its first batch is read. */
+  public static BatchCursor lazy(Supplier<BatchCursor> open) {
+    return new BatchCursor() {
+      private @Nullable BatchCursor rows;
+
+      @Override
+      public @Nullable Batch next() {
+        rows = rows == null ? open.get() : rows;
+        return rows.next();
       }
-    }
-    return batches;
+
+      @Override
+      public void close() {
+        Cursors.close(rows);
+      }
+    };
   }
 
   /** Closes cursors even when one fails; the first failure is thrown. */

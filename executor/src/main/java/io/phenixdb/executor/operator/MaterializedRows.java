@@ -29,6 +29,9 @@ public final class MaterializedRows implements AutoCloseable {
   private long size;
   private @Nullable SpillFile file;
 
+  /** The rows that no reader has asked for yet; null if there are none. */
+  private @Nullable BatchCursor pending;
+
   /**
    * No rows yet.
    *
@@ -61,6 +64,24 @@ public final class MaterializedRows implements AutoCloseable {
       file = out;
     }
     out.write(batch);
+  }
+
+  /**
+   * Takes its rows from a cursor only when a reader asks for them, and keeps them in memory. Until
+   * the cursor has ended, one thread may read. The caller closes the cursor.
+   */
+  public void addOnDemand(BatchCursor rows) {
+    pending = rows;
+  }
+
+  private void pull() {
+    if (pending instanceof BatchCursor rows && rows.next() instanceof Batch batch) {
+      buffer.add(batch);
+      size += batch.size();
+      held.add(batch);
+    } else if (pending != null) {
+      pending = null;
+    }
   }
 
   /** Adds all rows of an operator. */
@@ -130,6 +151,9 @@ public final class MaterializedRows implements AutoCloseable {
 
     @Override
     public @Nullable Batch next() {
+      if (next == held.size()) {
+        pull();
+      }
       if (next < held.size()) {
         return held.get(next++);
       }

@@ -21,26 +21,16 @@ public interface Triggers extends AutoCloseable {
    * One kind of change of a table.
    *
    * @param assigned ordinals of the columns that an UPDATE sets
-   * @param partitionId id of the view of the partition that the statement names, or 0
+   * @param partitionId as {@link io.phenixdb.planner.plan.physical.ModifyPlan.OfTable#partitionId}
    */
   record Change(
       TableDefinition table,
       TriggerDefinition.Event event,
       List<Integer> assigned,
       long partitionId) {
-    /** A change by a statement that names the table itself. */
-    public Change(TableDefinition table, TriggerDefinition.Event event, List<Integer> assigned) {
-      this(table, event, assigned, 0);
-    }
-
-    /** The same by a statement that names a partition, or none for 0. */
-    public Change through(long otherPartitionId) {
-      return new Change(table, event, assigned, otherPartitionId);
-    }
-
-    /** A change that is no UPDATE. */
-    public static Change of(TableDefinition table, TriggerDefinition.Event event) {
-      return new Change(table, event, List.of());
+    /** The same statement's change of another kind, as when it moves a row between partitions. */
+    public Change as(TriggerDefinition.Event other) {
+      return new Change(table, other, List.of(), partitionId);
     }
   }
 
@@ -69,27 +59,27 @@ public interface Triggers extends AutoCloseable {
     }
   }
 
-  /** Whether a table has triggers that are enabled. */
-  default boolean concern(TableDefinition table) {
+  /** Whether the table of a change, or the one that its statement names, has enabled triggers. */
+  default boolean concern(Change change) {
     return false;
   }
 
   /**
-   * Whether a BEFORE trigger for the rows of a change may read or write tables. Each row must then
-   * be written before the triggers of the next one fire.
+   * Whether each row of a change must be written before the triggers of the next one fire: a BEFORE
+   * trigger may access tables, or AFTER triggers take turns with referential actions.
    */
-  default boolean accessTablesBefore(Change change) {
+  default boolean needSingleRows(Change change) {
     return false;
   }
 
-  /**
-   * Fires the BEFORE triggers for the statement, once for each table and event, and queues the
-   * AFTER triggers.
-   */
+  /** Fires the BEFORE triggers for the statement, once for each table and event. */
   default void begin(Change change) {}
 
+  /** Queues the AFTER triggers for the statement, in place of those of an earlier such change. */
+  default void end(Change change) {}
+
   /** Fires the BEFORE triggers for rows that are about to be inserted. */
-  default Passed beforeInsert(TableDefinition table, Batch rows) {
+  default Passed beforeInsert(Change change, Batch rows) {
     return new Passed(null, rows);
   }
 
@@ -102,7 +92,7 @@ public interface Triggers extends AutoCloseable {
   }
 
   /** The same for rows that are about to be deleted; gives their ids. */
-  default long[] delete(TableDefinition table, long[] rowIds) {
+  default long[] delete(Change change, long[] rowIds) {
     return rowIds;
   }
 
@@ -118,17 +108,17 @@ public interface Triggers extends AutoCloseable {
   }
 
   /** Queues the AFTER triggers for rows that are inserted. */
-  default void inserted(TableDefinition table, Batch rows) {}
+  default void inserted(Change change, Batch rows) {}
 
   /**
-   * Checks the foreign keys of what was written since a position; the rows that they change fire
-   * triggers too.
+   * Checks the foreign keys of what was written since a position. The rows that referential actions
+   * change fire triggers too, and so queued triggers may fire between those actions.
    */
   default void completeStatement(Transaction transaction, int position) {
     transaction.completeStatement(position);
   }
 
-  /** Fires the triggers that are queued. */
+  /** Fires the triggers that are still queued. */
   default void finish() {}
 
   @Override

@@ -88,7 +88,8 @@ public final class RowAssignment {
         : null;
   }
 
-  private static @Nullable Part partOf(SqlNode value) {
+  /** The part that a value has the form of, or null. */
+  public static @Nullable Part partOf(SqlNode value) {
     if (!(value instanceof SqlSelect select
         && select.getFrom() instanceof SqlCall source
         && source.getKind() == SqlKind.AS

@@ -136,10 +136,12 @@ final class Modification {
       if (hidden) {
         throw new Violation(SqlState.INSUFFICIENT_PRIVILEGE, "a row policy");
       }
+      List<DataType> allTypes =
+          Stream.concat(bothTypes.stream(), rule.shared().stream().map(Expression::type)).toList();
       update(
           id,
           scalars.convert(
-              values(update, both, bothTypes),
+              values(update, both.plus(values(rule.shared(), both, bothTypes)), allTypes),
               update.stream().map(Expression::type).toList(),
               types));
     }

@@ -159,6 +159,11 @@ public record FunctionDefinition(
     return traits().volatility() == null || traits().volatility() == Volatility.VOLATILE;
   }
 
+  /** Whether its result may depend on the rows of tables: it is not declared IMMUTABLE. */
+  public boolean mayReadTables() {
+    return traits().volatility() != Volatility.IMMUTABLE;
+  }
+
   /** The parameters that a call has arguments for. A CALL has some for output parameters, too. */
   public List<Parameter> inputs() {
     return traits().procedure()

@@ -17,7 +17,10 @@ import io.phenixdb.storage.engine.read.ShardRowIds;
 import io.phenixdb.storage.engine.read.TableReader;
 import io.phenixdb.storage.engine.read.TextReader;
 import io.phenixdb.storage.engine.read.VectorReader;
+import io.phenixdb.storage.error.DatabaseException;
+import io.phenixdb.storage.error.SqlState;
 import io.phenixdb.storage.runtime.protocol.MethodId;
+import io.phenixdb.storage.runtime.protocol.Pipelined;
 import io.phenixdb.storage.runtime.protocol.Since;
 import java.util.BitSet;
 import java.util.List;
@@ -37,6 +40,9 @@ public interface Transaction extends AutoCloseable {
    * has it, and its lock is on shard 0. The rebalancer needs it exclusively to move rows.
    */
   long PLACEMENT = (1L << ShardRowIds.SHIFT) - 1;
+
+  /** The {@link #readPosition} at which reads see every write of the transaction at once. */
+  int LATEST = Integer.MAX_VALUE;
 
   @MethodId(-379323252)
   long id();
@@ -104,8 +110,8 @@ public interface Transaction extends AutoCloseable {
    * Takes a new snapshot before a statement of a READ COMMITTED transaction; does nothing at other
    * levels.
    *
-   * @throws io.phenixdb.storage.error.DatabaseException 40001 when a concurrent transaction has
-   *     committed a change of a row that this one has changed too
+   * @throws DatabaseException 40001 when a concurrent transaction has committed a change of a row
+   *     that this one has changed too
    */
   @MethodId(1687469598)
   void startStatement();
@@ -285,9 +291,8 @@ public interface Transaction extends AutoCloseable {
    * @param rows one column a table column, in order of ordinals and in its type's layout, identity
    *     and default values already filled in
    * @return the new rows' ids, negative
-   * @throws io.phenixdb.storage.error.DatabaseException 23502, 23505 (after waiting for other
-   *     writers of the key), 22000 for a wrong vector dimension or a component that is not finite,
-   *     22001 for a value too long
+   * @throws DatabaseException 23502, 23505 (after waiting for other writers of the key), 22000 for
+   *     a wrong vector dimension or a component that is not finite, 22001 for a value too long
    */
   @MethodId(551127257)
   long[] insert(TableDefinition table, Batch rows);
@@ -295,9 +300,8 @@ public interface Transaction extends AutoCloseable {
   /**
    * Deletes visible rows, after waiting for other transactions' locks on them.
    *
-   * @throws io.phenixdb.storage.error.DatabaseException 40001 when a concurrent transaction has
-   *     changed one of them, or waiting would have no end; 27000 when this transaction has already
-   *     replaced or deleted one
+   * @throws DatabaseException 40001 when a concurrent transaction has changed one of them, or
+   *     waiting would have no end; 27000 when this transaction has already replaced or deleted one
    */
   @MethodId(-580393520)
   void delete(TableDefinition table, long[] rowIds, int count);
@@ -375,8 +379,7 @@ public interface Transaction extends AutoCloseable {
    * updated. Of very many free values, the later ones are left to {@link #insert}.
    *
    * @param values one column for each column of the key
-   * @throws io.phenixdb.storage.error.DatabaseException 40001 if the snapshot is too old for the
-   *     action; the locks stay
+   * @throws DatabaseException 40001 if the snapshot is too old for the action; the locks stay
    */
   @MethodId(1102)
   void lockKeys(TableDefinition table, int key, Batch values, DuplicateAction action);
@@ -464,7 +467,7 @@ public interface Transaction extends AutoCloseable {
    * Sets the value of a sequence at once for all sessions. A rollback does not undo it.
    *
    * @param taken whether the value itself counts as taken, so that the next one follows it
-   * @throws io.phenixdb.storage.error.DatabaseException 22003 outside of the sequence's bounds
+   * @throws DatabaseException 22003 outside of the sequence's bounds
    */
   @MethodId(268929846)
   void setSequence(long sequenceId, long value, boolean taken);
@@ -483,6 +486,27 @@ public interface Transaction extends AutoCloseable {
    */
   @MethodId(617027866)
   int position();
+
+  /**
+   * Makes the readers that are obtained from now on see only the writes before a {@link #position}.
+   * Keys and constraints are still checked against all writes.
+   *
+   * @throws DatabaseException 0A000 if a node of the previous release would have to hide a write
+   */
+  @Pipelined
+  @MethodId(2601)
+  @Since(6)
+  default void readAt(int position) {
+    if (position < position()) {
+      throw new DatabaseException(
+          SqlState.FEATURE_NOT_SUPPORTED,
+          "this statement reads after it has written, which needs all nodes to be upgraded");
+    }
+  }
+
+  /** The position of the last {@link #readAt}; at first {@link #LATEST}. */
+  @MethodId(2602)
+  int readPosition();
 
   /** The participant of this transaction, which the first call makes. Thread-safe. */
   @MethodId(854071512)
@@ -506,6 +530,13 @@ public interface Transaction extends AutoCloseable {
    */
   @MethodId(1207)
   void releaseLocks(int mark);
+
+  /**
+   * Does the referential actions for the writes between two positions, ahead of {@link
+   * #completeStatement}. The actions that follow from those are left for a later call.
+   */
+  @MethodId(2603)
+  void applyActions(int from, int to);
 
   /**
    * Checks at a statement's end what only then can be checked: foreign keys of what was written

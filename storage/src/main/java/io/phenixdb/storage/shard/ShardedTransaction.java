@@ -433,6 +433,16 @@ final class ShardedTransaction implements Transaction {
   }
 
   @Override
+  public void readAt(int position) {
+    branches.readAt(position);
+  }
+
+  @Override
+  public int readPosition() {
+    return branches.readPosition();
+  }
+
+  @Override
   public int markLocks() {
     return branches.markLocks();
   }
@@ -450,6 +460,11 @@ final class ShardedTransaction implements Transaction {
   @Override
   public void rollbackTo(int position) {
     branches.rollbackTo(position);
+  }
+
+  @Override
+  public void applyActions(int from, int to) {
+    branches.applyActions(from, to);
   }
 
   @Override

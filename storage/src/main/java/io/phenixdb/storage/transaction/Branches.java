@@ -69,6 +69,7 @@ public final class Branches {
   private long id;
   private boolean ended;
   private int lockMarks;
+  private int readPosition = Transaction.LATEST;
   private boolean crossChecked;
 
   /**
@@ -225,6 +226,9 @@ public final class Branches {
     if (lockMarks > 0) {
       branch.operations().markLocks(lockMarks);
     }
+    if (readPosition != Transaction.LATEST) {
+      branch.transaction().readAt(0);
+    }
   }
 
   /** The writes that take one request each. */
@@ -326,9 +330,9 @@ public final class Branches {
     return all.isEmpty() ? 0 : all.getLast().shard();
   }
 
-  /** Whether it has written on a shard. */
+  /** Whether it has written on a shard, if only rows that it has deleted again. */
   public boolean hasWritten(int shard) {
-    return byShard.get(shard) instanceof Branch branch && branch.status().writes();
+    return byShard.get(shard) instanceof Branch branch && branch.status().position() > 0;
   }
 
   /** Whether it has a branch on a shard. */
@@ -574,6 +578,24 @@ public final class Branches {
     return positions.at(position, Math.max(begun.size(), catalog().sharding().groupCount() + 1));
   }
 
+  /**
+   * As {@link Transaction#readAt}. All branches learn it at once, because an open fragment may
+   * obtain further readers.
+   */
+  public void readAt(int position) {
+    if (position != readPosition && !ended && shipped.commitTimestamp() == 0) {
+      readPosition = position;
+      int[] byBranch = position == Transaction.LATEST ? null : positionsAt(position);
+      unlessLost(branch ->
+          branch.transaction().readAt(byBranch == null ? position : byBranch[branch.shard()]));
+    }
+  }
+
+  /** As {@link Transaction#readPosition}. */
+  public int readPosition() {
+    return readPosition;
+  }
+
   /** As {@link Transaction#rollbackTo}. */
   public void rollbackTo(int position) {
     checkOpen();
@@ -608,9 +630,19 @@ public final class Branches {
 
   /** As {@link Transaction#completeStatement}. */
   public void completeStatement(int position) {
+    check(checks -> checks.complete(positionsAt(position)));
+  }
+
+  /** As {@link Transaction#applyActions}. */
+  public void applyActions(int from, int to) {
+    int[] end = positionsAt(to);
+    check(checks -> checks.applyActions(positionsAt(from), shard -> end[shard]));
+  }
+
+  private void check(Consumer<StatementChecks> work) {
     checkActive();
     if (shipped.commitTimestamp() == 0) {
-      stack.atNewest(() -> new StatementChecks(this).complete(positionsAt(position)));
+      stack.atNewest(() -> work.accept(new StatementChecks(this)));
     }
   }
 

@@ -101,7 +101,7 @@ final class CommitValidator {
       KeySpellings spellings =
           KeySpellings.areNeeded(probe, key)
               ? new KeySpellings(
-                  new TransactionReader(transaction, table, state.table(table.id())), probe)
+                  new TransactionReader(transaction, table, state.table(table.id()), null), probe)
               : null;
       for (int row = 0; row < keys.size(); row++) {
         found.set(

@@ -483,10 +483,10 @@ final class EngineTransaction implements Transaction, LockingTransaction {
   @Override
   public TableReader read(TableDefinition table) {
     checkActive();
-    if (isolation == IsolationLevel.SERIALIZABLE) {
-      return new RecordingReader(reader(table), reads(table.id()));
-    }
-    return reader(table);
+    TransactionReader reader = readers.atReadPosition(table);
+    return isolation == IsolationLevel.SERIALIZABLE
+        ? new RecordingReader(reader, reads(table.id()))
+        : reader;
   }
 
   @Override
@@ -571,8 +571,7 @@ final class EngineTransaction implements Transaction, LockingTransaction {
   @Override
   public void lockForWrite(TableDefinition table, long[] rowIds, boolean deletes) {
     checkWritable();
-    schemaLocks.write(table);
-    rowLocks.lockForWrite(table, rowIds, rowIds.length, deletes);
+    changes.lock(table, rowIds, deletes);
   }
 
   @Override
@@ -718,11 +717,21 @@ final class EngineTransaction implements Transaction, LockingTransaction {
   }
 
   @Override
+  public void readAt(int position) {
+    readers.readAt(position);
+  }
+
+  @Override
+  public int readPosition() {
+    return readers.readPosition();
+  }
+
+  @Override
   public void rollbackTo(int position) {
     checkOpen();
     CatalogVersion before = writes.catalog();
     undo(position);
-    snapshot.rollbackTo(position);
+
     if (definitions != null && before != writes.catalog()) {
       definitions.rolledBack();
     }
@@ -752,6 +761,14 @@ final class EngineTransaction implements Transaction, LockingTransaction {
   @Override
   public void participantWrites() {
     writes.writtenElsewhere();
+  }
+
+  @Override
+  public void applyActions(int from, int to) {
+    checkActive();
+    if (foreignKeys) {
+      snapshot.atNewest(() -> new ForeignKeys(this).applyActions(from, to));
+    }
   }
 
   @Override

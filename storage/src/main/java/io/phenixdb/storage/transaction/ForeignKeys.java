@@ -17,6 +17,7 @@ import io.phenixdb.storage.column.batch.SameValues;
 import io.phenixdb.storage.column.type.DataType;
 import io.phenixdb.storage.engine.KeyText;
 import io.phenixdb.storage.engine.RowRules;
+import io.phenixdb.storage.engine.Transaction;
 import io.phenixdb.storage.engine.Violations;
 import io.phenixdb.storage.engine.read.ScanStatistics;
 import io.phenixdb.storage.engine.read.TableReader;
@@ -33,9 +34,9 @@ import java.util.List;
 import java.util.Objects;
 import java.util.SequencedMap;
 import java.util.function.Function;
+import java.util.function.IntUnaryOperator;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -281,9 +282,9 @@ final class ForeignKeys {
     return rechecked == null ? !isDeferred(reference) : rechecked.test(reference);
   }
 
-  /** Does what {@link io.phenixdb.storage.engine.Transaction#completeStatement} says. */
+  /** Does what {@link Transaction#completeStatement} says. */
   void complete(int position) {
-    applyActions(position);
+    applyActions(position, Transaction.LATEST);
     requireParents(position);
   }
 
@@ -295,10 +296,11 @@ final class ForeignKeys {
    */
   record Release(TableDefinition parent, Operation.Ended ended, int firstNew, int position) {}
 
-  private void applyActions(int position) {
+  /** As {@link Transaction#applyActions}. */
+  void applyActions(int from, int to) {
     // Actions append operations of their own, which are looked at in turn.
-    for (Release next = nextRelease(position);
-        next != null;
+    for (Release next = nextRelease(from);
+        next != null && next.position() < to;
         next = nextRelease(next.position() + 1)) {
       for (Reference reference : to(transaction.writeSet().catalog(), next.parent())) {
         if (rechecked == null || isDue(reference)) {
@@ -308,14 +310,19 @@ final class ForeignKeys {
     }
   }
 
-  /** The first release from a position on, or null. */
+  /**
+   * The first release from a position on, or null. A statement leaves out those that it or a nested
+   * statement has acted on.
+   */
   @Nullable Release nextRelease(int position) {
     WriteSet writes = transaction.writeSet();
-    for (int i = position; i < writes.position(); i++) {
+    IntUnaryOperator from = rechecked == null ? writes::nextUnsettled : i -> i;
+    for (int i = from.applyAsInt(position); i < writes.position(); i = from.applyAsInt(i + 1)) {
       if (writes.operation(i) instanceof Operation.Ended ended
           && ended.removesKeys()
           && ended.rows().count() > 0
-          && writes.catalog().table(ended.table().tableId()) instanceof TableDefinition parent) {
+          && writes.catalog().table(ended.table().tableId()) instanceof TableDefinition parent
+          && !writes.catalog().childrenOf(parent.id()).isEmpty()) {
         long firstNew =
             ended.update()
                     && i + 1 < writes.position()
@@ -324,6 +331,7 @@ final class ForeignKeys {
                 : -1;
         return new Release(parent, ended, (int) firstNew, i);
       }
+      writes.settle(i);
     }
     return null;
   }
@@ -359,6 +367,9 @@ final class ForeignKeys {
    * all referring rows are found first.
    */
   List<Runnable> actions(Reference reference, Release release) {
+    if (reference.equals(to(transaction.writeSet().catalog(), release.parent()).getLast())) {
+      transaction.writeSet().settle(release.position());
+    }
     if (reference.keyAt(transaction.writeSet(), release.position()).parentDisabled()) {
       return List.of();
     }
@@ -388,16 +399,36 @@ final class ForeignKeys {
         reference
             .children(scope)
             .findChildren(reference.asChildKey(keys.select(released, released.length)), changes);
+    boolean triggered = changes && hasTriggers(reference);
     List<Users> all =
         IntStream.range(0, released.length)
-            .filter(i -> users[i].length > 0)
+            .filter(i -> users[i].length > 0 || (triggered && !anyNull(columns, released[i])))
             .mapToObj(
                 i -> new Users(released[i], firstNew < 0 ? -1 : firstNew + released[i], users[i]))
             .toList();
-    // Triggers see one action for each parent. Without them, one action serves all parents.
-    Stream<List<Users>> parts =
-        all.isEmpty() || hasTriggers(reference) ? all.stream().map(List::of) : Stream.of(all);
-    return parts.<Runnable>map(part -> () -> act(reference, action, part, columns)).toList();
+    if (!triggered) {
+      return all.isEmpty() ? List.of() : List.of(() -> act(reference, action, all, columns));
+    }
+    // Triggers see one action for each parent, even for one without children.
+    return all.stream()
+        .<Runnable>map(
+            part -> () -> act(reference, action, List.of(current(reference, part, keys)), columns))
+        .toList();
+  }
+
+  /**
+   * The users of a key after the triggers of earlier actions have run. Those of an updated key are
+   * sought again only if one has changed, because an action may have given that key to other rows.
+   */
+  private Users current(Reference reference, Users found, Batch keys) {
+    if (found.successor() >= 0
+        && Arrays.stream(found.rowIds())
+            .allMatch(scope.rows().reader(reference.child())::visible)) {
+      return found;
+    }
+    Batch key = reference.asChildKey(keys.select(new int[] {found.row()}, 1));
+    return new Users(
+        found.row(), found.successor(), reference.children(scope).findChildren(key, true)[0]);
   }
 
   /**
@@ -552,7 +583,7 @@ final class ForeignKeys {
     return Batch.of(old.size(), changed);
   }
 
-  /** Does what {@link io.phenixdb.storage.engine.Transaction#unreferenced} says. */
+  /** Does what {@link Transaction#unreferenced} says. */
   long[] unreferenced(TableDefinition table, long[] rowIds) {
     long[] left = rowIds;
     for (Reference reference : to(transaction.writeSet().catalog(), table)) {

@@ -11,6 +11,7 @@ import io.phenixdb.storage.engine.read.ScanStatistics;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
 import io.phenixdb.storage.table.TableStore;
+import java.util.Arrays;
 import java.util.BitSet;
 import java.util.List;
 import java.util.Objects;
@@ -133,13 +134,28 @@ final class RowChanges {
     int position = writes.position();
     if (!writes.end(writesTo(table), rowIds, count, update, removesKeys)) {
       transaction.undo(position);
-      throw new DatabaseException(
-          SqlState.TRIGGERED_DATA_CHANGE_VIOLATION,
-          "a row of table "
-              + table.name()
-              + " was already changed by a trigger or function of the same statement;"
-              + " change other rows in an AFTER trigger");
+      throw alreadyChanged(table);
     }
+  }
+
+  /** Takes the locks of a change ahead of it, and fails like it. */
+  void lock(TableDefinition table, long[] rowIds, boolean deletes) {
+    transaction.schemaLocks().write(table);
+    transaction.rowLocks().lockForWrite(table, rowIds, rowIds.length, deletes);
+    if (writes.find(table.id()) instanceof TableWriteSet own
+        && Arrays.stream(rowIds)
+            .anyMatch(id -> id < 0 ? !own.standing(TableWriteSet.ordinal(id)) : own.hasEnded(id))) {
+      throw alreadyChanged(table);
+    }
+  }
+
+  private static DatabaseException alreadyChanged(TableDefinition table) {
+    return new DatabaseException(
+        SqlState.TRIGGERED_DATA_CHANGE_VIOLATION,
+        "a row of table "
+            + table.name()
+            + " was already changed by a trigger or function of the same statement;"
+            + " change other rows in an AFTER trigger");
   }
 
   /**

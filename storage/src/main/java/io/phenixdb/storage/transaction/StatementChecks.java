@@ -3,18 +3,18 @@ package io.phenixdb.storage.transaction;
 import static java.util.Objects.requireNonNull;
 
 import io.phenixdb.storage.catalog.TableDefinition;
+import io.phenixdb.storage.engine.Transaction;
 import io.phenixdb.storage.transaction.BranchOperations.Actions;
 import io.phenixdb.storage.transaction.BranchOperations.Release;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.IntUnaryOperator;
 
 /** The referential actions and constraint checks at the end of a statement on several shards. */
 record StatementChecks(Branches branches) {
   /** Completes a statement that began at some positions of the branches, by their shards. */
   void complete(int[] start) {
-    if (branches.settings().foreignKeys()) {
-      applyActions(start.clone());
-    }
+    applyActions(start.clone(), _ -> Transaction.LATEST);
     for (Branch branch : branches.begun()) {
       if (hasWork(branch, start)) {
         branches.on(branch.shard()).operations().checkRows(start[branch.shard()]);
@@ -29,9 +29,18 @@ record StatementChecks(Branches branches) {
 
   private record Part(Branch branch, Release release) {}
 
-  /** An action may end rows on any shard, so it repeats until no branch has new operations. */
-  private void applyActions(int[] done) {
-    for (List<Part> parts = nextRelease(done); !parts.isEmpty(); parts = nextRelease(done)) {
+  /**
+   * An action may end rows on any shard, so it repeats until no branch has new operations.
+   *
+   * @param end gives the position on a shard at which to stop
+   */
+  void applyActions(int[] done, IntUnaryOperator end) {
+    if (!branches.settings().foreignKeys()) {
+      return;
+    }
+    for (List<Part> parts = nextRelease(done, end);
+        !parts.isEmpty();
+        parts = nextRelease(done, end)) {
       TableDefinition parent =
           requireNonNull(branches.catalog().table(parts.getFirst().release().tableId()));
       int foreignKeys = ForeignKeys.to(branches.catalog(), parent).size();
@@ -54,12 +63,13 @@ record StatementChecks(Branches branches) {
   }
 
   /** The next release of any branch. For an update, also its parts on the other shards. */
-  private List<Part> nextRelease(int[] done) {
+  private List<Part> nextRelease(int[] done, IntUnaryOperator end) {
     List<Part> parts = new ArrayList<>();
     for (Branch branch : branches.begun()) {
       if (hasWork(branch, done)
           && branches.on(branch.shard()).operations().nextRelease(done[branch.shard()])
               instanceof Release next
+          && next.position() < end.applyAsInt(branch.shard())
           && (parts.isEmpty() || isOneUpdate(parts.getFirst().release(), next))) {
         parts.add(new Part(branch, next));
         done[branch.shard()] = next.position() + 1;

@@ -46,6 +46,10 @@ final class TransactionReader implements TableReader, LongPredicate {
   private final EngineTransaction transaction;
   private final TableDefinition table;
   private final @Nullable TableStore store;
+
+  /** The own writes that it sees; null for all of them. */
+  private final @Nullable CommandSnapshot command;
+
   private @Nullable KeyProbe[] keys = NO_KEYS;
   private @Nullable Map<LookupIndex, KeyProbe> probes;
   private final KeyEncoder encoder = new KeyEncoder();
@@ -67,8 +71,12 @@ final class TransactionReader implements TableReader, LongPredicate {
   }
 
   TransactionReader(
-      EngineTransaction transaction, TableDefinition table, @Nullable TableStore store) {
+      EngineTransaction transaction,
+      TableDefinition table,
+      @Nullable TableStore store,
+      @Nullable CommandSnapshot command) {
     this.transaction = transaction;
+    this.command = command;
     this.table = table;
     this.store = store;
   }
@@ -98,6 +106,20 @@ final class TransactionReader implements TableReader, LongPredicate {
     return transaction.writeSet().find(table.id());
   }
 
+  /** The write set of the table; null if this reader cannot see any of its rows. */
+  private @Nullable TableWriteSet ownWithRows() {
+    TableWriteSet own = own();
+    return own == null || (command == null && own.standingCount() == 0) ? null : own;
+  }
+
+  private boolean sees(TableWriteSet own, int ordinal) {
+    return command == null ? own.standing(ordinal) : command.standing(own, ordinal);
+  }
+
+  private boolean hasEnded(TableWriteSet own, long rowId) {
+    return command == null ? own.hasEnded(rowId) : command.hasEnded(own, rowId);
+  }
+
   /** Whether a committed row counts: the snapshot sees it and the transaction has not ended it. */
   @Override
   public boolean test(long rowId) {
@@ -106,7 +128,7 @@ final class TransactionReader implements TableReader, LongPredicate {
       return false;
     }
     TableWriteSet own = own();
-    return own == null || !own.hasEnded(rowId);
+    return own == null || !hasEnded(own, rowId);
   }
 
   @Override
@@ -127,13 +149,12 @@ final class TransactionReader implements TableReader, LongPredicate {
       return test(rowId);
     }
     TableWriteSet own = own();
-    return own != null && own.standing(TableWriteSet.ordinal(rowId));
+    return own != null && sees(own, TableWriteSet.ordinal(rowId));
   }
 
   @Override
   public BatchCursor scan(ScanRequest request, ScanStatistics statistics) {
     transaction.checkActive();
-    transaction.snapshot().requireReadable(table);
     requireNotDropped();
     ColumnSelection columns = ColumnSelection.of(table, request.columns());
     TableWriteSet own = own();
@@ -150,7 +171,7 @@ final class TransactionReader implements TableReader, LongPredicate {
                     table,
                     columns,
                     transaction.snapshotTimestamp(),
-                    own == null || own.endedCount() == 0 ? null : own::hasEnded,
+                    own == null || own.endedCount() == 0 ? null : id -> hasEnded(own, id),
                     request,
                     counted)
                 .from(first);
@@ -185,7 +206,7 @@ final class TransactionReader implements TableReader, LongPredicate {
   }
 
   /** Committed rows, then the own rows that stood when the scan began. */
-  private static final class MergedScan implements BatchCursor {
+  private final class MergedScan implements BatchCursor {
     private @Nullable TableScan committed;
     private final @Nullable TableWriteSet own;
     private final ColumnSelection columns;
@@ -227,7 +248,7 @@ final class TransactionReader implements TableReader, LongPredicate {
         int[] positions = new int[count];
         int standing = 0;
         for (int i = 0; i < count; i++) {
-          if (rows.standing(base + i)) {
+          if (sees(rows, base + i)) {
             positions[standing++] = i;
           }
         }
@@ -271,11 +292,11 @@ final class TransactionReader implements TableReader, LongPredicate {
 
   /** The visible row with a unique key, or 0. */
   long find(KeyProbe probe, ColumnVector[] key, int row) {
-    TableWriteSet own = own();
-    if (own != null) {
-      long found = own.find(probe.columns, key, row, encoder);
+    if (ownWithRows() instanceof TableWriteSet own) {
+      long found =
+          own.index(probe.columns).find(key, row, encoder, id -> sees(own, (int) (id - 1)));
       if (found != 0) {
-        return found;
+        return -found;
       }
     }
     KeyIndex index = committedIndex(probe);
@@ -328,10 +349,8 @@ final class TransactionReader implements TableReader, LongPredicate {
   public long lookupLong(int key, long value) {
     transaction.checkActive();
     KeyProbe probe = probe(key);
-    TableWriteSet own = own();
-    if (own != null && own.standingCount() > 0) {
-      long found =
-          own.index(probe.columns).find(value, encoder, id -> own.standing((int) (id - 1)));
+    if (ownWithRows() instanceof TableWriteSet own) {
+      long found = own.index(probe.columns).find(value, encoder, id -> sees(own, (int) (id - 1)));
       if (found != 0) {
         return -found;
       }
@@ -344,7 +363,6 @@ final class TransactionReader implements TableReader, LongPredicate {
   @Override
   public long[] lookupAll(LookupIndex index, Batch keyRows, int row) {
     transaction.checkActive();
-    transaction.snapshot().requireReadable(table);
     KeyProbe probe = probe(index);
     ColumnVector[] key = columns(keyRows);
     if (!(index instanceof EdgeEnd end)) {
@@ -373,7 +391,6 @@ final class TransactionReader implements TableReader, LongPredicate {
       return;
     }
     transaction.checkActive();
-    transaction.snapshot().requireReadable(table);
     if (committedIndex(probe(index)) instanceof KeyIndex committed) {
       committed.forEachOfAll(columns(keyRows), keyRows.size(), encoder, rows::add);
     }
@@ -382,7 +399,6 @@ final class TransactionReader implements TableReader, LongPredicate {
   @Override
   public KeyCursor scanIndex(LookupIndex index, List<KeyRange> ranges, boolean descending) {
     transaction.checkActive();
-    transaction.snapshot().requireReadable(table);
     return scanIndex(probe(index), ranges, descending, this::visible)
         .asOf(transaction.snapshotTimestamp());
   }
@@ -391,10 +407,10 @@ final class TransactionReader implements TableReader, LongPredicate {
   KeyCursor scanIndex(
       KeyProbe probe, List<KeyRange> ranges, boolean descending, LongPredicate counts) {
     KeyIndex committed = committedIndex(probe);
-    TableWriteSet own = own();
+    TableWriteSet own = ownWithRows();
     return new KeyCursor(
         committed == null ? null : committed.ordered(),
-        own == null || own.standingCount() == 0 ? null : own.ordered(probe.columns),
+        own == null ? null : own.ordered(probe.columns),
         ranges,
         descending,
         counts);
@@ -431,10 +447,8 @@ final class TransactionReader implements TableReader, LongPredicate {
 
   /** Adds the transaction's own rows with a key. */
   private long[] withOwn(FoundRows found, KeyProbe probe, ColumnVector[] key, int row) {
-    TableWriteSet own = own();
-    if (own != null) {
-      own.forEach(
-          probe.columns, key, row, encoder, ordinal -> found.add(TableWriteSet.rowId(ordinal)));
+    if (ownWithRows() instanceof TableWriteSet own) {
+      own.index(probe.columns).forEach(key, row, encoder, id -> found.addIf(this::visible, -id));
     }
     return found.sorted();
   }
@@ -560,7 +574,7 @@ final class TransactionReader implements TableReader, LongPredicate {
   public long version() {
     TableWriteSet own = own();
     TableStore committed = store;
-    if (committed == null || (own != null && !own.untouched())) {
+    if (committed == null || (own != null && (command != null || !own.untouched()))) {
       return NO_VERSION;
     }
     return committed.versionAt(transaction.snapshotTimestamp());

@@ -3,6 +3,7 @@ package io.phenixdb.storage.transaction;
 import io.phenixdb.storage.catalog.LearnedTable;
 import io.phenixdb.storage.catalog.TableDefinition;
 import io.phenixdb.storage.engine.IsolationLevel;
+import io.phenixdb.storage.engine.Transaction;
 import io.phenixdb.storage.engine.read.OwnRowIndex;
 import io.phenixdb.storage.engine.read.PartitionedScan;
 import io.phenixdb.storage.engine.read.RowSource;
@@ -18,8 +19,11 @@ import io.phenixdb.storage.table.state.DatabaseState;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.function.Supplier;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -36,12 +40,46 @@ final class TransactionReaders implements RowSource {
   /** The indexes of own rows, which outlive the readers. */
   private @Nullable Map<Object, OwnRowFeed> feeds;
 
+  private int readPosition = Transaction.LATEST;
+
+  /** By position: the snapshots of the running statement and of those around it. */
+  private @Nullable NavigableMap<Integer, CommandSnapshot> commands;
+
   TransactionReaders(EngineTransaction transaction, DatabaseState state) {
     this.transaction = transaction;
     this.state = state;
   }
 
-  /** The reader for a definition of a table. */
+  /** As {@link Transaction#readAt}. The statements that began at later positions have ended. */
+  void readAt(int position) {
+    readPosition = position;
+    if (commands != null) {
+      commands.tailMap(position, false).clear();
+    }
+  }
+
+  int readPosition() {
+    return readPosition;
+  }
+
+  /** Null while reads see all writes. */
+  private @Nullable CommandSnapshot command() {
+    if (readPosition == Transaction.LATEST) {
+      return null;
+    }
+    commands = commands == null ? new TreeMap<>() : commands;
+    return commands.computeIfAbsent(
+        readPosition, at -> new CommandSnapshot(transaction.writeSet(), at));
+  }
+
+  /** A reader that keeps the present read position. */
+  TransactionReader atReadPosition(TableDefinition table) {
+    return command() instanceof CommandSnapshot command
+        ? new TransactionReader(transaction, table, state.table(table.id()), command)
+        : of(table);
+  }
+
+  /** The reader for a definition of a table, which sees all writes. */
   TransactionReader of(TableDefinition table) {
     TransactionReader reader = first;
     boolean isFirst = reader == null || reader.table().id() == table.id();
@@ -49,7 +87,7 @@ final class TransactionReaders implements RowSource {
       reader = others.get(table.id());
     }
     if (reader == null || reader.table() != table) {
-      reader = new TransactionReader(transaction, table, state.table(table.id()));
+      reader = new TransactionReader(transaction, table, state.table(table.id()), null);
       if (isFirst) {
         first = reader;
       } else {
@@ -81,7 +119,7 @@ final class TransactionReaders implements RowSource {
 
   @Nullable TableReader readElsewhere(TableDefinition table) {
     return readsCommitted(table.id())
-        ? new TransactionReader(transaction, table, state.table(table.id()))
+        ? new TransactionReader(transaction, table, state.table(table.id()), null)
         : null;
   }
 
@@ -132,6 +170,9 @@ final class TransactionReaders implements RowSource {
         tableIds.stream().flatMap(id -> Stream.ofNullable(writes.find(id))).toList();
     if (written.isEmpty()) {
       return empty.get();
+    } else if (command() instanceof CommandSnapshot command && command.isBehind()) {
+      // A kept index lacks the rows that were ended before their turn came.
+      return RowSource.super.indexOwnRows(owner, tableIds, type, empty);
     }
     Map<Object, OwnRowFeed> kept = feeds == null ? new HashMap<>() : feeds;
     feeds = kept;
@@ -149,11 +190,16 @@ final class TransactionReaders implements RowSource {
   @Override
   public boolean stands(long tableId, long rowId) {
     return transaction.writeSet().find(tableId) instanceof TableWriteSet own
-        && own.standing(TableWriteSet.ordinal(rowId));
+        && (command() instanceof CommandSnapshot command
+            ? command.standing(own, TableWriteSet.ordinal(rowId))
+            : own.standing(TableWriteSet.ordinal(rowId)));
   }
 
   long[] ownRowIds(long tableId) {
     TableWriteSet own = transaction.writeSet().find(tableId);
-    return own == null ? UncommittedRows.NONE.rowIds() : own.standingRowIds();
+    return IntStream.range(0, own == null ? 0 : own.ordinals())
+        .mapToLong(TableWriteSet::rowId)
+        .filter(rowId -> stands(tableId, rowId))
+        .toArray();
   }
 }

@@ -124,7 +124,7 @@ final class TransactionSnapshot {
   private void moveTo(long snapshot, CatalogVersion catalog) {
     if (snapshot < timestamp) {
       if (nested == null) {
-        nested = new NestedWrites(transaction.writeSet(), transaction.system().state());
+        nested = new NestedWrites(transaction.writeSet());
       }
       nested.leave(timestamp);
     }
@@ -191,18 +191,6 @@ final class TransactionSnapshot {
       }
     } else if (pin.isNarrow()) {
       pin.widen(() -> transaction.system().state().published().timestamp());
-    }
-  }
-
-  void rollbackTo(int position) {
-    if (nested != null) {
-      nested.rollbackTo(position);
-    }
-  }
-
-  void requireReadable(TableDefinition table) {
-    if (nested != null) {
-      nested.requireReadable(table, timestamp);
     }
   }
 

@@ -40,6 +40,9 @@ final class WriteSet {
 
   private int restarts;
 
+  /** The positions of the operations that need no further referential action. */
+  private final BitSet settled = new BitSet(0);
+
   /** One step, with what undoing it needs. */
   sealed interface Operation {
     /**
@@ -307,6 +310,16 @@ final class WriteSet {
     return operations.size();
   }
 
+  /** Notes that an operation needs no further referential action. */
+  void settle(int position) {
+    settled.set(position);
+  }
+
+  /** The first position from one on that is not settled. */
+  int nextUnsettled(int position) {
+    return settled.nextClearBit(position);
+  }
+
   /** The operation at a position. */
   Operation operation(int position) {
     return operations.get(position);
@@ -322,6 +335,7 @@ final class WriteSet {
       throw new IllegalArgumentException(
           "position " + position + " of a write set of " + operations.size());
     }
+    settled.clear(position, operations.size());
     while (operations.size() > position) {
       switch (operations.removeLast()) {
         case Operation.WrittenElsewhere ignored -> {}

@@ -4,6 +4,7 @@ import static java.util.Objects.requireNonNull;
 
 import io.phenixdb.executor.monitor.workload.SessionCounters;
 import io.phenixdb.executor.monitor.workload.StatementTracker;
+import io.phenixdb.executor.operator.CommandScope;
 import io.phenixdb.executor.operator.CompiledModification;
 import io.phenixdb.executor.operator.CompiledPlan;
 import io.phenixdb.executor.operator.ExecutionContext;
@@ -23,6 +24,7 @@ import io.phenixdb.planner.rewrite.routine.DeclaredType;
 import io.phenixdb.storage.column.batch.Batch;
 import io.phenixdb.storage.column.batch.BatchCursor;
 import io.phenixdb.storage.column.type.DataType;
+import io.phenixdb.storage.engine.Transaction;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
 import java.util.ArrayList;
@@ -45,6 +47,9 @@ final class Statements {
 
   /** Whether the snapshot of the calling statement has been saved. */
   private boolean saved;
+
+  /** Shows the writes that the calling statement hides from itself; null until that is needed. */
+  private @Nullable CommandScope ownWrites;
 
   /** The expressions that have run since the last statement, which may change what they mean. */
   private final Map<Sql, ScalarExpression> expressions = new IdentityHashMap<>(2);
@@ -88,6 +93,10 @@ final class Statements {
     invalidate();
     return () -> {
       ownSnapshots = false;
+      if (ownWrites != null) {
+        ownWrites.close();
+        ownWrites = null;
+      }
       if (saved) {
         saved = false;
         host.transaction().restoreSnapshot();
@@ -258,6 +267,9 @@ final class Statements {
   }
 
   private Done run(Sql sql, Scope scope, Receiver receiver) {
+    if (ownSnapshots && host.transaction().readPosition() != Transaction.LATEST) {
+      ownWrites = CommandScope.latest(host.transaction());
+    }
     try {
       return runOrRerun(sql, scope, receiver);
     } finally {

@@ -2,11 +2,9 @@ package io.phenixdb.executor.command.routine;
 
 import static java.util.Objects.requireNonNull;
 
-import io.phenixdb.executor.operator.ExecutionContext;
 import io.phenixdb.executor.operator.Triggers;
 import io.phenixdb.executor.value.BoxedValues;
 import io.phenixdb.executor.value.Columns;
-import io.phenixdb.planner.rewrite.routine.DeclaredType;
 import io.phenixdb.planner.rewrite.routine.TriggerFunctions;
 import io.phenixdb.storage.catalog.Catalog;
 import io.phenixdb.storage.catalog.ColumnDefinition;
@@ -14,20 +12,17 @@ import io.phenixdb.storage.catalog.TableDefinition;
 import io.phenixdb.storage.catalog.TriggerDefinition;
 import io.phenixdb.storage.catalog.TriggerDefinition.Event;
 import io.phenixdb.storage.column.batch.Batch;
-import io.phenixdb.storage.column.batch.BatchCursor;
 import io.phenixdb.storage.column.batch.ColumnBuilder;
 import io.phenixdb.storage.column.batch.ColumnVector;
 import io.phenixdb.storage.column.type.DataType;
 import io.phenixdb.storage.engine.RowRules;
 import io.phenixdb.storage.engine.Transaction;
 import io.phenixdb.storage.engine.read.ScanStatistics;
-import io.phenixdb.storage.error.DatabaseException;
-import io.phenixdb.storage.error.SqlState;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.BitSet;
 import java.util.HashMap;
-import java.util.LinkedHashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -36,12 +31,12 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The triggers of one modification. BEFORE triggers fire at once. The changed rows are kept, in a
- * temporary file if need be, until all are written; then the AFTER triggers for rows fire, and last
- * those for the statement. Confined to the statement's thread.
+ * The triggers of one statement. BEFORE triggers fire at once, and the others wait in {@link
+ * AfterTriggers} until all rows are written. Confined to the statement's thread.
  *
  * <p>A row that an UPDATE moves to another partition fires the row triggers for DELETE and INSERT
  * after those of BEFORE UPDATE, and none of AFTER UPDATE.
@@ -49,214 +44,130 @@ import org.jspecify.annotations.Nullable;
 final class TriggerQueue implements Triggers {
   private final RoutineRunner routines;
   private final RoutineHost host;
-  private final Map<Long, List<TriggerDefinition>> enabled = new HashMap<>();
-  private final Map<Key, Queued> queued = new LinkedHashMap<>();
+  private final EnabledTriggers enabled;
+  private final AfterTriggers after;
+  private final Set<AfterTriggers.Relation> begun = new HashSet<>();
+  private final Map<AfterTriggers.Relation, Optional<RowMovement>> movements = new HashMap<>();
+  private boolean releasesKeys;
 
-  private final Map<Long, Optional<RowMovement>> movements = new HashMap<>();
-
-  /** A kind of change; {@code ofMoves} if it is one half of moving rows between partitions. */
-  private record Key(long tableId, Event event, boolean ofMoves) {}
-
-  /**
-   * The rows of one kind of change of a table, with the triggers that it fires.
-   *
-   * @param moved the positions of the kept rows that have changed their partition
-   */
-  private record Queued(
-      Change change, List<TriggerDefinition> triggers, Rows oldRows, Rows newRows, BitSet moved) {
-    List<TriggerDefinition> of(boolean before, boolean eachRow) {
-      return triggers.stream()
-          .filter(each -> each.before() == before && each.eachRow() == eachRow)
-          .toList();
-    }
-
-    boolean keepsRows() {
-      return triggers.stream()
-          .anyMatch(each ->
-              !each.before()
-                  && (each.eachRow()
-                      || each.traits().oldTable() != null
-                      || each.traits().newTable() != null));
-    }
-
-    TriggerCall call(
-        TriggerDefinition trigger,
-        @Nullable Object @Nullable [] oldRow,
-        @Nullable Object @Nullable [] newRow) {
-      return new TriggerCall(trigger, change.table(), change.event(), oldRow, newRow);
-    }
-  }
+  /** The position of the first write whose referential actions have not run. */
+  private int acted;
 
   TriggerQueue(RoutineRunner routines, RoutineHost host) {
     this.routines = routines;
     this.host = host;
-  }
-
-  private List<TriggerDefinition> enabled(TableDefinition table) {
-    return enabled.computeIfAbsent(
-        table.id(),
-        id ->
-            host.transaction().catalog().triggersOf(id).stream()
-                .filter(trigger -> trigger.fires(host.isReplica()))
-                .toList());
+    this.enabled = new EnabledTriggers(routines, host);
+    this.after = new AfterTriggers(enabled, host);
   }
 
   @Override
-  public boolean concern(TableDefinition table) {
-    return !enabled(table).isEmpty();
+  public boolean concern(Change change) {
+    return !enabled.of(change.table()).isEmpty()
+        || !enabled.of(enabled.named(change).table()).isEmpty();
   }
 
   @Override
-  public boolean accessTablesBefore(Change change) {
+  public boolean needSingleRows(Change change) {
     Catalog catalog = host.transaction().catalog();
-    return enabled(change.table()).stream()
-        .filter(trigger -> trigger.before() && trigger.eachRow() && fires(trigger, change))
-        .anyMatch(trigger -> TriggerFunctions.mayAccessTables(trigger, catalog));
+    boolean mayMove = change.event() == Event.UPDATE && change.table().partitioning() != null;
+    return (!enabled.forRows(change, false).isEmpty() && enabled.releasesKeys(change))
+        || (mayMove
+                ? Stream.of(change, change.as(Event.DELETE), change.as(Event.INSERT))
+                : Stream.of(change))
+            .flatMap(each -> enabled.forRows(each, true).stream())
+            .anyMatch(trigger -> TriggerFunctions.mayAccessTables(trigger, catalog));
   }
 
   @Override
   public void begin(Change change) {
-    var unused = queue(change);
-  }
-
-  private Queued queue(Change change) {
-    return queue(change, false);
-  }
-
-  private Queued queue(Change change, boolean ofMoves) {
-    TableDefinition table = change.table();
-    Key key = new Key(table.id(), change.event(), ofMoves);
-    Queued queue = queued.get(key);
-    if (queue == null) {
-      DeclaredType.Row type =
-          new DeclaredType.Row(
-              table.columns().stream()
-                  .map(column -> new DeclaredType.Field(column.name(), column.type()))
-                  .toList());
-      queue =
-          new Queued(
-              change,
-              enabled(table).stream()
-                  .filter(trigger -> fires(trigger, change) && (trigger.eachRow() || !ofMoves))
-                  .toList(),
-              new Rows(type, context()),
-              new Rows(type, context()),
-              new BitSet());
-      queued.put(key, queue);
-      for (TriggerDefinition trigger : queue.of(true, false)) {
-        fire(queue.call(trigger, null, null), Map.of());
+    Change named = enabled.named(change);
+    if (concern(named) && begun.add(AfterTriggers.Relation.of(named))) {
+      for (TriggerDefinition trigger : enabled.forStatement(named, true)) {
+        enabled.fire(new TriggerCall(trigger, named.table(), named.event(), null, null), Map.of());
       }
     }
-    return queue;
-  }
-
-  /** The DELETE or the INSERT of the rows that an UPDATE moves. */
-  private Queued half(Queued update, Event event) {
-    return queue(Change.of(update.change().table(), event), true);
-  }
-
-  private static boolean fires(TriggerDefinition trigger, Change change) {
-    boolean named =
-        trigger.eachRow()
-            || trigger.traits().partitionId() == 0
-            || trigger.traits().partitionId() == change.partitionId();
-    return named
-        && trigger.events().contains(change.event())
-        && (change.event() != Event.UPDATE
-            || trigger.columns().isEmpty()
-            || trigger.columns().stream()
-                .anyMatch(
-                    column -> change.assigned().contains(change.table().columnOrdinal(column))));
-  }
-
-  private ExecutionContext context() {
-    return host.execution(new @Nullable Object[0]);
   }
 
   @Override
-  public Passed beforeInsert(TableDefinition table, Batch rows) {
-    return rows.size() == 0 || !concern(table)
+  public void end(Change change) {
+    if (enabled.releasesKeys(change)) {
+      releasesKeys = true;
+      after.addPlace(change); // The queue must not be empty while actions are due.
+    }
+    if (concern(change)) {
+      after.addEnd(change);
+    }
+  }
+
+  @Override
+  public Passed beforeInsert(Change change, Batch rows) {
+    return rows.size() == 0 || !concern(change)
         ? new Passed(null, rows)
-        : before(queue(Change.of(table, Event.INSERT)), null, rows);
+        : before(change, null, rows);
   }
 
   @Override
-  public void inserted(TableDefinition table, Batch rows) {
-    if (concern(table)
-        && queue(Change.of(table, Event.INSERT)) instanceof Queued queue
-        && queue.keepsRows()) {
-      queue.newRows().add(rows);
+  public void inserted(Change change, Batch rows) {
+    if (concern(change)) {
+      after.add(change, null, rows);
     }
   }
 
   @Override
   public Passed update(Change change, long[] rowIds, Batch rows) {
-    return rows.size() == 0 || !concern(change.table())
+    return rows.size() == 0 || !concern(change)
         ? new Passed(null, rows)
-        : changed(queue(change), rowIds, rows);
+        : changed(change, rowIds, rows);
   }
 
   @Override
-  public long[] delete(TableDefinition table, long[] rowIds) {
-    if (!concern(table)) {
+  public long[] delete(Change change, long[] rowIds) {
+    if (!concern(change)) {
       return rowIds;
     }
-    Queued queue = queue(Change.of(table, Event.DELETE));
-    int[] ordinals = IntStream.range(0, table.columns().size()).toArray();
+    int[] ordinals = IntStream.range(0, change.table().columns().size()).toArray();
     return host
         .transaction()
-        .read(table)
+        .read(change.table())
         .batches(rowIds, rowIds.length, ordinals, new ScanStatistics())
         .stream()
-        .flatMapToLong(some -> Arrays.stream(changed(queue, some, null).of(some)))
+        .flatMapToLong(some -> Arrays.stream(changed(change, some, null).of(some)))
         .toArray();
   }
 
   @Override
   public Batch instead(Change change, @Nullable Batch old, @Nullable Batch rows) {
-    return before(queue(change), old, rows).rows();
+    return before(change, old, rows).rows();
   }
 
-  private Passed changed(Queued queue, long[] rowIds, @Nullable Batch rows) {
-    TableDefinition table = queue.change().table();
-    // A trigger must see the row that is really replaced, and take its own locks after that of the
-    // row.
+  private Passed changed(Change change, long[] rowIds, @Nullable Batch rows) {
+    TableDefinition table = change.table();
+    // A trigger must see the row that is really replaced, and lock after the row is locked.
     host.transaction().lockForWrite(table, rowIds, rows == null);
+    int[] ordinals = IntStream.range(0, table.columns().size()).toArray();
     Batch old =
-        host.transaction()
-            .read(table)
-            .fetch(
-                rowIds,
-                rowIds.length,
-                IntStream.range(0, table.columns().size()).toArray(),
-                new ScanStatistics());
-    Passed passed = before(queue, old, rows);
+        host.transaction().read(table).fetch(rowIds, rowIds.length, ordinals, new ScanStatistics());
+    Passed passed = before(change, old, rows);
     Batch replaced = passed.positions() instanceof int[] left ? old.select(left, left.length) : old;
     if (rows != null
-        && movement(queue.change()).orElse(null) instanceof RowMovement movement
+        && movement(change).orElse(null) instanceof RowMovement movement
         && movement.find(replaced, passed.rows()) instanceof BitSet moving
         && !moving.isEmpty()) {
-      return move(queue, rowIds, replaced, passed, moving);
+      return move(change, rowIds, replaced, passed, moving);
     }
-    if (queue.keepsRows()) {
-      queue.oldRows().add(replaced);
-      if (rows != null) {
-        queue.newRows().add(passed.rows());
-      }
-    }
+    after.add(change, replaced, rows == null ? null : passed.rows());
     return passed;
   }
 
   /** Empty if it makes no difference to any trigger whether the rows of an UPDATE move. */
   private Optional<RowMovement> movement(Change update) {
-    TableDefinition table = update.table();
-    if (table.partitioning() == null) {
+    if (update.table().partitioning() == null) {
       return Optional.empty();
     }
     return movements.computeIfAbsent(
-        table.id(),
+        AfterTriggers.Relation.of(update),
         _ ->
-            enabled(table).stream()
+            enabled.of(update.table()).stream()
                 .filter(each ->
                     each.eachRow()
                         && !(each.before() && each.events().equals(List.of(Event.UPDATE))))
@@ -269,8 +180,7 @@ final class TriggerQueue implements Triggers {
    *
    * @param old the old values of the rows that have passed the triggers for UPDATE
    */
-  private Passed move(Queued update, long[] rowIds, Batch old, Passed passed, BitSet moving) {
-    Queued deletes = half(update, Event.DELETE);
+  private Passed move(Change update, long[] rowIds, Batch old, Passed passed, BitSet moving) {
     List<Batch> written = new ArrayList<>(List.of(old.select(new int[0], 0)));
     IntStream.Builder positions = IntStream.builder();
     LongStream.Builder vanished = LongStream.builder();
@@ -278,25 +188,22 @@ final class TriggerQueue implements Triggers {
       int position = passed.positions() instanceof int[] left ? left[i] : i;
       Batch oldRow = old.select(new int[] {i}, 1);
       Batch newRow = passed.rows().select(new int[] {i}, 1);
-      if (moving.get(i)) {
-        if (before(deletes, oldRow, null).rows().size() == 0) {
-          continue;
-        }
-        newRow = before(half(update, Event.INSERT), null, newRow).rows();
-        if (newRow.size() == 0) {
-          deletes.oldRows().add(oldRow);
-          vanished.add(rowIds[position]);
-          continue;
-        }
-        update.moved().set(Math.toIntExact(update.oldRows().count()));
+      if (!moving.get(i)) {
+        after.add(update, oldRow, newRow);
+      } else if (before(update.as(Event.DELETE), oldRow, null).rows().size() == 0) {
+        continue;
+      } else {
+        newRow = before(update.as(Event.INSERT), null, newRow).rows();
+        after.addMoved(update, oldRow, newRow.size() == 0 ? null : newRow);
       }
-      update.oldRows().add(oldRow);
-      update.newRows().add(newRow);
-      positions.add(position);
-      written.add(newRow);
+      if (newRow.size() == 0) {
+        vanished.add(rowIds[position]);
+      } else {
+        positions.add(position);
+        written.add(newRow);
+      }
     }
-    List<DataType> types =
-        update.change().table().columns().stream().map(ColumnDefinition::type).toList();
+    List<DataType> types = update.table().columns().stream().map(ColumnDefinition::type).toList();
     return new Passed(
         positions.build().toArray(), Columns.concat(written, types), vanished.build().toArray());
   }
@@ -305,13 +212,13 @@ final class TriggerQueue implements Triggers {
    * Fires the BEFORE triggers for each row, in the order of their names; each gets the row of the
    * one before.
    */
-  private Passed before(Queued queue, @Nullable Batch old, @Nullable Batch rows) {
+  private Passed before(Change change, @Nullable Batch old, @Nullable Batch rows) {
     Batch subject = rows == null ? requireNonNull(old) : rows;
-    List<TriggerDefinition> triggers = queue.of(true, true);
+    List<TriggerDefinition> triggers = enabled.forRows(change, true);
     if (triggers.isEmpty()) {
       return new Passed(null, subject);
     }
-    TableDefinition table = queue.change().table();
+    TableDefinition table = change.table();
     List<ColumnBuilder> columns =
         table.columns().stream().map(column -> new ColumnBuilder(column.type())).toList();
     Set<Integer> changed = new TreeSet<>();
@@ -319,8 +226,10 @@ final class TriggerQueue implements Triggers {
     for (int row = 0; row < subject.size(); row++) {
       @Nullable Object[] values = Row.values(subject, row);
       TriggerCall call =
-          queue.call(
+          new TriggerCall(
               triggers.getFirst(),
+              table,
+              change.event(),
               old == null ? null : Row.values(old, row),
               rows == null ? null : values);
       if (passes(call, triggers, changed)) {
@@ -355,7 +264,7 @@ final class TriggerQueue implements Triggers {
       if (!routines.applies(call)) {
         continue;
       }
-      Row returned = routines.fire(call, Map.of());
+      Row returned = enabled.run(call, Map.of());
       if (returned == null) {
         return false;
       }
@@ -371,136 +280,37 @@ final class TriggerQueue implements Triggers {
     return true;
   }
 
+  /**
+   * As in PostgreSQL, the referential actions for a row come just before its AFTER triggers, and
+   * the rows that they change go to the end of the queue.
+   */
   @Override
   public void completeStatement(Transaction transaction, int position) {
     RowRules rules = host.rowRules();
-    transaction.setRowRules(
-        new RowRules() {
-          @Override
-          public Batch apply(Transaction same, RowRules.Change change, Batch rows) {
-            return rules.apply(same, change, rows);
-          }
-
-          @Override
-          public void update(Transaction same, RowRules.Change change, long[] rowIds, Batch rows) {
-            Passed passed =
-                TriggerQueue.this.update(
-                    new Triggers.Change(change.table(), Event.UPDATE, change.columns()),
-                    rowIds,
-                    rows);
-            requireAll(passed.rows().size(), rowIds, change.table());
-            same.setRowRules(this); // The statements of a trigger have set their own.
-            rules.update(
-                same,
-                change,
-                rowIds,
-                passed.positions() == null
-                    ? rows
-                    : rules.apply(
-                        same,
-                        new RowRules.Change(change.table(), List.of(), false),
-                        passed.rows()));
-          }
-
-          @Override
-          public void delete(Transaction same, TableDefinition table, long[] rowIds) {
-            requireAll(TriggerQueue.this.delete(table, rowIds).length, rowIds, table);
-            same.setRowRules(this);
-            rules.delete(same, table, rowIds);
-          }
-        });
+    RowRules firing = new ReferentialTriggers(rules, this, after);
     try {
+      if (releasesKeys) {
+        acted = position;
+        after.fire(end -> {
+          transaction.setRowRules(firing);
+          transaction.applyActions(acted, end);
+          acted = end;
+        });
+      }
+      transaction.setRowRules(firing);
       transaction.completeStatement(position);
     } finally {
       transaction.setRowRules(rules);
     }
   }
 
-  private static void requireAll(int passed, long[] rowIds, TableDefinition table) {
-    if (passed < rowIds.length) {
-      throw new DatabaseException(
-          SqlState.FOREIGN_KEY_VIOLATION,
-          "a trigger of table "
-              + table.name()
-              + " keeps a row that a foreign key must change or delete");
-    }
-  }
-
   @Override
   public void finish() {
-    for (Queued queue : queued.values()) {
-      List<TriggerDefinition> triggers = queue.of(false, true);
-      long count =
-          triggers.isEmpty() && queue.moved().isEmpty()
-              ? 0
-              : Math.max(queue.oldRows().count(), queue.newRows().count());
-      for (long i = 0; i < count; i++) {
-        Row old = queue.oldRows().next();
-        Row now = queue.newRows().next();
-        if (i < queue.moved().length() && queue.moved().get((int) i)) {
-          afterRow(half(queue, Event.DELETE), old, null);
-          afterRow(half(queue, Event.INSERT), null, now);
-        } else {
-          afterRow(queue, old, now);
-        }
-      }
-    }
-    for (Queued queue : List.copyOf(queued.values()).reversed()) {
-      queue.of(false, false).forEach(trigger -> after(queue, queue.call(trigger, null, null)));
-    }
-  }
-
-  private void afterRow(Queued queue, @Nullable Row old, @Nullable Row now) {
-    for (TriggerDefinition trigger : queue.of(false, true)) {
-      after(
-          queue,
-          queue.call(
-              trigger, old == null ? null : old.values(), now == null ? null : now.values()));
-    }
-  }
-
-  private void after(Queued queue, TriggerCall call) {
-    Map<String, Rows> tables = new HashMap<>();
-    try {
-      if (call.trigger().traits().oldTable() instanceof String name) {
-        tables.put(name, visible(queue.oldRows(), call.table()));
-      }
-      if (call.trigger().traits().newTable() instanceof String name) {
-        tables.put(name, visible(queue.newRows(), call.table()));
-      }
-      fire(call, tables);
-    } finally {
-      tables.values().forEach(Rows::close);
-    }
-  }
-
-  private Rows visible(Rows rows, TableDefinition table) {
-    Rows visible = new Rows(DeclaredType.Row.of(table), context());
-    int[] ordinals = TriggerVariables.ordinals(table);
-    try (BatchCursor cursor = rows.all().read()) {
-      for (Batch batch = cursor.next(); batch != null; batch = cursor.next()) {
-        visible.add(batch.project(ordinals));
-      }
-    }
-    return visible;
-  }
-
-  private void fire(TriggerCall call, Map<String, Rows> tables) {
-    if (!routines.applies(call)) {
-      return;
-    }
-    if (call.isDeferred(host.transaction())) {
-      host.defer(call);
-    } else {
-      var unused = routines.fire(call, tables);
-    }
+    after.fire(_ -> {});
   }
 
   @Override
   public void close() {
-    for (Queued queue : queued.values()) {
-      queue.oldRows().close();
-      queue.newRows().close();
-    }
+    after.close();
   }
 }

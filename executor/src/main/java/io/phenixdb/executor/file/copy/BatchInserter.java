@@ -1,5 +1,6 @@
 package io.phenixdb.executor.file.copy;
 
+import io.phenixdb.executor.operator.CommandScope;
 import io.phenixdb.executor.operator.CompiledModification;
 import io.phenixdb.executor.operator.PlanRunner;
 import io.phenixdb.executor.operator.Triggers;
@@ -25,6 +26,10 @@ final class BatchInserter {
   private final List<DataType> types;
   private final CommandContext context;
   private final Triggers triggers;
+
+  /** The position of the transaction at which all rows of the COPY read. */
+  private final int start;
+
   private long inserted;
 
   /** An inserter into some columns of a table. */
@@ -33,8 +38,10 @@ final class BatchInserter {
       Command.CopyFrom copy,
       List<Integer> columns,
       CommandContext context,
-      Triggers triggers) {
+      Triggers triggers,
+      int start) {
     this.triggers = triggers;
+    this.start = start;
     var insert = (PlannedStatement.Modification) context.plan(copy.insert().apply(columns));
     this.modification = runner.compile(insert.plan());
     this.types = insert.parameters();
@@ -85,7 +92,8 @@ final class BatchInserter {
     for (int i = 0; i < values.length; i++) {
       values[i] = BoxedValues.get(rows.column(i), row);
     }
-    try {
+    try (var _ =
+        modification.readsAfterWrites() ? CommandScope.at(context.transaction(), start) : null) {
       inserted +=
           modification.run(context.execution(values, null).withTriggers(triggers)).updateCount();
     } catch (DatabaseException failure) {

@@ -6,6 +6,7 @@ import io.phenixdb.executor.file.ReadableFile;
 import io.phenixdb.executor.file.SourceFile;
 import io.phenixdb.executor.file.text.CsvFormat;
 import io.phenixdb.executor.file.text.TabFormat;
+import io.phenixdb.executor.operator.CommandScope;
 import io.phenixdb.executor.operator.PlanRunner;
 import io.phenixdb.executor.operator.Triggers;
 import io.phenixdb.executor.session.CommandContext;
@@ -47,12 +48,17 @@ public final class FileImport {
   public Outcome run(Command.CopyFrom copy, CommandContext context) {
     try (Triggers triggers =
         context.execution(new @Nullable Object[0], null).routines().triggers()) {
-      triggers.begin(Triggers.Change.of(copy.table(), TriggerDefinition.Event.INSERT));
+      Triggers.Change change =
+          new Triggers.Change(
+              copy.table(), TriggerDefinition.Event.INSERT, List.of(), copy.partitionId());
+      int start = CommandScope.startOf(context.transaction());
+      triggers.begin(change);
       Outcome outcome =
           load(
               copy,
               context,
-              columns -> new BatchInserter(runner, copy, columns, context, triggers));
+              columns -> new BatchInserter(runner, copy, columns, context, triggers, start));
+      triggers.end(change);
       triggers.finish();
       return outcome;
     }

@@ -4,6 +4,7 @@ import io.phenixdb.executor.expression.Evaluator;
 import io.phenixdb.executor.expression.Selection;
 import io.phenixdb.executor.operator.Buffer;
 import io.phenixdb.executor.operator.ExecutionContext;
+import io.phenixdb.executor.operator.RowByRowOperator;
 import io.phenixdb.executor.value.Columns;
 import io.phenixdb.planner.plan.physical.JoinKind;
 import io.phenixdb.storage.column.batch.Batch;
@@ -205,8 +206,9 @@ final class HashJoinCursor implements BatchCursor {
   }
 
   private @Nullable Batch matchingPairs(Batch current) {
-    boolean simple = build.unique() && !existence && !rightExistence;
-    long possible = (long) foundCount * build.rows().size();
+    boolean byRow = join.left() instanceof RowByRowOperator;
+    boolean simple = build.unique() && !existence && !rightExistence && !byRow;
+    long possible = byRow ? 1 : (long) foundCount * build.rows().size();
     int count =
         simple
             ? foundCount

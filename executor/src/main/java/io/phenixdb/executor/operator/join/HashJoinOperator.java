@@ -22,6 +22,7 @@ import org.jspecify.annotations.Nullable;
  * kept by INNER, SEMI and ANTI joins, that of right rows by RIGHT_SEMI and RIGHT_ANTI, as long as
  * the right side fits the work memory; beyond it see {@link JoinRun}.
  *
+ * @param left if it comes row by row, each pair is returned before the next is tested
  * @param leftKeys over left rows; of the form of the right keys
  * @param nullSafe for each key, whether NULL equals NULL
  * @param condition over left then right columns, or null

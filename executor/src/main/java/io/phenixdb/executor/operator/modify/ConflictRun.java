@@ -2,6 +2,7 @@ package io.phenixdb.executor.operator.modify;
 
 import io.phenixdb.executor.expression.Evaluator;
 import io.phenixdb.executor.expression.Selection;
+import io.phenixdb.executor.operator.CommandScope;
 import io.phenixdb.executor.operator.ExecutionContext;
 import io.phenixdb.executor.operator.LimitOperator;
 import io.phenixdb.executor.operator.ProjectOperator;
@@ -37,25 +38,24 @@ final class ConflictRun {
   private final TableDefinition table;
 
   private final RowWriter writer;
-  private final RowIdTracker written;
+  private final RowIdTracker written = new RowIdTracker();
 
-  /** Rows whose update gives them another key, but is deferred, so that the old key finds them. */
-  private final RowIdTracker moved = new RowIdTracker();
+  private final Modification insert;
 
   ConflictRun(
       ConflictRule rule,
-      RowEvaluators evaluators,
+      Modification insert,
       ExecutionContext context,
       RowEvaluators.Output output,
       RowWriter writer) {
     this.rule = rule;
-    this.evaluators = evaluators;
+    this.insert = insert;
+    this.evaluators = insert.evaluators;
     this.context = context;
     this.output = output;
     this.table = evaluators.table();
 
     this.writer = writer;
-    this.written = writer.touched(table);
   }
 
   /** Inserts, updates or skips each row; returns how many were inserted or updated. */
@@ -65,8 +65,7 @@ final class ConflictRun {
       lockKeys(rows);
     } catch (DatabaseException failure) {
       if (failure.state() != SqlState.SERIALIZATION_FAILURE
-          || !context.transaction().isolation().hasStatementSnapshots()
-          || !(writer instanceof DirectWriter)) {
+          || !context.transaction().isolation().hasStatementSnapshots()) {
         throw failure;
       }
       return writeAtNewestSnapshot(rows, failure);
@@ -100,9 +99,11 @@ final class ConflictRun {
 
   private void lockKeys(Batch rows) {
     DuplicateAction action = rule.update() == null ? DuplicateAction.SKIP : DuplicateAction.UPDATE;
-    for (int key = 0; key < table.keyCount(); key++) {
-      if (rule.key() < 0 || rule.key() == key) {
-        context.transaction().lockKeys(table, key, keyColumns(key, rows), action);
+    try (var _ = CommandScope.latest(context.transaction())) {
+      for (int key = 0; key < table.keyCount(); key++) {
+        if (rule.key() < 0 || rule.key() == key) {
+          context.transaction().lockKeys(table, key, keyColumns(key, rows), action);
+        }
       }
     }
   }
@@ -148,17 +149,19 @@ final class ConflictRun {
    *     statement will find that row when it runs again; 23505 for a key that it does not look at
    */
   private long[] insert(Batch fresh) {
-    return writer.insert(
-        table,
-        fresh,
-        failure ->
-            failure.state() != SqlState.UNIQUE_VIOLATION || seesDuplicate(fresh)
-                ? failure
-                : new DatabaseException(
-                    SqlState.SERIALIZATION_FAILURE,
-                    failure.getMessage()
-                        + ", since another transaction has just inserted it; run it again",
-                    failure));
+    try {
+      long[] rowIds = writer.insert(table, fresh);
+      writer.triggers().inserted(insert.change(TriggerDefinition.Event.INSERT), fresh);
+      return rowIds;
+    } catch (DatabaseException failure) {
+      throw failure.state() != SqlState.UNIQUE_VIOLATION || seesDuplicate(fresh)
+          ? failure
+          : new DatabaseException(
+              SqlState.SERIALIZATION_FAILURE,
+              failure.getMessage()
+                  + ", since another transaction has just inserted it; run it again",
+              failure);
+    }
   }
 
   private boolean seesDuplicate(Batch rows) {
@@ -183,7 +186,9 @@ final class ConflictRun {
   private long[] lookup(int key, Batch rows) {
     long[] rowIds = new long[rows.size()];
     Arrays.fill(rowIds, TableReader.NO_ROW);
-    reader().lookup(key, keyColumns(key, rows), rowIds);
+    try (var _ = CommandScope.latest(context.transaction())) {
+      reader().lookup(key, keyColumns(key, rows), rowIds);
+    }
     return rowIds;
   }
 
@@ -195,12 +200,7 @@ final class ConflictRun {
     }
     int size = rows.size();
     long[] existing = lookup(rule.key(), rows);
-    Arrays.setAll(
-        existing,
-        i ->
-            existing[i] != TableReader.NO_ROW && moved.contains(existing[i])
-                ? TableReader.NO_ROW
-                : existing[i]);
+
     // A row that repeats a key must see what the earlier one has done, which may be nothing.
     if (size > 1 && (repeatsStoredKey(rows, existing) || !fitInBatch(existing))) {
       return upsert(LimitOperator.range(rows, 0, size / 2), update)
@@ -211,7 +211,7 @@ final class ConflictRun {
     int insertCount = 0;
     int updateCount = 0;
     for (int i = 0; i < size; i++) {
-      if (existing[i] != TableReader.NO_ROW && written.contains(existing[i])) {
+      if (existing[i] != TableReader.NO_ROW && isOfThisStatement(existing[i])) {
         throw changedTwice();
       }
       if (existing[i] == TableReader.NO_ROW) {
@@ -229,6 +229,14 @@ final class ConflictRun {
     }
     returnInOrder(output.inserted(fresh), inserts, insertCount, changed, updates);
     return insertCount + (long) changed.size();
+  }
+
+  /** Whether any part of this statement has written a row, or a routine that it has run. */
+  private boolean isOfThisStatement(long rowId) {
+    return written.contains(rowId)
+        || (rowId < 0
+            && context.transaction().readPosition() != Transaction.LATEST
+            && !reader().visible(rowId));
   }
 
   /**
@@ -306,9 +314,12 @@ final class ConflictRun {
     }
     Triggers.Passed passed =
         writer.beforeUpdate(
-            new Triggers.Change(table, TriggerDefinition.Event.UPDATE, rule.assigned()),
+            insert.change(TriggerDefinition.Event.UPDATE),
             rowIds,
-            ProjectOperator.project(both, update, context));
+            ProjectOperator.project(
+                both.beside(ProjectOperator.project(both, rule.shared(), context)),
+                update,
+                context));
     rowIds = passed.of(rowIds);
     if (passed.positions() instanceof int[] left) {
       for (int i = 0; i < left.length; i++) {
@@ -321,27 +332,9 @@ final class ConflictRun {
       evaluators.check(changed, Rule.UPDATE_POLICY, context);
       long[] ids = writer.update(table, rowIds, changed, null);
       written.addAll(ids, changed.size());
-      if (writer instanceof DeferredWriter) {
-        noteMoved(rowIds, changed, rows.select(positions, changed.size()));
-      }
+      writer.touched(table).addAll(rowIds, changed.size());
     }
     return returned;
-  }
-
-  private void noteMoved(long[] rowIds, Batch changed, Batch proposed) {
-    List<Batch> keys = List.of(keyColumns(rule.key(), changed), keyColumns(rule.key(), proposed));
-    List<DataType> types =
-        IntStream.range(0, keys.getFirst().width())
-            .mapToObj(i -> keys.getFirst().column(i).type())
-            .toList();
-    ClaimedKeys claimed = new ClaimedKeys(List.of(Columns.concat(keys, types)));
-    IntStream.range(0, changed.size()).forEach(claimed::claim);
-    long[] freed =
-        IntStream.range(0, changed.size())
-            .filter(i -> claimed.claim(changed.size() + i))
-            .mapToLong(i -> rowIds[i])
-            .toArray();
-    moved.addAll(freed, freed.length);
   }
 
   /** Gives the rows to RETURNING in the order in which they were proposed. */

@@ -31,7 +31,7 @@ public final class DeleteModification extends Modification {
           return;
         }
         long[] rowIds =
-            writer.triggers().delete(evaluators.table(), rowIds((LongColumn) rows.column(0)));
+            writer.triggers().delete(changes().getFirst(), rowIds((LongColumn) rows.column(0)));
         rows = withIds(rows, 0, rowIds);
         writer.delete(evaluators.table(), rowIds);
         if (!evaluators.returning().isEmpty()) {

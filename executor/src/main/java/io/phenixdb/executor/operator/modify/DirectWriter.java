@@ -8,22 +8,39 @@ import io.phenixdb.storage.catalog.TriggerDefinition;
 import io.phenixdb.storage.column.batch.Batch;
 import io.phenixdb.storage.engine.Transaction;
 import java.util.BitSet;
+import java.util.HashMap;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Writes into the transaction at once: for a statement that changes one table.
+ * Writes into the transaction.
  *
+ * @param touched by table, the rows that the parts of a statement have changed; null if it has one
  * @param insertsLast whether its one insert is followed by nothing but the commit
  */
 record DirectWriter(
-    Transaction transaction, WriteCounts statistics, Triggers triggers, boolean insertsLast)
+    Transaction transaction,
+    WriteCounts statistics,
+    Triggers triggers,
+    @Nullable Map<Long, RowIdTracker> touched,
+    boolean insertsLast)
     implements RowWriter {
   DirectWriter(ExecutionContext context, Triggers triggers) {
     this(context, triggers, false);
   }
 
   DirectWriter(ExecutionContext context, Triggers triggers, boolean insertsLast) {
-    this(context.transaction(), context.systemTables()::countWrites, triggers, insertsLast);
+    this(context.transaction(), context.systemTables()::countWrites, triggers, null, insertsLast);
+  }
+
+  /** A writer for all parts of a statement. A row that one has changed is skipped by the others. */
+  static DirectWriter ofParts(ExecutionContext context, Triggers triggers) {
+    return new DirectWriter(
+        context.transaction(),
+        context.systemTables()::countWrites,
+        triggers,
+        new HashMap<>(),
+        false);
   }
 
   @Override
@@ -31,7 +48,7 @@ record DirectWriter(
     long[] rowIds =
         insertsLast ? transaction.insertLast(table, rows) : transaction.insert(table, rows);
     statistics.add(table.id(), TriggerDefinition.Event.INSERT, rows.size());
-    triggers.inserted(table, rows);
+
     return rowIds;
   }
 
@@ -51,6 +68,8 @@ record DirectWriter(
 
   @Override
   public RowIdTracker touched(TableDefinition table) {
-    return new RowIdTracker();
+    return touched == null
+        ? new RowIdTracker()
+        : touched.computeIfAbsent(table.id(), _ -> new RowIdTracker());
   }
 }

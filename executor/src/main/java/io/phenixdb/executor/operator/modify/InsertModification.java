@@ -62,7 +62,9 @@ public final class InsertModification extends Modification {
         context,
         triggers ->
             new DirectWriter(
-                context, triggers, endsWithItsWrite && !triggers.concern(evaluators.table())));
+                context,
+                triggers,
+                endsWithItsWrite && !readsAfterWrites() && !isTriggered(triggers)));
   }
 
   @Override
@@ -101,37 +103,19 @@ public final class InsertModification extends Modification {
   }
 
   @Override
-  boolean comparesRows() {
-    return conflict != null;
-  }
-
-  @Override
   Run start(ExecutionContext context, RowEvaluators.Output output, RowWriter writer) {
     ConflictRun resolver =
-        conflict == null ? null : new ConflictRun(conflict, evaluators, context, output, writer);
+        conflict == null ? null : new ConflictRun(conflict, this, context, output, writer);
     return new Run() {
       private long count;
 
       @Override
-      public void add(Batch rows) {
-        if (!writer.triggers().concern(evaluators.table())) {
-          insert(rows);
+      public void add(Batch proposed) {
+        Triggers.Change change = changes().getFirst();
+        Batch rows = writer.triggers().beforeInsert(change, proposed).rows();
+        if (rows.size() == 0) {
           return;
         }
-        // The trigger for a row sees the rows before it.
-        for (int row = 0; row < rows.size(); row++) {
-          Batch passed =
-              writer
-                  .triggers()
-                  .beforeInsert(evaluators.table(), rows.select(new int[] {row}, 1))
-                  .rows();
-          if (passed.size() > 0) {
-            insert(passed);
-          }
-        }
-      }
-
-      private void insert(Batch rows) {
         advanceSequences(rows, context);
         if (resolver != null) {
           count += resolver.add(rows);
@@ -139,6 +123,7 @@ public final class InsertModification extends Modification {
         }
         evaluators.check(rows, Rule.INSERT_POLICY, context);
         writer.insert(evaluators.table(), rows);
+        writer.triggers().inserted(change, rows);
         output.add(output.inserted(rows));
         count += rows.size();
       }

@@ -10,15 +10,11 @@ import io.phenixdb.storage.column.batch.Batch;
  * INSERT, UPDATE or DELETE of a view: its INSTEAD OF triggers run for each row and make the change.
  */
 public final class InsteadOfModification extends Modification {
-  private final Triggers.Change change;
-  private final RowEvaluators checks;
 
   /** A change whose input is as {@link ModifyPlan.OfTable#isOfView} describes it. */
   public InsteadOfModification(
       ModifyPlan.OfTable plan, ModificationInput input, RowEvaluators evaluators) {
     super(plan, input, evaluators, false);
-    this.checks = evaluators;
-    this.change = changes(plan).getFirst();
   }
 
   @Override
@@ -28,6 +24,7 @@ public final class InsteadOfModification extends Modification {
 
       @Override
       public void add(Batch batch) {
+        Triggers.Change change = changes().getFirst();
         int width = change.table().columns().size();
         Batch old =
             change.event() == TriggerDefinition.Event.INSERT
@@ -39,7 +36,7 @@ public final class InsteadOfModification extends Modification {
                 : columns(batch, old == null ? 0 : 1, width);
         Batch done = writer.triggers().instead(change, old, rows);
         if (done.size() > 0) {
-          checks.check(done, ModifyPlan.Check.Rule.UPDATE_POLICY, context);
+          evaluators.check(done, ModifyPlan.Check.Rule.UPDATE_POLICY, context);
           output.add(done);
           count += done.size();
         }

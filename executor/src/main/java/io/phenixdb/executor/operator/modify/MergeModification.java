@@ -18,16 +18,12 @@ public final class MergeModification extends Modification {
   private static final long REFUSED = 4;
   private static final long REMAINDER = 5;
 
-  private final Triggers.Change updates;
-
   /**
    * A merge; input: action, row id, values of all columns, and what RETURNING reads of the source.
    */
   public MergeModification(
       ModifyPlan.Merge plan, ModificationInput input, RowEvaluators evaluators) {
     super(plan, input, evaluators, false);
-    this.updates =
-        new Triggers.Change(plan.table(), TriggerDefinition.Event.UPDATE, plan.assigned());
   }
 
   @Override
@@ -96,7 +92,8 @@ public final class MergeModification extends Modification {
 
     private void delete(Batch rows) {
       if (rows.size() > 0) {
-        long[] rowIds = writer.triggers().delete(evaluators.table(), targets(rows));
+        long[] rowIds =
+            writer.triggers().delete(change(TriggerDefinition.Event.DELETE), targets(rows));
         writer.delete(evaluators.table(), rowIds);
         output.add(output.deleted(carried(withIds(rows, 1, rowIds))));
         count += rowIds.length;
@@ -106,7 +103,8 @@ public final class MergeModification extends Modification {
     private void update(Batch rows) {
       if (rows.size() > 0) {
         long[] rowIds = targets(rows);
-        Triggers.Passed passed = writer.beforeUpdate(updates, rowIds, values(rows));
+        Triggers.Passed passed =
+            writer.beforeUpdate(change(TriggerDefinition.Event.UPDATE), rowIds, values(rows));
         evaluators.check(passed.rows(), Rule.UPDATE_POLICY, context);
         Batch returned = output.updated(returned(carried(rows), passed), passed.of(rowIds));
         writer.update(evaluators.table(), passed.of(rowIds), passed.rows(), null);
@@ -116,11 +114,13 @@ public final class MergeModification extends Modification {
     }
 
     private long insert(Batch rows, boolean returned) {
-      Triggers.Passed passed = writer.triggers().beforeInsert(evaluators.table(), values(rows));
+      Triggers.Change change = change(TriggerDefinition.Event.INSERT);
+      Triggers.Passed passed = writer.triggers().beforeInsert(change, values(rows));
       Batch values = passed.rows();
       if (values.size() > 0) {
         evaluators.check(values, Rule.INSERT_POLICY, context);
         writer.insert(evaluators.table(), values);
+        writer.triggers().inserted(change, values);
         if (returned) {
           output.add(output.inserted(returned(carried(rows), passed)));
         }

@@ -1,36 +1,32 @@
 package io.phenixdb.executor.operator.modify;
 
+import io.phenixdb.executor.operator.CommandScope;
 import io.phenixdb.executor.operator.CompiledModification;
-import io.phenixdb.executor.operator.Cursors;
 import io.phenixdb.executor.operator.ExecutionContext;
-import io.phenixdb.executor.operator.MaterializedRows;
 import io.phenixdb.executor.operator.ModifyResult;
-import io.phenixdb.executor.operator.Operator;
-import io.phenixdb.executor.operator.RowByRowOperator;
 import io.phenixdb.executor.operator.Triggers;
 import io.phenixdb.executor.operator.WriteCounts;
 import io.phenixdb.executor.operator.explain.OperatorProfile;
-import io.phenixdb.executor.value.Columns;
+import io.phenixdb.planner.plan.physical.Effects;
 import io.phenixdb.planner.plan.physical.ModifyPlan;
-import io.phenixdb.planner.plan.physical.PlanColumn;
-import io.phenixdb.storage.catalog.HistoryTable;
-import io.phenixdb.storage.catalog.TableDefinition;
+import io.phenixdb.planner.plan.physical.Operands;
+import io.phenixdb.planner.plan.physical.SubqueryPlans;
+import io.phenixdb.storage.catalog.FunctionDefinition;
 import io.phenixdb.storage.catalog.TriggerDefinition.Event;
 import io.phenixdb.storage.column.batch.Batch;
-import io.phenixdb.storage.column.batch.BatchCursor;
 import io.phenixdb.storage.column.batch.ColumnVector;
 import io.phenixdb.storage.column.batch.LongColumn;
-import io.phenixdb.storage.column.type.DataType;
 import io.phenixdb.storage.engine.Transaction;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Objects;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The frame of a modification: reads the input to its end before the first write, unless the
- * statement cannot meet its own rows, and undoes everything when it fails. Each row of a {@link
- * RowByRowOperator} is written before the next is computed.
+ * A compiled change of one table. A {@link ModificationRun} reads its input, and a subclass writes
+ * the rows. Everything is undone when it fails.
  */
 public abstract sealed class Modification implements CompiledModification
     permits InsertModification,
@@ -40,9 +36,11 @@ public abstract sealed class Modification implements CompiledModification
         MergeModification,
         LockModification {
   private final ModifyPlan.OfTable plan;
+  private final List<Triggers.Change> changes;
+  private final boolean readsAfterWrites;
   final ModificationInput input;
   final RowEvaluators evaluators;
-  private final boolean streams;
+  final boolean streams;
 
   /**
    * A modification.
@@ -55,6 +53,12 @@ public abstract sealed class Modification implements CompiledModification
     this.input = input;
     this.evaluators = evaluators;
     this.streams = streams;
+    this.changes = changes(plan);
+    this.readsAfterWrites =
+        Effects.callsRoutine(plan, FunctionDefinition::mayReadTables)
+            || SubqueryPlans.withRules(plan)
+                .filter(Objects::nonNull)
+                .anyMatch(Operands::hasSubquery);
   }
 
   /** What one run has done so far. */
@@ -75,17 +79,14 @@ public abstract sealed class Modification implements CompiledModification
   /** Begins a run whose changes go to a writer. */
   abstract Run start(ExecutionContext context, RowEvaluators.Output output, RowWriter writer);
 
-  /**
-   * Whether rows of the input may be in conflict with each other, so that they must come together
-   * where the first ones cannot be found yet.
-   */
-  boolean comparesRows() {
-    return false;
+  @Override
+  public final ModifyPlan.OfTable plan() {
+    return plan;
   }
 
   @Override
-  public final ModifyPlan plan() {
-    return plan;
+  public final boolean readsAfterWrites() {
+    return readsAfterWrites;
   }
 
   @Override
@@ -95,38 +96,27 @@ public abstract sealed class Modification implements CompiledModification
 
   @Override
   public final ModifyResult runInShard(ExecutionContext context, WriteCounts counts) {
-    RowEvaluators.Output output = evaluators.output(context);
-    Run run =
-        start(
-            context, output, new DirectWriter(context.transaction(), counts, Triggers.NONE, false));
-    feed(run, input.rows(false), context, streams);
-    return new ModifyResult(run.updateCount(), output.batches());
+    RowWriter writer = new DirectWriter(context.transaction(), counts, Triggers.NONE, null, false);
+    try (ModificationRun run = new ModificationRun(this, context, writer, false)) {
+      return run.toEnd();
+    }
   }
 
   /** Runs as a statement of its own whose changes go to a writer. */
   final ModifyResult runWith(ExecutionContext context, Function<Triggers, RowWriter> writer) {
     Transaction transaction = context.transaction();
     int position = transaction.position();
-    OperatorProfile profile = context.profile(plan);
-    long started = profile == null ? 0 : System.nanoTime();
     boolean done = false;
     try (TriggerScope scope = new TriggerScope(context)) {
-      Triggers triggers = scope.triggers();
-      boolean triggered = begin(triggers);
-      RowEvaluators.Output output = evaluators.output(context);
-      Run run =
-          HistoryTable.ownerOf(plan.table(), transaction.catalog()) instanceof TableDefinition owner
-              ? new HistoryRun(plan, owner, transaction, new DirectWriter(context, triggers))
-              : start(context, output, writer.apply(triggers));
-      Operator rows = input.rows(triggered);
-      feed(
-          triggered ? new TriggeredRun(run, triggers, changes(plan)) : run,
-          rows,
-          context,
-          isWrittenByRow(rows) || (streams && !triggered));
+      ModifyResult result;
+      try (var _ = hidesOwnWrites(scope.triggers()) ? CommandScope.ofStatement(transaction) : null;
+          ModificationRun run =
+              new ModificationRun(this, context, writer.apply(scope.triggers()), false)) {
+        result = run.toEnd();
+      }
       scope.complete(transaction, position);
       done = true;
-      return measured(run, output, profile, started);
+      return result;
     } finally {
       if (!done) {
         transaction.rollbackTo(position);
@@ -134,52 +124,56 @@ public abstract sealed class Modification implements CompiledModification
     }
   }
 
-  /** Runs as a part of a statement, which makes the changes and undoes them when it fails. */
-  final ModifyResult run(ExecutionContext context, DeferredWriter writer) {
-    OperatorProfile profile = context.profile(plan);
-    long started = profile == null ? 0 : System.nanoTime();
-    RowEvaluators.Output output = evaluators.output(context);
-    Operator rows = input.rows(begin(writer.triggers()));
-    Run run = start(context, output, writer);
-    if (plan instanceof ModifyPlan.Lock) {
-      feed(run, rows, context, true); // It reads no further than its limit.
-      return measured(run, output, profile, started);
-    }
-    if (isWrittenByRow(rows)) {
-      boolean early = isWrittenByRow(input.rows(false));
-      try (BatchCursor cursor = rows.open(context)) {
-        for (Batch row = cursor.next(); row != null; row = cursor.next()) {
-          writer.memory().add(row);
-          run.add(row);
-          if (early) {
-            writer.apply();
-          }
-        }
-      }
-      run.finish();
-      return measured(run, output, profile, started);
-    }
-    List<Batch> batches = Cursors.drain(rows, context, writer.memory());
-    if (comparesRows() && batches.size() > 1) {
-      List<DataType> types = plan.input().columns().stream().map(PlanColumn::type).toList();
-      batches = List.of(Columns.concat(batches, types));
-    }
-    for (Batch batch : batches) {
-      context.checkCancelled();
-      run.add(batch);
-    }
-    run.finish();
-    return measured(run, output, profile, started);
+  /** Whether it may read a table after it or one of its triggers has written. */
+  private boolean hidesOwnWrites(Triggers triggers) {
+    return readsAfterWrites
+        || (isTriggered(triggers) && (changes.size() > 1 || Effects.readsTables(plan.input())));
   }
 
-  private static boolean isWrittenByRow(Operator rows) {
-    return rows instanceof RowByRowOperator;
+  final boolean isTriggered(Triggers triggers) {
+    return !changes.isEmpty() && triggers.concern(changes.getFirst());
   }
 
-  private static ModifyResult measured(
-      Run run, RowEvaluators.Output output, @Nullable OperatorProfile profile, long started) {
-    measure(profile, started, run.updateCount());
-    return new ModifyResult(run.updateCount(), output.batches());
+  /** The kinds of changes that it makes, in the order of their BEFORE triggers. */
+  final List<Triggers.Change> changes() {
+    return changes;
+  }
+
+  /** One kind of change of the table. */
+  final Triggers.Change change(Event event) {
+    return change(plan, event);
+  }
+
+  private static List<Triggers.Change> changes(ModifyPlan.OfTable plan) {
+    List<Event> events =
+        switch (plan) {
+          case ModifyPlan.Insert insert ->
+              insert.onConflict() instanceof ModifyPlan.OnConflict conflict
+                      && conflict.update() != null
+                  ? List.of(Event.INSERT, Event.UPDATE)
+                  : List.of(Event.INSERT);
+          case ModifyPlan.Update _ -> List.of(Event.UPDATE);
+          case ModifyPlan.Delete _ -> List.of(Event.DELETE);
+          case ModifyPlan.Merge merge ->
+              Stream.of(Event.INSERT, Event.UPDATE, Event.DELETE)
+                  .filter(merge.events()::contains)
+                  .toList();
+          case ModifyPlan.Lock _ -> List.of();
+        };
+    return events.stream().map(event -> change(plan, event)).toList();
+  }
+
+  private static Triggers.Change change(ModifyPlan.OfTable plan, Event event) {
+    List<Integer> assigned =
+        switch (event == Event.UPDATE ? plan : null) {
+          case ModifyPlan.Insert insert
+              when insert.onConflict() instanceof ModifyPlan.OnConflict conflict ->
+              conflict.assigned();
+          case ModifyPlan.Update update -> update.assigned();
+          case ModifyPlan.Merge merge -> merge.assigned();
+          case null, default -> List.of();
+        };
+    return new Triggers.Change(plan.table(), event, assigned, plan.partitionId());
   }
 
   /** Notes one run in a profile, if there is one. */
@@ -189,64 +183,6 @@ public abstract sealed class Modification implements CompiledModification
       profile.addBatch((int) Math.min(Integer.MAX_VALUE, rows));
       profile.addNanos(System.nanoTime() - started);
     }
-  }
-
-  /** Fires the triggers that come before the statement; tells whether the table has any for it. */
-  private boolean begin(Triggers triggers) {
-    if (!triggers.concern(plan.table())) {
-      return false;
-    }
-    List<Triggers.Change> changes = changes(plan);
-    changes.forEach(change -> triggers.begin(change.through(plan.partitionId())));
-    return !changes.isEmpty();
-  }
-
-  /** The kinds of changes that a plan makes. */
-  static List<Triggers.Change> changes(ModifyPlan.OfTable plan) {
-    TableDefinition table = plan.table();
-    return switch (plan) {
-      case ModifyPlan.Insert insert
-          when insert.onConflict() instanceof ModifyPlan.OnConflict conflict
-              && conflict.update() != null ->
-          List.of(
-              Triggers.Change.of(table, Event.INSERT),
-              new Triggers.Change(table, Event.UPDATE, conflict.assigned()));
-      case ModifyPlan.Insert _ -> List.of(Triggers.Change.of(table, Event.INSERT));
-      case ModifyPlan.Update update ->
-          List.of(new Triggers.Change(table, Event.UPDATE, update.assigned()));
-      case ModifyPlan.Delete _ -> List.of(Triggers.Change.of(table, Event.DELETE));
-      case ModifyPlan.Merge merge ->
-          merge.events().stream()
-              .map(event -> new Triggers.Change(table, event, merge.assigned()))
-              .toList();
-      case ModifyPlan.Lock _ -> List.of();
-    };
-  }
-
-  private void feed(Run run, Operator source, ExecutionContext context, boolean streaming) {
-    if (streaming) {
-      try (BatchCursor cursor = source.open(context)) {
-        for (Batch batch = cursor.next(); batch != null; batch = cursor.next()) {
-          context.checkCancelled();
-          run.add(batch);
-          if (run.isDone()) {
-            break;
-          }
-        }
-      }
-      run.finish();
-      return;
-    }
-    List<DataType> types = plan.input().columns().stream().map(PlanColumn::type).toList();
-    try (MaterializedRows rows = new MaterializedRows(plan, types, context)) {
-      rows.addAll(source);
-      BatchCursor cursor = rows.read();
-      for (Batch batch = cursor.next(); batch != null; batch = cursor.next()) {
-        context.checkCancelled();
-        run.add(batch);
-      }
-    }
-    run.finish();
   }
 
   /** Some columns of a batch. */

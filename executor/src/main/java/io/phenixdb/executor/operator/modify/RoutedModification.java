@@ -42,9 +42,11 @@ public record RoutedModification(CompiledModification atCoordinator, ShardModifi
     int position = transaction.position();
     boolean done = false;
     try (TriggerScope scope = new TriggerScope(context)) {
+      Modification change = (Modification) atCoordinator;
       ModifyResult result =
-          scope.triggers().concern(inShard.table()) ? null : inShard.tryRun(context, isLast);
+          change.isTriggered(scope.triggers()) ? null : inShard.tryRun(context, isLast);
       if (result != null) {
+        change.changes().forEach(scope.triggers()::end);
         scope.complete(transaction, position);
       }
       done = true;

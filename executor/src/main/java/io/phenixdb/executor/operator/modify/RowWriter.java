@@ -3,33 +3,21 @@ package io.phenixdb.executor.operator.modify;
 import io.phenixdb.executor.operator.Triggers;
 import io.phenixdb.storage.catalog.TableDefinition;
 import io.phenixdb.storage.column.batch.Batch;
-import io.phenixdb.storage.error.DatabaseException;
 import java.util.BitSet;
-import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /** The destination of a modification's row changes. Confined to the statement's thread. */
 interface RowWriter {
 
-  /** Inserts rows; returns the ids by which the statement would find them, none if it would not. */
+  /** Inserts rows, and returns their ids; none for a foreign table. */
   long[] insert(TableDefinition table, Batch rows);
-
-  /** The same with a translation of its errors. */
-  default long[] insert(
-      TableDefinition table, Batch rows, UnaryOperator<DatabaseException> errors) {
-    try {
-      return insert(table, rows);
-    } catch (DatabaseException failure) {
-      throw errors.apply(failure);
-    }
-  }
 
   /**
    * Replaces rows.
    *
    * @param rows the whole new rows, one for each of {@code rowIds}
    * @param changed ordinals of the columns that may differ, or null for all
-   * @return the ids by which the statement would find the rows now
+   * @return the ids of the new versions
    */
   long[] update(TableDefinition table, long[] rowIds, Batch rows, @Nullable BitSet changed);
 

@@ -4,7 +4,6 @@ import io.phenixdb.executor.operator.ExecutionContext;
 import io.phenixdb.executor.operator.Triggers;
 import io.phenixdb.planner.plan.physical.ModifyPlan;
 import io.phenixdb.planner.plan.physical.ModifyPlan.Check.Rule;
-import io.phenixdb.storage.catalog.TriggerDefinition;
 import io.phenixdb.storage.column.batch.Batch;
 import io.phenixdb.storage.column.batch.BatchCursor;
 import io.phenixdb.storage.column.batch.LongColumn;
@@ -17,7 +16,6 @@ import java.util.function.BiConsumer;
  */
 public final class UpdateModification extends Modification {
   private final BitSet assigned;
-  private final Triggers.Change change;
 
   /**
    * An update; input: row id, new values of all columns, and what RETURNING reads of other tables.
@@ -27,7 +25,7 @@ public final class UpdateModification extends Modification {
   public UpdateModification(
       ModifyPlan.Update plan, ModificationInput input, RowEvaluators evaluators, boolean streams) {
     super(plan, input, evaluators, streams);
-    change = new Triggers.Change(plan.table(), TriggerDefinition.Event.UPDATE, plan.assigned());
+
     assigned = new BitSet();
     plan.assigned().forEach(assigned::set);
   }
@@ -47,7 +45,9 @@ public final class UpdateModification extends Modification {
         long[] rowIds = rowIds((LongColumn) rows.column(0));
         Triggers.Passed passed =
             writer.beforeUpdate(
-                change, rowIds, columns(rows, 1, evaluators.table().columns().size()));
+                changes().getFirst(),
+                rowIds,
+                columns(rows, 1, evaluators.table().columns().size()));
         Batch values = passed.rows();
         if (values.size() == 0) {
           return;

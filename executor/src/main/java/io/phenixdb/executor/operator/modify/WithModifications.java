@@ -1,121 +1,51 @@
 package io.phenixdb.executor.operator.modify;
 
+import io.phenixdb.executor.operator.Buffer;
+import io.phenixdb.executor.operator.CommandScope;
 import io.phenixdb.executor.operator.CompiledModification;
+import io.phenixdb.executor.operator.Cursors;
 import io.phenixdb.executor.operator.ExecutionContext;
 import io.phenixdb.executor.operator.Gather;
 import io.phenixdb.executor.operator.MaterializedRows;
 import io.phenixdb.executor.operator.ModifyResult;
 import io.phenixdb.executor.operator.Operator;
+import io.phenixdb.executor.operator.Triggers;
 import io.phenixdb.executor.operator.explain.OperatorProfile;
 import io.phenixdb.planner.plan.physical.ModifyPlan;
+import io.phenixdb.planner.plan.physical.PhysicalPlan;
+import io.phenixdb.planner.plan.physical.PlanColumn;
 import io.phenixdb.storage.column.batch.Batch;
 import io.phenixdb.storage.column.batch.BatchCursor;
-import io.phenixdb.storage.column.type.DataType;
 import io.phenixdb.storage.engine.Transaction;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Consumer;
 
 /**
- * Runs the data-modifying statements of a WITH clause, and then the main statement.
+ * Runs the data-modifying statements of a WITH clause and the main statement. All of them read the
+ * state before the statement, each runs once, and foreign keys are checked at the end.
  *
- * <p>Steps: (1) each part in turn reads, computes its new rows and keeps them; what it returns
- * becomes the working table of its name; (2) so does the last statement; (3) all changes are made,
- * in the same order; (4) foreign keys are checked. So every part reads the state before the
- * statement, and runs once whether it is read or not.
+ * <p>The parts run one after the other, in batches, unless a trigger or a volatile routine could
+ * see that. Then they run as in PostgreSQL: a part changes each row when that is read, and what
+ * remains of the parts runs after the main statement, the last part first.
  *
- * <p>One step may call volatile routines that see the changes so far. These are then made before
- * it.
+ * @param steps the parts of the plan, and then its last statement
+ * @param callsVolatile whether any of them calls a volatile routine
  */
-public final class WithModifications implements CompiledModification {
-  private final ModifyPlan.WithModifications plan;
-  private final List<Part> parts;
-  private final Last last;
-
-  /** The position of that step, counting the last statement after the parts; or -1. */
-  private final int early;
-
-  /**
-   * A modification or query that WITH names.
-   *
-   * @param types of the columns that it returns
-   */
-  public record Part(String name, Source source, List<DataType> types) {
-    public Part {
-      types = List.copyOf(types);
-    }
-
-    /** What a modification returns. */
-    public static Part of(String name, Modification modification, List<DataType> types) {
-      return new Part(
-          name,
-          (context, writer, rows) -> {
-            ModifyResult result = modification.run(context, writer);
-            result.returning().forEach(rows::add);
-            return result.updateCount();
-          },
-          types);
-    }
-
-    /** The rows of a query. */
-    public static Part of(String name, Operator query, List<DataType> types) {
-      return new Part(
-          name,
-          (context, writer, rows) -> {
-            rows.addAll(query);
-            return 0;
-          },
-          types);
-    }
+public record WithModifications(
+    ModifyPlan.WithModifications plan, List<Step> steps, boolean callsVolatile)
+    implements CompiledModification {
+  public WithModifications {
+    steps = List.copyOf(steps);
   }
 
-  private interface Source {
-    /** Returns the number of changed rows. */
-    long run(ExecutionContext context, DeferredWriter writer, MaterializedRows rows);
-  }
+  /** A part or the last statement. */
+  public sealed interface Step {
+    /** One that changes a table. */
+    record Change(Modification modification) implements Step {}
 
-  private interface Last {
-    ModifyResult run(ExecutionContext context, DeferredWriter writer);
-  }
-
-  private WithModifications(
-      ModifyPlan.WithModifications plan, List<Part> parts, Last last, int early) {
-    this.early = early;
-    this.plan = plan;
-    this.parts = List.copyOf(parts);
-    this.last = last;
-  }
-
-  /** Modifications before another one. */
-  public static WithModifications before(
-      Modification last, ModifyPlan.WithModifications plan, List<Part> parts, int early) {
-    return new WithModifications(plan, parts, last::run, early);
-  }
-
-  /** Modifications before a query, whose rows the statement returns. */
-  public static WithModifications before(
-      Operator query, ModifyPlan.WithModifications plan, List<Part> parts, int early) {
-    return new WithModifications(
-        plan, parts, (context, writer) -> rows(query, context, writer), early);
-  }
-
-  private static ModifyResult rows(
-      Operator query, ExecutionContext context, DeferredWriter writer) {
-    List<Batch> batches = new ArrayList<>();
-    long count = 0;
-    try (BatchCursor cursor = Gather.open(query, context)) {
-      for (Batch batch = cursor.next(); batch != null; batch = cursor.next()) {
-        context.checkCancelled();
-        writer.memory().add(batch);
-        batches.add(batch);
-        count += batch.size();
-      }
-    }
-    return new ModifyResult(count, batches);
-  }
-
-  @Override
-  public ModifyPlan plan() {
-    return plan;
+    /** One that only reads. */
+    record Query(Operator rows) implements Step {}
   }
 
   @Override
@@ -124,41 +54,112 @@ public final class WithModifications implements CompiledModification {
     int position = transaction.position();
     OperatorProfile profile = context.profile(plan);
     long started = profile == null ? 0 : System.nanoTime();
-    List<MaterializedRows> returned = new ArrayList<>();
     boolean done = false;
-    try (TriggerScope triggers = new TriggerScope(context);
-        DeferredWriter writer = new DeferredWriter(context, triggers.triggers())) {
-      long counted = 0;
-      for (Part part : parts) {
-        applyBefore(returned.size(), writer);
-        MaterializedRows rows = new MaterializedRows(part, part.types(), context);
-        returned.add(rows);
-        long changed = part.source().run(context, writer, rows);
-        counted += plan.counted().contains(part.name()) ? changed : 0;
-        context.setWorkingTable(part.name(), rows);
+    try (TriggerScope triggers = new TriggerScope(context)) {
+      ModifyResult result;
+      try (var _ = CommandScope.ofStatement(transaction);
+          Run run = new Run(this, context, triggers.triggers())) {
+        result = run.all();
       }
-      applyBefore(parts.size(), writer);
-      ModifyResult own = last.run(context, writer);
-      ModifyResult result =
-          plan.last() instanceof ModifyPlan
-              ? new ModifyResult(own.updateCount() + counted, own.returning())
-              : own;
-      writer.apply();
       triggers.complete(transaction, position);
       done = true;
       Modification.measure(profile, started, result.updateCount());
       return result;
     } finally {
-      returned.forEach(MaterializedRows::close);
       if (!done) {
         transaction.rollbackTo(position);
       }
     }
   }
 
-  private void applyBefore(int step, DeferredWriter writer) {
-    if (step == early) {
-      writer.apply();
+  /** One execution. It owns the cursors and the working tables of the steps. */
+  private static final class Run implements AutoCloseable {
+    private final WithModifications statement;
+    private final ExecutionContext context;
+    private final RowWriter writer;
+    private final boolean onDemand;
+    private final Buffer memory;
+    private final List<BatchCursor> cursors = new ArrayList<>();
+    private final List<MaterializedRows> tables = new ArrayList<>();
+
+    Run(WithModifications statement, ExecutionContext context, Triggers triggers) {
+      this.statement = statement;
+      this.context = context;
+      this.writer = DirectWriter.ofParts(context, triggers);
+      this.memory = new Buffer(context.memory());
+      this.onDemand =
+          statement.callsVolatile
+              || statement.steps.stream()
+                  .anyMatch(step ->
+                      step instanceof Step.Change(Modification change)
+                          && change.isTriggered(triggers));
+    }
+
+    ModifyResult all() {
+      if (onDemand) {
+        context.keepToThread();
+      }
+      List<PhysicalPlan.NamedQuery> parts = statement.plan.parts();
+      parts.forEach(this::define);
+      List<Batch> returned = new ArrayList<>();
+      drain(
+          openNext(),
+          batch -> {
+            memory.add(batch);
+            returned.add(batch);
+          });
+      long counted = 0;
+      for (int i = parts.size() - 1; i >= 0; i--) {
+        if (cursors.get(i) instanceof ModificationRun part) {
+          long changed = part.toEnd().updateCount();
+          counted += statement.plan.counted().contains(parts.get(i).name()) ? changed : 0;
+        }
+      }
+      return new ModifyResult(
+          cursors.getLast() instanceof ModificationRun last
+              ? counted + last.toEnd().updateCount()
+              : returned.stream().mapToLong(Batch::size).sum(),
+          returned);
+    }
+
+    private void define(PhysicalPlan.NamedQuery part) {
+      MaterializedRows rows =
+          new MaterializedRows(
+              part, part.plan().columns().stream().map(PlanColumn::type).toList(), context);
+      tables.add(rows);
+      if (onDemand) {
+        rows.addOnDemand(openNext());
+      } else {
+        drain(openNext(), rows::add);
+      }
+      context.setWorkingTable(part.name(), rows);
+    }
+
+    private BatchCursor openNext() {
+      cursors.add(
+          switch (statement.steps.get(cursors.size())) {
+            case Step.Change(Modification change) ->
+                new ModificationRun(change, context, writer, onDemand);
+            case Step.Query(Operator rows) -> Cursors.lazy(() -> Gather.open(rows, context));
+          });
+      return cursors.getLast();
+    }
+
+    private void drain(BatchCursor rows, Consumer<Batch> action) {
+      for (Batch batch = rows.next(); batch != null; batch = rows.next()) {
+        context.checkCancelled();
+        action.accept(batch);
+      }
+    }
+
+    @Override
+    public void close() {
+      try {
+        Cursors.close(cursors.toArray(BatchCursor[]::new));
+      } finally {
+        tables.forEach(MaterializedRows::close);
+        memory.close();
+      }
     }
   }
 }

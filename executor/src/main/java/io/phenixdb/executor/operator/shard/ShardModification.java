@@ -34,8 +34,7 @@ public final class ShardModification {
     this.selector = new ShardSelector(plan, compiler);
   }
 
-  /** The table that changes. */
-  public TableDefinition table() {
+  private TableDefinition table() {
     return ((ModifyPlan.OfTable) plan.input()).table();
   }
 

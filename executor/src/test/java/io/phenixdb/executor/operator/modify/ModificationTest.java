@@ -150,7 +150,11 @@ class ModificationTest {
     for (int key : new int[] {0, -1}) {
       ModifyResult result =
           database.modify(
-              insert(input, new ModifyPlan.OnConflict(key, null, List.of(), null, null), ID, NAME));
+              insert(
+                  input,
+                  new ModifyPlan.OnConflict(key, null, List.of(), null, null, List.of()),
+                  ID,
+                  NAME));
       assertEquals(key == 0 ? 1 : 0, result.updateCount());
       assertEquals(
           key == 0 ? List.of(List.of(7L, "seven")) : List.of(), TestDatabase.returned(result));
@@ -159,7 +163,7 @@ class ModificationTest {
 
   private static ModifyPlan.OnConflict addAmounts(@Nullable Expression where) {
     Expression sum = call(ArithmeticOperator.ADD, LONG, AMOUNT, column(5, LONG));
-    return new ModifyPlan.OnConflict(0, List.of(ID, NAME, sum), List.of(2), where, null);
+    return new ModifyPlan.OnConflict(0, List.of(ID, NAME, sum), List.of(2), where, null, List.of());
   }
 
   @Test

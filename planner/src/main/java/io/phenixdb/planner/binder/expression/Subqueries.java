@@ -17,6 +17,7 @@ import io.phenixdb.storage.error.SqlState;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.function.Supplier;
 import org.apache.calcite.rel.RelCollation;
 import org.apache.calcite.rel.RelCollations;
 import org.apache.calcite.rel.RelNode;
@@ -55,9 +56,17 @@ final class Subqueries {
   List<RexNode> row(SqlNode query, Scope scope) {
     BoundQuery first = binder.query(query, scope);
     List<RexNode> values = new ArrayList<>();
+    Supplier<RelNode> shared =
+        first.columns().size() == 1
+            ? null
+            : SharedRows.of(first.rel(), "row", "a subquery that is compared with a row", binder);
     for (int i = 0; i < first.columns().size(); i++) {
       /* Each subquery needs correlation variables of its own. */
-      Relation rows = algebra.relation(i == 0 ? first.rel() : binder.query(query, scope).rel());
+      Relation rows =
+          algebra.relation(
+              shared != null
+                  ? shared.get()
+                  : i == 0 ? first.rel() : binder.query(query, scope).rel());
       values.add(RexSubQuery.scalar(algebra.project(rows, List.of(rows.column(i)), null)));
     }
     return values;

@@ -13,6 +13,7 @@ import io.phenixdb.planner.catalog.context.PlanningContext;
 import io.phenixdb.planner.logical.lookup.UserFunctionNames;
 import io.phenixdb.planner.logical.type.TypeMapping;
 import io.phenixdb.planner.rewrite.routine.InterpretedCalls;
+import io.phenixdb.planner.rewrite.routine.RoutineTypes;
 import io.phenixdb.planner.security.access.AccessCheck;
 import io.phenixdb.planner.syntax.Calls;
 import io.phenixdb.planner.syntax.error.StatementErrors;
@@ -223,7 +224,14 @@ public final class UserFunctions {
       return binder.query(binder.relations().interpreted().rows(function, call), scope);
     }
     noteResultTable(function);
+    int reads = binder.relations().readsOfChangedTables();
     BoundQuery rows = inlinedRows(function, call, scope);
+    // A subquery would not see the rows that have been changed so far.
+    if (function.isVolatile()
+        && binder.relations().readsOfChangedTables() > reads
+        && !(function.result() instanceof String type && RoutineTypes.isRecord(type))) {
+      return binder.query(binder.relations().interpreted().rows(function, call), scope);
+    }
     if (function.rows()) {
       return rows;
     }

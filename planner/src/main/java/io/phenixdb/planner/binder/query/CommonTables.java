@@ -1,7 +1,7 @@
 package io.phenixdb.planner.binder.query;
 
 import io.phenixdb.parser.query.MaterializedWithItem;
-import io.phenixdb.planner.binder.expression.ExpressionBinder;
+import io.phenixdb.planner.binder.expression.SharedRows;
 import io.phenixdb.planner.binder.scope.BoundQuery;
 import io.phenixdb.planner.binder.scope.Clause;
 import io.phenixdb.planner.binder.scope.Scope;
@@ -56,7 +56,6 @@ final class CommonTables {
 
   private final QueryBinder queries;
   private final Map<String, Integer> workingTables = new HashMap<>();
-  private int openRecursions;
 
   CommonTables(QueryBinder queries) {
     this.queries = queries;
@@ -181,13 +180,14 @@ final class CommonTables {
       return rel.getInputs().stream().anyMatch(this::hasSearchableTable);
     }
 
-    /** A query that reads the row of an outer query, or a recursion's last step, runs each time. */
     private BoundQuery computedOnce(BoundQuery query) {
-      ExpressionBinder binder = queries.expressions();
+      String name = item.name.getSimple();
       Supplier<RelNode> rows =
-          binder.algebra().isCorrelated(query.rel()) || openRecursions > 0
-              ? null
-              : binder.relations().computeOnce(item.name.getSimple(), query.rel());
+          SharedRows.of(
+              query.rel(),
+              name,
+              "WITH query " + name + ", which is read twice,",
+              queries.expressions());
       if (rows == null) {
         return query;
       }
@@ -218,14 +218,10 @@ final class CommonTables {
             "ORDER BY, LIMIT and OFFSET are not supported in a recursive query",
             "put them into the query that reads it");
       }
-      openRecursions++;
-      try {
-        return query.getKind() == SqlKind.UNION
-            ? repeated((SqlCall) query, around)
-            : queries.bind(query, around);
-      } finally {
-        openRecursions--;
-      }
+
+      return query.getKind() == SqlKind.UNION
+          ? repeated((SqlCall) query, around)
+          : queries.bind(query, around);
     }
 
     /** The recursive part is bound again while its columns are wider than those that it reads. */

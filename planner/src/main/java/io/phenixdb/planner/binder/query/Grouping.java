@@ -2,6 +2,7 @@ package io.phenixdb.planner.binder.query;
 
 import io.phenixdb.parser.expression.AllItems;
 import io.phenixdb.planner.binder.expression.ExpressionBinder;
+import io.phenixdb.planner.binder.expression.SharedRows;
 import io.phenixdb.planner.binder.scope.AggregateUse;
 import io.phenixdb.planner.binder.scope.Algebra;
 import io.phenixdb.planner.binder.scope.Clause;
@@ -438,8 +439,14 @@ final class Grouping {
           .orElseThrow()
           .add(positions);
     }
+    Supplier<RelNode> shared =
+        layers.size() == 1
+            ? null
+            : SharedRows.of(input, "grouped", "the input of a repeated grouping set", binder);
     List<RelNode> aggregates =
-        layers.stream().map(layer -> aggregation(input, layer, calls)).toList();
+        layers.stream()
+            .map(layer -> aggregation(shared == null ? input : shared.get(), layer, calls))
+            .toList();
     return new Relation(
         aggregates.size() == 1 ? aggregates.getFirst() : LogicalUnion.create(aggregates, true),
         ids);

@@ -61,6 +61,9 @@ public final class QueryBinder {
   /** A query whose columns are stored in columns of some types; further ones stay as they are. */
   public BoundQuery assigned(SqlNode query, List<DataType> types) {
     BoundQuery bound = bind(query, Scope.root(), true);
+    if (bound.columns().isEmpty()) {
+      return bound;
+    }
     Relation rows = algebra.relation(bound.rel());
     List<RexNode> values = new ArrayList<>(values(bound, rows));
     for (int i = 0; i < values.size(); i++) {

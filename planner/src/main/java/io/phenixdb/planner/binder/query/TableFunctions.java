@@ -4,6 +4,7 @@ import io.phenixdb.parser.expression.RecordColumns;
 import io.phenixdb.parser.expression.RowsFrom;
 import io.phenixdb.planner.binder.expression.ExpressionBinder;
 import io.phenixdb.planner.binder.expression.SetFunctions;
+import io.phenixdb.planner.binder.expression.SharedRows;
 import io.phenixdb.planner.binder.expression.TypeResolver;
 import io.phenixdb.planner.binder.expression.WindowBinder;
 import io.phenixdb.planner.binder.graph.AlgorithmBinder;
@@ -43,6 +44,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
+import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import org.apache.calcite.rel.RelNode;
 import org.apache.calcite.rel.core.JoinRelType;
@@ -171,12 +173,25 @@ final class TableFunctions {
     Relation rows = algebra.oneRow();
     RexNode number = null;
     List<Column> columns = new ArrayList<>();
-    for (SqlNode function : item.getOperandList()) {
-      FromBinder.Bound next = new FromBinder(queries, scope).bind(function);
+
+    List<FromBinder.Bound> functions =
+        item.getOperandList().stream()
+            .map(function -> new FromBinder(queries, scope).bind(function))
+            .toList();
+    // A join does not run its sides from left to right, so calls that can tell run ahead of it.
+    boolean ordered =
+        functions.stream().filter(each -> SharedRows.isVolatile(each.rows().rel())).count() > 1;
+    for (FromBinder.Bound next : functions) {
+      Supplier<RelNode> ahead =
+          ordered ? SharedRows.of(next.rows().rel(), "function", "ROWS FROM", binder) : null;
       RexNode counted = WindowBinder.ranking(make, WindowFunction.ROW_NUMBER, List.of(), List.of());
       RexInputRef own = algebra.newColumn(make.type(DataType.BIGINT, true));
-      Relation numbered = algebra.extend(next.rows(), Map.of(counted, own));
+      Relation numbered =
+          algebra.extend(
+              ahead == null ? next.rows() : new Relation(ahead.get(), next.rows().ids()),
+              Map.of(counted, own));
       columns.addAll(next.names().nullable(make.types()).columns());
+
       if (number == null) {
         rows = numbered;
         number = own;

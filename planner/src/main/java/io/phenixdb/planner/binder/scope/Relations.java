@@ -62,7 +62,7 @@ public interface Relations {
   /** Has a query computed once; null where the statement cannot do that. */
   @Nullable Kept keep(SqlNode query);
 
-  /** How often the text bound so far reads a table that the statement changes. */
+  /** How often the text bound so far reads a table that may change while the statement runs. */
   int readsOfChangedTables();
 
   /** The Java functions of the database. */
@@ -81,6 +81,9 @@ public interface Relations {
   default <T> T inside(FunctionDefinition function, Supplier<T> binding) {
     return in(context().inside(function), binding);
   }
+
+  /** Whether something is bound only to learn its types. */
+  boolean isDescribing();
 
   /** Binds something only to learn its types. The result needs no privileges and must not run. */
   <T> T describing(Supplier<T> binding);

@@ -55,6 +55,7 @@ final class ModificationFragment {
       case ModifyPlan.Insert insert ->
           insert.onConflict() instanceof ModifyPlan.OnConflict conflict
               && Collections.disjoint(conflict.assigned(), shardKey)
+              && conflict.shared().isEmpty()
               && spanning.isEmpty()
               && insert.identityColumns().isEmpty();
       case ModifyPlan.Merge _, ModifyPlan.Lock _ -> false;

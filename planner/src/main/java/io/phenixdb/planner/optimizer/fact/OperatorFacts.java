@@ -1,6 +1,7 @@
 package io.phenixdb.planner.optimizer.fact;
 
 import com.google.common.collect.Sets;
+import io.phenixdb.planner.logical.convention.NestedQueries;
 import io.phenixdb.planner.logical.convention.PhenixRel;
 import io.phenixdb.planner.logical.table.Scans;
 import io.phenixdb.planner.logical.type.TypeMapping;

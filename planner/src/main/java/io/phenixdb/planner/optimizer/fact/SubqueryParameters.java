@@ -1,5 +1,6 @@
 package io.phenixdb.planner.optimizer.fact;
 
+import io.phenixdb.planner.logical.convention.NestedQueries;
 import io.phenixdb.planner.logical.convention.Rewrites;
 import io.phenixdb.planner.plan.physical.Expression;
 import java.util.ArrayList;

@@ -1,11 +1,11 @@
 package io.phenixdb.planner.optimizer.rule;
 
 import com.google.common.collect.ImmutableList;
+import io.phenixdb.planner.logical.convention.NestedQueries;
 import io.phenixdb.planner.logical.convention.Plans;
 import io.phenixdb.planner.logical.convention.Rewrites;
 import io.phenixdb.planner.logical.operator.WindowOperator;
 import io.phenixdb.planner.optimizer.fact.Dependence;
-import io.phenixdb.planner.optimizer.fact.NestedQueries;
 import io.phenixdb.planner.optimizer.fact.OperatorFacts;
 import io.phenixdb.planner.optimizer.fact.RowOrder;
 import io.phenixdb.planner.plan.physical.WindowFunction;

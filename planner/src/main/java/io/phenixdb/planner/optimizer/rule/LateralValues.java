@@ -1,8 +1,8 @@
 package io.phenixdb.planner.optimizer.rule;
 
+import io.phenixdb.planner.logical.convention.NestedQueries;
 import io.phenixdb.planner.logical.convention.Plans;
 import io.phenixdb.planner.logical.convention.Rewrites;
-import io.phenixdb.planner.optimizer.fact.NestedQueries;
 import java.util.List;
 import java.util.Set;
 import org.apache.calcite.plan.RelOptUtil;

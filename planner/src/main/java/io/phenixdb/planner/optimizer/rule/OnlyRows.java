@@ -2,9 +2,9 @@ package io.phenixdb.planner.optimizer.rule;
 
 import com.google.common.collect.ImmutableSet;
 import io.phenixdb.planner.catalog.builtin.LogicOperator;
+import io.phenixdb.planner.logical.convention.NestedQueries;
 import io.phenixdb.planner.logical.convention.Plans;
 import io.phenixdb.planner.logical.operator.BuiltinOperator;
-import io.phenixdb.planner.optimizer.fact.NestedQueries;
 import io.phenixdb.planner.optimizer.fact.OperatorFacts;
 import java.util.ArrayList;
 import java.util.List;

@@ -3,6 +3,7 @@ package io.phenixdb.planner.optimizer.rule;
 import static java.util.Objects.requireNonNullElseGet;
 
 import io.phenixdb.planner.catalog.builtin.ValueFunction;
+import io.phenixdb.planner.logical.convention.NestedQueries;
 import io.phenixdb.planner.logical.convention.Plans;
 import io.phenixdb.planner.logical.convention.Rewrites;
 import io.phenixdb.planner.logical.operator.BuiltinOperator;
@@ -10,7 +11,6 @@ import io.phenixdb.planner.logical.type.PhenixTypeFactory;
 import io.phenixdb.planner.optimizer.fact.Dependence;
 import io.phenixdb.planner.optimizer.fact.EqualValues;
 import io.phenixdb.planner.optimizer.fact.Failure;
-import io.phenixdb.planner.optimizer.fact.NestedQueries;
 import io.phenixdb.storage.column.type.DataType;
 import java.util.ArrayList;
 import java.util.List;

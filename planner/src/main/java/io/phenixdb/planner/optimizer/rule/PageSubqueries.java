@@ -1,9 +1,9 @@
 package io.phenixdb.planner.optimizer.rule;
 
+import io.phenixdb.planner.logical.convention.NestedQueries;
 import io.phenixdb.planner.logical.convention.Plans;
 import io.phenixdb.planner.optimizer.fact.Dependence;
 import io.phenixdb.planner.optimizer.fact.LimitPushdown;
-import io.phenixdb.planner.optimizer.fact.NestedQueries;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;

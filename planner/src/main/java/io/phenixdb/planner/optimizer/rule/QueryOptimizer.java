@@ -2,6 +2,7 @@ package io.phenixdb.planner.optimizer.rule;
 
 import io.phenixdb.planner.catalog.builtin.VectorFunction;
 import io.phenixdb.planner.catalog.context.PlanningContext;
+import io.phenixdb.planner.logical.convention.NestedQueries;
 import io.phenixdb.planner.logical.convention.PlanLowering;
 import io.phenixdb.planner.logical.convention.Plans;
 import io.phenixdb.planner.optimizer.adapter.pgm.DistinctPathEnds;
@@ -16,7 +17,6 @@ import io.phenixdb.planner.optimizer.adapter.segment.AccessPath;
 import io.phenixdb.planner.optimizer.adapter.segment.SegmentScans;
 import io.phenixdb.planner.optimizer.adapter.text.TextMatchRule;
 import io.phenixdb.planner.optimizer.adapter.text.TextTopKRule;
-import io.phenixdb.planner.optimizer.fact.NestedQueries;
 import io.phenixdb.planner.optimizer.joinorder.JoinReordering;
 import io.phenixdb.planner.optimizer.joinorder.PatternKeys;
 import io.phenixdb.planner.optimizer.joinorder.PatternOrder;

@@ -1,10 +1,10 @@
 package io.phenixdb.planner.optimizer.rule;
 
+import io.phenixdb.planner.logical.convention.NestedQueries;
 import io.phenixdb.planner.logical.convention.Plans;
 import io.phenixdb.planner.logical.convention.Rewrites;
 import io.phenixdb.planner.optimizer.fact.Dependence;
 import io.phenixdb.planner.optimizer.fact.Failure;
-import io.phenixdb.planner.optimizer.fact.NestedQueries;
 import java.util.List;
 import org.apache.calcite.plan.RelOptUtil;
 import org.apache.calcite.rel.RelNode;

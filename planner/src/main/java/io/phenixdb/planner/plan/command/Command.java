@@ -273,6 +273,7 @@ public sealed interface Command extends PlannedStatement {
   /**
    * COPY table FROM file.
    *
+   * @param partitionId of the view of the partition that the statement names, or 0
    * @param columns ordinals that the file's fields go to, in order
    * @param listed whether the statement lists them, so that a header does not choose others
    * @param file its name, or a pattern; null for STDIN
@@ -282,6 +283,7 @@ public sealed interface Command extends PlannedStatement {
    */
   record CopyFrom(
       TableDefinition table,
+      long partitionId,
       List<Integer> columns,
       boolean listed,
       @Nullable String file,

@@ -3,11 +3,9 @@ package io.phenixdb.planner.plan.physical;
 import io.phenixdb.planner.catalog.builtin.InterpretedFunction;
 import io.phenixdb.planner.catalog.builtin.ScalarFunction;
 import io.phenixdb.planner.catalog.builtin.SessionFunction;
-import io.phenixdb.storage.catalog.FunctionDefinition;
 import io.phenixdb.storage.column.type.DataType;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -47,7 +45,7 @@ public final class CallOrder {
 
   /** Whether a call with an effect is in a plan whose reader may stop early, as EXISTS does. */
   private static boolean hasLimitedEffect(PhysicalPlan plan, boolean limited) {
-    if (limited && expressions(plan).flatMap(CallOrder::uses).anyMatch(Use::changes)) {
+    if (limited && SubqueryPlans.withRules(plan).flatMap(CallOrder::uses).anyMatch(Use::changes)) {
       return true;
     }
     boolean inputsLimited =
@@ -87,58 +85,52 @@ public final class CallOrder {
             .forEach(uses::addAll);
       }
     } else {
-      expressions(plan).flatMap(CallOrder::uses).forEach(uses::add);
+      SubqueryPlans.withRules(plan).flatMap(CallOrder::uses).forEach(uses::add);
     }
     plan.inputs().forEach(input -> collect(input, uses));
   }
 
-  private static Stream<@Nullable Expression> expressions(PhysicalPlan operator) {
-    Stream<@Nullable Expression> own = SubqueryPlans.expressions(operator);
-    return operator instanceof ModifyPlan.Insert insert
-            && insert.onConflict() instanceof ModifyPlan.OnConflict conflict
-            && conflict.update() instanceof List<Expression> update
-        ? Stream.concat(own, Stream.concat(update.stream(), Stream.ofNullable(conflict.where())))
-        : own;
-  }
-
   /** Whether an operator itself makes such a call. */
   public static boolean isIn(PhysicalPlan operator) {
-    return expressions(operator).anyMatch(CallOrder::isIn);
+    return SubqueryPlans.withRules(operator).anyMatch(CallOrder::isIn);
   }
 
-  /** Whether an expression makes such a call. */
+  /** Whether an expression or one of its subqueries makes such a call. */
   public static boolean isIn(@Nullable Expression expression) {
-    return has(expression, part -> useOf(part) != null);
-  }
-
-  /** Whether an operator itself calls a routine of some kind. */
-  public static boolean callsRoutine(PhysicalPlan operator, Predicate<FunctionDefinition> kind) {
-    Predicate<Expression> calls =
-        part ->
-            part instanceof Expression.Call call
-                && call.function() instanceof InterpretedFunction routine
-                && kind.test(routine.definition());
-    return expressions(operator).anyMatch(expression -> has(expression, calls));
-  }
-
-  private static boolean has(@Nullable Expression expression, Predicate<Expression> test) {
     if (expression == null) {
       return false;
     }
     for (Expression operand : Operands.of(expression)) {
-      if (has(operand, test)) {
+      if (isIn(operand)) {
         return true;
       }
     }
-    return test.test(expression);
+    return useOf(expression) != null
+        || (subquery(expression) instanceof PhysicalPlan plan && isAnywhereIn(plan));
+  }
+
+  /** Whether any operator of a plan makes such a call. */
+  public static boolean isAnywhereIn(PhysicalPlan plan) {
+    return isIn(plan) || plan.inputs().stream().anyMatch(CallOrder::isAnywhereIn);
   }
 
   private static Stream<Use> uses(@Nullable Expression expression) {
-    return expression == null || !isIn(expression)
-        ? Stream.empty()
-        : Stream.concat(
-            Stream.ofNullable(useOf(expression)),
-            Operands.of(expression).stream().flatMap(CallOrder::uses));
+    if (expression == null || !isIn(expression)) {
+      return Stream.empty();
+    }
+    List<Use> uses = new ArrayList<>(Stream.ofNullable(useOf(expression)).toList());
+    if (subquery(expression) instanceof PhysicalPlan plan) {
+      collect(plan, uses);
+    }
+    return Stream.concat(uses.stream(), Operands.of(expression).stream().flatMap(CallOrder::uses));
+  }
+
+  private static @Nullable PhysicalPlan subquery(Expression expression) {
+    return switch (expression) {
+      case Expression.ScalarSubquery scalar -> scalar.plan();
+      case Expression.ExistsSubquery exists -> exists.plan();
+      default -> null;
+    };
   }
 
   private static @Nullable Use useOf(Expression expression) {

@@ -72,7 +72,7 @@ public final class Effects {
 
   private static boolean of(
       PhysicalPlan plan, Predicate<ScalarFunction> counts, boolean sequences) {
-    if (SubqueryPlans.expressions(plan).anyMatch(part -> of(part, counts, sequences))) {
+    if (SubqueryPlans.withRules(plan).anyMatch(part -> of(part, counts, sequences))) {
       return true;
     }
     for (PhysicalPlan input : plan.inputs()) {

@@ -8,6 +8,7 @@ import io.phenixdb.storage.engine.RowLockMode;
 import io.phenixdb.storage.runtime.protocol.NotSent;
 import io.phenixdb.storage.runtime.protocol.WireName;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -23,7 +24,10 @@ public sealed interface ModifyPlan extends PhysicalPlan {
     /** The table that changes. */
     TableDefinition table();
 
-    /** The id of the view of the partition that the statement names, or 0. */
+    /**
+     * The id of what the statement names in place of the table: the view of a partition, or a table
+     * that this one inherits. Otherwise 0.
+     */
     default long partitionId() {
       return 0;
     }
@@ -186,13 +190,20 @@ public sealed interface ModifyPlan extends PhysicalPlan {
    * @param where condition over the same columns for DO UPDATE, or null
    * @param reachable what row policies demand of an existing row that is updated, over its columns,
    *     or null; 42501 where it is not true
+   * @param shared values over both rows that are computed once. {@code update} reads them as
+   *     further columns. A clause that has any is not sent to a shard.
    */
   record OnConflict(
       int key,
       @Nullable List<Expression> update,
       List<Integer> assigned,
       @Nullable Expression where,
-      @Nullable Expression reachable) {}
+      @Nullable Expression reachable,
+      @NotSent List<Expression> shared) {
+    public OnConflict {
+      shared = Objects.requireNonNullElse(shared, List.of());
+    }
+  }
 
   /**
    * UPDATE. Input: the row id, then one column a table column with the new values.

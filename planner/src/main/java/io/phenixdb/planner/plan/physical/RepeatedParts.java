@@ -124,7 +124,8 @@ public final class RepeatedParts {
     return own;
   }
 
-  private static boolean isRepeatable(PhysicalPlan plan) {
+  /** Whether a plan gives the same rows each time that it runs. */
+  public static boolean isRepeatable(PhysicalPlan plan) {
     return !(plan instanceof PhysicalPlan.WorkingTable)
         && SubqueryPlans.expressions(plan).allMatch(RepeatedParts::isRepeatable)
         && SubqueryPlans.of(plan).stream().allMatch(RepeatedParts::isRepeatable)
@@ -132,7 +133,7 @@ public final class RepeatedParts {
   }
 
   /** Whether an expression has the same value each time that it is computed for a row. */
-  static boolean isRepeatable(@Nullable Expression expression) {
+  public static boolean isRepeatable(@Nullable Expression expression) {
     return switch (expression) {
       case null -> true;
       case Expression.NextValue next -> false;

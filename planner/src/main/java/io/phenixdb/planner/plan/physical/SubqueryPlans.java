@@ -19,6 +19,23 @@ public final class SubqueryPlans {
     return plans.found;
   }
 
+  /** As {@link #expressions}, with the checks and the ON CONFLICT clause of a modification. */
+  public static Stream<@Nullable Expression> withRules(PhysicalPlan plan) {
+    if (!(plan instanceof ModifyPlan.OfTable change)) {
+      return expressions(plan);
+    }
+    List<@Nullable Expression> rules = new ArrayList<>();
+    change.checks().forEach(check -> rules.add(check.condition()));
+    if (change instanceof ModifyPlan.Insert insert
+        && insert.onConflict() instanceof ModifyPlan.OnConflict conflict) {
+      rules.addAll(conflict.shared());
+      rules.addAll(Objects.requireNonNullElse(conflict.update(), List.of()));
+      rules.add(conflict.where());
+      rules.add(conflict.reachable());
+    }
+    return Stream.concat(expressions(plan), rules.stream());
+  }
+
   /** All expressions of one operator; null for those that it may have and has not. */
   public static Stream<@Nullable Expression> expressions(PhysicalPlan plan) {
     return switch (plan) {

@@ -41,10 +41,10 @@ record ChangePlanner(StatementScope scope) {
         TargetTable.of(statement.getTargetTable(), statement.getAlias(), scope, Privilege.UPDATE);
     return new InheritedChanges(scope)
         .plan(
+            statement,
             target,
             target.heirs(statement.getTargetTable(), scope),
-            statement.returning() != null,
-            each -> update(statement, each));
+            (same, each) -> update((UpdateStatement) same, each));
   }
 
   private PlannedStatement.Modification update(UpdateStatement statement, TargetTable target) {
@@ -152,10 +152,10 @@ record ChangePlanner(StatementScope scope) {
         TargetTable.of(statement.getTargetTable(), statement.getAlias(), scope, Privilege.DELETE);
     return new InheritedChanges(scope)
         .plan(
+            statement,
             target,
             target.heirs(statement.getTargetTable(), scope),
-            statement.returning() != null,
-            each -> delete(statement, each));
+            (same, each) -> delete((DeleteStatement) same, each));
   }
 
   private PlannedStatement.Modification delete(DeleteStatement statement, TargetTable target) {

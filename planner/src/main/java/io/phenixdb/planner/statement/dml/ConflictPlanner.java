@@ -3,12 +3,16 @@ package io.phenixdb.planner.statement.dml;
 import io.phenixdb.parser.CanonicalText;
 import io.phenixdb.parser.dml.Assignment;
 import io.phenixdb.parser.dml.ConflictClause;
+import io.phenixdb.parser.dml.RowAssignment;
 import io.phenixdb.planner.catalog.builtin.LogicOperator;
 import io.phenixdb.planner.logical.lookup.BuiltInCalls;
 import io.phenixdb.planner.logical.table.HiddenColumns;
+import io.phenixdb.planner.plan.command.PlannedStatement.ResultColumn;
 import io.phenixdb.planner.plan.physical.ColumnPositions;
 import io.phenixdb.planner.plan.physical.Expression;
 import io.phenixdb.planner.plan.physical.ModifyPlan;
+import io.phenixdb.planner.plan.physical.Operands;
+import io.phenixdb.planner.plan.physical.RepeatedParts;
 import io.phenixdb.planner.rewrite.time.PartitionConditions;
 import io.phenixdb.planner.security.access.AccessCheck;
 import io.phenixdb.planner.security.policy.RowConditions;
@@ -41,6 +45,7 @@ import org.apache.calcite.sql.SqlCall;
 import org.apache.calcite.sql.SqlIdentifier;
 import org.apache.calcite.sql.SqlKind;
 import org.apache.calcite.sql.SqlNode;
+import org.apache.calcite.sql.SqlWithItem;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -66,7 +71,7 @@ record ConflictPlanner(StatementScope scope, TargetTable target) {
           "name the columns of another key");
     }
     if (clause.isDoNothing()) {
-      return new ModifyPlan.OnConflict(key, null, List.of(), null, null);
+      return new ModifyPlan.OnConflict(key, null, List.of(), null, null, List.of());
     }
     if (key < 0) {
       throw StatementErrors.at(
@@ -74,10 +79,11 @@ record ConflictPlanner(StatementScope scope, TargetTable target) {
           SqlState.SYNTAX_ERROR,
           "ON CONFLICT DO UPDATE needs the columns of a key, as in ON CONFLICT (id)");
     }
-    int width = target.columnCount();
     List<SqlNode> items = new ArrayList<>();
     List<Integer> ordinals = new ArrayList<>();
     Map<Integer, Expression> defaults = new HashMap<>();
+    List<SqlNode> values =
+        clause.assignments().stream().map(node -> ((Assignment) node).value()).toList();
     for (SqlNode node : clause.assignments()) {
       Assignment assignment = (Assignment) node;
       int ordinal = target.ordinal(assignment.column());
@@ -90,7 +96,10 @@ record ConflictPlanner(StatementScope scope, TargetTable target) {
         }
       } else {
         target.requireWritable(ordinal, node);
-        items.add(Assigned.to(column.type(), assignment.value()));
+        items.add(
+            RowAssignment.partOf(values, items.size()) instanceof RowAssignment.Part part
+                ? part.index() == 0 ? AssignedRows.rowOf(part) : Trees.truth(true)
+                : Assigned.to(column.type(), assignment.value()));
       }
     }
     SqlNode where = clause.where();
@@ -98,23 +107,55 @@ record ConflictPlanner(StatementScope scope, TargetTable target) {
       items.add(where);
     }
     List<Expression> planned = overBothRows(items);
-    List<Expression> row = new ArrayList<>();
-    for (int i = 0; i < width; i++) {
-      int assigned = ordinals.indexOf(i);
-      row.add(
-          assigned >= 0
-              ? defaults.getOrDefault(i, planned.get(assigned))
-              : new Expression.Column(i, target.definition().columns().get(i).type()));
-    }
-
     GeneratedColumns generated = target.generated(scope);
-
+    Set<Integer> affected = generated.affectedBy(ordinals);
+    List<Expression> row = new ArrayList<>();
+    target
+        .definition()
+        .columns()
+        .forEach(column -> row.add(new Expression.Column(row.size(), column.type())));
+    List<Expression> shared = new ArrayList<>();
+    for (int i = 0; i < values.size(); i++) {
+      Expression value = defaults.getOrDefault(ordinals.get(i), planned.get(i));
+      if (RowAssignment.partOf(values, i) instanceof RowAssignment.Part part) {
+        value =
+            field(part.index() == 0 ? share(value, shared) : last(shared), part, ordinals.get(i));
+      } else if (!affected.isEmpty()
+          && (!RepeatedParts.isRepeatable(value) || Operands.hasSubquery(value))) {
+        value = share(value, shared); // A generated column must be computed from the stored value.
+      }
+      row.set(ordinals.get(i), value);
+    }
     return new ModifyPlan.OnConflict(
         key,
-        generated.computed(row, generated.affectedBy(ordinals)),
-        ordinals,
+        generated.computed(row, affected),
+        Stream.concat(ordinals.stream(), affected.stream()).distinct().toList(),
         where == null ? null : planned.getLast(),
-        reachable());
+        reachable(),
+        shared);
+  }
+
+  /** Adds a value to those that are computed once, and returns the column that holds it. */
+  private Expression share(Expression value, List<Expression> shared) {
+    shared.add(value);
+    return last(shared);
+  }
+
+  private Expression last(List<Expression> shared) {
+    return new Expression.Column(
+        2 * target.columnCount() + shared.size() - 1, shared.getLast().type());
+  }
+
+  /** The value that a column gets from the row of {@code SET (a, b) = (SELECT ...)}. */
+  private Expression field(Expression row, RowAssignment.Part part, int ordinal) {
+    SqlWithItem item = Trees.withItem("$set");
+    List<ResultColumn> columns =
+        List.of(new ResultColumn("$row", row.type(), true, "", "", "", false));
+    SqlNode from = Trees.as(scope.reading(item, scope.workingTable(item), columns).query, "$set");
+    SqlNode value =
+        ChangePlanner.assigned(target, ordinal, AssignedRows.field(Trees.name("$row"), part));
+    return ColumnPositions.replaced(
+        scope.scalars(List.of(value), from).expressions().getFirst(), _ -> row);
   }
 
   /**

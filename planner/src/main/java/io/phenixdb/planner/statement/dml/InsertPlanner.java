@@ -298,10 +298,11 @@ final class InsertPlanner {
 
   private PhysicalPlan query(SqlNode source) {
     given.addAll(columns);
-    PhysicalPlan plan = scope.query(withTypedParts(source), types()).plan();
-    checkCount(plan.columns().size(), source);
+    PlannedStatement.Query query = scope.query(withTypedParts(source), types());
+    PhysicalPlan plan = query.plan();
+    checkCount(query.columns().size(), source);
     List<Expression> row = new ArrayList<>();
-    for (int i = 0; i < plan.columns().size(); i++) {
+    for (int i = 0; i < query.columns().size(); i++) {
       target.requireInsertable(columns.get(i), statement.overriding(), source);
       row.add(new Expression.Column(i, plan.columns().get(i).type()));
     }

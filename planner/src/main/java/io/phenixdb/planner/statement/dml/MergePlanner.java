@@ -109,33 +109,44 @@ final class MergePlanner {
           "MERGE cannot change a view of a table that others inherit",
           "change the table itself");
     }
-    SqlNode unmatched =
-        heirs.isEmpty()
-            ? null
-            : Trees.not(
-                Trees.apply(
-                    SqlStdOperatorTable.EXISTS,
-                    SelectBuilder.select(integer(1))
-                        .from(all.table(), parent.alias())
-                        .where(all.condition())
-                        .build()));
-    SqlNodeList actions =
-        Trees.list(
-            all.actions().stream()
-                .filter(action -> ((MergeAction) action).match() != MergeAction.Match.NOT_MATCHED)
-                .toList());
-    MergeStatement.Clauses matched =
-        new MergeStatement.Clauses(
-            all.table(), all.alias(), all.source(), all.condition(), actions, all.returning());
     return new InheritedChanges(scope)
         .plan(
+            statement,
             parent,
-            actions.isEmpty() ? List.of() : heirs,
-            all.returning() != null,
-            target ->
-                new MergePlanner(
-                        target.inherited() == null ? all : matched, target, unmatched, scope)
-                    .plan());
+            ofTargetRows(all).actions().isEmpty() ? List.of() : heirs,
+            (same, target) -> {
+              MergeStatement.Clauses clauses = ((MergeStatement) same).clauses();
+              return new MergePlanner(
+                      target.inherited() == null ? clauses : ofTargetRows(clauses),
+                      target,
+                      heirs.isEmpty() ? null : unmatched(clauses, parent.alias()),
+                      scope)
+                  .plan();
+            });
+  }
+
+  private static SqlNode unmatched(MergeStatement.Clauses clauses, String alias) {
+    SqlNode matches =
+        SelectBuilder.select(integer(1))
+            .from(clauses.table(), alias)
+            .where(clauses.condition())
+            .build();
+    return Trees.not(Trees.apply(SqlStdOperatorTable.EXISTS, matches));
+  }
+
+  /** The statement without its actions for source rows that match nothing. */
+  private static MergeStatement.Clauses ofTargetRows(MergeStatement.Clauses all) {
+    List<SqlNode> actions =
+        all.actions().stream()
+            .filter(action -> ((MergeAction) action).match() != MergeAction.Match.NOT_MATCHED)
+            .toList();
+    return new MergeStatement.Clauses(
+        all.table(),
+        all.alias(),
+        all.source(),
+        all.condition(),
+        Trees.list(actions),
+        all.returning());
   }
 
   /**
@@ -249,10 +260,13 @@ final class MergePlanner {
   }
 
   private List<Integer> assigned(List<MergeAction> actions) {
-    return actions.stream()
-        .filter(action -> action.kind() == MergeAction.Kind.UPDATE)
-        .flatMap(action -> action.assignments().stream())
-        .map(node -> target.ordinal(((Assignment) node).column()))
+    List<Integer> named =
+        actions.stream()
+            .filter(action -> action.kind() == MergeAction.Kind.UPDATE)
+            .flatMap(action -> action.assignments().stream())
+            .map(node -> target.ordinal(((Assignment) node).column()))
+            .toList();
+    return Stream.concat(named.stream(), target.generated(scope).affectedBy(named).stream())
         .distinct()
         .toList();
   }

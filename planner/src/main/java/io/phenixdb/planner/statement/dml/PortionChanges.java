@@ -172,7 +172,14 @@ final class PortionChanges {
                 isPiece("$s", WITHIN),
                 equal(name("$s", "$row"), name(alias, HiddenColumns.ROW_ID))),
             SqlNodeList.of(matched, remainder(stored)),
-            returning));
+            returning == null ? null : list(returning.stream().map(this::ofTarget).toList())));
+  }
+
+  /** In a MERGE, {@code *} would also stand for the columns of the source. */
+  private SqlNode ofTarget(SqlNode item) {
+    return item instanceof SqlIdentifier star && star.isStar() && star.names.size() == 1
+        ? name(alias).plusStar()
+        : item;
   }
 
   /** One row for each piece that a chosen row has. */

@@ -60,7 +60,7 @@ record TargetTable(
     boolean empty) {
 
   /** The rows of an heir as those of the ancestor that the statement names. */
-  record Inherited(SqlIdentifier rows, QualifiedName ancestor) {}
+  record Inherited(SqlIdentifier rows, TableDefinition ancestor) {}
 
   TargetTable(
       TableDefinition definition,
@@ -99,7 +99,7 @@ record TargetTable(
                     alias,
                     null,
                     null,
-                    new Inherited(scope.asParent(heir, definition), definition.name()),
+                    new Inherited(scope.asParent(heir, definition), definition),
                     List.of(),
                     false))
             .toList();
@@ -188,9 +188,9 @@ record TargetTable(
     return partitionId() == definition.id();
   }
 
-  /** The id of the view of the partition that the statement names, or 0. */
+  /** As {@link ModifyPlan.OfTable#partitionId}. */
   long partitionId() {
-    return partition == null ? 0 : partition.id();
+    return partition != null ? partition.id() : inherited != null ? inherited.ancestor().id() : 0;
   }
 
   /** The name of the table, or of the partition that the statement names. */
@@ -276,7 +276,7 @@ record TargetTable(
 
   /** An item of FROM under {@link #alias}. A schema may qualify that, if it is the table's name. */
   SqlNode inSchema(SqlNode item) {
-    QualifiedName written = inherited == null ? name() : inherited.ancestor();
+    QualifiedName written = inherited == null ? name() : inherited.ancestor().name();
     return alias.equals(written.name()) ? InSchema.of(item, written.schema()) : item;
   }
 

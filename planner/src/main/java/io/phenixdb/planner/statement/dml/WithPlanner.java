@@ -136,7 +136,7 @@ final class WithPlanner {
     return scope.reading(item, name, columns);
   }
 
-  private static @Nullable SqlNodeList returning(SqlNode modification) {
+  static @Nullable SqlNodeList returning(SqlNode modification) {
     return switch (modification) {
       case InsertStatement insert -> insert.returning();
       case UpdateStatement update -> update.returning();

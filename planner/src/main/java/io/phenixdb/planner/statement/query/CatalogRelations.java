@@ -36,6 +36,7 @@ import io.phenixdb.planner.syntax.error.StatementErrors;
 import io.phenixdb.planner.syntax.stored.StoredSql;
 import io.phenixdb.storage.catalog.Catalog;
 import io.phenixdb.storage.catalog.ColumnDefinition;
+import io.phenixdb.storage.catalog.FunctionDefinition;
 import io.phenixdb.storage.catalog.Inheritance;
 import io.phenixdb.storage.catalog.QualifiedName;
 import io.phenixdb.storage.catalog.Reference;
@@ -89,7 +90,10 @@ final class CatalogRelations implements Relations {
   private @Nullable Map<String, RelNode> computedOnce;
   private int computedOnceCount;
   private final Set<Long> changedTables = new HashSet<>();
+  private boolean anyTableChanges;
+  private int reads;
   private int readsOfChangedTables;
+  private boolean inlinesVolatileReads;
 
   /**
    * The relations of a statement.
@@ -119,6 +123,23 @@ final class CatalogRelations implements Relations {
 
   void noteChanged(TableDefinition table) {
     changedTables.add(table.id());
+    anyTableChanges |= !context().catalog().triggersOf(table.id()).isEmpty();
+  }
+
+  void noteAnyTableChanges() {
+    anyTableChanges = true;
+  }
+
+  boolean inlinesVolatileReads() {
+    return inlinesVolatileReads && !anyTableChanges;
+  }
+
+  @Override
+  public <T> T inside(FunctionDefinition function, Supplier<T> binding) {
+    int before = reads;
+    T bound = Relations.super.inside(function, binding);
+    inlinesVolatileReads |= function.isVolatile() && reads > before;
+    return bound;
   }
 
   @Override
@@ -165,10 +186,13 @@ final class CatalogRelations implements Relations {
   }
 
   @Override
+  public boolean isDescribing() {
+    return user.isDescribing();
+  }
+
+  @Override
   public @Nullable Supplier<RelNode> computeOnce(String name, RelNode rows) {
-    return computedOnce == null || user.isDescribing()
-        ? null
-        : computeAs(name + "$once" + ++computedOnceCount, rows);
+    return computeAs(name + "$once" + ++computedOnceCount, rows);
   }
 
   private @Nullable Supplier<RelNode> computeAs(String table, RelNode rows) {
@@ -288,7 +312,8 @@ final class CatalogRelations implements Relations {
 
     guard.read(table);
     requirePopulated(table);
-    readsOfChangedTables += changedTables.contains(table.id()) ? 1 : 0;
+    reads++;
+    readsOfChangedTables += anyTableChanges || changedTables.contains(table.id()) ? 1 : 0;
     LogicalTableScan scan =
         table.isForeign()
             ? ForeignRelation.scan(cluster, table, context(), hints)

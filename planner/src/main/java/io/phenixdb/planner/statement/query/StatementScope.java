@@ -255,6 +255,18 @@ public final class StatementScope implements QueryPlanning {
     relations.noteChanged(table);
   }
 
+  /** Notes that the statement calls a routine that may change any table. */
+  public void noteAnyTableChanges() {
+    relations.noteAnyTableChanges();
+  }
+
+  /**
+   * Whether it has inlined a volatile function that reads a table, as if no routine changed that.
+   */
+  public boolean inlinesVolatileReads() {
+    return relations.inlinesVolatileReads();
+  }
+
   /** Notes that the privileges for a change were checked when it was planned. */
   public void authorize(ModifyPlan plan) {
     authorized.add(plan);

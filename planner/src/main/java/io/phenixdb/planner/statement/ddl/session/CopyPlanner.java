@@ -27,6 +27,7 @@ import io.phenixdb.planner.syntax.Selects;
 import io.phenixdb.planner.syntax.Trees;
 import io.phenixdb.planner.syntax.error.StatementErrors;
 import io.phenixdb.storage.catalog.TableDefinition;
+import io.phenixdb.storage.catalog.ViewDefinition;
 import io.phenixdb.storage.column.type.DataType;
 import io.phenixdb.storage.error.SqlState;
 import java.util.ArrayList;
@@ -127,13 +128,14 @@ public record CopyPlanner(DdlScope scope) {
     TableDefinition table = relation.table();
     return new Command.CopyFrom(
         table,
+        relation.view() instanceof ViewDefinition partition ? partition.id() : 0,
         columns(relation, statement),
         statement.columns() != null,
         file == null ? null : file(file),
         statement.data(),
         format,
         options,
-        ordinals -> StatementTree.of(insert(table, ordinals, statement.condition())));
+        ordinals -> StatementTree.of(insert(relation, ordinals, statement.condition())));
   }
 
   /** A table, a partition, or a view whose INSTEAD OF trigger takes the rows. */
@@ -149,7 +151,8 @@ public record CopyPlanner(DdlScope scope) {
   }
 
   private static SqlNode insert(
-      TableDefinition table, List<Integer> ordinals, @Nullable SqlNode condition) {
+      PartitionedRelation relation, List<Integer> ordinals, @Nullable SqlNode condition) {
+    TableDefinition table = relation.table();
     List<String> names = ordinals.stream().map(i -> table.columns().get(i).name()).toList();
     List<SqlNode> values = new ArrayList<>();
     for (int ordinal : ordinals) {
@@ -166,7 +169,7 @@ public record CopyPlanner(DdlScope scope) {
                 .from(select(Trees.aliased(values, names)).build(), table.name().name())
                 .where(condition)
                 .build();
-    return Trees.insert(table.name(), names, rows);
+    return Trees.insert(relation.name(), names, rows);
   }
 
   /** A cast would cut a string that is too long, where the assignment refuses it. */

@@ -1,6 +1,5 @@
-package io.phenixdb.planner.optimizer.fact;
+package io.phenixdb.planner.logical.convention;
 
-import io.phenixdb.planner.logical.convention.Rewrites;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import org.apache.calcite.rel.RelNode;
@@ -42,7 +41,7 @@ public record NestedQueries(UnaryOperator<RelNode> rewrite) {
   }
 
   /** The same for an expression. */
-  static boolean anyCall(RexNode expression, Predicate<RexCall> test) {
+  public static boolean anyCall(RexNode expression, Predicate<RexCall> test) {
     boolean[] found = {false};
     var unused = expression.accept(finder(test, found));
     return found[0];
