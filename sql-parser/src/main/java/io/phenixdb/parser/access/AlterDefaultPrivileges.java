@@ -1,15 +1,10 @@
 package io.phenixdb.parser.access;
 
-import io.phenixdb.parser.tree.Children;
 import io.phenixdb.parser.tree.Statement;
-import io.phenixdb.parser.tree.SyntaxNode;
 import io.phenixdb.parser.tree.Texts;
-import java.util.List;
-import org.apache.calcite.sql.SqlNode;
 import org.apache.calcite.sql.SqlNodeList;
 import org.apache.calcite.sql.SqlWriter;
 import org.apache.calcite.sql.parser.SqlParserPos;
-import org.jspecify.annotations.Nullable;
 
 /**
  * {@code ALTER DEFAULT PRIVILEGES [FOR ROLE name, ...] [IN SCHEMA name, ...] {GRANT | REVOKE} ...}.
@@ -46,17 +41,6 @@ public final class AlterDefaultPrivileges extends Statement {
   @Override
   public String title() {
     return "ALTER DEFAULT PRIVILEGES";
-  }
-
-  @Override
-  protected List<@Nullable SqlNode> children() {
-    return List.of(owners, schemas, change);
-  }
-
-  @Override
-  protected SyntaxNode withChildren(SqlParserPos position, Children children) {
-    return new AlterDefaultPrivileges(
-        position, children.list(0), children.list(1), (GrantStatement) children.node(2));
   }
 
   @Override

@@ -1,15 +1,10 @@
 package io.phenixdb.parser.access;
 
-import io.phenixdb.parser.tree.Children;
 import io.phenixdb.parser.tree.Statement;
-import io.phenixdb.parser.tree.SyntaxNode;
 import io.phenixdb.parser.tree.Texts;
-import java.util.List;
 import org.apache.calcite.sql.SqlIdentifier;
-import org.apache.calcite.sql.SqlNode;
 import org.apache.calcite.sql.SqlWriter;
 import org.apache.calcite.sql.parser.SqlParserPos;
-import org.jspecify.annotations.Nullable;
 
 /** {@code ALTER TABLE|VIEW|SEQUENCE|SCHEMA|PROPERTY GRAPH name OWNER TO role}. */
 public final class AlterOwner extends Statement {
@@ -54,21 +49,6 @@ public final class AlterOwner extends Statement {
   @Override
   public String title() {
     return "ALTER " + words;
-  }
-
-  @Override
-  protected List<@Nullable SqlNode> children() {
-    return List.of(name, role);
-  }
-
-  @Override
-  protected SyntaxNode withChildren(SqlParserPos position, Children children) {
-    return new AlterOwner(position, kind, words, children.name(0), children.name(1));
-  }
-
-  @Override
-  protected List<Object> attributes() {
-    return List.of(kind, words);
   }
 
   @Override

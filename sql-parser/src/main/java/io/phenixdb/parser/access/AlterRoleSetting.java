@@ -1,14 +1,9 @@
 package io.phenixdb.parser.access;
 
 import io.phenixdb.parser.statement.SetParameter;
-import io.phenixdb.parser.tree.Children;
 import io.phenixdb.parser.tree.Statement;
-import io.phenixdb.parser.tree.SyntaxNode;
 import io.phenixdb.parser.tree.Texts;
-import java.util.Arrays;
-import java.util.List;
 import org.apache.calcite.sql.SqlIdentifier;
-import org.apache.calcite.sql.SqlNode;
 import org.apache.calcite.sql.SqlWriter;
 import org.apache.calcite.sql.parser.SqlParserPos;
 import org.jspecify.annotations.Nullable;
@@ -49,20 +44,6 @@ public final class AlterRoleSetting extends Statement {
   @Override
   public String title() {
     return "ALTER ROLE";
-  }
-
-  @Override
-  protected List<@Nullable SqlNode> children() {
-    return Arrays.asList(role, database, change);
-  }
-
-  @Override
-  protected SyntaxNode withChildren(SqlParserPos position, Children children) {
-    return new AlterRoleSetting(
-        position,
-        children.name(0),
-        (SqlIdentifier) children.findNode(1),
-        (SetParameter) children.findNode(2));
   }
 
   @Override

@@ -1,11 +1,7 @@
 package io.phenixdb.parser.access;
 
-import io.phenixdb.parser.tree.Children;
 import io.phenixdb.parser.tree.Statement;
-import io.phenixdb.parser.tree.SyntaxNode;
 import io.phenixdb.parser.tree.Texts;
-import java.util.Arrays;
-import java.util.List;
 import org.apache.calcite.sql.SqlIdentifier;
 import org.apache.calcite.sql.SqlNode;
 import org.apache.calcite.sql.SqlNodeList;
@@ -50,34 +46,6 @@ public final class CreateToken extends Statement {
   @Override
   public String title() {
     return "CREATE TOKEN";
-  }
-
-  @Override
-  protected List<@Nullable SqlNode> children() {
-    return Arrays.asList(
-        clauses.name,
-        clauses.role,
-        clauses.tables,
-        clauses.actions,
-        clauses.settings,
-        clauses.values,
-        clauses.rate,
-        clauses.lifetime);
-  }
-
-  @Override
-  protected SyntaxNode withChildren(SqlParserPos position, Children children) {
-    return new CreateToken(
-        position,
-        new Clauses(
-            children.findName(0),
-            children.findName(1),
-            children.list(2),
-            children.list(3),
-            children.list(4),
-            children.list(5),
-            children.findNode(6),
-            children.findNode(7)));
   }
 
   @Override

@@ -1,15 +1,10 @@
 package io.phenixdb.parser.access;
 
-import io.phenixdb.parser.tree.Children;
 import io.phenixdb.parser.tree.Statement;
-import io.phenixdb.parser.tree.SyntaxNode;
 import io.phenixdb.parser.tree.Texts;
-import java.util.List;
 import org.apache.calcite.sql.SqlIdentifier;
-import org.apache.calcite.sql.SqlNode;
 import org.apache.calcite.sql.SqlWriter;
 import org.apache.calcite.sql.parser.SqlParserPos;
-import org.jspecify.annotations.Nullable;
 
 /** {@code DROP POLICY [IF EXISTS] name ON table}. */
 public final class DropPolicy extends Statement {
@@ -44,21 +39,6 @@ public final class DropPolicy extends Statement {
   @Override
   public String title() {
     return "DROP POLICY";
-  }
-
-  @Override
-  protected List<@Nullable SqlNode> children() {
-    return List.of(name, table);
-  }
-
-  @Override
-  protected SyntaxNode withChildren(SqlParserPos position, Children children) {
-    return new DropPolicy(position, children.name(0), children.name(1), ifExists);
-  }
-
-  @Override
-  protected List<Object> attributes() {
-    return List.of(ifExists);
   }
 
   @Override

@@ -1,15 +1,10 @@
 package io.phenixdb.parser.access;
 
-import io.phenixdb.parser.tree.Children;
 import io.phenixdb.parser.tree.Statement;
-import io.phenixdb.parser.tree.SyntaxNode;
 import io.phenixdb.parser.tree.Texts;
-import java.util.List;
-import org.apache.calcite.sql.SqlNode;
 import org.apache.calcite.sql.SqlNodeList;
 import org.apache.calcite.sql.SqlWriter;
 import org.apache.calcite.sql.parser.SqlParserPos;
-import org.jspecify.annotations.Nullable;
 
 /** {@code DROP ROLE [IF EXISTS] name, ...}; USER means the same. */
 public final class DropRole extends Statement {
@@ -36,21 +31,6 @@ public final class DropRole extends Statement {
   @Override
   public String title() {
     return "DROP ROLE";
-  }
-
-  @Override
-  protected List<@Nullable SqlNode> children() {
-    return List.of(names);
-  }
-
-  @Override
-  protected SyntaxNode withChildren(SqlParserPos position, Children children) {
-    return new DropRole(position, children.list(0), ifExists);
-  }
-
-  @Override
-  protected List<Object> attributes() {
-    return List.of(ifExists);
   }
 
   @Override

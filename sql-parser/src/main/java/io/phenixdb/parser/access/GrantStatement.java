@@ -1,14 +1,10 @@
 package io.phenixdb.parser.access;
 
-import io.phenixdb.parser.tree.Children;
 import io.phenixdb.parser.tree.Statement;
-import io.phenixdb.parser.tree.SyntaxNode;
 import io.phenixdb.parser.tree.Texts;
-import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
-import org.apache.calcite.sql.SqlNode;
 import org.apache.calcite.sql.SqlNodeList;
 import org.apache.calcite.sql.SqlWriter;
 import org.apache.calcite.sql.parser.SqlParserPos;
@@ -61,36 +57,6 @@ public final class GrantStatement extends Statement {
   @Override
   public String title() {
     return clauses.revoke ? "REVOKE" : "GRANT";
-  }
-
-  @Override
-  protected List<@Nullable SqlNode> children() {
-    return List.of(clauses.items, clauses.objects, clauses.roles);
-  }
-
-  @Override
-  protected SyntaxNode withChildren(SqlParserPos position, Children children) {
-    return new GrantStatement(
-        position,
-        new Clauses(
-            clauses.revoke,
-            clauses.option,
-            clauses.memberOptions,
-            clauses.target,
-            children.list(0),
-            children.list(1),
-            children.list(2),
-            clauses.cascade));
-  }
-
-  @Override
-  protected List<Object> attributes() {
-    return List.of(
-        clauses.revoke,
-        clauses.option,
-        clauses.memberOptions,
-        String.valueOf(clauses.target),
-        clauses.cascade);
   }
 
   @Override

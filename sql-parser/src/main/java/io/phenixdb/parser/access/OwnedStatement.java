@@ -1,13 +1,8 @@
 package io.phenixdb.parser.access;
 
-import io.phenixdb.parser.tree.Children;
 import io.phenixdb.parser.tree.Statement;
-import io.phenixdb.parser.tree.SyntaxNode;
 import io.phenixdb.parser.tree.Texts;
-import java.util.Arrays;
-import java.util.List;
 import org.apache.calcite.sql.SqlIdentifier;
-import org.apache.calcite.sql.SqlNode;
 import org.apache.calcite.sql.SqlNodeList;
 import org.apache.calcite.sql.SqlWriter;
 import org.apache.calcite.sql.parser.SqlParserPos;
@@ -45,22 +40,6 @@ public final class OwnedStatement extends Statement {
   @Override
   public String title() {
     return newOwner == null ? "DROP OWNED" : "REASSIGN OWNED";
-  }
-
-  @Override
-  protected List<@Nullable SqlNode> children() {
-    return Arrays.asList(roles, newOwner);
-  }
-
-  @Override
-  protected SyntaxNode withChildren(SqlParserPos position, Children children) {
-    return new OwnedStatement(
-        position, children.list(0), newOwner == null ? null : children.name(1), cascade);
-  }
-
-  @Override
-  protected List<Object> attributes() {
-    return List.of(cascade);
   }
 
   @Override

@@ -1,11 +1,7 @@
 package io.phenixdb.parser.access;
 
-import io.phenixdb.parser.tree.Children;
 import io.phenixdb.parser.tree.Statement;
-import io.phenixdb.parser.tree.SyntaxNode;
 import io.phenixdb.parser.tree.Texts;
-import java.util.Arrays;
-import java.util.List;
 import java.util.Locale;
 import org.apache.calcite.sql.SqlIdentifier;
 import org.apache.calcite.sql.SqlNode;
@@ -55,33 +51,6 @@ public final class PolicyStatement extends Statement {
   @Override
   public String title() {
     return clauses.create ? "CREATE POLICY" : "ALTER POLICY";
-  }
-
-  @Override
-  protected List<@Nullable SqlNode> children() {
-    return Arrays.asList(
-        clauses.name, clauses.table, clauses.roles, clauses.using, clauses.check, clauses.newName);
-  }
-
-  @Override
-  protected SyntaxNode withChildren(SqlParserPos position, Children children) {
-    return new PolicyStatement(
-        position,
-        new Clauses(
-            clauses.create,
-            children.name(0),
-            children.name(1),
-            clauses.restrictive,
-            clauses.command,
-            children.findList(2),
-            children.findNode(3),
-            children.findNode(4),
-            children.findName(5)));
-  }
-
-  @Override
-  protected List<Object> attributes() {
-    return List.of(clauses.create, clauses.restrictive, clauses.command);
   }
 
   @Override

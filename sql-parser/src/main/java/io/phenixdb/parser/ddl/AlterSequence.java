@@ -1,15 +1,10 @@
 package io.phenixdb.parser.ddl;
 
-import io.phenixdb.parser.tree.Children;
 import io.phenixdb.parser.tree.Statement;
-import io.phenixdb.parser.tree.SyntaxNode;
 import io.phenixdb.parser.tree.Texts;
-import java.util.List;
 import org.apache.calcite.sql.SqlIdentifier;
-import org.apache.calcite.sql.SqlNode;
 import org.apache.calcite.sql.SqlWriter;
 import org.apache.calcite.sql.parser.SqlParserPos;
-import org.jspecify.annotations.Nullable;
 
 /** {@code ALTER SEQUENCE [IF EXISTS] name options}, RESTART among them. */
 public final class AlterSequence extends Statement {
@@ -44,21 +39,6 @@ public final class AlterSequence extends Statement {
   @Override
   public String title() {
     return "ALTER SEQUENCE";
-  }
-
-  @Override
-  protected List<@Nullable SqlNode> children() {
-    return List.of(name);
-  }
-
-  @Override
-  protected SyntaxNode withChildren(SqlParserPos position, Children children) {
-    return new AlterSequence(position, children.name(0), ifExists, options);
-  }
-
-  @Override
-  protected List<Object> attributes() {
-    return List.of(ifExists, options);
   }
 
   @Override

@@ -1,11 +1,7 @@
 package io.phenixdb.parser.ddl;
 
-import io.phenixdb.parser.tree.Children;
 import io.phenixdb.parser.tree.Statement;
-import io.phenixdb.parser.tree.SyntaxNode;
 import io.phenixdb.parser.tree.Texts;
-import java.util.Arrays;
-import java.util.List;
 import org.apache.calcite.sql.SqlIdentifier;
 import org.apache.calcite.sql.SqlNode;
 import org.apache.calcite.sql.SqlWriter;
@@ -97,22 +93,6 @@ public final class AlterType extends Statement {
   @Override
   public String title() {
     return "ALTER TYPE";
-  }
-
-  @Override
-  protected List<@Nullable SqlNode> children() {
-    return Arrays.asList(name, subject, other);
-  }
-
-  @Override
-  protected SyntaxNode withChildren(SqlParserPos position, Children children) {
-    return new AlterType(
-        position, children.name(0), action, children.node(1), children.findNode(2), ifNotExists);
-  }
-
-  @Override
-  protected List<Object> attributes() {
-    return List.of(action, ifNotExists);
   }
 
   @Override

@@ -1,10 +1,8 @@
 package io.phenixdb.parser.ddl;
 
 import io.phenixdb.parser.error.ParseError;
-import io.phenixdb.parser.tree.Children;
 import io.phenixdb.parser.tree.SyntaxNode;
 import io.phenixdb.parser.tree.Texts;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
@@ -103,17 +101,6 @@ public final class ContinuousRefresh extends SyntaxNode {
   @Override
   public String title() {
     return "REFRESH CONTINUOUS";
-  }
-
-  @Override
-  protected List<@Nullable SqlNode> children() {
-    return Arrays.asList(every, finalAfter, finalBefore);
-  }
-
-  @Override
-  protected SyntaxNode withChildren(SqlParserPos position, Children children) {
-    return new ContinuousRefresh(
-        position, children.findNode(0), children.findNode(1), children.findNode(2));
   }
 
   @Override

@@ -1,16 +1,12 @@
 package io.phenixdb.parser.ddl;
 
-import io.phenixdb.parser.tree.Children;
 import io.phenixdb.parser.tree.Statement;
-import io.phenixdb.parser.tree.SyntaxNode;
 import io.phenixdb.parser.tree.Texts;
-import java.util.List;
 import org.apache.calcite.sql.SqlIdentifier;
 import org.apache.calcite.sql.SqlNode;
 import org.apache.calcite.sql.SqlNodeList;
 import org.apache.calcite.sql.SqlWriter;
 import org.apache.calcite.sql.parser.SqlParserPos;
-import org.jspecify.annotations.Nullable;
 
 /** {@code CREATE COLLATION [IF NOT EXISTS] name {(option = value, ...) | FROM other}}. */
 public final class CreateCollation extends Statement {
@@ -45,21 +41,6 @@ public final class CreateCollation extends Statement {
   @Override
   public String title() {
     return "CREATE COLLATION";
-  }
-
-  @Override
-  protected List<@Nullable SqlNode> children() {
-    return List.of(name, source);
-  }
-
-  @Override
-  protected SyntaxNode withChildren(SqlParserPos position, Children children) {
-    return new CreateCollation(position, children.name(0), ifNotExists, children.node(1));
-  }
-
-  @Override
-  protected List<Object> attributes() {
-    return List.of(ifNotExists);
   }
 
   @Override

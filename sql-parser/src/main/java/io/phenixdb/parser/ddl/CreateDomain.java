@@ -1,14 +1,9 @@
 package io.phenixdb.parser.ddl;
 
-import io.phenixdb.parser.tree.Children;
 import io.phenixdb.parser.tree.Statement;
-import io.phenixdb.parser.tree.SyntaxNode;
 import io.phenixdb.parser.tree.Texts;
-import java.util.List;
-import org.apache.calcite.sql.SqlNode;
 import org.apache.calcite.sql.SqlWriter;
 import org.apache.calcite.sql.parser.SqlParserPos;
-import org.jspecify.annotations.Nullable;
 
 /**
  * {@code CREATE DOMAIN name [AS] type [DEFAULT value] [NOT NULL] [[CONSTRAINT name] CHECK (...)]}.
@@ -34,16 +29,6 @@ public final class CreateDomain extends Statement {
   @Override
   public String title() {
     return "CREATE DOMAIN";
-  }
-
-  @Override
-  protected List<@Nullable SqlNode> children() {
-    return List.of(definition);
-  }
-
-  @Override
-  protected SyntaxNode withChildren(SqlParserPos position, Children children) {
-    return new CreateDomain(position, children.get(0, ColumnDefinition.class));
   }
 
   @Override

@@ -1,16 +1,11 @@
 package io.phenixdb.parser.ddl;
 
-import io.phenixdb.parser.tree.Children;
 import io.phenixdb.parser.tree.Statement;
-import io.phenixdb.parser.tree.SyntaxNode;
 import io.phenixdb.parser.tree.Texts;
-import java.util.List;
 import org.apache.calcite.sql.SqlIdentifier;
-import org.apache.calcite.sql.SqlNode;
 import org.apache.calcite.sql.SqlNodeList;
 import org.apache.calcite.sql.SqlWriter;
 import org.apache.calcite.sql.parser.SqlParserPos;
-import org.jspecify.annotations.Nullable;
 
 /** {@code CREATE TYPE name AS ENUM ('label', ...)}. */
 public final class CreateEnum extends Statement {
@@ -41,16 +36,6 @@ public final class CreateEnum extends Statement {
   @Override
   public String title() {
     return "CREATE TYPE";
-  }
-
-  @Override
-  protected List<@Nullable SqlNode> children() {
-    return List.of(name, labels);
-  }
-
-  @Override
-  protected SyntaxNode withChildren(SqlParserPos position, Children children) {
-    return new CreateEnum(position, children.name(0), children.list(1));
   }
 
   @Override

@@ -4,11 +4,8 @@ import static io.phenixdb.parser.tree.Texts.clause;
 import static io.phenixdb.parser.tree.Texts.listClause;
 import static io.phenixdb.parser.tree.Texts.wordsIf;
 
-import io.phenixdb.parser.tree.Children;
 import io.phenixdb.parser.tree.Statement;
-import io.phenixdb.parser.tree.SyntaxNode;
 import io.phenixdb.parser.tree.Texts;
-import java.util.Arrays;
 import java.util.List;
 import org.apache.calcite.sql.SqlIdentifier;
 import org.apache.calcite.sql.SqlKind;
@@ -73,40 +70,6 @@ public final class CreateIndex extends Statement {
   @Override
   protected SqlKind operatorKind() {
     return SqlKind.CREATE_INDEX;
-  }
-
-  @Override
-  protected List<@Nullable SqlNode> children() {
-    return Arrays.asList(
-        clauses.name(),
-        clauses.table(),
-        clauses.method(),
-        clauses.columns(),
-        clauses.include(),
-        clauses.options(),
-        clauses.where());
-  }
-
-  @Override
-  protected SyntaxNode withChildren(SqlParserPos position, Children children) {
-    return new CreateIndex(
-        position,
-        new Clauses(
-            children.findName(0),
-            children.name(1),
-            clauses.unique(),
-            clauses.ifNotExists(),
-            children.findName(2),
-            children.list(3),
-            children.findList(4),
-            children.findList(5),
-            children.findNode(6),
-            clauses.nullsNotDistinct()));
-  }
-
-  @Override
-  protected List<Object> attributes() {
-    return List.of(clauses.unique(), clauses.ifNotExists(), clauses.nullsNotDistinct());
   }
 
   @Override

@@ -1,12 +1,8 @@
 package io.phenixdb.parser.ddl;
 
 import io.phenixdb.parser.error.ParseError;
-import io.phenixdb.parser.tree.Children;
 import io.phenixdb.parser.tree.Statement;
-import io.phenixdb.parser.tree.SyntaxNode;
 import io.phenixdb.parser.tree.Texts;
-import java.util.Arrays;
-import java.util.List;
 import org.apache.calcite.sql.SqlIdentifier;
 import org.apache.calcite.sql.SqlNode;
 import org.apache.calcite.sql.SqlNodeList;
@@ -63,30 +59,6 @@ public final class CreateMaterializedView extends Statement {
   @Override
   public String title() {
     return "CREATE MATERIALIZED VIEW";
-  }
-
-  @Override
-  protected List<@Nullable SqlNode> children() {
-    return Arrays.asList(clauses.name(), clauses.columns(), clauses.refresh(), clauses.query());
-  }
-
-  @Override
-  protected SyntaxNode withChildren(SqlParserPos position, Children children) {
-    return new CreateMaterializedView(
-        position,
-        new Clauses(
-            children.name(0),
-            clauses.ifNotExists(),
-            children.findList(1),
-            children.find(2, ContinuousRefresh.class),
-            children.node(3),
-            clauses.withData(),
-            clauses.prebuilt()));
-  }
-
-  @Override
-  protected List<Object> attributes() {
-    return List.of(clauses.ifNotExists(), clauses.withData(), clauses.prebuilt());
   }
 
   @Override

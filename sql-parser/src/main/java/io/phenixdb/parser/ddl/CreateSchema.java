@@ -1,15 +1,10 @@
 package io.phenixdb.parser.ddl;
 
-import io.phenixdb.parser.tree.Children;
 import io.phenixdb.parser.tree.Statement;
-import io.phenixdb.parser.tree.SyntaxNode;
 import io.phenixdb.parser.tree.Texts;
-import java.util.Arrays;
-import java.util.List;
 import java.util.Objects;
 import org.apache.calcite.sql.SqlIdentifier;
 import org.apache.calcite.sql.SqlKind;
-import org.apache.calcite.sql.SqlNode;
 import org.apache.calcite.sql.SqlNodeList;
 import org.apache.calcite.sql.SqlWriter;
 import org.apache.calcite.sql.parser.SqlParserPos;
@@ -77,22 +72,6 @@ public final class CreateSchema extends Statement {
   @Override
   protected SqlKind operatorKind() {
     return SqlKind.CREATE_SCHEMA;
-  }
-
-  @Override
-  protected List<@Nullable SqlNode> children() {
-    return Arrays.asList(name, owner, elements);
-  }
-
-  @Override
-  protected SyntaxNode withChildren(SqlParserPos position, Children children) {
-    return new CreateSchema(
-        position, children.findName(0), children.findName(1), ifNotExists, children.list(2));
-  }
-
-  @Override
-  protected List<Object> attributes() {
-    return List.of(ifNotExists);
   }
 
   @Override

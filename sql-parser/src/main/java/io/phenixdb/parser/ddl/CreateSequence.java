@@ -1,15 +1,10 @@
 package io.phenixdb.parser.ddl;
 
-import io.phenixdb.parser.tree.Children;
 import io.phenixdb.parser.tree.Statement;
-import io.phenixdb.parser.tree.SyntaxNode;
 import io.phenixdb.parser.tree.Texts;
-import java.util.List;
 import org.apache.calcite.sql.SqlIdentifier;
-import org.apache.calcite.sql.SqlNode;
 import org.apache.calcite.sql.SqlWriter;
 import org.apache.calcite.sql.parser.SqlParserPos;
-import org.jspecify.annotations.Nullable;
 
 /** {@code CREATE [TEMPORARY] SEQUENCE [IF NOT EXISTS] name [options]}. */
 public final class CreateSequence extends Statement {
@@ -56,21 +51,6 @@ public final class CreateSequence extends Statement {
   @Override
   public String title() {
     return "CREATE SEQUENCE";
-  }
-
-  @Override
-  protected List<@Nullable SqlNode> children() {
-    return List.of(name);
-  }
-
-  @Override
-  protected SyntaxNode withChildren(SqlParserPos position, Children children) {
-    return new CreateSequence(position, children.name(0), temporary, ifNotExists, options);
-  }
-
-  @Override
-  protected List<Object> attributes() {
-    return List.of(temporary, ifNotExists, options);
   }
 
   @Override

@@ -6,12 +6,9 @@ import static io.phenixdb.parser.tree.Texts.wordsIf;
 
 import io.phenixdb.parser.time.PartitionClause;
 import io.phenixdb.parser.time.PeriodDefinition;
-import io.phenixdb.parser.tree.Children;
 import io.phenixdb.parser.tree.Statement;
-import io.phenixdb.parser.tree.SyntaxNode;
 import io.phenixdb.parser.tree.Texts;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import org.apache.calcite.sql.SqlIdentifier;
 import org.apache.calcite.sql.SqlKind;
@@ -182,42 +179,6 @@ public final class CreateTable extends Statement {
   @Override
   protected SqlKind operatorKind() {
     return SqlKind.CREATE_TABLE;
-  }
-
-  @Override
-  protected List<@Nullable SqlNode> children() {
-    return Arrays.asList(
-        clauses.name(),
-        clauses.elements(),
-        clauses.partitioning(),
-        clauses.tiering(),
-        clauses.versioning(),
-        clauses.distribution(),
-        clauses.query());
-  }
-
-  @Override
-  protected SyntaxNode withChildren(SqlParserPos position, Children children) {
-    return new CreateTable(
-        position,
-        new Clauses(
-            children.name(0),
-            clauses.temporary(),
-            clauses.ifNotExists(),
-            children.list(1),
-            children.find(2, PartitionClause.class),
-            children.find(3, TieringClause.class),
-            children.find(4, VersioningClause.class),
-            children.find(5, DistributionClause.class),
-            children.findNode(6),
-            clauses.withData(),
-            clauses.onCommit()));
-  }
-
-  @Override
-  protected List<Object> attributes() {
-    return List.of(
-        clauses.temporary(), clauses.ifNotExists(), clauses.withData(), clauses.onCommit());
   }
 
   @Override

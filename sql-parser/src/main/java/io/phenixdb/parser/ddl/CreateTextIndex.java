@@ -4,12 +4,8 @@ import static io.phenixdb.parser.tree.Texts.clause;
 import static io.phenixdb.parser.tree.Texts.listClause;
 import static io.phenixdb.parser.tree.Texts.wordsIf;
 
-import io.phenixdb.parser.tree.Children;
 import io.phenixdb.parser.tree.Statement;
-import io.phenixdb.parser.tree.SyntaxNode;
 import io.phenixdb.parser.tree.Texts;
-import java.util.Arrays;
-import java.util.List;
 import org.apache.calcite.sql.SqlIdentifier;
 import org.apache.calcite.sql.SqlKind;
 import org.apache.calcite.sql.SqlNode;
@@ -93,28 +89,6 @@ public final class CreateTextIndex extends Statement {
   @Override
   protected SqlKind operatorKind() {
     return SqlKind.CREATE_INDEX;
-  }
-
-  @Override
-  protected List<@Nullable SqlNode> children() {
-    return Arrays.asList(name, table, columns, options, where);
-  }
-
-  @Override
-  protected SyntaxNode withChildren(SqlParserPos position, Children children) {
-    return new CreateTextIndex(
-        position,
-        children.findName(0),
-        children.name(1),
-        ifNotExists,
-        children.list(2),
-        children.findList(3),
-        children.findNode(4));
-  }
-
-  @Override
-  protected List<Object> attributes() {
-    return List.of(ifNotExists);
   }
 
   @Override

@@ -4,13 +4,9 @@ import static io.phenixdb.parser.tree.Texts.clause;
 import static io.phenixdb.parser.tree.Texts.listClause;
 import static io.phenixdb.parser.tree.Texts.wordsIf;
 
-import io.phenixdb.parser.tree.Children;
 import io.phenixdb.parser.tree.Statement;
-import io.phenixdb.parser.tree.SyntaxNode;
 import io.phenixdb.parser.tree.Texts;
 import io.phenixdb.parser.vector.DistanceMetric;
-import java.util.Arrays;
-import java.util.List;
 import org.apache.calcite.sql.SqlIdentifier;
 import org.apache.calcite.sql.SqlKind;
 import org.apache.calcite.sql.SqlNode;
@@ -80,41 +76,6 @@ public final class CreateVectorIndex extends Statement {
   @Override
   protected SqlKind operatorKind() {
     return SqlKind.CREATE_INDEX;
-  }
-
-  @Override
-  protected List<@Nullable SqlNode> children() {
-    return Arrays.asList(
-        clauses.name(),
-        clauses.table(),
-        clauses.column(),
-        clauses.include(),
-        clauses.targetAccuracyPercent(),
-        clauses.options(),
-        clauses.where());
-  }
-
-  @Override
-  protected SyntaxNode withChildren(SqlParserPos position, Children children) {
-    return new CreateVectorIndex(
-        position,
-        new Clauses(
-            children.findName(0),
-            children.name(1),
-            children.node(2),
-            clauses.ifNotExists(),
-            children.findList(3),
-            clauses.method(),
-            clauses.metric(),
-            children.findNode(4),
-            children.findList(5),
-            children.findNode(6)));
-  }
-
-  @Override
-  protected List<Object> attributes() {
-    DistanceMetric metric = clauses.metric();
-    return List.of(clauses.ifNotExists(), clauses.method(), metric == null ? "" : metric);
   }
 
   @Override

@@ -3,12 +3,8 @@ package io.phenixdb.parser.ddl;
 import static io.phenixdb.parser.tree.Texts.listClause;
 import static io.phenixdb.parser.tree.Texts.wordsIf;
 
-import io.phenixdb.parser.tree.Children;
 import io.phenixdb.parser.tree.Statement;
-import io.phenixdb.parser.tree.SyntaxNode;
 import io.phenixdb.parser.tree.Texts;
-import java.util.Arrays;
-import java.util.List;
 import org.apache.calcite.sql.SqlIdentifier;
 import org.apache.calcite.sql.SqlKind;
 import org.apache.calcite.sql.SqlNode;
@@ -70,32 +66,6 @@ public final class CreateView extends Statement {
   @Override
   protected SqlKind operatorKind() {
     return SqlKind.CREATE_VIEW;
-  }
-
-  @Override
-  protected List<@Nullable SqlNode> children() {
-    return Arrays.asList(clauses.name(), clauses.columns(), clauses.options(), clauses.query());
-  }
-
-  @Override
-  protected SyntaxNode withChildren(SqlParserPos position, Children children) {
-    return new CreateView(
-        position,
-        new Clauses(
-            children.name(0),
-            clauses.orReplace(),
-            clauses.temporary(),
-            clauses.ifNotExists(),
-            children.findList(1),
-            children.list(2),
-            children.node(3),
-            clauses.check()));
-  }
-
-  @Override
-  protected List<Object> attributes() {
-    return List.of(
-        clauses.orReplace(), clauses.temporary(), clauses.ifNotExists(), clauses.check());
   }
 
   @Override

@@ -1,16 +1,12 @@
 package io.phenixdb.parser.ddl;
 
-import io.phenixdb.parser.tree.Children;
 import io.phenixdb.parser.tree.SyntaxNode;
 import io.phenixdb.parser.tree.Texts;
-import java.util.Collections;
 import java.util.List;
 import org.apache.calcite.sql.SqlIdentifier;
-import org.apache.calcite.sql.SqlNode;
 import org.apache.calcite.sql.SqlNodeList;
 import org.apache.calcite.sql.SqlWriter;
 import org.apache.calcite.sql.parser.SqlParserPos;
-import org.jspecify.annotations.Nullable;
 
 /**
  * {@code DISTRIBUTED BY (columns)}, {@code DISTRIBUTED BY SIMILARITY (column)} or {@code
@@ -53,21 +49,6 @@ public final class DistributionClause extends SyntaxNode {
   @Override
   public String title() {
     return "DISTRIBUTED";
-  }
-
-  @Override
-  protected List<@Nullable SqlNode> children() {
-    return Collections.singletonList(columns);
-  }
-
-  @Override
-  protected SyntaxNode withChildren(SqlParserPos position, Children children) {
-    return new DistributionClause(position, form, children.list(0));
-  }
-
-  @Override
-  protected List<Object> attributes() {
-    return List.of(form);
   }
 
   @Override

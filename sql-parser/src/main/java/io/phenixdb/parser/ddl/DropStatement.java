@@ -1,15 +1,10 @@
 package io.phenixdb.parser.ddl;
 
-import io.phenixdb.parser.tree.Children;
 import io.phenixdb.parser.tree.Statement;
-import io.phenixdb.parser.tree.SyntaxNode;
 import io.phenixdb.parser.tree.Texts;
-import java.util.List;
-import org.apache.calcite.sql.SqlNode;
 import org.apache.calcite.sql.SqlNodeList;
 import org.apache.calcite.sql.SqlWriter;
 import org.apache.calcite.sql.parser.SqlParserPos;
-import org.jspecify.annotations.Nullable;
 
 /** {@code DROP object [IF EXISTS] name, ... [CASCADE]}. */
 public final class DropStatement extends Statement {
@@ -56,21 +51,6 @@ public final class DropStatement extends Statement {
   @Override
   public String title() {
     return "DROP " + object.words();
-  }
-
-  @Override
-  protected List<@Nullable SqlNode> children() {
-    return List.of(names);
-  }
-
-  @Override
-  protected SyntaxNode withChildren(SqlParserPos position, Children children) {
-    return new DropStatement(position, object, children.list(0), ifExists, cascade);
-  }
-
-  @Override
-  protected List<Object> attributes() {
-    return List.of(object, ifExists, cascade);
   }
 
   @Override

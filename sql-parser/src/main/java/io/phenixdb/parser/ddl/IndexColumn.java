@@ -3,11 +3,8 @@ package io.phenixdb.parser.ddl;
 import static io.phenixdb.parser.tree.Texts.clause;
 import static io.phenixdb.parser.tree.Texts.wordsIf;
 
-import io.phenixdb.parser.tree.Children;
 import io.phenixdb.parser.tree.SyntaxNode;
 import io.phenixdb.parser.tree.Texts;
-import java.util.Arrays;
-import java.util.List;
 import org.apache.calcite.sql.SqlIdentifier;
 import org.apache.calcite.sql.SqlNode;
 import org.apache.calcite.sql.SqlWriter;
@@ -59,22 +56,6 @@ public final class IndexColumn extends SyntaxNode {
   @Override
   public String title() {
     return "INDEX COLUMN";
-  }
-
-  @Override
-  protected List<@Nullable SqlNode> children() {
-    return Arrays.asList(expression, operatorClass);
-  }
-
-  @Override
-  protected SyntaxNode withChildren(SqlParserPos position, Children children) {
-    return new IndexColumn(
-        position, children.node(0), children.findName(1), descending, nullsFirst);
-  }
-
-  @Override
-  protected List<Object> attributes() {
-    return List.of(descending, nullsFirst);
   }
 
   @Override

@@ -1,18 +1,14 @@
 package io.phenixdb.parser.ddl;
 
 import io.phenixdb.parser.error.ParseError;
-import io.phenixdb.parser.tree.Children;
 import io.phenixdb.parser.tree.SyntaxNode;
 import io.phenixdb.parser.tree.Texts;
 import java.util.EnumSet;
-import java.util.List;
 import java.util.Locale;
 import java.util.Set;
 import org.apache.calcite.sql.SqlIdentifier;
-import org.apache.calcite.sql.SqlNode;
 import org.apache.calcite.sql.SqlWriter;
 import org.apache.calcite.sql.parser.SqlParserPos;
-import org.jspecify.annotations.Nullable;
 
 /**
  * {@code LIKE table [{INCLUDING | EXCLUDING} part] ...} among the elements of CREATE TABLE: the
@@ -83,21 +79,6 @@ public final class LikeTable extends SyntaxNode {
   @Override
   public String title() {
     return "LIKE";
-  }
-
-  @Override
-  protected List<@Nullable SqlNode> children() {
-    return List.of(table);
-  }
-
-  @Override
-  protected SyntaxNode withChildren(SqlParserPos position, Children children) {
-    return new LikeTable(position, children.name(0), parts);
-  }
-
-  @Override
-  protected List<Object> attributes() {
-    return List.of(parts);
   }
 
   @Override

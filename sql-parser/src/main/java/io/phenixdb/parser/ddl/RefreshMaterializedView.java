@@ -1,15 +1,10 @@
 package io.phenixdb.parser.ddl;
 
-import io.phenixdb.parser.tree.Children;
 import io.phenixdb.parser.tree.Statement;
-import io.phenixdb.parser.tree.SyntaxNode;
 import io.phenixdb.parser.tree.Texts;
-import java.util.List;
 import org.apache.calcite.sql.SqlIdentifier;
-import org.apache.calcite.sql.SqlNode;
 import org.apache.calcite.sql.SqlWriter;
 import org.apache.calcite.sql.parser.SqlParserPos;
-import org.jspecify.annotations.Nullable;
 
 /**
  * {@code REFRESH MATERIALIZED VIEW [CONCURRENTLY] name [WITH NO DATA]}. Readers never wait, so the
@@ -44,21 +39,6 @@ public final class RefreshMaterializedView extends Statement {
   @Override
   public String title() {
     return "REFRESH MATERIALIZED VIEW";
-  }
-
-  @Override
-  protected List<@Nullable SqlNode> children() {
-    return List.of(name);
-  }
-
-  @Override
-  protected SyntaxNode withChildren(SqlParserPos position, Children children) {
-    return new RefreshMaterializedView(position, children.name(0), withData);
-  }
-
-  @Override
-  protected List<Object> attributes() {
-    return List.of(withData);
   }
 
   @Override

@@ -2,7 +2,6 @@ package io.phenixdb.parser.ddl;
 
 import io.phenixdb.parser.tree.Statement;
 import io.phenixdb.parser.tree.Texts;
-import java.util.List;
 import org.apache.calcite.sql.SqlIdentifier;
 import org.apache.calcite.sql.SqlWriter;
 import org.apache.calcite.sql.parser.SqlParserPos;
@@ -32,11 +31,6 @@ public final class Reindex extends Statement {
   @Override
   public String title() {
     return "REINDEX";
-  }
-
-  @Override
-  protected List<Object> attributes() {
-    return List.of(object, name.names);
   }
 
   @Override

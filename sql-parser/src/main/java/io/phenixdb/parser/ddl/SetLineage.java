@@ -1,13 +1,9 @@
 package io.phenixdb.parser.ddl;
 
-import io.phenixdb.parser.tree.Children;
 import io.phenixdb.parser.tree.SyntaxNode;
 import io.phenixdb.parser.tree.Texts;
-import java.util.Collections;
-import java.util.List;
 import java.util.Objects;
 import org.apache.calcite.sql.SqlIdentifier;
-import org.apache.calcite.sql.SqlNode;
 import org.apache.calcite.sql.SqlWriter;
 import org.apache.calcite.sql.parser.SqlParserPos;
 import org.jspecify.annotations.Nullable;
@@ -48,21 +44,6 @@ public final class SetLineage extends SyntaxNode {
   @Override
   public String title() {
     return kind.name().replace('_', ' ');
-  }
-
-  @Override
-  protected List<@Nullable SqlNode> children() {
-    return Collections.singletonList(name);
-  }
-
-  @Override
-  protected SyntaxNode withChildren(SqlParserPos position, Children children) {
-    return new SetLineage(position, kind, children.findName(0));
-  }
-
-  @Override
-  protected List<Object> attributes() {
-    return List.of(kind);
   }
 
   @Override

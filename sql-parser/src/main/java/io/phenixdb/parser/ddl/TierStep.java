@@ -1,10 +1,7 @@
 package io.phenixdb.parser.ddl;
 
-import io.phenixdb.parser.tree.Children;
 import io.phenixdb.parser.tree.SyntaxNode;
 import io.phenixdb.parser.tree.Texts;
-import java.util.Arrays;
-import java.util.List;
 import org.apache.calcite.sql.SqlIdentifier;
 import org.apache.calcite.sql.SqlNode;
 import org.apache.calcite.sql.SqlWriter;
@@ -42,16 +39,6 @@ public final class TierStep extends SyntaxNode {
   @Override
   public String title() {
     return "TIER STEP";
-  }
-
-  @Override
-  protected List<@Nullable SqlNode> children() {
-    return Arrays.asList(tier, after);
-  }
-
-  @Override
-  protected SyntaxNode withChildren(SqlParserPos position, Children children) {
-    return new TierStep(position, children.findName(0), children.findNode(1));
   }
 
   @Override

@@ -1,16 +1,12 @@
 package io.phenixdb.parser.ddl;
 
-import io.phenixdb.parser.tree.Children;
 import io.phenixdb.parser.tree.SyntaxNode;
 import io.phenixdb.parser.tree.Texts;
-import java.util.Arrays;
 import java.util.List;
 import org.apache.calcite.sql.SqlIdentifier;
-import org.apache.calcite.sql.SqlNode;
 import org.apache.calcite.sql.SqlNodeList;
 import org.apache.calcite.sql.SqlWriter;
 import org.apache.calcite.sql.parser.SqlParserPos;
-import org.jspecify.annotations.Nullable;
 
 /**
  * {@code TIERING ON (column) (HOT, WARM AFTER INTERVAL '7' DAY, ..., DELETE AFTER ...)} of a table:
@@ -41,16 +37,6 @@ public final class TieringClause extends SyntaxNode {
   @Override
   public String title() {
     return "TIERING";
-  }
-
-  @Override
-  protected List<@Nullable SqlNode> children() {
-    return Arrays.asList(column, steps);
-  }
-
-  @Override
-  protected SyntaxNode withChildren(SqlParserPos position, Children children) {
-    return new TieringClause(position, children.name(0), children.list(1));
   }
 
   @Override

@@ -1,16 +1,11 @@
 package io.phenixdb.parser.ddl;
 
-import io.phenixdb.parser.tree.Children;
 import io.phenixdb.parser.tree.Statement;
-import io.phenixdb.parser.tree.SyntaxNode;
 import io.phenixdb.parser.tree.Texts;
-import java.util.List;
 import org.apache.calcite.sql.SqlKind;
-import org.apache.calcite.sql.SqlNode;
 import org.apache.calcite.sql.SqlNodeList;
 import org.apache.calcite.sql.SqlWriter;
 import org.apache.calcite.sql.parser.SqlParserPos;
-import org.jspecify.annotations.Nullable;
 
 /** {@code TRUNCATE [TABLE] name, ... [RESTART IDENTITY] [CASCADE]}. */
 public final class TruncateTable extends Statement {
@@ -51,21 +46,6 @@ public final class TruncateTable extends Statement {
   @Override
   protected SqlKind operatorKind() {
     return SqlKind.TRUNCATE_TABLE;
-  }
-
-  @Override
-  protected List<@Nullable SqlNode> children() {
-    return List.of(tables);
-  }
-
-  @Override
-  protected SyntaxNode withChildren(SqlParserPos position, Children children) {
-    return new TruncateTable(position, children.list(0), restartIdentity, cascade);
-  }
-
-  @Override
-  protected List<Object> attributes() {
-    return List.of(restartIdentity, cascade);
   }
 
   @Override

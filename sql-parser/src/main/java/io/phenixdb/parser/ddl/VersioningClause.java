@@ -1,14 +1,11 @@
 package io.phenixdb.parser.ddl;
 
-import io.phenixdb.parser.tree.Children;
 import io.phenixdb.parser.tree.SyntaxNode;
 import io.phenixdb.parser.tree.Texts;
 import java.util.List;
-import org.apache.calcite.sql.SqlNode;
 import org.apache.calcite.sql.SqlNodeList;
 import org.apache.calcite.sql.SqlWriter;
 import org.apache.calcite.sql.parser.SqlParserPos;
-import org.jspecify.annotations.Nullable;
 
 /**
  * {@code SYSTEM VERSIONING [(WARM AFTER INTERVAL '7' DAY, DELETE AFTER ...)]}: a table keeps old
@@ -32,16 +29,6 @@ public final class VersioningClause extends SyntaxNode {
   @Override
   public String title() {
     return "SYSTEM VERSIONING";
-  }
-
-  @Override
-  protected List<@Nullable SqlNode> children() {
-    return List.of(ages);
-  }
-
-  @Override
-  protected SyntaxNode withChildren(SqlParserPos position, Children children) {
-    return new VersioningClause(position, children.list(0));
   }
 
   @Override

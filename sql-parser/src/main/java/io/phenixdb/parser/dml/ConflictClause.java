@@ -1,10 +1,7 @@
 package io.phenixdb.parser.dml;
 
-import io.phenixdb.parser.tree.Children;
 import io.phenixdb.parser.tree.SyntaxNode;
 import io.phenixdb.parser.tree.Texts;
-import java.util.Arrays;
-import java.util.List;
 import org.apache.calcite.sql.SqlIdentifier;
 import org.apache.calcite.sql.SqlNode;
 import org.apache.calcite.sql.SqlNodeList;
@@ -74,22 +71,6 @@ public final class ConflictClause extends SyntaxNode {
   @Override
   public String title() {
     return "ON CONFLICT";
-  }
-
-  @Override
-  protected List<@Nullable SqlNode> children() {
-    return Arrays.asList(columns, indexCondition, constraint, assignments, where);
-  }
-
-  @Override
-  protected SyntaxNode withChildren(SqlParserPos position, Children children) {
-    return new ConflictClause(
-        position,
-        children.findList(0),
-        children.findNode(1),
-        children.findName(2),
-        children.list(3),
-        children.findNode(4));
   }
 
   @Override

@@ -1,10 +1,8 @@
 package io.phenixdb.parser.dml;
 
-import io.phenixdb.parser.tree.Children;
 import io.phenixdb.parser.tree.SyntaxNode;
 import io.phenixdb.parser.tree.Texts;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import org.apache.calcite.sql.SqlIdentifier;
@@ -126,30 +124,6 @@ public final class MergeStatement extends SyntaxNode {
   @Override
   protected SqlKind operatorKind() {
     return SqlKind.MERGE;
-  }
-
-  @Override
-  protected List<@Nullable SqlNode> children() {
-    return Arrays.asList(
-        clauses.table(),
-        clauses.alias(),
-        clauses.source(),
-        clauses.condition(),
-        clauses.actions(),
-        clauses.returning());
-  }
-
-  @Override
-  protected SyntaxNode withChildren(SqlParserPos position, Children children) {
-    return new MergeStatement(
-        position,
-        new Clauses(
-            children.name(0),
-            children.findName(1),
-            children.node(2),
-            children.node(3),
-            children.list(4),
-            children.findList(5)));
   }
 
   @Override

@@ -1,7 +1,6 @@
 package io.phenixdb.parser.dml;
 
 import io.phenixdb.parser.error.ParseError;
-import io.phenixdb.parser.tree.Children;
 import io.phenixdb.parser.tree.Identifiers;
 import io.phenixdb.parser.tree.SyntaxNode;
 import io.phenixdb.parser.tree.Texts;
@@ -194,21 +193,6 @@ public final class RowLock extends SyntaxNode {
   @Override
   public String title() {
     return mode.title();
-  }
-
-  @Override
-  protected List<@Nullable SqlNode> children() {
-    return List.of(query);
-  }
-
-  @Override
-  protected SyntaxNode withChildren(SqlParserPos position, Children children) {
-    return new RowLock(position, children.node(0), mode, aliases);
-  }
-
-  @Override
-  protected List<Object> attributes() {
-    return List.of(mode, aliases);
   }
 
   @Override

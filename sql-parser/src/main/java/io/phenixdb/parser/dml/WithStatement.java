@@ -1,9 +1,7 @@
 package io.phenixdb.parser.dml;
 
-import io.phenixdb.parser.tree.Children;
 import io.phenixdb.parser.tree.Identifiers;
 import io.phenixdb.parser.tree.Statement;
-import io.phenixdb.parser.tree.SyntaxNode;
 import io.phenixdb.parser.tree.Texts;
 import java.util.List;
 import org.apache.calcite.sql.SqlKind;
@@ -12,7 +10,6 @@ import org.apache.calcite.sql.SqlNodeList;
 import org.apache.calcite.sql.SqlWithItem;
 import org.apache.calcite.sql.SqlWriter;
 import org.apache.calcite.sql.parser.SqlParserPos;
-import org.jspecify.annotations.Nullable;
 
 /**
  * {@code WITH name [(columns)] AS (statement), ... statement}, where one of the statements at least
@@ -61,16 +58,6 @@ public final class WithStatement extends Statement {
   @Override
   public String title() {
     return "WITH";
-  }
-
-  @Override
-  protected List<@Nullable SqlNode> children() {
-    return List.of(items, body);
-  }
-
-  @Override
-  protected SyntaxNode withChildren(SqlParserPos position, Children children) {
-    return new WithStatement(position, children.list(0), children.node(1));
   }
 
   @Override

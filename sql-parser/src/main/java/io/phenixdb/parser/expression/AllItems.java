@@ -1,12 +1,8 @@
 package io.phenixdb.parser.expression;
 
-import io.phenixdb.parser.tree.Children;
 import io.phenixdb.parser.tree.SyntaxNode;
-import java.util.List;
-import org.apache.calcite.sql.SqlNode;
 import org.apache.calcite.sql.SqlWriter;
 import org.apache.calcite.sql.parser.SqlParserPos;
-import org.jspecify.annotations.Nullable;
 
 /**
  * {@code ALL} in {@code GROUP BY ALL} and {@code ORDER BY ALL}: it stands for items of the select
@@ -22,16 +18,6 @@ public final class AllItems extends SyntaxNode {
   @Override
   public String title() {
     return "ALL";
-  }
-
-  @Override
-  protected List<@Nullable SqlNode> children() {
-    return List.of();
-  }
-
-  @Override
-  protected SyntaxNode withChildren(SqlParserPos position, Children children) {
-    return this;
   }
 
   @Override

@@ -1,13 +1,10 @@
 package io.phenixdb.parser.expression;
 
-import io.phenixdb.parser.tree.Children;
 import io.phenixdb.parser.tree.SyntaxNode;
 import io.phenixdb.parser.tree.Texts;
-import java.util.List;
 import org.apache.calcite.sql.SqlNode;
 import org.apache.calcite.sql.SqlWriter;
 import org.apache.calcite.sql.parser.SqlParserPos;
-import org.jspecify.annotations.Nullable;
 
 /**
  * {@code FETCH FIRST n ROWS WITH TIES}. It takes the place of the row count in the {@code fetch} of
@@ -31,16 +28,6 @@ public final class TiedFetch extends SyntaxNode {
   @Override
   public String title() {
     return "FETCH";
-  }
-
-  @Override
-  protected List<@Nullable SqlNode> children() {
-    return List.of(count);
-  }
-
-  @Override
-  protected SyntaxNode withChildren(SqlParserPos position, Children children) {
-    return new TiedFetch(position, children.node(0));
   }
 
   @Override

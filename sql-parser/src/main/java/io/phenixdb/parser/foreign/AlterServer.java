@@ -1,13 +1,9 @@
 package io.phenixdb.parser.foreign;
 
-import io.phenixdb.parser.tree.Children;
 import io.phenixdb.parser.tree.Statement;
-import io.phenixdb.parser.tree.SyntaxNode;
 import io.phenixdb.parser.tree.Texts;
-import java.util.Arrays;
 import java.util.List;
 import org.apache.calcite.sql.SqlIdentifier;
-import org.apache.calcite.sql.SqlNode;
 import org.apache.calcite.sql.SqlWriter;
 import org.apache.calcite.sql.parser.SqlParserPos;
 import org.jspecify.annotations.Nullable;
@@ -48,21 +44,6 @@ public final class AlterServer extends Statement {
   @Override
   public String title() {
     return "ALTER SERVER";
-  }
-
-  @Override
-  protected List<@Nullable SqlNode> children() {
-    return Arrays.asList(name, newName);
-  }
-
-  @Override
-  protected SyntaxNode withChildren(SqlParserPos position, Children children) {
-    return new AlterServer(position, children.name(0), children.findName(1), options);
-  }
-
-  @Override
-  protected List<Object> attributes() {
-    return List.of(options);
   }
 
   @Override

@@ -2,18 +2,14 @@ package io.phenixdb.parser.foreign;
 
 import io.phenixdb.parser.ddl.ColumnDefinition;
 import io.phenixdb.parser.ddl.CreateTable;
-import io.phenixdb.parser.tree.Children;
 import io.phenixdb.parser.tree.Statement;
-import io.phenixdb.parser.tree.SyntaxNode;
 import io.phenixdb.parser.tree.Texts;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import org.apache.calcite.sql.SqlIdentifier;
 import org.apache.calcite.sql.SqlNode;
 import org.apache.calcite.sql.SqlWriter;
 import org.apache.calcite.sql.parser.SqlParserPos;
-import org.jspecify.annotations.Nullable;
 
 /**
  * {@code CREATE FOREIGN TABLE name (column type [OPTIONS (...)], ...) SERVER server [OPTIONS
@@ -62,22 +58,6 @@ public final class CreateForeignTable extends Statement {
   @Override
   public String title() {
     return "CREATE FOREIGN TABLE";
-  }
-
-  @Override
-  protected List<@Nullable SqlNode> children() {
-    return Arrays.asList(table, server);
-  }
-
-  @Override
-  protected SyntaxNode withChildren(SqlParserPos position, Children children) {
-    return new CreateForeignTable(
-        position, children.get(0, CreateTable.class), columnOptions, children.name(1), options);
-  }
-
-  @Override
-  protected List<Object> attributes() {
-    return List.of(columnOptions, options);
   }
 
   @Override

@@ -1,16 +1,11 @@
 package io.phenixdb.parser.foreign;
 
-import io.phenixdb.parser.tree.Children;
 import io.phenixdb.parser.tree.Statement;
-import io.phenixdb.parser.tree.SyntaxNode;
 import io.phenixdb.parser.tree.Texts;
-import java.util.Arrays;
 import java.util.List;
 import org.apache.calcite.sql.SqlIdentifier;
-import org.apache.calcite.sql.SqlNode;
 import org.apache.calcite.sql.SqlWriter;
 import org.apache.calcite.sql.parser.SqlParserPos;
-import org.jspecify.annotations.Nullable;
 
 /** {@code CREATE SERVER [IF NOT EXISTS] name FOREIGN DATA WRAPPER wrapper [OPTIONS (...)]}. */
 public final class CreateServer extends Statement {
@@ -56,21 +51,6 @@ public final class CreateServer extends Statement {
   @Override
   public String title() {
     return "CREATE SERVER";
-  }
-
-  @Override
-  protected List<@Nullable SqlNode> children() {
-    return Arrays.asList(name, wrapper);
-  }
-
-  @Override
-  protected SyntaxNode withChildren(SqlParserPos position, Children children) {
-    return new CreateServer(position, children.name(0), ifNotExists, children.name(1), options);
-  }
-
-  @Override
-  protected List<Object> attributes() {
-    return List.of(ifNotExists, options);
   }
 
   @Override

@@ -1,17 +1,11 @@
 package io.phenixdb.parser.foreign;
 
-import io.phenixdb.parser.tree.Children;
 import io.phenixdb.parser.tree.Statement;
-import io.phenixdb.parser.tree.SyntaxNode;
 import io.phenixdb.parser.tree.Texts;
-import java.util.Arrays;
-import java.util.List;
 import org.apache.calcite.sql.SqlIdentifier;
-import org.apache.calcite.sql.SqlNode;
 import org.apache.calcite.sql.SqlNodeList;
 import org.apache.calcite.sql.SqlWriter;
 import org.apache.calcite.sql.parser.SqlParserPos;
-import org.jspecify.annotations.Nullable;
 
 /**
  * {@code IMPORT FOREIGN SCHEMA remote [LIMIT TO | EXCEPT (table, ...)] FROM SERVER server INTO
@@ -68,22 +62,6 @@ public final class ImportForeignSchema extends Statement {
   @Override
   public String title() {
     return "IMPORT FOREIGN SCHEMA";
-  }
-
-  @Override
-  protected List<@Nullable SqlNode> children() {
-    return Arrays.asList(remoteSchema, tables, server, localSchema);
-  }
-
-  @Override
-  protected SyntaxNode withChildren(SqlParserPos position, Children children) {
-    return new ImportForeignSchema(
-        position, children.name(0), except, children.list(1), children.name(2), children.name(3));
-  }
-
-  @Override
-  protected List<Object> attributes() {
-    return List.of(except);
   }
 
   @Override

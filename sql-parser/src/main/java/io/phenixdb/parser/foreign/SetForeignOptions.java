@@ -1,12 +1,9 @@
 package io.phenixdb.parser.foreign;
 
-import io.phenixdb.parser.tree.Children;
 import io.phenixdb.parser.tree.SyntaxNode;
 import io.phenixdb.parser.tree.Texts;
-import java.util.Collections;
 import java.util.List;
 import org.apache.calcite.sql.SqlIdentifier;
-import org.apache.calcite.sql.SqlNode;
 import org.apache.calcite.sql.SqlWriter;
 import org.apache.calcite.sql.parser.SqlParserPos;
 import org.jspecify.annotations.Nullable;
@@ -37,21 +34,6 @@ public final class SetForeignOptions extends SyntaxNode {
   @Override
   public String title() {
     return "OPTIONS";
-  }
-
-  @Override
-  protected List<@Nullable SqlNode> children() {
-    return Collections.singletonList(column);
-  }
-
-  @Override
-  protected SyntaxNode withChildren(SqlParserPos position, Children children) {
-    return new SetForeignOptions(position, children.findName(0), options);
-  }
-
-  @Override
-  protected List<Object> attributes() {
-    return List.of(options);
   }
 
   @Override

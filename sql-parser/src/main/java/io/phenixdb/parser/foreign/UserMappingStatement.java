@@ -1,13 +1,9 @@
 package io.phenixdb.parser.foreign;
 
-import io.phenixdb.parser.tree.Children;
 import io.phenixdb.parser.tree.Statement;
-import io.phenixdb.parser.tree.SyntaxNode;
 import io.phenixdb.parser.tree.Texts;
-import java.util.Arrays;
 import java.util.List;
 import org.apache.calcite.sql.SqlIdentifier;
-import org.apache.calcite.sql.SqlNode;
 import org.apache.calcite.sql.SqlWriter;
 import org.apache.calcite.sql.parser.SqlParserPos;
 import org.jspecify.annotations.Nullable;
@@ -71,22 +67,6 @@ public final class UserMappingStatement extends Statement {
   @Override
   public String title() {
     return verb + " USER MAPPING";
-  }
-
-  @Override
-  protected List<@Nullable SqlNode> children() {
-    return Arrays.asList(role, server);
-  }
-
-  @Override
-  protected SyntaxNode withChildren(SqlParserPos position, Children children) {
-    return new UserMappingStatement(
-        position, verb, conditional, children.findName(0), children.name(1), options);
-  }
-
-  @Override
-  protected List<Object> attributes() {
-    return List.of(verb, conditional, options);
   }
 
   @Override

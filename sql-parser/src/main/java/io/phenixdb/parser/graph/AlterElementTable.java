@@ -1,17 +1,12 @@
 package io.phenixdb.parser.graph;
 
-import io.phenixdb.parser.tree.Children;
 import io.phenixdb.parser.tree.Statement;
-import io.phenixdb.parser.tree.SyntaxNode;
 import io.phenixdb.parser.tree.Texts;
-import java.util.Arrays;
 import java.util.List;
 import org.apache.calcite.sql.SqlIdentifier;
-import org.apache.calcite.sql.SqlNode;
 import org.apache.calcite.sql.SqlNodeList;
 import org.apache.calcite.sql.SqlWriter;
 import org.apache.calcite.sql.parser.SqlParserPos;
-import org.jspecify.annotations.Nullable;
 
 /**
  * {@code ALTER PROPERTY GRAPH [IF EXISTS] name ALTER VERTEX | EDGE TABLE alias} and a change to its
@@ -92,29 +87,6 @@ public final class AlterElementTable extends Statement {
   @Override
   public String title() {
     return "ALTER PROPERTY GRAPH";
-  }
-
-  @Override
-  protected List<@Nullable SqlNode> children() {
-    return Arrays.asList(graph, alias, labels);
-  }
-
-  @Override
-  protected SyntaxNode withChildren(SqlParserPos position, Children children) {
-    return new AlterElementTable(
-        position,
-        children.name(0),
-        ifExists,
-        edge,
-        children.name(1),
-        action,
-        children.list(2),
-        cascade);
-  }
-
-  @Override
-  protected List<Object> attributes() {
-    return List.of(ifExists, edge, action, cascade);
   }
 
   @Override

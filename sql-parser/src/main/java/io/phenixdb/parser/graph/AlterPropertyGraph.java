@@ -1,17 +1,12 @@
 package io.phenixdb.parser.graph;
 
-import io.phenixdb.parser.tree.Children;
 import io.phenixdb.parser.tree.Statement;
-import io.phenixdb.parser.tree.SyntaxNode;
 import io.phenixdb.parser.tree.Texts;
-import java.util.Arrays;
 import java.util.List;
 import org.apache.calcite.sql.SqlIdentifier;
-import org.apache.calcite.sql.SqlNode;
 import org.apache.calcite.sql.SqlNodeList;
 import org.apache.calcite.sql.SqlWriter;
 import org.apache.calcite.sql.parser.SqlParserPos;
-import org.jspecify.annotations.Nullable;
 
 /**
  * {@code ALTER PROPERTY GRAPH [IF EXISTS] name} and one of {@code ADD [VERTEX TABLES (...)] [ADD
@@ -101,29 +96,6 @@ public final class AlterPropertyGraph extends Statement {
   @Override
   public String title() {
     return "ALTER PROPERTY GRAPH";
-  }
-
-  @Override
-  protected List<@Nullable SqlNode> children() {
-    return Arrays.asList(name, vertices, edges, names);
-  }
-
-  @Override
-  protected SyntaxNode withChildren(SqlParserPos position, Children children) {
-    return new AlterPropertyGraph(
-        position,
-        children.name(0),
-        ifExists,
-        action,
-        children.list(1),
-        children.list(2),
-        children.list(3),
-        cascade);
-  }
-
-  @Override
-  protected List<Object> attributes() {
-    return List.of(ifExists, action, cascade);
   }
 
   @Override

@@ -1,17 +1,12 @@
 package io.phenixdb.parser.graph;
 
-import io.phenixdb.parser.tree.Children;
 import io.phenixdb.parser.tree.Statement;
-import io.phenixdb.parser.tree.SyntaxNode;
 import io.phenixdb.parser.tree.Texts;
-import java.util.Arrays;
 import java.util.List;
 import org.apache.calcite.sql.SqlIdentifier;
-import org.apache.calcite.sql.SqlNode;
 import org.apache.calcite.sql.SqlNodeList;
 import org.apache.calcite.sql.SqlWriter;
 import org.apache.calcite.sql.parser.SqlParserPos;
-import org.jspecify.annotations.Nullable;
 
 /**
  * {@code CREATE [OR REPLACE] [TEMPORARY] PROPERTY GRAPH [IF NOT EXISTS] name [VERTEX TABLES (...)
@@ -87,28 +82,6 @@ public final class CreatePropertyGraph extends Statement {
   @Override
   public String title() {
     return "CREATE PROPERTY GRAPH";
-  }
-
-  @Override
-  protected List<@Nullable SqlNode> children() {
-    return Arrays.asList(name, vertices, edges);
-  }
-
-  @Override
-  protected SyntaxNode withChildren(SqlParserPos position, Children children) {
-    return new CreatePropertyGraph(
-        position,
-        children.name(0),
-        orReplace,
-        temporary,
-        ifNotExists,
-        children.list(1),
-        children.list(2));
-  }
-
-  @Override
-  protected List<Object> attributes() {
-    return List.of(orReplace, temporary, ifNotExists);
   }
 
   @Override

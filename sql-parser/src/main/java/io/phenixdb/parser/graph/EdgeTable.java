@@ -1,15 +1,11 @@
 package io.phenixdb.parser.graph;
 
-import io.phenixdb.parser.tree.Children;
 import io.phenixdb.parser.tree.SyntaxNode;
 import io.phenixdb.parser.tree.Texts;
-import java.util.Arrays;
-import java.util.List;
 import org.apache.calcite.sql.SqlNode;
 import org.apache.calcite.sql.SqlNodeList;
 import org.apache.calcite.sql.SqlWriter;
 import org.apache.calcite.sql.parser.SqlParserPos;
-import org.jspecify.annotations.Nullable;
 
 /**
  * {@code table [AS alias] [KEY (columns)] SOURCE ... DESTINATION ... [labels and properties] [WITH
@@ -62,21 +58,6 @@ public final class EdgeTable extends SyntaxNode {
   @Override
   public String title() {
     return "EDGE TABLE";
-  }
-
-  @Override
-  protected List<@Nullable SqlNode> children() {
-    return Arrays.asList(element, source, destination, options);
-  }
-
-  @Override
-  protected SyntaxNode withChildren(SqlParserPos position, Children children) {
-    return new EdgeTable(
-        position,
-        children.get(0, VertexTable.class),
-        children.get(1, EndPoint.class),
-        children.get(2, EndPoint.class),
-        children.list(3));
   }
 
   @Override

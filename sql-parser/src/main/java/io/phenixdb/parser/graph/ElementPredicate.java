@@ -1,10 +1,7 @@
 package io.phenixdb.parser.graph;
 
-import io.phenixdb.parser.tree.Children;
 import io.phenixdb.parser.tree.SyntaxNode;
 import io.phenixdb.parser.tree.Texts;
-import java.util.Arrays;
-import java.util.List;
 import org.apache.calcite.sql.SqlIdentifier;
 import org.apache.calcite.sql.SqlNode;
 import org.apache.calcite.sql.SqlWriter;
@@ -75,22 +72,6 @@ public final class ElementPredicate extends SyntaxNode {
   @Override
   public String title() {
     return (negated ? "IS NOT " : "IS ") + test + (edge == null ? "" : " OF");
-  }
-
-  @Override
-  protected List<@Nullable SqlNode> children() {
-    return Arrays.asList(element, edge);
-  }
-
-  @Override
-  protected SyntaxNode withChildren(SqlParserPos position, Children children) {
-    return new ElementPredicate(
-        position, children.node(0), test, negated, children.findName(1), labels);
-  }
-
-  @Override
-  protected List<Object> attributes() {
-    return List.of(test, negated, String.valueOf(labels));
   }
 
   @Override

@@ -1,9 +1,7 @@
 package io.phenixdb.parser.graph;
 
-import io.phenixdb.parser.tree.Children;
 import io.phenixdb.parser.tree.SyntaxNode;
 import io.phenixdb.parser.tree.Texts;
-import java.util.Arrays;
 import java.util.List;
 import org.apache.calcite.sql.SqlIdentifier;
 import org.apache.calcite.sql.SqlNode;
@@ -73,22 +71,6 @@ public final class GraphTable extends SyntaxNode {
   @Override
   public String title() {
     return "GRAPH_TABLE";
-  }
-
-  @Override
-  protected List<@Nullable SqlNode> children() {
-    return Arrays.asList(graph, patterns, where, rows, columns);
-  }
-
-  @Override
-  protected SyntaxNode withChildren(SqlParserPos position, Children children) {
-    return new GraphTable(
-        position,
-        children.name(0),
-        children.list(1),
-        children.findNode(2),
-        children.find(3, PathRows.class),
-        children.list(4));
   }
 
   @Override

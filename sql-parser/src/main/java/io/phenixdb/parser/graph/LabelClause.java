@@ -1,12 +1,8 @@
 package io.phenixdb.parser.graph;
 
-import io.phenixdb.parser.tree.Children;
 import io.phenixdb.parser.tree.SyntaxNode;
 import io.phenixdb.parser.tree.Texts;
-import java.util.Arrays;
-import java.util.List;
 import org.apache.calcite.sql.SqlIdentifier;
-import org.apache.calcite.sql.SqlNode;
 import org.apache.calcite.sql.SqlNodeList;
 import org.apache.calcite.sql.SqlWriter;
 import org.apache.calcite.sql.parser.SqlParserPos;
@@ -62,21 +58,6 @@ public final class LabelClause extends SyntaxNode {
   @Override
   public String title() {
     return "LABEL";
-  }
-
-  @Override
-  protected List<@Nullable SqlNode> children() {
-    return Arrays.asList(name, properties);
-  }
-
-  @Override
-  protected SyntaxNode withChildren(SqlParserPos position, Children children) {
-    return new LabelClause(position, children.findName(0), mode, children.list(1));
-  }
-
-  @Override
-  protected List<Object> attributes() {
-    return List.of(mode);
   }
 
   @Override

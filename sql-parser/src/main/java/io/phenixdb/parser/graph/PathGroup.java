@@ -1,10 +1,7 @@
 package io.phenixdb.parser.graph;
 
-import io.phenixdb.parser.tree.Children;
 import io.phenixdb.parser.tree.SyntaxNode;
 import io.phenixdb.parser.tree.Texts;
-import java.util.Arrays;
-import java.util.List;
 import org.apache.calcite.sql.SqlIdentifier;
 import org.apache.calcite.sql.SqlNode;
 import org.apache.calcite.sql.SqlNodeList;
@@ -68,22 +65,6 @@ public final class PathGroup extends SyntaxNode {
   @Override
   public String title() {
     return "PATH GROUP";
-  }
-
-  @Override
-  protected List<@Nullable SqlNode> children() {
-    return Arrays.asList(variable, elements, where);
-  }
-
-  @Override
-  protected SyntaxNode withChildren(SqlParserPos position, Children children) {
-    return new PathGroup(
-        position, mode, children.findName(0), children.list(1), children.findNode(2), quantifier);
-  }
-
-  @Override
-  protected List<Object> attributes() {
-    return List.of(mode, quantifier);
   }
 
   @Override

@@ -1,9 +1,7 @@
 package io.phenixdb.parser.graph;
 
-import io.phenixdb.parser.tree.Children;
 import io.phenixdb.parser.tree.SyntaxNode;
 import io.phenixdb.parser.tree.Texts;
-import java.util.Arrays;
 import java.util.List;
 import org.apache.calcite.sql.SqlIdentifier;
 import org.apache.calcite.sql.SqlNode;
@@ -65,17 +63,6 @@ public final class VertexTable extends SyntaxNode {
   @Override
   public String title() {
     return "VERTEX TABLE";
-  }
-
-  @Override
-  protected List<@Nullable SqlNode> children() {
-    return Arrays.asList(table, alias, key, labels);
-  }
-
-  @Override
-  protected SyntaxNode withChildren(SqlParserPos position, Children children) {
-    return new VertexTable(
-        position, children.name(0), children.findName(1), children.findList(2), children.list(3));
   }
 
   @Override

@@ -5,6 +5,7 @@ import io.phenixdb.parser.text.TokenCursor;
 import io.phenixdb.parser.tree.Statement;
 import java.util.List;
 import java.util.Set;
+import org.apache.calcite.sql.SqlNode;
 import org.apache.calcite.sql.SqlWriter;
 import org.apache.calcite.sql.parser.SqlParserPos;
 import org.jspecify.annotations.Nullable;
@@ -127,6 +128,12 @@ public final class CreateAggregate extends Statement {
   @Override
   public String title() {
     return "CREATE AGGREGATE";
+  }
+
+  /** Visitors do not enter its clauses, which are bound in a scope of their own. */
+  @Override
+  protected List<@Nullable SqlNode> children() {
+    return List.of();
   }
 
   @Override

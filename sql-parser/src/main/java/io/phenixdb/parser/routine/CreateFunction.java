@@ -4,6 +4,7 @@ import io.phenixdb.parser.tree.Statement;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.apache.calcite.sql.SqlNode;
 import org.apache.calcite.sql.SqlWriter;
 import org.apache.calcite.sql.parser.SqlParserPos;
 import org.jspecify.annotations.Nullable;
@@ -79,6 +80,12 @@ public final class CreateFunction extends Statement {
   @Override
   public String title() {
     return clauses.procedure() ? "CREATE PROCEDURE" : "CREATE FUNCTION";
+  }
+
+  /** Visitors do not enter its clauses, which are bound in a scope of their own. */
+  @Override
+  protected List<@Nullable SqlNode> children() {
+    return List.of();
   }
 
   @Override

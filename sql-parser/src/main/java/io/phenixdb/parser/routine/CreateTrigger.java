@@ -2,6 +2,7 @@ package io.phenixdb.parser.routine;
 
 import io.phenixdb.parser.tree.Statement;
 import java.util.List;
+import org.apache.calcite.sql.SqlNode;
 import org.apache.calcite.sql.SqlWriter;
 import org.apache.calcite.sql.parser.SqlParserPos;
 import org.jspecify.annotations.Nullable;
@@ -62,6 +63,12 @@ public final class CreateTrigger extends Statement {
   @Override
   public String title() {
     return "CREATE TRIGGER";
+  }
+
+  /** Visitors do not enter its clauses, which are bound in a scope of their own. */
+  @Override
+  protected List<@Nullable SqlNode> children() {
+    return List.of();
   }
 
   @Override

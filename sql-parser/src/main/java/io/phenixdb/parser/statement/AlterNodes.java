@@ -1,11 +1,7 @@
 package io.phenixdb.parser.statement;
 
-import io.phenixdb.parser.tree.Children;
 import io.phenixdb.parser.tree.Statement;
-import io.phenixdb.parser.tree.SyntaxNode;
 import io.phenixdb.parser.tree.Texts;
-import java.util.Arrays;
-import java.util.List;
 import org.apache.calcite.sql.SqlNode;
 import org.apache.calcite.sql.SqlWriter;
 import org.apache.calcite.sql.parser.SqlParserPos;
@@ -58,21 +54,6 @@ public final class AlterNodes extends Statement {
   @Override
   public String title() {
     return "ALTER DATABASE";
-  }
-
-  @Override
-  protected List<@Nullable SqlNode> children() {
-    return Arrays.asList(dropped, added, address, drained);
-  }
-
-  @Override
-  protected SyntaxNode withChildren(SqlParserPos position, Children children) {
-    return new AlterNodes(
-        position,
-        children.findNode(0),
-        children.findNode(1),
-        children.findNode(2),
-        children.findNode(3));
   }
 
   @Override

@@ -1,14 +1,10 @@
 package io.phenixdb.parser.statement;
 
-import io.phenixdb.parser.tree.Children;
 import io.phenixdb.parser.tree.Statement;
-import io.phenixdb.parser.tree.SyntaxNode;
 import java.util.List;
 import java.util.stream.Collectors;
-import org.apache.calcite.sql.SqlNode;
 import org.apache.calcite.sql.SqlWriter;
 import org.apache.calcite.sql.parser.SqlParserPos;
-import org.jspecify.annotations.Nullable;
 
 /**
  * {@code ALTER DATABASE {ADD SHARDS [IF NOT EXISTS] count | SPLIT SHARD number | MERGE SHARDS
@@ -53,21 +49,6 @@ public final class AlterShards extends Statement {
   @Override
   public String title() {
     return "ALTER DATABASE";
-  }
-
-  @Override
-  protected List<@Nullable SqlNode> children() {
-    return List.of();
-  }
-
-  @Override
-  protected SyntaxNode withChildren(SqlParserPos position, Children children) {
-    return new AlterShards(position, action, numbers);
-  }
-
-  @Override
-  protected List<Object> attributes() {
-    return List.of(action, numbers);
   }
 
   @Override

@@ -1,7 +1,6 @@
 package io.phenixdb.parser.statement;
 
 import io.phenixdb.parser.tree.Statement;
-import java.util.List;
 import org.apache.calcite.sql.SqlWriter;
 import org.apache.calcite.sql.parser.SqlParserPos;
 
@@ -24,11 +23,6 @@ public final class BeginTransaction extends Statement {
   @Override
   public String title() {
     return "BEGIN";
-  }
-
-  @Override
-  protected List<Object> attributes() {
-    return List.of(mode);
   }
 
   @Override

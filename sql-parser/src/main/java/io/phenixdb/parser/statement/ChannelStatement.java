@@ -1,11 +1,7 @@
 package io.phenixdb.parser.statement;
 
-import io.phenixdb.parser.tree.Children;
 import io.phenixdb.parser.tree.Statement;
-import io.phenixdb.parser.tree.SyntaxNode;
 import io.phenixdb.parser.tree.Texts;
-import java.util.Arrays;
-import java.util.List;
 import org.apache.calcite.sql.SqlIdentifier;
 import org.apache.calcite.sql.SqlNode;
 import org.apache.calcite.sql.SqlWriter;
@@ -63,21 +59,6 @@ public final class ChannelStatement extends Statement {
   @Override
   public String title() {
     return kind.name();
-  }
-
-  @Override
-  protected List<Object> attributes() {
-    return List.of(kind);
-  }
-
-  @Override
-  protected List<@Nullable SqlNode> children() {
-    return Arrays.asList(channel, payload);
-  }
-
-  @Override
-  protected SyntaxNode withChildren(SqlParserPos position, Children children) {
-    return new ChannelStatement(position, kind, children.findName(0), children.findNode(1));
   }
 
   @Override

@@ -2,7 +2,6 @@ package io.phenixdb.parser.statement;
 
 import io.phenixdb.parser.tree.Statement;
 import io.phenixdb.parser.tree.Texts;
-import java.util.List;
 import org.apache.calcite.sql.SqlWriter;
 import org.apache.calcite.sql.parser.SqlParserPos;
 
@@ -24,11 +23,6 @@ public final class CommitTransaction extends Statement {
   @Override
   public String title() {
     return "COMMIT";
-  }
-
-  @Override
-  protected List<Object> attributes() {
-    return List.of(chain);
   }
 
   @Override

@@ -2,7 +2,6 @@ package io.phenixdb.parser.statement;
 
 import io.phenixdb.parser.tree.Statement;
 import io.phenixdb.parser.tree.Texts;
-import java.util.List;
 import org.apache.calcite.sql.SqlIdentifier;
 import org.apache.calcite.sql.SqlNodeList;
 import org.apache.calcite.sql.SqlWriter;
@@ -56,11 +55,6 @@ public final class DatabaseStatement extends Statement {
   @Override
   public String title() {
     return create ? "CREATE DATABASE" : "DROP DATABASE";
-  }
-
-  @Override
-  protected List<Object> attributes() {
-    return List.of(create, conditional, name.names, options.toString());
   }
 
   @Override

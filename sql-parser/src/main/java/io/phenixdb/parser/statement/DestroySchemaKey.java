@@ -1,15 +1,10 @@
 package io.phenixdb.parser.statement;
 
-import io.phenixdb.parser.tree.Children;
 import io.phenixdb.parser.tree.Statement;
-import io.phenixdb.parser.tree.SyntaxNode;
 import io.phenixdb.parser.tree.Texts;
-import java.util.List;
 import org.apache.calcite.sql.SqlIdentifier;
-import org.apache.calcite.sql.SqlNode;
 import org.apache.calcite.sql.SqlWriter;
 import org.apache.calcite.sql.parser.SqlParserPos;
-import org.jspecify.annotations.Nullable;
 
 /** {@code ALTER DATABASE DESTROY ENCRYPTION KEY FOR SCHEMA name}. */
 public final class DestroySchemaKey extends Statement {
@@ -29,16 +24,6 @@ public final class DestroySchemaKey extends Statement {
   @Override
   public String title() {
     return "ALTER DATABASE";
-  }
-
-  @Override
-  protected List<@Nullable SqlNode> children() {
-    return List.of(schema);
-  }
-
-  @Override
-  protected SyntaxNode withChildren(SqlParserPos position, Children children) {
-    return new DestroySchemaKey(position, children.name(0));
   }
 
   @Override

@@ -1,7 +1,6 @@
 package io.phenixdb.parser.statement;
 
 import io.phenixdb.parser.tree.Statement;
-import java.util.List;
 import org.apache.calcite.sql.SqlWriter;
 import org.apache.calcite.sql.parser.SqlParserPos;
 
@@ -35,11 +34,6 @@ public final class DiscardState extends Statement {
   @Override
   public String title() {
     return "DISCARD";
-  }
-
-  @Override
-  protected List<Object> attributes() {
-    return List.of(part);
   }
 
   @Override

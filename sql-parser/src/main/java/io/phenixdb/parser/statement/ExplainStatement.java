@@ -1,14 +1,10 @@
 package io.phenixdb.parser.statement;
 
-import io.phenixdb.parser.tree.Children;
 import io.phenixdb.parser.tree.Statement;
-import io.phenixdb.parser.tree.SyntaxNode;
 import io.phenixdb.parser.tree.Texts;
-import java.util.List;
 import org.apache.calcite.sql.SqlNode;
 import org.apache.calcite.sql.SqlWriter;
 import org.apache.calcite.sql.parser.SqlParserPos;
-import org.jspecify.annotations.Nullable;
 
 /**
  * {@code EXPLAIN [ANALYZE] [VERBOSE] [(FORMAT TEXT | JSON, ...)] statement} and {@code EXPLAIN PLAN
@@ -39,21 +35,6 @@ public final class ExplainStatement extends Statement {
   @Override
   public String title() {
     return "EXPLAIN";
-  }
-
-  @Override
-  protected List<@Nullable SqlNode> children() {
-    return List.of(statement);
-  }
-
-  @Override
-  protected SyntaxNode withChildren(SqlParserPos position, Children children) {
-    return new ExplainStatement(position, children.node(0), options);
-  }
-
-  @Override
-  protected List<Object> attributes() {
-    return List.of(options);
   }
 
   @Override

@@ -1,15 +1,10 @@
 package io.phenixdb.parser.statement;
 
-import io.phenixdb.parser.tree.Children;
 import io.phenixdb.parser.tree.Statement;
-import io.phenixdb.parser.tree.SyntaxNode;
 import io.phenixdb.parser.tree.Texts;
-import java.util.List;
-import org.apache.calcite.sql.SqlNode;
 import org.apache.calcite.sql.SqlNodeList;
 import org.apache.calcite.sql.SqlWriter;
 import org.apache.calcite.sql.parser.SqlParserPos;
-import org.jspecify.annotations.Nullable;
 
 /** {@code LOCK [TABLE] [ONLY] name, ... [IN mode MODE] [NOWAIT]}. */
 public final class LockTables extends Statement {
@@ -64,21 +59,6 @@ public final class LockTables extends Statement {
   @Override
   public String title() {
     return "LOCK TABLE";
-  }
-
-  @Override
-  protected List<@Nullable SqlNode> children() {
-    return List.of(tables);
-  }
-
-  @Override
-  protected SyntaxNode withChildren(SqlParserPos position, Children children) {
-    return new LockTables(position, children.list(0), mode, atOnce);
-  }
-
-  @Override
-  protected List<Object> attributes() {
-    return List.of(mode, atOnce);
   }
 
   @Override

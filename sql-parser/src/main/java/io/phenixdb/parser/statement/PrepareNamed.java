@@ -1,16 +1,12 @@
 package io.phenixdb.parser.statement;
 
-import io.phenixdb.parser.tree.Children;
 import io.phenixdb.parser.tree.Statement;
-import io.phenixdb.parser.tree.SyntaxNode;
 import io.phenixdb.parser.tree.Texts;
-import java.util.List;
 import org.apache.calcite.sql.SqlIdentifier;
 import org.apache.calcite.sql.SqlNode;
 import org.apache.calcite.sql.SqlNodeList;
 import org.apache.calcite.sql.SqlWriter;
 import org.apache.calcite.sql.parser.SqlParserPos;
-import org.jspecify.annotations.Nullable;
 
 /**
  * {@code PREPARE name [(type, ...)] AS statement}. The statement's parameters are the names {@code
@@ -53,16 +49,6 @@ public final class PrepareNamed extends Statement {
   @Override
   public String title() {
     return "PREPARE";
-  }
-
-  @Override
-  protected List<@Nullable SqlNode> children() {
-    return List.of(name, types, statement);
-  }
-
-  @Override
-  protected SyntaxNode withChildren(SqlParserPos position, Children children) {
-    return new PrepareNamed(position, children.name(0), children.list(1), children.node(2));
   }
 
   @Override

@@ -1,11 +1,7 @@
 package io.phenixdb.parser.statement;
 
-import io.phenixdb.parser.tree.Children;
 import io.phenixdb.parser.tree.Statement;
-import io.phenixdb.parser.tree.SyntaxNode;
 import io.phenixdb.parser.tree.Texts;
-import java.util.Arrays;
-import java.util.List;
 import org.apache.calcite.sql.SqlNode;
 import org.apache.calcite.sql.SqlNodeList;
 import org.apache.calcite.sql.SqlWriter;
@@ -57,17 +53,6 @@ public final class RestoreDatabase extends Statement {
   @Override
   public String title() {
     return "RESTORE DATABASE";
-  }
-
-  @Override
-  protected List<@Nullable SqlNode> children() {
-    return Arrays.asList(uri, directory, until, options);
-  }
-
-  @Override
-  protected SyntaxNode withChildren(SqlParserPos position, Children children) {
-    return new RestoreDatabase(
-        position, children.node(0), children.findNode(1), children.findNode(2), children.list(3));
   }
 
   @Override

@@ -1,7 +1,6 @@
 package io.phenixdb.parser.statement;
 
 import io.phenixdb.parser.tree.Statement;
-import java.util.List;
 import org.apache.calcite.sql.SqlWriter;
 import org.apache.calcite.sql.parser.SqlParserPos;
 
@@ -31,11 +30,6 @@ public final class SetTransaction extends Statement {
   @Override
   public String title() {
     return "SET TRANSACTION";
-  }
-
-  @Override
-  protected List<Object> attributes() {
-    return List.of(mode, session);
   }
 
   @Override

@@ -1,17 +1,11 @@
 package io.phenixdb.parser.tier;
 
-import io.phenixdb.parser.tree.Children;
 import io.phenixdb.parser.tree.Statement;
-import io.phenixdb.parser.tree.SyntaxNode;
 import io.phenixdb.parser.tree.Texts;
-import java.util.Arrays;
-import java.util.List;
 import org.apache.calcite.sql.SqlIdentifier;
-import org.apache.calcite.sql.SqlNode;
 import org.apache.calcite.sql.SqlNodeList;
 import org.apache.calcite.sql.SqlWriter;
 import org.apache.calcite.sql.parser.SqlParserPos;
-import org.jspecify.annotations.Nullable;
 
 /** {@code ALTER TIER name SET (option = value, ...)} and {@code RESET (option, ...)}. */
 public final class AlterTier extends Statement {
@@ -46,21 +40,6 @@ public final class AlterTier extends Statement {
   @Override
   public String title() {
     return "ALTER TIER";
-  }
-
-  @Override
-  protected List<@Nullable SqlNode> children() {
-    return Arrays.asList(name, options);
-  }
-
-  @Override
-  protected SyntaxNode withChildren(SqlParserPos position, Children children) {
-    return new AlterTier(position, children.name(0), reset, children.list(1));
-  }
-
-  @Override
-  protected List<Object> attributes() {
-    return List.of(reset);
   }
 
   @Override

@@ -1,17 +1,11 @@
 package io.phenixdb.parser.tier;
 
-import io.phenixdb.parser.tree.Children;
 import io.phenixdb.parser.tree.Statement;
-import io.phenixdb.parser.tree.SyntaxNode;
 import io.phenixdb.parser.tree.Texts;
-import java.util.Arrays;
-import java.util.List;
 import org.apache.calcite.sql.SqlIdentifier;
-import org.apache.calcite.sql.SqlNode;
 import org.apache.calcite.sql.SqlNodeList;
 import org.apache.calcite.sql.SqlWriter;
 import org.apache.calcite.sql.parser.SqlParserPos;
-import org.jspecify.annotations.Nullable;
 
 /** {@code CREATE TIER [IF NOT EXISTS] name WITH (location = ..., codec = ...)}. */
 public final class CreateTier extends Statement {
@@ -47,21 +41,6 @@ public final class CreateTier extends Statement {
   @Override
   public String title() {
     return "CREATE TIER";
-  }
-
-  @Override
-  protected List<@Nullable SqlNode> children() {
-    return Arrays.asList(name, options);
-  }
-
-  @Override
-  protected SyntaxNode withChildren(SqlParserPos position, Children children) {
-    return new CreateTier(position, children.name(0), ifNotExists, children.list(1));
-  }
-
-  @Override
-  protected List<Object> attributes() {
-    return List.of(ifNotExists);
   }
 
   @Override

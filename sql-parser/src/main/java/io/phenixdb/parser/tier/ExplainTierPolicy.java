@@ -1,13 +1,8 @@
 package io.phenixdb.parser.tier;
 
-import io.phenixdb.parser.tree.Children;
 import io.phenixdb.parser.tree.Statement;
-import io.phenixdb.parser.tree.SyntaxNode;
 import io.phenixdb.parser.tree.Texts;
-import java.util.Collections;
-import java.util.List;
 import org.apache.calcite.sql.SqlIdentifier;
-import org.apache.calcite.sql.SqlNode;
 import org.apache.calcite.sql.SqlWriter;
 import org.apache.calcite.sql.parser.SqlParserPos;
 import org.jspecify.annotations.Nullable;
@@ -31,16 +26,6 @@ public final class ExplainTierPolicy extends Statement {
   @Override
   public String title() {
     return "EXPLAIN TIER POLICY";
-  }
-
-  @Override
-  protected List<@Nullable SqlNode> children() {
-    return Collections.singletonList(name);
-  }
-
-  @Override
-  protected SyntaxNode withChildren(SqlParserPos position, Children children) {
-    return new ExplainTierPolicy(position, children.findName(0));
   }
 
   @Override

@@ -1,15 +1,11 @@
 package io.phenixdb.parser.time;
 
-import io.phenixdb.parser.tree.Children;
 import io.phenixdb.parser.tree.Statement;
-import io.phenixdb.parser.tree.SyntaxNode;
 import io.phenixdb.parser.tree.Texts;
-import java.util.List;
 import org.apache.calcite.sql.SqlIdentifier;
 import org.apache.calcite.sql.SqlNode;
 import org.apache.calcite.sql.SqlWriter;
 import org.apache.calcite.sql.parser.SqlParserPos;
-import org.jspecify.annotations.Nullable;
 
 /** {@code ADVANCE CONSUMER 'name' ON table TO commit}. */
 public final class AdvanceConsumer extends Statement {
@@ -44,16 +40,6 @@ public final class AdvanceConsumer extends Statement {
   @Override
   public String title() {
     return "ADVANCE CONSUMER";
-  }
-
-  @Override
-  protected List<@Nullable SqlNode> children() {
-    return List.of(consumer, table, commit);
-  }
-
-  @Override
-  protected SyntaxNode withChildren(SqlParserPos position, Children children) {
-    return new AdvanceConsumer(position, children.node(0), children.name(1), children.node(2));
   }
 
   @Override

@@ -1,11 +1,7 @@
 package io.phenixdb.parser.time;
 
-import io.phenixdb.parser.tree.Children;
 import io.phenixdb.parser.tree.Statement;
-import io.phenixdb.parser.tree.SyntaxNode;
 import io.phenixdb.parser.tree.Texts;
-import java.util.Arrays;
-import java.util.List;
 import org.apache.calcite.sql.SqlIdentifier;
 import org.apache.calcite.sql.SqlKind;
 import org.apache.calcite.sql.SqlNode;
@@ -48,16 +44,6 @@ public final class DeleteHistory extends Statement {
   @Override
   protected SqlKind operatorKind() {
     return SqlKind.OTHER_DDL;
-  }
-
-  @Override
-  protected List<@Nullable SqlNode> children() {
-    return Arrays.asList(table, before);
-  }
-
-  @Override
-  protected SyntaxNode withChildren(SqlParserPos position, Children children) {
-    return new DeleteHistory(position, children.name(0), children.findNode(1));
   }
 
   @Override

@@ -1,16 +1,12 @@
 package io.phenixdb.parser.time;
 
-import io.phenixdb.parser.tree.Children;
 import io.phenixdb.parser.tree.Statement;
-import io.phenixdb.parser.tree.SyntaxNode;
 import io.phenixdb.parser.tree.Texts;
-import java.util.List;
 import org.apache.calcite.sql.SqlIdentifier;
 import org.apache.calcite.sql.SqlKind;
 import org.apache.calcite.sql.SqlNode;
 import org.apache.calcite.sql.SqlWriter;
 import org.apache.calcite.sql.parser.SqlParserPos;
-import org.jspecify.annotations.Nullable;
 
 /** {@code INSERT HISTORY INTO table query}. */
 public final class InsertHistory extends Statement {
@@ -42,16 +38,6 @@ public final class InsertHistory extends Statement {
   @Override
   protected SqlKind operatorKind() {
     return SqlKind.OTHER_DDL;
-  }
-
-  @Override
-  protected List<@Nullable SqlNode> children() {
-    return List.of(table, query);
-  }
-
-  @Override
-  protected SyntaxNode withChildren(SqlParserPos position, Children children) {
-    return new InsertHistory(position, children.name(0), children.node(1));
   }
 
   @Override

@@ -1,11 +1,8 @@
 package io.phenixdb.parser.time;
 
 import io.phenixdb.parser.error.ParseError;
-import io.phenixdb.parser.tree.Children;
 import io.phenixdb.parser.tree.SyntaxNode;
 import io.phenixdb.parser.tree.Texts;
-import java.util.Arrays;
-import java.util.List;
 import org.apache.calcite.sql.SqlIdentifier;
 import org.apache.calcite.sql.SqlNode;
 import org.apache.calcite.sql.SqlNodeList;
@@ -70,21 +67,6 @@ public final class PartitionClause extends SyntaxNode {
   @Override
   public String title() {
     return "PARTITION BY";
-  }
-
-  @Override
-  protected List<@Nullable SqlNode> children() {
-    return Arrays.asList(columns, width);
-  }
-
-  @Override
-  protected SyntaxNode withChildren(SqlParserPos position, Children children) {
-    return new PartitionClause(position, method, children.list(0), children.findNode(1));
-  }
-
-  @Override
-  protected List<Object> attributes() {
-    return List.of(method);
   }
 
   @Override

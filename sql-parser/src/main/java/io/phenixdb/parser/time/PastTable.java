@@ -1,10 +1,7 @@
 package io.phenixdb.parser.time;
 
-import io.phenixdb.parser.tree.Children;
 import io.phenixdb.parser.tree.SyntaxNode;
 import io.phenixdb.parser.tree.Texts;
-import java.util.Arrays;
-import java.util.List;
 import org.apache.calcite.sql.SqlIdentifier;
 import org.apache.calcite.sql.SqlNode;
 import org.apache.calcite.sql.SqlWriter;
@@ -86,22 +83,6 @@ public final class PastTable extends SyntaxNode {
   @Override
   public String title() {
     return "FOR SYSTEM_TIME";
-  }
-
-  @Override
-  protected List<@Nullable SqlNode> children() {
-    return Arrays.asList(table, first, last);
-  }
-
-  @Override
-  protected SyntaxNode withChildren(SqlParserPos position, Children children) {
-    return new PastTable(
-        position, children.name(0), range, children.findNode(1), children.findNode(2));
-  }
-
-  @Override
-  protected List<Object> attributes() {
-    return List.of(range);
   }
 
   @Override

@@ -1,15 +1,11 @@
 package io.phenixdb.parser.time;
 
-import io.phenixdb.parser.tree.Children;
 import io.phenixdb.parser.tree.SyntaxNode;
 import io.phenixdb.parser.tree.Texts;
-import java.util.Arrays;
 import java.util.List;
 import org.apache.calcite.sql.SqlIdentifier;
-import org.apache.calcite.sql.SqlNode;
 import org.apache.calcite.sql.SqlWriter;
 import org.apache.calcite.sql.parser.SqlParserPos;
-import org.jspecify.annotations.Nullable;
 
 /** {@code PERIOD FOR name (start, end)} of CREATE TABLE. */
 public final class PeriodDefinition extends SyntaxNode {
@@ -53,16 +49,6 @@ public final class PeriodDefinition extends SyntaxNode {
   @Override
   public String title() {
     return "PERIOD";
-  }
-
-  @Override
-  protected List<@Nullable SqlNode> children() {
-    return Arrays.asList(name, start, end);
-  }
-
-  @Override
-  protected SyntaxNode withChildren(SqlParserPos position, Children children) {
-    return new PeriodDefinition(position, children.name(0), children.name(1), children.name(2));
   }
 
   @Override

@@ -1,15 +1,11 @@
 package io.phenixdb.parser.time;
 
-import io.phenixdb.parser.tree.Children;
 import io.phenixdb.parser.tree.SyntaxNode;
 import io.phenixdb.parser.tree.Texts;
-import java.util.Arrays;
-import java.util.List;
 import org.apache.calcite.sql.SqlIdentifier;
 import org.apache.calcite.sql.SqlNode;
 import org.apache.calcite.sql.SqlWriter;
 import org.apache.calcite.sql.parser.SqlParserPos;
-import org.jspecify.annotations.Nullable;
 
 /** {@code FOR PORTION OF period FROM a TO b}: the time for which a statement changes rows. */
 public final class PortionClause extends SyntaxNode {
@@ -44,16 +40,6 @@ public final class PortionClause extends SyntaxNode {
   @Override
   public String title() {
     return "FOR PORTION OF";
-  }
-
-  @Override
-  protected List<@Nullable SqlNode> children() {
-    return Arrays.asList(period, from, to);
-  }
-
-  @Override
-  protected SyntaxNode withChildren(SqlParserPos position, Children children) {
-    return new PortionClause(position, children.name(0), children.node(1), children.node(2));
   }
 
   @Override

@@ -2,6 +2,8 @@ package io.phenixdb.parser.tree;
 
 import static java.util.Objects.requireNonNull;
 
+import java.util.Arrays;
+import java.util.Iterator;
 import org.apache.calcite.sql.SqlIdentifier;
 import org.apache.calcite.sql.SqlNode;
 import org.apache.calcite.sql.SqlNodeList;
@@ -14,6 +16,10 @@ public final class Children {
 
   Children(@Nullable SqlNode... nodes) {
     this.nodes = nodes.clone();
+  }
+
+  Iterator<@Nullable SqlNode> iterator() {
+    return Arrays.<@Nullable SqlNode>asList(nodes).iterator();
   }
 
   /** Returns the child at an index, which must be there and of the given class. */

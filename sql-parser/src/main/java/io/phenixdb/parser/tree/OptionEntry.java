@@ -1,7 +1,5 @@
 package io.phenixdb.parser.tree;
 
-import java.util.Arrays;
-import java.util.List;
 import org.apache.calcite.sql.SqlIdentifier;
 import org.apache.calcite.sql.SqlNode;
 import org.apache.calcite.sql.SqlWriter;
@@ -37,16 +35,6 @@ public final class OptionEntry extends SyntaxNode {
   @Override
   public String title() {
     return "OPTION";
-  }
-
-  @Override
-  protected List<@Nullable SqlNode> children() {
-    return Arrays.asList(name, value);
-  }
-
-  @Override
-  protected SyntaxNode withChildren(SqlParserPos position, Children children) {
-    return new OptionEntry(position, children.name(0), children.findNode(1));
   }
 
   @Override

@@ -15,6 +15,10 @@ import org.jspecify.annotations.Nullable;
  * A node of our own in the syntax tree: a call whose operands are its child nodes and whose other
  * properties (flags, names of enums) are attributes.
  *
+ * <p>By default, the fields that hold nodes are the children and the others are the attributes. The
+ * only constructor then takes the position and all fields, in the order of their declaration. A
+ * node of another shape overrides {@link #children}, {@link #withChildren} and {@link #attributes}.
+ *
  * <p>Nodes are immutable; {@link #setOperand} throws. A visitor that rebuilds calls, such as
  * Calcite's {@code SqlShuttle}, works on them: the operator of each node makes a copy with new
  * operands.
@@ -30,17 +34,23 @@ public abstract class SyntaxNode extends SqlCall {
   public abstract String title();
 
   /** Returns the child nodes; an absent optional child is null. */
-  protected abstract List<@Nullable SqlNode> children();
+  protected List<@Nullable SqlNode> children() {
+    return NodeFields.values(this, SqlNode.class);
+  }
 
   /** Returns a copy of this node with other children, given in the order of {@link #children()}. */
-  protected abstract SyntaxNode withChildren(SqlParserPos position, Children children);
+  protected SyntaxNode withChildren(SqlParserPos position, Children children) {
+    return children().isEmpty()
+        ? this
+        : (SyntaxNode) NodeFields.copy(this, position, children.iterator());
+  }
 
   /** Writes the canonical text. */
   protected abstract void write(SqlWriter writer);
 
   /** Returns what distinguishes this node from others of its class besides its children. */
-  protected List<Object> attributes() {
-    return List.of();
+  protected List<? extends @Nullable Object> attributes() {
+    return NodeFields.values(this, Object.class);
   }
 
   /** Returns the kind that the node's operator bears. */

@@ -1,10 +1,7 @@
 package io.phenixdb.parser.vector;
 
-import io.phenixdb.parser.tree.Children;
 import io.phenixdb.parser.tree.SyntaxNode;
 import io.phenixdb.parser.tree.Texts;
-import java.util.Arrays;
-import java.util.List;
 import org.apache.calcite.sql.SqlNode;
 import org.apache.calcite.sql.SqlWriter;
 import org.apache.calcite.sql.parser.SqlParserPos;
@@ -57,21 +54,6 @@ public final class AccurateFetch extends SyntaxNode {
   @Override
   public String title() {
     return "FETCH";
-  }
-
-  @Override
-  protected List<@Nullable SqlNode> children() {
-    return Arrays.asList(count, targetPercent);
-  }
-
-  @Override
-  protected SyntaxNode withChildren(SqlParserPos position, Children children) {
-    return new AccurateFetch(position, children.node(0), accuracy, children.findNode(1));
-  }
-
-  @Override
-  protected List<Object> attributes() {
-    return List.of(accuracy);
   }
 
   @Override

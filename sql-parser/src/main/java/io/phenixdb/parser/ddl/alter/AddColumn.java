@@ -1,14 +1,10 @@
 package io.phenixdb.parser.ddl.alter;
 
 import io.phenixdb.parser.ddl.ColumnDefinition;
-import io.phenixdb.parser.tree.Children;
 import io.phenixdb.parser.tree.SyntaxNode;
 import io.phenixdb.parser.tree.Texts;
-import java.util.List;
-import org.apache.calcite.sql.SqlNode;
 import org.apache.calcite.sql.SqlWriter;
 import org.apache.calcite.sql.parser.SqlParserPos;
-import org.jspecify.annotations.Nullable;
 
 /** {@code ADD [COLUMN] [IF NOT EXISTS] definition}. */
 public final class AddColumn extends SyntaxNode {
@@ -36,21 +32,6 @@ public final class AddColumn extends SyntaxNode {
   @Override
   public String title() {
     return "ADD COLUMN";
-  }
-
-  @Override
-  protected List<@Nullable SqlNode> children() {
-    return List.of(column);
-  }
-
-  @Override
-  protected SyntaxNode withChildren(SqlParserPos position, Children children) {
-    return new AddColumn(position, children.get(0, ColumnDefinition.class), ifNotExists);
-  }
-
-  @Override
-  protected List<Object> attributes() {
-    return List.of(ifNotExists);
   }
 
   @Override

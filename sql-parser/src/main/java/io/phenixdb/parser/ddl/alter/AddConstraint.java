@@ -1,14 +1,10 @@
 package io.phenixdb.parser.ddl.alter;
 
 import io.phenixdb.parser.ddl.TableConstraint;
-import io.phenixdb.parser.tree.Children;
 import io.phenixdb.parser.tree.SyntaxNode;
 import io.phenixdb.parser.tree.Texts;
-import java.util.List;
-import org.apache.calcite.sql.SqlNode;
 import org.apache.calcite.sql.SqlWriter;
 import org.apache.calcite.sql.parser.SqlParserPos;
-import org.jspecify.annotations.Nullable;
 
 /** {@code ADD [CONSTRAINT name] constraint}. */
 public final class AddConstraint extends SyntaxNode {
@@ -29,16 +25,6 @@ public final class AddConstraint extends SyntaxNode {
   @Override
   public String title() {
     return "ADD CONSTRAINT";
-  }
-
-  @Override
-  protected List<@Nullable SqlNode> children() {
-    return List.of(constraint);
-  }
-
-  @Override
-  protected SyntaxNode withChildren(SqlParserPos position, Children children) {
-    return new AddConstraint(position, children.get(0, TableConstraint.class));
   }
 
   @Override

@@ -1,14 +1,10 @@
 package io.phenixdb.parser.ddl.alter;
 
 import io.phenixdb.parser.time.PeriodDefinition;
-import io.phenixdb.parser.tree.Children;
 import io.phenixdb.parser.tree.SyntaxNode;
 import io.phenixdb.parser.tree.Texts;
-import java.util.List;
-import org.apache.calcite.sql.SqlNode;
 import org.apache.calcite.sql.SqlWriter;
 import org.apache.calcite.sql.parser.SqlParserPos;
-import org.jspecify.annotations.Nullable;
 
 /** {@code ADD PERIOD FOR name (start, end)}. */
 public final class AddPeriod extends SyntaxNode {
@@ -28,16 +24,6 @@ public final class AddPeriod extends SyntaxNode {
   @Override
   public String title() {
     return "ADD PERIOD";
-  }
-
-  @Override
-  protected List<@Nullable SqlNode> children() {
-    return List.of(period);
-  }
-
-  @Override
-  protected SyntaxNode withChildren(SqlParserPos position, Children children) {
-    return new AddPeriod(position, children.get(0, PeriodDefinition.class));
   }
 
   @Override

@@ -1,10 +1,7 @@
 package io.phenixdb.parser.ddl.alter;
 
-import io.phenixdb.parser.tree.Children;
 import io.phenixdb.parser.tree.SyntaxNode;
 import io.phenixdb.parser.tree.Texts;
-import java.util.Arrays;
-import java.util.List;
 import org.apache.calcite.sql.SqlIdentifier;
 import org.apache.calcite.sql.SqlNode;
 import org.apache.calcite.sql.SqlWriter;
@@ -64,27 +61,6 @@ public final class AddTierPolicy extends SyntaxNode {
   @Override
   public String title() {
     return "ADD TIER POLICY";
-  }
-
-  @Override
-  protected List<@Nullable SqlNode> children() {
-    return Arrays.asList(name, tier, after, where);
-  }
-
-  @Override
-  protected SyntaxNode withChildren(SqlParserPos position, Children children) {
-    return new AddTierPolicy(
-        position,
-        children.name(0),
-        children.name(1),
-        children.node(2),
-        ofNoAccess,
-        children.findNode(3));
-  }
-
-  @Override
-  protected List<Object> attributes() {
-    return List.of(ofNoAccess);
   }
 
   @Override

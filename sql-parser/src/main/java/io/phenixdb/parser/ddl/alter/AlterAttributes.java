@@ -1,16 +1,12 @@
 package io.phenixdb.parser.ddl.alter;
 
-import io.phenixdb.parser.tree.Children;
 import io.phenixdb.parser.tree.Statement;
-import io.phenixdb.parser.tree.SyntaxNode;
 import io.phenixdb.parser.tree.Texts;
-import java.util.List;
 import org.apache.calcite.sql.SqlIdentifier;
 import org.apache.calcite.sql.SqlNode;
 import org.apache.calcite.sql.SqlNodeList;
 import org.apache.calcite.sql.SqlWriter;
 import org.apache.calcite.sql.parser.SqlParserPos;
-import org.jspecify.annotations.Nullable;
 
 /** {@code ALTER TYPE name {ADD | DROP | ALTER | RENAME} ATTRIBUTE ... [CASCADE], ...}. */
 public final class AlterAttributes extends Statement {
@@ -49,21 +45,6 @@ public final class AlterAttributes extends Statement {
   @Override
   public String title() {
     return "ALTER TYPE";
-  }
-
-  @Override
-  protected List<@Nullable SqlNode> children() {
-    return List.of(name, actions);
-  }
-
-  @Override
-  protected SyntaxNode withChildren(SqlParserPos position, Children children) {
-    return new AlterAttributes(position, children.name(0), children.list(1), cascade);
-  }
-
-  @Override
-  protected List<Object> attributes() {
-    return List.of(cascade);
   }
 
   @Override

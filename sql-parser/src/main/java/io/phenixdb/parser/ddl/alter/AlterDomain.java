@@ -1,15 +1,11 @@
 package io.phenixdb.parser.ddl.alter;
 
-import io.phenixdb.parser.tree.Children;
 import io.phenixdb.parser.tree.Statement;
-import io.phenixdb.parser.tree.SyntaxNode;
 import io.phenixdb.parser.tree.Texts;
-import java.util.List;
 import org.apache.calcite.sql.SqlIdentifier;
 import org.apache.calcite.sql.SqlNode;
 import org.apache.calcite.sql.SqlWriter;
 import org.apache.calcite.sql.parser.SqlParserPos;
-import org.jspecify.annotations.Nullable;
 
 /** {@code ALTER DOMAIN name action}. */
 public final class AlterDomain extends Statement {
@@ -41,16 +37,6 @@ public final class AlterDomain extends Statement {
   @Override
   public String title() {
     return "ALTER DOMAIN";
-  }
-
-  @Override
-  protected List<@Nullable SqlNode> children() {
-    return List.of(name, action);
-  }
-
-  @Override
-  protected SyntaxNode withChildren(SqlParserPos position, Children children) {
-    return new AlterDomain(position, children.name(0), children.node(1));
   }
 
   @Override

@@ -1,15 +1,11 @@
 package io.phenixdb.parser.ddl.alter;
 
 import io.phenixdb.parser.ddl.SequenceOptions;
-import io.phenixdb.parser.tree.Children;
 import io.phenixdb.parser.tree.SyntaxNode;
 import io.phenixdb.parser.tree.Texts;
-import java.util.List;
 import org.apache.calcite.sql.SqlIdentifier;
-import org.apache.calcite.sql.SqlNode;
 import org.apache.calcite.sql.SqlWriter;
 import org.apache.calcite.sql.parser.SqlParserPos;
-import org.jspecify.annotations.Nullable;
 
 /**
  * {@code ALTER [COLUMN] name} with {@code ADD GENERATED {ALWAYS | BY DEFAULT} AS IDENTITY
@@ -75,21 +71,6 @@ public final class AlterIdentity extends SyntaxNode {
   @Override
   public String title() {
     return "ALTER COLUMN";
-  }
-
-  @Override
-  protected List<@Nullable SqlNode> children() {
-    return List.of(column);
-  }
-
-  @Override
-  protected SyntaxNode withChildren(SqlParserPos position, Children children) {
-    return new AlterIdentity(position, children.name(0), action, generated, options);
-  }
-
-  @Override
-  protected List<Object> attributes() {
-    return List.of(action, generated, options);
   }
 
   @Override

@@ -1,14 +1,10 @@
 package io.phenixdb.parser.ddl.alter;
 
 import io.phenixdb.parser.ddl.VersioningClause;
-import io.phenixdb.parser.tree.Children;
 import io.phenixdb.parser.tree.SyntaxNode;
 import io.phenixdb.parser.tree.Texts;
-import java.util.List;
-import org.apache.calcite.sql.SqlNode;
 import org.apache.calcite.sql.SqlWriter;
 import org.apache.calcite.sql.parser.SqlParserPos;
-import org.jspecify.annotations.Nullable;
 
 /** {@code {ADD | SET | DROP} SYSTEM VERSIONING}. */
 public final class AlterVersioning extends SyntaxNode {
@@ -46,21 +42,6 @@ public final class AlterVersioning extends SyntaxNode {
   @Override
   public String title() {
     return action + " SYSTEM VERSIONING";
-  }
-
-  @Override
-  protected List<@Nullable SqlNode> children() {
-    return List.of(clause);
-  }
-
-  @Override
-  protected SyntaxNode withChildren(SqlParserPos position, Children children) {
-    return new AlterVersioning(position, action, children.get(0, VersioningClause.class));
-  }
-
-  @Override
-  protected List<Object> attributes() {
-    return List.of(action);
   }
 
   @Override

@@ -1,14 +1,10 @@
 package io.phenixdb.parser.ddl.alter;
 
-import io.phenixdb.parser.tree.Children;
 import io.phenixdb.parser.tree.SyntaxNode;
 import io.phenixdb.parser.tree.Texts;
-import java.util.List;
 import org.apache.calcite.sql.SqlIdentifier;
-import org.apache.calcite.sql.SqlNode;
 import org.apache.calcite.sql.SqlWriter;
 import org.apache.calcite.sql.parser.SqlParserPos;
-import org.jspecify.annotations.Nullable;
 
 /** {@code DROP [COLUMN] [IF EXISTS] name [CASCADE]}. */
 public final class DropColumn extends SyntaxNode {
@@ -44,21 +40,6 @@ public final class DropColumn extends SyntaxNode {
   @Override
   public String title() {
     return "DROP COLUMN";
-  }
-
-  @Override
-  protected List<@Nullable SqlNode> children() {
-    return List.of(column);
-  }
-
-  @Override
-  protected SyntaxNode withChildren(SqlParserPos position, Children children) {
-    return new DropColumn(position, children.name(0), ifExists, cascade);
-  }
-
-  @Override
-  protected List<Object> attributes() {
-    return List.of(ifExists, cascade);
   }
 
   @Override

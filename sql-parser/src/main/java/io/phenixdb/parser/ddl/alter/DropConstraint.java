@@ -1,14 +1,10 @@
 package io.phenixdb.parser.ddl.alter;
 
-import io.phenixdb.parser.tree.Children;
 import io.phenixdb.parser.tree.SyntaxNode;
 import io.phenixdb.parser.tree.Texts;
-import java.util.List;
 import org.apache.calcite.sql.SqlIdentifier;
-import org.apache.calcite.sql.SqlNode;
 import org.apache.calcite.sql.SqlWriter;
 import org.apache.calcite.sql.parser.SqlParserPos;
-import org.jspecify.annotations.Nullable;
 
 /** {@code DROP CONSTRAINT [IF EXISTS] name [CASCADE]}. */
 public final class DropConstraint extends SyntaxNode {
@@ -44,21 +40,6 @@ public final class DropConstraint extends SyntaxNode {
   @Override
   public String title() {
     return "DROP CONSTRAINT";
-  }
-
-  @Override
-  protected List<@Nullable SqlNode> children() {
-    return List.of(constraint);
-  }
-
-  @Override
-  protected SyntaxNode withChildren(SqlParserPos position, Children children) {
-    return new DropConstraint(position, children.name(0), ifExists, cascade);
-  }
-
-  @Override
-  protected List<Object> attributes() {
-    return List.of(ifExists, cascade);
   }
 
   @Override

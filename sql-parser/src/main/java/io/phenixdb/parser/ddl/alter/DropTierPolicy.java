@@ -1,14 +1,10 @@
 package io.phenixdb.parser.ddl.alter;
 
-import io.phenixdb.parser.tree.Children;
 import io.phenixdb.parser.tree.SyntaxNode;
 import io.phenixdb.parser.tree.Texts;
-import java.util.List;
 import org.apache.calcite.sql.SqlIdentifier;
-import org.apache.calcite.sql.SqlNode;
 import org.apache.calcite.sql.SqlWriter;
 import org.apache.calcite.sql.parser.SqlParserPos;
-import org.jspecify.annotations.Nullable;
 
 /** {@code DROP TIER POLICY [IF EXISTS] name}. */
 public final class DropTierPolicy extends SyntaxNode {
@@ -36,21 +32,6 @@ public final class DropTierPolicy extends SyntaxNode {
   @Override
   public String title() {
     return "DROP TIER POLICY";
-  }
-
-  @Override
-  protected List<@Nullable SqlNode> children() {
-    return List.of(name);
-  }
-
-  @Override
-  protected SyntaxNode withChildren(SqlParserPos position, Children children) {
-    return new DropTierPolicy(position, children.name(0), ifExists);
-  }
-
-  @Override
-  protected List<Object> attributes() {
-    return List.of(ifExists);
   }
 
   @Override

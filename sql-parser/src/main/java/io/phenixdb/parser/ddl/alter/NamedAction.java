@@ -1,14 +1,10 @@
 package io.phenixdb.parser.ddl.alter;
 
-import io.phenixdb.parser.tree.Children;
 import io.phenixdb.parser.tree.SyntaxNode;
 import io.phenixdb.parser.tree.Texts;
-import java.util.List;
 import org.apache.calcite.sql.SqlIdentifier;
-import org.apache.calcite.sql.SqlNode;
 import org.apache.calcite.sql.SqlWriter;
 import org.apache.calcite.sql.parser.SqlParserPos;
-import org.jspecify.annotations.Nullable;
 
 /** An action of ALTER TABLE that takes one name and nothing else. */
 public final class NamedAction extends SyntaxNode {
@@ -69,21 +65,6 @@ public final class NamedAction extends SyntaxNode {
   @Override
   public String title() {
     return kind.before;
-  }
-
-  @Override
-  protected List<@Nullable SqlNode> children() {
-    return List.of(name);
-  }
-
-  @Override
-  protected SyntaxNode withChildren(SqlParserPos position, Children children) {
-    return new NamedAction(position, kind, children.name(0));
-  }
-
-  @Override
-  protected List<Object> attributes() {
-    return List.of(kind);
   }
 
   @Override

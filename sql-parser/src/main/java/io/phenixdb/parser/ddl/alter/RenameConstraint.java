@@ -1,15 +1,10 @@
 package io.phenixdb.parser.ddl.alter;
 
-import io.phenixdb.parser.tree.Children;
 import io.phenixdb.parser.tree.SyntaxNode;
 import io.phenixdb.parser.tree.Texts;
-import java.util.Arrays;
-import java.util.List;
 import org.apache.calcite.sql.SqlIdentifier;
-import org.apache.calcite.sql.SqlNode;
 import org.apache.calcite.sql.SqlWriter;
 import org.apache.calcite.sql.parser.SqlParserPos;
-import org.jspecify.annotations.Nullable;
 
 /** {@code RENAME CONSTRAINT name TO name}. */
 public final class RenameConstraint extends SyntaxNode {
@@ -37,16 +32,6 @@ public final class RenameConstraint extends SyntaxNode {
   @Override
   public String title() {
     return "RENAME CONSTRAINT";
-  }
-
-  @Override
-  protected List<@Nullable SqlNode> children() {
-    return Arrays.asList(constraint, newName);
-  }
-
-  @Override
-  protected SyntaxNode withChildren(SqlParserPos position, Children children) {
-    return new RenameConstraint(position, children.name(0), children.name(1));
   }
 
   @Override

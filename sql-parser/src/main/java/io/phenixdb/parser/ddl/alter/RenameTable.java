@@ -1,14 +1,10 @@
 package io.phenixdb.parser.ddl.alter;
 
-import io.phenixdb.parser.tree.Children;
 import io.phenixdb.parser.tree.SyntaxNode;
 import io.phenixdb.parser.tree.Texts;
-import java.util.List;
 import org.apache.calcite.sql.SqlIdentifier;
-import org.apache.calcite.sql.SqlNode;
 import org.apache.calcite.sql.SqlWriter;
 import org.apache.calcite.sql.parser.SqlParserPos;
-import org.jspecify.annotations.Nullable;
 
 /** {@code RENAME TO name}. */
 public final class RenameTable extends SyntaxNode {
@@ -29,16 +25,6 @@ public final class RenameTable extends SyntaxNode {
   @Override
   public String title() {
     return "RENAME TO";
-  }
-
-  @Override
-  protected List<@Nullable SqlNode> children() {
-    return List.of(newName);
-  }
-
-  @Override
-  protected SyntaxNode withChildren(SqlParserPos position, Children children) {
-    return new RenameTable(position, children.name(0));
   }
 
   @Override

@@ -1,17 +1,10 @@
 package io.phenixdb.parser.ddl.alter;
 
-import static java.util.Objects.requireNonNull;
-
 import io.phenixdb.parser.ddl.DistributionClause;
-import io.phenixdb.parser.tree.Children;
 import io.phenixdb.parser.tree.SyntaxNode;
 import io.phenixdb.parser.tree.Texts;
-import java.util.Collections;
-import java.util.List;
-import org.apache.calcite.sql.SqlNode;
 import org.apache.calcite.sql.SqlWriter;
 import org.apache.calcite.sql.parser.SqlParserPos;
-import org.jspecify.annotations.Nullable;
 
 /** {@code SET DISTRIBUTED ...} of ALTER TABLE. */
 public final class SetDistribution extends SyntaxNode {
@@ -31,17 +24,6 @@ public final class SetDistribution extends SyntaxNode {
   @Override
   public String title() {
     return "SET DISTRIBUTED";
-  }
-
-  @Override
-  protected List<@Nullable SqlNode> children() {
-    return Collections.singletonList(clause);
-  }
-
-  @Override
-  protected SyntaxNode withChildren(SqlParserPos position, Children children) {
-    return new SetDistribution(
-        position, requireNonNull(children.find(0, DistributionClause.class)));
   }
 
   @Override

@@ -1,12 +1,8 @@
 package io.phenixdb.parser.ddl.alter;
 
-import io.phenixdb.parser.tree.Children;
 import io.phenixdb.parser.tree.SyntaxNode;
-import java.util.List;
-import org.apache.calcite.sql.SqlNode;
 import org.apache.calcite.sql.SqlWriter;
 import org.apache.calcite.sql.parser.SqlParserPos;
-import org.jspecify.annotations.Nullable;
 
 /** {@code ENABLE | DISABLE | FORCE | NO FORCE ROW LEVEL SECURITY}. */
 public final class SetRowSecurity extends SyntaxNode {
@@ -39,21 +35,6 @@ public final class SetRowSecurity extends SyntaxNode {
   public String title() {
     String word = force ? (on ? "FORCE" : "NO FORCE") : (on ? "ENABLE" : "DISABLE");
     return word + " ROW LEVEL SECURITY";
-  }
-
-  @Override
-  protected List<@Nullable SqlNode> children() {
-    return List.of();
-  }
-
-  @Override
-  protected SyntaxNode withChildren(SqlParserPos position, Children children) {
-    return new SetRowSecurity(position, force, on);
-  }
-
-  @Override
-  protected List<Object> attributes() {
-    return List.of(force, on);
   }
 
   @Override

@@ -1,12 +1,8 @@
 package io.phenixdb.parser.ddl.alter;
 
 import io.phenixdb.parser.ddl.TieringClause;
-import io.phenixdb.parser.tree.Children;
 import io.phenixdb.parser.tree.SyntaxNode;
 import io.phenixdb.parser.tree.Texts;
-import java.util.Collections;
-import java.util.List;
-import org.apache.calcite.sql.SqlNode;
 import org.apache.calcite.sql.SqlWriter;
 import org.apache.calcite.sql.parser.SqlParserPos;
 import org.jspecify.annotations.Nullable;
@@ -29,16 +25,6 @@ public final class SetTiering extends SyntaxNode {
   @Override
   public String title() {
     return "SET TIERING";
-  }
-
-  @Override
-  protected List<@Nullable SqlNode> children() {
-    return Collections.singletonList(clause);
-  }
-
-  @Override
-  protected SyntaxNode withChildren(SqlParserPos position, Children children) {
-    return new SetTiering(position, children.find(0, TieringClause.class));
   }
 
   @Override
