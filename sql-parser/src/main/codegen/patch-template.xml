@@ -766,17 +766,17 @@
     )]]></replacevalue>
     </change-template>
 
-    <change-template why="A subquery may lock its rows for the modification around it.">
+    <change-template why="A subquery may lock its rows.">
       <replacetoken><![CDATA[    e = ExprOrJoinOrOrderedQuery(exprContext)
     <RPAREN>]]></replacetoken>
       <replacevalue><![CDATA[    e = ExprOrJoinOrOrderedQuery(exprContext)
-    e = InnerLockingClause(e)
+    e = LockingClauses(e)
     <RPAREN>]]></replacevalue>
     </change-template>
 
-    <change-template why="A subquery may lock its rows for the modification around it.">
+    <change-template why="A subquery may lock its rows.">
       <replacetoken><![CDATA[e = OrderedQueryOrExpr(firstExprContext) { list.add(e); }]]></replacetoken>
-      <replacevalue><![CDATA[e = OrderedQueryOrExpr(firstExprContext) e = InnerLockingClause(e) { list.add(e); }]]></replacevalue>
+      <replacevalue><![CDATA[e = OrderedQueryOrExpr(firstExprContext) e = LockingClauses(e) { list.add(e); }]]></replacevalue>
     </change-template>
 
     <change-template why="Dumps hold millions of rows of literals, which need not pass the grammar of expressions.">

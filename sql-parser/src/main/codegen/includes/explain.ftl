@@ -125,11 +125,10 @@ SqlNode ExplainableStatement() :
     (
         LOOKAHEAD({ getToken(1).kind == WITH })
         statement = WithStatement()
-        [ LOOKAHEAD(2) statement = LockingClause(statement) ]
+        statement = LockingClauses(statement)
     |
         LOOKAHEAD({ queryAhead() })
         statement = QueryOnly()
-        [ LOOKAHEAD(2) statement = LockingClause(statement) ]
     |
         LOOKAHEAD(1)
         statement = ExecuteStatement()

@@ -112,7 +112,7 @@ SqlNode QueryOnly() :
 }
 {
     LOOKAHEAD({ queryAhead() })
-    query = OrderedQueryOrExpr(ExprContext.ACCEPT_QUERY) { return query; }
+    query = OrderedQueryOrExpr(ExprContext.ACCEPT_QUERY) { return LockingClauses(query); }
 |
     ( <SELECT> | <VALUES> <LPAREN> | <WITH> | <TABLE> )
     { throw ParseError.syntax(getPos(), "a query is expected", null); }

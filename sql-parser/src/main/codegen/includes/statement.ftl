@@ -9,12 +9,12 @@ SqlNode SqlStmt() :
     (
         LOOKAHEAD({ getToken(1).kind == WITH })
         statement = WithStatement()
-        [ LOOKAHEAD(2) statement = LockingClause(statement) ]
+        statement = LockingClauses(statement)
         { statement = intoTable(statement); }
     |
         LOOKAHEAD({ queryAhead() })
         statement = OrderedQueryOrExpr(ExprContext.ACCEPT_QUERY)
-        [ LOOKAHEAD(2) statement = LockingClause(statement) ]
+        statement = LockingClauses(statement)
         { statement = intoTable(statement); }
     |
         statement = ModificationStatement()
@@ -149,7 +149,6 @@ SqlNode SqlStmt() :
 
 SqlNode ModificationStatement() :
 {
-    final int firstLock = innerLocks.count();
     final SqlNode statement;
 }
 {
@@ -168,7 +167,7 @@ SqlNode ModificationStatement() :
     |
         statement = MergeStatement()
     )
-    { return innerLocks.attachTo(statement, firstLock); }
+    { return statement; }
 }
 
 /** WITH before a query or a modification; what it names may be modifications too. */
@@ -188,7 +187,6 @@ SqlNode WithStatement() :
         body = LeafQueryOrExpr(ExprContext.ACCEPT_QUERY) { queries.add(body); }
         ( AddSetOpQuery(queries, ExprContext.ACCEPT_QUERY) )*
         {
-            lockRows(items);
             final boolean modifying = hasModification(items);
             body = SqlParserUtil.toTree(queries);
             body = modifying ? body : addWith(items, body);
@@ -198,16 +196,23 @@ SqlNode WithStatement() :
     )
 }
 
-SqlNode LockingClause(SqlNode query) :
+/** Any number of locking clauses behind a query. */
+SqlNode LockingClauses(SqlNode query) :
 {
-    final Span s = Span.of();
-    final List<SqlIdentifier> names = new ArrayList<SqlIdentifier>();
-    final RowLock.Mode mode;
+    Span s;
+    List<SqlIdentifier> names;
+    RowLock.Mode mode;
+    SqlParserPos position;
 }
 {
-    mode = LockedRows(s, names)
-    query = LimitBehindLock(query)
-    { return RowLock.of(query, mode, names, s.end(this)); }
+    (
+        LOOKAHEAD({ lockAhead() })
+        { s = Span.of(); names = new ArrayList<SqlIdentifier>(); }
+        mode = LockedRows(s, names) { position = s.end(this); }
+        query = LimitBehindLock(query)
+        { query = locked(query, mode, names, position); }
+    )*
+    { return query; }
 }
 
 /** LIMIT, OFFSET and FETCH may stand behind the lock too. */
@@ -266,24 +271,6 @@ void LockedWord() :
 }
 {
     LOOKAHEAD({ wordAhead("LOCKED") }) SimpleIdentifier()
-}
-
-/** The locking clause of a subquery. The statement around it puts it into the tree. */
-SqlNode InnerLockingClause(SqlNode query) :
-{
-    final Span s = Span.of();
-    final List<SqlIdentifier> names = new ArrayList<SqlIdentifier>();
-    final RowLock.Mode mode;
-    final SqlParserPos position;
-}
-{
-    [
-        LOOKAHEAD({ lockAhead() })
-        mode = LockedRows(s, names) { position = s.end(this); }
-        query = LimitBehindLock(query)
-        { lockLater(query, mode, names, position); }
-    ]
-    { return query; }
 }
 
 /** [TEMPORARY] [TABLE] name behind SELECT ... INTO. */

@@ -476,7 +476,7 @@ public final class CalcitePlanner implements StatementPlanner {
       planned = commands.plan(command, scope.context(), scope);
     }
     return planned == null
-        ? scope.query(statement)
+        ? ModificationPlanner.asStatement(scope.query(statement))
         : StatementAuthorization.authorize(planned, context, scope::isAuthorized);
   }
 }

@@ -56,6 +56,12 @@ final class OperandWriter extends SqlPrettyWriter {
     }
   }
 
+  /** Takes a copy, whose operands are other nodes, for the call that is being written. */
+  void continueWith(SqlCall copy) {
+    calls.pop();
+    calls.push(copy);
+  }
+
   private boolean needsParentheses(SqlCall call) {
     if (call.isA(SqlKind.QUERY)) {
       return call.getKind() != SqlKind.EXPLICIT_TABLE && isOperand(call);

@@ -1,5 +1,6 @@
 package io.phenixdb.parser;
 
+import io.phenixdb.parser.dml.RowLock;
 import io.phenixdb.parser.expression.MergedAlias;
 import io.phenixdb.parser.expression.RowsFrom;
 import io.phenixdb.parser.expression.TiedFetch;
@@ -94,7 +95,14 @@ public final class PhenixDialect extends SqlDialect {
   }
 
   private void write(SqlWriter writer, SqlCall call, int leftPrecedence, int rightPrecedence) {
-    if (call.getKind() == SqlKind.LATERAL && call.operand(0) instanceof GraphTable) {
+    if (!RowLock.of(call).isEmpty()) {
+      SqlCall query = (SqlCall) RowLock.without(call);
+      if (writer instanceof OperandWriter own) {
+        own.continueWith(query);
+      }
+      super.unparseCall(writer, query, leftPrecedence, rightPrecedence);
+      RowLock.of(call).forEach(lock -> Texts.write(writer, lock));
+    } else if (call.getKind() == SqlKind.LATERAL && call.operand(0) instanceof GraphTable) {
       Texts.clause(writer, "LATERAL", call.operand(0));
     } else if (call.getOperator() == SqlStdOperatorTable.UNNEST_WITH_ORDINALITY
         && isFunction(call.operand(0))) {

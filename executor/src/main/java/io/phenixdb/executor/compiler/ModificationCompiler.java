@@ -9,7 +9,6 @@ import io.phenixdb.executor.operator.modify.DeleteModification;
 import io.phenixdb.executor.operator.modify.ForeignModification;
 import io.phenixdb.executor.operator.modify.InsertModification;
 import io.phenixdb.executor.operator.modify.InsteadOfModification;
-import io.phenixdb.executor.operator.modify.LockModification;
 import io.phenixdb.executor.operator.modify.MergeModification;
 import io.phenixdb.executor.operator.modify.Modification;
 import io.phenixdb.executor.operator.modify.ModificationInput;
@@ -84,13 +83,7 @@ final class ModificationCompiler {
                   : ParameterRowsCompiler.compile(insert, expressions));
       case ModifyPlan.Update update ->
           new UpdateModification(update, input, evaluators, readsOnce(update.input()));
-      case ModifyPlan.Lock lock ->
-          new LockModification(
-              lock,
-              input,
-              evaluators,
-              expressions.compileOptional(lock.limit()),
-              expressions.compileOptional(lock.offset()));
+
       case ModifyPlan.Delete delete ->
           new DeleteModification(delete, input, evaluators, readsOnce(delete.input()));
       case ModifyPlan.Merge merge -> new MergeModification(merge, input, evaluators);
@@ -111,7 +104,6 @@ final class ModificationCompiler {
           case ModifyPlan.Update _, ModifyPlan.Delete _ -> plan.input().columns().size() - 1;
           case ModifyPlan.Merge _ -> plan.input().columns().size() - 2;
           case ModifyPlan.Insert _ -> plan.table().columns().size();
-          case ModifyPlan.Lock _ -> Integer.MAX_VALUE;
         };
     return plan.returning().stream()
         .flatMap(each -> ColumnPositions.of(each).stream())

@@ -37,6 +37,7 @@ import io.phenixdb.executor.operator.join.AsofFilter;
 import io.phenixdb.executor.operator.join.AsofJoinOperator;
 import io.phenixdb.executor.operator.join.HashJoinOperator;
 import io.phenixdb.executor.operator.join.KeyLookupJoinOperator;
+import io.phenixdb.executor.operator.modify.LockOperator;
 import io.phenixdb.executor.operator.modify.RoutedModification;
 import io.phenixdb.executor.operator.program.ApplyOperator;
 import io.phenixdb.executor.operator.program.TableFunctionOperator;
@@ -376,6 +377,12 @@ public final class PlanCompiler implements PlanRunner {
               operator(limit.input()),
               expressions.compileOptional(limit.limit()),
               expressions.compileOptional(limit.offset()));
+      case ModifyPlan.Lock lock ->
+          new LockOperator(
+              lock,
+              input(lock, ReadColumns.all(lock.input())),
+              expressions.compileOptional(lock.limit()),
+              expressions.compileOptional(lock.offset()));
       case PhysicalPlan.UnionAll union ->
           new UnionAllOperator(
               union.inputs().stream().map(this::operator).toList(), types(union), streams(union));

@@ -2,6 +2,7 @@ package io.phenixdb.executor.compiler;
 
 import io.phenixdb.planner.catalog.builtin.SessionFunction;
 import io.phenixdb.planner.catalog.builtin.ValueFunction;
+import io.phenixdb.planner.plan.physical.Effects;
 import io.phenixdb.planner.plan.physical.Expression;
 import io.phenixdb.planner.plan.physical.PhysicalPlan;
 import io.phenixdb.planner.plan.physical.ShardGather;
@@ -11,8 +12,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Detects operators that must run on the statement's thread, because they read sequences or graphs.
- * Stateless.
+ * Detects operators that must run on the statement's thread, because they read sequences or graphs,
+ * or lock rows. Stateless.
  */
 final class ThreadBound {
   private ThreadBound() {}
@@ -66,8 +67,8 @@ final class ThreadBound {
       case Expression.Column column -> false;
       case Expression.Constant constant -> false;
       case Expression.Parameter parameter -> false;
-      case Expression.ScalarSubquery subquery -> false;
-      case Expression.ExistsSubquery subquery -> false;
+      case Expression.ScalarSubquery subquery -> Effects.locksRows(subquery.plan());
+      case Expression.ExistsSubquery subquery -> Effects.locksRows(subquery.plan());
     };
   }
 }

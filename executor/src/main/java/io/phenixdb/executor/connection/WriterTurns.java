@@ -247,6 +247,7 @@ public final class WriterTurns implements AutoCloseable {
     boolean brief =
         plan instanceof PhysicalPlan.Values
             || plan instanceof PhysicalPlan.KeyLookup
+            || plan instanceof ModifyPlan.Lock
             || plan instanceof PhysicalPlan.Project
             || plan instanceof PhysicalPlan.Filter;
     return brief && plan.inputs().stream().allMatch(WriterTurns::readsByKey);

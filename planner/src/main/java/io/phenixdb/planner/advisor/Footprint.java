@@ -56,7 +56,7 @@ public record Footprint(
         }
         indexes(plan).forEach(index -> indexes.add(new UsedIndex(table.id(), index)));
       }
-      if (plan instanceof ModifyPlan.OfTable change && !(plan instanceof ModifyPlan.Lock)) {
+      if (plan instanceof ModifyPlan.OfTable change) {
         written = change.table().id();
       }
     }

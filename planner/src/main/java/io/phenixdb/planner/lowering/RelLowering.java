@@ -5,6 +5,7 @@ import io.phenixdb.planner.catalog.system.SystemTable;
 import io.phenixdb.planner.logical.convention.PhenixRel;
 import io.phenixdb.planner.logical.convention.PhysicalPlans;
 import io.phenixdb.planner.logical.convention.PlanLowering;
+import io.phenixdb.planner.logical.rel.LockRows;
 import io.phenixdb.planner.logical.scalar.RexLowering;
 import io.phenixdb.planner.logical.type.TypeMapping;
 import io.phenixdb.planner.optimizer.adapter.rpi.UnusedIndex;
@@ -21,6 +22,7 @@ import io.phenixdb.planner.optimizer.join.ParameterizedJoins;
 import io.phenixdb.planner.optimizer.rule.PerRowJoin;
 import io.phenixdb.planner.plan.physical.AggregateCall;
 import io.phenixdb.planner.plan.physical.Expression;
+import io.phenixdb.planner.plan.physical.ModifyPlan;
 import io.phenixdb.planner.plan.physical.PhysicalPlan;
 import io.phenixdb.planner.plan.physical.PlanColumn;
 import io.phenixdb.planner.plan.physical.PlanNotes;
@@ -252,7 +254,9 @@ public final class RelLowering implements PlanLowering {
     List<SortKey> keys = RowOrder.keys(sort);
     if (keys.isEmpty()) {
       PhysicalPlan input = lower(sort.getInput());
-      return new PhysicalPlan.Limit(input, limit, offset, input.columns(), notes(sort));
+      return input instanceof ModifyPlan.Lock lock && sort.getInput() instanceof LockRows
+          ? lock.within(limit, offset, notes(sort))
+          : new PhysicalPlan.Limit(input, limit, offset, input.columns(), notes(sort));
     }
 
     WantedOrder wanted = new WantedOrder(keys, limit, offset, limit != null || isLocking(sort));

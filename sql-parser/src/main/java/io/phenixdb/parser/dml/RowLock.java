@@ -3,11 +3,11 @@ package io.phenixdb.parser.dml;
 import io.phenixdb.parser.error.ParseError;
 import io.phenixdb.parser.tree.Identifiers;
 import io.phenixdb.parser.tree.SyntaxNode;
-import io.phenixdb.parser.tree.Texts;
 import java.util.List;
+import java.util.Objects;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.apache.calcite.sql.SqlCall;
 import org.apache.calcite.sql.SqlIdentifier;
 import org.apache.calcite.sql.SqlJoin;
 import org.apache.calcite.sql.SqlKind;
@@ -15,14 +15,15 @@ import org.apache.calcite.sql.SqlNode;
 import org.apache.calcite.sql.SqlNodeList;
 import org.apache.calcite.sql.SqlOrderBy;
 import org.apache.calcite.sql.SqlSelect;
+import org.apache.calcite.sql.SqlWith;
 import org.apache.calcite.sql.SqlWriter;
 import org.apache.calcite.sql.parser.SqlParserPos;
 import org.apache.calcite.sql.validate.SqlValidatorUtil;
 import org.jspecify.annotations.Nullable;
 
 /**
- * {@code SELECT ... [ORDER BY ...] [LIMIT n] FOR {UPDATE | SHARE} [OF table, ...] [NOWAIT | SKIP
- * LOCKED]}: a query whose rows are locked in the tables that they come from.
+ * {@code FOR {[NO KEY] UPDATE | [KEY] SHARE} [OF table, ...] [NOWAIT | SKIP LOCKED]}: a locking
+ * clause. Calcite's SELECT has no operand for it, so it is kept among the hints.
  */
 public final class RowLock extends SyntaxNode {
 
@@ -50,58 +51,45 @@ public final class RowLock extends SyntaxNode {
 
   /** How rows are locked. */
   public record Mode(Strength strength, Wait waiting) {
-    String title() {
+    /** Returns the words of the clause, such as FOR UPDATE. */
+    public String title() {
       return "FOR " + strength.name().replace('_', ' ');
     }
 
-    void write(SqlWriter writer, List<String> aliases) {
-      writer.keyword(title());
-      if (!aliases.isEmpty()) {
-        writer.keyword("OF");
-        writer.literal(aliases.stream().map(Identifiers::text).collect(Collectors.joining(", ")));
-      }
-      switch (waiting) {
-        case WAIT -> {}
-        case NOWAIT -> writer.keyword("NOWAIT");
-        case SKIP_LOCKED -> writer.keyword("SKIP LOCKED");
-      }
+    /** Returns the mode for a table that two clauses lock. */
+    public Mode and(Mode other) {
+      return new Mode(
+          strength.compareTo(other.strength) < 0 ? strength : other.strength,
+          waiting == Wait.NOWAIT || other.waiting == Wait.WAIT ? waiting : other.waiting);
     }
   }
 
-  private final SqlNode query;
   private final Mode mode;
-
   private final List<String> aliases;
+  private final boolean inherited;
 
-  private RowLock(SqlParserPos position, SqlNode query, Mode mode, List<String> aliases) {
+  private RowLock(SqlParserPos position, Mode mode, List<String> aliases, boolean inherited) {
     super(position);
-    this.query = query;
     this.mode = mode;
     this.aliases = aliases;
+    this.inherited = inherited;
   }
 
   /**
-   * Creates the node. A query without FROM has nothing to lock, and stays as it is.
+   * Returns a query with a further locking clause. One without FROM stays as it is.
    *
    * @param names what OF names, or empty
-   * @param position of the FOR clause
+   * @param position of the clause
    * @throws ParseError 0A000 when a row of the result stands for several rows
    */
-  public static SqlNode of(
+  public static SqlNode attach(
       SqlNode query, Mode mode, List<SqlIdentifier> names, SqlParserPos position) {
-    SqlNode body = query instanceof SqlOrderBy ordered ? ordered.query : query;
-    if (!(body instanceof SqlSelect select)
-        || select.isDistinct()
-        || select.getGroup() != null
-        || select.getHaving() != null
-        || select.getQualify() != null
-        || !select.getWindowList().isEmpty()
-        || (query instanceof SqlOrderBy ordered && ordered.fetch instanceof SyntaxNode)) {
+    SqlSelect select = selectOf(query);
+    if (select == null || select.isDistinct() || select.getGroup() != null) {
       throw ParseError.unsupported(
           position,
           mode.title() + " is not allowed with DISTINCT, GROUP BY and set operations",
-          "select the keys first, or leave it out: a transaction that writes a row changed"
-              + " since its snapshot fails with 40001");
+          "lock the rows in a subquery");
     }
     List<String> items = items(select.getFrom()).map(SqlValidatorUtil::alias).toList();
     for (SqlIdentifier name : names) {
@@ -110,15 +98,72 @@ public final class RowLock extends SyntaxNode {
             name.getParserPosition(), name + " is not in FROM", "name the table or its alias");
       }
     }
-    return items.isEmpty()
-        ? query
-        : new RowLock(
-            query.getParserPosition().plus(position),
-            query,
-            mode,
-            items.size() == 1
-                ? List.of()
-                : names.stream().map(name -> name.names.getLast()).toList());
+    List<String> aliases =
+        items.size() == 1 ? List.of() : names.stream().map(name -> name.names.getLast()).toList();
+    return items.isEmpty() ? query : new RowLock(position, mode, aliases, false).addTo(query);
+  }
+
+  /** Returns a subquery or the query of a view with the clause of the query that reads it. */
+  public static SqlNode inherit(SqlNode query, Mode mode) {
+    if (selectOf(query) == null && query.getKind() != SqlKind.VALUES) {
+      throw ParseError.unsupported(
+          query.getParserPosition(),
+          mode.title() + " is not allowed with set operations",
+          "name the tables to lock with OF");
+    }
+    return new RowLock(query.getParserPosition(), mode, List.of(), true).addTo(query);
+  }
+
+  private SqlNode addTo(SqlNode query) {
+    return withHints(query, hints -> Stream.concat(hints, Stream.of(this)));
+  }
+
+  /** Returns the locking clauses of a query. */
+  public static List<RowLock> of(SqlNode query) {
+    return selectOf(query) instanceof SqlSelect select
+            && select.getHints() instanceof SqlNodeList hints
+        ? hints.stream().filter(RowLock.class::isInstance).map(RowLock.class::cast).toList()
+        : List.of();
+  }
+
+  /** Returns a query without its locking clauses. */
+  public static SqlNode without(SqlNode query) {
+    return withHints(query, hints -> hints.filter(hint -> !(hint instanceof RowLock)));
+  }
+
+  /** Returns the SELECT that the locking clauses of a query belong to; null if there is none. */
+  public static @Nullable SqlSelect selectOf(SqlNode query) {
+    return switch (query) {
+      case SqlSelect select -> select;
+      case SqlOrderBy ordered -> selectOf(ordered.query);
+      case SqlWith with -> selectOf(with.body);
+      case WithStatement with -> selectOf(with.body());
+      default -> null;
+    };
+  }
+
+  private static SqlNode withHints(SqlNode query, UnaryOperator<Stream<SqlNode>> change) {
+    SqlParserPos position = query.getParserPosition();
+    return switch (query) {
+      case SqlSelect select -> {
+        SqlSelect copy = SqlNode.clone(select);
+        List<SqlNode> hints = Objects.requireNonNullElse(select.getHints(), SqlNodeList.EMPTY);
+        copy.setHints(new SqlNodeList(change.apply(hints.stream()).toList(), position));
+        yield copy;
+      }
+      case SqlOrderBy ordered ->
+          new SqlOrderBy(
+              position,
+              withHints(ordered.query, change),
+              ordered.orderList,
+              ordered.offset,
+              ordered.fetch);
+      case SqlWith with -> new SqlWith(position, with.withList, withHints(with.body, change));
+      case WithStatement with ->
+          new WithStatement(
+              position, new SqlNodeList(with.items(), position), withHints(with.body(), change));
+      default -> query;
+    };
   }
 
   private static Stream<SqlNode> items(@Nullable SqlNode from) {
@@ -145,49 +190,19 @@ public final class RowLock extends SyntaxNode {
         query.getParserPosition(), before.query, before.orderList, behind.offset, behind.fetch);
   }
 
-  /** Returns whether an item of FROM is a name, perhaps with an alias. */
-  public static boolean isTable(@Nullable SqlNode from) {
-    return from instanceof SqlIdentifier
-        || (from instanceof SqlCall call
-            && call.getKind() == SqlKind.AS
-            && call.operandCount() == 2
-            && call.operand(0) instanceof SqlIdentifier);
+  /** Returns how it locks. */
+  public Mode mode() {
+    return mode;
   }
 
-  /** Returns the select list and condition. */
-  public SqlSelect select() {
-    return (SqlSelect) (query instanceof SqlOrderBy ordered ? ordered.query : query);
+  /** Returns the items of FROM that it locks; none stands for all. */
+  public List<String> aliases() {
+    return aliases;
   }
 
-  /** Returns whether the rows of an item of FROM are locked. */
-  public boolean locks(SqlNode item) {
-    return aliases.isEmpty()
-        || (SqlValidatorUtil.alias(item) instanceof String alias && aliases.contains(alias));
-  }
-
-  /** Returns the order in which rows are locked, or an empty list. */
-  public SqlNodeList order() {
-    return query instanceof SqlOrderBy ordered ? ordered.orderList : SqlNodeList.EMPTY;
-  }
-
-  /** Returns how many rows are locked at most, a literal or parameter, or null. */
-  public @Nullable SqlNode fetch() {
-    return query instanceof SqlOrderBy ordered ? ordered.fetch : null;
-  }
-
-  /** Returns how many rows are left out first, a literal or parameter, or null. */
-  public @Nullable SqlNode offset() {
-    return query instanceof SqlOrderBy ordered ? ordered.offset : null;
-  }
-
-  /** Returns what happens at a row that another transaction has locked. */
-  public Wait waiting() {
-    return mode.waiting;
-  }
-
-  /** Returns what others may still do with the rows. */
-  public Strength strength() {
-    return mode.strength;
+  /** Returns whether it was written in a query that reads this one. */
+  public boolean isInherited() {
+    return inherited;
   }
 
   @Override
@@ -197,7 +212,15 @@ public final class RowLock extends SyntaxNode {
 
   @Override
   protected void write(SqlWriter writer) {
-    Texts.write(writer, query);
-    mode.write(writer, aliases);
+    writer.keyword(title());
+    if (!aliases.isEmpty()) {
+      writer.keyword("OF");
+      writer.literal(aliases.stream().map(Identifiers::text).collect(Collectors.joining(", ")));
+    }
+    switch (mode.waiting) {
+      case WAIT -> {}
+      case NOWAIT -> writer.keyword("NOWAIT");
+      case SKIP_LOCKED -> writer.keyword("SKIP LOCKED");
+    }
   }
 }

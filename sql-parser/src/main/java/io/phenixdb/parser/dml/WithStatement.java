@@ -13,7 +13,7 @@ import org.apache.calcite.sql.parser.SqlParserPos;
 
 /**
  * {@code WITH name [(columns)] AS (statement), ... statement}, where one of the statements at least
- * changes or locks rows. A WITH of queries alone before a query is Calcite's {@code SqlWith}.
+ * changes rows. A WITH of queries alone before a query is Calcite's {@code SqlWith}.
  */
 public final class WithStatement extends Statement {
 
@@ -42,11 +42,6 @@ public final class WithStatement extends Statement {
     return body;
   }
 
-  /** Returns whether the body or one of the items changes rows. */
-  public boolean changesRows() {
-    return isModification(body) || items().stream().anyMatch(item -> isModification(item.query));
-  }
-
   /** Returns whether a statement changes rows. */
   public static boolean isModification(SqlNode statement) {
     return switch (statement.getKind()) {
@@ -67,10 +62,7 @@ public final class WithStatement extends Statement {
 
   @Override
   protected void write(SqlWriter writer) {
-    if (items().isEmpty()) {
-      Texts.write(writer, body);
-      return;
-    }
+
     boolean recursive = items().stream().anyMatch(item -> item.recursive.booleanValue());
     writer.keyword(recursive ? "WITH RECURSIVE" : "WITH");
     SqlWriter.Frame frame = writer.startList("", "");
@@ -80,11 +72,7 @@ public final class WithStatement extends Statement {
       writer.setNeedWhitespace(true);
       Texts.listClause(writer, "", item.columnList);
       writer.keyword("AS");
-      if (item.query instanceof LockingSubquery) {
-        Texts.write(writer, item.query); // It writes its own parentheses.
-      } else {
-        Texts.enclosedQuery(writer, item.query);
-      }
+      Texts.enclosedQuery(writer, item.query);
     }
     writer.endList(frame);
     Texts.write(writer, body);

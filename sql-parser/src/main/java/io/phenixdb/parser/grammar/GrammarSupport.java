@@ -1,12 +1,15 @@
 package io.phenixdb.parser.grammar;
 
-import io.phenixdb.parser.dml.LockingSubquery;
+import io.phenixdb.parser.ddl.CreateTable;
 import io.phenixdb.parser.dml.RowLock;
 import io.phenixdb.parser.dml.WithStatement;
 import io.phenixdb.parser.error.ParseError;
 import io.phenixdb.parser.expression.ArraySlice;
 import io.phenixdb.parser.expression.FunctionOperator;
+import io.phenixdb.parser.statement.ExplainStatement;
+import io.phenixdb.parser.statement.PrepareNamed;
 import io.phenixdb.parser.tree.BuiltInName;
+import io.phenixdb.parser.tree.Statement;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -60,7 +63,8 @@ abstract class GrammarSupport extends Lookahead {
   /** A SELECT INTO that is not known to stand where it may; or null. */
   @Nullable SelectInto selectInto;
 
-  final InnerLocks innerLocks = new InnerLocks();
+  /** The position of a locking clause of the statement, or null. */
+  private @Nullable SqlParserPos lockingClause;
 
   /** Gives the node that stands for a parameter in an expression. */
   UnaryOperator<SqlNode> leaves = UnaryOperator.identity();
@@ -216,24 +220,18 @@ abstract class GrammarSupport extends Lookahead {
         position, row, new SqlIdentifier(name, position), new SqlIdentifier(name, position));
   }
 
-  /** Notes the locking clause of a subquery. */
-  void lockLater(
+  /** Returns a query with a locking clause. */
+  SqlNode locked(
       SqlNode query, RowLock.Mode mode, List<SqlIdentifier> names, SqlParserPos position) {
-    innerLocks.add(new LockingSubquery(position, query, mode, names));
+    lockingClause = position;
+    return RowLock.attach(query, mode, names, position);
   }
 
-  /** Gives the queries of a WITH their locking clauses, if the statement changes no rows. */
-  void lockRows(SqlNodeList withItems) {
-    if (!hasModification(withItems)) {
-      innerLocks.attachToItems(withItems);
-    }
-  }
-
-  /** Returns whether one of the statements that WITH names changes or locks rows. */
+  /** Returns whether one of the statements that WITH names changes rows. */
   static boolean hasModification(SqlNodeList withItems) {
     return withItems.stream()
         .map(item -> ((SqlWithItem) item).query)
-        .anyMatch(query -> WithStatement.isModification(query) || query instanceof RowLock);
+        .anyMatch(WithStatement::isModification);
   }
 
   /**
@@ -244,10 +242,8 @@ abstract class GrammarSupport extends Lookahead {
       SqlNode query = ((SqlWithItem) item).query;
       modificationsInWith.removeIf(each -> isSame(each, query));
     }
-    WithStatement statement =
-        new WithStatement(
-            withItems.getParserPosition().plus(body.getParserPosition()), withItems, body);
-    return statement.changesRows() ? innerLocks.attachTo(statement, 0) : statement;
+    return new WithStatement(
+        withItems.getParserPosition().plus(body.getParserPosition()), withItems, body);
   }
 
   @SuppressWarnings("ReferenceEquality") // an equal statement elsewhere is another one
@@ -255,9 +251,21 @@ abstract class GrammarSupport extends Lookahead {
     return node == other;
   }
 
-  /** Refuses a statement with a lock or a modification in a subquery where it would do nothing. */
-  SqlNode withoutInnerWrites(SqlNode written) {
-    SqlNode statement = innerLocks.attachToQuery(written);
+  private static boolean mayLock(Statement statement) {
+    return statement instanceof WithStatement
+        || statement instanceof ExplainStatement
+        || statement instanceof PrepareNamed
+        || (statement instanceof CreateTable table && table.query() != null);
+  }
+
+  /** Refuses a statement with a lock or a modification where it would do nothing. */
+  SqlNode withoutInnerWrites(SqlNode statement) {
+    if (lockingClause != null && statement instanceof Statement other && !mayLock(other)) {
+      throw ParseError.unsupported(
+          lockingClause,
+          "a locking clause is not supported in " + other.title(),
+          "lock the rows in a query or in a statement that changes rows");
+    }
     SelectInto into = selectInto;
     if (into != null) {
       throw ParseError.syntax(

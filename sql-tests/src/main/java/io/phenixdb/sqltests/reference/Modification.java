@@ -64,7 +64,6 @@ final class Modification {
         input.all(choices).forEach(this::merge);
         contents.allowKeyConflicts(table, touched);
       }
-      case ModifyPlan.Lock _ -> throw new IllegalArgumentException("a lock changes nothing");
     }
     return Rows.unordered(returned);
   }

@@ -4,7 +4,9 @@ import static java.util.Objects.requireNonNull;
 
 import io.phenixdb.parser.tier.TieredTable;
 import io.phenixdb.planner.logical.rel.ExpressionRows;
+import io.phenixdb.planner.logical.rel.LockRows;
 import io.phenixdb.planner.logical.rel.OptimizerBarrier;
+import io.phenixdb.planner.logical.rel.VolatileBarrier;
 import io.phenixdb.planner.plan.physical.Expression;
 import io.phenixdb.planner.security.policy.SecuredScan;
 import io.phenixdb.storage.catalog.TableDefinition;
@@ -60,6 +62,8 @@ final class Queries {
           case Values values -> listed(values.getTuples(), rel, outer);
           case ExpressionRows values -> listed(values.rows(), rel, outer);
           case OptimizerBarrier barrier -> rows(barrier.getInput(), outer);
+          // No other transaction holds a lock, so none of the rows is skipped.
+          case LockRows _, VolatileBarrier _ -> rows(rel.getInput(0), outer);
           case Filter filter ->
               filtered(rows(filter.getInput(), outer), filter.getCondition(), filter, outer);
           case Project project -> projected(project, outer);

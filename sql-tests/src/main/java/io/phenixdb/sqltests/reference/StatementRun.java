@@ -1,7 +1,6 @@
 package io.phenixdb.sqltests.reference;
 
 import io.phenixdb.executor.operator.ExecutionContext;
-import io.phenixdb.planner.plan.physical.Expression;
 import io.phenixdb.planner.plan.physical.ModifyPlan;
 import io.phenixdb.planner.plan.physical.PhysicalPlan;
 import io.phenixdb.storage.column.type.DataType;
@@ -11,7 +10,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import org.jspecify.annotations.Nullable;
 
 /** One evaluation of a statement: its parts in their order, and then the constraints. */
 final class StatementRun {
@@ -95,7 +93,7 @@ final class StatementRun {
         count = Outcome.NO_COUNT;
         yield rows;
       }
-      case ModifyPlan.Lock lock -> locked(lock);
+
       case ModifyPlan.OfTable change -> {
         Rows rows = new Modification(evaluation, contents, change).run(rows(change.input()));
         count = rows.size();
@@ -111,23 +109,5 @@ final class StatementRun {
       evaluation.workingTables().put(part.name(), rows);
     }
     return rows(last);
-  }
-
-  /** No other transaction holds a lock, so FOR UPDATE returns the rows of its query. */
-  private Rows locked(ModifyPlan.Lock lock) {
-    List<DataType> types = Scalars.typesOf(lock.input());
-    int first = lock.joined().isEmpty() ? 1 : 0;
-    return rows(lock.input())
-        .limit(number(lock.offset(), 0), number(lock.limit(), Long.MAX_VALUE))
-        .map(row -> row.slice(first, row.width()))
-        .map(evaluation.scalars().compileAll(lock.returning(), types.subList(first, types.size())));
-  }
-
-  private long number(@Nullable Expression expression, long absent) {
-    return expression != null
-            && evaluation.scalars().compile(expression, List.of()).apply(Row.EMPTY)
-                instanceof Long value
-        ? value
-        : absent;
   }
 }

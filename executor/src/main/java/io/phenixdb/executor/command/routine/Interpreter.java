@@ -376,7 +376,7 @@ final class Interpreter {
   private void returnQuery(Step.ReturnQuery query, Scope scope) {
     if (frame.definition().language() == FunctionDefinition.Language.SQL
         && !frame.definition().rows()) {
-      results.add(statements.first(query.rows(), scope, false).row());
+      results.add(statements.first(query.rows(), scope, 1).row());
       return;
     }
     requireSet("RETURN QUERY");
@@ -421,7 +421,7 @@ final class Interpreter {
       counted(done.count(), written && !(done.statement() instanceof Command));
       return;
     }
-    Statements.First first = statements.first(run.source(), scope, true);
+    Statements.First first = statements.first(run.source(), scope, run.strict() ? 2 : 1);
     if (first.row().width() == 0) {
       throw new DatabaseException(
           SqlState.SYNTAX_ERROR, "INTO is used with a statement that returns no rows");
@@ -439,7 +439,8 @@ final class Interpreter {
   }
 
   private void call(Step.Call call, Scope scope) {
-    Statements.First first = statements.first(Step.Source.of(call.sql()), scope, false);
+    Statements.First first =
+        statements.first(Step.Source.of(call.sql()), scope, Statements.ALL_ROWS);
     List<List<String>> receivers = ((Command.RunProcedure) first.done().statement()).receivers();
     for (int i = 0; i < receivers.size(); i++) {
       if (receivers.get(i).isEmpty()) {

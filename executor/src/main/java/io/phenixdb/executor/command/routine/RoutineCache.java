@@ -14,7 +14,11 @@ import io.phenixdb.planner.catalog.context.OptimizerSettings;
 import io.phenixdb.planner.catalog.context.PlanningContext;
 import io.phenixdb.planner.plan.command.Command;
 import io.phenixdb.planner.plan.command.PlannedStatement;
+import io.phenixdb.planner.plan.command.StatementTag;
 import io.phenixdb.planner.plan.physical.Effects;
+import io.phenixdb.planner.plan.physical.Expression;
+import io.phenixdb.planner.plan.physical.ModifyPlan;
+import io.phenixdb.planner.plan.physical.PhysicalPlan;
 import io.phenixdb.planner.rewrite.routine.DeclaredType;
 import io.phenixdb.planner.rewrite.routine.EmbeddedPlan;
 import io.phenixdb.planner.rewrite.routine.RoutineTypes;
@@ -58,6 +62,7 @@ public final class RoutineCache {
       long owner,
       String body,
       Sql sql,
+      int limit,
       String user,
       List<String> searchPath,
       @Nullable DefinitionScope definition,
@@ -65,11 +70,12 @@ public final class RoutineCache {
       boolean styledDates,
       boolean externalAccess,
       OptimizerSettings optimizer) {
-    static Key of(@Nullable Frame frame, Sql sql, PlanningContext context) {
+    static Key of(@Nullable Frame frame, Sql sql, int limit, PlanningContext context) {
       return new Key(
           frame == null ? 0 : frame.owner(),
           frame == null ? "" : frame.definition().body(),
           sql,
+          limit,
           context.user(),
           context.searchPath(),
           context.definition(),
@@ -187,7 +193,7 @@ public final class RoutineCache {
       String text,
       PlanningContext context,
       BiFunction<String, PlanningContext, T> planning) {
-    Key key = Key.of(null, new Sql(text, 0), context);
+    Key key = Key.of(null, new Sql(text, 0), Statements.ALL_ROWS, context);
     Computed<T> known = cache.get(key);
     if (known == null || !known.reads().holdIn(context.catalog())) {
       known = context.recording(recorded -> planning.apply(text, recorded));
@@ -205,9 +211,9 @@ public final class RoutineCache {
   }
 
   /** The plan that was made last for a statement, if it is recent; else null. */
-  @Nullable Prepared find(Frame frame, Sql sql, PlanningContext context) {
+  @Nullable Prepared find(Frame frame, Sql sql, int limit, PlanningContext context) {
     forgetPlansOfOtherFunctions();
-    Computed<Prepared> found = plans.get(Key.of(frame, sql, context));
+    Computed<Prepared> found = plans.get(Key.of(frame, sql, limit, context));
     return found != null
             && System.nanoTime() - found.value().plannedNanos() < VALID_NANOS
             && found.reads().holdIn(context.catalog())
@@ -219,7 +225,7 @@ public final class RoutineCache {
    * Plans a statement. A command is not kept: a definition carries the ids of objects that are made
    * once.
    */
-  Prepared prepare(Frame frame, Sql sql, PlanningContext context, Scope scope) {
+  Prepared prepare(Frame frame, Sql sql, int limit, PlanningContext context, Scope scope) {
     forgetPlansOfOtherFunctions();
     Computed<EmbeddedPlan> computed =
         JsonPrecedence.parsing(
@@ -234,7 +240,7 @@ public final class RoutineCache {
               new Prepared(
                   plan,
                   DeclaredType.Row.of(query.columns()),
-                  runner.under(context.optimizer()).compile(query.plan()),
+                  runner.under(context.optimizer()).compile(limited(query.plan(), limit)),
                   null,
                   Effects.callsRoutine(query.plan(), function -> true),
                   Effects.readsTables(query.plan()),
@@ -245,7 +251,7 @@ public final class RoutineCache {
                   plan,
                   DeclaredType.Row.of(change.columns()),
                   null,
-                  runner.under(context.optimizer()).compile(change),
+                  runner.under(context.optimizer()).compile(limited(change, limit)),
                   Effects.callsRoutine(change.plan(), function -> true),
                   true,
                   tracker,
@@ -253,9 +259,33 @@ public final class RoutineCache {
           default -> new Prepared(plan, DeclaredType.Row.RECORD, null, null, true, true, null, now);
         };
     if (prepared.query() != null || prepared.modification() != null) {
-      plans.put(Key.of(frame, sql, context), new Computed<>(prepared, computed.reads()));
+      plans.put(Key.of(frame, sql, limit, context), new Computed<>(prepared, computed.reads()));
     }
     return prepared;
+  }
+
+  /** A query that makes its calls and takes its locks for its first rows alone. */
+  private static PhysicalPlan limited(PhysicalPlan query, int limit) {
+    return limit == Statements.ALL_ROWS || !Effects.of(query)
+        ? query
+        : new PhysicalPlan.Limit(
+            query,
+            new Expression.Constant((long) limit, DataType.BIGINT),
+            null,
+            query.columns(),
+            query.notes());
+  }
+
+  private static PlannedStatement.Modification limited(
+      PlannedStatement.Modification change, int limit) {
+    return change.plan() instanceof ModifyPlan.WithModifications all
+            && StatementTag.of(change).equals(StatementTag.SELECT)
+        ? new PlannedStatement.Modification(
+            new ModifyPlan.WithModifications(
+                all.parts(), limited(all.last(), limit), all.columns(), all.notes()),
+            change.columns(),
+            change.parameters())
+        : change;
   }
 
   /** Compiles the query for the arguments of a CALL. */

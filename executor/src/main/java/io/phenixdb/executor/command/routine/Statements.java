@@ -37,6 +37,9 @@ import org.jspecify.annotations.Nullable;
 /** Runs the SQL of one call of a routine. Confined to the statement's thread. */
 final class Statements {
 
+  /** The limit of a statement that runs to its end. */
+  static final int ALL_ROWS = 0;
+
   private final RoutineRunner routines;
   private final RoutineHost host;
   private final RoutineCache cache;
@@ -147,7 +150,7 @@ final class Statements {
   Value value(Sql expression, Scope scope) {
     ScalarExpression simple = expressions.get(expression);
     if (simple == null || !simple.bindTo(scope)) {
-      RoutineCache.Prepared known = cache.find(frame, expression, frame.planning(host));
+      RoutineCache.Prepared known = cache.find(frame, expression, ALL_ROWS, frame.planning(host));
       simple = known == null ? null : ScalarExpression.of(known, this::context);
       if (simple == null || !simple.bindTo(scope)) {
         return queriedValue(expression, scope);
@@ -168,7 +171,7 @@ final class Statements {
 
   /** The one row of an expression; it is NULL where the expression has a FROM that finds none. */
   Row row(Sql expression, Scope scope) {
-    First first = first(Step.Source.of(expression), scope, true);
+    First first = first(Step.Source.of(expression), scope, ALL_ROWS);
     if (first.several()) {
       throw new DatabaseException(
           SqlState.CARDINALITY_VIOLATION, "an expression gives more than one row");
@@ -195,21 +198,21 @@ final class Statements {
   /**
    * Runs a statement for its first row.
    *
-   * @param counts whether it matters if there is a second
+   * @param limit after how many rows a query stops making calls and taking locks, or {@link
+   *     #ALL_ROWS}
    */
-  First first(Step.Source source, Scope scope, boolean counts) {
+  First first(Step.Source source, Scope scope, int limit) {
     List<Row> rows = new ArrayList<>(2);
-    int most = counts ? 2 : 1;
+    Receiver receiver =
+        (type, batch) -> {
+          for (int i = 0; i < batch.size() && rows.size() < 2; i++) {
+            rows.add(Row.of(type, batch, i));
+          }
+          // EXECUTE runs its statement to the end.
+          return source.dynamic() || rows.size() < (limit == ALL_ROWS ? 2 : limit);
+        };
     Done done =
-        run(
-            source,
-            scope,
-            (type, batch) -> {
-              for (int i = 0; i < batch.size() && rows.size() < most; i++) {
-                rows.add(Row.of(type, batch, i));
-              }
-              return rows.size() < most;
-            });
+        source.dynamic() ? run(source, scope, receiver) : run(source.sql(), limit, scope, receiver);
     return new First(
         done, rows.isEmpty() ? new Row(done.type(), null) : rows.getFirst(), rows.size() > 1);
   }
@@ -242,7 +245,7 @@ final class Statements {
   /** Runs a statement, or all statements of an EXECUTE, of which the last gives the rows. */
   Done run(Step.Source source, Scope scope, Receiver receiver) {
     if (!source.dynamic()) {
-      return run(source.sql(), scope, receiver);
+      return run(source.sql(), ALL_ROWS, scope, receiver);
     }
     String text = value(source.sql(), scope).text(context());
     if (text == null) {
@@ -260,35 +263,36 @@ final class Statements {
       done =
           run(
               new Sql(all.get(i).text(), 0),
+              ALL_ROWS,
               arguments,
               i == all.size() - 1 ? receiver : (type, rows) -> true);
     }
     return done;
   }
 
-  private Done run(Sql sql, Scope scope, Receiver receiver) {
+  private Done run(Sql sql, int limit, Scope scope, Receiver receiver) {
     if (ownSnapshots && host.transaction().readPosition() != Transaction.LATEST) {
       ownWrites = CommandScope.latest(host.transaction());
     }
     try {
-      return runOrRerun(sql, scope, receiver);
+      return runOrRerun(sql, limit, scope, receiver);
     } finally {
       invalidate();
     }
   }
 
-  private Done runOrRerun(Sql sql, Scope scope, Receiver receiver) {
+  private Done runOrRerun(Sql sql, int limit, Scope scope, Receiver receiver) {
     PlanningContext planning = frame.planning(host);
-    RoutineCache.Prepared known = cache.find(frame, sql, planning);
+    RoutineCache.Prepared known = cache.find(frame, sql, limit, planning);
     if (!ownSnapshots
         || !host.transaction().isolation().hasStatementSnapshots()
         || (known != null && !known.readsTables() && !known.callsRoutine())) {
-      return run(bind(known, sql, scope, planning), scope, receiver);
+      return run(bind(known, sql, limit, scope, planning), scope, receiver);
     }
     for (int run = 1; ; run++) {
       takeSnapshot();
       planning = frame.planning(host);
-      Bound bound = bind(cache.find(frame, sql, planning), sql, scope, planning);
+      Bound bound = bind(cache.find(frame, sql, limit, planning), sql, limit, scope, planning);
       Runnable undo = host.beforeAttempt();
       boolean[] delivered = {false};
       try {
@@ -314,11 +318,15 @@ final class Statements {
   private record Bound(Sql sql, RoutineCache.Prepared prepared, @Nullable Object[] parameters) {}
 
   private Bound bind(
-      RoutineCache.@Nullable Prepared known, Sql sql, Scope scope, PlanningContext planning) {
+      RoutineCache.@Nullable Prepared known,
+      Sql sql,
+      int limit,
+      Scope scope,
+      PlanningContext planning) {
     RoutineCache.Prepared prepared = known;
     @Nullable Object[] parameters = prepared == null ? null : prepared.parameters(scope, host);
     if (prepared == null || parameters == null) {
-      prepared = cache.prepare(frame, sql, planning, scope);
+      prepared = cache.prepare(frame, sql, limit, planning, scope);
       parameters = requireNonNull(prepared.parameters(scope, host));
     }
     return new Bound(sql, prepared, parameters);

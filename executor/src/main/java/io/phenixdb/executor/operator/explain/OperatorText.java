@@ -193,7 +193,10 @@ record OperatorText(String name, String subject, Map<String, String> details) {
                       : ExpressionText.list(gather.values(), List.of()));
       case ModifyPlan.Insert insert -> insert(insert);
       case ModifyPlan.Update update -> modify("Update", update);
-      case ModifyPlan.Lock lock -> modify("Lock", lock);
+      case ModifyPlan.Lock lock ->
+          of(
+              "Lock",
+              lock.joined().stream().map(OperatorText::table).collect(Collectors.joining(", ")));
       case ModifyPlan.Delete delete -> modify("Delete", delete);
       case ModifyPlan.Merge merge -> modify("Merge", merge);
       case ModifyPlan.WithModifications all -> of("With", named(all.parts()));

@@ -1,5 +1,6 @@
 package io.phenixdb.executor.operator.explain;
 
+import io.phenixdb.planner.plan.physical.ModifyPlan;
 import io.phenixdb.planner.plan.physical.PhysicalPlan;
 import io.phenixdb.planner.plan.physical.PlanNotes;
 import io.phenixdb.planner.plan.physical.RepeatedParts;
@@ -47,13 +48,13 @@ public final class PlanText {
   public static List<String> lines(
       PhysicalPlan plan, @Nullable QueryProfile profile, boolean verbose, ShardRemarks shards) {
     PlanText text = new PlanText(plan, profile, verbose);
-    text.append(plan, 0, "", shards);
+    text.append(ModifyPlan.shown(plan), 0, "", shards);
     return text.lines;
   }
 
   /** The plan as one JSON document; the arguments are those of {@link #lines}. */
   public static String json(PhysicalPlan plan, @Nullable QueryProfile profile, boolean verbose) {
-    return PlanJson.of(plan, profile, verbose);
+    return PlanJson.of(ModifyPlan.shown(plan), profile, verbose);
   }
 
   private void append(PhysicalPlan plan, int depth, String label, ShardRemarks shards) {

@@ -35,7 +35,7 @@ public record PostgresPlan(@Nullable QueryProfile profile, boolean verbose) {
   /** The properties of a query whose run, if it had one, took some time. */
   public Map<String, Object> of(PhysicalPlan plan, long nanos) {
     Map<String, Object> query = new LinkedHashMap<>();
-    query.put("Plan", node(plan, null));
+    query.put("Plan", node(ModifyPlan.shown(plan), null));
     if (profile != null) {
       query.put("Execution Time", millis(nanos));
     }

@@ -33,8 +33,7 @@ public abstract sealed class Modification implements CompiledModification
         InsteadOfModification,
         UpdateModification,
         DeleteModification,
-        MergeModification,
-        LockModification {
+        MergeModification {
   private final ModifyPlan.OfTable plan;
   private final List<Triggers.Change> changes;
   private final boolean readsAfterWrites;
@@ -64,11 +63,6 @@ public abstract sealed class Modification implements CompiledModification
   /** What one run has done so far. */
   interface Run {
     void add(Batch batch);
-
-    /** Whether more input would change nothing. */
-    default boolean isDone() {
-      return false;
-    }
 
     /** All input has been added. */
     default void finish() {}
@@ -158,7 +152,6 @@ public abstract sealed class Modification implements CompiledModification
               Stream.of(Event.INSERT, Event.UPDATE, Event.DELETE)
                   .filter(merge.events()::contains)
                   .toList();
-          case ModifyPlan.Lock _ -> List.of();
         };
     return events.stream().map(event -> change(plan, event)).toList();
   }

@@ -72,7 +72,7 @@ final class ModificationRun implements BatchCursor {
 
   private void step() {
     Modification.Run current = run == null ? begin() : run;
-    Batch batch = current.isDone() ? null : input.next();
+    Batch batch = input.next();
     context.checkCancelled();
     if (batch == null) {
       end(current);

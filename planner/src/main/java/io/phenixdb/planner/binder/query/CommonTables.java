@@ -1,5 +1,6 @@
 package io.phenixdb.planner.binder.query;
 
+import io.phenixdb.parser.dml.RowLock;
 import io.phenixdb.parser.query.MaterializedWithItem;
 import io.phenixdb.planner.binder.expression.SharedRows;
 import io.phenixdb.planner.binder.scope.BoundQuery;
@@ -7,10 +8,13 @@ import io.phenixdb.planner.binder.scope.Clause;
 import io.phenixdb.planner.binder.scope.Scope;
 import io.phenixdb.planner.binder.value.Expressions;
 import io.phenixdb.planner.catalog.builtin.Stability;
+import io.phenixdb.planner.logical.convention.Plans;
 import io.phenixdb.planner.logical.lookup.RelationNames;
 import io.phenixdb.planner.logical.lookup.UserFunctionNames;
 import io.phenixdb.planner.logical.operator.Registry;
+import io.phenixdb.planner.logical.rel.LockRows;
 import io.phenixdb.planner.logical.rel.OptimizerBarrier;
+import io.phenixdb.planner.logical.rel.VolatileBarrier;
 import io.phenixdb.planner.logical.table.WorkingTable;
 import io.phenixdb.planner.logical.type.TypeMapping;
 import io.phenixdb.planner.syntax.Calls;
@@ -44,6 +48,7 @@ import org.apache.calcite.sql.SqlOrderBy;
 import org.apache.calcite.sql.SqlSetOperator;
 import org.apache.calcite.sql.SqlWith;
 import org.apache.calcite.sql.SqlWithItem;
+import org.apache.calcite.util.ImmutableBitSet;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -87,6 +92,7 @@ final class CommonTables {
 
   private boolean isVolatile(SqlCall call) {
     return call.getKind() == SqlKind.TABLESAMPLE
+        || call instanceof RowLock
         || queries.expressions().javaCalls().mayBeVolatile(call)
         || UserFunctionNames.candidates(call, queries.expressions().relations().context()).stream()
             .anyMatch(FunctionDefinition::isVolatile)
@@ -157,8 +163,15 @@ final class CommonTables {
       }
     }
 
-    /** MATERIALIZED changes a result in one way: a sort above it does not use a vector index. */
+    /**
+     * MATERIALIZED changes a result in one way: a sort above it does not use a vector index. The
+     * conditions of a reader do not narrow the rows that a query locks.
+     */
     private BoundQuery withBarrier(BoundQuery query) {
+      if (Plans.has(query.rel(), LockRows.class)) {
+        ImmutableBitSet all = ImmutableBitSet.range(query.rel().getRowType().getFieldCount());
+        return new BoundQuery(new VolatileBarrier(query.rel(), all), query.columns());
+      }
       return item instanceof MaterializedWithItem
               && hasSearchableTable(query.rel())
               && !queries.expressions().algebra().isCorrelated(query.rel())

@@ -1,5 +1,6 @@
 package io.phenixdb.planner.binder.query;
 
+import io.phenixdb.parser.dml.RowLock;
 import io.phenixdb.parser.error.CancelPoint;
 import io.phenixdb.parser.expression.MergedAlias;
 import io.phenixdb.parser.expression.RecordColumns;
@@ -64,12 +65,13 @@ final class FromBinder {
   private final Algebra algebra;
   private final Scope outer;
   private final Predicate<String> wholeRows;
+  private final Locking locking;
 
   /** An item of FROM, or a join of several, with the names that it defines. */
   record Bound(Relation rows, Namespace names) {}
 
   FromBinder(QueryBinder queries, Scope outer) {
-    this(queries, outer, _ -> false);
+    this(queries, outer, _ -> false, Locking.none());
   }
 
   /**
@@ -77,8 +79,9 @@ final class FromBinder {
    *
    * @param wholeRows tells the aliases of the items whose rows may be read as values
    */
-  FromBinder(QueryBinder queries, Scope outer, Predicate<String> wholeRows) {
+  FromBinder(QueryBinder queries, Scope outer, Predicate<String> wholeRows, Locking locking) {
     this.wholeRows = wholeRows;
+    this.locking = locking;
     this.queries = queries;
     this.binder = queries.expressions();
     this.algebra = binder.algebra();
@@ -98,15 +101,20 @@ final class FromBinder {
    * @param before the items to its left, which a function or a LATERAL subquery may read
    */
   Bound item(SqlNode node, Namespace before) {
+    return item(node, before, "");
+  }
+
+  /** The same under an alias, which may be empty. */
+  private Bound item(SqlNode node, Namespace before, String alias) {
     CancelPoint.check();
-    Bound item = byKind(node, before);
+    Bound item = byKind(node, before, alias);
     binder.columns().recorder().noteItem(node, item.names());
     return item;
   }
 
-  private Bound byKind(SqlNode node, Namespace before) {
+  private Bound byKind(SqlNode node, Namespace before, String alias) {
     if (node instanceof SqlIdentifier name) {
-      return table(name, List.of());
+      return table(name, List.of(), alias);
     }
     SqlCall call = (SqlCall) node;
     if (JoinsAfterComma.of(call) instanceof JoinsAfterComma joins && joins.groupingMatters()) {
@@ -117,7 +125,7 @@ final class FromBinder {
       return joined(outer, join, left, item(join.getRight(), before.and(left.names())));
     }
     if (call.isA(SqlKind.QUERY)) {
-      return query(queries.bind(call, outer), "");
+      return subquery(call, outer, alias);
     }
     if (call.getOperator() instanceof InSchema table) {
       return inSchema(item(call.operand(0), before), table.schema());
@@ -127,6 +135,9 @@ final class FromBinder {
     }
     Scope lateral = outer.child(before, Clause.FROM);
     if (PatternBinder.isPattern(call)) {
+      if (locking.modeOf(alias) != null) {
+        locking.refuse("GRAPH_TABLE");
+      }
       return query(PatternBinder.bind(call, lateral, binder, queries::selectList), "");
     }
     if (call.getOperator() == RowsFrom.INSTANCE || call.getOperator() == RecordColumns.INSTANCE) {
@@ -136,14 +147,19 @@ final class FromBinder {
       case AS ->
           call.getOperator() == MergedAlias.INSTANCE
               ? withMergedAlias(item(call.operand(0), before), call)
-              : aliased(item(call.operand(0), before), call);
-      case TABLE_REF -> table(call.operand(0), hints(call.operand(1)));
+              : aliased(
+                  item(call.operand(0), before, call.<SqlIdentifier>operand(1).getSimple()), call);
+      case TABLE_REF -> table(call.operand(0), hints(call.operand(1)), alias);
       case LATERAL ->
           call.operand(0).isA(SqlKind.QUERY)
-              ? query(queries.bind(call.operand(0), lateral), "")
-              : new FromBinder(queries, lateral).item(call.operand(0), Namespace.EMPTY);
-      case UNNEST, COLLECTION_TABLE -> new TableFunctions(queries, lateral).bind(call);
-      case TABLESAMPLE -> sampled(item(call.operand(0), before), call);
+              ? subquery(call.operand(0), lateral, alias)
+              : new FromBinder(queries, lateral, wholeRows, locking)
+                  .item(call.operand(0), Namespace.EMPTY, alias);
+      case UNNEST, COLLECTION_TABLE -> {
+        locking.requireUnnamed(alias);
+        yield new TableFunctions(queries, lateral).bind(call);
+      }
+      case TABLESAMPLE -> sampled(item(call.operand(0), before, alias), call);
       default ->
           throw StatementErrors.unsupported(
               call, call.getOperator().getName() + " is not supported in FROM", null);
@@ -246,19 +262,42 @@ final class FromBinder {
     return new Bound(item.rows(), new Namespace(sources, changed.columns()));
   }
 
-  private Bound table(SqlIdentifier name, List<RelHint> hints) {
+  private Bound subquery(SqlNode query, Scope scope, String alias) {
+    Bound item =
+        query(
+            queries.bind(
+                locking.modeOf(alias) instanceof RowLock.Mode mode
+                    ? RowLock.inherit(query, mode)
+                    : query,
+                scope),
+            "");
+    locking.addPassed(item.names().columns());
+    return item;
+  }
+
+  private Bound table(SqlIdentifier name, List<RelHint> hints, String alias) {
+    String known = alias.isEmpty() ? name.names.getLast() : alias;
     Scope.CommonTable common = outer.table(name);
     if (common != null) {
       refuseTiers(name, hints);
+      locking.requireUnnamed(known);
       return query(common.read(name, outer), name.getSimple());
     }
-    Relations.Named named = binder.relations().read(name, hints);
+    RowLock.Mode mode = locking.modeOf(known);
+    Relations.Named named =
+        mode == null
+            ? binder.relations().read(name, hints)
+            : binder.relations().readToLock(name, hints, mode);
     if (!hints.isEmpty() && !isStored(name, named)) {
       refuseTiers(name, hints);
     }
     Relation rows = binder.relation(named.rows());
     List<Column> columns = new ArrayList<>(columns(queries, named.rows(), rows));
     binder.columns().recorder().noteTable(name, columns);
+    if (mode != null && named.table() instanceof TableDefinition table) {
+      locking.addTable(table, columns, mode);
+    }
+    locking.addPassed(columns);
     List<String> order = named.order();
     if (!order.isEmpty()) {
       columns.sort(

@@ -54,17 +54,18 @@ final class Ordering {
   /**
    * A query before it is sorted.
    *
-   * @param rel has the outputs, followed by sort keys that are not among them
+   * @param rel has the outputs, followed by the ids of rows to lock and further sort keys
    * @param afterSort computes the outputs that wait for the sort and the limit
    */
   record Unordered(
       RelNode rel,
       List<BoundQuery.Output> outputs,
       List<RelFieldCollation> keys,
+      Locking locking,
       UnaryOperator<RelNode> afterSort) {
 
     Unordered(RelNode rel, List<BoundQuery.Output> outputs, List<RelFieldCollation> keys) {
-      this(rel, outputs, keys, UnaryOperator.identity());
+      this(rel, outputs, keys, Locking.none(), UnaryOperator.identity());
     }
   }
 
@@ -124,6 +125,10 @@ final class Ordering {
     } else {
       limit = count(fetch instanceof AccurateFetch accurate ? noted(accurate) : fetch, scope);
     }
+    if (query.locking().skips()
+        && (fetch instanceof TiedFetch || readsColumn(skipped) || readsColumn(limit))) {
+      query.locking().refuse("SKIP LOCKED and either WITH TIES or a limit from an outer row");
+    }
     if (readsColumn(skipped) || readsColumn(limit)) {
       rel =
           numberedBetween(
@@ -135,9 +140,12 @@ final class Ordering {
       skipped = null;
       limit = null;
     }
-    if (!query.keys().isEmpty() || skipped != null || limit != null) {
-      rel = LogicalSort.create(rel, collation(query.keys()), known(skipped), known(limit));
+    RelCollation order = collation(query.keys());
+    if (query.locking().locks()) {
+      rel = query.locking().over(sorted(rel, order, null, null), query.outputs().size());
+      order = RelCollations.EMPTY;
     }
+    rel = sorted(rel, order, skipped, limit);
     rel = query.afterSort().apply(rel);
     int width = Math.max(1, query.outputs().size());
     if (rel.getRowType().getFieldCount() > width) {
@@ -151,6 +159,13 @@ final class Ordering {
                   : query.outputs().stream().map(BoundQuery.Output::name).toList());
     }
     return new BoundQuery(rel, query.outputs());
+  }
+
+  private RelNode sorted(
+      RelNode rows, RelCollation order, @Nullable RexNode offset, @Nullable RexNode limit) {
+    return order.getKeys().isEmpty() && offset == null && limit == null
+        ? rows
+        : LogicalSort.create(rows, order, known(offset), known(limit));
   }
 
   /** A number of rows; null for none. */

@@ -1,5 +1,6 @@
 package io.phenixdb.planner.binder.query;
 
+import io.phenixdb.parser.dml.RowLock;
 import io.phenixdb.parser.error.CancelPoint;
 import io.phenixdb.planner.binder.expression.ExpressionBinder;
 import io.phenixdb.planner.binder.scope.Algebra;
@@ -14,7 +15,9 @@ import io.phenixdb.planner.syntax.Selects;
 import io.phenixdb.planner.syntax.error.StatementErrors;
 import io.phenixdb.storage.column.type.DataType;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
@@ -33,6 +36,7 @@ public final class QueryBinder {
   private final Algebra algebra;
   private final Ordering ordering;
   private final CommonTables commonTables;
+  private final Map<String, Locking.Target> lockedTables = new HashMap<>();
 
   /** A binder for one statement. */
   @SuppressWarnings({"NullAway", "this-escape"}) // the parts keep the binder and call it later
@@ -97,6 +101,11 @@ public final class QueryBinder {
         null,
         null,
         scope);
+  }
+
+  /** The locking clauses of a query, which may have LIMIT or OFFSET. */
+  Locking locking(SqlSelect select, boolean limited) {
+    return new Locking(RowLock.of(select), limited, lockedTables);
   }
 
   /** The scope of what follows a WITH clause. */

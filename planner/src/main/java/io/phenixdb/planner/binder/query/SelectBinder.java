@@ -17,6 +17,7 @@ import io.phenixdb.planner.binder.time.GapFilling;
 import io.phenixdb.planner.binder.value.Expressions;
 import io.phenixdb.planner.binder.value.FixedScales;
 import io.phenixdb.planner.binder.value.Untyped;
+import io.phenixdb.planner.logical.table.HiddenColumns;
 import io.phenixdb.planner.plan.physical.WindowFunction;
 import io.phenixdb.planner.syntax.Calls;
 import io.phenixdb.planner.syntax.error.StatementErrors;
@@ -55,6 +56,7 @@ final class SelectBinder {
   private final Expressions make;
   private final SqlSelect select;
   private final Scope outer;
+  private Locking locking = Locking.none();
 
   SelectBinder(QueryBinder queries, SqlSelect select, Scope outer) {
     this.queries = queries;
@@ -85,8 +87,9 @@ final class SelectBinder {
    */
   Ordering.Unordered bind(SqlNodeList orderList, HybridRanks.Page page, boolean open) {
     HybridRanks.resolve(select, orderList, page, new TableNames(binder, outer));
+    locking = queries.locking(select, page.offset() != null || page.limit() != null);
     FromBinder.Bound from =
-        new FromBinder(queries, outer, alias -> mayReadRow(alias, orderList))
+        new FromBinder(queries, outer, alias -> mayReadRow(alias, orderList), locking)
             .bind(select.getFrom());
     return bind(from.names(), Scope.Fallback.NONE, from::rows, orderList, open);
   }
@@ -157,7 +160,13 @@ final class SelectBinder {
             .toList();
     Map<RexNode, RexInputRef> windows = scope.level().windows();
     Map<RexNode, RexInputRef> arrays = scope.level().arrays();
+    if (!windows.isEmpty() || !arrays.isEmpty()) {
+      locking.refuse(arrays.isEmpty() ? "window functions" : "set-returning functions");
+    } else if (select.isDistinct() || !distinctOn.isEmpty()) {
+      locking.refuse("DISTINCT");
+    }
     if (grouped || !scope.level().aggregates().isEmpty()) {
+      locking.refuse("GROUP BY and aggregates");
       rows = withElements(rows, grouping.takeArraysOfKeys(arrays));
       UnaryOperator<RexNode> ofGroups = grouping.over(rows);
       values = values.stream().map(ofGroups).toList();
@@ -253,16 +262,22 @@ final class SelectBinder {
         binder.comparisons().compare(SqlKind.EQUALS, column, make.integer(1), select));
   }
 
-  /** The items, followed by the sort keys that are not among them. */
+  /** The items, the ids of the rows to lock, and the sort keys that are not among these. */
   private Ordering.Unordered projected(
       Relation rows,
       List<RexNode> values,
       List<OrderKey> order,
-      List<BoundQuery.Output> outputs,
+      List<BoundQuery.Output> items,
       SqlNodeList orderList) {
     List<RexNode> columns = new ArrayList<>(values);
     List<@Nullable String> names =
-        new ArrayList<>(outputs.stream().map(BoundQuery.Output::name).toList());
+        new ArrayList<>(items.stream().map(BoundQuery.Output::name).toList());
+    for (RexNode rowId : locking.rowIds(rows)) {
+      columns.add(rowId);
+      names.add(HiddenColumns.ROW_ID);
+    }
+    List<BoundQuery.Output> outputs =
+        Stream.concat(items.stream(), locking.passed().stream()).toList();
     if (columns.isEmpty()) {
       /* Calcite's operators need a column, which no name refers to. */
       columns.add(make.truth(true));
@@ -285,10 +300,16 @@ final class SelectBinder {
     if (!keys.isEmpty() && !select.isDistinct()) {
       VolatileOutputs postponed = new VolatileOutputs(binder, rows, columns, names, keys);
       if (!postponed.isEmpty()) {
-        return new Ordering.Unordered(postponed.beforeSort(), outputs, keys, postponed::afterSort);
+        return new Ordering.Unordered(
+            postponed.beforeSort(), outputs, keys, locking, postponed::afterSort);
       }
     }
     RelNode rel = algebra.project(rows, columns, names);
-    return new Ordering.Unordered(select.isDistinct() ? Algebra.distinct(rel) : rel, outputs, keys);
+    return new Ordering.Unordered(
+        select.isDistinct() ? Algebra.distinct(rel) : rel,
+        outputs,
+        keys,
+        locking,
+        UnaryOperator.identity());
   }
 }

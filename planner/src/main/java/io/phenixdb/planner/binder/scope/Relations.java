@@ -1,5 +1,6 @@
 package io.phenixdb.planner.binder.scope;
 
+import io.phenixdb.parser.dml.RowLock;
 import io.phenixdb.planner.catalog.context.PlanningContext;
 import io.phenixdb.planner.catalog.registered.RegisteredFunctions;
 import io.phenixdb.planner.rewrite.routine.InterpretedCalls;
@@ -36,6 +37,12 @@ public interface Relations {
 
   /** The rows of a table or view, with privileges checked and row policies applied; else 42P01. */
   Named read(SqlIdentifier name, List<RelHint> hints);
+
+  /**
+   * The same for rows that are locked, which needs the privilege to update them. The query of a
+   * view inherits the locking clause.
+   */
+  Named readToLock(SqlIdentifier name, List<RelHint> hints, RowLock.Mode mode);
 
   /** A query whose graph algorithms, files and history clauses have become tables and queries. */
   SqlNode prepared(SqlNode query);

@@ -40,6 +40,9 @@ public final class HiddenColumns {
   /** Orders the rows of that view or subquery whose HYBRID_RANK is equal. */
   public static final String HYBRID_TIE = "$hybrid_tie";
 
+  /** Before a number: a row id that a view or subquery passes to the query that locks its rows. */
+  public static final String LOCKED = "$locked_";
+
   /** The pseudo-columns, in the order in which they stand behind a table's own columns. */
   public static final List<String> PSEUDO_COLUMNS = List.of(ROW_ID, TIER, WRITTEN, LAST_READ);
 
@@ -75,6 +78,7 @@ public final class HiddenColumns {
   public static boolean isHidden(String name) {
     return name.startsWith("$")
         && (name.equals(PRESENT)
+            || name.startsWith(LOCKED)
             || name.equals(HYBRID_RANK)
             || name.equals(HYBRID_TIE)
             || NAMES.matcher(name).matches());

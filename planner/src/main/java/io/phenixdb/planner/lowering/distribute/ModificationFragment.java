@@ -58,7 +58,7 @@ final class ModificationFragment {
               && conflict.shared().isEmpty()
               && spanning.isEmpty()
               && insert.identityColumns().isEmpty();
-      case ModifyPlan.Merge _, ModifyPlan.Lock _ -> false;
+      case ModifyPlan.Merge _ -> false;
     };
   }
 

@@ -76,6 +76,8 @@ public record StatementKey(List<DataType> types, List<Expression> values) {
           case ModifyPlan.OfTable change ->
               catalog.sharding().of(change.table().id()) != null
                   && !mayFireTrigger(change, catalog);
+          case ModifyPlan.Lock lock -> catalog.sharding().of(lock.table().id()) != null;
+          case ModifyPlan.WithModifications all -> all.parts().isEmpty();
           case ShardGather _,
               PhysicalPlan.Apply _,
               AdaptivePlan _,

@@ -1,9 +1,11 @@
 package io.phenixdb.planner.optimizer.fact;
 
 import io.phenixdb.planner.logical.convention.NestedQueries;
+import io.phenixdb.planner.logical.convention.Plans;
 import io.phenixdb.planner.logical.convention.Rewrites;
 import io.phenixdb.planner.logical.operator.AggregateOperator;
 import io.phenixdb.planner.logical.rel.LateralRel;
+import io.phenixdb.planner.logical.rel.LockRows;
 import java.util.List;
 import java.util.stream.Stream;
 import org.apache.calcite.plan.RelOptUtil;
@@ -15,9 +17,11 @@ import org.apache.calcite.rel.core.Join;
 import org.apache.calcite.rel.core.JoinRelType;
 import org.apache.calcite.rel.core.Project;
 import org.apache.calcite.rel.core.Sort;
+import org.apache.calcite.rex.RexCall;
 import org.apache.calcite.rex.RexInputRef;
 import org.apache.calcite.rex.RexNode;
 import org.apache.calcite.rex.RexOver;
+import org.apache.calcite.rex.RexSubQuery;
 import org.apache.calcite.rex.RexUtil;
 import org.apache.calcite.rex.RexWindow;
 import org.apache.calcite.sql.type.SqlTypeUtil;
@@ -32,14 +36,20 @@ public final class Dependence {
     return !RelOptUtil.getVariablesUsed(plan).isEmpty();
   }
 
-  /** Whether a plan or one of its subqueries has a volatile call. */
+  /** Whether a plan or one of its subqueries has a volatile call, or locks rows. */
   public static boolean isVolatile(RelNode plan) {
-    return NestedQueries.anyCall(plan, call -> !call.getOperator().isDeterministic());
+    return Plans.has(plan, LockRows.class)
+        || NestedQueries.anyCall(plan, Dependence::isVolatileItself);
   }
 
   /** The same for an expression. */
   public static boolean isVolatile(RexNode expression) {
-    return NestedQueries.anyCall(expression, call -> !call.getOperator().isDeterministic());
+    return NestedQueries.anyCall(expression, Dependence::isVolatileItself);
+  }
+
+  private static boolean isVolatileItself(RexCall call) {
+    return !call.getOperator().isDeterministic()
+        || (call instanceof RexSubQuery query && Plans.has(query.rel, LockRows.class));
   }
 
   /**

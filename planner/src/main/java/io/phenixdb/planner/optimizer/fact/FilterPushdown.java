@@ -4,6 +4,7 @@ import io.phenixdb.planner.logical.convention.Plans;
 import io.phenixdb.planner.logical.convention.Rewrites;
 import io.phenixdb.planner.logical.operator.ConversionOperator;
 import io.phenixdb.planner.logical.rel.LateralRel;
+import io.phenixdb.planner.logical.rel.LockRows;
 import io.phenixdb.planner.logical.rel.OptimizerBarrier;
 import io.phenixdb.planner.logical.rel.RowExpansion;
 import io.phenixdb.planner.logical.rel.VolatileBarrier;
@@ -57,7 +58,7 @@ public final class FilterPushdown {
     ImmutableBitSet read = RelOptUtil.InputFinder.bits(condition);
     return RexUtil.isDeterministic(condition)
         && switch (rel) {
-          case Filter _ -> true;
+          case Filter _, LockRows _ -> true;
           case Project project -> read.allMatch(column -> passes(condition, project, column));
           case Sort sort -> sort.fetch == null && sort.offset == null;
           // The empty grouping set has a row even without input.

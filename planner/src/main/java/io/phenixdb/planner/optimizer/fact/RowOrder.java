@@ -3,6 +3,7 @@ package io.phenixdb.planner.optimizer.fact;
 import io.phenixdb.planner.logical.convention.Rewrites;
 import io.phenixdb.planner.logical.operator.AggregateOperator;
 import io.phenixdb.planner.logical.operator.WindowOperator;
+import io.phenixdb.planner.logical.rel.LockRows;
 import io.phenixdb.planner.logical.rel.OptimizerBarrier;
 import io.phenixdb.planner.plan.physical.SortKey;
 import java.util.List;
@@ -85,7 +86,7 @@ public final class RowOrder {
               .map(RexOver::getWindow)
               .allMatch(window -> window.partitionKeys.isEmpty() && window.orderKeys.isEmpty());
       case Sort limit -> limit.getCollation().getKeys().isEmpty();
-      case Filter _, OptimizerBarrier _, Correlate _ -> true;
+      case Filter _, OptimizerBarrier _, LockRows _, Correlate _ -> true;
       default -> false;
     };
   }

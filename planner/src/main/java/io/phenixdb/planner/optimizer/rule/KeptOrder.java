@@ -1,5 +1,6 @@
 package io.phenixdb.planner.optimizer.rule;
 
+import io.phenixdb.planner.logical.rel.LockRows;
 import io.phenixdb.planner.optimizer.fact.RowOrder;
 import java.util.ArrayList;
 import java.util.List;
@@ -24,7 +25,9 @@ final class KeptOrder {
       return of(sort.getInput(), false);
     }
     boolean passedOn =
-        RowOrder.useBy(rel) != RowOrder.Use.NONE || (wanted && RowOrder.isKeptBy(rel));
+        rel instanceof LockRows
+            || RowOrder.useBy(rel) != RowOrder.Use.NONE
+            || (wanted && RowOrder.isKeptBy(rel));
     List<RelNode> inputs = new ArrayList<>();
     rel.getInputs().forEach(input -> inputs.add(of(input, passedOn && inputs.isEmpty())));
     return inputs.equals(rel.getInputs()) ? rel : rel.copy(rel.getTraitSet(), inputs);

@@ -48,6 +48,9 @@ public final class CallOrder {
     if (limited && SubqueryPlans.withRules(plan).flatMap(CallOrder::uses).anyMatch(Use::changes)) {
       return true;
     }
+    if (limited && plan instanceof ModifyPlan.Lock) {
+      return true;
+    }
     boolean inputsLimited =
         switch (plan) {
           case PhysicalPlan.Limit _ -> true;
@@ -90,9 +93,9 @@ public final class CallOrder {
     plan.inputs().forEach(input -> collect(input, uses));
   }
 
-  /** Whether an operator itself makes such a call. */
+  /** Whether an operator itself makes such a call, or locks rows. */
   public static boolean isIn(PhysicalPlan operator) {
-    return SubqueryPlans.withRules(operator).anyMatch(CallOrder::isIn);
+    return operator instanceof ModifyPlan.Lock || SubqueryPlans.withRules(operator).anyMatch(CallOrder::isIn);
   }
 
   /** Whether an expression or one of its subqueries makes such a call. */

@@ -16,7 +16,7 @@ public final class Effects {
 
   /** Whether a plan has effects. */
   public static boolean of(PhysicalPlan plan) {
-    return of(plan, ScalarFunction::hasEffect);
+    return of(plan, ScalarFunction::hasEffect) || locksRows(plan);
   }
 
   /** Whether a plan takes a value from a sequence or calls one of some functions. */
@@ -27,6 +27,13 @@ public final class Effects {
   /** Whether a plan calls one of some functions. */
   public static boolean callsFunction(PhysicalPlan plan, Predicate<ScalarFunction> counts) {
     return of(plan, counts, false);
+  }
+
+  /** Whether a plan or one of its subqueries locks rows. */
+  public static boolean locksRows(PhysicalPlan plan) {
+    return plan instanceof ModifyPlan.Lock
+        || plan.inputs().stream().anyMatch(Effects::locksRows)
+        || SubqueryPlans.of(plan).stream().anyMatch(Effects::locksRows);
   }
 
   /** Whether a plan reads or changes anything but constants and the results of functions. */

@@ -15,6 +15,7 @@ public enum InputOrder {
       case PhysicalPlan.Project _,
           PhysicalPlan.Filter _,
           PhysicalPlan.Limit _,
+          ModifyPlan.Lock _,
           PhysicalPlan.Records _ ->
           KEPT;
       case PhysicalPlan.KeyLookupJoin join ->

@@ -19,6 +19,13 @@ import org.jspecify.annotations.Nullable;
  */
 public sealed interface ModifyPlan extends PhysicalPlan {
 
+  /** The operators that EXPLAIN shows: a query that locks rows has no step before it. */
+  static PhysicalPlan shown(PhysicalPlan statement) {
+    return statement instanceof WithModifications all && all.parts().isEmpty()
+        ? all.last()
+        : statement;
+  }
+
   /** INSERT, UPDATE, DELETE or MERGE. */
   sealed interface OfTable extends ModifyPlan {
     /** The table that changes. */
@@ -223,16 +230,15 @@ public sealed interface ModifyPlan extends PhysicalPlan {
       implements OfTable {}
 
   /**
-   * SELECT ... FOR UPDATE or FOR SHARE. Input: the row id, then one column a table column, in the
-   * order in which rows are locked.
+   * Locks the rows of its input in their order, and returns those that it does not skip. It may
+   * stand anywhere in the plan of a modification. The components {@code table}, {@code strength},
+   * {@code keepsRowIds} and {@code returning} only keep the released layout of messages.
    *
-   * @param strength that of the mode, for the released message layout
    * @param locked what happens at a row that another transaction has locked
-   * @param keepsRowIds always true, for the released message layout
-   * @param limit how many rows are locked at most: a constant or parameter, or null
-   * @param offset how many rows that could be locked are left out first, or null
-   * @param joined empty for one table; for a join the tables that are locked, and the input has the
-   *     values that {@code returning} reads, and then a row id or NULL for each of them
+   * @param limit how many rows it returns at most, or null
+   * @param offset how many rows it locks and leaves out first, or null
+   * @param joined the tables whose rows are locked
+   * @param rowIds for each of them, the column of the input with a row id or NULL
    */
   @WireName("Lock")
   record Lock(
@@ -245,13 +251,56 @@ public sealed interface ModifyPlan extends PhysicalPlan {
       @Nullable Expression limit,
       @Nullable Expression offset,
       List<TableDefinition> joined,
+      @NotSent List<Integer> rowIds,
       List<Expression> returning,
       List<PlanColumn> columns,
       PlanNotes notes)
-      implements OfTable {
+      implements PhysicalPlan {
     @Override
-    public List<Check> checks() {
-      return List.of();
+    public List<PhysicalPlan> inputs() {
+      return List.of(input);
+    }
+
+    /** A lock of all rows. */
+    public static Lock of(
+        PhysicalPlan input,
+        List<TableDefinition> tables,
+        List<Integer> rowIds,
+        RowLockMode mode,
+        Locked locked) {
+      return new Lock(
+          tables.getFirst(),
+          input,
+          mode,
+          mode.strength(),
+          locked,
+          true,
+          null,
+          null,
+          tables,
+          rowIds,
+          List.of(),
+          input.columns(),
+          input.notes());
+    }
+
+    /** The same with a limit and an offset, which count the rows that are not skipped. */
+    public Lock within(
+        @Nullable Expression most, @Nullable Expression skipped, PlanNotes estimate) {
+      return new Lock(
+          table,
+          input,
+          mode,
+          strength,
+          locked,
+          keepsRowIds,
+          most,
+          skipped,
+          joined,
+          rowIds,
+          returning,
+          columns,
+          estimate);
     }
   }
 

@@ -29,7 +29,7 @@ import org.jspecify.annotations.Nullable;
  * columns for joins).
  */
 public sealed interface PhysicalPlan
-    permits PhysicalPlan.Relational, ModifyPlan, ShardGather, AdaptivePlan {
+    permits PhysicalPlan.Relational, ModifyPlan, ModifyPlan.Lock, ShardGather, AdaptivePlan {
 
   /** Output columns in order. */
   List<PlanColumn> columns();

@@ -105,8 +105,7 @@ public final class SubqueryPlans {
       case AdaptivePlan.ParameterizedJoin join -> Stream.empty();
       case AdaptivePlan.IncrementalTopN top -> Stream.of(top.limit(), top.offset());
       case ShardGather gather -> gather.values().stream();
-      case ModifyPlan.Lock lock ->
-          Stream.concat(lock.returning().stream(), Stream.of(lock.limit(), lock.offset()));
+      case ModifyPlan.Lock lock -> Stream.of(lock.limit(), lock.offset());
       case ModifyPlan.OfTable modify -> modify.returning().stream();
       case ModifyPlan.WithModifications all -> Stream.empty();
     };

@@ -66,6 +66,7 @@ record PhysicalPlanCheck(PhysicalPlan plan) {
                   .toList());
       case PhysicalPlan.Sort _,
           PhysicalPlan.Limit _,
+          ModifyPlan.Lock _,
           PhysicalPlan.UnionAll _,
           PhysicalPlan.SetOperation _,
           PhysicalPlan.RecursiveUnion _ ->

@@ -1,5 +1,6 @@
 package io.phenixdb.planner.rewrite.routine;
 
+import io.phenixdb.parser.dml.RowLock;
 import io.phenixdb.parser.expression.FunctionOperator;
 import io.phenixdb.parser.routine.Body;
 import io.phenixdb.planner.catalog.builtin.InterpretedFunction;
@@ -8,6 +9,7 @@ import io.phenixdb.planner.catalog.context.PlanningContext;
 import io.phenixdb.planner.catalog.context.ResolvedNames;
 import io.phenixdb.planner.rewrite.spi.QueryPlanning;
 import io.phenixdb.planner.security.access.AccessCheck;
+import io.phenixdb.planner.syntax.Calls;
 import io.phenixdb.planner.syntax.Selects;
 import io.phenixdb.planner.syntax.Trees;
 import io.phenixdb.planner.syntax.error.StatementErrors;
@@ -76,9 +78,12 @@ public final class InterpretedCalls {
     return isOneQuery(function.body());
   }
 
-  /** Whether a body in SQL is a single query. */
+  /** Whether a body in SQL is a single query that locks no rows. */
   public static boolean isOneQuery(String body) {
-    return Body.split(body).size() == 1 && StoredSql.statement(body).isA(SqlKind.QUERY);
+    return Body.split(body).size() == 1
+        && StoredSql.statement(body) instanceof SqlCall query
+        && query.isA(SqlKind.QUERY)
+        && !Calls.anyIn(query, RowLock.class::isInstance);
   }
 
   /** The function that a call means among those of its name; see {@link Overloads#choose}. */

@@ -142,10 +142,7 @@ public final class StatementAuthorization {
         }
       }
       case ModifyPlan.Update update -> check.require(Privilege.UPDATE, update.table());
-      case ModifyPlan.Lock lock -> {
-        check.require(Privilege.UPDATE, lock.table());
-        lock.joined().forEach(table -> check.require(Privilege.UPDATE, table));
-      }
+
       case ModifyPlan.Delete delete -> check.require(Privilege.DELETE, delete.table());
       case ModifyPlan.Merge merge -> {
         check.require(Privilege.INSERT, merge.table());

@@ -10,7 +10,6 @@ import io.phenixdb.planner.syntax.error.StatementErrors;
 import io.phenixdb.storage.catalog.TableDefinition;
 import java.util.HashSet;
 import java.util.Set;
-import java.util.stream.Stream;
 import org.apache.calcite.sql.SqlNode;
 import org.jspecify.annotations.Nullable;
 
@@ -72,9 +71,7 @@ final class ForeignChanges {
           refuse(insert.table(), "ON CONFLICT", place);
       case ModifyPlan.Insert _, ModifyPlan.Update _, ModifyPlan.Delete _ -> {}
       case ModifyPlan.Merge merge -> refuse(merge.table(), "MERGE", place);
-      case ModifyPlan.Lock lock ->
-          Stream.concat(Stream.of(lock.table()), lock.joined().stream())
-              .forEach(table -> refuse(table, "locking rows", place));
+
       case ModifyPlan.WithModifications all -> {
         for (PhysicalPlan part : all.inputs()) {
           if (part instanceof ModifyPlan.OfTable change) {

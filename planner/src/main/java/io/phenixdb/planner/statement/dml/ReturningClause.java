@@ -114,9 +114,7 @@ record ReturningClause(
         .flatMap(each -> ColumnPositions.of(each).stream())
         .anyMatch(position -> position >= target.columnCount())) {
       throw StatementErrors.unsupported(
-          items,
-          "RETURNING cannot return ctid or xmin, and neither it nor FOR UPDATE the tier of a row",
-          "return its key");
+          items, "RETURNING cannot return ctid, xmin or the tier of a row", "return its key");
     }
     return new ReturningClause(scalars.expressions(), scalars.columns(), null);
   }

@@ -13,8 +13,8 @@ import io.phenixdb.planner.plan.command.PlannedStatement.ResultColumn;
 import io.phenixdb.planner.plan.physical.ModifyPlan;
 import io.phenixdb.planner.plan.physical.PhysicalPlan;
 import io.phenixdb.planner.statement.query.StatementScope;
+import io.phenixdb.planner.syntax.Calls;
 import io.phenixdb.planner.syntax.ChangingQueries;
-import io.phenixdb.planner.syntax.Trees;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -25,10 +25,10 @@ import org.apache.calcite.sql.SqlWithItem;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Plans a top-level WITH that modifies or locks rows, or precedes a modification.
+ * Plans a top-level WITH that modifies rows, or precedes a modification.
  *
  * <p>Each item sees those before it. A modification among them becomes a part of the plan, and its
- * item a query of what it returns; so does a locking query or subquery, and a volatile query:
+ * item a query of what it returns; so does a query that locks rows or is volatile:
  *
  * <pre>{@code
  * WITH gone AS (DELETE FROM t RETURNING *) INSERT INTO u SELECT * FROM gone
@@ -47,9 +47,6 @@ final class WithPlanner {
   }
 
   Modification plan(WithStatement statement) {
-    LockingSubqueries locks =
-        new LockingSubqueries(
-            scope, (lock, planned) -> part(Trees.withItem("locked"), lock, planned).query);
     List<SqlWithItem> waiting = new ArrayList<>(statement.items());
     while (!waiting.isEmpty()) {
       SqlWithItem next =
@@ -58,9 +55,9 @@ final class WithPlanner {
               .findFirst()
               .orElse(waiting.getFirst());
       waiting.remove(next);
-      scope.addNamed(named((SqlWithItem) locks.in(next)));
+      scope.addNamed(named(next));
     }
-    SqlNode body = locks.in(statement.body());
+    SqlNode body = statement.body();
     Modification last = ModificationPlanner.plan(body, scope);
     if (last != null && parts.isEmpty()) {
       return last;
@@ -101,8 +98,8 @@ final class WithPlanner {
           unnested(planned.plan()),
           returning(item.query) == null ? List.of() : planned.columns());
     }
-    if (item.query instanceof RowLock lock) {
-      return part(item, lock, ModificationPlanner.part(lock, scope));
+    if (Calls.anyIn(item.query, RowLock.class::isInstance)) {
+      return locked(item, scope.rowsOf(item));
     }
     if (ChangingQueries.isOne(item.query)) {
       Query rows = scope.rowsOf(item);
@@ -120,14 +117,14 @@ final class WithPlanner {
     return all.last();
   }
 
-  private SqlWithItem part(SqlWithItem item, RowLock lock, Modification planned) {
+  private SqlWithItem locked(SqlWithItem item, Query rows) {
     String name = scope.workingTable(item);
-    double rows = LockPlanner.estimatedRows((ModifyPlan.Lock) planned.plan());
-    SqlWithItem reading =
-        scope.reading(
-            item, name, planned.columns(), new StatementScope.Filling(lock.select(), rows));
-    parts.add(new PhysicalPlan.NamedQuery(name, planned.plan()));
-    return reading;
+    parts.add(new PhysicalPlan.NamedQuery(name, rows.plan()));
+    return scope.reading(
+        item,
+        name,
+        rows.columns(),
+        new StatementScope.Filling(item.query, rows.plan().notes().estimatedRows()));
   }
 
   private SqlWithItem part(SqlWithItem item, PhysicalPlan plan, List<ResultColumn> columns) {

@@ -1,5 +1,6 @@
 package io.phenixdb.planner.statement.query;
 
+import io.phenixdb.parser.dml.RowLock;
 import io.phenixdb.parser.time.PastTable;
 import io.phenixdb.parser.tree.CopyingShuttle;
 import io.phenixdb.parser.tree.OnlyName;
@@ -28,6 +29,7 @@ import io.phenixdb.planner.plan.physical.PhysicalPlan;
 import io.phenixdb.planner.rewrite.routine.InterpretedCalls;
 import io.phenixdb.planner.rewrite.spi.QueryPlanning;
 import io.phenixdb.planner.rewrite.time.PartitionConditions;
+import io.phenixdb.planner.security.access.AccessCheck;
 import io.phenixdb.planner.statement.definition.Definitions;
 import io.phenixdb.planner.syntax.Calls;
 import io.phenixdb.planner.syntax.Selects;
@@ -43,6 +45,7 @@ import io.phenixdb.storage.catalog.Reference;
 import io.phenixdb.storage.catalog.SequenceDefinition;
 import io.phenixdb.storage.catalog.TableDefinition;
 import io.phenixdb.storage.catalog.ViewDefinition;
+import io.phenixdb.storage.catalog.access.Privilege;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
 import java.util.ArrayList;
@@ -254,6 +257,40 @@ final class CatalogRelations implements Relations {
     return OnlyPartitioned.isEmpty(written, context())
         ? new Named(withoutRows(all.rows()), all.schema(), all.table(), all.order())
         : all;
+  }
+
+  @Override
+  public Named readToLock(SqlIdentifier written, List<RelHint> hints, RowLock.Mode mode) {
+    Catalog catalog = context().catalog();
+    CatalogNames names = new CatalogNames(context());
+    ViewDefinition view =
+        names.findTable(written) == null ? names.find(written, catalog::view) : null;
+    AccessCheck access =
+        new AccessCheck(user.isDescribing() ? context().unrestricted() : context());
+    if (view != null) {
+      access.require(Privilege.UPDATE, view);
+    }
+    if (view != null && catalog.partitioned(view.id()) == null) {
+      SqlNode query = RowLock.inherit(StoredSql.query(view.sql()), mode);
+      return new Named(view(view, query, user.guard()), view.name().schema(), null);
+    }
+    Named rows = read(written, PolicyFilters.forLocking(hints));
+    if (!(rows.table() instanceof TableDefinition table) || table.isForeign()) {
+      throw StatementErrors.unsupported(
+          written,
+          mode.title() + " needs the current rows of a local table without children",
+          "write FROM ONLY for a table that others inherit, or name other tables with OF");
+    }
+    if (table.query() != null) {
+      throw StatementErrors.at(
+          written,
+          SqlState.WRONG_OBJECT_TYPE,
+          "the rows of the materialized view " + table.name() + " cannot be locked");
+    }
+    if (view == null) {
+      access.require(Privilege.UPDATE, table);
+    }
+    return rows;
   }
 
   /** A query with the same columns and no rows. */

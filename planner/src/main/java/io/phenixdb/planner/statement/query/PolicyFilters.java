@@ -17,6 +17,7 @@ import java.util.EnumSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.apache.calcite.rel.RelNode;
 import org.apache.calcite.rel.core.Filter;
 import org.apache.calcite.rel.hint.RelHint;
@@ -57,6 +58,12 @@ final class PolicyFilters {
             SqlNodeList.of(Trees.name(command.name().toLowerCase(Locale.ROOT))),
             SqlHint.HintOptionFormat.ID_LIST);
     return new SqlTableRef(ZERO, table, SqlNodeList.of(hint));
+  }
+
+  /** The hints of a scan whose rows are locked, so that the policies for UPDATE apply too. */
+  static List<RelHint> forLocking(List<RelHint> hints) {
+    RelHint update = RelHint.builder(HINT).hintOption(Command.UPDATE.name()).build();
+    return Stream.concat(hints.stream(), Stream.of(update)).toList();
   }
 
   /**

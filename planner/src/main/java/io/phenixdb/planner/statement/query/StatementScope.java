@@ -299,11 +299,6 @@ public final class StatementScope implements QueryPlanning {
     return planned(query, body -> shown(bind(body)));
   }
 
-  /** Plans a query for a working table. Its row ids and object identifiers stay numbers. */
-  public PlannedStatement.Query intermediate(SqlNode query) {
-    return planned(query, this::bind);
-  }
-
   private BoundQuery shown(BoundQuery query) {
     return ResultColumns.shown(query, binder.expressions());
   }

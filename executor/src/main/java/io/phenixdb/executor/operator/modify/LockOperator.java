@@ -2,15 +2,17 @@ package io.phenixdb.executor.operator.modify;
 
 import io.phenixdb.executor.expression.Evaluator;
 import io.phenixdb.executor.operator.ExecutionContext;
+import io.phenixdb.executor.operator.Operator;
+import io.phenixdb.executor.operator.RowByRowOperator;
 import io.phenixdb.executor.operator.RowCount;
 import io.phenixdb.planner.plan.physical.ModifyPlan;
 import io.phenixdb.storage.catalog.TableDefinition;
 import io.phenixdb.storage.column.batch.Batch;
+import io.phenixdb.storage.column.batch.BatchCursor;
 import io.phenixdb.storage.column.batch.LongColumn;
 import io.phenixdb.storage.engine.Transaction;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
-import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.BitSet;
 import java.util.List;
@@ -18,65 +20,59 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * SELECT ... FOR UPDATE and its kin: locks rows, and writes nothing. Reads no further than it
- * locks.
+ * FOR UPDATE and its kin: locks the rows of each batch before it returns them. Under a limit of its
+ * own it locks no more than it needs; a reader that may stop early gives it one row at a time.
  */
-public final class LockModification extends Modification {
-
+public record LockOperator(
+    ModifyPlan.Lock plan, Operator input, @Nullable Evaluator limit, @Nullable Evaluator offset)
+    implements Operator {
   /** Fewer rows are locked one by one. */
   private static final int MIN_BATCH_ROWS = 8;
 
-  private final ModifyPlan.Lock plan;
-  private final List<TableDefinition> tables;
-  private final @Nullable Evaluator limit;
-  private final @Nullable Evaluator offset;
-
-  /** A lock over the input that its plan describes. */
-  public LockModification(
-      ModifyPlan.Lock plan,
-      ModificationInput input,
-      RowEvaluators evaluators,
-      @Nullable Evaluator limit,
-      @Nullable Evaluator offset) {
-    super(plan, input, evaluators, true);
-    this.plan = plan;
-    this.tables = plan.joined().isEmpty() ? List.of(plan.table()) : plan.joined();
-    this.limit = limit;
-    this.offset = offset;
-  }
-
   @Override
-  Run start(ExecutionContext context, RowEvaluators.Output output, RowWriter writer) {
-    return new LockRun(context, output);
+  public BatchCursor open(ExecutionContext context) {
+    return new Locking(context);
   }
 
-  private final class LockRun implements Run {
+  private final class Locking implements BatchCursor {
     private final ExecutionContext context;
-    private final RowEvaluators.Output output;
-
-    private final List<Batch> locked = new ArrayList<>();
+    private final List<TableDefinition> tables = plan.joined();
+    private final BatchCursor rows;
     private long left;
     private long skipped;
-    private long count;
 
     /** The table of a row that has changed since the snapshot. */
     private @Nullable TableDefinition changed;
 
-    LockRun(ExecutionContext context, RowEvaluators.Output output) {
+    Locking(ExecutionContext context) {
       this.context = context;
-      this.output = output;
-
       this.left = RowCount.limit(limit, context, Long.MAX_VALUE);
       this.skipped = RowCount.offset(offset, context);
+      this.rows = input.open(context);
     }
 
+    /** A changed row is reported once all that are wanted are locked, so one more run is enough. */
     @Override
-    public boolean isDone() {
-      return left == 0;
+    public @Nullable Batch next() {
+      boolean readsAll = !(input instanceof RowByRowOperator);
+      while (left > 0 && (changed == null || readsAll) && rows.next() instanceof Batch batch) {
+        context.checkCancelled();
+        if (locked(batch) instanceof Batch locked && changed == null) {
+          return locked;
+        }
+      }
+      if (changed != null) {
+        throw new DatabaseException(
+            SqlState.SERIALIZATION_FAILURE,
+            "a row of table "
+                + changed.name()
+                + " was changed by a concurrent transaction; run the transaction again");
+      }
+      return null;
     }
 
-    @Override
-    public void add(Batch batch) {
+    /** The rows of a batch that are locked and returned; null for none. */
+    private @Nullable Batch locked(Batch batch) {
       int[] positions = new int[batch.size()];
       int taken = 0;
       for (int from = 0; from < batch.size() && left > 0; ) {
@@ -92,15 +88,11 @@ public final class LockModification extends Modification {
         }
         from = to;
       }
-      if (taken > 0) {
-        locked.add(batch.select(positions, taken));
-        count += taken;
-      }
+      return taken == 0 ? null : taken == batch.size() ? batch : batch.select(positions, taken);
     }
 
     private LongColumn rowIdsOf(Batch batch, int table) {
-      return (LongColumn)
-          batch.column(plan.joined().isEmpty() ? 0 : batch.width() - tables.size() + table);
+      return (LongColumn) batch.column(plan.rowIds().get(table));
     }
 
     /** Locks some rows of a batch, and returns those that are not to be skipped. */
@@ -181,25 +173,9 @@ public final class LockModification extends Modification {
       return true;
     }
 
-    /** A changed row is reported once all are locked, so that one more run is enough. */
     @Override
-    public void finish() {
-      if (changed != null) {
-        throw new DatabaseException(
-            SqlState.SERIALIZATION_FAILURE,
-            "a row of table "
-                + changed.name()
-                + " was changed by a concurrent transaction; run the transaction again");
-      }
-      for (Batch rows : locked) {
-        output.add(
-            plan.joined().isEmpty() ? columns(rows, 1, evaluators.table().columns().size()) : rows);
-      }
-    }
-
-    @Override
-    public long updateCount() {
-      return count;
+    public void close() {
+      rows.close();
     }
   }
 }
