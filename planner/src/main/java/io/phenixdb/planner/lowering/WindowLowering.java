@@ -5,7 +5,6 @@ import io.phenixdb.planner.catalog.builtin.DatetimeFunction;
 import io.phenixdb.planner.catalog.builtin.IntervalFunction;
 import io.phenixdb.planner.catalog.builtin.NumericFunction;
 import io.phenixdb.planner.catalog.builtin.ScalarFunction;
-import io.phenixdb.planner.catalog.builtin.ZonedTimeFunction;
 import io.phenixdb.planner.logical.convention.Rewrites;
 import io.phenixdb.planner.logical.operator.AggregateOperator;
 import io.phenixdb.planner.logical.operator.GroupsOffset;
@@ -212,7 +211,10 @@ final class WindowLowering {
     }
     boolean minus = (kind == WindowFrame.Kind.PRECEDING) != orderBy.getFirst().descending();
     Expression key = computed.get(orderBy.getFirst().column());
-    boolean ofLongs = Casts.isInteger(key.type()) || key.type().kind() == TypeKind.TIME;
+    boolean ofLongs =
+        Casts.isInteger(key.type())
+            || key.type().kind() == TypeKind.TIME
+            || key.type().is(ExtendedKind.TIMETZ);
     return new WindowFrame.Bound(
         kind, column(offset), ofLongs ? -1 : column(shifted(key, offset, minus)));
   }
@@ -230,6 +232,8 @@ final class WindowLowering {
         || offsets.isEmpty()
         || (Casts.isInteger(key) && offsets.stream().allMatch(Casts::isInteger))) {
       return key;
+    } else if (key.is(ExtendedKind.INTERVAL)) {
+      return DataType.INTERVAL;
     } else if (!key.isNumeric() || key.layout() == Layout.DOUBLE) {
       return switch (key.kind()) {
         case DATE -> DataType.TIMESTAMP;
@@ -247,50 +251,26 @@ final class WindowLowering {
         : DataType.NUMERIC;
   }
 
+  /** The key plus or minus an offset. The days of an interval keep the time that clocks show. */
   private static Expression shifted(Expression key, Expression offset, boolean minus) {
-    return switch (key.type().kind()) {
-      case TIMESTAMP ->
-          new Expression.Call(
-              minus ? DatetimeFunction.DATETIME_MINUS : DatetimeFunction.DATETIME_PLUS,
-              List.of(key, offset),
-              DataType.TIMESTAMP);
-      // Days keep the time that clocks show.
-      case TIMESTAMP_TZ ->
-          new Expression.Call(
-              minus
-                  ? IntervalFunction.TIMESTAMP_TZ_MINUS_INTERVAL
-                  : IntervalFunction.TIMESTAMP_TZ_PLUS_INTERVAL,
-              List.of(key, RexLowering.cast(offset, DataType.INTERVAL, false)),
-              DataType.TIMESTAMP_TZ);
-      case EXTENDED -> shiftedExtended(key, offset, minus);
-      default ->
-          new Expression.Call(
-              minus ? ArithmeticOperator.SUBTRACT : ArithmeticOperator.ADD,
-              List.of(key, RexLowering.cast(offset, key.type(), false)),
-              key.type());
-    };
-  }
-
-  private static Expression shiftedExtended(Expression key, Expression offset, boolean minus) {
-    DataType amount = key.type().isNumeric() ? DataType.NUMERIC : DataType.INTERVAL;
-    ScalarFunction function =
-        switch (key.type().extension()) {
-          case NUMERIC -> minus ? NumericFunction.NUMERIC_SUBTRACT : NumericFunction.NUMERIC_ADD;
-          case INTERVAL ->
-              minus ? IntervalFunction.INTERVAL_SUBTRACT : IntervalFunction.INTERVAL_ADD;
-          case TIMETZ ->
-              minus
-                  ? ZonedTimeFunction.TIMETZ_MINUS_INTERVAL
-                  : ZonedTimeFunction.TIMETZ_PLUS_INTERVAL;
-          case null, default ->
-              throw new DatabaseException(
-                  SqlState.FEATURE_NOT_SUPPORTED,
-                  "RANGE with an offset is not supported for a key of type " + key.type());
-        };
-    return new Expression.Call(
-        function,
-        List.of(key, RexLowering.cast(offset, amount, false)),
-        key.type().is(ExtendedKind.TIMETZ) ? key.type() : amount);
+    DataType type = key.type();
+    ScalarFunction function;
+    if (type.is(ExtendedKind.NUMERIC)) {
+      function = minus ? NumericFunction.NUMERIC_SUBTRACT : NumericFunction.NUMERIC_ADD;
+    } else if (type.isNumeric()) {
+      function = minus ? ArithmeticOperator.SUBTRACT : ArithmeticOperator.ADD;
+    } else if (type.is(ExtendedKind.INTERVAL)) {
+      function = minus ? IntervalFunction.INTERVAL_SUBTRACT : IntervalFunction.INTERVAL_ADD;
+    } else if (Casts.isMoment(type)) {
+      function = minus ? DatetimeFunction.DATETIME_MINUS : DatetimeFunction.DATETIME_PLUS;
+    } else {
+      throw new DatabaseException(
+          SqlState.FEATURE_NOT_SUPPORTED,
+          "RANGE with an offset is not supported for a key of type " + type);
+    }
+    Expression amount =
+        RexLowering.cast(offset, type.isNumeric() ? type : DataType.INTERVAL, false);
+    return new Expression.Call(function, List.of(key, amount), type);
   }
 
   private int column(RexNode node) {

@@ -2,10 +2,8 @@ package io.phenixdb.planner.migration;
 
 import io.phenixdb.parser.CanonicalText;
 import io.phenixdb.parser.tree.Identifiers;
-import io.phenixdb.planner.binder.continuous.AggregateQuery;
 import io.phenixdb.planner.statement.ddl.scope.DdlScope;
 import io.phenixdb.planner.statement.ddl.table.ContinuousAggregatePlanner;
-import io.phenixdb.planner.statement.ddl.table.TableDraft;
 import io.phenixdb.planner.statement.definition.Definitions;
 import io.phenixdb.planner.syntax.Trees;
 import io.phenixdb.storage.catalog.Binding;
@@ -175,22 +173,13 @@ final class DefinitionMigration {
     };
   }
 
-  /** Without parts, a continuous aggregate recomputes a bucket for new rows. */
+  /** Release 0.5.0 kept sums as REAL, and missed a zone that was no bare literal. */
   private void deriveParts(TableDefinition before) {
     TableDefinition view = Objects.requireNonNull(catalog().table(before.id()));
     DdlScope scope = upgrade.scope().in(upgrade.scope().context().insideQuery(view));
     TableDefinition derived;
     try {
-      TableDraft draft =
-          new TableDraft(
-              Objects.equals(view.query(), before.query())
-                  ? view
-                  : ContinuousAggregatePlanner.withNewParts(view, scope));
-      // Only a zone that was a bare literal got the margin for changes of clocks.
-      draft.continuous =
-          Objects.requireNonNull(draft.continuous)
-              .withSources(AggregateQuery.of(view, scope.context(), scope.queries()).sources());
-      derived = draft.definition();
+      derived = ContinuousAggregatePlanner.withNewParts(view, scope);
     } catch (RuntimeException e) {
       upgrade.warnings.add(
           "materialized view %s must be created again (%s)"

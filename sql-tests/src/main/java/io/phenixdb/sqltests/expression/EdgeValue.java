@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  * @param type as SQL text that both databases read
  * @param text null for NULL
  */
-record EdgeValue(int number, String type, @Nullable String text) {
+public record EdgeValue(int number, String type, @Nullable String text) {
   /** Each line has a type and its values. */
   private static final String TABLE =
       """
@@ -56,7 +56,7 @@ record EdgeValue(int number, String type, @Nullable String text) {
       """;
 
   /** The values of each type; the last one is NULL. */
-  static final Map<String, List<EdgeValue>> BY_TYPE = byType();
+  public static final Map<String, List<EdgeValue>> BY_TYPE = byType();
 
   private static Map<String, List<EdgeValue>> byType() {
     Map<String, List<EdgeValue>> byType = new LinkedHashMap<>();
@@ -94,7 +94,7 @@ record EdgeValue(int number, String type, @Nullable String text) {
   }
 
   /** The value as a constant of its type. */
-  String literal() {
+  public String literal() {
     return "CAST(" + untyped() + " AS " + type + ")";
   }
 }

@@ -82,8 +82,14 @@ record Frames(
     if (own == null || other == null) {
       return Long.signum(distance);
     }
-    return (order.keys().getFirst().descending() ? own.subtract(other) : other.subtract(own))
-        .compareTo(offset);
+    boolean descending = order.keys().getFirst().descending();
+    if (expressions.value(key, inputs.get(current)) instanceof Double base
+        && expressions.value(key, inputs.get(row)) instanceof Double value) {
+      // The bound of a floating-point key is a double.
+      double limit = (descending ? -base : base) + offset.doubleValue();
+      return (int) Math.signum((descending ? -value : value) - limit);
+    }
+    return (descending ? own.subtract(other) : other.subtract(own)).compareTo(offset);
   }
 
   private @Nullable BigDecimal number(RexNode node, int row) {

@@ -11,10 +11,8 @@ import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.SQLException;
 import java.util.BitSet;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Random;
-import java.util.Set;
 import java.util.function.BinaryOperator;
 import java.util.function.IntFunction;
 import org.junit.jupiter.api.Tag;
@@ -32,9 +30,6 @@ class IntervalIndexTest {
   private final Random random = new Random(Long.getLong("phenix.test.seed", 1));
 
   @TempDir private Path folder;
-
-  /** The room and start of each period. Equal ones violate the unique part of a period key. */
-  private final Set<List<Integer>> starts = new HashSet<>();
 
   @ParameterizedTest
   @CsvSource(
@@ -198,13 +193,9 @@ class IntervalIndexTest {
     if (taken.get(room).get(from, to).isEmpty()) {
       assertDoesNotThrow(insert);
       taken.get(room).set(from, to);
-      if (period) {
-        starts.add(List.of(room, from));
-      }
+
     } else {
-      assertEquals(
-          starts.contains(List.of(room, from)) ? "23505" : "23P01",
-          assertThrows(SQLException.class, insert).getSQLState());
+      assertEquals("23P01", assertThrows(SQLException.class, insert).getSQLState());
     }
   }
 }

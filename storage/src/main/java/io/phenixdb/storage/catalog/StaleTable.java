@@ -4,14 +4,11 @@ import io.phenixdb.storage.column.batch.Batch;
 import io.phenixdb.storage.column.batch.ColumnBuilder;
 import io.phenixdb.storage.column.batch.ColumnVector;
 import io.phenixdb.storage.column.type.DataType;
-import io.phenixdb.storage.column.type.TypeKind;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
-import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -119,7 +116,6 @@ public final class StaleTable {
         // Added rows are recognized by their ids, which ascend within one shard only.
         boolean additive =
             !continuous.additive().isEmpty()
-                && !keepsRoundedSum(view, continuous)
                 && continuous.sources().stream()
                     .noneMatch(source -> catalog.sharding().isPartitioned(source.tableId()));
         for (ContinuousAggregate.Source source : continuous.sources()) {
@@ -138,15 +134,6 @@ public final class StaleTable {
     }
     followers.replaceAll((id, list) -> List.copyOf(list));
     return Map.copyOf(followers);
-  }
-
-  /** A sum that is stored as REAL is too coarse to add to, so its buckets are recomputed. */
-  private static boolean keepsRoundedSum(TableDefinition view, ContinuousAggregate continuous) {
-    return IntStream.range(0, continuous.additive().size())
-        .anyMatch(i ->
-            view.columns().get(i).type().kind() == TypeKind.REAL
-                && continuous.additive().get(i).merge() instanceof String merge
-                && merge.toUpperCase(Locale.ROOT).contains("SUM"));
   }
 
   /** A row of a kind, by ordinal, with NULL in all else. */

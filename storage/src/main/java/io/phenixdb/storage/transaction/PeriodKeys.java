@@ -28,6 +28,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.function.LongPredicate;
 import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Keys WITHOUT OVERLAPS: of the rows that agree in some columns, no two hold at the same time. They
@@ -150,8 +151,10 @@ final class PeriodKeys {
                 Arrays.binarySearch(others, other))) {
           throw violation(
               table,
-              key,
-              TransactionReader.columns(withoutPeriod(rows).select(new int[] {row}, 1)));
+              key.name(),
+              KeyText.of(
+                  TransactionReader.columns(withoutPeriod(rows).select(new int[] {row}, 1)), 0),
+              null);
         }
       }
     }
@@ -273,7 +276,8 @@ final class PeriodKeys {
                   .rest()
                   .length
               > 0) {
-            throw violation(table, key, Arrays.copyOf(values, values.length - 2));
+            throw violation(
+                table, key.name(), KeyText.of(Arrays.copyOf(values, values.length - 2), 0), null);
           }
         }
       }
@@ -298,20 +302,19 @@ final class PeriodKeys {
         && ((LongColumn) starts).get(other) < end.get(row);
   }
 
-  private static DatabaseException violation(
-      TableDefinition table, ValidTime.Key key, ColumnVector[] values) {
+  static DatabaseException violation(
+      TableDefinition table, String key, String values, @Nullable DatabaseException cause) {
     return new DatabaseException(
             SqlState.EXCLUSION_VIOLATION,
             "two rows of table "
                 + table.name()
                 + " with the key "
-                + KeyText.of(values, 0)
+                + values
                 + " would hold at the same time (key "
-                + key.name()
-                + " WITHOUT OVERLAPS)")
-        .about(new ErrorSubject(table.name().schema(), table.name().name(), "", key.name()))
-        .worded(
-            Violation.of(
-                "conflicting key value violates exclusion constraint \"" + key.name() + '"'));
+                + key
+                + " WITHOUT OVERLAPS)",
+            cause)
+        .about(new ErrorSubject(table.name().schema(), table.name().name(), "", key))
+        .worded(Violation.of("conflicting key value violates exclusion constraint \"" + key + '"'));
   }
 }

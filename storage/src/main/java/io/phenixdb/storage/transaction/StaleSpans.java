@@ -7,6 +7,8 @@ import io.phenixdb.storage.catalog.StaleTable.Kind;
 import io.phenixdb.storage.catalog.TableDefinition;
 import io.phenixdb.storage.column.batch.Batch;
 import io.phenixdb.storage.column.batch.LongColumn;
+import io.phenixdb.storage.column.type.Infinity;
+import io.phenixdb.storage.column.type.TypeKind;
 import io.phenixdb.storage.engine.read.ScanStatistics;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -148,9 +150,13 @@ final class StaleSpans {
   private static @Nullable Long[] span(
       Kind kind, long earliest, long latest, ContinuousAggregate.Source source) {
     @Nullable Long[] row = StaleTable.row(kind);
-    row[StaleTable.EARLIEST] = earliest - source.margin();
-    row[StaleTable.LATEST] = latest + source.margin();
+    row[StaleTable.EARLIEST] = moved(earliest, -source.margin());
+    row[StaleTable.LATEST] = moved(latest, source.margin());
     return row;
+  }
+
+  private static long moved(long time, long micros) {
+    return Infinity.is(TypeKind.TIMESTAMP_TZ, time) ? time : time + micros;
   }
 
   private void everything(TableDefinition stale) {

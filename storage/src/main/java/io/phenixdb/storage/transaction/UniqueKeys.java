@@ -4,6 +4,7 @@ import io.phenixdb.storage.catalog.ColumnDefinition;
 import io.phenixdb.storage.catalog.KeyDefinition;
 import io.phenixdb.storage.catalog.PartialIndexKeys;
 import io.phenixdb.storage.catalog.TableDefinition;
+import io.phenixdb.storage.catalog.ValidTime;
 import io.phenixdb.storage.column.batch.ColumnVector;
 import io.phenixdb.storage.engine.KeyText;
 import io.phenixdb.storage.engine.Violations;
@@ -12,6 +13,7 @@ import io.phenixdb.storage.error.ErrorSubject;
 import io.phenixdb.storage.error.SqlState;
 import io.phenixdb.storage.transaction.TransactionReader.KeyProbe;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.BitSet;
 import java.util.List;
 import java.util.StringJoiner;
@@ -109,20 +111,30 @@ final class UniqueKeys {
         values.add(columns[i]);
       }
     }
-    return new DatabaseException(
-            SqlState.UNIQUE_VIOLATION,
-            "a row with ("
-                + names
-                + ") = "
-                + KeyText.of(values.toArray(ColumnVector[]::new), row)
-                + " exists already in table "
-                + table.name()
-                + " (unique key "
-                + key.name()
-                + ")")
-        .about(new ErrorSubject(table.name().schema(), table.name().name(), "", key.name()))
-        .worded(
-            Violations.duplicate(
-                key.name(), Violations.Key.of(table, key.columns(), columns, row)));
+    DatabaseException duplicate =
+        new DatabaseException(
+                SqlState.UNIQUE_VIOLATION,
+                "a row with ("
+                    + names
+                    + ") = "
+                    + KeyText.of(values.toArray(ColumnVector[]::new), row)
+                    + " exists already in table "
+                    + table.name()
+                    + " (unique key "
+                    + key.name()
+                    + ")")
+            .about(new ErrorSubject(table.name().schema(), table.name().name(), "", key.name()))
+            .worded(
+                Violations.duplicate(
+                    key.name(), Violations.Key.of(table, key.columns(), columns, row)));
+    // The key of a period ends with its start, and two rows that start together overlap.
+    return table.validTime() instanceof ValidTime period
+            && period.keys().stream().anyMatch(each -> each.name().equals(key.name()))
+        ? PeriodKeys.violation(
+            table,
+            key.name(),
+            KeyText.of(Arrays.copyOf(columns, columns.length - 1), row),
+            duplicate)
+        : duplicate;
   }
 }

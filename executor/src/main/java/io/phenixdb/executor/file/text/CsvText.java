@@ -116,8 +116,7 @@ final class CsvText implements RecordText {
         return true;
       }
     }
-    // Readers drop blanks, and take what begins with # for a comment.
-    return !text.isEmpty()
-        && (text.charAt(0) == ' ' || text.charAt(0) == '#' || text.endsWith(" "));
+    // Readers drop blanks and a byte order mark, and take what begins with # for a comment.
+    return !text.isEmpty() && (" #\uFEFF".indexOf(text.charAt(0)) >= 0 || text.endsWith(" "));
   }
 }

@@ -63,7 +63,8 @@ final class TabText implements RecordText {
     for (int i = 0; i < text.length(); i++) {
       char c = text.charAt(i);
       int letter = "\b\f\n\r\t\u000B".indexOf(c);
-      if (letter >= 0 || c == '\\' || c == delimiter) {
+      // A reader would take a first U+FEFF for a byte order mark.
+      if (letter >= 0 || c == '\\' || c == delimiter || (i == 0 && c == '\uFEFF')) {
         out = out == null ? new StringBuilder(text.substring(0, i)) : out;
         out.append('\\').append(letter >= 0 ? "bfnrtv".charAt(letter) : c);
       } else if (out != null) {

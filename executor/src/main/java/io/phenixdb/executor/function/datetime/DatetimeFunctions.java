@@ -131,30 +131,17 @@ public final class DatetimeFunctions {
   }
 
   private static RowFunction shift(Arguments args, int sign) {
-    if (args.type(1).extension() != null) {
+    if (args.type(1).kind() != TypeKind.INTERVAL_MICROS) {
       return IntervalFunctions.shift(args, 0, sign < 0);
     }
     TypeKind kind = args.type(0).kind();
-    boolean months = args.type(1).kind() == TypeKind.INTERVAL_MONTH;
     return (row, out) -> {
       long value = args.longAt(0, row);
       DataType type = out.type();
       try {
         long amount = Math.multiplyExact(args.longAt(1, row), (long) sign);
         long shifted;
-        if (months) {
-          shifted =
-              switch (kind) {
-                case DATE -> DateTimes.plusMonths(value, amount);
-                case TIMESTAMP_TZ ->
-                    DateTimes.toUtc(
-                        DateTimes.plusMonthsMicros(
-                            DateTimes.toLocal(value, args.context().zone()), amount),
-                        args.context().zone());
-                case TIME -> value;
-                default -> DateTimes.plusMonthsMicros(value, amount);
-              };
-        } else if (kind == TypeKind.DATE && type.kind() == TypeKind.DATE) {
+        if (kind == TypeKind.DATE && type.kind() == TypeKind.DATE) {
           shifted =
               DateTimes.isInfiniteDate(value)
                   ? value
@@ -220,15 +207,9 @@ public final class DatetimeFunctions {
       long from = finiteMicros(args, 1, row);
       long to = finiteMicros(args, 2, row);
       try {
+        int months = field.length().months();
         out.appendLong(
-            switch (field) {
-              case MONTH -> months(from, to);
-              case QUARTER -> months(from, to) / 3;
-              case YEAR -> months(from, to) / 12;
-              case DECADE -> months(from, to) / 120;
-              case CENTURY -> months(from, to) / 1200;
-              default -> Math.subtractExact(to, from) / unit(field);
-            });
+            months > 0 ? months(from, to) / months : Math.subtractExact(to, from) / unit(field));
       } catch (ArithmeticException e) {
         throw Errors.datetimeOverflow(out.type());
       }
@@ -236,7 +217,7 @@ public final class DatetimeFunctions {
   }
 
   private static long unit(DatetimeField field) {
-    long micros = field == DatetimeField.WEEK ? 7 * DateTimes.MICROS_PER_DAY : field.micros();
+    long micros = field.length().dayTimeMicros();
     if (micros == 0) {
       throw Errors.invalidArgument("a difference cannot be counted in " + field);
     }

@@ -100,11 +100,13 @@ public final class SpanFunctions {
         return TimeSpans.ofBounds(new long[] {Long.MIN_VALUE, Long.MAX_VALUE});
       }
       if (wanted.contains(kind)) {
+        long later = args.longAt(LATER, row);
         spans.add(
             firsts.isNull(i)
                 ? new long[] {TimeSpans.NULL, TimeSpans.NULL}
                 : new long[] {
-                  firsts.get(i) - args.longAt(EARLIER, row), lasts.get(i) + args.longAt(LATER, row)
+                  firsts.get(i) - args.longAt(EARLIER, row),
+                  Math.min(lasts.get(i), Long.MAX_VALUE - later) + later
                 });
       }
     }

@@ -154,7 +154,11 @@ final class ConflictRun {
       writer.triggers().inserted(insert.change(TriggerDefinition.Event.INSERT), fresh);
       return rowIds;
     } catch (DatabaseException failure) {
-      throw failure.state() != SqlState.UNIQUE_VIOLATION || seesDuplicate(fresh)
+      // A key WITHOUT OVERLAPS has the duplicate as the cause of its error.
+      Throwable first =
+          failure.state() == SqlState.EXCLUSION_VIOLATION ? failure.getCause() : failure;
+      throw !(first instanceof DatabaseException own && own.state() == SqlState.UNIQUE_VIOLATION)
+              || seesDuplicate(fresh)
           ? failure
           : new DatabaseException(
               SqlState.SERIALIZATION_FAILURE,

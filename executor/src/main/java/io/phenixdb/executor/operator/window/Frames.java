@@ -1,8 +1,10 @@
 package io.phenixdb.executor.operator.window;
 
+import io.phenixdb.executor.value.BoxedValues;
 import io.phenixdb.executor.value.codec.IntervalCodec;
 import io.phenixdb.executor.value.codec.NumericCodec;
 import io.phenixdb.executor.value.codec.ValueOrder;
+import io.phenixdb.executor.value.codec.ZonedTime;
 import io.phenixdb.planner.plan.physical.SortKey;
 import io.phenixdb.planner.plan.physical.WindowFrame;
 import io.phenixdb.storage.column.batch.BytesColumn;
@@ -10,11 +12,13 @@ import io.phenixdb.storage.column.batch.ColumnVector;
 import io.phenixdb.storage.column.batch.DoubleColumn;
 import io.phenixdb.storage.column.batch.LongColumn;
 import io.phenixdb.storage.column.type.ExtendedKind;
-import io.phenixdb.storage.column.type.TypeKind;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
+import java.util.Arrays;
 import java.util.List;
+import java.util.Objects;
 import java.util.function.IntBinaryOperator;
+import java.util.function.IntFunction;
 import java.util.function.IntToLongFunction;
 
 /**
@@ -75,8 +79,8 @@ final class Frames {
       int from = partitionStarts[p];
       int to = partitionStarts[p + 1];
       switch (bound.kind()) {
-        case UNBOUNDED_PRECEDING -> java.util.Arrays.fill(out, from, to, from);
-        case UNBOUNDED_FOLLOWING -> java.util.Arrays.fill(out, from, to, to);
+        case UNBOUNDED_PRECEDING -> Arrays.fill(out, from, to, from);
+        case UNBOUNDED_FOLLOWING -> Arrays.fill(out, from, to, to);
         case CURRENT_ROW -> {
           for (int i = from; i < to; i++) {
             out[i] = current(i, start);
@@ -171,15 +175,25 @@ final class Frames {
   /** Compares the key of one row with the bound of another. */
   private IntBinaryOperator boundOrder(WindowFrame.Bound bound, SortKey key) {
     ColumnVector keys = partitions.rows().column(key.column());
-    if (bound.valueColumn() < 0) {
+    ColumnVector offsets = partitions.rows().column(bound.offsetColumn());
+    int sign = (bound.kind() == WindowFrame.Kind.PRECEDING) == key.descending() ? 1 : -1;
+    // A time of day does not wrap around, and ignores the months and days of an interval.
+    IntToLongFunction amounts =
+        IntervalCodec.isInterval(offsets.type())
+            ? row -> IntervalCodec.get(offsets, row).micros()
+            : row -> ((LongColumn) offsets).get(row);
+    if (keys.type().is(ExtendedKind.TIMETZ)) {
+      IntFunction<ZonedTime> times =
+          row -> ZonedTime.decode((byte[]) Objects.requireNonNull(BoxedValues.get(keys, row)));
+      return (other, row) -> {
+        ZonedTime own = times.apply(row);
+        ZonedTime near = times.apply(other);
+        int order =
+            Long.compare(near.utcMicros() - own.utcMicros(), sign * amounts.applyAsLong(row));
+        return order != 0 ? order : near.offset().compareTo(own.offset());
+      };
+    } else if (bound.valueColumn() < 0) {
       LongColumn numbers = (LongColumn) keys;
-      ColumnVector offsets = partitions.rows().column(bound.offsetColumn());
-      // A time of day ignores the months and days of an interval.
-      IntToLongFunction amounts =
-          keys.type().kind() == TypeKind.TIME
-              ? row -> IntervalCodec.get(offsets, row).micros()
-              : ((LongColumn) offsets)::get;
-      int sign = (bound.kind() == WindowFrame.Kind.PRECEDING) == key.descending() ? 1 : -1;
       return (other, row) -> {
         long value = numbers.get(row) + sign * amounts.applyAsLong(row);
         boolean overflow = Long.compare(value, numbers.get(row)) == -sign;

@@ -17,8 +17,6 @@ import io.phenixdb.planner.plan.physical.WindowCall;
 import io.phenixdb.storage.column.batch.Batch;
 import io.phenixdb.storage.column.batch.BatchCursor;
 import io.phenixdb.storage.column.batch.ColumnVector;
-import io.phenixdb.storage.column.batch.DoubleColumn;
-import io.phenixdb.storage.column.batch.LongColumn;
 import io.phenixdb.storage.column.type.DataType;
 import java.util.ArrayList;
 import java.util.List;
@@ -153,28 +151,6 @@ public record WindowOperator(
   private ColumnVector aggregate(WindowCall call, Partitions partitions, ExecutionContext context) {
     AggregateCall aggregate = Objects.requireNonNull(call.aggregate());
     Frames frames = Frames.of(partitions, call.frame(), orderBy);
-    ColumnVector result =
-        new FrameAggregate(partitions, frames, aggregate, inputTypes, context).compute();
-    return call.emptyIsZero() ? zeroForNull(result) : result;
-  }
-
-  private static ColumnVector zeroForNull(ColumnVector column) {
-    if (!column.mayHaveNulls()) {
-      return column;
-    }
-    io.phenixdb.storage.column.batch.ColumnBuilder out =
-        new io.phenixdb.storage.column.batch.ColumnBuilder(column.type());
-    for (int i = 0; i < column.size(); i++) {
-      if (!column.isNull(i)) {
-        out.appendFrom(column, i);
-        continue;
-      }
-      switch (column) {
-        case LongColumn longs -> out.appendLong(0);
-        case DoubleColumn doubles -> out.appendDouble(0);
-        default -> out.appendBytes(new byte[16], 0, 16);
-      }
-    }
-    return out.build();
+    return new FrameAggregate(partitions, frames, aggregate, inputTypes, context).compute();
   }
 }

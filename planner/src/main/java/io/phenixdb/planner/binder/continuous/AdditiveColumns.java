@@ -142,7 +142,11 @@ public final class AdditiveColumns {
     if (mergedBy != null) {
       return merge(merging(aggregate, mergedBy));
     }
-    SqlNode sum = merge(merging(like(aggregate, "SUM", call.operand(0)), "SUM"));
+    SqlNode term = call.operand(0);
+    if (types.apply(like(aggregate, "SUM", term)).kind() == TypeKind.REAL) {
+      term = cast(term, DataType.DOUBLE);
+    }
+    SqlNode sum = merge(merging(like(aggregate, "SUM", term), "SUM"));
     SqlNode count = merge(merging(like(aggregate, "COUNT", call.operand(0)), "SUM"));
     DataType type = types.apply(aggregate);
     // The sum of integers would be divided as an integer.
@@ -177,7 +181,8 @@ public final class AdditiveColumns {
     SqlNode merge = function(by, part(column));
     if (by.equals("SUM")) {
       DataType type = types.apply(aggregate);
-      additive &= type.isNumeric();
+      // A sum that is rounded to REAL is too coarse to add to.
+      additive &= type.isNumeric() && type.kind() != TypeKind.REAL;
       merge = type.isNumeric() ? cast(merge, type) : merge;
     }
     merges.set(column, merge);

@@ -33,6 +33,7 @@ import java.util.function.IntPredicate;
 import java.util.stream.IntStream;
 import org.apache.calcite.sql.SqlIdentifier;
 import org.apache.calcite.sql.SqlNode;
+import org.apache.calcite.sql.SqlSelect;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -106,7 +107,12 @@ public final class AggregateQueries {
   public SqlNode fresh() {
     List<AdditiveColumn> columns = continuous.additive();
     if (columns.isEmpty()) {
-      return query.where(rowIsStale(Kind.EVERYTHING));
+      SqlSelect rows = query.where(rowIsStale(Kind.EVERYTHING));
+      // A view that has stopped being additive still has the columns of its parts.
+      view.columns().stream()
+          .skip(rows.getSelectList().size())
+          .forEach(column -> rows.getSelectList().add(nullOf(column.type())));
+      return rows;
     }
     IntPredicate kept = i -> columns.get(i).part() != null;
     List<String> texts =

@@ -39,9 +39,11 @@ import org.apache.calcite.sql.SqlIdentifier;
 import org.apache.calcite.sql.SqlJoin;
 import org.apache.calcite.sql.SqlKind;
 import org.apache.calcite.sql.SqlNode;
+import org.apache.calcite.sql.SqlNodeList;
 import org.apache.calcite.sql.SqlSelect;
 import org.apache.calcite.sql.SqlUtil;
 import org.apache.calcite.sql.parser.SqlParserPos;
+import org.apache.calcite.util.Litmus;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -217,16 +219,20 @@ public final class AggregateQuery {
    * zone; else null. A view must have the same rows for all of its readers.
    */
   public @Nullable SqlNode withBucketsAsDates() {
-    List<Integer> keys = keyOrdinals();
-    if (!buckets.areMidnightsOfSession() || keys.size() < lineage.keys().size()) {
+    if (!buckets.areMidnightsOfSession()) {
       return null;
     }
     SqlNode day = cast(name(timed.alias(), time.name()), DataType.TIMESTAMP);
     String label = Objects.requireNonNull(ItemNames.of(select.getSelectList().get(bucketOrdinal)));
     SqlSelect dated = CopyingShuttle.copy(select);
     dated.getSelectList().set(bucketOrdinal, as(cast(ownBucketOf(day), DataType.DATE), label));
-    if (select.getGroup() != null) {
+    List<Integer> keys = keyOrdinals();
+    if (!keys.isEmpty()) {
       dated.setGroupBy(list(keys.stream().map(i -> number(i + 1L)).toList()));
+    } else if (dated.getGroup() instanceof SqlNodeList groups) {
+      SqlNode item = items().get(bucketOrdinal);
+      groups.replaceAll(
+          key -> item.equalsDeep(key, Litmus.IGNORE) ? number(bucketOrdinal + 1L) : key);
     }
     return dated;
   }

@@ -17,10 +17,11 @@ import io.phenixdb.planner.logical.lookup.NameSuggestions;
 import io.phenixdb.planner.logical.operator.BuiltInNames;
 import io.phenixdb.planner.logical.operator.NamedNotation;
 import io.phenixdb.planner.logical.operator.Registry;
-import io.phenixdb.planner.logical.operator.TimeBucketCalls;
 import io.phenixdb.planner.syntax.error.StatementErrors;
 import io.phenixdb.storage.catalog.FunctionDefinition;
+import io.phenixdb.storage.column.type.DataType;
 import io.phenixdb.storage.error.SqlState;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -124,23 +125,46 @@ final class CallBinder {
     if (!known || !isBuiltInSchema(call, binder.relations().context())) {
       return notBuiltIn(call, binder.bind(argumentValues(call), scope));
     }
-    SqlCall arranged =
-        name.equals("TIME_BUCKET")
-            ? TimeBucketCalls.arranged(call)
-            : NamedNotation.positional(call);
+    List<SqlNode> placed =
+        NamedNotation.positional(call).getOperandList().stream().filter(Objects::nonNull).toList();
     List<RexNode> arguments =
-        binder.bind(
-            arranged.getOperandList().stream().filter(Objects::nonNull).toList(),
-            CONDITIONAL.contains(name) ? scope.conditional() : scope);
+        binder.bind(placed, CONDITIONAL.contains(name) ? scope.conditional() : scope);
+    if (name.equals("TIME_BUCKET")) {
+      arguments = withNamedTypes(call, placed, arguments);
+    }
     if (FIGURES.contains(name)
         && arguments.size() == 1
         && (Expressions.isFlexible(arguments.getFirst())
             || Expressions.typeOf(arguments.getFirst()).isCharacter())) {
       return notBuiltIn(call, arguments);
     }
-    return binder
-        .functions()
-        .call(new Call(name.equals("TIME_BUCKET") ? nameOf(arranged) : name, arguments, call));
+    return binder.functions().call(new Call(name, arguments, call));
+  }
+
+  /**
+   * The types of TIME_BUCKET's last arguments tell what they are, so their names give the types.
+   */
+  private List<RexNode> withNamedTypes(SqlCall call, List<SqlNode> placed, List<RexNode> bound) {
+    List<RexNode> arguments = new ArrayList<>(bound);
+    for (SqlNode operand : call.getOperandList()) {
+      if (operand instanceof SqlCall named && named.getKind() == SqlKind.ARGUMENT_ASSIGNMENT) {
+        DataType time =
+            Expressions.isFlexible(bound.get(1))
+                ? DataType.TIMESTAMP
+                : Expressions.typeOf(bound.get(1));
+        DataType type =
+            switch (named.<SqlIdentifier>operand(1).getSimple().toLowerCase(Locale.ROOT)) {
+              case "origin" -> time;
+              case "offset" -> time.isNumeric() ? time : DataType.INTERVAL_MICROS;
+              default -> null;
+            };
+        if (type != null) {
+          int at = placed.lastIndexOf(named.operand(0));
+          arguments.set(at, binder.coercion().like(bound.get(at), make.type(type, false)));
+        }
+      }
+    }
+    return arguments;
   }
 
   private RexNode aggregate(SqlCall call, Scope scope) {

@@ -182,6 +182,7 @@ public final class WindowBinder {
     RexNode sample = arguments.getFirst();
     RexNode value =
         SqlTypeUtil.isApproximateNumeric(sample.getType())
+                || Expressions.typeOf(sample).is(ExtendedKind.NUMERIC)
             ? binder.call(
                 "NULLIF",
                 place,

@@ -6,7 +6,6 @@ import io.phenixdb.parser.expression.IntervalLiterals;
 import io.phenixdb.planner.catalog.builtin.DatetimeFunction;
 import io.phenixdb.planner.logical.operator.BuiltinOperator;
 import io.phenixdb.planner.logical.operator.ConstantOperator;
-import io.phenixdb.planner.logical.operator.TimeBucketCalls;
 import io.phenixdb.planner.logical.type.Casts;
 import io.phenixdb.planner.logical.type.DatetimeField;
 import io.phenixdb.storage.column.type.DataType;
@@ -21,6 +20,7 @@ import java.util.function.BinaryOperator;
 import java.util.function.IntFunction;
 import org.apache.calcite.rel.type.RelDataType;
 import org.apache.calcite.rex.RexCall;
+import org.apache.calcite.rex.RexLiteral;
 import org.apache.calcite.rex.RexNode;
 import org.apache.calcite.sql.SqlKind;
 import org.apache.calcite.sql.fun.SqlStdOperatorTable;
@@ -52,7 +52,6 @@ final class DatetimeForms {
         "INTERVAL",
         Form.of(2, (functions, call) -> units(functions, call, call.text(1), call.get(0))));
     forms.put("TIME_BUCKET", DatetimeForms::bucket);
-    forms.put(TimeBucketCalls.WITH_ORIGIN, DatetimeForms::bucket);
     forms.put("DATE_TRUNC", Form.of(2, DatetimeForms::ofInstant));
     forms.put("TIMEZONE", Form.of(2, DatetimeForms::ofInstant));
 
@@ -166,25 +165,32 @@ final class DatetimeForms {
   /** Arguments: width, time [, zone] [, origin] [, offset]; or width, integer [, offset]. */
   private static RexNode bucket(Functions functions, Call call) {
     Coercion coercion = functions.coercion();
-    Expressions make = functions.make();
-    if (call.size() < 2 || call.type(0).isNumeric() || call.type(1).isNumeric()) {
-      return functions.declared(call.renamed("TIME_BUCKET"));
+    List<RexNode> arguments = new ArrayList<>(call.arguments());
+    int last = call.size() - 1;
+    RelDataType interval = functions.make().type(DataType.INTERVAL_MICROS, false);
+    if (last > 2 && isPlainNull(call.get(last - 1)) && !Casts.isMoment(call.type(last))) {
+      // A NULL before the offset only skips the origin, as in TimescaleDB.
+      arguments.remove(last - 1);
+      arguments.add(coercion.like(arguments.removeLast(), interval));
     }
-    RelDataType interval = make.type(DataType.INTERVAL_MICROS, false);
-    RexNode time =
-        Expressions.isFlexible(call.get(1))
-            ? coercion.convert(call.get(1), DataType.TIMESTAMP)
-            : call.get(1);
-    List<RexNode> arguments = new ArrayList<>(List.of(coercion.like(call.get(0), interval), time));
-    for (int i = 2; i < call.size(); i++) {
-      boolean zone = i == 2 && !call.name().equals(TimeBucketCalls.WITH_ORIGIN);
-      boolean offset = arguments.stream().skip(2).anyMatch(given -> Casts.isMoment(typeOf(given)));
-      arguments.add(
-          zone
-              ? coercion.resolved(call.get(i))
-              : coercion.like(call.get(i), offset ? interval : time.getType()));
+    if (last > 0 && !call.type(0).isNumeric() && !call.type(1).isNumeric()) {
+      arguments.set(0, coercion.like(call.get(0), interval));
+      if (Expressions.isFlexible(call.get(1))) {
+        arguments.set(1, coercion.convert(call.get(1), DataType.TIMESTAMP));
+      }
+      for (int i = 2; i < arguments.size(); i++) {
+        // The zone comes first, the origin after a zone, and the offset after an origin.
+        RelDataType type =
+            Casts.isMoment(typeOf(arguments.get(i - 1))) ? interval : arguments.get(1).getType();
+        RexNode given = arguments.get(i);
+        arguments.set(i, i == 2 ? coercion.resolved(given) : coercion.like(given, type));
+      }
     }
-    return functions.declared(new Call("TIME_BUCKET", arguments, call.place()));
+    return functions.declared(new Call(call.name(), arguments, call.place()));
+  }
+
+  private static boolean isPlainNull(RexNode value) {
+    return RexLiteral.isNullLiteral(value) && Expressions.isFlexible(value);
   }
 
   /** The parts of a moment in a zone, which is the session's unless it is given. */

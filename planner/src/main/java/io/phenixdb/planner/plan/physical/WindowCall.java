@@ -8,7 +8,7 @@ import org.jspecify.annotations.Nullable;
  * One function over a window.
  *
  * @param aggregate the aggregate of {@link WindowFunction#AGGREGATE}, else null
- * @param emptyIsZero whether an aggregate without rows is 0 instead of NULL
+ * @param emptyIsZero always false; it is a part of the plans that nodes send to each other
  * @param arguments positions of input columns
  * @param ignoreNulls whether LAG, LEAD and the value functions pass over NULLs
  */

@@ -8,7 +8,6 @@ import io.phenixdb.parser.tree.Identifiers;
 import io.phenixdb.planner.catalog.context.PlanningContext;
 import io.phenixdb.planner.logical.convention.TableFunctionRule;
 import io.phenixdb.planner.logical.lookup.CatalogNames;
-import io.phenixdb.planner.logical.operator.TimeBucketCalls;
 import io.phenixdb.planner.security.access.AccessCheck;
 import io.phenixdb.planner.security.policy.RowConditions;
 import io.phenixdb.planner.syntax.Calls;
@@ -88,7 +87,6 @@ public final class ChangesRewriter {
       SqlIdentifier name = tableName(listed.getFirst(), call);
       given.put("AFTER", Consumers.of(name, context).position(consumer));
     }
-    given.computeIfPresent("WAIT", (key, wait) -> TimeBucketCalls.interval(wait));
     List<SqlNode> operands =
         List.of(
             typed(given.get("SINCE"), text("1970-01-01 00:00:00"), DataType.TIMESTAMP),

@@ -9,6 +9,7 @@ import io.phenixdb.planner.plan.verification.Verification;
 import io.phenixdb.planner.statement.ddl.scope.DdlScope;
 import io.phenixdb.planner.syntax.error.StatementErrors;
 import io.phenixdb.planner.syntax.stored.StoredExpression;
+import io.phenixdb.planner.syntax.stored.StoredSql;
 import io.phenixdb.storage.catalog.AggregateRetention;
 import io.phenixdb.storage.catalog.ColumnDefinition;
 import io.phenixdb.storage.catalog.ContinuousAggregate;
@@ -17,6 +18,7 @@ import io.phenixdb.storage.catalog.FunctionDefinition;
 import io.phenixdb.storage.catalog.TableDefinition;
 import io.phenixdb.storage.catalog.TieringDefinition;
 import io.phenixdb.storage.column.type.DataType;
+import io.phenixdb.storage.column.type.TypeKind;
 import io.phenixdb.storage.error.SqlState;
 import java.util.List;
 import java.util.Objects;
@@ -74,16 +76,28 @@ public final class ContinuousAggregatePlanner {
     }
   }
 
-  /** A continuous aggregate whose query has other names in it, with the parts of that query. */
+  /**
+   * A continuous aggregate with the sources and parts that its query has now. If its columns cannot
+   * hold those parts, it recomputes its buckets.
+   */
   public static TableDefinition withNewParts(TableDefinition view, DdlScope scope) {
     AggregateQuery query = AggregateQuery.of(view, scope.context(), scope.queries());
     ContinuousAggregate old = Objects.requireNonNull(view.continuous());
+    List<AdditiveColumn> parts =
+        old.additive().isEmpty()
+            ? List.of()
+            : AdditiveColumns.of(query, part -> type(part, query, scope));
+    boolean fits =
+        !parts.isEmpty()
+            && parts.size() == old.additive().size()
+            && view.columns().stream()
+                .filter(column -> column.isHidden() && column.type().kind() == TypeKind.REAL)
+                .map(column -> parts.get(view.ordinalOf(column.id())).part())
+                .allMatch(part ->
+                    part != null
+                        && type(StoredSql.expression(part), query, scope).kind() == TypeKind.REAL);
     TableDraft draft = new TableDraft(view);
-    draft.continuous =
-        old.withAdditive(
-            old.additive().isEmpty()
-                ? List.of()
-                : AdditiveColumns.of(query, part -> type(part, query, scope)));
+    draft.continuous = old.withSources(query.sources()).withAdditive(fits ? parts : List.of());
     return draft.definition();
   }
 

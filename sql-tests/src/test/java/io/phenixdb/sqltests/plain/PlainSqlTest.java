@@ -1,0 +1,101 @@
+package io.phenixdb.sqltests.plain;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import io.phenixdb.integrations.testing.TestPostgres;
+import io.phenixdb.sqltests.generator.Draw;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.SplittableRandom;
+import java.util.TreeMap;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/**
+ * Features that PostgreSQL lacks have the answers that it gives for equivalent plain SQL.
+ *
+ * <p>{@code -Dphenix.test.seed} selects the first seed, and {@code -Dphenix.test.minutes} goes on
+ * with the following ones for so long. {@code -Dphenix.test.scenario} selects one scenario. {@code
+ * -Dphenix.test.url} names a server on this machine in the place of an embedded database; its
+ * schema {@code trial} is dropped.
+ */
+@Tag("long")
+@Tag("required")
+class PlainSqlTest {
+  private static final int SEEDS = 4;
+  private static final int MAX_FINDINGS_A_SCENARIO = 6;
+
+  private static final Map<String, Scenario> SCENARIOS =
+      new TreeMap<>(
+          Map.of(
+              "buckets", new TimeBuckets(),
+              "gaps", GapQuery::run,
+              "aggregates", ContinuousAggregates::run,
+              "counters", new Counters(),
+              "frames", new WindowFrames(),
+              "periods", Periods::run,
+              "ranks", new HybridRanks(),
+              "entities", new Entities(),
+              "copy", new CopyRoundTrips()));
+
+  private final Map<String, List<String>> findings = new TreeMap<>();
+  private final Map<String, Integer> comparisons = new TreeMap<>();
+
+  @Test
+  void featuresAgreeWithPlainSqlOnPostgres(@TempDir Path folder) throws Exception {
+    assumeTrue(TestPostgres.version18().isPresent(), "needs PostgreSQL 18");
+    long first = Long.getLong("phenix.test.seed", 1);
+    Instant end = Instant.now().plus(Duration.ofMinutes(Long.getLong("phenix.test.minutes", 0)));
+    long seed = first;
+    try (TestPostgres server = TestPostgres.start(TestPostgres.version18().orElseThrow());
+        Client postgres = new Client(server.createDatabase("plain") + "&prepareThreshold=0")) {
+      assertFalse(postgres.run("SET jit = off;" + Bucketing.FUNCTIONS).failed());
+      for (; seed < first + SEEDS || Instant.now().isBefore(end); seed++) {
+        run(seed, postgres, Files.createDirectory(folder.resolve("seed" + seed)));
+      }
+    }
+    System.out.println("Seeds " + first + " to " + (seed - 1) + " compared " + comparisons);
+    findings.values().forEach(each -> each.forEach(System.out::println));
+    assertEquals(
+        List.of(),
+        findings.values().stream()
+            .flatMap(List::stream)
+            .map(each -> each.lines().findFirst().orElseThrow())
+            .toList(),
+        "the output has the statements");
+    assertTrue(
+        comparisons.values().stream().allMatch(count -> count >= SEEDS), "queries have rows");
+  }
+
+  /** Every fourth embedded database has shards. */
+  private void run(long seed, Client postgres, Path folder) {
+    String url = System.getProperty("phenix.test.url");
+    boolean sharded = url == null && seed % 4 == 0;
+    try (Client engine = new Client(url == null ? "jdbc:phenix:" + folder.resolve("db") : url)) {
+      assertFalse(sharded && engine.run("ALTER DATABASE ADD SHARDS 2").failed());
+      SCENARIOS.forEach((name, scenario) -> {
+        List<String> found = findings.computeIfAbsent(name, _ -> new ArrayList<>());
+        if (System.getProperty("phenix.test.scenario", name).equals(name)
+            && found.size() < MAX_FINDINGS_A_SCENARIO) {
+          Draw draw = new Draw(new SplittableRandom(seed * 31 + name.hashCode()).nextLong());
+          Trial trial = new Trial(engine, postgres, draw, folder, sharded);
+          try {
+            trial.run(scenario);
+          } catch (Trial.Finding finding) {
+            found.add("-- Seed %s, %s, %s".formatted(seed, name, finding.getMessage()));
+          }
+          comparisons.merge(name, trial.comparisons(), Integer::sum);
+        }
+      });
+    }
+  }
+}

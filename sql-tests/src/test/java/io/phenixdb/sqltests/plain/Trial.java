@@ -1,0 +1,153 @@
+package io.phenixdb.sqltests.plain;
+
+import io.phenixdb.sqltests.generator.Draw;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.UnaryOperator;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * One scenario in an empty schema of the engine and of PostgreSQL. The engine gets statements that
+ * use a feature, and PostgreSQL gets plain SQL with the same meaning. Confined to one thread.
+ */
+final class Trial {
+  private final Client engine;
+  private final Client postgres;
+  private final Draw draw;
+  private final Path folder;
+  private final boolean sharded;
+  private final List<String> script = new ArrayList<>();
+  private String zone = "UTC";
+  private int comparisons;
+
+  /** A difference that ends a scenario, with the statements that lead to it. */
+  static final class Finding extends RuntimeException {
+    private static final long serialVersionUID = 1;
+
+    Finding(String script) {
+      super(script);
+    }
+  }
+
+  Trial(Client engine, Client postgres, Draw draw, Path folder, boolean sharded) {
+    this.engine = engine;
+    this.postgres = postgres;
+    this.draw = draw;
+    this.folder = folder;
+    this.sharded = sharded;
+  }
+
+  /** Empties the schema, and runs a scenario in it. */
+  void run(Scenario scenario) {
+    for (Client client : List.of(engine, postgres)) {
+      var _ = client.run("ROLLBACK");
+    }
+    define("DROP SCHEMA IF EXISTS trial CASCADE");
+    define("CREATE SCHEMA trial");
+    define("SET search_path = trial");
+    setZone(zone);
+    scenario.run(this);
+  }
+
+  Draw draw() {
+    return draw;
+  }
+
+  /** A folder for files of the engine. */
+  Path folder() {
+    return folder;
+  }
+
+  /** How many answers were compared that had rows. */
+  int comparisons() {
+    return comparisons;
+  }
+
+  /** Sets the time zone of both sessions. */
+  void setZone(String name) {
+    zone = name;
+    define("SET TIME ZONE '" + name + "'");
+  }
+
+  /** Runs a statement on both that must succeed. */
+  void define(String sql) {
+    define(sql, sql);
+  }
+
+  void define(String own, String plain) {
+    command(own);
+    var _ = expected(plain, false);
+  }
+
+  /** Runs a statement on the engine alone that must succeed. */
+  void command(String own) {
+    check(
+        own,
+        "",
+        attempt(own) instanceof Answer answer && answer.failed() ? answer.toString() : null);
+  }
+
+  /** Runs a statement on the engine alone. */
+  Answer attempt(String own) {
+    script.add(own + ";");
+    return engine.run(own);
+  }
+
+  /** Spreads a table over the shards, if the database has any. */
+  void distribute(String table, String key) {
+    if (sharded) {
+      command("ALTER TABLE %s SET DISTRIBUTED BY (%s)".formatted(table, key));
+    }
+  }
+
+  /** Moves rows into segments, or restarts the engine. */
+  void maintain() {
+    if (draw.chance(50)) {
+      command("CHECKPOINT");
+      return;
+    }
+    script.add("-- Restart.");
+    engine.reconnect();
+    command("SET search_path = trial");
+    setZone(zone);
+  }
+
+  /** Runs a modification on both. They must count the same rows, or raise the same error. */
+  void change(String own, String plain) {
+    Answer expected = expected(plain, true);
+    check(own, plain, attempt(own).differenceFrom(expected));
+  }
+
+  void change(String sql) {
+    change(sql, sql);
+  }
+
+  /** Compares the rows of two queries in any order. */
+  void compare(String own, String plain) {
+    compare(own, plain, Answer::sorted);
+  }
+
+  /** Compares a part or a form of the answers of two queries. */
+  void compare(String own, String plain, UnaryOperator<Answer> form) {
+    Answer expected = form.apply(expected(plain, false));
+    comparisons += expected.rows().isEmpty() ? 0 : 1;
+    check(own, plain, form.apply(engine.run(own)).differenceFrom(expected));
+  }
+
+  private Answer expected(String plain, boolean mayViolateConstraint) {
+    Answer answer = postgres.run(plain);
+    if (answer.failed() && !(mayViolateConstraint && answer.state().startsWith("23"))) {
+      throw new IllegalStateException("PostgreSQL refuses " + plain + ": " + answer.message());
+    }
+    return answer;
+  }
+
+  private void check(String own, String plain, @Nullable String difference) {
+    if (difference != null) {
+      throw new Finding(
+          "%s\n-- Of: %s\n-- PostgreSQL: %s\n%s"
+              .formatted(difference, own, plain, String.join("\n", script)));
+    }
+  }
+}
