@@ -6,7 +6,6 @@ import io.phenixdb.planner.plan.physical.Expression;
 import io.phenixdb.planner.plan.physical.ModifyPlan;
 import io.phenixdb.storage.catalog.TableDefinition;
 import io.phenixdb.storage.column.type.DataType;
-import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -108,12 +107,7 @@ final class Modification {
       insert(proposed);
       return;
     }
-    try {
-      check(proposed, ModifyPlan.Check.Rule.INSERT_POLICY);
-    } catch (Violation e) {
-      // The row is not stored, so it need not be checked. PostgreSQL does check it.
-      throw new DatabaseException(e.state(), String.valueOf(e.getMessage()), e);
-    }
+    check(proposed, ModifyPlan.Check.Rule.INSERT_POLICY, false);
     if (rule.update() instanceof List<Expression> update) {
       // Keys are checked after the statement, so an earlier update may have left two holders.
       long id =
@@ -156,7 +150,7 @@ final class Modification {
 
   private void insert(Row values) {
     Row row = values.slice(0, types.size());
-    check(row, ModifyPlan.Check.Rule.INSERT_POLICY);
+    check(row, ModifyPlan.Check.Rule.INSERT_POLICY, true);
     touched.add(contents.insert(table, row));
     returning(values, null, true);
   }
@@ -164,7 +158,7 @@ final class Modification {
   private void update(long id, Row values) {
     Row old = current(id);
     Row row = values.slice(0, types.size());
-    check(row, ModifyPlan.Check.Rule.UPDATE_POLICY);
+    check(row, ModifyPlan.Check.Rule.UPDATE_POLICY, true);
     touched.add(id);
     contents.update(table, id, row);
     returning(values, old, true);
@@ -190,7 +184,7 @@ final class Modification {
     returned.add(values(plan.returning(), row, all));
   }
 
-  private void check(Row row, ModifyPlan.Check.Rule policy) {
+  private void check(Row row, ModifyPlan.Check.Rule policy, boolean stored) {
     Contents.requireValues(table, row);
     for (ModifyPlan.Check check : plan.checks()) {
       Supplier<@Nullable Object> value = () -> value(check.condition(), row, types);
@@ -203,7 +197,8 @@ final class Modification {
             }
             case INSERT_POLICY, UPDATE_POLICY ->
                 check.rule() != policy || Scalars.isTrue(value.get());
-            case CHECK_OPTION, PARTITION -> Scalars.isTrue(value.get());
+            case CHECK_OPTION -> !stored || Scalars.isTrue(value.get());
+            case PARTITION -> Scalars.isTrue(value.get());
           };
       if (!holds) {
         throw new Violation(SqlState.CHECK_VIOLATION, check.rule() + " " + check.name());

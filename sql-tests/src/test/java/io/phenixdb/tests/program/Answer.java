@@ -35,7 +35,9 @@ record Answer(
       }
       return new Answer("", "", result, Map.of());
     } catch (SQLException e) {
-      return new Answer(String.valueOf(e.getSQLState()), e.getMessage(), List.of(), Map.of());
+      // PhenixDB reports version 15, which has one state for RESTRICT and other foreign keys.
+      String state = "23001".equals(e.getSQLState()) ? "23503" : String.valueOf(e.getSQLState());
+      return new Answer(state, e.getMessage(), List.of(), Map.of());
     }
   }
 

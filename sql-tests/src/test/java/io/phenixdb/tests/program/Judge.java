@@ -35,6 +35,8 @@ final class Judge {
     this.connection = connection;
     run("ROLLBACK; DROP SCHEMA public CASCADE; CREATE SCHEMA public");
     run("SET enable_indexscan = off; SET enable_bitmapscan = off; SET jit = off");
+    // PhenixDB binds a body that is given as a string when it runs.
+    run("SET check_function_bodies = off");
   }
 
   private void run(String sql) throws SQLException {

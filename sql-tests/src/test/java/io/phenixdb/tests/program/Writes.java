@@ -99,14 +99,25 @@ record Writes(Draw draw, World world, Terms terms) {
   private String update(Relation table, Terms.Source target) {
     String start = "UPDATE " + only() + target.text() + " SET ";
     if (draw.chance(15)) {
-      Terms.Source other = terms.source(target.scope().atMost(Calls.STABLE));
-      return start + assignments(table, other.scope()) + " FROM " + joined(target, other);
+      Terms.Source other = beside(target);
+      return start
+          + assignments(table, other.scope().with(target.scope().names()))
+          + " FROM "
+          + joined(target, other);
     }
     return draw.chance(12)
         ? start
             + "id = %s WHERE %s = %s"
                 .formatted(key(target.scope()), target.key(), draw.number(1, 5))
         : start + assignments(table, target.scope()) + where(target);
+  }
+
+  /**
+   * An item of FROM. That it may read the target is an extension, which PostgreSQL cannot judge.
+   */
+  private Terms.Source beside(Terms.Source target) {
+    Scope scope = target.scope().atMost(Calls.STABLE);
+    return terms.source(new Scope(List.of(), scope.calls(), scope.routines()));
   }
 
   private String only() {
@@ -129,7 +140,7 @@ record Writes(Draw draw, World world, Terms terms) {
         + only()
         + target.text()
         + (draw.chance(15)
-            ? " USING " + joined(target, terms.source(target.scope().atMost(Calls.STABLE)))
+            ? " USING " + joined(target, beside(target))
             : " WHERE " + terms.condition(target.scope(), 1));
   }
 

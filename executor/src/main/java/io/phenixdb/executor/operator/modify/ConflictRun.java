@@ -60,7 +60,8 @@ final class ConflictRun {
 
   /** Inserts, updates or skips each row; returns how many were inserted or updated. */
   long add(Batch rows) {
-    evaluators.checkPolicies(rows, Rule.INSERT_POLICY, context);
+    evaluators.checkConstraints(rows, Rule.INSERT_POLICY, context);
+    evaluators.checkNotNull(rows);
     try {
       lockKeys(rows);
     } catch (DatabaseException failure) {
@@ -135,7 +136,7 @@ final class ConflictRun {
     }
     Batch fresh = count == rows.size() ? rows : rows.select(positions, count);
     if (count > 0) {
-      evaluators.check(fresh, Rule.INSERT_POLICY, context);
+
       insert(fresh);
       output.add(output.inserted(fresh));
     }
@@ -149,6 +150,7 @@ final class ConflictRun {
    *     statement will find that row when it runs again; 23505 for a key that it does not look at
    */
   private long[] insert(Batch fresh) {
+    evaluators.checkOptions(fresh, context);
     try {
       long[] rowIds = writer.insert(table, fresh);
       writer.triggers().inserted(insert.change(TriggerDefinition.Event.INSERT), fresh);
@@ -227,7 +229,7 @@ final class ConflictRun {
     Batch changed = update(rows, existing, updates, updateCount, update);
     Batch fresh = insertCount == size ? rows : rows.select(inserts, insertCount);
     if (insertCount > 0) {
-      evaluators.check(fresh, Rule.INSERT_POLICY, context);
+
       long[] ids = insert(fresh);
       written.addAll(ids, ids.length);
     }

@@ -45,16 +45,40 @@ public record RowEvaluators(
    * @param policies the policies that concern the rows
    */
   void check(Batch rows, Rule policies, ExecutionContext context) {
+    checkConstraints(rows, policies, context);
+    checkOptions(rows, context);
+  }
+
+  /** The checks of a proposed row, which hold even if it meets a conflict. */
+  void checkConstraints(Batch rows, Rule policies, ExecutionContext context) {
     checkPolicies(rows, policies, context);
     for (Check check : checks) {
       switch (check.rule()) {
         case DOMAIN -> {
           var _ = check.condition().evaluate(rows, context);
         }
-        case CHECK_OPTION, PARTITION -> check(check, rows, false, context);
+        case PARTITION -> check(check, rows, false, context);
         case NOT_NULL, CONSTRAINT -> check(check, rows, true, context);
         default -> {}
       }
+    }
+  }
+
+  /** Raises 44000 for a row that a view with CHECK OPTION would not show. */
+  void checkOptions(Batch rows, ExecutionContext context) {
+    for (Check check : checks) {
+      if (check.rule() == Rule.CHECK_OPTION) {
+        check(check, rows, false, context);
+      }
+    }
+  }
+
+  /**
+   * Raises 23502 for a NULL in a column that allows none. Storage does so for rows that it stores.
+   */
+  void checkNotNull(Batch rows) {
+    for (int i = 0; i < table.columns().size(); i++) {
+      NotNullCheck.check(table, table.columns().get(i), rows.column(i), rows);
     }
   }
 
@@ -75,12 +99,12 @@ public record RowEvaluators(
   }
 
   /** Raises 42501 when a row policy is not true for one of the rows. */
-  void checkPolicies(Batch rows, Rule policies, ExecutionContext context) {
+  private void checkPolicies(Batch rows, Rule policies, ExecutionContext context) {
     for (Check check : checks) {
       if (check.rule() == policies) {
         // The plan of a query over the row relies on the columns that are NOT NULL.
-        for (int i = 0; check.runsQuery() && i < table.columns().size(); i++) {
-          NotNullCheck.check(table, table.columns().get(i), rows.column(i), rows);
+        if (check.runsQuery()) {
+          checkNotNull(rows);
         }
         require(check.condition(), rows, context);
       }

@@ -24,7 +24,6 @@ import io.phenixdb.planner.logical.lookup.CatalogNames;
 import io.phenixdb.planner.syntax.Assigned;
 import io.phenixdb.planner.syntax.DomainValue;
 import io.phenixdb.planner.syntax.IndexKey;
-import io.phenixdb.planner.syntax.Preferring;
 import io.phenixdb.planner.syntax.error.StatementErrors;
 import io.phenixdb.planner.syntax.stored.StoredExpression;
 import io.phenixdb.storage.catalog.Collation;
@@ -144,11 +143,6 @@ public final class ExpressionBinder {
     if (call.getOperator() instanceof DomainValue domain) {
       return new DomainChecks(this, call, domain.isStored())
           .checked(bind(call.<SqlNode>operand(0), scope), domain.domainId());
-    }
-    if (call.getOperator() instanceof Preferring preferring) {
-      return bind(
-          call.<SqlNode>operand(0),
-          scope.withInnermost(names -> names.only(preferring.preferred())));
     }
     if (CollateOperator.nameOf(call) instanceof SqlIdentifier collation) {
       return collated(bind(call.<SqlNode>operand(0), scope), collation);

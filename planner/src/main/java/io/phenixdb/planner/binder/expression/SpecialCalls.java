@@ -19,6 +19,7 @@ import io.phenixdb.planner.logical.type.TypeMapping;
 import io.phenixdb.planner.rewrite.routine.InterpretedCall;
 import io.phenixdb.planner.rewrite.tiering.TierRules;
 import io.phenixdb.planner.syntax.DomainValue;
+import io.phenixdb.planner.syntax.Trees;
 import io.phenixdb.planner.syntax.error.StatementErrors;
 import io.phenixdb.planner.syntax.stored.StoredSql;
 import io.phenixdb.storage.catalog.Distribution;
@@ -115,6 +116,10 @@ final class SpecialCalls {
       case "PATH_ELEMENT" -> call.operandCount() == 0 ? null : binder.rows().row(arguments(call));
       case "PATH_DEPTH" -> call.operandCount() == 1 ? pathDepth(call) : null;
       case "PG_INPUT_IS_VALID" -> call.operandCount() == 2 ? inputIsValid(call) : null;
+      case "MERGE_ACTION" -> {
+        SqlIdentifier column = Trees.name(HiddenColumns.MERGE_ACTION);
+        yield call.operandCount() == 0 && scope.knows(column) ? binder.bind(column, scope) : null;
+      }
       case "HYBRID_RANK" ->
           throw StatementErrors.at(
               call,

@@ -67,11 +67,11 @@ final class CommonTables {
   }
 
   /** A query behind a WITH clause. */
-  BoundQuery bind(SqlWith with, Scope scope, Function<Scope, BoundQuery> body) {
+  <T> T bind(SqlWith with, Scope scope, Function<Scope, T> body) {
     List<Named> named = new ArrayList<>();
     Scope inner = define(with.withList, scope, named);
     named.forEach(table -> table.once = mustRunOnce(table.item, with));
-    BoundQuery query = body.apply(inner);
+    T query = body.apply(inner);
     /* What nothing reads must be valid too, and its parameters need types. */
     named.reversed().stream()
         .filter(table -> !table.read)
@@ -90,7 +90,7 @@ final class CommonTables {
             > 1;
   }
 
-  private boolean isVolatile(SqlCall call) {
+  boolean isVolatile(SqlCall call) {
     return call.getKind() == SqlKind.TABLESAMPLE
         || call instanceof RowLock
         || queries.expressions().javaCalls().mayBeVolatile(call)
@@ -101,7 +101,7 @@ final class CommonTables {
   }
 
   /** The scope in which the names of a WITH clause are known. */
-  Scope define(SqlNodeList items, Scope outer, List<Named> named) {
+  private Scope define(SqlNodeList items, Scope outer, List<Named> named) {
     Map<String, Scope.CommonTable> tables = new HashMap<>();
     for (SqlNode node : items) {
       SqlWithItem item = (SqlWithItem) node;

@@ -21,7 +21,6 @@ import io.phenixdb.planner.logical.lookup.CatalogNames;
 import io.phenixdb.planner.logical.table.HiddenColumns;
 import io.phenixdb.planner.syntax.InSchema;
 import io.phenixdb.planner.syntax.JoinsAfterComma;
-import io.phenixdb.planner.syntax.RowVersions;
 import io.phenixdb.planner.syntax.Selects;
 import io.phenixdb.planner.syntax.Trees;
 import io.phenixdb.planner.syntax.error.StatementErrors;
@@ -130,9 +129,6 @@ final class FromBinder {
     if (call.getOperator() instanceof InSchema table) {
       return inSchema(item(call.operand(0), before), table.schema());
     }
-    if (call.getOperator() instanceof RowVersions versions) {
-      return withVersions(item(call.operand(0), before), versions);
-    }
     Scope lateral = outer.child(before, Clause.FROM);
     if (PatternBinder.isPattern(call)) {
       if (locking.modeOf(alias) != null) {
@@ -240,26 +236,6 @@ final class FromBinder {
     return new Bound(
         item.rows(),
         Namespace.of(new Source(only.alias(), schema, only.columns(), null, false, false)));
-  }
-
-  /** Only qualified names find the columns of a version. */
-  private static Bound withVersions(Bound item, RowVersions versions) {
-    Source all = item.names().sources().getFirst();
-    int width = all.columns().size() / (RowVersions.NAMES.size() + 1);
-    Source changed = all.with(all.columns().subList(0, width));
-    List<Source> sources = new ArrayList<>(List.of(changed));
-    int next = width;
-    for (String name : RowVersions.NAMES) {
-      List<Column> columns = new ArrayList<>();
-      for (Column column : changed.columns()) {
-        columns.add(all.columns().get(next++).named(column.name()));
-      }
-      columns.add(all.columns().get(next++).named(HiddenColumns.PRESENT));
-      if (versions.defines(name)) {
-        sources.add(new Source(name, null, columns, null, false, true));
-      }
-    }
-    return new Bound(item.rows(), new Namespace(sources, changed.columns()));
   }
 
   private Bound subquery(SqlNode query, Scope scope, String alias) {

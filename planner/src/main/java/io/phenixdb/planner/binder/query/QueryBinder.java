@@ -11,6 +11,7 @@ import io.phenixdb.planner.binder.scope.Scope;
 import io.phenixdb.planner.binder.search.HybridRanks;
 import io.phenixdb.planner.binder.value.Coercion;
 import io.phenixdb.planner.binder.value.Expressions;
+import io.phenixdb.planner.syntax.Calls;
 import io.phenixdb.planner.syntax.Selects;
 import io.phenixdb.planner.syntax.error.StatementErrors;
 import io.phenixdb.storage.column.type.DataType;
@@ -19,6 +20,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import org.apache.calcite.rex.RexNode;
@@ -63,8 +65,8 @@ public final class QueryBinder {
   }
 
   /** A query whose columns are stored in columns of some types; further ones stay as they are. */
-  public BoundQuery assigned(SqlNode query, List<DataType> types) {
-    BoundQuery bound = bind(query, Scope.root(), true);
+  public BoundQuery assigned(SqlNode query, List<DataType> types, Scope scope) {
+    BoundQuery bound = bind(query, scope, true);
     if (bound.columns().isEmpty()) {
       return bound;
     }
@@ -108,9 +110,14 @@ public final class QueryBinder {
     return new Locking(RowLock.of(select), limited, lockedTables);
   }
 
-  /** The scope of what follows a WITH clause. */
-  public Scope with(SqlNodeList items, Scope scope) {
-    return commonTables.define(items, scope, new ArrayList<>());
+  /** Binds what follows a WITH clause in the scope of its names. */
+  public <T> T with(SqlWith with, Function<Scope, T> body) {
+    return commonTables.bind(with, Scope.root(), body);
+  }
+
+  /** Whether a query may call a volatile function, judging by the names of its calls. */
+  public boolean mayBeVolatile(SqlNode query) {
+    return Calls.anyIn(query, commonTables::isVolatile);
   }
 
   /**

@@ -205,7 +205,7 @@ final class SelectBinder {
     return condition == null ? make.truth(true) : binder.condition(condition, scope, clause);
   }
 
-  private static List<BoundQuery.Output> outputs(SelectList list, boolean open) {
+  static List<BoundQuery.Output> outputs(SelectList list, boolean open) {
     return list.items().stream()
         .map(item ->
             new BoundQuery.Output(

@@ -4,6 +4,7 @@ import com.google.common.collect.ImmutableList;
 import io.phenixdb.planner.logical.convention.Rewrites;
 import io.phenixdb.planner.logical.operator.AggregateOperator;
 import io.phenixdb.planner.logical.operator.ConversionOperator;
+import io.phenixdb.planner.logical.table.WorkingTable;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -136,6 +137,17 @@ public final class Algebra {
           }
         };
     return OuterReferences.withRel(subquery, Rewrites.everywhere(subquery.rel, replacing));
+  }
+
+  /** A scan of a working table that has some columns. */
+  public Relation workingTable(String name, List<RexInputRef> columns) {
+    return new Relation(
+        WorkingTable.scan(
+            cluster,
+            name,
+            RexUtil.types(columns),
+            columns.stream().map(RexInputRef::getName).toList()),
+        columns.stream().map(RexInputRef::getIndex).toList());
   }
 
   /** An empty relation that has some columns. */

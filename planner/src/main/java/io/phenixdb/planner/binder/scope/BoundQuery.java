@@ -52,6 +52,11 @@ public record BoundQuery(RelNode rel, List<Output> columns) {
     assert columns.size() == fields || (columns.isEmpty() && fields == 1) : columns + " of " + rel;
   }
 
+  /** An operator whose fields are the columns. */
+  public static BoundQuery of(RelNode rel) {
+    return new BoundQuery(rel, rel.getRowType().getFieldNames().stream().map(Output::new).toList());
+  }
+
   /** The names of the columns. */
   public List<String> names() {
     return columns.stream().map(Output::name).toList();

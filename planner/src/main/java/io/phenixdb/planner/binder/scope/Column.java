@@ -36,6 +36,11 @@ public record Column(
     return new Column(other, value, origin, constant, computed);
   }
 
+  /** The same column with another expression for its value. */
+  public Column with(RexNode other) {
+    return new Column(name, other, origin, constant, computed);
+  }
+
   /** The same column on the side of an outer join that may be missing. */
   Column nullable(RelDataTypeFactory types) {
     RexShuttle nullable =

@@ -4,7 +4,6 @@ import io.phenixdb.planner.logical.table.HiddenColumns;
 import io.phenixdb.planner.syntax.error.StatementErrors;
 import io.phenixdb.storage.error.SqlState;
 import java.util.List;
-import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.apache.calcite.rel.type.RelDataTypeFactory;
 import org.apache.calcite.rex.RexInputRef;
@@ -80,17 +79,5 @@ public record Namespace(List<Source> sources, List<Column> columns) {
         .flatMap(source -> source.columns().stream())
         .anyMatch(column ->
             column.value() instanceof RexInputRef reference && ids.get(reference.getIndex()));
-  }
-
-  /** The names of the items with some aliases. */
-  public Namespace only(Predicate<String> aliases) {
-    List<Column> others =
-        sources.stream()
-            .filter(source -> !aliases.test(source.alias()))
-            .flatMap(source -> source.columns().stream())
-            .toList();
-    return new Namespace(
-        sources.stream().filter(source -> aliases.test(source.alias())).toList(),
-        columns.stream().filter(column -> !others.contains(column)).toList());
   }
 }

@@ -8,7 +8,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
-import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.apache.calcite.rex.RexInputRef;
 import org.apache.calcite.rex.RexNode;
@@ -91,13 +90,6 @@ public record Scope(
   /** The same scope with other columns. */
   public Scope with(Namespace other) {
     return new Scope(parent, other, clause, level, tables, fallback);
-  }
-
-  /** The same scope with a change to the columns of the innermost query that has a FROM. */
-  public Scope withInnermost(UnaryOperator<Namespace> change) {
-    return names.sources().isEmpty() && parent != null
-        ? new Scope(parent.withInnermost(change), names, clause, level, tables, fallback)
-        : with(change.apply(names));
   }
 
   /** The same scope with further names. */

@@ -34,6 +34,12 @@ public final class HiddenColumns {
   /** NULL if the old or new row of a RETURNING clause does not exist. */
   public static final String PRESENT = "$row_present";
 
+  /** In the RETURNING of an INSERT: 1 for a row that ON CONFLICT has updated, else 0. */
+  public static final String XMAX = "$xmax";
+
+  /** In the RETURNING of a MERGE: the value of {@code merge_action()}. */
+  public static final String MERGE_ACTION = "$merge_action";
+
   /** The value of {@code HYBRID_RANK}, beside the columns of the view or subquery that it ranks. */
   public static final String HYBRID_RANK = "$hybrid_rank";
 
@@ -77,10 +83,8 @@ public final class HiddenColumns {
   /** Whether a column name is one of them. */
   public static boolean isHidden(String name) {
     return name.startsWith("$")
-        && (name.equals(PRESENT)
+        && (List.of(PRESENT, XMAX, MERGE_ACTION, HYBRID_RANK, HYBRID_TIE).contains(name)
             || name.startsWith(LOCKED)
-            || name.equals(HYBRID_RANK)
-            || name.equals(HYBRID_TIE)
             || NAMES.matcher(name).matches());
   }
 
@@ -88,6 +92,7 @@ public final class HiddenColumns {
   public static @Nullable String calledBy(String name) {
     return switch (name) {
       case CTID -> ROW_ID;
+      case "xmax" -> XMAX;
       case "tableoid" -> SystemTable.TABLE_OID;
       case "row_start" -> SystemVersioning.START;
       case "row_end" -> SystemVersioning.END;

@@ -1,14 +1,16 @@
 package io.phenixdb.planner.statement.dml;
 
+import static java.util.Objects.requireNonNull;
+
 import io.phenixdb.parser.CanonicalText;
-import io.phenixdb.parser.dml.Assignment;
 import io.phenixdb.parser.dml.ConflictClause;
-import io.phenixdb.parser.dml.RowAssignment;
+import io.phenixdb.planner.binder.expression.ExpressionBinder;
+import io.phenixdb.planner.binder.query.BoundModification.Assignments;
+import io.phenixdb.planner.binder.query.ModificationBinder;
+import io.phenixdb.planner.binder.query.ModificationBinder.Upsert;
+import io.phenixdb.planner.binder.scope.BoundQuery;
 import io.phenixdb.planner.catalog.builtin.LogicOperator;
 import io.phenixdb.planner.logical.lookup.BuiltInCalls;
-import io.phenixdb.planner.logical.table.HiddenColumns;
-import io.phenixdb.planner.plan.command.PlannedStatement.ResultColumn;
-import io.phenixdb.planner.plan.physical.ColumnPositions;
 import io.phenixdb.planner.plan.physical.Expression;
 import io.phenixdb.planner.plan.physical.ModifyPlan;
 import io.phenixdb.planner.plan.physical.Operands;
@@ -17,11 +19,8 @@ import io.phenixdb.planner.rewrite.time.PartitionConditions;
 import io.phenixdb.planner.security.access.AccessCheck;
 import io.phenixdb.planner.security.policy.RowConditions;
 import io.phenixdb.planner.statement.query.StatementScope;
-import io.phenixdb.planner.syntax.Assigned;
 import io.phenixdb.planner.syntax.Calls;
-import io.phenixdb.planner.syntax.SelectBuilder;
 import io.phenixdb.planner.syntax.Selects;
-import io.phenixdb.planner.syntax.Trees;
 import io.phenixdb.planner.syntax.error.StatementErrors;
 import io.phenixdb.storage.catalog.ColumnDefinition;
 import io.phenixdb.storage.catalog.KeyDefinition;
@@ -33,28 +32,25 @@ import io.phenixdb.storage.catalog.access.RowPolicy.Command;
 import io.phenixdb.storage.column.type.DataType;
 import io.phenixdb.storage.error.SqlState;
 import java.util.ArrayList;
-import java.util.HashMap;
+import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import org.apache.calcite.sql.JoinType;
+import org.apache.calcite.rel.RelNode;
+import org.apache.calcite.rex.RexInputRef;
+import org.apache.calcite.rex.RexNode;
 import org.apache.calcite.sql.SqlCall;
 import org.apache.calcite.sql.SqlIdentifier;
 import org.apache.calcite.sql.SqlKind;
 import org.apache.calcite.sql.SqlNode;
-import org.apache.calcite.sql.SqlWithItem;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Plans ON CONFLICT: which key it is about, and the new row over the existing and the proposed one.
  */
 record ConflictPlanner(StatementScope scope, TargetTable target) {
-  private static final String EXCLUDED = "excluded";
-  private static final int HIDDEN_COLUMNS = HiddenColumns.PSEUDO_COLUMNS.size();
-
   ModifyPlan.OnConflict plan(ConflictClause clause) {
     int key = strictest(key(clause));
     if (target.partition() instanceof ViewDefinition partition) {
@@ -79,83 +75,70 @@ record ConflictPlanner(StatementScope scope, TargetTable target) {
           SqlState.SYNTAX_ERROR,
           "ON CONFLICT DO UPDATE needs the columns of a key, as in ON CONFLICT (id)");
     }
-    List<SqlNode> items = new ArrayList<>();
-    List<Integer> ordinals = new ArrayList<>();
-    Map<Integer, Expression> defaults = new HashMap<>();
-    List<SqlNode> values =
-        clause.assignments().stream().map(node -> ((Assignment) node).value()).toList();
-    for (SqlNode node : clause.assignments()) {
-      Assignment assignment = (Assignment) node;
-      int ordinal = target.ordinal(assignment.column());
-      ColumnDefinition column = target.definition().columns().get(ordinal);
-      ordinals.add(ordinal);
-      if (assignment.value().getKind() == SqlKind.DEFAULT) {
-        items.add(Trees.nullOf(column.type()));
-        if (!column.isGenerated()) {
-          defaults.put(ordinal, target.defaultValue(ordinal, scope));
-        }
-      } else {
-        target.requireWritable(ordinal, node);
-        items.add(
-            RowAssignment.partOf(values, items.size()) instanceof RowAssignment.Part part
-                ? part.index() == 0 ? AssignedRows.rowOf(part) : Trees.truth(true)
-                : Assigned.to(column.type(), assignment.value()));
-      }
-    }
-    SqlNode where = clause.where();
-    if (where != null) {
-      items.add(where);
-    }
-    List<Expression> planned = overBothRows(items);
+    return update(key, clause);
+  }
+
+  private ModifyPlan.OnConflict update(int key, ConflictClause clause) {
+    StatementScope.Part part = scope.part();
+    Upsert upsert =
+        part.bindForRow(
+            (queries, names) -> new ModificationBinder(queries, target, names).upsert(clause));
+    Assignments set = upsert.assignments();
+    List<RexInputRef> columns = new ArrayList<>(upsert.rows());
+    List<DataType> types = new ArrayList<>();
+    Stream.of(target, target)
+        .forEach(row -> row.definition().columns().forEach(column -> types.add(column.type())));
+    List<Expression> shared = new ArrayList<>(over(part, columns, types, set.shared().keySet()));
+    Expression where =
+        over(part, columns, types, Stream.ofNullable(upsert.where()).toList()).stream()
+            .findFirst()
+            .orElse(null);
+    columns.addAll(set.shared().values());
+    shared.forEach(value -> types.add(value.type()));
+    List<Expression> values = new ArrayList<>(over(part, columns, types, set.values().values()));
+    set.defaults().forEach(ordinal -> values.add(target.defaultValue(ordinal, scope)));
+
     GeneratedColumns generated = target.generated(scope);
+    List<Integer> ordinals = set.ordinals();
     Set<Integer> affected = generated.affectedBy(ordinals);
     List<Expression> row = new ArrayList<>();
     target
         .definition()
         .columns()
         .forEach(column -> row.add(new Expression.Column(row.size(), column.type())));
-    List<Expression> shared = new ArrayList<>();
     for (int i = 0; i < values.size(); i++) {
-      Expression value = defaults.getOrDefault(ordinals.get(i), planned.get(i));
-      if (RowAssignment.partOf(values, i) instanceof RowAssignment.Part part) {
-        value =
-            field(part.index() == 0 ? share(value, shared) : last(shared), part, ordinals.get(i));
-      } else if (!affected.isEmpty()
+      Expression value = values.get(i);
+      if (!affected.isEmpty()
           && (!RepeatedParts.isRepeatable(value) || Operands.hasSubquery(value))) {
-        value = share(value, shared); // A generated column must be computed from the stored value.
+        shared.add(value); // A generated column must be computed from the value that is stored.
+        value = new Expression.Column(2 * row.size() + shared.size() - 1, value.type());
       }
       row.set(ordinals.get(i), value);
     }
+    List<Integer> assigned =
+        Stream.concat(ordinals.stream(), affected.stream()).distinct().toList();
     return new ModifyPlan.OnConflict(
-        key,
-        generated.computed(row, affected),
-        Stream.concat(ordinals.stream(), affected.stream()).distinct().toList(),
-        where == null ? null : planned.getLast(),
-        reachable(),
-        shared);
+        key, generated.computed(row, affected), assigned, where, reachable(), shared);
   }
 
-  /** Adds a value to those that are computed once, and returns the column that holds it. */
-  private Expression share(Expression value, List<Expression> shared) {
-    shared.add(value);
-    return last(shared);
-  }
+  /** Plans values over a row of some columns. */
+  private List<Expression> over(
+      StatementScope.Part part,
+      List<RexInputRef> columns,
+      List<DataType> types,
+      Collection<RexNode> values) {
+    if (values.isEmpty()) {
+      return List.of();
+    }
+    ExpressionBinder binder = part.expressions();
+    String table = scope.workingTable("excluded");
+    part.declare(table, types);
 
-  private Expression last(List<Expression> shared) {
-    return new Expression.Column(
-        2 * target.columnCount() + shared.size() - 1, shared.getLast().type());
-  }
-
-  /** The value that a column gets from the row of {@code SET (a, b) = (SELECT ...)}. */
-  private Expression field(Expression row, RowAssignment.Part part, int ordinal) {
-    SqlWithItem item = Trees.withItem("$set");
-    List<ResultColumn> columns =
-        List.of(new ResultColumn("$row", row.type(), true, "", "", "", false));
-    SqlNode from = Trees.as(scope.reading(item, scope.workingTable(item), columns).query, "$set");
-    SqlNode value =
-        ChangePlanner.assigned(target, ordinal, AssignedRows.field(Trees.name("$row"), part));
-    return ColumnPositions.replaced(
-        scope.scalars(List.of(value), from).expressions().getFirst(), _ -> row);
+    RelNode projection =
+        binder
+            .algebra()
+            .project(binder.algebra().workingTable(table, columns), List.copyOf(values), null);
+    return requireNonNull(part.scalars(BoundQuery.of(projection), true)).expressions();
   }
 
   /**
@@ -175,38 +158,6 @@ record ConflictPlanner(StatementScope scope, TargetTable target) {
     return all.stream()
         .reduce((a, b) -> new Expression.Call(LogicOperator.AND, List.of(a, b), DataType.BOOLEAN))
         .orElse(null);
-  }
-
-  /**
-   * Expressions over the table's columns of the existing row, and then those of the proposed one.
-   */
-  private List<Expression> overBothRows(List<SqlNode> items) {
-    int width = target.columnCount();
-    ViewRows view = target.view();
-    // A table may be called excluded itself, as long as no name is ambiguous.
-    boolean unread =
-        target.alias().equals(EXCLUDED)
-            && Calls.names(Trees.list(items)).stream()
-                .noneMatch(name -> name.names.contains(EXCLUDED));
-    String alias = unread ? "$" + EXCLUDED : EXCLUDED;
-    SqlNode proposed =
-        view == null ? StatementScope.source(target.name(), alias) : Trees.as(view.shown(), alias);
-    List<Expression> planned =
-        scope
-            .scalars(items, SelectBuilder.joined(target.shown(), JoinType.CROSS, proposed, null))
-            .expressions();
-    if (view == null) {
-      return ColumnPositions.moved(
-          planned, index -> index < width ? index : index - HIDDEN_COLUMNS);
-    }
-    List<Expression> shown =
-        new ArrayList<>(scope.scalars(List.of(SqlIdentifier.STAR), target.shown()).expressions());
-    shown.addAll(ColumnPositions.moved(shown, index -> index + width));
-    return planned.stream()
-        .map(each ->
-            ColumnPositions.replaced(
-                each, column -> ScalarList.cast(shown.get(column.index()), column.type())))
-        .toList();
   }
 
   /** The position of a key's companion, which finds all of its conflicts, or else of the key. */

@@ -58,7 +58,7 @@ final class ForeignChanges {
     }
   }
 
-  private static boolean isNull(Expression value) {
+  static boolean isNull(Expression value) {
     return value instanceof Expression.Cast cast
         ? isNull(cast.operand())
         : value instanceof Expression.Constant constant && constant.value() == null;

@@ -1,9 +1,10 @@
 package io.phenixdb.planner.statement.dml;
 
+import static java.util.Objects.requireNonNull;
+
 import io.phenixdb.planner.plan.physical.ColumnPositions;
 import io.phenixdb.planner.plan.physical.Expression;
 import io.phenixdb.planner.plan.physical.PhysicalPlan;
-import io.phenixdb.planner.plan.physical.PlanColumn;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -41,24 +42,14 @@ record GeneratedColumns(Map<Integer, Expression> expressions) {
    * @param first position of the table's first column
    */
   PhysicalPlan computed(PhysicalPlan rows, int first, Set<Integer> wanted) {
-    if (wanted.isEmpty()) {
-      return rows;
+    List<Expression> row = ActionInput.columnsOf(rows);
+    for (int ordinal : wanted) {
+      Expression value =
+          ColumnPositions.moved(
+              requireNonNull(expressions.get(ordinal)), position -> position + first);
+      row.set(first + ordinal, ScalarList.cast(value, row.get(first + ordinal).type()));
     }
-    List<Expression> row = new ArrayList<>();
-    for (int i = 0; i < rows.columns().size(); i++) {
-      Expression generated = wanted.contains(i - first) ? expressions.get(i - first) : null;
-      row.add(
-          generated == null
-              ? new Expression.Column(i, rows.columns().get(i).type())
-              : ScalarList.cast(
-                  ColumnPositions.moved(generated, position -> position + first),
-                  rows.columns().get(i).type()));
-    }
-    return new PhysicalPlan.Project(
-        rows,
-        row,
-        PlanColumn.orNull(rows.columns(), i -> wanted.contains(i - first)),
-        rows.notes());
+    return ActionInput.projected(rows, row);
   }
 
   /** A new row, given as an expression a column, with some generated columns computed. */

@@ -8,6 +8,7 @@ import static io.phenixdb.planner.syntax.Trees.unionAll;
 
 import io.phenixdb.parser.time.DeleteHistory;
 import io.phenixdb.planner.logical.lookup.CatalogNames;
+import io.phenixdb.planner.logical.table.HiddenColumns;
 import io.phenixdb.planner.plan.command.PlannedStatement;
 import io.phenixdb.planner.plan.command.PlannedStatement.Query;
 import io.phenixdb.planner.plan.physical.ModifyPlan;
@@ -47,7 +48,7 @@ final class HistoryDeletion {
             : atMost(name(ROWS, end.name()), before.earliest(end));
     SqlNode versions =
         Selects.of(
-            List.of(ChangePlanner.rowId(ROWS), name(ROWS, end.name())),
+            List.of(name(ROWS, HiddenColumns.ROW_ID), name(ROWS, end.name())),
             scope.history(table, ROWS),
             condition);
     Query rows =

@@ -3,6 +3,7 @@ package io.phenixdb.planner.statement.dml;
 import io.phenixdb.parser.dml.InsertStatement;
 import io.phenixdb.parser.dml.PartAssignment;
 import io.phenixdb.planner.binder.expression.SetFunctions;
+import io.phenixdb.planner.binder.scope.Namespace;
 import io.phenixdb.planner.plan.command.PlannedStatement;
 import io.phenixdb.planner.plan.physical.Expression;
 import io.phenixdb.planner.plan.physical.ModifyPlan;
@@ -18,13 +19,11 @@ import io.phenixdb.storage.catalog.ColumnDefinition;
 import io.phenixdb.storage.catalog.IdentityKind;
 import io.phenixdb.storage.catalog.access.Privilege;
 import io.phenixdb.storage.column.type.DataType;
-import io.phenixdb.storage.error.SqlState;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import org.apache.calcite.sql.SqlBasicCall;
-import org.apache.calcite.sql.SqlIdentifier;
 import org.apache.calcite.sql.SqlKind;
 import org.apache.calcite.sql.SqlNode;
 import org.apache.calcite.sql.SqlNodeList;
@@ -74,14 +73,16 @@ final class InsertPlanner {
             null);
       }
     }
-    this.columns = targetColumns();
+    this.columns =
+        statement.isDefaultValues() ? List.of() : target.ordinals(statement.getTargetColumnList());
   }
 
   PlannedStatement.Modification plan() {
 
     PhysicalPlan input = target.generated(scope).computed(input(), 0);
     ReturningClause returning =
-        ReturningClause.of(UpsertMarks.resolved(statement.returning(), target), target, scope);
+        new ReturningPlanner(statement.returning(), SqlKind.INSERT, Namespace.EMPTY, target, scope)
+            .plan(List.of());
     ModifyPlan.OnConflict conflict =
         statement.conflict() == null
             ? null
@@ -113,27 +114,6 @@ final class InsertPlanner {
             input.notes(),
             ForeignChanges.insert(target, given, defaulted, scope));
     return returning.modification(plan, target, scope);
-  }
-
-  private List<Integer> targetColumns() {
-    SqlNodeList named = statement.getTargetColumnList();
-    List<Integer> ordinals = new ArrayList<>();
-    if (statement.isDefaultValues()) {
-      return ordinals;
-    }
-    if (named == null || named.isEmpty()) {
-      return target.ordinals();
-    }
-    Set<Integer> seen = new HashSet<>();
-    for (SqlNode node : named) {
-      int ordinal = target.ordinal((SqlIdentifier) node);
-      if (!seen.add(ordinal)) {
-        throw StatementErrors.at(
-            node, SqlState.DUPLICATE_COLUMN, "column " + node + " is named twice");
-      }
-      ordinals.add(ordinal);
-    }
-    return ordinals;
   }
 
   /** The rows to insert, with a value for each column of the table. */
@@ -191,7 +171,7 @@ final class InsertPlanner {
       if (i >= items.size() || DefaultFlags.isDefault(items.get(i))) {
         defaulted.add(columns.get(i));
       } else {
-        target.requireInsertable(columns.get(i), statement.overriding(), items.get(i));
+        var _ = target.takes(columns.get(i), statement.overriding(), items.get(i));
         given.add(columns.get(i));
       }
     }
@@ -238,16 +218,7 @@ final class InsertPlanner {
 
   /** A row may give fewer values than the table has columns when the text names no columns. */
   private void checkCount(int given, SqlNode row) {
-    boolean named = statement.getTargetColumnList() != null;
-    if (!named) {
-      target.requireAssignable(given, row);
-    }
-    if (given > columns.size() || (named && given != columns.size())) {
-      throw StatementErrors.at(
-          row,
-          SqlState.SYNTAX_ERROR,
-          "INSERT names " + columns.size() + " columns, but gives " + given + " values");
-    }
+    var _ = target.ordinals(statement.getTargetColumnList(), given, row);
   }
 
   /** All columns of the table in order: the given ones, defaults for the rest. */
@@ -303,7 +274,7 @@ final class InsertPlanner {
     checkCount(query.columns().size(), source);
     List<Expression> row = new ArrayList<>();
     for (int i = 0; i < query.columns().size(); i++) {
-      target.requireInsertable(columns.get(i), statement.overriding(), source);
+      var _ = target.takes(columns.get(i), statement.overriding(), source);
       row.add(new Expression.Column(i, plan.columns().get(i).type()));
     }
     return new PhysicalPlan.Project(plan, typed(fullRow(row)), tableColumns(), plan.notes());

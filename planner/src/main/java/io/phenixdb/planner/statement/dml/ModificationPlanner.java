@@ -53,9 +53,9 @@ public final class ModificationPlanner {
     return switch (node) {
       case InsertStatement insert -> new InsertPlanner(insert, scope).plan();
       case UpdateStatement update when update.portion() != null ->
-          new MergePlanner(PortionChanges.update(update, scope), scope).plan();
+          new MergePlanner(scope).planPortion(PortionChanges.update(update, scope));
       case DeleteStatement delete when delete.portion() != null ->
-          new MergePlanner(PortionChanges.delete(delete, scope), scope).plan();
+          new MergePlanner(scope).planPortion(PortionChanges.delete(delete, scope));
       case UpdateStatement update -> new ChangePlanner(scope).update(update);
       case DeleteStatement delete -> new ChangePlanner(scope).delete(delete);
       case DeleteHistory delete -> HistoryDeletion.plan(delete, scope);
@@ -66,8 +66,7 @@ public final class ModificationPlanner {
             ? plan(consumers.advance(advance), scope)
             : null; // a command, which makes their table first
       }
-      case MergeStatement merge -> MergePlanner.plan(merge, scope);
-
+      case MergeStatement merge -> new MergePlanner(scope).plan(merge);
       case WithStatement with -> new WithPlanner(scope).plan(with);
       default -> null;
     };

@@ -4,16 +4,11 @@ import io.phenixdb.planner.catalog.context.GeneratedKeys;
 import io.phenixdb.planner.plan.command.PlannedStatement.Modification;
 import io.phenixdb.planner.plan.command.PlannedStatement.Query;
 import io.phenixdb.planner.plan.command.PlannedStatement.ResultColumn;
-import io.phenixdb.planner.plan.physical.ColumnPositions;
 import io.phenixdb.planner.plan.physical.Expression;
 import io.phenixdb.planner.plan.physical.ModifyPlan;
 import io.phenixdb.planner.plan.physical.PhysicalPlan;
 import io.phenixdb.planner.plan.physical.PlanColumn;
 import io.phenixdb.planner.statement.query.StatementScope;
-import io.phenixdb.planner.syntax.Calls;
-import io.phenixdb.planner.syntax.Selects;
-import io.phenixdb.planner.syntax.Trees;
-import io.phenixdb.planner.syntax.error.StatementErrors;
 import io.phenixdb.storage.catalog.ColumnDefinition;
 import io.phenixdb.storage.catalog.IdentityKind;
 import io.phenixdb.storage.catalog.TableDefinition;
@@ -24,107 +19,24 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Set;
 import java.util.TreeSet;
-import org.apache.calcite.sql.SqlIdentifier;
-import org.apache.calcite.sql.SqlKind;
-import org.apache.calcite.sql.SqlNode;
-import org.apache.calcite.sql.SqlNodeList;
-import org.apache.calcite.sql.SqlWithItem;
-import org.apache.calcite.sql.parser.SqlParserPos;
 import org.jspecify.annotations.Nullable;
 
 /**
  * The output of a modification: RETURNING, or the generated keys that a client asked for.
  *
- * @param expressions over the columns of a changed row
- * @param list null, or a RETURNING with subqueries that a query over the rows of {@code
- *     expressions} computes
+ * @param expressions as {@link ModifyPlan.OfTable#returning}
+ * @param reader null, or the query that computes the clause from the rows of {@code expressions}
  */
 record ReturningClause(
-    List<Expression> expressions, List<ResultColumn> columns, @Nullable RowQuery list) {
+    List<Expression> expressions, List<ResultColumn> columns, @Nullable Reader reader) {
   /** Neither. */
   static final ReturningClause NOTHING = new ReturningClause(List.of(), List.of(), null);
 
-  /** Items over the changed rows. */
-  private record RowQuery(SqlNodeList items, ReturnedVersions versions) {}
-
-  /** A working table with the rows of a clause, and the FROM clause that reads it. */
-  private record Rows(String workingTable, SqlNode from) {}
-
-  /** The clause of INSERT, UPDATE, DELETE and MERGE. */
-  static ReturningClause of(
-      @Nullable SqlNodeList returning, TargetTable target, StatementScope scope) {
-    if (returning != null) {
-      ReturnedVersions versions = ReturnedVersions.in(returning, target, List.of());
-      if (!hasQuery(returning)) {
-        return direct(returning, versions, target.columnCount(), target, scope);
-      }
-      ReturningClause rows =
-          versions.addTo(allColumns(target, scope), target, target.columnCount());
-      return new ReturningClause(
-          rows.expressions(), rows.columns(), new RowQuery(returning, versions));
-    }
-    GeneratedKeys keys = scope.context().generatedKeys();
-    return keys.wanted() ? generated(keys, target) : NOTHING;
-  }
-
-  private static ReturningClause allColumns(TargetTable target, StatementScope scope) {
-    return direct(SqlNodeList.of(SqlIdentifier.star(SqlParserPos.ZERO)), target, scope);
-  }
-
-  private Rows rows(ReturnedVersions versions, TargetTable target, StatementScope scope) {
-    SqlWithItem unread = Trees.withItem(target.alias());
-    String name = scope.workingTable(unread);
-    SqlNode rows = ChangePlanner.named(scope.reading(unread, name, columns).query, target.alias());
-    return new Rows(name, versions.over(target.inSchema(rows)));
-  }
+  /** A query over a working table. */
+  record Reader(String workingTable, Query query) {}
 
   /**
-   * Items that may read the old and the new row.
-   *
-   * @param oldRow the position of the former
-   */
-  static ReturningClause direct(
-      SqlNodeList items,
-      ReturnedVersions versions,
-      int oldRow,
-      TargetTable target,
-      StatementScope scope) {
-    if (versions.names().isEmpty()) {
-      return direct(items, target, scope);
-    }
-    ReturningClause all = versions.addTo(allColumns(target, scope), target, oldRow);
-    StatementScope.Scalars scalars =
-        scope.scalars(items.getList(), all.rows(versions, target, scope).from());
-    return new ReturningClause(
-        scalars.expressions().stream()
-            .map(each ->
-                ColumnPositions.replaced(
-                    each,
-                    column ->
-                        ScalarList.cast(all.expressions().get(column.index()), column.type())))
-            .toList(),
-        scalars.columns(),
-        null);
-  }
-
-  /** Items without correlated subqueries. */
-  static ReturningClause direct(SqlNodeList items, TargetTable target, StatementScope scope) {
-    StatementScope.Scalars scalars = scope.scalars(items.getList(), target.shown());
-    if (scalars.expressions().stream()
-        .flatMap(each -> ColumnPositions.of(each).stream())
-        .anyMatch(position -> position >= target.columnCount())) {
-      throw StatementErrors.unsupported(
-          items, "RETURNING cannot return ctid, xmin or the tier of a row", "return its key");
-    }
-    return new ReturningClause(scalars.expressions(), scalars.columns(), null);
-  }
-
-  static boolean hasQuery(SqlNodeList items) {
-    return Calls.anyIn(items, call -> call.isA(SqlKind.QUERY));
-  }
-
-  /**
-   * The whole statement. Subqueries of RETURNING read what was there before it:
+   * The whole statement.
    *
    * <pre>{@code
    * INSERT INTO t VALUES (1) RETURNING (SELECT COUNT(*) FROM u WHERE u.a = t.a)
@@ -138,28 +50,26 @@ record ReturningClause(
     if (target.isAuthorized()) {
       scope.authorize(plan);
     }
-    RowQuery later = list;
-    if (later == null) {
+    if (reader == null) {
       return new Modification(plan, columns, scope.parameters());
     }
-
-    Rows rows = rows(later.versions(), target, scope);
-    Query query =
-        scope.query(
-            Selects.of(later.items().getParserPosition(), later.items(), rows.from(), null));
+    PhysicalPlan query = reader.query().plan();
     return new Modification(
         new ModifyPlan.WithModifications(
-            List.of(new PhysicalPlan.NamedQuery(rows.workingTable(), plan)),
-            query.plan(),
-            query.plan().columns(),
-            query.plan().notes(),
-            Set.of(rows.workingTable())),
-        query.columns(),
+            List.of(new PhysicalPlan.NamedQuery(reader.workingTable(), plan)),
+            query,
+            query.columns(),
+            query.notes(),
+            Set.of(reader.workingTable())),
+        reader.query().columns(),
         scope.parameters());
   }
 
-  private static ReturningClause generated(GeneratedKeys keys, TargetTable target) {
-    TableDefinition table = target.definition();
+  /** The generated keys of a table, if the client wants them. */
+  static ReturningClause ofKeys(GeneratedKeys keys, TableDefinition table) {
+    if (!keys.wanted()) {
+      return NOTHING;
+    }
     List<Expression> expressions = new ArrayList<>();
     List<ResultColumn> columns = new ArrayList<>();
     for (int ordinal : ordinals(keys, table)) {

@@ -2,6 +2,7 @@ package io.phenixdb.planner.statement.dml;
 
 import io.phenixdb.parser.dml.InsertStatement;
 import io.phenixdb.parser.tree.OnlyName;
+import io.phenixdb.planner.binder.query.ModifiedRelation;
 import io.phenixdb.planner.catalog.context.PlanningContext;
 import io.phenixdb.planner.catalog.system.SystemTableDefinitions;
 import io.phenixdb.planner.logical.lookup.CatalogNames;
@@ -32,11 +33,13 @@ import io.phenixdb.storage.catalog.access.RowPolicy.Command;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
 import java.util.ArrayList;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.function.IntPredicate;
 import org.apache.calcite.sql.SqlIdentifier;
 import org.apache.calcite.sql.SqlNode;
+import org.apache.calcite.sql.SqlNodeList;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -57,8 +60,8 @@ record TargetTable(
     @Nullable ViewDefinition partition,
     @Nullable Inherited inherited,
     List<TargetTable> heirsOfView,
-    boolean empty) {
-
+    boolean empty)
+    implements ModifiedRelation {
   /** The rows of an heir as those of the ancestor that the statement names. */
   record Inherited(SqlIdentifier rows, TableDefinition ancestor) {}
 
@@ -103,13 +106,6 @@ record TargetTable(
                     List.of(),
                     false))
             .toList();
-  }
-
-  /** The name of a column of the table in {@link #rows}, unless a view is changed. */
-  String columnName(int ordinal) {
-    return inherited == null
-        ? definition.columns().get(ordinal).name()
-        : HiddenColumns.OF_HEIR + ordinal;
   }
 
   /**
@@ -218,27 +214,46 @@ record TargetTable(
             name, SqlState.UNDEFINED_TABLE, "relation \"" + text + "\" does not exist");
   }
 
-  /** Refuses a row without a column list whose values reach a computed column of the view. */
-  void requireAssignable(int values, SqlNode place) {
-    if (view != null) {
+  @Override
+  public List<Integer> ordinals(@Nullable SqlNodeList names, int values, SqlNode place) {
+    List<Integer> ordinals = ordinals(names);
+    boolean named = names != null && !names.isEmpty();
+    if (!named && view != null) {
+      // Raises the error of a computed column that the values reach.
       view.columns().keySet().stream()
           .limit(values)
           .forEach(column -> ordinal(new SqlIdentifier(column, place.getParserPosition())));
     }
+    if (values > ordinals.size() || (named && values != ordinals.size())) {
+      throw StatementErrors.at(
+          place,
+          SqlState.SYNTAX_ERROR,
+          "INSERT names " + ordinals.size() + " columns, but gives " + values + " values");
+    }
+    return ordinals.subList(0, values);
   }
 
-  /** The ordinals of the columns that a statement without a column list can assign. */
-  List<Integer> ordinals() {
-    if (view != null) {
-      return view.columns().values().stream()
-          .takeWhile(ordinal -> ordinal != ViewRows.EXPRESSION)
-          .toList();
+  /**
+   * The ordinals of the columns in the list of an INSERT, or of all that it can assign without one.
+   */
+  List<Integer> ordinals(@Nullable SqlNodeList names) {
+    if (names == null || names.isEmpty()) {
+      return view != null
+          ? view.columns().values().stream()
+              .takeWhile(ordinal -> ordinal != ViewRows.EXPRESSION)
+              .toList()
+          : definition.visibleColumns(partition == null ? definition.id() : partition.id()).stream()
+              .map(column -> definition.ordinalOf(column.id()))
+              .toList();
     }
-    List<Integer> ordinals = new ArrayList<>();
-    definition
-        .visibleColumns(partition == null ? definition.id() : partition.id())
-        .forEach(column -> ordinals.add(definition.ordinalOf(column.id())));
-    return ordinals;
+    Set<Integer> ordinals = new LinkedHashSet<>();
+    for (SqlNode name : names) {
+      if (!ordinals.add(ordinal((SqlIdentifier) name))) {
+        throw StatementErrors.at(
+            name, SqlState.DUPLICATE_COLUMN, "column " + name + " is named twice");
+      }
+    }
+    return List.copyOf(ordinals);
   }
 
   /** For FROM: the rows that the statement may change. */
@@ -248,7 +263,7 @@ record TargetTable(
     }
     return view == null
         ? StatementScope.source(source(), alias, command)
-        : ChangePlanner.named(view.rows(), alias);
+        : Trees.as(view.rows(), alias);
   }
 
   /** For FROM: the rows that the statement may read, with the columns of {@link #rows}. */
@@ -256,7 +271,7 @@ record TargetTable(
     if (inherited != null) {
       return shown();
     }
-    return ChangePlanner.named(view == null ? source() : view.rows(), alias);
+    return Trees.as(view == null ? source() : view.rows(), alias);
   }
 
   /** The table or partition with the rows that the statement names, without those of heirs. */
@@ -264,50 +279,41 @@ record TargetTable(
     return empty ? OnlyName.of(Trees.name(name())) : OnlyName.withPartitions(Trees.name(name()));
   }
 
-  /** For FROM: any row as the statement sees it. */
-  SqlNode shown() {
+  @Override
+  public SqlNode shown() {
     if (inherited != null) {
-      return inSchema(ChangePlanner.named(inherited.rows(), alias));
+      SqlNode rows = Trees.as(inherited.rows(), alias);
+      QualifiedName written = inherited.ancestor().name();
+      return alias.equals(written.name()) ? InSchema.of(rows, written.schema()) : rows;
     }
-    return view == null
-        ? StatementScope.source(name(), alias)
-        : ChangePlanner.named(view.shown(), alias);
+    return view == null ? StatementScope.source(name(), alias) : Trees.as(view.shown(), alias);
   }
 
-  /** An item of FROM under {@link #alias}. A schema may qualify that, if it is the table's name. */
-  SqlNode inSchema(SqlNode item) {
-    QualifiedName written = inherited == null ? name() : inherited.ancestor().name();
-    return alias.equals(written.name()) ? InSchema.of(item, written.schema()) : item;
+  @Override
+  public SqlIdentifier rowId() {
+    return qualified(view == null ? HiddenColumns.ROW_ID : ViewRows.ROW_ID);
   }
 
-  /** The row id in {@link #rows}. */
-  SqlNode rowId() {
-    return view == null
-        ? ChangePlanner.rowId(alias)
-        : ChangePlanner.named(qualified(ViewRows.ROW_ID), "$row");
-  }
-
-  /** A column of the table in {@link #rows}. */
-  SqlNode column(int ordinal) {
-    return view == null
-        ? ChangePlanner.column(this, ordinal)
-        : ChangePlanner.named(qualified(ViewRows.column(ordinal)), "c" + ordinal);
+  @Override
+  public SqlIdentifier column(int ordinal) {
+    return qualified(
+        view != null
+            ? ViewRows.column(ordinal)
+            : inherited != null
+                ? HiddenColumns.OF_HEIR + ordinal
+                : definition.columns().get(ordinal).name());
   }
 
   private SqlIdentifier qualified(String column) {
     return Trees.name(alias, column);
   }
 
-  boolean hasColumn(String name) {
-    return view == null ? definition.columnOrdinal(name) >= 0 : view.columns().containsKey(name);
-  }
-
   int columnCount() {
     return definition.columns().size();
   }
 
-  /** The ordinal of a column that the text names; 42703 when there is none. */
-  int ordinal(SqlIdentifier name) {
+  @Override
+  public int ordinal(SqlIdentifier name) {
     String column = name.names.get(name.names.size() - 1);
     if (view != null && view.columns().get(column) instanceof Integer known) {
       if (known == ViewRows.EXPRESSION) {
@@ -363,8 +369,20 @@ record TargetTable(
     return new GeneratedColumns(scope.generated(definition));
   }
 
+  @Override
+  public void requireUpdatable(int ordinal, SqlNode place) {
+    ColumnDefinition column = definition.columns().get(ordinal);
+    if (column.identity() == IdentityKind.ALWAYS) {
+      throw StatementErrors.at(
+          place,
+          SqlState.GENERATED_ALWAYS,
+          "column " + column.name() + " is GENERATED ALWAYS and can be set to DEFAULT only");
+    }
+    requireWritable(ordinal, place);
+  }
+
   /** Refuses a value for a generated column (428C9). */
-  void requireWritable(int ordinal, SqlNode place) {
+  private void requireWritable(int ordinal, SqlNode place) {
     ColumnDefinition column = definition.columns().get(ordinal);
     if (column.isGenerated()) {
       throw StatementErrors.at(
@@ -421,7 +439,7 @@ record TargetTable(
       List<SqlNode> conditions = new ArrayList<>();
       view.checks().forEach(check -> conditions.add(qualified(check)));
       scope
-          .scalars(conditions, ChangePlanner.named(view.checked(), alias))
+          .scalars(conditions, Trees.as(view.checked(), alias))
           .expressions()
           .forEach(condition ->
               checks.add(
@@ -466,8 +484,8 @@ record TargetTable(
     return new ModifyPlan.Check("row policies", scope.policyCondition(condition, definition), rule);
   }
 
-  /** Raises an error unless an INSERT may give a column a value. */
-  void requireInsertable(int ordinal, InsertStatement.Overriding overriding, SqlNode value) {
+  @Override
+  public boolean takes(int ordinal, InsertStatement.Overriding overriding, SqlNode value) {
     requireWritable(ordinal, value);
     ColumnDefinition column = definition.columns().get(ordinal);
     if (overriding == InsertStatement.Overriding.NONE && column.identity() == IdentityKind.ALWAYS) {
@@ -478,6 +496,7 @@ record TargetTable(
               + column.name()
               + " is GENERATED ALWAYS: leave it out, or write OVERRIDING SYSTEM VALUE");
     }
+    return !isOverridden(ordinal, overriding);
   }
 
   /** Whether the value that an INSERT gives a column does not count. */

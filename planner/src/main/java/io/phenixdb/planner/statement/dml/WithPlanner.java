@@ -12,6 +12,7 @@ import io.phenixdb.planner.plan.command.PlannedStatement.Query;
 import io.phenixdb.planner.plan.command.PlannedStatement.ResultColumn;
 import io.phenixdb.planner.plan.physical.ModifyPlan;
 import io.phenixdb.planner.plan.physical.PhysicalPlan;
+import io.phenixdb.planner.plan.physical.RepeatedParts;
 import io.phenixdb.planner.statement.query.StatementScope;
 import io.phenixdb.planner.syntax.Calls;
 import io.phenixdb.planner.syntax.ChangingQueries;
@@ -101,8 +102,10 @@ final class WithPlanner {
     if (Calls.anyIn(item.query, RowLock.class::isInstance)) {
       return locked(item, scope.rowsOf(item));
     }
-    if (ChangingQueries.isOne(item.query)) {
-      Query rows = scope.rowsOf(item);
+    // The clauses of a modification are planned one by one, and must all see the same rows.
+    if ((ChangingQueries.isOne(item.query) || scope.mayBeVolatile(item.query))
+        && scope.rowsOf(item) instanceof Query rows
+        && !RepeatedParts.isRepeatable(rows.plan())) {
       return part(item, rows.plan(), rows.columns());
     }
     return item;

@@ -235,8 +235,8 @@ final class CatalogRelations implements Relations {
         number);
   }
 
-  /** Binds a query, and adds what must be computed before it to a map by working table. */
-  BoundQuery collecting(Map<String, RelNode> before, Supplier<BoundQuery> binding) {
+  /** Binds something, and adds what must be computed before it to a map by working table. */
+  <T> T collecting(Map<String, RelNode> before, Supplier<T> binding) {
     Map<String, RelNode> outer = computedOnce;
     computedOnce = before;
     try {

@@ -2,6 +2,7 @@ package io.phenixdb.planner.statement.query;
 
 import io.phenixdb.parser.tree.CopyingShuttle;
 import io.phenixdb.parser.tree.OnlyName;
+import io.phenixdb.planner.binder.expression.ExpressionBinder;
 import io.phenixdb.planner.binder.expression.TypeResolver;
 import io.phenixdb.planner.binder.expression.UserFunctions;
 import io.phenixdb.planner.binder.query.QueryBinder;
@@ -47,6 +48,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.UUID;
+import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
@@ -59,7 +61,6 @@ import org.apache.calcite.rex.RexNode;
 import org.apache.calcite.rex.RexUtil;
 import org.apache.calcite.sql.SqlDataTypeSpec;
 import org.apache.calcite.sql.SqlIdentifier;
-import org.apache.calcite.sql.SqlJoin;
 import org.apache.calcite.sql.SqlLiteral;
 import org.apache.calcite.sql.SqlNode;
 import org.apache.calcite.sql.SqlNodeList;
@@ -161,7 +162,12 @@ public final class StatementScope implements QueryPlanning {
 
   /** A name for the rows of a WITH item, unique within the statement. */
   public String workingTable(SqlWithItem item) {
-    return item.name.getSimple() + "$" + workingTables++;
+    return workingTable(item.name.getSimple());
+  }
+
+  /** A name for a working table, unique within the statement. */
+  public String workingTable(String prefix) {
+    return prefix + "$" + workingTables++;
   }
 
   /**
@@ -299,13 +305,81 @@ public final class StatementScope implements QueryPlanning {
     return planned(query, body -> shown(bind(body)));
   }
 
+  /** Whether a query may call a volatile function. */
+  public boolean mayBeVolatile(SqlNode query) {
+    return binder.mayBeVolatile(query);
+  }
+
+  /** Begins a clause of a modification that is planned apart from the others. */
+  public Part part() {
+    return new Part();
+  }
+
+  /** Binds and plans one clause of a modification. */
+  public final class Part {
+    /** By working table, the queries that run before the clause. */
+    private final Map<String, RelNode> before = new LinkedHashMap<>();
+
+    /** Binds something behind the WITH of the whole statement. */
+    public <T> T bind(BiFunction<QueryBinder, Scope, T> binding) {
+      return relations.collecting(before, () -> bindForRow(binding));
+    }
+
+    /** The same for expressions over a row, before which no query can run. */
+    public <T> T bindForRow(BiFunction<QueryBinder, Scope, T> binding) {
+      Function<Scope, T> body = names -> binding.apply(binder, names);
+      Function<SqlNode, T> inside =
+          tree ->
+              relations.prepared(tree) instanceof SqlWith with
+                  ? binder.with(with, body)
+                  : body.apply(Scope.root());
+      return withNames(SqlNodeList.EMPTY, inside);
+    }
+
+    /** The binder of the clause's expressions. */
+    public ExpressionBinder expressions() {
+      return binder.expressions();
+    }
+
+    /** Gives the columns of a working table their collations. */
+    public void declare(String workingTable, List<DataType> types) {
+      collations.declare(workingTable, types);
+    }
+
+    /** The plan of a query whose values stay within the statement. */
+    public PlannedStatement.Query intermediate(BoundQuery query) {
+      PhysicalPlan plan = plan(before, query.rel());
+      return new PlannedStatement.Query(plan, columns(query, plan), parameters());
+    }
+
+    /** The plan of a query whose values leave the statement. */
+    public PlannedStatement.Query result(BoundQuery query) {
+      return intermediate(shown(query));
+    }
+
+    /**
+     * A projection of a working table as expressions over its row.
+     *
+     * @param mayCorrelate whether a subquery may run for each row
+     * @return null if it must be planned as a query
+     */
+    public @Nullable Scalars scalars(BoundQuery projection, boolean mayCorrelate) {
+      return before.isEmpty()
+              && rowExpressions(shown(projection).rel(), mayCorrelate)
+                  instanceof List<Expression> values
+          ? new Scalars(values, columns(projection, null))
+          : null;
+    }
+  }
+
   private BoundQuery shown(BoundQuery query) {
     return ResultColumns.shown(query, binder.expressions());
   }
 
   /** Plans a query whose first columns are stored in columns of some types. */
   public PlannedStatement.Query query(SqlNode query, List<DataType> targets) {
-    return planned(query, body -> shown(binder.assigned(relations.prepared(body), targets)));
+    return planned(
+        query, body -> shown(binder.assigned(relations.prepared(body), targets, Scope.root())));
   }
 
   private PlannedStatement.Query planned(SqlNode query, Function<SqlNode, BoundQuery> binding) {
@@ -313,10 +387,9 @@ public final class StatementScope implements QueryPlanning {
         query,
         this,
         body -> {
-          Map<String, RelNode> before = new LinkedHashMap<>();
-          BoundQuery bound = relations.collecting(before, () -> withNames(body, binding));
-          PhysicalPlan plan = plan(before, bound.rel());
-          return new PlannedStatement.Query(plan, columns(bound, plan), parameters());
+          Part part = new Part();
+          return part.intermediate(
+              relations.collecting(part.before, () -> withNames(body, binding)));
         });
   }
 
@@ -496,7 +569,7 @@ public final class StatementScope implements QueryPlanning {
     SqlNode query = withNames(Selects.of(items, from, null), relations::prepared);
     BoundQuery bound =
         query instanceof SqlWith with
-            ? binder.scalars((SqlSelect) with.body, binder.with(with.withList, Scope.root()))
+            ? binder.with(with, names -> binder.scalars((SqlSelect) with.body, names))
             : binder.scalars((SqlSelect) query, Scope.root());
     RelNode shown = ResultColumns.shown(bound, binder.expressions()).rel();
     if (rowExpressions(shown, mayCorrelate) instanceof List<Expression> expressions) {
@@ -550,8 +623,7 @@ public final class StatementScope implements QueryPlanning {
    * read it.
    */
   public Scalars scalarsOf(List<SqlNode> items, SqlNode from, TableDefinition table) {
-    int scans = from instanceof SqlJoin ? 2 : 1; // the new and the old row
-    return user.with(table, scans, () -> scalars(items, from, false));
+    return user.with(table, 1, () -> scalars(items, from, false));
   }
 
   /** A table under an alias, as a FROM clause. */
