@@ -32,6 +32,8 @@ public final class TypeCatalog {
               + " DECIMAL_DIGITS:i NUM_PREC_RADIX:i NULLABLE:i REMARKS ATTR_DEF SQL_DATA_TYPE:i"
               + " SQL_DATETIME_SUB:i CHAR_OCTET_LENGTH:i ORDINAL_POSITION:i IS_NULLABLE SCOPE_CATALOG"
               + " SCOPE_SCHEMA SCOPE_TABLE SOURCE_DATA_TYPE:h");
+  private static final int SINGLE_READS = 8;
+
   private final SystemCatalog catalog;
   private final SystemCatalog.Queries queries;
   private final ReportedTypes reported;
@@ -49,21 +51,27 @@ public final class TypeCatalog {
     return ((Number) Objects.requireNonNull(value)).longValue();
   }
 
-  private Map<Long, @Nullable Object[]> all() throws SQLException {
-    if (types.isEmpty()) {
-      for (@Nullable Object[] row :
-          queries.rows(
-              "SELECT typname, typtype, CASE WHEN typcategory = 'A' THEN typelem ELSE 0 END, typbasetype, typtypmod, t.oid,"
-                  + " CASE WHEN nspname <> ALL (current_schemas(true)) THEN nspname END, typnotnull"
-                  + " FROM pg_catalog.pg_type t JOIN pg_catalog.pg_namespace n ON n.oid = typnamespace")) {
-        types.put(number(row[5]), row);
-      }
+  private void load(String condition) throws SQLException {
+    for (@Nullable Object[] row :
+        queries.rows(
+            "SELECT typname, typtype, CASE WHEN typcategory = 'A' THEN typelem ELSE 0 END, typbasetype, typtypmod, t.oid,"
+                + " CASE WHEN nspname <> ALL (current_schemas(true)) THEN nspname END, typnotnull"
+                + " FROM pg_catalog.pg_type t JOIN pg_catalog.pg_namespace n ON n.oid = typnamespace WHERE "
+                + condition)) {
+      types.put(number(row[5]), row);
     }
-    return types;
+  }
+
+  /** Each table has a type, so all of them are read only once several have been needed. */
+  private @Nullable Object @Nullable [] row(long oid) throws SQLException {
+    if (!types.containsKey(oid)) {
+      load(types.size() < SINGLE_READS ? "t.oid = " + oid : "TRUE");
+    }
+    return types.get(oid);
   }
 
   private PgType type(long oid, int modifier, boolean base) throws SQLException {
-    @Nullable Object[] row = all().get(oid);
+    @Nullable Object[] row = row(oid);
     if (row == null) {
       return PgType.named("unknown");
     }
@@ -83,7 +91,7 @@ public final class TypeCatalog {
   Described describe(long oid, int modifier) throws SQLException {
     PgType base = type(oid, modifier, true);
     PgType own = type(oid, modifier, false);
-    @Nullable Object[] row = all().get(oid);
+    @Nullable Object[] row = row(oid);
     Object hiddenSchema = row == null ? null : row[6];
     String simple = row == null ? own.name() : String.valueOf(row[0]);
     String name = hiddenSchema == null ? simple : "\"%s\".\"%s\"".formatted(hiddenSchema, simple);
@@ -92,7 +100,7 @@ public final class TypeCatalog {
 
   /** The JDBC type under a domain; null for other types. */
   private @Nullable Integer sourceType(long oid) throws SQLException {
-    @Nullable Object[] row = all().get(oid);
+    @Nullable Object[] row = row(oid);
     return row == null || number(row[3]) == 0 ? null : describe(number(row[3]), -1).jdbcType();
   }
 
@@ -231,7 +239,7 @@ public final class TypeCatalog {
   }
 
   private boolean isNotNullDomain(long oid) throws SQLException {
-    @Nullable Object[] row = all().get(oid);
+    @Nullable Object[] row = row(oid);
     return row != null && Boolean.TRUE.equals(row[7]);
   }
 
@@ -252,7 +260,8 @@ public final class TypeCatalog {
   public MetadataTable typeInfo() throws SQLException {
 
     List<@Nullable Object[]> rows = new ArrayList<>();
-    for (long oid : new TreeSet<>(all().keySet())) {
+    load("TRUE");
+    for (long oid : new TreeSet<>(types.keySet())) {
       PgType type = type(oid, -1, false);
       boolean number = type.isSigned() && !type.array();
       String quote = number ? null : "'";
