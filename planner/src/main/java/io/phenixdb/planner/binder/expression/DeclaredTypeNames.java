@@ -1,6 +1,7 @@
 package io.phenixdb.planner.binder.expression;
 
 import io.phenixdb.parser.tree.Identifiers;
+import io.phenixdb.parser.type.TextTypeNameSpec;
 import io.phenixdb.planner.binder.scope.Column;
 import io.phenixdb.planner.binder.scope.Scope;
 import io.phenixdb.planner.binder.value.Expressions;
@@ -13,7 +14,6 @@ import io.phenixdb.storage.column.type.DataType;
 import io.phenixdb.storage.column.type.TypeKind;
 import org.apache.calcite.rel.type.RelDataType;
 import org.apache.calcite.rex.RexNode;
-import org.apache.calcite.sql.SqlBasicTypeNameSpec;
 import org.apache.calcite.sql.SqlCall;
 import org.apache.calcite.sql.SqlCollectionTypeNameSpec;
 import org.apache.calcite.sql.SqlDataTypeSpec;
@@ -79,7 +79,7 @@ record DeclaredTypeNames(ExpressionBinder binder, Scope scope) {
   static boolean isVarchar(SqlTypeNameSpec type) {
     return type instanceof SqlCollectionTypeNameSpec array
         ? isVarchar(array.getElementTypeName())
-        : type.getClass() == SqlBasicTypeNameSpec.class
-            && type.getTypeName().getSimple().equals("VARCHAR");
+        : !(type instanceof TextTypeNameSpec)
+            && type.getTypeName().names.getLast().equalsIgnoreCase("VARCHAR");
   }
 }
