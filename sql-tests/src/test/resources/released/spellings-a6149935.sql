@@ -21,9 +21,14 @@ CREATE VIEW v_spans AS SELECT id, concat(CAST(spans AS INTERVAL[]), '/', TIMESTA
 CREATE VIEW v_variadic AS SELECT 1 AS id, concat(json_build_array(VARIADIC ARRAY[1e2, 2.5, NULL]), json_build_object(VARIADIC ARRAY[1e2, 2]), jsonb_build_array(VARIADIC ARRAY[INTERVAL '1 02:00:00' DAY TO SECOND])) AS v;
 CREATE VIEW v_padding AS SELECT id, concat(array_append(ARRAY[c], 'longer'), '{"a "}'::bpchar[] = '{a}', c = vc, c = ci, coalesce(ci, c), array_to_json(ARRAY[f * 0 + 8, 0.5])) AS v FROM item;
 CREATE VIEW v_fields (v, id) AS SELECT row_to_json(f)::text, (f).* FROM (SELECT 1e2) AS f (n);
-CREATE VIEW v_names AS SELECT 1 AS id, concat(to_jsonb(r), r) AS v FROM (SELECT 23::regtype AS type) AS r;
 CREATE VIEW v_using AS SELECT id, concat(ps) AS v FROM item JOIN fine USING (ps);
 CREATE VIEW doubted_lateral AS SELECT id, concat(p) AS v FROM item JOIN LATERAL (SELECT p FROM fine WHERE item.id = 1) AS f USING (p);
 CREATE VIEW v_digits AS SELECT id, to_char(f, '0.99999999999999999999') AS v FROM item;
 CREATE VIEW v_absent AS SELECT id, s::text AS v FROM item LEFT JOIN (SELECT NULL::int AS a, NULL::int AS b) AS s ON true;
 CREATE VIEW v_sets AS SELECT count(*) AS id, concat(min(x), '/', count(y)) AS v FROM (SELECT id AS x, id AS y FROM item GROUP BY GROUPING SETS ((x), (y))) AS q;
+CREATE TABLE tag (id INT, name citext, found INT GENERATED ALWAYS AS (strpos(name, 'b')) STORED, doc JSON, c CHAR(4), vc VARCHAR, short VARCHAR(6));
+INSERT INTO tag (id, name, doc, c, vc, short) VALUES (1, 'ABab', '{"n": 1, "o": [2]}', 'ab', 'ab ', 'ab ');
+CREATE VIEW v_caseless AS SELECT id, concat_ws('/', found, strpos(name, 'b'), name ~ '^ab', name !~ '^ab', name SIMILAR TO 'ab%', replace(name, 'a', 'x'), split_part(name, 'b', 1), translate(name, 'a', 'x'), regexp_replace(name, 'b', 'x'), regexp_match(name, 'a.')) AS v FROM tag;
+CREATE VIEW v_blanks AS SELECT id, concat(c = vc, c = short, c = vc::text, c = vc::varchar, c IN (vc, short), c IN (SELECT vc FROM tag), CASE c WHEN vc THEN 1 ELSE 0 END, c = 'ab ') AS v FROM tag;
+CREATE VIEW v_query AS SELECT id, concat_ws('/', json_query(doc, '$.n'), json_query(doc, '$.o'), json_query(doc, '$.n' WITH WRAPPER)) AS v FROM tag;
+CREATE VIEW v_joined AS SELECT id, concat_ws('/', id = 1, c, inet '10.0.0.1', format('%s %s %s', id = 1, c, inet '10.0.0.1'), concat(id = 1, c, inet '10.0.0.1')) AS v FROM tag;

@@ -1,6 +1,8 @@
 package io.phenixdb.planner.migration;
 
 import io.phenixdb.planner.syntax.Trees;
+import io.phenixdb.storage.column.type.DataType;
+import io.phenixdb.storage.column.type.ExtendedKind;
 import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
@@ -60,6 +62,17 @@ final class PatternRules {
             }
           }
         });
+  }
+
+  /** A search in a CITEXT respected case. */
+  static void caseCounts(Site site) {
+    if (takesPattern(site)
+        || site.node.getKind() == SqlKind.SIMILAR
+        || site.name.matches("STRPOS|POSITION|REPLACE|SPLIT_PART|TRANSLATE3?")) {
+      site.operands.stream()
+          .filter(each -> site.type(each).is(ExtendedKind.CITEXT))
+          .forEach(each -> site.cast(each, DataType.VARCHAR));
+    }
   }
 
   /** Each quantifier and alternative decided for itself which text it takes. */

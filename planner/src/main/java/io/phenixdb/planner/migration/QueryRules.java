@@ -3,20 +3,31 @@ package io.phenixdb.planner.migration;
 import io.phenixdb.parser.expression.DistinctOn;
 import io.phenixdb.parser.expression.RowsFrom;
 import io.phenixdb.planner.binder.expression.SetFunctions;
+import io.phenixdb.planner.binder.macro.ItemNames;
 import io.phenixdb.planner.syntax.Calls;
 import io.phenixdb.planner.syntax.Trees;
 import java.util.List;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.apache.calcite.rex.RexNode;
 import org.apache.calcite.sql.SqlCall;
+import org.apache.calcite.sql.SqlIdentifier;
 import org.apache.calcite.sql.SqlKind;
 import org.apache.calcite.sql.SqlNode;
+import org.apache.calcite.sql.SqlNodeList;
+import org.apache.calcite.sql.SqlNumericLiteral;
 import org.apache.calcite.sql.SqlOrderBy;
 import org.apache.calcite.sql.SqlSelect;
 import org.apache.calcite.sql.SqlUnnestOperator;
+import org.apache.calcite.sql.SqlUtil;
 import org.apache.calcite.sql.fun.SqlStdOperatorTable;
 import org.apache.calcite.sql.parser.SqlParserPos;
 
-/** Restores the rows of set-returning functions, and the paths of recursive queries. Stateless. */
+/** Restores the rows of set-returning functions, outer joins and grouping sets. Stateless. */
 final class QueryRules {
+  private static final Set<SqlKind> SETS =
+      Set.of(SqlKind.GROUPING_SETS, SqlKind.ROLLUP, SqlKind.CUBE, SqlKind.ROW);
+
   private QueryRules() {}
 
   static void rewrite(Site site) {
@@ -50,6 +61,45 @@ final class QueryRules {
                   null,
                   null));
     }
+  }
+
+  /** The row of an outer-joined subquery was NULL if all its columns were. */
+  static void absentRows(Site site) {
+    if (site.node instanceof SqlIdentifier name
+        && name.isSimple()
+        && site.type().row() != null
+        && site.trace.value(name) instanceof RexNode row
+        && row.isA(SqlKind.CASE)
+        && !(site.parent instanceof SqlCall field && field.getKind() == SqlKind.DOT)) {
+      site.edit(
+          name,
+          each ->
+              Trees.when(Trees.not(Trees.apply(SqlStdOperatorTable.IS_NULL, each)), each, null));
+    }
+  }
+
+  /** In grouping sets, equal items of the select list were one key. */
+  static void equalKeys(Site site) {
+    if (site.node instanceof SqlSelect select && select.getGroup() instanceof SqlNodeList keys) {
+      List<SqlNode> items = select.getSelectList();
+      List<String> values = items.stream().map(each -> SqlUtil.stripAs(each).toString()).toList();
+      List<String> names = items.stream().map(each -> String.valueOf(ItemNames.of(each))).toList();
+      for (SqlNode key : keys.stream().flatMap(QueryRules::keysOfSet).toList()) {
+        int item =
+            key instanceof SqlNumericLiteral position
+                ? position.intValue(false) - 1
+                : names.indexOf(key.toString());
+        if (item >= 0 && item < values.size() && values.indexOf(values.get(item)) < item) {
+          site.edit(key, _ -> Trees.number(values.indexOf(values.get(item)) + 1));
+        }
+      }
+    }
+  }
+
+  private static Stream<SqlNode> keysOfSet(SqlNode set) {
+    return set instanceof SqlNodeList || set.isA(SETS)
+        ? Site.children(set).stream().flatMap(QueryRules::keysOfSet)
+        : Stream.of(set);
   }
 
   private static SqlNode byFirstDimension(SqlNode unnest) {

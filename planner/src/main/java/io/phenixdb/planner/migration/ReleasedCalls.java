@@ -5,6 +5,7 @@ import io.phenixdb.planner.logical.lookup.OnlyPartitioned;
 import io.phenixdb.planner.syntax.Trees;
 import io.phenixdb.storage.catalog.Binding;
 import io.phenixdb.storage.catalog.StoredText;
+import io.phenixdb.storage.column.type.DataType;
 import java.time.ZoneId;
 import java.util.Locale;
 import java.util.Map;
@@ -12,8 +13,9 @@ import java.util.Set;
 
 /**
  * Keeps the meaning of names and calls that had another one in both dialects. A replacement read
- * {@code $1} as a group, the flag g was ignored where one match is returned, Java's three-letter
- * zone IDs were accepted, and before 0.5.0 ONLY had no effect on partitions. Stateless.
+ * {@code $1} as a group, the flag g was ignored where one match is returned, JSON_QUERY gave NULL
+ * for a scalar, Java's three-letter zone IDs were accepted, and before 0.5.0 ONLY had no effect on
+ * partitions. Stateless.
  */
 final class ReleasedCalls {
   /** The position of the flags, by function. */
@@ -47,6 +49,16 @@ final class ReleasedCalls {
         && site.operands.size() > 2
         && !(site.text(2) instanceof String replacement && !replacement.contains("$"))) {
       site.rename("regexp_replace_dollars");
+    }
+    if (site.name.equals("JSON_QUERY") && !site.node.toString().matches("(?s).*WITH .*WRAPPER.*")) {
+      site.edit(
+          site.node,
+          each ->
+              Trees.when(
+                  Trees.call(
+                      "regexp_like", Trees.cast(each, DataType.VARCHAR), Trees.text("^[[{]")),
+                  each,
+                  null));
     }
     if (FLAGS.get(site.name) instanceof Integer at
         && site.text(at) instanceof String flags

@@ -1,8 +1,8 @@
 package io.phenixdb.planner.migration;
 
 import io.phenixdb.parser.expression.Variadic;
+import io.phenixdb.parser.type.TextTypeNameSpec;
 import io.phenixdb.planner.binder.value.Expressions;
-import io.phenixdb.planner.binder.value.ObjectNames;
 import io.phenixdb.planner.logical.type.Casts;
 import io.phenixdb.planner.syntax.Trees;
 import io.phenixdb.storage.catalog.StoredText.Kind;
@@ -17,9 +17,13 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.apache.calcite.rex.RexCall;
 import org.apache.calcite.rex.RexNode;
+import org.apache.calcite.rex.RexUtil;
+import org.apache.calcite.sql.SqlDataTypeSpec;
 import org.apache.calcite.sql.SqlKind;
 import org.apache.calcite.sql.SqlLiteral;
 import org.apache.calcite.sql.SqlNode;
+import org.apache.calcite.sql.fun.SqlStdOperatorTable;
+import org.apache.calcite.sql.parser.SqlParserPos;
 import org.apache.calcite.sql.type.SqlTypeName;
 
 /** Restores the texts of doubles, arrays and intervals, and the padding of CHAR. Stateless. */
@@ -70,8 +74,7 @@ final class TextRules {
 
   /** Gives a value that is converted to text the text that it had. */
   static void asText(Site site, SqlNode value) {
-    if (hasObjectNames(site, value)
-        || (site.has(Semantics.STANDARD) && changed(site, site.type(value)))) {
+    if (site.has(Semantics.STANDARD) && changed(site, site.type(value))) {
       site.wrap(value, "standard_text");
     }
   }
@@ -89,9 +92,7 @@ final class TextRules {
         } else if (site.name.contains("_BUILD_") && differs(element)) {
           spread(site, array, element);
         }
-      } else if (site.name.equals("CONCAT_WS")
-          && site.has(Semantics.STANDARD)
-          && site.type(operand).kind() == TypeKind.CHAR) {
+      } else if (site.has(Semantics.STANDARD) && wasCast(site.name, site.type(operand))) {
         site.cast(operand, DataType.VARCHAR);
       } else if (site.name.equals("CAST") && site.trace.value(operand) == null) {
         elementsAsText(site, operand);
@@ -101,6 +102,14 @@ final class TextRules {
         asText(site, operand);
       }
     }
+  }
+
+  /** Whether a function wrote a value as its cast to text does, and not as a result shows it. */
+  private static boolean wasCast(String function, DataType type) {
+    return type.kind() == TypeKind.BOOLEAN
+        ? function.equals("CONCAT_WS") || function.equals("FORMAT")
+        : function.equals("CONCAT_WS")
+            && (type.kind() == TypeKind.CHAR || type.is(ExtendedKind.INET));
   }
 
   /** The elements of a VARIADIC array in JSON had the texts of single arguments. */
@@ -148,14 +157,6 @@ final class TextRules {
     return type.parts().reduce((_, inner) -> inner).orElse(type);
   }
 
-  /** Whether a row has a field of type regclass or its kin, which was written as a number. */
-  private static boolean hasObjectNames(Site site, SqlNode row) {
-    return site.trace.value(row) instanceof RexCall value
-        && site.type(row).row() != null
-        && value.getOperands().stream()
-            .anyMatch(field -> ObjectNames.isShownAsText(field.getType()));
-  }
-
   static void json(Site site) {
     boolean object = OF_OBJECTS.contains(site.name) || site.name.startsWith("JSON_OBJECTAGG");
     if (!site.has(site.name.equals("ARRAY_TO_JSON") ? Semantics.COMMON_FORMS : Semantics.STANDARD)
@@ -180,8 +181,8 @@ final class TextRules {
         site.rename("standard_row_to_json");
       } else if (site.name.contains("AGG") && type.row() != null) {
         site.wrap(value, "standard_row_to_json");
-      } else if (hasObjectNames(site, value)
-          || type.parts().anyMatch(part -> isInterval(part) || part.layout() == Layout.DOUBLE)) {
+      } else if (type.parts()
+          .anyMatch(part -> isInterval(part) || part.layout() == Layout.DOUBLE)) {
         if (site.name.equals("ARRAY_TO_JSON")) {
           site.rename("standard_array_to_json");
         } else if (alone) {
@@ -193,18 +194,22 @@ final class TextRules {
     }
   }
 
-  /** A VARCHAR(n) was compared with its trailing blanks, and bpchar was a name of VARCHAR. */
+  /** A VARCHAR was compared with its trailing blanks, and bpchar was a name of VARCHAR. */
   static void padding(Site site) {
-    if (site.has(Semantics.STANDARD)
-        && (site.node.isA(SqlKind.COMPARISON)
+    if ((site.node.isA(SqlKind.COMPARISON)
             || site.node.isA(SqlKind.BINARY_COMPARISON)
             || site.node.getKind() == SqlKind.BETWEEN
             || site.name.equals("NULLIF"))
         && compared(site.node).anyMatch(each -> site.type(each).kind() == TypeKind.CHAR)) {
       for (SqlNode operand : compared(site.node).toList()) {
         DataType type = site.type(operand);
-        if (type.kind() == TypeKind.VARCHAR && type.precision() != DataType.UNBOUNDED) {
-          site.cast(operand, DataType.VARCHAR);
+        if (type.kind() == TypeKind.VARCHAR
+            && (type.precision() == DataType.UNBOUNDED
+                ? site.trace.value(operand) instanceof RexNode value && !RexUtil.isConstant(value)
+                : site.has(Semantics.STANDARD))) {
+          SqlNode text =
+              new SqlDataTypeSpec(new TextTypeNameSpec(SqlParserPos.ZERO), SqlParserPos.ZERO);
+          site.edit(operand, each -> Trees.apply(SqlStdOperatorTable.CAST, each, text));
         }
       }
     } else if (site.has(Semantics.COMMON_FORMS)
