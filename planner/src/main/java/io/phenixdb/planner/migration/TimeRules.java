@@ -57,20 +57,6 @@ final class TimeRules {
           "CURRENT_TIME", DataType.TIME,
           "LOCALTIME", DataType.TIME);
 
-  /** The units of DATE_TRUNC whose periods are the buckets of a width. */
-  private static final Map<String, String> BUCKETS =
-      Map.of(
-          "day",
-          "1 day",
-          "week",
-          "7 days",
-          "month",
-          "1 month",
-          "quarter",
-          "3 months",
-          "year",
-          "1 year");
-
   /** The fields of an interval that is one number: either months, or days and time. */
   private record Fields(boolean days, boolean time) {
     static final Fields MONTHS = new Fields(false, false);
@@ -386,16 +372,7 @@ final class TimeRules {
   }
 
   private static void truncate(Site site, int operand) {
-    if (site.operands.size() != 2 || site.type(operand).kind() != TypeKind.DATE) {
-      return;
-    }
-    if (site.trace.text.kind() == StoredText.Kind.CONTINUOUS_AGGREGATE
-        && site.text(0) instanceof String unit
-        && BUCKETS.get(unit.toLowerCase(Locale.ROOT)) instanceof String width) {
-      // A continuous aggregate recognizes its buckets by their form.
-      site.edit(site.operands.getFirst(), _ -> IntervalLiterals.of(SqlParserPos.ZERO, width));
-      site.rename("time_bucket");
-    } else {
+    if (site.operands.size() == 2 && site.type(operand).kind() == TypeKind.DATE) {
       site.cast(site.operands.get(operand), DataType.TIMESTAMP);
       site.cast(site.node, DataType.DATE);
     }

@@ -2,14 +2,16 @@ package io.phenixdb.executor.function.array;
 
 import io.phenixdb.executor.function.Arguments;
 import io.phenixdb.executor.function.RowFunction;
+import io.phenixdb.executor.value.BoxedValues;
+import io.phenixdb.executor.value.Errors;
 import io.phenixdb.executor.value.codec.CastText;
 import io.phenixdb.executor.value.codec.ValueText;
 import io.phenixdb.planner.catalog.builtin.ArrayFunction;
+import io.phenixdb.planner.logical.type.Casts;
 import io.phenixdb.storage.column.batch.ArrayColumn;
 import io.phenixdb.storage.column.batch.BytesColumn;
 import io.phenixdb.storage.column.batch.ColumnBuilder;
 import io.phenixdb.storage.column.batch.ColumnVector;
-import io.phenixdb.storage.column.batch.LongColumn;
 import io.phenixdb.storage.column.batch.PaddedTexts;
 import io.phenixdb.storage.column.type.DataType;
 
@@ -168,12 +170,15 @@ public final class ArrayFunctions {
   }
 
   private static RowFunction pairs(Arguments args) {
-    LongColumn elements = (LongColumn) args.arrays(0).elements();
+    ColumnVector elements = args.arrays(0).elements();
+    if (!Casts.isInteger(elements.type())) {
+      throw Errors.notSupported("_pg_expandarray takes integers; use UNNEST WITH ORDINALITY");
+    }
     return (row, out) -> {
       int start = start(args, 0, row);
       for (int i = start; i < end(args, 0, row); i++) {
         ColumnBuilder pair = out.elements().elements();
-        pair.appendLong(elements.get(i));
+        BoxedValues.append(pair, BoxedValues.get(elements, i));
         pair.appendLong(i - start + 1L);
         out.elements().endArray();
       }

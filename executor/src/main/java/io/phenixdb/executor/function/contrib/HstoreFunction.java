@@ -79,14 +79,16 @@ public enum HstoreFunction implements BundledFunction {
   /** Arguments: keys and values in turns, or an array of each. */
   HSTORE_OF_ARRAYS(
       Bundle.of(
-          scalar("hstore", VARCHAR.array(), HSTORE, both -> ofArrays(both, both, 2)).immutable(),
-          scalar(
-                  "hstore",
-                  VARCHAR.array(),
-                  VARCHAR.array(),
-                  HSTORE,
-                  (keys, values) -> ofArrays(keys, values, 1))
-              .immutable()));
+              scalar("hstore", VARCHAR.array(), HSTORE, both -> ofArrays(both, both, 2))
+                  .immutable(),
+              scalar(
+                      "hstore",
+                      List.of(VARCHAR.array(), VARCHAR.array()),
+                      HSTORE,
+                      HstoreFunction::ofKeys)
+                  .immutable()
+                  .calledOnNullInput())
+          .nullable());
 
   private final Bundle bundle;
 
@@ -151,6 +153,15 @@ public enum HstoreFunction implements BundledFunction {
     Map<String, @Nullable String> pairs = new HashMap<>();
     pairs.put(row.get(0, VARCHAR), row.getOrNull(1, VARCHAR));
     return pairs;
+  }
+
+  /** Without an array of values, all are NULL. */
+  private static @Nullable Map<String, @Nullable String> ofKeys(Arguments row) throws SQLException {
+    List<@Nullable String> keys = row.getOrNull(0, VARCHAR.array());
+    List<@Nullable String> values = row.getOrNull(1, VARCHAR.array());
+    return keys == null
+        ? null
+        : ofArrays(keys, values == null ? Collections.nCopies(keys.size(), null) : values, 1);
   }
 
   /** Of two equal keys the first counts. */

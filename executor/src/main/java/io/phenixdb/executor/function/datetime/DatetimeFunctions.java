@@ -21,7 +21,6 @@ import java.math.BigDecimal;
 import java.math.RoundingMode;
 import java.time.DateTimeException;
 import java.time.LocalDate;
-import java.time.ZoneId;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
 
@@ -38,9 +37,9 @@ public final class DatetimeFunctions {
       case DATE_TRUNC, DATE_TRUNC_IN_ZONE -> Truncation::truncate;
       case ISFINITE -> DatetimeFunctions::isFinite;
       case DATETIME_PLUS -> args -> shift(args, 1);
-      case DAYS_PLUS -> args -> shiftDays(args, 1);
+      case DAYS_PLUS -> args -> IntervalFunctions.shift(args, 0, false);
       case DATETIME_MINUS -> args -> shift(args, -1);
-      case DAYS_MINUS -> args -> shiftDays(args, -1);
+      case DAYS_MINUS -> args -> IntervalFunctions.shift(args, 0, true);
       case DATETIME_DIFFERENCE -> DatetimeFunctions::difference;
       case TIMESTAMPDIFF -> DatetimeFunctions::fullUnits;
       case LAST_DAY -> DatetimeFunctions::lastDay;
@@ -154,18 +153,6 @@ public final class DatetimeFunctions {
         out.appendLong(shifted);
       } catch (ArithmeticException e) {
         throw Errors.datetimeOverflow(type);
-      }
-    };
-  }
-
-  private static RowFunction shiftDays(Arguments args, int sign) {
-    ZoneId zone = args.context().zone();
-    return (row, out) -> {
-      try {
-        long amount = Math.multiplyExact(args.longAt(1, row), (long) sign);
-        out.appendLong(DateTimes.plusDaysAndTime(args.longAt(0, row), amount, zone));
-      } catch (ArithmeticException e) {
-        throw Errors.datetimeOverflow(out.type());
       }
     };
   }

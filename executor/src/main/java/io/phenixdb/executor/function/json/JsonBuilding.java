@@ -7,6 +7,7 @@ import io.phenixdb.executor.value.codec.HstoreCodec;
 import io.phenixdb.executor.value.codec.JsonText;
 import io.phenixdb.executor.value.codec.TextOutput;
 import io.phenixdb.executor.value.codec.ValueText;
+import io.phenixdb.planner.logical.type.Casts;
 import io.phenixdb.storage.column.batch.ArrayColumn;
 import io.phenixdb.storage.column.batch.BytesColumn;
 import io.phenixdb.storage.column.batch.ColumnBuilder;
@@ -66,18 +67,28 @@ final class JsonBuilding {
     boolean nulls = args.longAt(2, row) != 0;
     StringBuilder text = new StringBuilder("{");
     for (int i = 0; i < count; i++) {
-      String name = ValueText.standard(names.elements(), firstName + i, args.context().zone());
-      if (name == null) {
-        throw Errors.invalidArgument("the name of a JSON member is NULL");
-      }
+      String name = name(names.elements(), firstName + i, args.context().zone());
       if (nulls || !values.elements().isNull(firstValue + i)) {
         text.append(text.length() == 1 ? "" : ", ");
-        JsonText.quote(text, name);
-        text.append(": ");
+        text.append(name).append(": ");
         value(text, values.elements(), firstValue + i, args.context().zone());
       }
     }
     out.appendString(text.append('}').toString());
+  }
+
+  /** The name of a member, in quotes. */
+  private static String name(ColumnVector names, int position, ZoneId zone) {
+    String name = ValueText.standard(names, position, zone);
+    StringBuilder quoted = new StringBuilder();
+    if (name == null) {
+      throw Errors.invalidArgument("the name of a JSON member is NULL");
+    } else if (Casts.isMoment(names.type())) {
+      value(quoted, names, position, zone); // ISO 8601, as a value has it
+    } else {
+      JsonText.quote(quoted, name);
+    }
+    return quoted.toString();
   }
 
   static void object(Arguments args, int row, boolean nulls, ColumnBuilder out) {
@@ -93,21 +104,11 @@ final class JsonBuilding {
                 + args.type(i)
                 + "; jsonb_object takes arrays of names and values");
       }
-      String name =
-          ValueText.standard(args.column(i), args.position(i, row), args.context().zone());
-      if (name == null) {
-        throw Errors.invalidArgument("the name of a JSON member is NULL");
-      }
+      String name = name(args.column(i), args.position(i, row), args.context().zone());
       if (!nulls && args.isNull(i + 1, row)) {
         continue;
       }
-      text.append(text.length() == 1 ? "" : ", ");
-      if (args.type(i).kind() == TypeKind.TIMESTAMP
-          || args.type(i).kind() == TypeKind.TIMESTAMP_TZ) {
-        value(text, args, i, row); // ISO 8601, as a value has it
-      } else {
-        JsonText.quote(text, name);
-      }
+      text.append(text.length() == 1 ? "" : ", ").append(name);
       text.append(": ");
       value(text, args, i + 1, row);
     }

@@ -88,9 +88,12 @@ public final class StandardFunctions {
   }
 
   private static long agreement(String left, String right) {
-    return IntStream.range(0, Math.min(left.length(), right.length()))
-        .filter(i -> left.charAt(i) == right.charAt(i))
-        .count();
+    // Texts without letters have no code, and agree in all four places.
+    return left.equals(right)
+        ? 4
+        : IntStream.range(0, Math.min(left.length(), right.length()))
+            .filter(i -> left.charAt(i) == right.charAt(i))
+            .count();
   }
 
   private static String spaces(int count) {

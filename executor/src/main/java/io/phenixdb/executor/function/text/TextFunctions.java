@@ -76,7 +76,7 @@ public final class TextFunctions {
                 }
                 out.appendString(Character.toString((int) codePoint));
               };
-      case OVERLAY -> args -> (row, out) -> out.appendString(TextPartFunctions.overlay(args, row));
+      case OVERLAY -> args -> (row, out) -> TextPartFunctions.overlay(args, row, out);
       case SPLIT_PART -> args -> (row, out) -> TextPartFunctions.splitPart(args, row, out);
       case STARTS_WITH -> args -> (row, out) -> out.appendLong(edge(args, row, true) ? 1 : 0);
       case ENDS_WITH -> args -> (row, out) -> out.appendLong(edge(args, row, false) ? 1 : 0);

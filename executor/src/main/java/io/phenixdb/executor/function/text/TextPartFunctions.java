@@ -2,10 +2,13 @@ package io.phenixdb.executor.function.text;
 
 import io.phenixdb.executor.function.Arguments;
 import io.phenixdb.executor.function.RowFunction;
+import io.phenixdb.executor.value.BoxedValues;
 import io.phenixdb.executor.value.Errors;
 import io.phenixdb.storage.column.batch.ColumnBuilder;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
+import java.nio.charset.Charset;
+import java.nio.charset.StandardCharsets;
 import java.util.BitSet;
 import java.util.function.IntFunction;
 
@@ -131,9 +134,12 @@ final class TextPartFunctions {
     return left ? padding + text : text + padding;
   }
 
-  static String overlay(Arguments args, int row) {
-    String text = args.string(0, row);
-    String replacement = args.string(1, row);
+  /** In Latin-1, each byte of a binary value is one character. */
+  static void overlay(Arguments args, int row, ColumnBuilder out) {
+    Charset charset =
+        args.type(0).isCharacter() ? StandardCharsets.UTF_8 : StandardCharsets.ISO_8859_1;
+    String text = new String(args.value(0, row), charset);
+    String replacement = new String(args.value(1, row), charset);
     long start = args.longAt(2, row);
     long length =
         args.count() > 3
@@ -146,9 +152,9 @@ final class TextPartFunctions {
     int total = text.codePointCount(0, text.length());
     int from = (int) Math.min(total, start - 1);
     int to = (int) Math.min(total, from + Math.min(length, total));
-    return text.substring(0, text.offsetByCodePoints(0, from))
-        + replacement
-        + text.substring(text.offsetByCodePoints(0, to));
+    String before = text.substring(0, text.offsetByCodePoints(0, from));
+    String after = text.substring(text.offsetByCodePoints(0, to));
+    BoxedValues.append(out, (before + replacement + after).getBytes(charset));
   }
 
   /** Works on bytes: in UTF-8, a text occurs in another only at the start of a character. */

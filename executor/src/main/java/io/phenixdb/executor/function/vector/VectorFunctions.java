@@ -10,6 +10,7 @@ import io.phenixdb.executor.value.codec.CastText;
 import io.phenixdb.planner.catalog.builtin.VectorFunction;
 import io.phenixdb.storage.column.batch.VectorColumn;
 import io.phenixdb.storage.column.type.DataType;
+import io.phenixdb.storage.column.type.VectorElement;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
 import io.phenixdb.storage.index.vector.Distance;
@@ -142,7 +143,11 @@ public final class VectorFunctions {
       double norm = Math.sqrt(squares);
       for (int i = 0; i < dimension; i++) {
         // The zero vector has no direction and stays as it is.
-        result[i] = norm == 0 ? 0 : (float) (vectors.values()[start + i] / norm);
+        float component = norm == 0 ? 0 : (float) (vectors.values()[start + i] / norm);
+        result[i] =
+            out.type().element() == VectorElement.FLOAT16
+                ? VectorValues.component(component, out.type())
+                : component;
       }
       out.appendVector(result, 0);
     };

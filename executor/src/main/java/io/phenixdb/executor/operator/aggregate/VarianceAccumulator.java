@@ -55,8 +55,9 @@ final class VarianceAccumulator implements DecomposableAccumulator {
       long count = ++counts[group];
       double dx = x - meanX[group];
       double dy = y - meanY[group];
-      meanX[group] += dx / count;
-      meanY[group] += dy / count;
+      // An infinite mean has no distance from a value.
+      meanX[group] += Double.isFinite(meanX[group]) ? dx / count : x;
+      meanY[group] += Double.isFinite(meanY[group]) ? dy / count : y;
       sumXx[group] += dx * (x - meanX[group]);
       sumYy[group] += dy * (y - meanY[group]);
       sumXy[group] += dx * (y - meanY[group]);
@@ -84,8 +85,8 @@ final class VarianceAccumulator implements DecomposableAccumulator {
     sumXx[group] += from.sumXx[other] + dx * dx * weight;
     sumYy[group] += from.sumYy[other] + dy * dy * weight;
     sumXy[group] += from.sumXy[other] + dx * dy * weight;
-    meanX[group] += dx * (there / total);
-    meanY[group] += dy * (there / total);
+    meanX[group] += Double.isFinite(meanX[group]) ? dx * (there / total) : from.meanX[other];
+    meanY[group] += Double.isFinite(meanY[group]) ? dy * (there / total) : from.meanY[other];
     counts[group] += from.counts[other];
   }
 

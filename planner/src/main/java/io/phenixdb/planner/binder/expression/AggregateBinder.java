@@ -19,6 +19,8 @@ import io.phenixdb.planner.logical.type.Casts;
 import io.phenixdb.planner.plan.physical.AggregateFunction;
 import io.phenixdb.planner.syntax.error.StatementErrors;
 import io.phenixdb.storage.column.type.DataType;
+import io.phenixdb.storage.column.type.ExtendedKind;
+import io.phenixdb.storage.column.type.Layout;
 import io.phenixdb.storage.column.type.TypeKind;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
@@ -485,8 +487,13 @@ final class AggregateBinder {
                   ? SqlJsonConstructorNullClause.ABSENT_ON_NULL
                   : SqlJsonConstructorNullClause.NULL_ON_NULL;
         };
+    List<RexNode> members = new ArrayList<>(arguments);
+    DataType name = Expressions.typeOf(duration(members.getFirst()));
+    if (arity == 2 && (name.layout() == Layout.DOUBLE || name.is(ExtendedKind.INTERVAL))) {
+      members.set(0, binder.coercion().convert(members.getFirst(), DataType.VARCHAR));
+    }
     List<RexNode> operands = new ArrayList<>();
-    arguments.forEach(argument ->
+    members.forEach(argument ->
         operands.add(
             plain(
                 "ARRAY_AGG",

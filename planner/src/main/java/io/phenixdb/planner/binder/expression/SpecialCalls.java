@@ -41,6 +41,7 @@ import org.apache.calcite.sql.SqlIdentifier;
 import org.apache.calcite.sql.SqlIntervalQualifier;
 import org.apache.calcite.sql.SqlJdbcDataTypeName;
 import org.apache.calcite.sql.SqlJdbcFunctionCall;
+import org.apache.calcite.sql.SqlKind;
 import org.apache.calcite.sql.SqlLiteral;
 import org.apache.calcite.sql.SqlNode;
 import org.apache.calcite.sql.SqlTypeNameSpec;
@@ -114,6 +115,11 @@ final class SpecialCalls {
               ? new DeclaredTypeNames(binder, scope).bind(call.operand(0), call)
               : null;
       case "PATH_ELEMENT" -> call.operandCount() == 0 ? null : binder.rows().row(arguments(call));
+      // Called as a function, it takes the text first.
+      case "POSITION" ->
+          call.getKind() == SqlKind.POSITION
+              ? null
+              : binder.functions().call(new Call("STRPOS", arguments(call), call));
       case "PATH_DEPTH" -> call.operandCount() == 1 ? pathDepth(call) : null;
       case "PG_INPUT_IS_VALID" -> call.operandCount() == 2 ? inputIsValid(call) : null;
       case "MERGE_ACTION" -> {

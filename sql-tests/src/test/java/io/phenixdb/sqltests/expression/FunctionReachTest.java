@@ -1,0 +1,266 @@
+package io.phenixdb.sqltests.expression;
+
+import static org.junit.jupiter.api.Assertions.assertAll;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import io.phenixdb.executor.EmbeddedDatabase;
+import io.phenixdb.executor.session.Database;
+import io.phenixdb.executor.session.DatabaseOptions;
+import io.phenixdb.integrations.testing.TestPostgres;
+import io.phenixdb.planner.logical.operator.BuiltInNames;
+import io.phenixdb.server.http.PhenixServer;
+import io.phenixdb.server.http.ServerOptions;
+import io.phenixdb.sqltests.generator.Draw;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.sql.Connection;
+import java.sql.DriverManager;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.util.ArrayList;
+import java.util.EnumMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/**
+ * Every built-in function gives the values of PostgreSQL 18 for edge arguments, or {@code
+ * not-judged.txt} says why it cannot be compared. {@value #REPORT} counts the calls of each, and
+ * lists the refusals and types that differ. {@code -Dphenix.test.seed} and {@code
+ * -Dphenix.test.scale} choose other and more calls.
+ */
+@Tag("long")
+class FunctionReachTest {
+  private static final String REPORT = "target/function-reach.tsv";
+  private static final int CALLS_A_FORM = 8;
+
+  /** A rare form gets further calls until one has a value. */
+  private static final int MAX_CALLS_A_FORM = 40;
+
+  private static final String OBJECTS =
+      """
+      SET TIME ZONE 'America/New_York'; SET statement_timeout = '10s';
+      CREATE TYPE mood AS ENUM ('sad', 'calm', 'glad');
+      CREATE TYPE pair AS (a integer, b text);
+      CREATE TABLE part (id serial PRIMARY KEY, name text CONSTRAINT named CHECK (name <> ''), weight integer DEFAULT 7);
+      CREATE INDEX by_name ON part (name DESC, weight);
+      CREATE TABLE event (day date) PARTITION BY RANGE (day);
+      CREATE TABLE may PARTITION OF event FOR VALUES FROM ('2026-05-01') TO ('2026-06-01');
+      CREATE VIEW light AS SELECT id FROM part;
+      CREATE SEQUENCE ticket;
+      CREATE FUNCTION twice(n integer, unit text DEFAULT 'g') RETURNS integer LANGUAGE sql AS 'SELECT 2 * n';
+      CREATE FUNCTION halve(n integer, parts integer DEFAULT 2) RETURNS integer LANGUAGE sql AS 'SELECT n / parts';
+      COMMENT ON TABLE part IS 'Parts'; COMMENT ON COLUMN part.name IS 'A name'
+      """;
+
+  private static final List<String> EXTENSIONS =
+      List.of(
+          "vector",
+          "pg_trgm",
+          "hstore",
+          "ltree",
+          "pgcrypto",
+          "fuzzystrmatch",
+          "unaccent",
+          "citext");
+
+  /** How a call compares. */
+  private enum Verdict {
+    /** The same value, which is not NULL. */
+    VALUE,
+    /** NULL, or an error, in both. */
+    NO_VALUE,
+    OTHER_TYPE,
+    REFUSED,
+    ACCEPTED,
+    KNOWN,
+    WRONG
+  }
+
+  private record Outcome(String state, String type, List<@Nullable String> values) {
+    @Override
+    public String toString() {
+      return state.isEmpty() ? values + " (" + type + ")" : state + " " + type;
+    }
+  }
+
+  private final Map<String, Map<Verdict, Integer>> counts = new TreeMap<>();
+  private final Map<Verdict, Map<CallForms.Form, String>> examples = new EnumMap<>(Verdict.class);
+  private final Pattern known =
+      Pattern.compile(
+          FunctionFiles.read("known-differences.txt").stream()
+              .map(List::getLast)
+              .collect(Collectors.joining("|")));
+
+  @Test
+  void everyFunctionIsJudgedOrHasAReason() throws Exception {
+    assumeTrue(TestPostgres.version18().isPresent(), "needs PostgreSQL 18 with pgvector");
+    Set<String> functions = new TreeSet<>(BuiltInNames.callable());
+    try (TestPostgres server = TestPostgres.start(TestPostgres.version18().orElseThrow());
+        Database database = EmbeddedDatabase.open(DatabaseOptions.inMemory());
+        PhenixServer own =
+            PhenixServer.start(database, ServerOptions.onLoopback(0).withPostgresPort(0));
+        Connection postgres = connect(server, database.name());
+        Connection engine =
+            DriverManager.getConnection(
+                "jdbc:postgresql://127.0.0.1:%s/%s?user=postgres"
+                    .formatted(own.postgresPort(), database.name()))) {
+      execute(postgres, OBJECTS);
+      execute(engine, OBJECTS);
+      CallForms forms = new CallForms(functions, postgres);
+      forms.forms().forEach(form -> judge(forms, form, engine, postgres));
+    }
+    Map<String, String> reasons = new TreeMap<>();
+    FunctionFiles.read("not-judged.txt")
+        .forEach(line ->
+            List.of(line.getLast().split(" ", -1))
+                .forEach(name -> reasons.put(name, line.getFirst())));
+    report(functions, reasons);
+    assertAll(
+        () ->
+            assertEquals(
+                "", String.join("\n", examples.getOrDefault(Verdict.WRONG, Map.of()).values())),
+        () ->
+            assertEquals(
+                List.of(),
+                Stream.concat(functions.stream(), reasons.keySet().stream())
+                    .filter(name ->
+                        !functions.contains(name)
+                            || (values(name) > 0) == reasons.containsKey(name))
+                    .distinct()
+                    .toList(),
+                "each function is either judged or listed in not-judged.txt"));
+  }
+
+  /** Texts are ordered by code points, and letters of all scripts have a case. */
+  private static Connection connect(TestPostgres server, String name) throws SQLException {
+    try (Connection owner = DriverManager.getConnection(server.url("postgres"))) {
+      execute(owner, "CREATE DATABASE " + name + " TEMPLATE template0 LOCALE 'C.UTF-8'");
+    }
+    Connection connection = DriverManager.getConnection(server.url(name));
+    for (String extension : EXTENSIONS) {
+      execute(connection, "CREATE EXTENSION " + extension);
+    }
+    return connection;
+  }
+
+  private static void execute(Connection connection, String sql) throws SQLException {
+    try (Statement statement = connection.createStatement()) {
+      statement.execute(sql);
+    }
+  }
+
+  private int values(String function) {
+    Map<Verdict, Integer> own = counts.getOrDefault(function, Map.of());
+    return own.getOrDefault(Verdict.VALUE, 0) + own.getOrDefault(Verdict.OTHER_TYPE, 0);
+  }
+
+  private void judge(CallForms forms, CallForms.Form form, Connection engine, Connection postgres) {
+    // Each form has its own seed, so a new function changes no other calls.
+    Draw draw =
+        new Draw(Long.getLong("phenix.test.seed", 1) * 1_000_003 + form.toString().hashCode());
+    int calls =
+        form.kinds().isEmpty() ? 1 : CALLS_A_FORM * Integer.getInteger("phenix.test.scale", 1);
+    for (int i = 0; i < calls || (i < MAX_CALLS_A_FORM && values(form.function()) == 0); i++) {
+      CallForms.Call call = forms.draw(form, draw);
+      Outcome expected = run(postgres, call.plain());
+      Outcome actual = run(engine, call.own());
+      String example =
+          "%s: %s gave %s, not %s"
+              .formatted(form.function(), call.own(), actual, expected)
+              .replace('\n', ' ');
+      Verdict verdict = verdict(actual, expected);
+      verdict = verdict == Verdict.WRONG && known.matcher(example).find() ? Verdict.KNOWN : verdict;
+      counts
+          .computeIfAbsent(form.function(), _ -> new EnumMap<>(Verdict.class))
+          .merge(verdict, 1, Integer::sum);
+      examples.computeIfAbsent(verdict, _ -> new LinkedHashMap<>()).putIfAbsent(form, example);
+    }
+  }
+
+  private static Outcome run(Connection connection, String query) {
+    try (Statement statement = connection.createStatement()) {
+      statement.setEscapeProcessing(false);
+      ResultSet rows = statement.executeQuery(query);
+      List<@Nullable String> values = new ArrayList<>();
+      while (rows.next()) {
+        values.add(rows.getString(1));
+      }
+      return new Outcome("", rows.getMetaData().getColumnTypeName(1), values);
+    } catch (SQLException e) {
+      String message = String.valueOf(e.getMessage()).lines().findFirst().orElse("");
+      return new Outcome(Objects.requireNonNullElse(e.getSQLState(), "XX000"), message, List.of());
+    }
+  }
+
+  private static Verdict verdict(Outcome actual, Outcome expected) {
+    if (actual.state().startsWith("XX")) {
+      return Verdict.WRONG;
+    } else if (!expected.state().isEmpty()) {
+      return actual.state().isEmpty() ? Verdict.ACCEPTED : Verdict.NO_VALUE;
+    } else if (!actual.state().isEmpty()) {
+      return Verdict.REFUSED;
+    } else if (!actual.values().equals(expected.values()) && !areNear(actual, expected)) {
+      return Verdict.WRONG;
+    } else if (actual.values().stream().allMatch(Objects::isNull)) {
+      return Verdict.NO_VALUE;
+    }
+    return actual.type().equals(expected.type()) ? Verdict.VALUE : Verdict.OTHER_TYPE;
+  }
+
+  /** Mathematical libraries, and the orders of sums, differ in the last bits of a double. */
+  private static boolean areNear(Outcome actual, Outcome expected) {
+    if (!actual.type().equals("float8")
+        || !expected.type().equals("float8")
+        || actual.values().size() != 1
+        || expected.values().size() != 1
+        || !(actual.values().getFirst() instanceof String own)
+        || !(expected.values().getFirst() instanceof String other)) {
+      return false;
+    }
+    double wanted = Double.parseDouble(other);
+    return Double.isFinite(wanted)
+        && Math.abs(Double.parseDouble(own) - wanted) <= 16 * Math.ulp(wanted);
+  }
+
+  private void report(Set<String> functions, Map<String, String> reasons) throws IOException {
+    List<String> lines = new ArrayList<>();
+    lines.add(
+        Stream.of(Verdict.values())
+            .map(Verdict::name)
+            .collect(Collectors.joining("\t", "FUNCTION\t", "\tREASON")));
+    for (String function : functions) {
+      Map<Verdict, Integer> own = counts.getOrDefault(function, Map.of());
+      lines.add(
+          Stream.of(Verdict.values())
+              .map(verdict -> own.getOrDefault(verdict, 0).toString())
+              .collect(
+                  Collectors.joining(
+                      "\t", function + "\t", "\t" + reasons.getOrDefault(function, ""))));
+    }
+    lines.add(
+        "# Judged: %s of %s"
+            .formatted(
+                functions.stream().filter(name -> values(name) > 0).count(), functions.size()));
+    examples.forEach((verdict, found) -> {
+      if (verdict != Verdict.VALUE && verdict != Verdict.NO_VALUE) {
+        found.values().forEach(example -> lines.add("# " + verdict + " " + example));
+      }
+    });
+    Files.createDirectories(Path.of(REPORT).toAbsolutePath().getParent());
+    Files.write(Path.of(REPORT), lines);
+  }
+}
