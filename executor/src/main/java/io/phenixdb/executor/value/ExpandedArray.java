@@ -1,5 +1,7 @@
 package io.phenixdb.executor.value;
 
+import io.phenixdb.storage.error.DatabaseException;
+import io.phenixdb.storage.error.SqlState;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -36,8 +38,19 @@ public final class ExpandedArray {
     return value == null ? null : Arrays.<@Nullable Object>asList((Object[]) value);
   }
 
+  /** In PostgreSQL, the first assignment to an empty array sets its lower bound. */
+  public static void requireLowerBoundOne(int length, long position) {
+    if (length == 0 && position > 1) {
+      throw new DatabaseException(
+          SqlState.FEATURE_NOT_SUPPORTED,
+          "an array cannot start at position %s; assign position 1 of the empty array first"
+              .formatted(position));
+    }
+  }
+
   /** Assigns the element at an index from 0, and fills a gap before it with NULLs. */
   public void set(int index, @Nullable Object element) {
+    requireLowerBoundOne(elements.size(), index + 1L);
     while (elements.size() <= index) {
       elements.add(null);
     }

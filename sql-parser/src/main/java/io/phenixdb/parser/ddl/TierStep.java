@@ -21,11 +21,6 @@ public final class TierStep extends SyntaxNode {
     this.after = after;
   }
 
-  /** Returns whether rows of this age are deleted. */
-  public boolean isDelete() {
-    return tier == null;
-  }
-
   /** Returns the tier, or null where rows are deleted. */
   public @Nullable SqlIdentifier tier() {
     return tier;

@@ -246,7 +246,7 @@ final class BlockParser {
       return Block.of(branches(false));
     }
     int line = reader.line();
-    Sql subject = simple.noted(Sql.ofExpression("(" + reader.until("when") + "\n) AS v", line));
+    Sql subject = simple.noted(Sql.ofExpression("ROW((" + reader.until("when") + "\n))", line));
     List<Step> steps = new ArrayList<>();
     steps.add(new Step.Assign(new Step.Target(List.of(CASE_SUBJECT)), null, subject));
     steps.addAll(branches(true));
@@ -265,7 +265,7 @@ final class BlockParser {
       Sql condition =
           simple.noted(
               Sql.ofExpression(
-                  compares ? '"' + CASE_SUBJECT + "\".v IN (" + test + ")" : test, line));
+                  compares ? '"' + CASE_SUBJECT + "\".f1 IN (" + test + ")" : test, line));
       return List.of(new Step.If(condition, steps("WHEN", "ELSE", "END"), branches(compares)));
     }
     List<Step> otherwise =

@@ -28,32 +28,4 @@ public record Sql(String text, int line) {
     }
     return reader.atEnd() ? names : List.of();
   }
-
-  /**
-   * The query for the fields of an expression that is a row: {@code ROW(a, b)}, {@code (a, b)}, a
-   * subquery or a call. Any other stays as it is.
-   */
-  public Sql spread() {
-    TokenCursor reader = new TokenCursor(text);
-    reader.skip("SELECT");
-    reader.skip("ROW");
-    boolean call = reader.seesAnyName();
-    if (call) {
-      var unused = reader.qualifiedName();
-    }
-    if (!reader.take("(")) {
-      return this;
-    }
-    boolean query = reader.sees("SELECT");
-    String inside = reader.until(")");
-    reader.skip(")");
-    if (!reader.atEnd()) {
-      return this;
-    }
-    return new Sql(
-        call
-            ? "SELECT * FROM " + text.substring("SELECT ".length())
-            : query ? inside : "SELECT " + inside,
-        line);
-  }
 }

@@ -7,7 +7,6 @@ import io.phenixdb.parser.routine.Step;
 import io.phenixdb.parser.routine.TypeReference;
 import io.phenixdb.planner.rewrite.routine.DeclaredType;
 import io.phenixdb.storage.column.type.DataType;
-import io.phenixdb.storage.column.type.RowType;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
 import java.util.HashMap;
@@ -34,18 +33,12 @@ final class Assignments {
   }
 
   private Variable variable(Block.Variable declared, Scope scope) {
-    Variable variable =
-        switch (type(declared.type(), scope)) {
-          case DeclaredType.Scalar scalar -> new Variable.Scalar(declared.name(), scalar, null);
-          case DeclaredType.Row row -> new Variable.Fields(declared.name(), row);
-        };
+    Variable variable = Variable.of(declared.name(), type(declared.type(), scope));
     variable.constrain(statements.constraints(declared.type()));
     if (declared.value() instanceof Sql value) {
       assign(variable, value, scope);
     }
-    if (variable instanceof Variable.Scalar scalar) {
-      scalar.restrict(declared.constant(), declared.notNull());
-    }
+    variable.restrict(declared.constant(), declared.notNull());
     return variable;
   }
 
@@ -74,31 +67,23 @@ final class Assignments {
 
   private void assign(Variable target, Sql value, Scope scope) {
     if (target instanceof Variable.Fields fields) {
-      fields.assign(row(value, scope), statements.context());
+      fields.assign(row(value, fields.declared(), scope), statements.context());
     } else {
-      scalar(target).assign(statements.value(value, scope), statements.context());
+      target.assign(statements.value(value, scope), statements.context());
     }
   }
 
-  /**
-   * The row of an expression: a variable that is a row, the fields of a row constructor, or the
-   * columns of a function's result.
-   */
-  Row row(Sql expression, Scope scope) {
+  /** The row that an expression gives, which may be a variable. A text is read as a wanted type. */
+  Row row(Sql expression, DeclaredType.Row wanted, Scope scope) {
     List<String> names = expression.name();
-    if (!names.isEmpty() && scope.find(names) instanceof Variable.Fields fields) {
-      return fields.get();
-    }
-    Row row = statements.row(expression.spread(), scope);
-    return row.width() == 1 && row.get(0).boxed() == null
-        ? new Row(row.type(), null)
-        : row.unpacked(DeclaredType.Row.RECORD);
+    return !names.isEmpty() && scope.find(names) instanceof Variable.Fields fields
+        ? fields.get()
+        : Row.of(statements.value(expression, scope), wanted, statements.context());
   }
 
   private void element(Variable target, long subscript, Value value) {
-    Variable.Scalar array = scalar(target);
-    DataType component = array.type().type().component();
-    if (component == null) {
+    if (!(target instanceof Variable.Scalar array
+        && array.type().type().component() instanceof DataType component)) {
       throw new DatabaseException(
           SqlState.DATATYPE_MISMATCH, "only an element of an array can be assigned by a subscript");
     }
@@ -118,28 +103,13 @@ final class Assignments {
       if (targets.size() == 1 && target instanceof Variable.Fields fields) {
         fields.assign(row, context);
       } else {
-        assign(target, row.get(i));
+        target.assign(row.get(i), context);
       }
     }
   }
 
   void assign(List<String> target, Value value, Scope scope) {
-    assign(scope.require(target), value);
-  }
-
-  private void assign(Variable target, Value value) {
-    if (target instanceof Variable.Fields fields && value.type().row() instanceof RowType row) {
-      fields.assign(Row.of(DeclaredType.Row.of(row), value.boxed()), statements.context());
-    } else {
-      scalar(target).assign(value, statements.context());
-    }
-  }
-
-  private static Variable.Scalar scalar(Variable variable) {
-    if (variable instanceof Variable.Scalar scalar) {
-      return scalar;
-    }
-    throw new DatabaseException(SqlState.DATATYPE_MISMATCH, "a row cannot take a single value");
+    scope.require(target).assign(value, statements.context());
   }
 
   /** Runs the query of a cursor; the caller closes the rows. */
@@ -154,7 +124,7 @@ final class Assignments {
           SqlState.SYNTAX_ERROR,
           "cursor \"" + open.cursor() + "\" takes " + parameters.size() + " arguments");
     }
-    Scope inner = scope.inner(open.cursor());
+    Scope inner = scope.declaring(open.cursor()).inner(open.cursor());
     Map<String, Sql> given = new HashMap<>();
     for (int i = 0; i < parameters.size(); i++) {
       Step.Argument argument = open.arguments().get(i);

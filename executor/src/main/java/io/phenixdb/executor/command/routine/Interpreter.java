@@ -126,7 +126,12 @@ final class Interpreter {
       case Step.ReturnNext next -> returnNext(next, scope);
       case Step.ReturnQuery query -> returnQuery(query, scope);
 
-      case Step.Raise raise -> Raising.raise(raise, sql -> text(sql, scope), handled, host);
+      case Step.Raise raise ->
+          Raising.raise(
+              raise,
+              sql -> statements.value(sql, scope).shown(statements.context()),
+              handled,
+              host);
       case Step.Run run -> sql(run, scope);
       case Step.Call call -> call(call, scope);
       case Step.Open open -> open(open, scope, true);
@@ -270,7 +275,7 @@ final class Interpreter {
    */
   private String open(Step.Open open, Scope scope, boolean mayOutlive) {
     Variable.Scalar variable = scope.cursor(open.cursor());
-    if (variable.get().boxed() == null) {
+    if (variable.whole().boxed() == null) {
       variable.assign(Value.of(host.cursors().newName()), statements.context());
     }
     String name = cursorName(open.cursor(), scope);
@@ -281,7 +286,7 @@ final class Interpreter {
   }
 
   private String cursorName(String variable, Scope scope) {
-    if (scope.cursor(variable).get().text(statements.context()) instanceof String name) {
+    if (scope.cursor(variable).whole().text(statements.context()) instanceof String name) {
       return name;
     }
     throw new DatabaseException(
@@ -289,6 +294,8 @@ final class Interpreter {
   }
 
   private Step.@Nullable Jump cursor(Step.ForCursor loop, Scope outer) {
+    Variable.Scalar variable = outer.cursor(loop.open().cursor());
+    Object given = variable.whole().boxed();
     String name = open(loop.open(), outer, false);
     Scope scope = outer.inner(loop.label());
     Variable.Fields record =
@@ -304,6 +311,9 @@ final class Interpreter {
           row -> record.assign(row, statements.context()));
     } finally {
       cursors.closeLocal(name);
+      if (given == null) {
+        variable.set(null);
+      }
     }
   }
 
@@ -354,10 +364,10 @@ final class Interpreter {
   }
 
   private void addResult(Sql value, Scope scope) {
-    if (results.isScalar()) {
-      results.add(statements.value(value, scope));
+    if (results.type() instanceof DeclaredType.Row row) {
+      results.add(assignments.row(value, row, scope));
     } else {
-      results.add(assignments.row(value, scope));
+      results.add(statements.value(value, scope));
     }
   }
 
@@ -457,16 +467,6 @@ final class Interpreter {
     Row row = cursors.fetch(cursorName(fetch.cursor(), scope), fetch.absolute(), count);
     assignments.assign(fetch.into(), row.orNulls(), scope);
     counted(row.values() == null ? 0 : 1, true);
-  }
-
-  private @Nullable String text(Sql expression, Scope scope) {
-    List<String> names = expression.name();
-    if (!names.isEmpty() && scope.find(names) instanceof Variable.Fields fields) {
-      return fields.get().values() == null
-          ? null
-          : Value.rowText(fields.get().all(), statements.context());
-    }
-    return statements.value(expression, scope).shown(statements.context());
   }
 
   private Value diagnostics(Step.Diagnostics item) {

@@ -1,13 +1,11 @@
 package io.phenixdb.executor.command.routine;
 
 import io.phenixdb.executor.operator.Buffer;
-import io.phenixdb.executor.operator.ExecutionContext;
 import io.phenixdb.planner.rewrite.routine.DeclaredType;
 import io.phenixdb.storage.column.type.DataType;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -35,9 +33,8 @@ final class Results implements AutoCloseable {
     this.memory = new Buffer(statements.context().memory());
   }
 
-  /** Whether it returns one value, not a row. */
-  boolean isScalar() {
-    return type instanceof DeclaredType.Scalar;
+  DeclaredType type() {
+    return type;
   }
 
   /** Whether it can hold the name of a cursor. */
@@ -98,10 +95,7 @@ final class Results implements AutoCloseable {
               + " columns is returned where the function declares "
               + wanted.fields().size());
     }
-    ExecutionContext context = statements.context();
-    @Nullable Object[] values = new @Nullable Object[row.width()];
-    Arrays.setAll(values, i -> row.get(i).as(wanted.fields().get(i).type(), context));
-    keep(new Row(wanted, values));
+    keep(new Row(wanted, row.valuesAs(wanted, statements.context())));
   }
 
   private static DeclaredType.Row single(DataType type) {

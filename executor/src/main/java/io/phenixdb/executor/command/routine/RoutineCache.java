@@ -127,11 +127,12 @@ public final class RoutineCache {
         EmbeddedPlan.Binding binding = bindings.get(i);
         Value value =
             switch (scope.find(binding.names())) {
-              case Variable.Scalar scalar when scalar.type().equals(binding.type()) -> scalar.get();
+              case Variable.Scalar scalar when scalar.type().equals(binding.type()) ->
+                  scalar.whole();
               case Variable.Fields row when row.type().equals(binding.type()) ->
                   binding.field() == EmbeddedPlan.Binding.WHOLE
-                      ? row.get().packed()
-                      : row.field(binding.field()).get();
+                      ? row.whole()
+                      : row.field(binding.field()).whole();
               case null, default -> null;
             };
         if (value == null) {

@@ -13,7 +13,6 @@ import io.phenixdb.planner.catalog.builtin.InterpretedFunction;
 import io.phenixdb.planner.plan.command.Command;
 import io.phenixdb.planner.plan.command.PlannedStatement;
 import io.phenixdb.planner.rewrite.routine.DeclaredType;
-import io.phenixdb.planner.rewrite.routine.RoutineTypes;
 import io.phenixdb.planner.rewrite.routine.TriggerFunctions;
 import io.phenixdb.planner.rewrite.time.PartitionConditions;
 import io.phenixdb.storage.catalog.Binding;
@@ -24,7 +23,6 @@ import io.phenixdb.storage.column.batch.Batch;
 import io.phenixdb.storage.column.batch.BatchCursor;
 import io.phenixdb.storage.column.batch.ColumnVector;
 import io.phenixdb.storage.column.type.DataType;
-import io.phenixdb.storage.column.type.RowType;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
 import java.nio.charset.StandardCharsets;
@@ -104,7 +102,9 @@ public final class RoutineRunner implements Routines {
     return switch (function.shape()) {
       case VALUE, FOLD -> rows.isEmpty() ? null : value(rows.getFirst(), type, context);
       case VALUES ->
-          rows.stream().map(row -> value(row, requireNonNull(type.component()), context)).toArray();
+          rows.stream()
+              .map(row -> value(row.orNulls(), requireNonNull(type.component()), context))
+              .toArray();
       case ROWS ->
           rows.isEmpty() && !definition.rows()
               ? new Object[] {packed(List.of(), context)}
@@ -178,16 +178,13 @@ public final class RoutineRunner implements Routines {
       boolean input = !column && parameter.mode() != FunctionDefinition.Mode.OUT;
       boolean passed = input || function.traits().procedure();
       Variable variable =
-          RoutineTypes.isRecord(parameter.type())
-              ? record(parameter, new Value(types.apply(given), arguments[given]), statements)
-              : variable(
-                  parameter,
-                  input ? new Value(types.apply(given), arguments[given]) : null,
-                  statements);
-      Consumer<Value> constraints = statements.constraints(parameter.type());
-      variable.constrain(constraints);
-      if (input && !constraints.equals(Variable.UNCONSTRAINED)) {
-        constraints.accept(valueOf(variable));
+          variable(
+              parameter,
+              input ? new Value(types.apply(given), arguments[given]) : null,
+              statements);
+      variable.constrain(statements.constraints(parameter.type()));
+      if (input) {
+        variable.restrict(false, false);
       }
       given += passed ? 1 : 0;
       number++;
@@ -196,8 +193,8 @@ public final class RoutineRunner implements Routines {
         scope.declare(parameter.name(), variable);
       }
       if (column || parameter.isOutput()) {
-        outputs.add(() -> valueOf(variable));
-        fields.add(new DeclaredType.Field(parameter.name(), valueOf(variable).type()));
+        outputs.add(variable::whole);
+        fields.add(new DeclaredType.Field(parameter.name(), variable.whole().type()));
       }
     }
     DeclaredType result =
@@ -228,29 +225,12 @@ public final class RoutineRunner implements Routines {
       case DeclaredType.Scalar scalar -> new Variable.Scalar(parameter.name(), scalar, value);
       case DeclaredType.Row row -> {
         Variable.Fields fields = new Variable.Fields(parameter.name(), row);
-        fields.assign(Row.of(row, value), statements.context());
+        if (argument != null) {
+          fields.assign(argument, statements.context());
+        }
         yield fields;
       }
     };
-  }
-
-  private static Variable record(
-      FunctionDefinition.Parameter parameter, Value argument, Statements statements) {
-    Variable.Fields fields = new Variable.Fields(parameter.name(), DeclaredType.Row.RECORD);
-    if (argument.type().row() instanceof RowType row) {
-      fields.assign(Row.of(DeclaredType.Row.of(row), argument.boxed()), statements.context());
-    } else if (argument.boxed() != null) {
-      throw new DatabaseException(
-          SqlState.DATATYPE_MISMATCH,
-          "parameter " + parameter.name() + " takes a row, not " + argument.type());
-    }
-    return fields;
-  }
-
-  private static Value valueOf(Variable parameter) {
-    return parameter instanceof Variable.Fields row
-        ? row.get().packed()
-        : ((Variable.Scalar) parameter).get();
   }
 
   private List<Row> interpret(Frame frame, Statements statements, Scope scope, Results results) {

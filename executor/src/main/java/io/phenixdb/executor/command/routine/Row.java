@@ -1,11 +1,14 @@
 package io.phenixdb.executor.command.routine;
 
+import io.phenixdb.executor.operator.ExecutionContext;
 import io.phenixdb.executor.value.BoxedValues;
 import io.phenixdb.executor.value.codec.RowCodec;
 import io.phenixdb.planner.rewrite.routine.DeclaredType;
 import io.phenixdb.storage.column.batch.Batch;
 import io.phenixdb.storage.column.type.DataType;
 import io.phenixdb.storage.column.type.RowType;
+import io.phenixdb.storage.error.DatabaseException;
+import io.phenixdb.storage.error.SqlState;
 import java.util.Arrays;
 import java.util.List;
 import java.util.stream.IntStream;
@@ -33,6 +36,18 @@ record Row(DeclaredType.Row type, @Nullable Object @Nullable [] values) {
   /** The fields of a row value. */
   static Row of(DeclaredType.Row type, @Nullable Object boxed) {
     return new Row(type, boxed == null ? null : RowCodec.fields((byte[]) boxed));
+  }
+
+  /** The fields of a value; 42804 unless it is a row, NULL or the text of a wanted type. */
+  static Row of(Value value, DeclaredType.Row wanted, ExecutionContext context) {
+    if (value.type().row() instanceof RowType row) {
+      return of(DeclaredType.Row.of(row), value.boxed());
+    } else if (value.boxed() == null
+        || (value.type().isCharacter() && !wanted.fields().isEmpty())) {
+      return of(wanted, value.as(DataType.of(wanted.asValue()), context));
+    }
+    throw new DatabaseException(
+        SqlState.DATATYPE_MISMATCH, "a row is needed, not a value of " + value.type());
   }
 
   /** The fields of its only column if that is a row, unless the wanted type nests so too. */
@@ -63,6 +78,13 @@ record Row(DeclaredType.Row type, @Nullable Object @Nullable [] values) {
     return field >= width()
         ? Value.of(null)
         : new Value(type.fields().get(field).type(), values == null ? null : values[field]);
+  }
+
+  /** Its values in the types of another row, with NULL for what it lacks. */
+  @Nullable Object[] valuesAs(DeclaredType.Row wanted, ExecutionContext context) {
+    @Nullable Object[] converted = new @Nullable Object[wanted.fields().size()];
+    Arrays.setAll(converted, i -> get(i).as(wanted.fields().get(i).type(), context));
+    return converted;
   }
 
   List<Value> all() {

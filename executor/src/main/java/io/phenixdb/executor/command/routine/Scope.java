@@ -135,13 +135,14 @@ final class Scope implements Variables, AutoCloseable {
     tables.forEach((name, rows) -> context.setWorkingTable(name, rows.all()));
   }
 
+  /** The block that declares a variable. */
+  Scope declaring(String variable) {
+    return outer == null || variables.containsKey(variable) ? this : outer.declaring(variable);
+  }
+
   /** Runs an action when the block that declares a variable ends. */
   void atEndOf(String variable, Runnable closer) {
-    if (outer == null || variables.containsKey(variable)) {
-      closers.put(variable, closer);
-    } else {
-      outer.atEndOf(variable, closer);
-    }
+    declaring(variable).closers.put(variable, closer);
   }
 
   /** Closes its cursors. */

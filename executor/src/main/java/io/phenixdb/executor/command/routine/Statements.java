@@ -160,23 +160,19 @@ final class Statements {
     return simple.evaluate();
   }
 
+  /** It is NULL where the expression has a FROM that finds no row. */
   private Value queriedValue(Sql expression, Scope scope) {
-    Row row = row(expression, scope);
-    if (row.width() != 1) {
-      throw new DatabaseException(
-          SqlState.SYNTAX_ERROR, "an expression gives " + row.width() + " columns, not one");
-    }
-    return row.get(0);
-  }
-
-  /** The one row of an expression; it is NULL where the expression has a FROM that finds none. */
-  Row row(Sql expression, Scope scope) {
     First first = first(Step.Source.of(expression), scope, ALL_ROWS);
     if (first.several()) {
       throw new DatabaseException(
           SqlState.CARDINALITY_VIOLATION, "an expression gives more than one row");
     }
-    return first.row();
+    if (first.row().width() != 1) {
+      throw new DatabaseException(
+          SqlState.SYNTAX_ERROR,
+          "an expression gives " + first.row().width() + " columns, not one");
+    }
+    return first.row().get(0);
   }
 
   /** The value of an expression that must not be NULL, as a whole number. */
@@ -253,7 +249,13 @@ final class Statements {
     }
     Scope arguments = scope.apart();
     for (int i = 0; i < source.using().size(); i++) {
-      arguments.declare("$" + (i + 1), value(source.using().get(i), scope));
+      String name = "$" + (i + 1);
+      Value value = value(source.using().get(i), scope);
+      DeclaredType type =
+          value.type().row() == null
+              ? new DeclaredType.Scalar(value.type())
+              : DeclaredType.Row.RECORD;
+      arguments.declare(name, Variable.of(name, type)).assign(value, context());
     }
     List<Sql> all = Body.split(text);
     Done done =

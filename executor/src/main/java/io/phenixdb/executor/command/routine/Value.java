@@ -1,7 +1,5 @@
 package io.phenixdb.executor.command.routine;
 
-import static java.util.Objects.requireNonNull;
-
 import io.phenixdb.executor.expression.ConstantEvaluator;
 import io.phenixdb.executor.function.cast.CastEvaluator;
 import io.phenixdb.executor.operator.ExecutionContext;
@@ -13,9 +11,6 @@ import io.phenixdb.storage.column.type.TypeKind;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
 import java.nio.charset.StandardCharsets;
-import java.util.List;
-import java.util.Objects;
-import java.util.StringJoiner;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -67,23 +62,5 @@ record Value(DataType type, @Nullable Object boxed) {
     return boxed != null && ValueText.differsFromStandard(type, output)
         ? ValueText.of(BoxedValues.repeat(type, boxed, 1), 0, output)
         : text(context);
-  }
-
-  /** The text of a row of values, such as {@code (1,"a b",)}. */
-  static String rowText(List<Value> row, ExecutionContext context) {
-    StringJoiner joined = new StringJoiner(",", "(", ")");
-    for (Value value : row) {
-      String text = value.shown(context);
-      boolean plain =
-          text == null
-              || (!text.isEmpty()
-                  && text.chars()
-                      .noneMatch(c -> "\"\\(),".indexOf(c) >= 0 || Character.isWhitespace(c)));
-      joined.add(
-          plain
-              ? Objects.toString(text, "")
-              : '"' + requireNonNull(text).replace("\\", "\\\\").replace("\"", "\"\"") + '"');
-    }
-    return joined.toString();
   }
 }

@@ -12,33 +12,84 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /** A variable of a routine. Confined to one call. */
-sealed interface Variable {
+abstract sealed class Variable {
   /** The constraints of a type that is no domain. */
-  Consumer<Value> UNCONSTRAINED = _ -> {};
+  static final Consumer<Value> UNCONSTRAINED = _ -> {};
+
+  final String name;
+  Consumer<Value> constraints = UNCONSTRAINED;
+  private boolean constant;
+  private boolean notNull;
+
+  private Variable(String name) {
+    this.name = name;
+  }
+
+  /** A variable of a type, which is NULL. */
+  static Variable of(String name, DeclaredType type) {
+    return switch (type) {
+      case DeclaredType.Scalar scalar -> new Scalar(name, scalar, null);
+      case DeclaredType.Row row -> new Fields(name, row);
+    };
+  }
+
+  /** All that it holds, as one value. */
+  abstract Value whole();
+
+  /** Takes a value of any type, as an assignment converts it. */
+  abstract void assign(Value other, ExecutionContext context);
 
   /** Has the values that are assigned from now on checked by the constraints of a domain. */
-  default void constrain(Consumer<Value> domain) {}
+  final void constrain(Consumer<Value> domain) {
+    constraints = domain;
+  }
+
+  /** Checks its value, and restricts the assignments that follow. */
+  final void restrict(boolean isConstant, boolean isNotNull) {
+    notNull = isNotNull;
+    if (isRestricted()) {
+      check(whole());
+    }
+    constant = isConstant;
+  }
+
+  final boolean isRestricted() {
+    return constant || notNull || !constraints.equals(UNCONSTRAINED);
+  }
+
+  /** Refuses a value that it may not take. */
+  final void check(Value other) {
+    if (constant) {
+      throw new DatabaseException(
+              SqlState.DATA_EXCEPTION, "variable \"" + name + "\" is declared CONSTANT")
+          .raised("22005", null);
+    }
+    if (other.boxed() == null && notNull) {
+      throw new DatabaseException(
+          SqlState.NULL_VALUE_NOT_ALLOWED, "variable \"" + name + "\" is declared NOT NULL");
+    }
+    constraints.accept(other);
+  }
 
   /** One value. */
-  final class Scalar implements Variable {
-    private final String name;
+  static final class Scalar extends Variable {
     private final DeclaredType.Scalar type;
     private @Nullable Object value;
-    private boolean constant;
-    private boolean notNull;
+
+    /** The row that it is a field of, or null. */
+    private @Nullable Fields row;
 
     /** Whether it is a field whose assignment of NULL has turned a NULL row into a row of NULLs. */
     private boolean assignedNull;
 
     private Block.@Nullable Cursor query;
-    private Consumer<Value> constraints = UNCONSTRAINED;
 
     Scalar(String name, DataType type, @Nullable Object value) {
       this(name, new DeclaredType.Scalar(type), value);
     }
 
     Scalar(String name, DeclaredType.Scalar type, @Nullable Object value) {
-      this.name = name;
+      super(name);
       this.type = type;
       this.value = value;
     }
@@ -63,7 +114,8 @@ sealed interface Variable {
       return type;
     }
 
-    Value get() {
+    @Override
+    Value whole() {
       return new Value(type.type(), ExpandedArray.flatten(value));
     }
 
@@ -73,17 +125,6 @@ sealed interface Variable {
     }
 
     @Override
-    public void constrain(Consumer<Value> domain) {
-      constraints = domain;
-    }
-
-    /** Restricts the assignments that follow. */
-    void restrict(boolean isConstant, boolean isNotNull) {
-      notNull = isNotNull;
-      set(value);
-      constant = isConstant;
-    }
-
     void assign(Value other, ExecutionContext context) {
       set(other.as(type.type(), context));
       assignedNull |= value == null;
@@ -91,36 +132,33 @@ sealed interface Variable {
 
     /** Assigns an element of an array, at an index from 0. */
     void setElement(int index, @Nullable Object element) {
+
       ExpandedArray array =
           value instanceof ExpandedArray own
               ? own
               : new ExpandedArray(value instanceof Object[] old ? old : new Object[0]);
       array.set(index, element);
       // A domain may refuse the array, and then the old one stays.
-      set(constraints == UNCONSTRAINED ? array : ExpandedArray.flatten(array));
+      set(
+          isRestricted() || (row != null && row.isRestricted())
+              ? ExpandedArray.flatten(array)
+              : array);
     }
 
     /** Takes a value in the layout of its type. */
     void set(@Nullable Object other) {
-      if (constant) {
-        throw new DatabaseException(
-                SqlState.DATA_EXCEPTION, "variable \"" + name + "\" is declared CONSTANT")
-            .raised("22005", null);
+      if (isRestricted()) {
+        check(new Value(type.type(), other));
       }
-      if (other == null && notNull) {
-        throw new DatabaseException(
-            SqlState.NULL_VALUE_NOT_ALLOWED, "variable \"" + name + "\" is declared NOT NULL");
-      }
-      if (constraints != UNCONSTRAINED) {
-        constraints.accept(new Value(type.type(), other));
+      if (row != null && row.isRestricted()) {
+        row.checkWith(this, other);
       }
       value = other;
     }
   }
 
   /** A row: of a fixed type, or a record that takes the type of what is assigned. */
-  final class Fields implements Variable {
-    private final String name;
+  static final class Fields extends Variable {
     private final boolean fixed;
     private DeclaredType.Row type;
 
@@ -129,20 +167,22 @@ sealed interface Variable {
 
     private List<Scalar> fields = List.of();
     private boolean absent = true;
-    private @Nullable Consumer<Value> constraints;
 
     Fields(String name, DeclaredType.Row type) {
-      this.name = name;
+      super(name);
       this.type = type;
       this.fixed = !type.fields().isEmpty();
       shape(type);
     }
 
+    /** The type that it was declared with. */
+    DeclaredType.Row declared() {
+      return fixed ? type : DeclaredType.Row.RECORD;
+    }
+
     @Override
-    public void constrain(Consumer<Value> domain) {
-      if (!domain.equals(UNCONSTRAINED)) {
-        constraints = domain;
-      }
+    void assign(Value other, ExecutionContext context) {
+      assign(Row.of(other, declared(), context), context);
     }
 
     private void shape(DeclaredType.Row other) {
@@ -151,28 +191,26 @@ sealed interface Variable {
           other.fields().stream()
               .map(field -> new Scalar(field.name(), field.type(), null))
               .toList();
+      fields.forEach(field -> field.row = this);
     }
 
-    /** Its type; 55000 for a record that has none yet. */
     DeclaredType.Row type() {
-      if (fields.isEmpty()) {
-        throw new DatabaseException(
-            SqlState.OBJECT_NOT_IN_PREREQUISITE_STATE,
-            "record \"" + name + "\" is not assigned yet");
-      }
       return type;
     }
 
-    /** The field of a name; 42703 when there is none. */
+    /** The field of a name; 42703 when there is none, 55000 for a record without a type. */
     Scalar field(String wanted) {
-      int count = type().fields().size();
-      for (int i = 0; i < count; i++) {
-        if (fields.get(i).name.equals(wanted)) {
-          return fields.get(i);
+      for (Scalar field : fields) {
+        if (field.name.equals(wanted)) {
+          return field;
         }
       }
-      throw new DatabaseException(
-          SqlState.UNDEFINED_COLUMN, "record \"" + name + "\" has no field \"" + wanted + "\"");
+      throw fields.isEmpty()
+          ? new DatabaseException(
+              SqlState.OBJECT_NOT_IN_PREREQUISITE_STATE,
+              "record \"" + name + "\" is not assigned yet")
+          : new DatabaseException(
+              SqlState.UNDEFINED_COLUMN, "record \"" + name + "\" has no field \"" + wanted + "\"");
     }
 
     Scalar field(int position) {
@@ -180,8 +218,20 @@ sealed interface Variable {
     }
 
     Row get() {
-      @Nullable Object[] values = fields.stream().map(field -> field.get().boxed()).toArray();
+      @Nullable Object[] values = fields.stream().map(field -> field.whole().boxed()).toArray();
       return new Row(type, isNull() ? null : values);
+    }
+
+    @Override
+    Value whole() {
+      return get().packed();
+    }
+
+    /** Refuses the row that the assignment of a field would make. */
+    private void checkWith(Scalar field, @Nullable Object value) {
+      @Nullable Object[] values = fields.stream().map(each -> each.whole().boxed()).toArray();
+      values[fields.indexOf(field)] = ExpandedArray.flatten(value);
+      check(new Row(type, values).packed());
     }
 
     private boolean isNull() {
@@ -195,14 +245,14 @@ sealed interface Variable {
         assigned = row.type();
         shape(assigned.unconstrained());
       }
-      absent = row.values() == null;
-      for (int i = 0; i < fields.size(); i++) {
-        Scalar field = fields.get(i);
-        field.set(row.get(i).as(field.type.type(), context));
-        field.assignedNull = false;
+      @Nullable Object[] values = row.valuesAs(type, context);
+      if (isRestricted()) {
+        check(new Row(type, row.values() == null ? null : values).packed());
       }
-      if (constraints != null) {
-        constraints.accept(get().packed());
+      absent = row.values() == null;
+      for (int i = 0; i < values.length; i++) {
+        fields.get(i).value = values[i];
+        fields.get(i).assignedNull = false;
       }
     }
   }

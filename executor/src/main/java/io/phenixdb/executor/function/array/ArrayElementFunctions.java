@@ -1,6 +1,7 @@
 package io.phenixdb.executor.function.array;
 
 import io.phenixdb.executor.function.Arguments;
+import io.phenixdb.executor.value.ExpandedArray;
 import io.phenixdb.executor.value.codec.ValueOrder;
 import io.phenixdb.storage.column.batch.ArrayColumn;
 import io.phenixdb.storage.column.batch.ColumnBuilder;
@@ -77,16 +78,6 @@ final class ArrayElementFunctions {
     out.endArray();
   }
 
-  /** In PostgreSQL, the first assignment to an empty array sets its lower bound. */
-  private static void requireLowerBoundOne(int length, long position) {
-    if (length == 0 && position > 1) {
-      throw new DatabaseException(
-          SqlState.FEATURE_NOT_SUPPORTED,
-          "an array cannot start at position %s; assign position 1 of the empty array first"
-              .formatted(position));
-    }
-  }
-
   /** An array with another element at a position, behind its end too. */
   static void set(Arguments args, int row, ColumnBuilder out) {
     if (args.isNull(1, row)) {
@@ -97,7 +88,7 @@ final class ArrayElementFunctions {
     int start = missing ? 0 : start(args, 0, row);
     int length = missing ? 0 : end(args, 0, row) - start;
     long position = args.longAt(1, row);
-    requireLowerBoundOne(length, position);
+    ExpandedArray.requireLowerBoundOne(length, position);
     if (position < 1 || position > length + (long) MOST_ADDED) {
       throw new DatabaseException(
           SqlState.ARRAY_ELEMENT_ERROR,
@@ -208,7 +199,7 @@ final class ArrayElementFunctions {
     int length = missing ? 0 : end(args, 0, row) - start;
     long first = args.longAt(1, row);
     long last = args.longAt(2, row) == Integer.MAX_VALUE ? length : args.longAt(2, row);
-    requireLowerBoundOne(length, first);
+    ExpandedArray.requireLowerBoundOne(length, first);
     int source = start(args, 3, row);
     int given = end(args, 3, row) - source;
     if (first < 1 || last < first || first > length + (long) MOST_ADDED || last - first >= given) {

@@ -5,6 +5,7 @@ import io.phenixdb.parser.expression.FunctionOperator;
 import io.phenixdb.parser.expression.MatchFunction;
 import io.phenixdb.planner.syntax.ResolvedTypeName;
 import java.util.Locale;
+import java.util.regex.Pattern;
 import org.apache.calcite.sql.SqlBasicTypeNameSpec;
 import org.apache.calcite.sql.SqlCall;
 import org.apache.calcite.sql.SqlCollectionTypeNameSpec;
@@ -27,6 +28,8 @@ import org.jspecify.annotations.Nullable;
  * FROM (SELECT max(x) FROM t)} finds its column. Stateless.
  */
 public final class ItemNames {
+  private static final Pattern NUMBERED = Pattern.compile("\\$\\d+");
+
   private ItemNames() {}
 
   /** The name of an item: its alias, or that of its column, function or type; else null. */
@@ -55,6 +58,10 @@ public final class ItemNames {
 
   private static @Nullable String name(@Nullable SqlNode item) {
     return switch (item) {
+      // A parameter such as $1 gives no name.
+      case SqlIdentifier name
+          when name.isSimple() && NUMBERED.matcher(name.getSimple()).matches() ->
+          null;
       case SqlIdentifier name when !name.isStar() -> name.names.getLast();
       case SqlCase choice -> {
         String result = name(choice.getElseOperand());

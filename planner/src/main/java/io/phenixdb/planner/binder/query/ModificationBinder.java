@@ -20,6 +20,7 @@ import io.phenixdb.planner.binder.scope.Relation;
 import io.phenixdb.planner.binder.scope.Scope;
 import io.phenixdb.planner.binder.scope.Source;
 import io.phenixdb.planner.binder.value.Expressions;
+import io.phenixdb.planner.catalog.context.RoutineVariables;
 import io.phenixdb.planner.syntax.Assigned;
 import io.phenixdb.planner.syntax.SelectBuilder;
 import io.phenixdb.planner.syntax.error.StatementErrors;
@@ -257,9 +258,10 @@ public final class ModificationBinder {
 
   private Assignments inserted(MergeAction action, Scope scope) {
     Assignments bound = Assignments.empty();
-    List<Integer> ordinals = target.ordinals(action.columns(), action.values().size(), action);
+    List<SqlNode> values = RoutineVariables.spread(action.values(), binder.relations().context());
+    List<Integer> ordinals = target.ordinals(action.columns(), values.size(), action);
     for (int i = 0; i < ordinals.size(); i++) {
-      SqlNode value = action.values().get(i);
+      SqlNode value = values.get(i);
       // What is left of a row keeps its values, whatever an INSERT may give.
       if (action.kind() == MergeAction.Kind.REMAINDER
           || (value.getKind() != SqlKind.DEFAULT

@@ -95,7 +95,8 @@ public final class CallOrder {
 
   /** Whether an operator itself makes such a call, or locks rows. */
   public static boolean isIn(PhysicalPlan operator) {
-    return operator instanceof ModifyPlan.Lock || SubqueryPlans.withRules(operator).anyMatch(CallOrder::isIn);
+    return operator instanceof ModifyPlan.Lock
+        || SubqueryPlans.withRules(operator).anyMatch(CallOrder::isIn);
   }
 
   /** Whether an expression or one of its subqueries makes such a call. */

@@ -1,6 +1,9 @@
 package io.phenixdb.planner.rewrite.routine;
 
+import static java.util.Objects.requireNonNull;
+
 import io.phenixdb.planner.catalog.system.PostgresType;
+import io.phenixdb.planner.logical.type.TableRowType;
 import io.phenixdb.planner.plan.command.PlannedStatement;
 import io.phenixdb.storage.catalog.TableDefinition;
 import io.phenixdb.storage.column.type.DataType;
@@ -38,8 +41,12 @@ public sealed interface DeclaredType {
     }
   }
 
-  /** The type of a row. A record has no fields until a row is assigned to it. */
-  record Row(List<Field> fields) implements DeclaredType {
+  /**
+   * The type of a row. A record has no fields until a row is assigned to it.
+   *
+   * @param named the composite type or the table that it is a row of, or null
+   */
+  record Row(List<Field> fields, @Nullable RowType named) implements DeclaredType {
     /** The type {@code record}. */
     public static final Row RECORD = new Row(List.of());
 
@@ -47,36 +54,37 @@ public sealed interface DeclaredType {
       fields = List.copyOf(fields);
     }
 
+    public Row(List<Field> fields) {
+      this(fields, null);
+    }
+
     /** The fields of a row value. */
     public static Row of(RowType type) {
       return new Row(
-          type.fields().stream().map(field -> new Field(field.name(), field.type())).toList());
+          type.fields().stream()
+              .map(field -> Field.of(field.name(), field.type(), type.id() == 0))
+              .toList(),
+          type.id() == 0 ? null : type);
     }
 
     /** The type of such a row as one value. */
     public RowType asValue() {
-      return RowType.of(
-          fields.stream().map(field -> new RowType.Field(field.name(), field.type())).toList());
+      return named != null
+          ? named
+          : RowType.of(
+              fields.stream().map(field -> new RowType.Field(field.name(), field.type())).toList());
     }
 
     /** The rows of a table, without its hidden columns. */
     public static Row of(TableDefinition table) {
-      return new Row(
-          table.columns().stream()
-              .filter(column -> !column.isHidden())
-              .map(column -> new Field(column.name(), column.type()))
-              .toList());
+      return of(requireNonNull(TableRowType.of(table).row()));
     }
 
-    /** The rows of a result. An untyped NULL becomes a text. */
+    /** The rows of a result. */
     public static Row of(List<PlannedStatement.ResultColumn> columns) {
       return new Row(
           columns.stream()
-              .map(column ->
-                  new Field(
-                      column.label(),
-                      column.type().kind() == TypeKind.NULL ? DataType.VARCHAR : column.type(),
-                      column.computed()))
+              .map(column -> Field.of(column.label(), column.type(), column.computed()))
               .toList());
     }
 
@@ -88,7 +96,8 @@ public sealed interface DeclaredType {
                   field.computed() && field.type().kind() == TypeKind.DECIMAL
                       ? new Field(field.name(), DataType.NUMERIC)
                       : field)
-              .toList());
+              .toList(),
+          named);
     }
 
     /** The same as the columns of a result. */
@@ -111,6 +120,11 @@ public sealed interface DeclaredType {
     /** A field with a declared type. */
     public Field(String name, DataType type) {
       this(name, type, false);
+    }
+
+    /** An untyped NULL becomes a text. */
+    private static Field of(String name, DataType type, boolean computed) {
+      return new Field(name, type.kind() == TypeKind.NULL ? DataType.VARCHAR : type, computed);
     }
   }
 }

@@ -31,6 +31,8 @@ public record EmbeddedPlan(
     public DataType valueType() {
       return switch (type) {
         case DeclaredType.Scalar scalar -> scalar.type();
+        // A record without a type is NULL.
+        case DeclaredType.Row row when row.fields().isEmpty() -> DataType.VARCHAR;
         case DeclaredType.Row row ->
             field == WHOLE ? DataType.of(row.asValue()) : row.fields().get(field).type();
       };

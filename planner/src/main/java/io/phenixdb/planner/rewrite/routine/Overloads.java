@@ -220,10 +220,14 @@ public final class Overloads {
   /** As in PostgreSQL: the same type is best, then the preferred type of its category. */
   private static int cost(@Nullable DataType given, DataType wanted) {
     if (given == null || given.kind() == TypeKind.NULL) {
-      return wanted.kind() == TypeKind.VARCHAR ? 0 : wanted.kind() == TypeKind.DOUBLE ? 1 : 2;
+      int rank = List.of(TypeKind.VARCHAR, TypeKind.CHAR, TypeKind.DOUBLE).indexOf(wanted.kind());
+      return rank < 0 ? 3 : rank;
     }
     if (given.component() != null && wanted.component() != null) {
       return cost(given.component(), wanted.component());
+    }
+    if (given.row() != null && wanted.row() != null) {
+      return given.row().id() == wanted.row().id() ? 0 : UNRELATED;
     }
     if (kindOf(given) == kindOf(wanted)
         && (given.isNumeric() || given.extension() == wanted.extension())) {

@@ -55,7 +55,7 @@ public final class VariableParameters implements RoutineVariables {
 
   @Override
   public @Nullable List<Parameter> fields(List<String> name) {
-    return variables.typeOf(name) instanceof DeclaredType.Row row
+    return variables.typeOf(name) instanceof DeclaredType.Row row && !row.fields().isEmpty()
         ? IntStream.range(0, row.fields().size())
             .mapToObj(i -> parameter(row.fields().get(i).name(), new Binding(name, row, i)))
             .toList()

@@ -4,6 +4,7 @@ import io.phenixdb.parser.dml.InsertStatement;
 import io.phenixdb.parser.dml.PartAssignment;
 import io.phenixdb.planner.binder.expression.SetFunctions;
 import io.phenixdb.planner.binder.scope.Namespace;
+import io.phenixdb.planner.catalog.context.RoutineVariables;
 import io.phenixdb.planner.plan.command.PlannedStatement;
 import io.phenixdb.planner.plan.physical.Expression;
 import io.phenixdb.planner.plan.physical.ModifyPlan;
@@ -24,10 +25,12 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import org.apache.calcite.sql.SqlBasicCall;
+import org.apache.calcite.sql.SqlCall;
 import org.apache.calcite.sql.SqlKind;
 import org.apache.calcite.sql.SqlNode;
 import org.apache.calcite.sql.SqlNodeList;
 import org.apache.calcite.sql.SqlSelect;
+import org.apache.calcite.sql.fun.SqlStdOperatorTable;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -122,15 +125,24 @@ final class InsertPlanner {
       return values(List.of(fullRow(List.of())));
     }
     SqlNode source = statement.getSource();
-    if (source.getKind() != SqlKind.VALUES || !(source instanceof SqlBasicCall rows)) {
+    if (source.getKind() != SqlKind.VALUES || !(source instanceof SqlBasicCall written)) {
       return query(source);
     }
+    SqlCall rows =
+        SqlStdOperatorTable.VALUES.createCall(
+            written.getParserPosition(),
+            written.getOperandList().stream()
+                .map(row ->
+                    SqlStdOperatorTable.ROW.createCall(
+                        row.getParserPosition(),
+                        RoutineVariables.spread(DefaultFlags.items(row), scope.context())))
+                .toList());
     boolean returnsSets = rows.operandCount() == 1 && SetFunctions.areCalledIn(rows);
     if (!returnsSets && rows(rows) instanceof PhysicalPlan direct) {
       return direct;
     }
     DefaultFlags flags = DefaultFlags.of(rows);
-    SqlNode query = source;
+    SqlNode query = rows;
     if (returnsSets) {
       SqlNodeList items =
           SqlNodeList.of(rows.getParserPosition(), flags.flagged(flags.rows().getFirst()));
@@ -184,7 +196,7 @@ final class InsertPlanner {
         .toList();
   }
 
-  private @Nullable PhysicalPlan rows(SqlBasicCall rows) {
+  private @Nullable PhysicalPlan rows(SqlCall rows) {
     ScalarList scalars = new ScalarList(scope);
     List<List<Integer>> slots = new ArrayList<>();
     for (SqlNode row : rows.getOperandList()) {

@@ -264,8 +264,14 @@ public final class FunctionPlanner {
     return StatementErrors.at(place, SqlState.INVALID_FUNCTION_DEFINITION, why);
   }
 
-  private static void requireReplaceable(
+  private void requireReplaceable(
       CreateFunction statement, FunctionDefinition known, FunctionDefinition fresh) {
+    if (names.differ(known, fresh)) {
+      throw StatementErrors.unsupported(
+          statement,
+          "overloads of " + known.name().name() + " cannot differ only in a domain or a text type",
+          "give it another name, or drop the other one first");
+    }
     if (!statement.clauses().replace()) {
       throw StatementErrors.at(
           statement,

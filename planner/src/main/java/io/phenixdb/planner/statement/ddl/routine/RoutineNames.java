@@ -9,7 +9,9 @@ import io.phenixdb.planner.logical.lookup.UserFunctionNames;
 import io.phenixdb.planner.rewrite.routine.Polymorphism;
 import io.phenixdb.planner.rewrite.routine.RoutineTypes;
 import io.phenixdb.planner.statement.ddl.scope.DdlScope;
+import io.phenixdb.planner.syntax.DomainValue;
 import io.phenixdb.planner.syntax.error.StatementErrors;
+import io.phenixdb.planner.syntax.stored.StoredSql;
 import io.phenixdb.planner.syntax.stored.WrittenSql;
 import io.phenixdb.storage.catalog.FunctionDefinition;
 import io.phenixdb.storage.catalog.FunctionDefinition.Parameter;
@@ -17,10 +19,18 @@ import io.phenixdb.storage.column.type.DataType;
 import io.phenixdb.storage.column.type.TypeKind;
 import io.phenixdb.storage.error.SqlState;
 import java.util.List;
+import java.util.Locale;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /** Finds functions and procedures by their names and the types of their inputs. */
 public final class RoutineNames {
+  /** The types that are held as TEXT or BIGINT but are none; VARCHAR has two names. */
+  private static final Pattern ALIAS =
+      Pattern.compile(
+          "(?:\\W?pg_catalog\\W+|character\\s+)?\\W?(name|oid|reg[a-z]+|var(?=char|ying))(?:char|ying)?\\b.*");
+
   private final DdlScope scope;
   private final RoutineTypes types;
 
@@ -70,6 +80,24 @@ public final class RoutineNames {
                 && identity(other.parameters()).equals(identity(function.parameters())))
         .findFirst()
         .orElse(null);
+  }
+
+  /** Whether PostgreSQL tells the inputs of two twins apart, as it does NAME, TEXT and domains. */
+  boolean differ(FunctionDefinition one, FunctionDefinition twin) {
+    return !spellings(one).equals(spellings(twin));
+  }
+
+  private List<String> spellings(FunctionDefinition function) {
+    return function.inputs().stream().map(each -> spelling(each.type())).toList();
+  }
+
+  private String spelling(String type) {
+    if (RoutineTypes.isDomain(type, scope.context())) {
+      return Long.toString(
+          DomainValue.domainId(StoredSql.type(type).getTypeNameSpec(), scope.context()));
+    }
+    Matcher alias = ALIAS.matcher(type.toLowerCase(Locale.ROOT));
+    return alias.matches() ? alias.group(1) : "";
   }
 
   /** Lengths and precisions do not tell routines apart. */
