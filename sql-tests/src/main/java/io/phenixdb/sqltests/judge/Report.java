@@ -36,6 +36,8 @@ public final class Report {
 
   private final List<String> findings = new ArrayList<>();
 
+  private final List<String> judged = new ArrayList<>();
+
   void add(String section, String name) {
     add(section, name, 1);
   }
@@ -59,6 +61,15 @@ public final class Report {
 
   void found(String script) {
     findings.add(script);
+  }
+
+  void confirm(String sql) {
+    judged.add(sql);
+  }
+
+  /** The queries and modifications that succeeded, and that an oracle found right. */
+  public List<String> judged() {
+    return List.copyOf(judged);
   }
 
   /** A script for each wrong outcome. */

@@ -216,6 +216,10 @@ final class Trial implements AutoCloseable {
             verdict == Verdict.RIGHT ? Report.RIGHT : "unknown: " + expected.limitation());
       }
     }
+    if (own.values().stream()
+        .allMatch(each -> !each.failed() && expected.judge(each) == Verdict.RIGHT)) {
+      report.confirm(text(sql, Rendering.Reader.ENGINE));
+    }
     if (other == null) {
       return null;
     }

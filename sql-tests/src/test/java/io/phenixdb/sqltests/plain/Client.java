@@ -27,6 +27,11 @@ final class Client implements AutoCloseable {
     return "?{" + value + "}";
   }
 
+  /** A statement as the database gets it, without the values of its parameters. */
+  static String withMarkers(String sql) {
+    return PARAMETER.matcher(sql).replaceAll("?");
+  }
+
   private static Connection connect(String url) {
     try {
       return DriverManager.getConnection(url);
@@ -40,7 +45,7 @@ final class Client implements AutoCloseable {
     try (Statement statement =
         values.isEmpty()
             ? connection.createStatement()
-            : connection.prepareStatement(PARAMETER.matcher(sql).replaceAll("?"))) {
+            : connection.prepareStatement(withMarkers(sql))) {
       boolean hasRows;
       if (statement instanceof PreparedStatement prepared) {
         for (int i = 0; i < values.size(); i++) {

@@ -30,7 +30,7 @@ import org.junit.jupiter.api.io.TempDir;
  */
 @Tag("long")
 @Tag("required")
-class PlainSqlTest {
+public class PlainSqlTest {
   private static final int SEEDS = 4;
   private static final int MAX_FINDINGS_A_SCENARIO = 6;
 
@@ -49,6 +49,7 @@ class PlainSqlTest {
 
   private final Map<String, List<String>> findings = new TreeMap<>();
   private final Map<String, Integer> comparisons = new TreeMap<>();
+  private final List<String> judged = new ArrayList<>();
 
   @Test
   void featuresAgreeWithPlainSqlOnPostgres(@TempDir Path folder) throws Exception {
@@ -76,6 +77,17 @@ class PlainSqlTest {
         comparisons.values().stream().allMatch(count -> count >= SEEDS), "queries have rows");
   }
 
+  /** Runs one seed, and returns the statements that succeeded as their equivalents did. */
+  public static List<String> judged(long seed, String postgresUrl, Path folder) {
+    PlainSqlTest test = new PlainSqlTest();
+    try (Client postgres = new Client(postgresUrl + "&prepareThreshold=0")) {
+      assertFalse(postgres.run("SET jit = off;" + Bucketing.FUNCTIONS).failed());
+      test.run(seed, postgres, folder);
+    }
+    assertEquals(List.of(), test.findings.values().stream().flatMap(List::stream).toList());
+    return test.judged.stream().map(Client::withMarkers).toList();
+  }
+
   /** Every fourth embedded database has shards. */
   private void run(long seed, Client postgres, Path folder) {
     String url = System.getProperty("phenix.test.url");
@@ -94,6 +106,7 @@ class PlainSqlTest {
             found.add("-- Seed %s, %s, %s".formatted(seed, name, finding.getMessage()));
           }
           comparisons.merge(name, trial.comparisons(), Integer::sum);
+          judged.addAll(trial.judged());
         }
       });
     }

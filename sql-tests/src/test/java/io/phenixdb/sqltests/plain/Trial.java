@@ -18,6 +18,7 @@ final class Trial {
   private final Path folder;
   private final boolean sharded;
   private final List<String> script = new ArrayList<>();
+  private final List<String> judged = new ArrayList<>();
   private String zone = "UTC";
   private int comparisons;
 
@@ -64,6 +65,11 @@ final class Trial {
     return comparisons;
   }
 
+  /** The statements that succeeded with the answers of their equivalents. */
+  List<String> judged() {
+    return judged;
+  }
+
   /** Sets the time zone of both sessions. */
   void setZone(String name) {
     zone = name;
@@ -78,6 +84,7 @@ final class Trial {
   void define(String own, String plain) {
     command(own);
     var _ = expected(plain, false);
+    judged.add(own);
   }
 
   /** Runs a statement on the engine alone that must succeed. */
@@ -117,6 +124,9 @@ final class Trial {
   void change(String own, String plain) {
     Answer expected = expected(plain, true);
     check(own, plain, attempt(own).differenceFrom(expected));
+    if (!expected.failed()) {
+      judged.add(own);
+    }
   }
 
   void change(String sql) {
@@ -133,6 +143,7 @@ final class Trial {
     Answer expected = form.apply(expected(plain, false));
     comparisons += expected.rows().isEmpty() ? 0 : 1;
     check(own, plain, form.apply(engine.run(own)).differenceFrom(expected));
+    judged.add(own);
   }
 
   private Answer expected(String plain, boolean mayViolateConstraint) {

@@ -20,6 +20,9 @@ final class Campaign {
   final Map<String, Integer> counts = new TreeMap<>();
   final List<String> findings = new ArrayList<>();
 
+  /** The statements that succeeded, as in PostgreSQL. */
+  final List<String> judged = new ArrayList<>();
+
   /** The last statement of the program is the one that went wrong. */
   private record Finding(Program program, Answer actual, Answer expected) {
     boolean resembles(Finding other) {
@@ -94,6 +97,8 @@ final class Campaign {
           return new Finding(program.without(i + 1, statements.size()), actual, ruling.expected());
         } else if (ruling.verdict() == Judge.Verdict.DEPENDS_ON_THE_ORDER) {
           break;
+        } else if (!actual.failed()) {
+          judged.add(sql);
         }
         before = actual;
         if (!before.contents().getOrDefault("note", List.of()).isEmpty()) {

@@ -10,6 +10,7 @@ import io.phenixdb.tests.script.RealPostgres;
 import java.sql.Connection;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -22,7 +23,7 @@ import org.junit.jupiter.api.Test;
  */
 @Tag("long")
 @Tag("required")
-class ProgramsTest {
+public class ProgramsTest {
   private static final int PROGRAMS = 10;
 
   @Test
@@ -38,6 +39,14 @@ class ProgramsTest {
   @Test
   void withShards() throws Exception {
     check(Databases.Way.SHARDED);
+  }
+
+  /** Runs one program, and returns the statements that succeeded as in PostgreSQL. */
+  public static List<String> judged(long seed, Connection postgres) throws Exception {
+    Campaign campaign = new Campaign(postgres);
+    campaign.run(seed, Databases.Way.EMBEDDED);
+    assertEquals(List.of(), campaign.findings);
+    return campaign.judged;
   }
 
   private static void check(Databases.Way way) throws Exception {
