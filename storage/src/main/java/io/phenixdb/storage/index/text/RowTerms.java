@@ -43,15 +43,21 @@ final class RowTerms {
     int first = next;
     int[] count = {0};
     pairEnd = 0;
+    WordConsumer words =
+        analyzer.withParts(
+            text,
+            (stem, position, start, end) -> {
+              terms.accept(stem, position, start, end);
+              if (analyzer.hasMarkedTerms()) {
+                addUnstemmed(stem, text, position, start, end);
+              }
+            });
     analyzer.tokenize(
         text,
         (stem, position, start, end) -> {
           count[0]++;
           next = first + position + TextAnalyzer.GAP;
-          terms.accept(stem, first + position, start, end);
-          if (analyzer.hasMarkedTerms()) {
-            addUnstemmed(stem, text, first + position, start, end);
-          }
+          words.accept(stem, first + position, start, end);
         });
     return count[0];
   }
@@ -82,8 +88,10 @@ final class RowTerms {
       terms.accept(MarkedTerms.OWN_LEXEMES, 0, 0, 0);
       analyzer.tokenize(
           visible,
-          (word, position, start, end) ->
-              terms.accept(MarkedTerms.lexeme(word), position, start, end));
+          analyzer.withParts(
+              visible,
+              (word, position, start, end) ->
+                  terms.accept(MarkedTerms.lexeme(word), position, start, end)));
     }
   }
 

@@ -8,8 +8,12 @@ import io.phenixdb.storage.runtime.memory.Caches;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.Arrays;
+import java.util.HashSet;
 import java.util.List;
+import java.util.NavigableMap;
 import java.util.Objects;
+import java.util.Set;
+import java.util.TreeMap;
 import org.apache.lucene.analysis.Analyzer;
 import org.apache.lucene.analysis.TokenStream;
 import org.apache.lucene.analysis.tokenattributes.CharTermAttribute;
@@ -24,6 +28,8 @@ public final class TextAnalyzer {
       Caches.builder().maximumSize(64).build();
 
   private record Definition(TextLanguage language, @Nullable TextOptions options) {}
+
+  private record Part(String stem, int end) {}
 
   /** The distance between the words of two texts of a row. No phrase spans it. */
   static final int GAP = 100;
@@ -101,13 +107,47 @@ public final class TextAnalyzer {
   }
 
   /**
-   * Gives the words of a text to a consumer. If the text is normalized, their offsets are those in
-   * the {@link #prepared} text.
+   * Gives the words of a document to a consumer. If the text is normalized, their offsets are those
+   * in the {@link #prepared} text.
    *
    * @return the number of positions, those of stop words included
    */
   public int analyze(String text, WordConsumer words) {
-    return tokenize(prepared(text), words);
+    String prepared = prepared(text);
+    return tokenize(prepared, withParts(prepared, words));
+  }
+
+  /**
+   * Follows each word that has an apostrophe with its parts, at the same position, so that "brien"
+   * finds "O'Brien". A query keeps such a word whole.
+   */
+  WordConsumer withParts(String text, WordConsumer words) {
+    if (analyzer == null || text.indexOf('\'') < 0) {
+      return words;
+    }
+    // The analyzer of a thread reads one text at a time, so the parts are found first.
+    NavigableMap<Integer, Part> parts = new TreeMap<>();
+    for (int to = text.indexOf('\''); to >= 0; to = text.indexOf('\'', to)) {
+      int from = text.lastIndexOf(' ', to) + 1;
+      int blank = text.indexOf(' ', to);
+      to = blank < 0 ? text.length() : blank;
+      tokenize(
+          text.substring(from, to).replace('\'', ' '),
+          (stem, _, start, end) -> parts.put(from + start, new Part(stem, from + end)));
+    }
+    return (word, position, start, end) -> {
+      words.accept(word, position, start, end);
+      if (text.indexOf('\'', start, end) >= 0) {
+        Set<String> given = new HashSet<>(Set.of(word));
+        parts
+            .subMap(start, end)
+            .forEach((from, part) -> {
+              if (given.add(part.stem())) {
+                words.accept(part.stem(), position, from, part.end());
+              }
+            });
+      }
+    };
   }
 
   /** A text as it is tokenized. */

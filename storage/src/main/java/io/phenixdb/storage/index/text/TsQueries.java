@@ -88,7 +88,8 @@ public final class TsQueries {
 
   private static QueryLexemes lexemes(TextAnalyzer analyzer) {
     return new QueryLexemes((text, words) ->
-        analyzer.analyze(text, (word, position, _, _) -> words.accept(word, position)));
+        analyzer.tokenize(
+            analyzer.prepared(text), (word, position, _, _) -> words.accept(word, position)));
   }
 
   private static boolean hasTerm(String text, int from) {

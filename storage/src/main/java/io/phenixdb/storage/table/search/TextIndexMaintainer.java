@@ -52,7 +52,7 @@ final class TextIndexMaintainer implements DerivedIndex {
     this.index = new TextIndex(definition.analyzer(), memory);
     String words =
         definition.options() instanceof TextOptions options
-            ? (options.keepsMarkup() ? "words 5 " : "words 4 ") + digest(options)
+            ? (options.keepsMarkup() ? "words 8 " : "words 7 ") + digest(options)
             : "words 3";
     this.kind =
         (words + " " + index.analyzer().language() + " " + columns + " " + Version.LATEST)
