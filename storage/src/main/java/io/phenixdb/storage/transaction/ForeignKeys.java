@@ -374,7 +374,11 @@ final class ForeignKeys {
       return List.of();
     }
     int firstNew = release.firstNew();
-    ReferentialAction action = firstNew < 0 ? reference.key().onDelete() : onUpdate(reference);
+    // An action runs once, at the end of its statement. Rows that came later are only checked.
+    ReferentialAction action =
+        rechecked != null
+            ? ReferentialAction.NO_ACTION
+            : firstNew < 0 ? reference.key().onDelete() : onUpdate(reference);
     if (action == ReferentialAction.NO_ACTION && !isDue(reference)) {
       return List.of();
     }
@@ -387,8 +391,7 @@ final class ForeignKeys {
     ColumnVector[] columns = TransactionReader.columns(keys);
     KeyLookup parents = reference.parents(scope);
     long[] holders = parents.find(reference.asParentKey(keys));
-    boolean followsRow =
-        firstNew >= 0 && rechecked == null && onUpdate(reference) != ReferentialAction.NO_ACTION;
+    boolean followsRow = firstNew >= 0 && action != ReferentialAction.NO_ACTION;
     int[] released =
         IntStream.range(0, rowIds.length)
             .filter(row ->
