@@ -2,6 +2,7 @@ package io.phenixdb.tests.program;
 
 import java.sql.Connection;
 import java.sql.JDBCType;
+import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.ResultSetMetaData;
 import java.sql.SQLException;
@@ -65,20 +66,20 @@ record Answer(
   /** This answer with the contents of the tables. */
   Answer in(Connection connection, List<String> tables) throws SQLException {
     Map<String, List<String>> found = new TreeMap<>();
-    for (String table : Stream.concat(tables.stream(), Stream.of("note")).toList()) {
-      List<String> rows = new ArrayList<>();
-      // The sequence has gaps where changes were undone.
-      String query =
-          table.equals("note")
-              ? "SELECT (rank() OVER (ORDER BY step), event, x, y)::text FROM note"
-              : "SELECT r::text FROM ONLY " + table + " AS r";
-      try (Statement statement = connection.createStatement();
-          ResultSet result = statement.executeQuery(query)) {
-        while (result.next()) {
-          rows.add(result.getString(1));
-        }
+    // The sequence has gaps where changes were undone.
+    StringBuilder query =
+        new StringBuilder(
+            "SELECT 'note', (rank() OVER (ORDER BY step), event, x, y)::text FROM note");
+    found.put("note", new ArrayList<>());
+    for (String table : tables) {
+      query.append(" UNION ALL SELECT '%s', r::text FROM ONLY %1$s AS r".formatted(table));
+      found.put(table, new ArrayList<>());
+    }
+    try (PreparedStatement statement = connection.prepareStatement(query.toString());
+        ResultSet rows = statement.executeQuery()) {
+      while (rows.next()) {
+        found.get(rows.getString(1)).add(rows.getString(2));
       }
-      found.put(table, rows);
     }
     return new Answer(state, message, result, found);
   }

@@ -2,10 +2,12 @@ package io.phenixdb.tests.program;
 
 import io.phenixdb.sqltests.generator.Draw;
 import io.phenixdb.tests.program.Scope.Calls;
+import io.phenixdb.tests.program.World.Feature;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
 /** Draws blocks of PL/pgSQL. */
@@ -25,14 +27,31 @@ record Blocks(Draw draw, World world, Terms terms, Writes writes) {
 
   /** A name for a variable, which often is that of a column too. */
   String variable() {
-    return draw.chance(35) ? draw.of(World.NAMES) : draw.alias("v");
+    return world.has(Feature.COLLISIONS) && draw.chance(45)
+        ? draw.of(World.NAMES)
+        : draw.alias("v");
   }
 
   /** A whole body, with the statements that a function gives for its end. */
   String body(Frame outer, Function<Frame, String> end) {
+    return conflicts() + block(outer, 2, end);
+  }
+
+  /**
+   * The body of a function that only reads. A plan may leave out its call, or make it for more
+   * rows, so it turns an error into a result.
+   */
+  String total(Frame outer, Function<Frame, String> end, UnaryOperator<String> result) {
+    return "%sBEGIN %s; EXCEPTION WHEN OTHERS THEN %s END"
+        .formatted(
+            conflicts(),
+            block(outer, 2, end),
+            result.apply("-translate(SQLSTATE, 'AP', '11')::int"));
+  }
+
+  private String conflicts() {
     return terms.sometimes(
-            25, () -> "#variable_conflict " + draw.of("use_column", "use_variable") + "\n")
-        + block(outer, 2, end);
+        35, () -> "#variable_conflict " + draw.of("use_column", "use_variable") + "\n");
   }
 
   private String block(Frame outer, int depth, Function<Frame, String> end) {
@@ -139,7 +158,7 @@ record Blocks(Draw draw, World world, Terms terms, Writes writes) {
       forms.add(() -> writes.statement(scope, 0));
       forms.add(() ->
           draw.chance(40)
-              ? writes.statement(scope, 1) + " INTO " + target
+              ? writes.into(scope, target)
               : "IF (%s AND %s) THEN RAISE 'refused'; END IF"
                   .formatted(terms.condition(scope, 1), terms.condition(scope, 0)));
     }

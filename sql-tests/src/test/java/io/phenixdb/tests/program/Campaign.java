@@ -74,7 +74,7 @@ final class Campaign {
 
   private @Nullable Finding run(Program program, Databases.Way way, Map<String, Integer> seen)
       throws Exception {
-    try (Databases database = Databases.open(way, "program");
+    try (Databases database = Databases.openOnChosenBuild(way, "program");
         Connection own = database.connect()) {
       Judge judge = new Judge(peer);
       List<String> tables = new ArrayList<>();

@@ -4,9 +4,12 @@ import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
 import java.util.Random;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /**
  * PostgreSQL's side of one program. SQL leaves open in which order a statement visits rows, and
@@ -16,6 +19,9 @@ import java.util.Random;
 final class Judge {
   private static final int ORDERS = 24;
   private static final List<String> JOINS = List.of("nestloop", "hashjoin", "mergejoin");
+
+  private static final Pattern MERGED_ROWS =
+      Pattern.compile("(?<=USING \\(VALUES )[(), \\d]+(?=\\) AS v )");
 
   private final Connection connection;
   private final Random random = new Random(1);
@@ -63,7 +69,7 @@ final class Judge {
     boolean same = true;
     boolean sameOutline = true;
     for (int i = 0; i < ORDERS; i++) {
-      Answer other = attempt(sql, actual, reordering(before, tables, i), tables);
+      Answer other = attempt(shuffled(sql, i), actual, reordering(before, tables, i), tables);
       if (other.agreesWith(actual)) {
         return new Ruling(Verdict.RIGHT_IN_ANOTHER_ORDER, other);
       }
@@ -72,6 +78,19 @@ final class Judge {
     }
     boolean wrong = same || (sameOutline && !first.outline().equals(actual.outline()));
     return new Ruling(wrong ? Verdict.WRONG : Verdict.DEPENDS_ON_THE_ORDER, first);
+  }
+
+  /** The statement with the source rows of a MERGE in another order. */
+  private String shuffled(String sql, int attempt) {
+    return MERGED_ROWS
+        .matcher(sql)
+        .replaceFirst(found -> {
+          List<String> rows = Arrays.asList(found.group().split("(?<=\\)), ", -1));
+          if (attempt % 2 == 1) {
+            Collections.shuffle(rows, random);
+          }
+          return Matcher.quoteReplacement(String.join(", ", rows));
+        });
   }
 
   /** The first orders are those of the other database and of the keys. CLUSTER fires no trigger. */

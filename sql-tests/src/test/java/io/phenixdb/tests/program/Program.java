@@ -2,12 +2,15 @@ package io.phenixdb.tests.program;
 
 import io.phenixdb.sqltests.generator.Draw;
 import io.phenixdb.tests.program.Scope.Calls;
+import io.phenixdb.tests.program.World.Feature;
 import io.phenixdb.tests.program.World.Relation;
 import io.phenixdb.tests.program.World.Routine;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
 import java.util.function.Supplier;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
  * The statements that a seed gives.
@@ -17,9 +20,13 @@ import java.util.function.Supplier;
 record Program(List<String> statements, List<String> tables) {
   private static final int STEPS = 40;
 
+  private static final Pattern COMPARED = Pattern.compile("(?<=[<>] )\\d\\b");
+  private static final Pattern TABLE = Pattern.compile("(?<=(FROM|INTO|UPDATE) )t\\d(?![.\\w])");
+
   static Program of(long seed) {
     Draw draw = new Draw(new Random(seed).nextLong());
     World world = new World();
+    Stream.of(Feature.values()).filter(_ -> draw.chance(65)).forEach(world.features::add);
     Terms terms = new Terms(draw, world);
     Writes writes = new Writes(draw, world, terms);
     Routines routines =
@@ -28,10 +35,15 @@ record Program(List<String> statements, List<String> tables) {
     List<String> statements = new ArrayList<>(schemas.tables());
     statements.addAll(draw.times(0, 2, schemas::view));
     statements.addAll(draw.times(4, 7, routines::create));
-    draw.times(1, 4, routines::trigger).forEach(statements::addAll);
+    if (world.has(Feature.TRIGGERS)) {
+      draw.times(1, 4, routines::trigger).forEach(statements::addAll);
+    }
     for (int i = 0; i < STEPS; i++) {
       Supplier<String> work =
-          () -> work(routines, new Scope(List.of(), Calls.WRITING, world.routines.size()));
+          () ->
+              spelled(
+                  terms,
+                  work(routines, new Scope(List.of(), Calls.WRITING, world.routines.size())));
       if (draw.chance(12)) {
         statements.addAll(schemas.change());
       } else if (draw.chance(8)) {
@@ -39,14 +51,26 @@ record Program(List<String> statements, List<String> tables) {
         statements.add(draw.of("ROLLBACK TO s", "RELEASE s", "SET CONSTRAINTS ALL IMMEDIATE"));
         statements.addAll(List.of(work.get(), draw.of("COMMIT", "COMMIT", "ROLLBACK")));
       } else {
-        // A statement that is repeated has a cached plan.
+        // A statement that is repeated has a cached plan, also with other constants.
         statements.add(
             draw.chance(8)
-                ? draw.of(statements.stream().filter(Program::isWork).toList())
+                ? COMPARED
+                    .matcher(draw.of(statements.stream().filter(Program::isWork).toList()))
+                    .replaceAll(same -> draw.chance(50) ? same.group() : terms.literal())
                 : work.get());
       }
     }
     return new Program(statements, world.leaves().stream().map(Relation::name).toList());
+  }
+
+  /** The statement with another spelling of a table. The other database does not exist. */
+  private static String spelled(Terms terms, String statement) {
+    Draw draw = terms.draw();
+    return !terms.world().has(Feature.SPELLINGS) || draw.chance(70)
+        ? statement
+        : TABLE
+            .matcher(statement)
+            .replaceFirst(draw.of("public.$0", "\"$0\"", "PUBLIC.\"$0\"", "elsewhere.public.$0"));
   }
 
   private static boolean isWork(String statement) {
@@ -62,7 +86,7 @@ record Program(List<String> statements, List<String> tables) {
       return routines.writes().statement(scope, draw.chance(50) ? 0 : 2);
     } else if (kind < 63) {
       return routines.writes().nested(scope);
-    } else if (kind < 73) {
+    } else if (kind < 73 && terms.world().has(Feature.PLPGSQL)) {
       return routines.anonymous(scope);
     }
     return kind < 80 && !procedures.isEmpty()

@@ -2,11 +2,13 @@ package io.phenixdb.tests.program;
 
 import io.phenixdb.sqltests.generator.Draw;
 import io.phenixdb.tests.program.Scope.Calls;
+import io.phenixdb.tests.program.World.Feature;
 import io.phenixdb.tests.program.World.Relation;
 import io.phenixdb.tests.program.World.Routine;
 import io.phenixdb.tests.program.World.Shape;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Function;
 
 /** Draws functions, procedures and triggers. */
 record Routines(Draw draw, World world, Terms terms, Writes writes, Blocks blocks) {
@@ -23,14 +25,20 @@ record Routines(Draw draw, World world, Terms terms, Writes writes, Blocks block
                 Shape.PROCEDURE));
     Calls calls =
         switch (shape) {
-          case SCALAR -> draw.chance(30) ? Calls.WRITING : draw.of(List.of(Calls.values()));
+          case SCALAR ->
+              world.has(Feature.FUNCTIONS_THAT_WRITE) && draw.chance(50)
+                  ? Calls.WRITING
+                  : draw.of(List.of(Calls.IMMUTABLE, Calls.STABLE, Calls.READING));
           case ROWS -> Calls.STABLE;
           case PROCEDURE -> Calls.WRITING;
         };
     // The results of a set are called id and a.
+    boolean collides = world.has(Feature.COLLISIONS);
     String first =
-        draw.chance(35) ? draw.of(World.NAMES.subList(shape == Shape.ROWS ? 2 : 0, 4)) : "p";
-    List<String> parameters = List.of(first, draw.chance(25) ? "n" : "q");
+        collides && draw.chance(50)
+            ? draw.of(World.NAMES.subList(shape == Shape.ROWS ? 2 : 0, 4))
+            : "p";
+    List<String> parameters = List.of(first, collides && draw.chance(25) ? "n" : "q");
     world.routines.add(new Routine(draw.alias("f"), shape, calls, parameters));
     return define(world.routines.size() - 1);
   }
@@ -55,7 +63,9 @@ record Routines(Draw draw, World world, Terms terms, Writes writes, Blocks block
         };
     return "CREATE OR REPLACE "
         + signature.formatted(routine.name(), parameters.getFirst(), parameters.getLast())
-        + (draw.chance(45) ? inSql(routine, scope) : inPlpgsql(routine, scope));
+        + (!world.has(Feature.PLPGSQL) || draw.chance(30)
+            ? inSql(routine, scope)
+            : inPlpgsql(routine, scope));
   }
 
   private String inSql(Routine routine, Scope named) {
@@ -64,7 +74,9 @@ record Routines(Draw draw, World world, Terms terms, Writes writes, Blocks block
     String last =
         routine.shape() == Shape.ROWS
             ? rows(scope)
-            : routine.calls() == Calls.IMMUTABLE || draw.chance(40)
+            : routine.calls() == Calls.IMMUTABLE
+                    || routine.shape() == Shape.PROCEDURE
+                    || draw.chance(40)
                 ? "SELECT " + terms.value(scope, 2)
                 : writing && draw.chance(30)
                     ? writes.statement(scope, 1)
@@ -95,18 +107,25 @@ record Routines(Draw draw, World world, Terms terms, Writes writes, Blocks block
 
   private String inPlpgsql(Routine routine, Scope scope) {
     Blocks.Frame frame = new Blocks.Frame(scope, routine.parameters());
+    Function<Blocks.Frame, String> end =
+        inner ->
+            switch (routine.shape()) {
+              case SCALAR -> "RETURN " + terms.value(inner.scope(), 1) + ";";
+              case ROWS ->
+                  "RETURN QUERY %s; %s.id := -1; %2$s.a := %s; RETURN NEXT;"
+                      .formatted(rows(inner.scope()), routine.name(), terms.atom(inner.scope()));
+              case PROCEDURE -> "";
+            };
     String body =
-        blocks.body(
-            frame,
-            inner ->
-                switch (routine.shape()) {
-                  case SCALAR -> "RETURN " + terms.value(inner.scope(), 1) + ";";
-                  case ROWS ->
-                      "RETURN QUERY %s; %s.id := -1; %2$s.a := %s; RETURN NEXT;"
-                          .formatted(
-                              rows(inner.scope()), routine.name(), terms.atom(inner.scope()));
-                  case PROCEDURE -> "";
-                });
+        routine.calls() == Calls.WRITING
+            ? blocks.body(frame, end)
+            : blocks.total(
+                frame,
+                end,
+                code ->
+                    routine.shape() == Shape.ROWS
+                        ? "RETURN QUERY SELECT -2, " + code + ";"
+                        : "RETURN " + code + ";");
     return " LANGUAGE plpgsql AS $$" + body + "$$";
   }
 
@@ -161,6 +180,7 @@ record Routines(Draw draw, World world, Terms terms, Writes writes, Blocks block
       fields.addAll(Scope.qualified("NEW", table.values()));
       fields.addAll(List.of("NEW.id", "OLD.id", "coalesce(OLD.id, NEW.id)"));
     }
+    fields.add("tg_nargs");
     Scope scope = new Scope(fields, Calls.WRITING, world.routines.size());
     List<String> targets = ofRows ? Scope.qualified("NEW", table.values()) : List.of();
     String result = ofRows ? "CASE tg_op WHEN 'DELETE' THEN OLD ELSE NEW END" : "NULL";
@@ -180,7 +200,7 @@ record Routines(Draw draw, World world, Terms terms, Writes writes, Blocks block
     return "BEGIN %s; IF pg_trigger_depth() < 3 AND (SELECT count(*) FROM note) < 30 THEN %s; END IF; RETURN %s; END"
         .formatted(
             Blocks.note(
-                "concat_ws(' ', tg_name, tg_op, tg_table_name)",
+                "concat_ws(' ', tg_name, tg_op, tg_table_name, pg_trigger_depth())",
                 ofRows ? "coalesce(NEW.id, OLD.id)" : "0",
                 seen),
             work,

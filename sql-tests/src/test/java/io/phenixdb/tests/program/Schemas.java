@@ -2,8 +2,10 @@ package io.phenixdb.tests.program;
 
 import io.phenixdb.sqltests.generator.Draw;
 import io.phenixdb.tests.program.Scope.Calls;
+import io.phenixdb.tests.program.World.Feature;
 import io.phenixdb.tests.program.World.Kind;
 import io.phenixdb.tests.program.World.Relation;
+import io.phenixdb.tests.program.World.Routine;
 import io.phenixdb.tests.program.World.Shape;
 import java.util.ArrayList;
 import java.util.List;
@@ -74,6 +76,7 @@ record Schemas(Draw draw, World world, Terms terms, Routines routines) {
             draw.of(world.relations), new Scope(List.of(), Calls.STABLE, world.routines.size()));
     Relation view =
         new Relation(draw.alias("view"), Kind.VIEW, List.of("id", draw.of("a", "c", "n")));
+    String condition = terms.where(from.scope(), 1);
     world.relations.add(view);
     return "CREATE VIEW %s (%s) AS SELECT %s, %s.%s FROM %s%s%s"
         .formatted(
@@ -83,7 +86,7 @@ record Schemas(Draw draw, World world, Terms terms, Routines routines) {
             from.alias(),
             from.columns().get(1),
             from.text(),
-            terms.where(from.scope(), 1),
+            condition,
             terms.sometimes(25, () -> " WITH CHECK OPTION"));
   }
 
@@ -91,13 +94,23 @@ record Schemas(Draw draw, World world, Terms terms, Routines routines) {
     Relation table = draw.of(world.relations(Kind.TABLE, Kind.PARTITIONED, Kind.PARENT));
     String alter = "ALTER TABLE " + table.name();
     Scope row = new Scope(table.values(), Calls.READING, world.routines.size());
-    return switch (draw.number(0, 9)) {
+    return switch (draw.number(world.has(Feature.TRIGGERS) ? -2 : 2, 9)) {
+      case -2, -1 -> {
+        List<String> trigger = draw.of(world.triggers);
+        yield List.of(
+            draw.of(
+                    "DROP TRIGGER IF EXISTS %2$s ON %1$s",
+                    "ALTER TABLE %s DISABLE TRIGGER %s", "ALTER TABLE %s ENABLE TRIGGER %s")
+                .formatted(trigger.getFirst(), trigger.getLast()));
+      }
       case 0, 1 -> routines.trigger();
       case 2, 3 -> {
         int index = draw.number(0, world.routines.size() - 1);
-        // Indexes rely on immutable functions.
-        yield List.of(
-            world.routines.get(index).calls() == Calls.IMMUTABLE ? view() : routines.define(index));
+        // An index relies on its function, and on the earlier ones that this may call.
+        Routine routine = world.routines.get(index);
+        boolean indexed =
+            routine.calls() == Calls.IMMUTABLE && world.kept.stream().anyMatch(World.Kept::indexed);
+        yield List.of(indexed ? view() : routines.define(index));
       }
       case 4 -> {
         String column = draw.of("c", "n", "p", "q");
@@ -119,22 +132,25 @@ record Schemas(Draw draw, World world, Terms terms, Routines routines) {
                       new Scope(List.of(), Calls.READING, row.routines()),
                       Shape.SCALAR,
                       Calls.READING));
-      case 7 ->
-          List.of(
-              "CREATE INDEX ON %s (%s)"
-                  .formatted(
-                      table.name(),
-                      draw.chance(50)
-                          ? "a"
-                          : "(b + " + terms.value(row.atMost(Calls.IMMUTABLE), 1) + ")"));
-      default -> {
-        List<String> trigger = draw.of(world.triggers);
-        yield List.of(
-            draw.of(
-                    "DROP TRIGGER IF EXISTS %2$s ON %1$s",
-                    "ALTER TABLE %s DISABLE TRIGGER %s", "ALTER TABLE %s ENABLE TRIGGER %s")
-                .formatted(trigger.getFirst(), trigger.getLast()));
-      }
+      case 7 -> List.of("CREATE INDEX ON %s (%s)".formatted(table.name(), draw.of("a", "(a + b)")));
+      default -> List.of(keep(table, row));
     };
+  }
+
+  /** Keeps the results of a function in an index or in a generated column. */
+  private String keep(Relation table, Scope row) {
+    List<Routine> functions = terms.routines(row, Shape.SCALAR, Calls.IMMUTABLE);
+    if (functions.isEmpty()) {
+      return view();
+    }
+    String function = draw.of(functions).name();
+    boolean indexed = table.columns().contains("h") || draw.chance(30);
+    world.kept.add(new World.Kept(table.name(), function, indexed));
+    if (indexed) {
+      return "CREATE INDEX ON %s (%s(a, b))".formatted(table.name(), function);
+    }
+    table.columns().add("h");
+    return "ALTER TABLE %s ADD h int GENERATED ALWAYS AS (%s(a, b)) STORED"
+        .formatted(table.name(), function);
   }
 }

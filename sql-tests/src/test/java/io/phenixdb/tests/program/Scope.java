@@ -27,6 +27,11 @@ record Scope(List<String> names, Calls calls, int routines) {
     return new Scope(Stream.concat(names.stream(), more.stream()).toList(), calls, routines);
   }
 
+  Scope without(String pattern) {
+    return new Scope(
+        names.stream().filter(name -> !name.matches(pattern)).toList(), calls, routines);
+  }
+
   Scope atMost(Calls most) {
     return calls.includes(most) ? new Scope(names, most, routines) : this;
   }

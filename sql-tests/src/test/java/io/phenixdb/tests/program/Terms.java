@@ -2,6 +2,7 @@ package io.phenixdb.tests.program;
 
 import io.phenixdb.sqltests.generator.Draw;
 import io.phenixdb.tests.program.Scope.Calls;
+import io.phenixdb.tests.program.World.Feature;
 import io.phenixdb.tests.program.World.Relation;
 import io.phenixdb.tests.program.World.Routine;
 import io.phenixdb.tests.program.World.Shape;
@@ -34,13 +35,34 @@ record Terms(Draw draw, World world) {
     return Integer.toString(draw.number(0, 5));
   }
 
+  /** A constant whose spelling decides whether a quotient is truncated. */
+  private String number() {
+    return world.has(Feature.SPELLINGS)
+        ? draw.of(
+                "%s.",
+                "%s.0", "0%s", ".%s", "%se0", "0x%s", "0_%s", "+%s", "'%s'::int", "numeric '%s'")
+            .formatted(draw.number(1, 3))
+        : literal();
+  }
+
   String atom(Scope scope) {
     return scope.names().isEmpty() || draw.chance(25) ? literal() : draw.of(scope.names());
   }
 
   /** A whole item of a select list, of SET or of an assignment. */
   String item(Scope scope) {
-    return scope.calls() == Calls.WRITING && draw.chance(45)
+    // A subquery without outer references runs once.
+    return scope.calls() == Calls.WRITING && draw.chance(7)
+        ? "(SELECT "
+            + call(
+                new Scope(List.of(), scope.calls(), scope.routines()), Shape.SCALAR, Calls.WRITING)
+            + ")"
+        : itemOfSubquery(scope);
+  }
+
+  /** An item in a subquery that may run for each outer row. */
+  String itemOfSubquery(Scope scope) {
+    return scope.calls() == Calls.WRITING && draw.chance(40)
         ? call(scope, Shape.SCALAR, Calls.WRITING) + sometimes(20, () -> " + 1")
         : value(scope, 2);
   }
@@ -55,6 +77,7 @@ record Terms(Draw draw, World world) {
         List.of(
             () -> "(%s %s %s)".formatted(inner.get(), draw.of("+", "-"), inner.get()),
             () -> "((%s * %s) %% 7)".formatted(inner.get(), literal()),
+            () -> "(%s * %s / 2)::int".formatted(inner.get(), number()),
             () -> "coalesce(%s, %s)".formatted(inner.get(), inner.get()),
             () -> "nullif(%s, %s)".formatted(inner.get(), literal()),
             () ->
@@ -133,8 +156,19 @@ record Terms(Draw draw, World world) {
   Source named(Relation relation, Scope outer) {
     boolean aliased = draw.chance(60);
     String alias = aliased ? draw.alias("r") : relation.name();
+    List<String> kept =
+        world.kept.stream()
+            .filter(each ->
+                each.table().equals(relation.name())
+                    && routines(outer, Shape.SCALAR, Calls.IMMUTABLE).stream()
+                        .anyMatch(known -> known.name().equals(each.function())))
+            .map(each -> "%s(%s.a, %2$s.b)".formatted(each.function(), alias))
+            .toList();
     return source(
-        relation.name() + (aliased ? " AS " + alias : ""), alias, relation.columns(), outer);
+        relation.name() + (aliased ? " AS " + alias : ""),
+        alias,
+        relation.columns(),
+        outer.with(kept));
   }
 
   private Source source(String text, String alias, List<String> columns, Scope outer) {
@@ -168,7 +202,7 @@ record Terms(Draw draw, World world) {
 
   /** A query of integers whose rows come in one order. */
   String query(Scope outer, int width) {
-    if (draw.chance(15)) {
+    if (outer.calls() == Calls.IMMUTABLE || draw.chance(15)) {
       return "SELECT " + String.join(", ", draw.times(width, width, () -> item(outer)));
     }
     if (draw.chance(25)) {

@@ -2,7 +2,9 @@ package io.phenixdb.tests.program;
 
 import io.phenixdb.tests.program.Scope.Calls;
 import java.util.ArrayList;
+import java.util.EnumSet;
 import java.util.List;
+import java.util.Set;
 
 /** What a program has defined so far. A definition that fails on both sides still counts. */
 final class World {
@@ -14,6 +16,24 @@ final class World {
 
   /** The table and the name of each trigger. */
   final List<List<String>> triggers = new ArrayList<>();
+
+  /** Each program leaves some features out, so that one fault does not hide the others. */
+  final Set<Feature> features = EnumSet.noneOf(Feature.class);
+
+  enum Feature {
+    TRIGGERS,
+    /** Variables and parameters have the names of columns. */
+    COLLISIONS,
+    FUNCTIONS_THAT_WRITE,
+    PLPGSQL,
+    /** Other ways to write names and numbers. */
+    SPELLINGS
+  }
+
+  /** The calls of immutable functions that an index or a generated column keeps, over a and b. */
+  final List<Kept> kept = new ArrayList<>();
+
+  record Kept(String table, String function, boolean indexed) {}
 
   enum Kind {
     TABLE,
@@ -30,9 +50,9 @@ final class World {
    * @param columns all of them; it changes with the schema
    */
   record Relation(String name, Kind kind, List<String> columns) {
-    /** Neither the key nor the generated column. */
+    /** Neither the key nor a generated column. */
     List<String> values() {
-      return columns.stream().filter(each -> !each.equals("id") && !each.equals("g")).toList();
+      return columns.stream().filter(each -> !each.matches("id|g|h")).toList();
     }
   }
 
@@ -44,6 +64,10 @@ final class World {
 
   /** A routine with two integer parameters. */
   record Routine(String name, Shape shape, Calls calls, List<String> parameters) {}
+
+  boolean has(Feature feature) {
+    return features.contains(feature);
+  }
 
   List<Relation> relations(Kind... kinds) {
     return relations.stream().filter(each -> List.of(kinds).contains(each.kind())).toList();

@@ -4,6 +4,7 @@ import io.phenixdb.sqltests.generator.Draw;
 import io.phenixdb.tests.program.Scope.Calls;
 import io.phenixdb.tests.program.World.Relation;
 import java.util.List;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /** Draws modifications. */
@@ -11,6 +12,10 @@ record Writes(Draw draw, World world, Terms terms) {
 
   /** A modification that returns so many integers; none for 0. */
   String statement(Scope scope, int width) {
+    return statement(scope, width, terms::item);
+  }
+
+  private String statement(Scope scope, int width, Function<Scope, String> item) {
     Relation table = draw.of(draw.chance(50) ? world.relations(World.Kind.TABLE) : world.relations);
     Terms.Source target = terms.named(table, scope);
     int kind = draw.number(0, 99);
@@ -24,16 +29,52 @@ record Writes(Draw draw, World world, Terms terms) {
         ? text
         : text
             + " RETURNING "
-            + String.join(", ", draw.times(width, width, () -> terms.item(target.scope())));
+            + String.join(", ", draw.times(width, width, () -> item.apply(returned(target))));
   }
 
   /** A modification in WITH, whose rows a query or an insertion reads. */
   String nested(Scope scope) {
     Scope outer = scope.with(List.of("m.x", "m.y", "m.x", "m.y"));
-    String with = "WITH m (x, y) AS (" + statement(scope.atMost(Calls.STABLE), 2) + ") ";
-    return draw.chance(50)
-        ? with + "SELECT %s, %s FROM m".formatted(terms.item(outer), terms.value(outer, 1))
-        : with + "INSERT INTO note (x, y) SELECT m.x, " + terms.item(outer) + " FROM m";
+    String with = with(scope);
+    Scope stable = outer.atMost(Calls.STABLE);
+    String call = terms.call(outer, World.Shape.SCALAR, Calls.WRITING);
+    return with
+        + draw.of(
+            "SELECT %s, %s FROM m".formatted(terms.value(stable, 2), terms.value(stable, 1)),
+            "SELECT " + call + ", m.y FROM m",
+            "INSERT INTO note (x, y) SELECT m.x, " + call + " FROM m");
+  }
+
+  /**
+   * Beside a subquery, here or in the reader, it is open how many rows are written before one is
+   * read.
+   */
+  String with(Scope scope) {
+    return "WITH m (x, y) AS (" + statement(scope.atMost(Calls.STABLE), 2, terms::atom) + ") ";
+  }
+
+  /** A modification whose result goes to a variable. A second row would be an error. */
+  String into(Scope scope, String variable) {
+    Relation table = draw.of(world.relations(World.Kind.TABLE));
+    Terms.Source target = terms.named(table, scope);
+    String where = " WHERE %s = %s".formatted(target.key(), draw.number(1, 5));
+    return draw.chance(40)
+        ? with(scope) + "SELECT max(m.x) FROM m INTO " + variable
+        : terms.either(
+                List.of(
+                    () ->
+                        "INSERT INTO %s (id, a) VALUES (%s, %s)"
+                            .formatted(target.text(), key(scope), terms.item(scope)),
+                    () ->
+                        "UPDATE %s SET %s%s"
+                            .formatted(target.text(), assignments(table, target.scope()), where),
+                    () -> "DELETE FROM " + target.text() + where))
+            + " RETURNING %s INTO %s".formatted(terms.item(returned(target)), variable);
+  }
+
+  /** In PostgreSQL 18 alone, OLD and NEW of a trigger are ambiguous in RETURNING. */
+  private static Scope returned(Terms.Source target) {
+    return target.scope().without("(?s).*\\b(OLD|NEW)\\..*");
   }
 
   private String key(Scope scope) {
@@ -66,8 +107,12 @@ record Writes(Draw draw, World world, Terms terms) {
                                   "excluded." + column,
                                   target.key(),
                                   target.alias() + "." + column));
-                      return " ON CONFLICT (id) DO UPDATE SET %s%s"
+                      return " ON CONFLICT %s DO UPDATE SET %s%s"
                           .formatted(
+                              // PostgreSQL may take the column of the key for a variable.
+                              scope.names().contains("id")
+                                  ? "ON CONSTRAINT " + table.name() + "_pkey"
+                                  : "(id)",
                               assignments(table, both),
                               terms.sometimes(30, () -> " WHERE " + terms.condition(both, 1)));
                     }));
@@ -89,7 +134,7 @@ record Writes(Draw draw, World world, Terms terms) {
     List<String> columns = draw.some(table.values(), 1, 2);
     if (columns.size() == 2 && draw.chance(30)) {
       return "(%s) = (SELECT %s, %s)"
-          .formatted(String.join(", ", columns), terms.item(scope), terms.atom(scope));
+          .formatted(String.join(", ", columns), terms.itemOfSubquery(scope), terms.atom(scope));
     }
     return columns.stream()
         .map(column -> column + " = " + (draw.chance(5) ? "DEFAULT" : terms.item(scope)))
@@ -147,8 +192,9 @@ record Writes(Draw draw, World world, Terms terms) {
   private String merge(Relation table, Terms.Source target, Scope scope) {
     List<String> given = List.of("v.k", "v.x");
     Scope both = target.scope().with(given);
+    // The judge tries the rows in other orders, which it cannot do inside a routine.
     String rows =
-        draw.some(List.of(1, 2, 3, 4, 5, 6, 7), 1, 3).stream()
+        draw.some(List.of(1, 2, 3, 4, 5, 6, 7), 1, scope.names().isEmpty() ? 3 : 1).stream()
             .map(key -> "(%s, %s)".formatted(key, terms.atom(scope)))
             .collect(Collectors.joining(", "));
     return "MERGE INTO %s USING (VALUES %s) AS v (k, x) ON %s = v.k%s WHEN MATCHED THEN %s%s"

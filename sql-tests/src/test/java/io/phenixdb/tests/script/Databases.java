@@ -71,6 +71,23 @@ public final class Databases implements AutoCloseable {
     };
   }
 
+  /**
+   * As {@link #open}, unless {@code -Dphenix.test.url} names the PostgreSQL port of another build.
+   * The database of that name is replaced there.
+   */
+  public static Databases openOnChosenBuild(Way way, String name) throws SQLException {
+    String url = System.getProperty("phenix.test.url");
+    if (url == null) {
+      return open(way, name);
+    }
+    try (Connection connection = DriverManager.getConnection(url);
+        Statement statement = connection.createStatement()) {
+      statement.execute("DROP DATABASE IF EXISTS " + name + " WITH (FORCE)");
+      statement.execute("CREATE DATABASE " + name);
+    }
+    return new Databases(() -> {}, url.replaceFirst("/\\w*\\?", "/" + name + "?"));
+  }
+
   private Databases withShards(String... settings) throws SQLException {
     try (Statement statement = keeper.createStatement()) {
       statement.execute("ALTER DATABASE ADD SHARDS 4");
