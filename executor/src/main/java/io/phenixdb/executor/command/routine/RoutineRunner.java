@@ -288,11 +288,15 @@ public final class RoutineRunner implements Routines {
         return false;
       }
     }
+    return meetsCondition(call);
+  }
+
+  boolean meetsCondition(TriggerCall call) {
     return !(call.trigger().condition() instanceof String condition)
         || holds(call, condition, catalog -> catalog.binding(call.table().id(), condition));
   }
 
-  private boolean isIn(TriggerCall call, long partitionId) {
+  boolean isIn(TriggerCall call, long partitionId) {
     PartitionConditions conditions = new PartitionConditions(call.table());
     return holds(call, conditions.within(partitionId, call.rowVariable()), conditions::binding);
   }
@@ -338,6 +342,16 @@ public final class RoutineRunner implements Routines {
                   List.of(),
                   statements));
       return rows.isEmpty() || rows.getFirst().values() == null ? null : rows.getFirst();
+    } finally {
+      triggerDepth--;
+    }
+  }
+
+  /** Runs a referential action, which counts as a trigger in PostgreSQL. */
+  void asTrigger(Runnable action) {
+    triggerDepth++;
+    try {
+      action.run();
     } finally {
       triggerDepth--;
     }

@@ -232,7 +232,7 @@ final class TriggerQueue implements Triggers {
               change.event(),
               old == null ? null : Row.values(old, row),
               rows == null ? null : values);
-      if (passes(call, triggers, changed)) {
+      if (passes(call, triggers, change.partitionId(), changed)) {
         passed.add(row);
         for (int i = 0; i < values.length; i++) {
           BoxedValues.append(columns.get(i), values[i]);
@@ -254,14 +254,25 @@ final class TriggerQueue implements Triggers {
   /**
    * Whether no trigger returns NULL for a row. The new row takes the values that they return.
    *
+   * @param named the partition that the statement names, whose triggers also get a row that is
+   *     outside its bound; or 0
    * @param changed takes the ordinals of the columns that get other values
    */
-  private boolean passes(TriggerCall row, List<TriggerDefinition> triggers, Set<Integer> changed) {
+  private boolean passes(
+      TriggerCall row, List<TriggerDefinition> triggers, long named, Set<Integer> changed) {
+    boolean outside =
+        named != 0
+            && row.table().partitioning() != null
+            && row.event() == Event.INSERT
+            && !routines.isIn(row, named);
     int[] ordinals = TriggerVariables.ordinals(row.table());
     @Nullable Object[] values = row.newRow();
     for (TriggerDefinition trigger : triggers) {
       TriggerCall call = new TriggerCall(trigger, row.table(), row.event(), row.oldRow(), values);
-      if (!routines.applies(call)) {
+      if (outside
+          ? (trigger.relationId() != named && trigger.relationId() != row.table().id())
+              || !routines.meetsCondition(call)
+          : !routines.applies(call)) {
         continue;
       }
       Row returned = enabled.run(call, Map.of());
@@ -293,7 +304,7 @@ final class TriggerQueue implements Triggers {
         acted = position;
         after.fire(end -> {
           transaction.setRowRules(firing);
-          transaction.applyActions(acted, end);
+          routines.asTrigger(() -> transaction.applyActions(acted, end));
           acted = end;
         });
       }

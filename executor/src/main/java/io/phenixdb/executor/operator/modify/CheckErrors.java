@@ -22,9 +22,7 @@ final class CheckErrors {
       case CHECK_OPTION ->
           new DatabaseException(
                   SqlState.CHECK_OPTION_VIOLATION,
-                  "a new row violates the CHECK OPTION of view "
-                      + name
-                      + " or of one that it reads")
+                  "a new row violates the CHECK OPTION of view " + name)
               .worded(Violations.checkOption(table, name, rows, row));
       case PARTITION -> ofPartition(table, name, rows, row);
       case NOT_NULL ->

@@ -150,9 +150,9 @@ final class ConflictRun {
    *     statement will find that row when it runs again; 23505 for a key that it does not look at
    */
   private long[] insert(Batch fresh) {
-    evaluators.checkOptions(fresh, context);
     try {
       long[] rowIds = writer.insert(table, fresh);
+      evaluators.checkOptions(fresh, context);
       writer.triggers().inserted(insert.change(TriggerDefinition.Event.INSERT), fresh);
       return rowIds;
     } catch (DatabaseException failure) {
@@ -335,8 +335,9 @@ final class ConflictRun {
     Batch changed = passed.rows();
     Batch returned = output.updated(changed, rowIds);
     if (changed.size() > 0) {
-      evaluators.check(changed, Rule.UPDATE_POLICY, context);
+      evaluators.checkConstraints(changed, Rule.UPDATE_POLICY, context);
       long[] ids = writer.update(table, rowIds, changed, null);
+      evaluators.checkOptions(changed, context);
       written.addAll(ids, changed.size());
       writer.touched(table).addAll(rowIds, changed.size());
     }

@@ -47,6 +47,7 @@ public final class InsertModification extends Modification {
     this.endsWithItsWrite =
         conflict == null
             && isOneRow(plan.input())
+            && evaluators.checks().stream().noneMatch(check -> check.rule() == Rule.CHECK_OPTION)
             && plan.returning().stream().allMatch(Expression.Column.class::isInstance);
   }
 
@@ -121,8 +122,9 @@ public final class InsertModification extends Modification {
           count += resolver.add(rows);
           return;
         }
-        evaluators.check(rows, Rule.INSERT_POLICY, context);
+        evaluators.checkConstraints(rows, Rule.INSERT_POLICY, context);
         writer.insert(evaluators.table(), rows);
+        evaluators.checkOptions(rows, context);
         writer.triggers().inserted(change, rows);
         output.add(output.inserted(rows));
         count += rows.size();

@@ -3,12 +3,10 @@ package io.phenixdb.executor.operator.modify;
 import io.phenixdb.executor.operator.ExecutionContext;
 import io.phenixdb.executor.operator.Triggers;
 import io.phenixdb.planner.plan.physical.ModifyPlan;
-import io.phenixdb.storage.catalog.TriggerDefinition;
+import io.phenixdb.storage.catalog.TriggerDefinition.Event;
 import io.phenixdb.storage.column.batch.Batch;
 
-/**
- * INSERT, UPDATE or DELETE of a view: its INSTEAD OF triggers run for each row and make the change.
- */
+/** A modification of a view: its INSTEAD OF triggers run for each row and make the change. */
 public final class InsteadOfModification extends Modification {
 
   /** A change whose input is as {@link ModifyPlan.OfTable#isOfView} describes it. */
@@ -24,16 +22,16 @@ public final class InsteadOfModification extends Modification {
 
       @Override
       public void add(Batch batch) {
-        Triggers.Change change = changes().getFirst();
+        boolean merges = plan() instanceof ModifyPlan.Merge;
+        Event event = merges ? MergeModification.eventOf(batch) : changes().getFirst().event();
+        if (event == null) {
+          return;
+        }
+        Triggers.Change change = change(event);
         int width = change.table().columns().size();
-        Batch old =
-            change.event() == TriggerDefinition.Event.INSERT
-                ? null
-                : columns(batch, batch.width() - width, width);
+        Batch old = event == Event.INSERT ? null : columns(batch, batch.width() - width, width);
         Batch rows =
-            change.event() == TriggerDefinition.Event.DELETE
-                ? null
-                : columns(batch, old == null ? 0 : 1, width);
+            event == Event.DELETE ? null : columns(batch, merges ? 2 : old == null ? 0 : 1, width);
         Batch done = writer.triggers().instead(change, old, rows);
         if (done.size() > 0) {
           evaluators.check(done, ModifyPlan.Check.Rule.UPDATE_POLICY, context);

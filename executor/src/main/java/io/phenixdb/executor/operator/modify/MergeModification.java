@@ -9,6 +9,7 @@ import io.phenixdb.storage.column.batch.Batch;
 import io.phenixdb.storage.column.batch.LongColumn;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
+import org.jspecify.annotations.Nullable;
 
 /** MERGE. A target row that would be changed twice raises 21000. */
 public final class MergeModification extends Modification {
@@ -29,6 +30,16 @@ public final class MergeModification extends Modification {
   @Override
   Run start(ExecutionContext context, RowEvaluators.Output output, RowWriter writer) {
     return new MergeRun(context, output, writer);
+  }
+
+  /** The change that the first row of the input asks for, or null for none. */
+  static TriggerDefinition.@Nullable Event eventOf(Batch input) {
+    long action = ((LongColumn) input.column(0)).get(0);
+    return action == INSERT
+        ? TriggerDefinition.Event.INSERT
+        : action == UPDATE
+            ? TriggerDefinition.Event.UPDATE
+            : action == DELETE ? TriggerDefinition.Event.DELETE : null;
   }
 
   private final class MergeRun implements Run {
@@ -105,9 +116,10 @@ public final class MergeModification extends Modification {
         long[] rowIds = targets(rows);
         Triggers.Passed passed =
             writer.beforeUpdate(change(TriggerDefinition.Event.UPDATE), rowIds, values(rows));
-        evaluators.check(passed.rows(), Rule.UPDATE_POLICY, context);
+        evaluators.checkConstraints(passed.rows(), Rule.UPDATE_POLICY, context);
         Batch returned = output.updated(returned(carried(rows), passed), passed.of(rowIds));
         writer.update(evaluators.table(), passed.of(rowIds), passed.rows(), null);
+        evaluators.checkOptions(passed.rows(), context);
         output.add(returned);
         count += passed.rows().size();
       }
@@ -118,8 +130,9 @@ public final class MergeModification extends Modification {
       Triggers.Passed passed = writer.triggers().beforeInsert(change, values(rows));
       Batch values = passed.rows();
       if (values.size() > 0) {
-        evaluators.check(values, Rule.INSERT_POLICY, context);
+        evaluators.checkConstraints(values, Rule.INSERT_POLICY, context);
         writer.insert(evaluators.table(), values);
+        evaluators.checkOptions(values, context);
         writer.triggers().inserted(change, values);
         if (returned) {
           output.add(output.inserted(returned(carried(rows), passed)));

@@ -18,6 +18,7 @@ import io.phenixdb.storage.catalog.TriggerDefinition.Event;
 import io.phenixdb.storage.column.batch.Batch;
 import io.phenixdb.storage.column.batch.BatchCursor;
 import io.phenixdb.storage.engine.Transaction;
+import io.phenixdb.storage.error.DatabaseException;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -29,6 +30,8 @@ import org.jspecify.annotations.Nullable;
  * {@link io.phenixdb.executor.operator.CommandScope} hides them from the input.
  */
 final class ModificationRun implements BatchCursor {
+  private static final int MAX_REPEATED_ROWS = 256;
+
   private final Modification modification;
   private final ExecutionContext context;
   private final RowWriter writer;
@@ -79,18 +82,43 @@ final class ModificationRun implements BatchCursor {
     } else if (triggered
         && batch.size() > 1
         && modification.changes().stream().anyMatch(this::needsSingleRows)) {
-      for (int row = 0; row < batch.size(); row++) {
-        current.add(LimitOperator.range(batch, row, 1));
-      }
+      addSingly(current, batch);
     } else {
+      add(current, batch);
+    }
+  }
+
+  private static void addSingly(Modification.Run current, Batch batch) {
+    for (int row = 0; row < batch.size(); row++) {
+      current.add(LimitOperator.range(batch, row, 1));
+    }
+  }
+
+  /**
+   * A batch meets each constraint with all of its rows. If one is violated, a short batch is undone
+   * and repeated row by row, so that the error is that of the first wrong row.
+   */
+  private void add(Modification.Run current, Batch batch) {
+    if (batch.size() == 1 || batch.size() > MAX_REPEATED_ROWS) {
       current.add(batch);
+      return;
+    }
+    int position = context.transaction().position();
+    try {
+      current.add(batch);
+    } catch (DatabaseException violation) {
+      if (violation.state().code().matches("(23|44|21).*")) {
+        context.transaction().rollbackTo(position);
+        addSingly(modification.start(context, output, writer), batch);
+      }
+      throw violation;
     }
   }
 
   /** Only a plain UPDATE or DELETE queues the triggers of a batch in the order of its rows. */
   private boolean needsSingleRows(Triggers.Change change) {
     return change.event() == Event.INSERT
-        || modification instanceof MergeModification
+        || modification.plan() instanceof ModifyPlan.Merge
         || writer.triggers().needSingleRows(change);
   }
 

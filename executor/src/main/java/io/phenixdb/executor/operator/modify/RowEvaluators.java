@@ -64,7 +64,7 @@ public record RowEvaluators(
     }
   }
 
-  /** Raises 44000 for a row that a view with CHECK OPTION would not show. */
+  /** Raises 44000 for a written row that a view with CHECK OPTION would not show. */
   void checkOptions(Batch rows, ExecutionContext context) {
     for (Check check : checks) {
       if (check.rule() == Rule.CHECK_OPTION) {

@@ -52,7 +52,7 @@ public final class UpdateModification extends Modification {
         if (values.size() == 0) {
           return;
         }
-        evaluators.check(values, Rule.UPDATE_POLICY, context);
+        evaluators.checkConstraints(values, Rule.UPDATE_POLICY, context);
         Batch returned =
             evaluators.returning().isEmpty()
                 ? values
@@ -63,6 +63,7 @@ public final class UpdateModification extends Modification {
             passed.of(rowIds),
             values,
             passed.positions() == null ? assigned : null);
+        evaluators.checkOptions(values, context);
         output.add(returned);
         count += values.size();
       }

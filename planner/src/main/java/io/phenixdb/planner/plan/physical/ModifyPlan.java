@@ -41,7 +41,7 @@ public sealed interface ModifyPlan extends PhysicalPlan {
 
     /**
      * Whether the table stands for a view whose INSTEAD OF triggers make the change. The input of
-     * an UPDATE or DELETE then ends with the old row.
+     * an UPDATE, DELETE or MERGE then ends with the old row.
      */
     default boolean isOfView() {
       return partitionId() == table().id();

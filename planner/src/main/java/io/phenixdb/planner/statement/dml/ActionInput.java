@@ -75,7 +75,7 @@ final class ActionInput {
     return new Rows(typed(rows.plan(), 1), rows.carried());
   }
 
-  /** The input of a MERGE. */
+  /** The input of a MERGE. That of a view with INSTEAD OF triggers ends with the old row. */
   Rows ofMerge(List<RexInputRef> carried) {
     List<Action> actions = bound.actions();
     RexNode first =
@@ -103,6 +103,7 @@ final class ActionInput {
     List<RexNode> columns =
         new ArrayList<>(List.of(chosen, make.choice(tests, codes), bound.rowId()));
     IntStream.range(0, target.columnCount()).forEach(ordinal -> columns.add(value(ordinal, tests)));
+    columns.addAll(target.isTriggeredView() ? bound.oldRow() : List.of());
     Rows rows =
         planned(
             algebra.extend(algebra.extend(bound.rows(), Map.of(first, chosen)), shared),
@@ -148,8 +149,10 @@ final class ActionInput {
               DataType.BOOLEAN);
       for (int ordinal : action.assignments().defaults()) {
         Expression other = row.get(2 + ordinal);
-        Expression value = target.defaultValue(ordinal, scope);
-        if (action.kind() == MergeAction.Kind.UPDATE || !ForeignChanges.isNull(value)) {
+        boolean updates = action.kind() == MergeAction.Kind.UPDATE;
+        Expression value =
+            updates ? target.defaultOfUpdate(ordinal, scope) : target.defaultValue(ordinal, scope);
+        if (updates || !ForeignChanges.isNull(value)) {
           row.set(
               2 + ordinal,
               new Expression.Case(
@@ -167,7 +170,7 @@ final class ActionInput {
     if (!target.definition().columns().get(ordinal).isGenerated()) {
       ForeignChanges.requireLocalDefault(target, ordinal, scope, "in an UPDATE");
     }
-    return target.defaultValue(ordinal, scope);
+    return target.defaultOfUpdate(ordinal, scope);
   }
 
   private Rows planned(Relation rows, List<RexNode> own, List<RexInputRef> carried) {

@@ -40,12 +40,6 @@ record MergePlanner(StatementScope scope) {
     MergeStatement.Clauses all = statement.clauses();
     TargetTable parent = target(all);
     List<TargetTable> heirs = parent.heirs(all.table(), scope);
-    if (!parent.heirsOfView().isEmpty()) {
-      throw StatementErrors.unsupported(
-          all.table(),
-          "MERGE cannot change a view of a table that others inherit",
-          "change the table itself");
-    }
     boolean onlyInserts =
         actions(all).allMatch(action -> action.match() == MergeAction.Match.NOT_MATCHED);
     return new InheritedChanges(scope)
@@ -108,14 +102,18 @@ record MergePlanner(StatementScope scope) {
    */
   private TargetTable target(MergeStatement.Clauses clauses) {
     List<TargetTable> targets =
-        Stream.concat(
-                Stream.of(Privilege.SELECT),
-                events(clauses).stream().map(event -> Privilege.valueOf(event.name())))
-            .map(privilege -> TargetTable.of(clauses.table(), clauses.alias(), scope, privilege))
+        events(clauses).stream()
+            .map(event ->
+                TargetTable.of(
+                    clauses.table(), clauses.alias(), scope, Privilege.valueOf(event.name())))
             .toList();
-    if (targets.stream().anyMatch(TargetTable::isTriggeredView)) {
+    if (targets.stream().noneMatch(TargetTable::isTriggeredView)) {
+      return TargetTable.of(clauses.table(), clauses.alias(), scope, Privilege.SELECT);
+    } else if (!targets.stream().allMatch(TargetTable::isTriggeredView)) {
       throw StatementErrors.unsupported(
-          clauses.table(), "MERGE is not supported for a view with INSTEAD OF triggers", null);
+          clauses.table(),
+          "MERGE needs an INSTEAD OF trigger for each of its actions, or for none",
+          null);
     }
     return targets.getFirst();
   }

@@ -3,7 +3,9 @@ package io.phenixdb.planner.statement.dml;
 import io.phenixdb.planner.binder.query.ReturningBinder;
 import io.phenixdb.planner.binder.query.ReturningBinder.Returning;
 import io.phenixdb.planner.binder.scope.Namespace;
+import io.phenixdb.planner.plan.command.PlannedStatement.Query;
 import io.phenixdb.planner.plan.command.PlannedStatement.ResultColumn;
+import io.phenixdb.planner.plan.physical.CallOrder;
 import io.phenixdb.planner.plan.physical.Expression;
 import io.phenixdb.planner.statement.query.StatementScope;
 import io.phenixdb.planner.syntax.error.StatementErrors;
@@ -82,6 +84,12 @@ final class ReturningPlanner {
     if (part.scalars(bound.query(), false) instanceof StatementScope.Scalars scalars) {
       return new ReturningClause(scalars.expressions(), scalars.columns(), null);
     }
+    Query joined = part.result(bound.query());
+    // A routine sees which rows are written, so each row is returned before the next is written.
+    if (CallOrder.isAnywhereIn(joined.plan())
+        && part.scalars(bound.query(), true) instanceof StatementScope.Scalars scalars) {
+      return new ReturningClause(scalars.expressions(), scalars.columns(), null);
+    }
     // Its subqueries become joins with the rows. The old row is fetched only if it is read.
     List<Expression> values = new ArrayList<>();
     List<ResultColumn> columns = new ArrayList<>();
@@ -93,7 +101,6 @@ final class ReturningPlanner {
               : new Expression.Constant(null, type));
       columns.add(new ResultColumn("c" + position, type, true, "", "", "", false));
     }
-    return new ReturningClause(
-        values, columns, new ReturningClause.Reader(workingTable, part.result(bound.query())));
+    return new ReturningClause(values, columns, new ReturningClause.Reader(workingTable, joined));
   }
 }

@@ -33,6 +33,7 @@ import io.phenixdb.storage.catalog.access.RowPolicy.Command;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
 import java.util.ArrayList;
+import java.util.Iterator;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
@@ -144,10 +145,25 @@ record TargetTable(
     for (TableDefinition heir : reader.heirs()) {
       ViewRows ofHeir =
           new ViewReader(scope, privilege, node, heir).view(view, scope.context(), false);
-      heirs.add(new TargetTable(heir, name, ofHeir, null));
+      heirs.add(
+          new TargetTable(
+              heir,
+              name,
+              ofHeir,
+              null,
+              new Inherited(scope.asParent(heir, rows.table()), rows.table()),
+              List.of(),
+              false));
     }
     ViewDefinition triggered = scope.context().catalog().view(rows.table().id());
-    return new TargetTable(rows.table(), name, rows, triggered, null, heirs, false);
+    return new TargetTable(
+        rows.table(),
+        name,
+        rows,
+        triggered == null ? reader.partition() : triggered,
+        null,
+        heirs,
+        false);
   }
 
   static TargetTable of(SqlNode node, @Nullable SqlIdentifier alias, StatementScope scope) {
@@ -258,7 +274,7 @@ record TargetTable(
 
   /** For FROM: the rows that the statement may change. */
   SqlNode rows(Command command) {
-    if (inherited != null) {
+    if (inherited != null && view == null) {
       return shown();
     }
     return view == null
@@ -268,7 +284,7 @@ record TargetTable(
 
   /** For FROM: the rows that the statement may read, with the columns of {@link #rows}. */
   SqlNode readRows() {
-    if (inherited != null) {
+    if (inherited != null && view == null) {
       return shown();
     }
     return Trees.as(view == null ? source() : view.rows(), alias);
@@ -281,7 +297,7 @@ record TargetTable(
 
   @Override
   public SqlNode shown() {
-    if (inherited != null) {
+    if (inherited != null && view == null) {
       SqlNode rows = Trees.as(inherited.rows(), alias);
       QualifiedName written = inherited.ancestor().name();
       return alias.equals(written.name()) ? InSchema.of(rows, written.schema()) : rows;
@@ -348,17 +364,31 @@ record TargetTable(
     if (column.identity() != IdentityKind.NONE) {
       return new Expression.NextValue(column.sequenceId(), column.type());
     }
+    return defaultOr(column.defaultSql(), column, scope);
+  }
+
+  /**
+   * What SET column = DEFAULT assigns. As in PostgreSQL, a view has only the defaults of domains.
+   */
+  Expression defaultOfUpdate(int ordinal, StatementScope scope) {
+    ColumnDefinition column = definition.columns().get(ordinal);
+    return view == null ? defaultValue(ordinal, scope) : defaultOr(null, column, scope);
+  }
+
+  /** A column's own default, or without one that of its domain. */
+  private Expression defaultOr(
+      @Nullable String own, ColumnDefinition column, StatementScope scope) {
     TypeDefinition domain = scope.context().catalog().type(column.domainId());
     String sql =
-        column.defaultSql() == null && domain != null && domain.dimensionsAbove(column.type()) == 0
+        own == null && domain != null && domain.dimensionsAbove(column.type()) == 0
             ? domain.defaultSql()
-            : column.defaultSql();
+            : own;
     if (sql == null) {
       return new Expression.Constant(null, column.type());
     }
     SqlNode converted =
         StoredExpression.of(
-            column.defaultSql() == null ? column.domainId() : definition.id(),
+            own == null ? column.domainId() : definition.id(),
             sql,
             tree -> Assigned.to(column.type(), tree));
     return scope.defaultValue(converted, definition);
@@ -437,13 +467,15 @@ record TargetTable(
     }
     if (view != null && !view.checks().isEmpty()) {
       List<SqlNode> conditions = new ArrayList<>();
-      view.checks().forEach(check -> conditions.add(qualified(check)));
+      view.checks().keySet().forEach(check -> conditions.add(qualified(check)));
+      Iterator<String> views = view.checks().values().iterator();
       scope
           .scalars(conditions, Trees.as(view.checked(), alias))
           .expressions()
           .forEach(condition ->
               checks.add(
-                  new ModifyPlan.Check(alias, condition, ModifyPlan.Check.Rule.CHECK_OPTION)));
+                  new ModifyPlan.Check(
+                      views.next(), condition, ModifyPlan.Check.Rule.CHECK_OPTION)));
     }
     return checks;
   }

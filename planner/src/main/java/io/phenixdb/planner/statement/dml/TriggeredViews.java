@@ -67,7 +67,7 @@ public final class TriggeredViews {
     List<ColumnDefinition> stored = new ArrayList<>();
     Map<String, Integer> ordinals = new LinkedHashMap<>();
     List<SqlNode> items = new ArrayList<>();
-    items.add(Trees.as(Trees.nullOf(DataType.BIGINT), ViewRows.ROW_ID));
+    items.add(Trees.as(Trees.cast(Trees.number(0), DataType.BIGINT), ViewRows.ROW_ID));
     for (ResultColumn column : columns) {
       int ordinal = ordinals.size();
       ordinals.put(column.label(), ordinal);
@@ -82,7 +82,7 @@ public final class TriggeredViews {
     TableDefinition definition =
         new TableDefinition(
             view.id(), view.name(), stored, null, List.of(), List.of(), List.of(), null, null);
-    return new ViewRows(definition, ordinals, rows, shown, shown, List.of(), user.user());
+    return new ViewRows(definition, ordinals, rows, shown, shown, Map.of(), user.user());
   }
 
   /** The columns of the view, all nullable, found without the privilege to read it. */

@@ -48,6 +48,7 @@ final class ViewReader {
   private final SqlNode place;
   private final @Nullable TableDefinition heir;
   private int conditions;
+  private @Nullable ViewDefinition partition;
   private List<TableDefinition> heirs = List.of();
 
   /**
@@ -95,6 +96,7 @@ final class ViewReader {
     boolean below = checked || view.check() == ViewDefinition.CheckOption.CASCADED;
     ViewRows rows =
         select(query, view.columnNames(), owner.bound(view.id(), view.sql()), own, below);
+    rows.checks().replaceAll((_, name) -> name.isEmpty() ? view.name().name() : name);
     return new ViewRows(
         rows.table(),
         rows.columns(),
@@ -111,6 +113,7 @@ final class ViewReader {
     TableDefinition whole = view == null ? null : user.catalog().partitioned(view.id());
     if (whole != null) {
       requireNoPolicies(whole, user);
+      partition = partition == null ? view : partition;
     }
     if (view != null) {
       return view(view, user, checked);
@@ -133,12 +136,17 @@ final class ViewReader {
         .visibleColumns()
         .forEach(column -> columns.put(column.name(), changed.columnOrdinal(column.name())));
     SqlNode rows = heir == null ? OnlyName.withPartitions(name) : scope.asParent(heir, table);
-    return new ViewRows(changed, columns, rows, rows, rows, List.of(), user.user());
+    return new ViewRows(changed, columns, rows, rows, rows, Map.of(), user.user());
   }
 
   /** The tables that inherit the base table of the view that was read, and whose rows it shows. */
   List<TableDefinition> heirs() {
     return heirs;
+  }
+
+  /** The partition that the view reads, if it reads one. */
+  @Nullable ViewDefinition partition() {
+    return partition;
   }
 
   private void requireNoPolicies(TableDefinition table, PlanningContext user) {
@@ -186,12 +194,12 @@ final class ViewReader {
       rows.add(as(of(alias, base ? stored : column), column));
     }
     List<SqlNode> tests = new ArrayList<>(items);
-    List<String> checks = new ArrayList<>(lower.checks());
-    checks.forEach(check -> tests.add(of(alias, check)));
+    Map<String, String> checks = new LinkedHashMap<>(lower.checks());
+    checks.keySet().forEach(check -> tests.add(of(alias, check)));
     SqlNode condition = select.getWhere();
     if (own && condition != null) {
       String check = CHECK + conditions++;
-      checks.add(check);
+      checks.put(check, "");
       tests.add(as(condition, check));
     }
     return new ViewRows(

@@ -1,7 +1,6 @@
 package io.phenixdb.planner.statement.dml;
 
 import io.phenixdb.storage.catalog.TableDefinition;
-import java.util.List;
 import java.util.Map;
 import org.apache.calcite.sql.SqlNode;
 
@@ -15,7 +14,7 @@ import org.apache.calcite.sql.SqlNode;
  *     each of the table
  * @param shown for FROM: what the view's columns are of any row of the table
  * @param checked for FROM: the same with the conditions that new rows must satisfy
- * @param checks names of these conditions in {@code checked}
+ * @param checks by the names of these conditions in {@code checked}, the views that have them
  * @param user in whose name the table is changed
  */
 record ViewRows(
@@ -24,7 +23,7 @@ record ViewRows(
     SqlNode rows,
     SqlNode shown,
     SqlNode checked,
-    List<String> checks,
+    Map<String, String> checks,
     String user) {
   /** The ordinal of a column that is not a column of the table. */
   static final int EXPRESSION = -1;

@@ -63,7 +63,11 @@ record InheritedRows(CatalogRelations relations, ActingUser user) {
     RexBuilder builder = scan.getCluster().getRexBuilder();
     Map<String, RexNode> fields = new LinkedHashMap<>();
     for (ColumnDefinition column : parent.visibleColumns()) {
-      fields.put(column.name(), builder.makeInputRef(scan, table.columnOrdinal(column.name())));
+      // A new column reaches the heirs after its default has been computed for the parent.
+      int ordinal = table.columnOrdinal(column.name());
+      fields.put(
+          column.name(),
+          ordinal < 0 ? builder.constantNull() : builder.makeInputRef(scan, ordinal));
     }
     fields.put(
         TABLE_OID.name(), builder.makeBigintLiteral(BigDecimal.valueOf(ObjectIds.of(table.id()))));

@@ -16,9 +16,13 @@ import java.util.function.Function;
 import org.apache.calcite.plan.RelOptUtil;
 import org.apache.calcite.rel.RelNode;
 import org.apache.calcite.rel.core.Project;
+import org.apache.calcite.rel.logical.LogicalProject;
 import org.apache.calcite.rel.type.RelDataType;
 import org.apache.calcite.rel.type.RelDataTypeField;
 import org.apache.calcite.rex.RexInputRef;
+import org.apache.calcite.rex.RexNode;
+import org.apache.calcite.rex.RexUtil;
+import org.apache.calcite.util.ImmutableBitSet;
 
 /**
  * Plans a select-list expression with subqueries that are correlated with the current row of a
@@ -42,6 +46,7 @@ final class PerRowValues {
     RelNode all =
         over(
             projections,
+            ImmutableBitSet.of(column),
             WorkingTable.scan(
                 source.getCluster(), table, RelOptUtil.getFieldTypeList(row), row.getFieldNames()));
     PhysicalPlan plan =
@@ -73,9 +78,29 @@ final class PerRowValues {
         : (Object) Long.MIN_VALUE;
   }
 
-  private static RelNode over(RelNode projections, RelNode rows) {
-    return projections instanceof Project project
-        ? project.copy(project.getTraitSet(), List.of(over(project.getInput(), rows)))
-        : rows;
+  /**
+   * The projections over other rows. The columns that are not needed are NULL, and have no effect.
+   */
+  private static RelNode over(RelNode projections, ImmutableBitSet needed, RelNode rows) {
+    if (!(projections instanceof Project project)) {
+      return rows;
+    }
+    List<RexNode> values = new ArrayList<>();
+    for (RexNode value : project.getProjects()) {
+      values.add(
+          needed.get(values.size())
+              ? value
+              : rows.getCluster().getRexBuilder().makeNullLiteral(value.getType()));
+    }
+    ImmutableBitSet read =
+        values.stream().anyMatch(value -> RexUtil.SubQueryFinder.find(value) != null)
+            ? ImmutableBitSet.range(project.getInput().getRowType().getFieldCount())
+            : RelOptUtil.InputFinder.bits(values, null);
+    return LogicalProject.create(
+        over(project.getInput(), read, rows),
+        List.of(),
+        values,
+        project.getRowType().getFieldNames(),
+        project.getVariablesSet());
   }
 }
