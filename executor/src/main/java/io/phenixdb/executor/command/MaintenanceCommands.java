@@ -31,27 +31,12 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Moves between tiers, checkpoints and checks. */
-final class MaintenanceCommands {
+record MaintenanceCommands(
+    PlanRunner runner, SampledStatistics statistics, TierMirrors mirrors, SystemTables counters) {
   static final List<ResultColumn> CHECK_COLUMNS =
       List.of(
           ResultRows.column("severity", DataType.VARCHAR),
           ResultRows.column("message", DataType.VARCHAR));
-
-  private final PlanRunner runner;
-
-  private final SampledStatistics statistics;
-
-  private final TierMirrors mirrors;
-
-  private final SystemTables counters;
-
-  MaintenanceCommands(
-      PlanRunner runner, SampledStatistics statistics, TierMirrors mirrors, SystemTables counters) {
-    this.counters = counters;
-    this.runner = runner;
-    this.statistics = statistics;
-    this.mirrors = mirrors;
-  }
 
   /** Tier moves are not transactional: a rollback does not undo them. */
   Outcome setTier(Command.SetTier move, @Nullable Object[] parameters, CommandContext context) {

@@ -9,7 +9,6 @@ import io.phenixdb.executor.session.CopySource;
 import io.phenixdb.executor.session.Databases;
 import io.phenixdb.executor.session.NamedStatements;
 import io.phenixdb.executor.session.Outcome;
-import io.phenixdb.executor.session.Session;
 import io.phenixdb.executor.session.StatementActivity;
 import io.phenixdb.executor.setting.SettingDefinition;
 import io.phenixdb.executor.setting.SystemSettings;
@@ -29,30 +28,13 @@ import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /** The session as the command that it runs sees it. Confined to the session. */
-final class SessionCommandContext implements CommandContext {
-  private final EmbeddedSession session;
-  private final SessionServices services;
-  private final TransactionScope transactions;
-  private final StatementPreparer preparer;
-  private final RunningStatement statement;
-
-  SessionCommandContext(
-      EmbeddedSession session,
-      SessionServices services,
-      TransactionScope transactions,
-      StatementPreparer preparer,
-      RunningStatement statement) {
-    this.session = session;
-    this.services = services;
-    this.transactions = transactions;
-    this.preparer = preparer;
-    this.statement = statement;
-  }
-
-  @Override
-  public Session session() {
-    return session;
-  }
+record SessionCommandContext(
+    EmbeddedSession session,
+    SessionServices services,
+    TransactionScope transactions,
+    StatementPreparer preparer,
+    RunningStatement statement)
+    implements CommandContext {
 
   @Override
   public @Nullable CopySource copySource() {

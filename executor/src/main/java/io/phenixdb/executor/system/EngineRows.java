@@ -39,21 +39,9 @@ import java.util.stream.Collectors;
 import java.util.stream.StreamSupport;
 
 /** Rows about what the engine holds and does now. */
-final class EngineRows {
+record EngineRows(
+    StorageEngine engine, SessionRegistry sessions, MeterRegistry meters, TierMirrors mirrors) {
   private static final double GIB = 1L << 30;
-
-  private final StorageEngine engine;
-  private final SessionRegistry sessions;
-  private final MeterRegistry meters;
-  private final TierMirrors mirrors;
-
-  EngineRows(
-      StorageEngine engine, SessionRegistry sessions, MeterRegistry meters, TierMirrors mirrors) {
-    this.engine = engine;
-    this.sessions = sessions;
-    this.meters = meters;
-    this.mirrors = mirrors;
-  }
 
   void tiers(Reading reading, RowSink sink) {
     record Row(TierUsage usage, TableDefinition table) {}

@@ -4,6 +4,7 @@ import java.net.InetAddress;
 import java.net.URI;
 import java.net.UnknownHostException;
 import java.time.Duration;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -103,59 +104,27 @@ public record ServerOptions(
 
   /** The same with a port for PostgreSQL's clients, 0 for any free one. */
   public ServerOptions withPostgresPort(int wanted) {
-    return new ServerOptions(
-        host,
-        port,
-        wanted,
-        maxRequestBytes,
-        idleConnection,
-        drain,
-        tls,
-        limits,
-        traces,
-        interfaces);
+    return changed(copy -> copy.postgresPort = wanted);
   }
 
   /** The same with Flight SQL or GraphQL. */
   public ServerOptions withInterfaces(OptionalInterfaces wanted) {
-    return new ServerOptions(
-        host,
-        port,
-        postgresPort,
-        maxRequestBytes,
-        idleConnection,
-        drain,
-        tls,
-        limits,
-        traces,
-        wanted);
+    return changed(copy -> copy.interfaces = wanted);
   }
 
   /** The same with TLS. */
   public ServerOptions withTls(ServerTls wanted) {
-    return new ServerOptions(
-        host,
-        port,
-        postgresPort,
-        maxRequestBytes,
-        idleConnection,
-        drain,
-        wanted,
-        limits,
-        traces,
-        interfaces);
+    return changed(copy -> copy.tls = wanted);
   }
 
   /** The same with another longest request. */
   public ServerOptions withMaxRequestBytes(long wanted) {
-    return new ServerOptions(
-        host, port, postgresPort, wanted, idleConnection, drain, tls, limits, traces, interfaces);
+    return changed(copy -> copy.maxRequestBytes = wanted);
   }
 
   /** The same with another time that connections may idle. */
   public ServerOptions withIdleConnection(Duration wanted) {
-    return new ServerOptions(
-        host, port, postgresPort, maxRequestBytes, wanted, drain, tls, limits, traces, interfaces);
+    return changed(copy -> copy.idleConnection = wanted);
   }
 
   /** How long a client is waited for if the server cannot tell whether it is alive. */
@@ -165,62 +134,22 @@ public record ServerOptions(
 
   /** The same with another time to end running requests. */
   public ServerOptions withDrain(Duration wanted) {
-    return new ServerOptions(
-        host,
-        port,
-        postgresPort,
-        maxRequestBytes,
-        idleConnection,
-        wanted,
-        tls,
-        limits,
-        traces,
-        interfaces);
+    return changed(copy -> copy.drain = wanted);
   }
 
   /** The same with other limits. */
   public ServerOptions withLimits(ServerLimits wanted) {
-    return new ServerOptions(
-        host,
-        port,
-        postgresPort,
-        maxRequestBytes,
-        idleConnection,
-        drain,
-        tls,
-        wanted,
-        traces,
-        interfaces);
+    return changed(copy -> copy.limits = wanted);
   }
 
   /** The same on another address. */
   public ServerOptions withHost(String other) {
-    return new ServerOptions(
-        other,
-        port,
-        postgresPort,
-        maxRequestBytes,
-        idleConnection,
-        drain,
-        tls,
-        limits,
-        traces,
-        interfaces);
+    return changed(copy -> copy.host = other);
   }
 
   /** The same with spans for a collector. */
   public ServerOptions withTraces(URI collector) {
-    return new ServerOptions(
-        host,
-        port,
-        postgresPort,
-        maxRequestBytes,
-        idleConnection,
-        drain,
-        tls,
-        limits,
-        collector,
-        interfaces);
+    return changed(copy -> copy.traces = collector);
   }
 
   /**
@@ -257,5 +186,34 @@ public record ServerOptions(
         || drain.isNegative()) {
       throw new IllegalArgumentException("bad durations: " + idleConnection + ", " + drain);
     }
+  }
+
+  /** The components that a copy may change. */
+  private final class Copy {
+    String host = ServerOptions.this.host;
+    int postgresPort = ServerOptions.this.postgresPort;
+    long maxRequestBytes = ServerOptions.this.maxRequestBytes;
+    Duration idleConnection = ServerOptions.this.idleConnection;
+    Duration drain = ServerOptions.this.drain;
+    @Nullable ServerTls tls = ServerOptions.this.tls;
+    ServerLimits limits = ServerOptions.this.limits;
+    @Nullable URI traces = ServerOptions.this.traces;
+    OptionalInterfaces interfaces = ServerOptions.this.interfaces;
+  }
+
+  private ServerOptions changed(Consumer<Copy> change) {
+    Copy copy = new Copy();
+    change.accept(copy);
+    return new ServerOptions(
+        copy.host,
+        port,
+        copy.postgresPort,
+        copy.maxRequestBytes,
+        copy.idleConnection,
+        copy.drain,
+        copy.tls,
+        copy.limits,
+        copy.traces,
+        copy.interfaces);
   }
 }

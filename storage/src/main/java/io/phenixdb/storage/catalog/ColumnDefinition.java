@@ -2,6 +2,7 @@ package io.phenixdb.storage.catalog;
 
 import io.phenixdb.storage.column.type.DataType;
 import io.phenixdb.storage.runtime.protocol.NotSent;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -141,97 +142,30 @@ public record ColumnDefinition(
 
   /** The column with another spelling of its type. */
   public ColumnDefinition declaredAs(@Nullable String typeName, boolean precision) {
-    return new ColumnDefinition(
-        id,
-        name,
-        type,
-        nullable,
-        defaultSql,
-        identity,
-        sequenceId,
-        comment,
-        generationSql,
-        domainId,
-        initial,
-        collation,
-        typeName,
-        precision);
+    return changed(copy -> {
+      copy.declaredType = typeName;
+      copy.declaresPrecision = precision;
+    });
   }
 
   /** The column with another comment, or none. */
   public ColumnDefinition withComment(@Nullable String other) {
-    return new ColumnDefinition(
-        id,
-        name,
-        type,
-        nullable,
-        defaultSql,
-        identity,
-        sequenceId,
-        other,
-        generationSql,
-        domainId,
-        initial,
-        collation,
-        declaredType,
-        declaresPrecision);
+    return changed(copy -> copy.comment = other);
   }
 
   /** The column with another value in rows that are older. */
   public ColumnDefinition withInitial(@Nullable String value) {
-    return new ColumnDefinition(
-        id,
-        name,
-        type,
-        nullable,
-        defaultSql,
-        identity,
-        sequenceId,
-        comment,
-        generationSql,
-        domainId,
-        value,
-        collation,
-        declaredType,
-        declaresPrecision);
+    return changed(copy -> copy.initial = value);
   }
 
   /** The column with another text of what it is generated from, or none. */
   public ColumnDefinition generatedAs(@Nullable String sql) {
-    return new ColumnDefinition(
-        id,
-        name,
-        type,
-        nullable,
-        defaultSql,
-        identity,
-        sequenceId,
-        comment,
-        sql,
-        domainId,
-        initial,
-        collation,
-        declaredType,
-        declaresPrecision);
+    return changed(copy -> copy.generationSql = sql);
   }
 
   /** The column as one of a domain, or of none for 0. */
   public ColumnDefinition withDomain(long other) {
-    return new ColumnDefinition(
-        id,
-        name,
-        type,
-        nullable,
-        defaultSql,
-        identity,
-        sequenceId,
-        comment,
-        generationSql,
-        other,
-        initial,
-        collation,
-        declaredType,
-        declaresPrecision);
+    return changed(copy -> copy.domainId = other);
   }
 
   /** Whether it, its elements or any of its fields are of a domain. */
@@ -246,40 +180,15 @@ public record ColumnDefinition(
 
   /** The column with another type in which its values are the same. */
   public ColumnDefinition withType(DataType other) {
-    return new ColumnDefinition(
-        id,
-        name,
-        other,
-        nullable,
-        defaultSql,
-        identity,
-        sequenceId,
-        comment,
-        generationSql,
-        domainId,
-        initial,
-        collation,
-        declaredType,
-        declaresPrecision);
+    return changed(copy -> copy.type = other);
   }
 
   /** The column with another collation, or with the default one. */
   public ColumnDefinition withCollation(@Nullable Collation other) {
-    return new ColumnDefinition(
-        id,
-        name,
-        Collation.apply(other, type),
-        nullable,
-        defaultSql,
-        identity,
-        sequenceId,
-        comment,
-        generationSql,
-        domainId,
-        initial,
-        other,
-        declaredType,
-        declaresPrecision);
+    return changed(copy -> {
+      copy.type = Collation.apply(other, type);
+      copy.collation = other;
+    });
   }
 
   /**
@@ -314,5 +223,37 @@ public record ColumnDefinition(
   /** Whether its values follow from those of other columns. */
   public boolean isGenerated() {
     return generationSql != null;
+  }
+
+  /** The components that a copy may change. */
+  private final class Copy {
+    DataType type = ColumnDefinition.this.type;
+    @Nullable String comment = ColumnDefinition.this.comment;
+    @Nullable String generationSql = ColumnDefinition.this.generationSql;
+    long domainId = ColumnDefinition.this.domainId;
+    @Nullable String initial = ColumnDefinition.this.initial;
+    @Nullable Collation collation = ColumnDefinition.this.collation;
+    @Nullable String declaredType = ColumnDefinition.this.declaredType;
+    boolean declaresPrecision = ColumnDefinition.this.declaresPrecision;
+  }
+
+  private ColumnDefinition changed(Consumer<Copy> change) {
+    Copy copy = new Copy();
+    change.accept(copy);
+    return new ColumnDefinition(
+        id,
+        name,
+        copy.type,
+        nullable,
+        defaultSql,
+        identity,
+        sequenceId,
+        copy.comment,
+        copy.generationSql,
+        copy.domainId,
+        copy.initial,
+        copy.collation,
+        copy.declaredType,
+        copy.declaresPrecision);
   }
 }

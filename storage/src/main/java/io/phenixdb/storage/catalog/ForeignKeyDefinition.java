@@ -2,6 +2,7 @@ package io.phenixdb.storage.catalog;
 
 import io.phenixdb.storage.runtime.protocol.NotSent;
 import java.util.List;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -103,21 +104,10 @@ public record ForeignKeyDefinition(
 
   /** The same over columns at other places. */
   public ForeignKeyDefinition withColumns(List<Integer> own, List<Integer> referenced) {
-    return new ForeignKeyDefinition(
-        name,
-        own,
-        referencedTableId,
-        referenced,
-        onDelete,
-        onUpdate,
-        deferred,
-        deferrable,
-        notValid,
-        matchFull,
-        setOnDelete,
-        childDisabled,
-        parentDisabled,
-        sortKeyColumns);
+    return changed(copy -> {
+      copy.columns = own;
+      copy.referencedColumns = referenced;
+    });
   }
 
   /** The ordinals of the columns that a deletion sets to NULL or to their defaults. */
@@ -136,97 +126,33 @@ public record ForeignKeyDefinition(
 
   /** The same with other hidden columns of sort keys. */
   public ForeignKeyDefinition withSortKeys(@Nullable List<String> names) {
-    return new ForeignKeyDefinition(
-        name,
-        columns,
-        referencedTableId,
-        referencedColumns,
-        onDelete,
-        onUpdate,
-        deferred,
-        deferrable,
-        notValid,
-        matchFull,
-        setOnDelete,
-        childDisabled,
-        parentDisabled,
-        names);
+    return changed(copy -> copy.sortKeyColumns = names);
   }
 
   /** The same under another name. */
   public ForeignKeyDefinition named(String other) {
-    return new ForeignKeyDefinition(
-        other,
-        columns,
-        referencedTableId,
-        referencedColumns,
-        onDelete,
-        onUpdate,
-        deferred,
-        deferrable,
-        notValid,
-        matchFull,
-        setOnDelete,
-        childDisabled,
-        parentDisabled,
-        sortKeyColumns);
+    return changed(copy -> copy.name = other);
   }
 
   /** The same, checked at another time. */
   public ForeignKeyDefinition timed(boolean isDeferrable, boolean isDeferred) {
-    return new ForeignKeyDefinition(
-        name,
-        columns,
-        referencedTableId,
-        referencedColumns,
-        onDelete,
-        onUpdate,
-        isDeferred,
-        isDeferrable,
-        notValid,
-        matchFull,
-        setOnDelete,
-        childDisabled,
-        parentDisabled,
-        sortKeyColumns);
+    return changed(copy -> {
+      copy.deferred = isDeferred;
+      copy.deferrable = isDeferrable;
+    });
   }
 
   /** The same for all rows. */
   public ForeignKeyDefinition validated() {
-    return new ForeignKeyDefinition(
-        name,
-        columns,
-        referencedTableId,
-        referencedColumns,
-        onDelete,
-        onUpdate,
-        deferred,
-        deferrable,
-        false,
-        matchFull,
-        setOnDelete,
-        childDisabled,
-        parentDisabled,
-        sortKeyColumns);
+    return changed(copy -> copy.notValid = false);
   }
 
   /** The same with each side disabled or enabled. */
   public ForeignKeyDefinition disabled(boolean child, boolean parent) {
-    return new ForeignKeyDefinition(
-        name,
-        columns,
-        referencedTableId,
-        referencedColumns,
-        onDelete,
-        onUpdate,
-        deferred,
-        deferrable,
-        notValid,
-        matchFull,
-        setOnDelete,
-        child,
-        parent,
-        sortKeyColumns);
+    return changed(copy -> {
+      copy.childDisabled = child;
+      copy.parentDisabled = parent;
+    });
   }
 
   /** Whether a table has this key, enabled or not. */
@@ -252,5 +178,38 @@ public record ForeignKeyDefinition(
     /** As NO_ACTION, but at once: it is not put off with a deferred key. */
     RESTRICT,
     SET_DEFAULT
+  }
+
+  /** The components that a copy may change. */
+  private final class Copy {
+    String name = ForeignKeyDefinition.this.name;
+    List<Integer> columns = ForeignKeyDefinition.this.columns;
+    List<Integer> referencedColumns = ForeignKeyDefinition.this.referencedColumns;
+    boolean deferred = ForeignKeyDefinition.this.deferred;
+    boolean deferrable = ForeignKeyDefinition.this.deferrable;
+    boolean notValid = ForeignKeyDefinition.this.notValid;
+    boolean childDisabled = ForeignKeyDefinition.this.childDisabled;
+    boolean parentDisabled = ForeignKeyDefinition.this.parentDisabled;
+    @Nullable List<String> sortKeyColumns = ForeignKeyDefinition.this.sortKeyColumns;
+  }
+
+  private ForeignKeyDefinition changed(Consumer<Copy> change) {
+    Copy copy = new Copy();
+    change.accept(copy);
+    return new ForeignKeyDefinition(
+        copy.name,
+        copy.columns,
+        referencedTableId,
+        copy.referencedColumns,
+        onDelete,
+        onUpdate,
+        copy.deferred,
+        copy.deferrable,
+        copy.notValid,
+        matchFull,
+        setOnDelete,
+        copy.childDisabled,
+        copy.parentDisabled,
+        copy.sortKeyColumns);
   }
 }

@@ -4,6 +4,7 @@ import io.phenixdb.storage.runtime.protocol.NotSent;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -88,48 +89,12 @@ public record TableDefinition(
 
   /** The table with other columns in the place of its own. */
   public TableDefinition withColumns(List<ColumnDefinition> others) {
-    return new TableDefinition(
-        id,
-        name,
-        others,
-        primaryKey,
-        uniqueKeys,
-        foreignKeys,
-        checks,
-        tiering,
-        comment,
-        query,
-        onCommit,
-        versioning,
-        validTime,
-        continuous,
-        partitioning,
-        lineage,
-        foreign,
-        unpopulated);
+    return changed(copy -> copy.columns = others);
   }
 
   /** The table with other foreign keys in the place of its own. */
   public TableDefinition withForeignKeys(List<ForeignKeyDefinition> others) {
-    return new TableDefinition(
-        id,
-        name,
-        columns,
-        primaryKey,
-        uniqueKeys,
-        others,
-        checks,
-        tiering,
-        comment,
-        query,
-        onCommit,
-        versioning,
-        validTime,
-        continuous,
-        partitioning,
-        lineage,
-        foreign,
-        unpopulated);
+    return changed(copy -> copy.foreignKeys = others);
   }
 
   /** A system-versioned table whose history is complete from another time on. */
@@ -151,25 +116,11 @@ public record TableDefinition(
       @Nullable SystemVersioning history,
       @Nullable ContinuousAggregate aggregate,
       boolean withoutData) {
-    return new TableDefinition(
-        id,
-        name,
-        columns,
-        primaryKey,
-        uniqueKeys,
-        foreignKeys,
-        checks,
-        tiering,
-        comment,
-        query,
-        onCommit,
-        history,
-        validTime,
-        aggregate,
-        partitioning,
-        lineage,
-        foreign,
-        withoutData);
+    return changed(copy -> {
+      copy.versioning = history;
+      copy.continuous = aggregate;
+      copy.unpopulated = withoutData;
+    });
   }
 
   /** The step of its TIERING clause that deletes rows, or null. */
@@ -282,29 +233,45 @@ public record TableDefinition(
 
   /** A partitioned table with other partitions. */
   public TableDefinition withPartitions(List<Partitioning.Partition> others) {
-    return new TableDefinition(
-        id,
-        name,
-        columns,
-        primaryKey,
-        uniqueKeys,
-        foreignKeys,
-        checks,
-        tiering,
-        comment,
-        query,
-        onCommit,
-        versioning,
-        validTime,
-        continuous,
-        Objects.requireNonNull(partitioning).with(others),
-        lineage,
-        foreign,
-        unpopulated);
+    return changed(copy -> copy.partitioning = Objects.requireNonNull(partitioning).with(others));
   }
 
   /** Its foreign keys that refer to a table. */
   public Stream<ForeignKeyDefinition> foreignKeysTo(long tableId) {
     return foreignKeys.stream().filter(key -> key.referencedTableId() == tableId);
+  }
+
+  /** The components that a copy may change. */
+  private final class Copy {
+    List<ColumnDefinition> columns = TableDefinition.this.columns;
+    List<ForeignKeyDefinition> foreignKeys = TableDefinition.this.foreignKeys;
+    @Nullable SystemVersioning versioning = TableDefinition.this.versioning;
+    @Nullable ContinuousAggregate continuous = TableDefinition.this.continuous;
+    @Nullable Partitioning partitioning = TableDefinition.this.partitioning;
+    boolean unpopulated = TableDefinition.this.unpopulated;
+  }
+
+  private TableDefinition changed(Consumer<Copy> change) {
+    Copy copy = new Copy();
+    change.accept(copy);
+    return new TableDefinition(
+        id,
+        name,
+        copy.columns,
+        primaryKey,
+        uniqueKeys,
+        copy.foreignKeys,
+        checks,
+        tiering,
+        comment,
+        query,
+        onCommit,
+        copy.versioning,
+        validTime,
+        copy.continuous,
+        copy.partitioning,
+        lineage,
+        foreign,
+        copy.unpopulated);
   }
 }

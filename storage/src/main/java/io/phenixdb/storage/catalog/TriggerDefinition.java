@@ -101,17 +101,9 @@ public record TriggerDefinition(
   /** The same for another table, or for a partition of it. */
   public TriggerDefinition moved(long otherTableId, long partitionId) {
     Options old = traits();
-    return new TriggerDefinition(
-        id,
+    return copy(
         name,
         otherTableId,
-        before,
-        events,
-        columns,
-        condition,
-        eachRow,
-        functionId,
-        arguments,
         new Options(
             old.oldTable(),
             old.newTable(),
@@ -124,11 +116,10 @@ public record TriggerDefinition(
             old.builtIn()));
   }
 
-  /** The same under another name. */
-  public TriggerDefinition named(String other) {
+  private TriggerDefinition copy(String name, long tableId, @Nullable Options options) {
     return new TriggerDefinition(
         id,
-        other,
+        name,
         tableId,
         before,
         events,
@@ -138,6 +129,11 @@ public record TriggerDefinition(
         functionId,
         arguments,
         options);
+  }
+
+  /** The same under another name. */
+  public TriggerDefinition named(String other) {
+    return copy(other, tableId, options);
   }
 
   /** The leaf partitions that it is switched off for, some of which may have been dropped. */
@@ -160,18 +156,7 @@ public record TriggerDefinition(
             partitions.isEmpty() ? null : List.copyOf(partitions),
             firing,
             old.builtIn());
-    return new TriggerDefinition(
-        id,
-        name,
-        tableId,
-        before,
-        events,
-        columns,
-        condition,
-        eachRow,
-        functionId,
-        arguments,
-        other);
+    return copy(name, tableId, other);
   }
 
   /** The trigger with other columns and another condition. */

@@ -3,6 +3,7 @@ package io.phenixdb.storage.engine;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
 import java.nio.file.Path;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -88,151 +89,81 @@ public record OperationOptions(
 
   /** The same with an archive of the log, or without one. */
   public OperationOptions withLogArchive(@Nullable Path folder) {
-    return new OperationOptions(
-        folder,
-        checkpointLogBytes,
-        compactionBytesPerSecond,
-        journal,
-        learning,
-        adaptivePlacement,
-        blockCacheBytes,
-        remote,
-        encryptionKey,
-        gpu);
+    return changed(copy -> copy.logArchive = folder);
   }
 
   /** The same with another bound of the log between checkpoints. */
   public OperationOptions withCheckpointLogBytes(long bytes) {
-    return new OperationOptions(
-        logArchive,
-        bytes,
-        compactionBytesPerSecond,
-        journal,
-        learning,
-        adaptivePlacement,
-        blockCacheBytes,
-        remote,
-        encryptionKey,
-        gpu);
+    return changed(copy -> copy.checkpointLogBytes = bytes);
   }
 
   /** The same with another limit of compaction. */
   public OperationOptions withCompactionBytesPerSecond(long bytes) {
-    return new OperationOptions(
-        logArchive,
-        checkpointLogBytes,
-        bytes,
-        journal,
-        learning,
-        adaptivePlacement,
-        blockCacheBytes,
-        remote,
-        encryptionKey,
-        gpu);
+    return changed(copy -> copy.compactionBytesPerSecond = bytes);
   }
 
   /** The same with another journal. */
   public OperationOptions withJournal(JournalOptions other) {
-    return new OperationOptions(
-        logArchive,
-        checkpointLogBytes,
-        compactionBytesPerSecond,
-        other,
-        learning,
-        adaptivePlacement,
-        blockCacheBytes,
-        remote,
-        encryptionKey,
-        gpu);
+    return changed(copy -> copy.journal = other);
   }
 
   /** The same with graphs that learn, or do not. */
   public OperationOptions withLearning(boolean on) {
-    return new OperationOptions(
-        logArchive,
-        checkpointLogBytes,
-        compactionBytesPerSecond,
-        journal,
-        on,
-        adaptivePlacement,
-        blockCacheBytes,
-        remote,
-        encryptionKey,
-        gpu);
+    return changed(copy -> copy.learning = on);
   }
 
   /** The same with rows that are placed by use, or stay where they are. */
   public OperationOptions withAdaptivePlacement(boolean on) {
-    return new OperationOptions(
-        logArchive,
-        checkpointLogBytes,
-        compactionBytesPerSecond,
-        journal,
-        learning,
-        on,
-        blockCacheBytes,
-        remote,
-        encryptionKey,
-        gpu);
+    return changed(copy -> copy.adaptivePlacement = on);
   }
 
   /** The same with another limit of decoded blocks. */
   public OperationOptions withBlockCacheBytes(long bytes) {
-    return new OperationOptions(
-        logArchive,
-        checkpointLogBytes,
-        compactionBytesPerSecond,
-        journal,
-        learning,
-        adaptivePlacement,
-        bytes,
-        remote,
-        encryptionKey,
-        gpu);
+    return changed(copy -> copy.blockCacheBytes = bytes);
   }
 
   /** The same with another use of object stores. */
   public OperationOptions withRemote(RemoteOptions other) {
-    return new OperationOptions(
-        logArchive,
-        checkpointLogBytes,
-        compactionBytesPerSecond,
-        journal,
-        learning,
-        adaptivePlacement,
-        blockCacheBytes,
-        other,
-        encryptionKey,
-        gpu);
+    return changed(copy -> copy.remote = other);
   }
 
   /** The same with master keys from elsewhere. */
   public OperationOptions withEncryptionKey(String location) {
-    return new OperationOptions(
-        logArchive,
-        checkpointLogBytes,
-        compactionBytesPerSecond,
-        journal,
-        learning,
-        adaptivePlacement,
-        blockCacheBytes,
-        remote,
-        location,
-        gpu);
+    return changed(copy -> copy.encryptionKey = location);
   }
 
   /** The same with the help of a GPU, or without. */
   public OperationOptions withGpu(boolean on) {
+    return changed(copy -> copy.gpu = on);
+  }
+
+  /** The components that a copy may change. */
+  private final class Copy {
+    @Nullable Path logArchive = OperationOptions.this.logArchive;
+    long checkpointLogBytes = OperationOptions.this.checkpointLogBytes;
+    long compactionBytesPerSecond = OperationOptions.this.compactionBytesPerSecond;
+    JournalOptions journal = OperationOptions.this.journal;
+    boolean learning = OperationOptions.this.learning;
+    boolean adaptivePlacement = OperationOptions.this.adaptivePlacement;
+    long blockCacheBytes = OperationOptions.this.blockCacheBytes;
+    RemoteOptions remote = OperationOptions.this.remote;
+    String encryptionKey = OperationOptions.this.encryptionKey;
+    boolean gpu = OperationOptions.this.gpu;
+  }
+
+  private OperationOptions changed(Consumer<Copy> change) {
+    Copy copy = new Copy();
+    change.accept(copy);
     return new OperationOptions(
-        logArchive,
-        checkpointLogBytes,
-        compactionBytesPerSecond,
-        journal,
-        learning,
-        adaptivePlacement,
-        blockCacheBytes,
-        remote,
-        encryptionKey,
-        on);
+        copy.logArchive,
+        copy.checkpointLogBytes,
+        copy.compactionBytesPerSecond,
+        copy.journal,
+        copy.learning,
+        copy.adaptivePlacement,
+        copy.blockCacheBytes,
+        copy.remote,
+        copy.encryptionKey,
+        copy.gpu);
   }
 }

@@ -4,6 +4,7 @@ import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
 import java.nio.file.Path;
 import java.time.Clock;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -151,36 +152,12 @@ public record StorageOptions(
 
   /** The same with other options for operations. */
   public StorageOptions with(OperationOptions other) {
-    return new StorageOptions(
-        directory,
-        create,
-        durability,
-        groupMillis,
-        segmentRows,
-        coldDirectory,
-        background,
-        clock,
-        other,
-        hotMemory,
-        readOnly,
-        shared);
+    return changed(copy -> copy.operations = other);
   }
 
   /** The same with another limit of the memory of new rows. */
   public StorageOptions with(HotMemory other) {
-    return new StorageOptions(
-        directory,
-        create,
-        durability,
-        groupMillis,
-        segmentRows,
-        coldDirectory,
-        background,
-        clock,
-        operations,
-        other,
-        readOnly,
-        shared);
+    return changed(copy -> copy.hotMemory = other);
   }
 
   /**
@@ -189,36 +166,15 @@ public record StorageOptions(
    * @throws DatabaseException 22023 for a database in memory
    */
   public StorageOptions forReading() {
-    return new StorageOptions(
-        directory,
-        create,
-        durability,
-        groupMillis,
-        segmentRows,
-        coldDirectory,
-        background,
-        clock,
-        operations,
-        hotMemory,
-        true,
-        null);
+    return changed(copy -> {
+      copy.readOnly = true;
+      copy.shared = null;
+    });
   }
 
   /** The same over a log that other machines read, too. */
   public StorageOptions sharedBy(SharedLog log) {
-    return new StorageOptions(
-        directory,
-        create,
-        durability,
-        groupMillis,
-        segmentRows,
-        coldDirectory,
-        background,
-        clock,
-        operations,
-        hotMemory,
-        readOnly,
-        log);
+    return changed(copy -> copy.shared = log);
   }
 
   /** Defaults for a database in memory. */
@@ -231,5 +187,31 @@ public record StorageOptions(
   public static StorageOptions at(Path directory) {
     return new StorageOptions(
         directory, true, Durability.ON, 10, 131_072, null, true, Clock.systemUTC());
+  }
+
+  /** The components that a copy may change. */
+  private final class Copy {
+    OperationOptions operations = StorageOptions.this.operations;
+    HotMemory hotMemory = StorageOptions.this.hotMemory;
+    boolean readOnly = StorageOptions.this.readOnly;
+    @Nullable SharedLog shared = StorageOptions.this.shared;
+  }
+
+  private StorageOptions changed(Consumer<Copy> change) {
+    Copy copy = new Copy();
+    change.accept(copy);
+    return new StorageOptions(
+        directory,
+        create,
+        durability,
+        groupMillis,
+        segmentRows,
+        coldDirectory,
+        background,
+        clock,
+        copy.operations,
+        copy.hotMemory,
+        copy.readOnly,
+        copy.shared);
   }
 }

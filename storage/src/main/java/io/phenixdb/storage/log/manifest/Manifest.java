@@ -7,6 +7,7 @@ import io.phenixdb.storage.log.effects.CommitEffects.SequenceAdvance;
 import io.phenixdb.storage.log.effects.PendingColumn;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
@@ -48,32 +49,15 @@ public record Manifest(
 
   /** The same state as that of another database, whose log continues after a position. */
   public Manifest ofCopy(String id, LogPosition position) {
-    return new Manifest(
-        generation,
-        position,
-        timestamp,
-        nextObjectId,
-        catalog,
-        sequences,
-        tables,
-        id,
-        indexes,
-        approximateJoins);
+    return changed(copy -> {
+      copy.applied = position;
+      copy.databaseId = id;
+    });
   }
 
   /** The same state with sequences that resume elsewhere. */
   public Manifest withSequences(List<SequenceAdvance> positions) {
-    return new Manifest(
-        generation,
-        applied,
-        timestamp,
-        nextObjectId,
-        catalog,
-        positions,
-        tables,
-        databaseId,
-        indexes,
-        approximateJoins);
+    return changed(copy -> copy.sequences = positions);
   }
 
   /** The same state as the start of a branch in memory, whose log is empty. */
@@ -100,32 +84,12 @@ public record Manifest(
       left.add(
           new TableFiles(table.tableId(), table.frozenBelow(), segments, table.pendingColumns()));
     }
-    return new Manifest(
-        generation,
-        applied,
-        timestamp,
-        nextObjectId,
-        catalog,
-        sequences,
-        left,
-        databaseId,
-        indexes,
-        approximateJoins);
+    return changed(copy -> copy.tables = left);
   }
 
   /** The same with only some of its index files. */
   public Manifest withIndexes(Predicate<IndexFile> kept) {
-    return new Manifest(
-        generation,
-        applied,
-        timestamp,
-        nextObjectId,
-        catalog,
-        sequences,
-        tables,
-        databaseId,
-        indexes.stream().filter(kept).toList(),
-        approximateJoins);
+    return changed(copy -> copy.indexes = indexes.stream().filter(kept).toList());
   }
 
   /**
@@ -184,5 +148,30 @@ public record Manifest(
   /** The number of shards besides shard 0 that its catalog names. */
   public int shards() {
     return catalog.sharding() == null ? 0 : catalog.sharding().groupCount();
+  }
+
+  /** The components that a copy may change. */
+  private final class Copy {
+    LogPosition applied = Manifest.this.applied;
+    List<SequenceAdvance> sequences = Manifest.this.sequences;
+    List<TableFiles> tables = Manifest.this.tables;
+    @Nullable String databaseId = Manifest.this.databaseId;
+    List<IndexFile> indexes = Manifest.this.indexes;
+  }
+
+  private Manifest changed(Consumer<Copy> change) {
+    Copy copy = new Copy();
+    change.accept(copy);
+    return new Manifest(
+        generation,
+        copy.applied,
+        timestamp,
+        nextObjectId,
+        catalog,
+        copy.sequences,
+        copy.tables,
+        copy.databaseId,
+        copy.indexes,
+        approximateJoins);
   }
 }
