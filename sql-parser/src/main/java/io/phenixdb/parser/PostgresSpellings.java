@@ -89,6 +89,9 @@ final class PostgresSpellings {
   private int previousWordStart;
   private int previousWordEnd;
 
+  /** Only in a graph pattern is {@code IS (} something other than a call of a function. */
+  private boolean afterMatch;
+
   private PostgresSpellings(String sql) {
     this.sql = sql;
     this.token = new SqlTokens(sql);
@@ -166,7 +169,10 @@ final class PostgresSpellings {
       replacement = qualifiedOperator();
     } else if (token.is("uuid_generate_v4")) {
       replacement = "gen_random_uuid";
+    } else if (token.is("IS") && !afterMatch && nextIs(token.copy(), '(')) {
+      replacement = "\"is\"";
     }
+    afterMatch |= token.is("MATCH");
     previousWordStart = start;
     previousWordEnd = end;
     return replacement;

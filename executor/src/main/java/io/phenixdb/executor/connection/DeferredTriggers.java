@@ -14,8 +14,10 @@ import java.util.function.Predicate;
 /** The triggers that wait for the end of the session's transaction. Confined to the session. */
 final class DeferredTriggers {
   private final Consumer<Runnable> atEnd;
-  private final NavigableMap<Long, TriggerCall> waiting = new TreeMap<>();
+  private final NavigableMap<Long, Waiting> waiting = new TreeMap<>();
   private long lastNumber;
+
+  private record Waiting(TriggerCall call, String role) {}
 
   /**
    * None yet; {@code atEnd} takes what is to be done when the transaction, or a part of it, ends.
@@ -29,9 +31,9 @@ final class DeferredTriggers {
   }
 
   /** Keeps a trigger, until it fires or the statement that has set it off is undone. */
-  void add(TriggerCall call) {
+  void add(TriggerCall call, String role) {
     long number = ++lastNumber;
-    waiting.put(number, call);
+    waiting.put(number, new Waiting(call, role));
     atEnd.accept(() -> waiting.remove(number));
   }
 
@@ -42,11 +44,11 @@ final class DeferredTriggers {
   void fire(Predicate<TriggerCall> due, RoutineRunner routines) {
     for (var next = waiting.firstEntry(); next != null; next = waiting.higherEntry(next.getKey())) {
       long key = next.getKey();
-      TriggerCall call = next.getValue();
-      if (due.test(call)) {
+      Waiting first = next.getValue();
+      if (due.test(first.call())) {
         waiting.remove(key);
-        atEnd.accept(() -> waiting.put(key, call));
-        routines.fire(call);
+        atEnd.accept(() -> waiting.put(key, first));
+        routines.fire(first.call(), first.role());
       }
     }
   }

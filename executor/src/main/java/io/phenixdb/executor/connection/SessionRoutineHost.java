@@ -12,6 +12,7 @@ import io.phenixdb.executor.session.transaction.Cursors;
 import io.phenixdb.executor.setting.SettingDefinition;
 import io.phenixdb.planner.catalog.context.PlanningContext;
 import io.phenixdb.planner.plan.command.Command;
+import io.phenixdb.planner.plan.command.NamedStatement;
 import io.phenixdb.planner.plan.command.PlannedStatement;
 import io.phenixdb.planner.plan.command.StatementTag;
 import io.phenixdb.storage.column.batch.BatchCursor;
@@ -27,26 +28,13 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** The session as the routines of one statement see it. Confined to the session. */
-final class SessionRoutineHost implements RoutineHost {
-
-  private final EmbeddedSession session;
-  private final SessionServices services;
-  private final TransactionScope transactions;
-  private final StatementPreparer preparer;
-  private final RunningStatement statement;
-
-  SessionRoutineHost(
-      EmbeddedSession session,
-      SessionServices services,
-      TransactionScope transactions,
-      StatementPreparer preparer,
-      RunningStatement statement) {
-    this.session = session;
-    this.services = services;
-    this.transactions = transactions;
-    this.preparer = preparer;
-    this.statement = statement;
-  }
+record SessionRoutineHost(
+    EmbeddedSession session,
+    SessionServices services,
+    TransactionScope transactions,
+    StatementPreparer preparer,
+    RunningStatement statement)
+    implements RoutineHost {
 
   @Override
   public Transaction transaction() {
@@ -178,7 +166,12 @@ final class SessionRoutineHost implements RoutineHost {
 
   @Override
   public void defer(TriggerCall call) {
-    session.resources().deferredTriggers().add(call);
+    session.resources().deferredTriggers().add(call, session.role());
+  }
+
+  @Override
+  public NamedStatement namedStatement(String name) {
+    return preparer.namedStatements().find(name);
   }
 
   @Override

@@ -353,6 +353,8 @@ public record SettingDefinition(
             "Always English.",
             "english",
             "pg_catalog.english"),
+        accepted("plpgsql.check_asserts", "on", "Always on.", "on", "true", "1"),
+        accepted("plpgsql.extra_errors", "none", "Always none.", "none"),
         accepted("integer_datetimes", "on", "Always on.", "on", "true", "1"),
         free("server_version", "15.0", "The release of PostgreSQL whose habits are followed."),
         free("server_version_num", "150000", "The same as a number."),

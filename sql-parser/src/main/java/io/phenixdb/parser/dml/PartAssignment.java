@@ -2,8 +2,10 @@ package io.phenixdb.parser.dml;
 
 import io.phenixdb.parser.error.ParseError;
 import io.phenixdb.parser.expression.FunctionOperator;
+import io.phenixdb.parser.tree.Identifiers;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Collectors;
 import org.apache.calcite.sql.SqlBasicCall;
 import org.apache.calcite.sql.SqlCharStringLiteral;
 import org.apache.calcite.sql.SqlIdentifier;
@@ -68,6 +70,25 @@ public record PartAssignment(SqlNode container, SqlNode value, List<SqlNode> pat
     SqlParserPos position = name.getParserPosition();
     return FunctionOperator.call(
         FIELD, position, List.of(SqlLiteral.createCharString(name.getSimple(), position)));
+  }
+
+  /** The call as SQL, for a variable or a parameter such as {@code $1}, and steps in SQL. */
+  public static String text(List<String> variable, String value, List<String> path) {
+    String name =
+        variable.stream()
+            .map(part -> part.startsWith("$") ? part : Identifiers.text(part))
+            .collect(Collectors.joining("."));
+    return "%s(%s, (%s), %s)".formatted(FUNCTION, name, value, String.join(", ", path));
+  }
+
+  /** The step for a field, as SQL. */
+  public static String fieldText(String name) {
+    return FIELD + "('" + name.replace("'", "''") + "')";
+  }
+
+  /** The step for a slice, as SQL. */
+  public static String sliceText(String first, String last) {
+    return SLICE + "(" + first + ", " + last + ")";
   }
 
   /** Returns the call; 0A000 when the value is DEFAULT. */

@@ -38,8 +38,9 @@ public record Block(
   /** {@code name ALIAS FOR target}. */
   public record Alias(String name, String target) implements Declaration {}
 
-  /** {@code name CURSOR (parameters) FOR query}. */
-  public record Cursor(String name, List<Variable> parameters, Sql query) implements Declaration {}
+  /** {@code name [NO SCROLL] CURSOR (parameters) FOR query}. */
+  public record Cursor(String name, List<Variable> parameters, Sql query, boolean scrolls)
+      implements Declaration {}
 
   /**
    * {@code WHEN conditions THEN steps}.

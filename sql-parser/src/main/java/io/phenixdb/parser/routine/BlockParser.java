@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Deque;
 import java.util.HashSet;
+import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -22,6 +23,7 @@ final class BlockParser {
   private final TokenCursor reader;
   private final StepParser simple;
   private final Set<String> cursors = new HashSet<>();
+  private final Map<Step, Integer> lines = new IdentityHashMap<>();
 
   /** The blocks and loops around the statement that is being read, innermost first. */
   private final Deque<Enclosing> enclosing = new ArrayDeque<>();
@@ -51,7 +53,7 @@ final class BlockParser {
     if (!reader.atEnd()) {
       throw reader.unexpected("the end of the body");
     }
-    return new Body(block, conflict, simple.statements());
+    return new Body(block, conflict, simple.statements(), lines);
   }
 
   private VariableConflict variableConflict() {
@@ -109,10 +111,8 @@ final class BlockParser {
     if (reader.take("ALIAS", "FOR")) {
       return new Block.Alias(name, reader.variable());
     }
-    if (reader.take("CURSOR")
-        || reader.take("SCROLL", "CURSOR")
-        || reader.take("NO", "SCROLL", "CURSOR")) {
-      return cursor(name);
+    if (reader.takeAny("CURSOR", "SCROLL CURSOR", "NO SCROLL CURSOR") instanceof String kind) {
+      return cursor(name, !kind.startsWith("NO"));
     }
     boolean constant = reader.take("CONSTANT");
     String type = reader.until(":=", "=", "default", "not", ";");
@@ -124,7 +124,7 @@ final class BlockParser {
     return new Block.Variable(name, type, constant, notNull, given ? simple.expression(";") : null);
   }
 
-  private Block.Cursor cursor(String name) {
+  private Block.Cursor cursor(String name, boolean scrolls) {
     List<Block.Variable> parameters = new ArrayList<>();
     if (reader.take("(")) {
       do {
@@ -137,7 +137,7 @@ final class BlockParser {
       reader.expect("FOR");
     }
     cursors.add(name);
-    return new Block.Cursor(name, parameters, simple.statement(";"));
+    return new Block.Cursor(name, parameters, simple.statement(";"), scrolls);
   }
 
   private Block.Handler handler() {
@@ -160,8 +160,10 @@ final class BlockParser {
     }
     List<Step> steps = new ArrayList<>();
     while (Arrays.stream(ends).noneMatch(reader::sees)) {
+      int line = reader.line();
       if (!reader.take("NULL")) {
         steps.add(step());
+        place(steps.getLast(), line);
       }
       reader.expect(";");
     }
@@ -169,12 +171,22 @@ final class BlockParser {
     return List.copyOf(steps);
   }
 
+  /** Notes the line of a step, which is also that of the steps that it was translated into. */
+  private void place(Step step, int line) {
+    boolean fresh = lines.putIfAbsent(step, line) == null;
+    if (fresh && step instanceof Block block) {
+      block.steps().forEach(part -> place(part, line));
+    } else if (fresh && step instanceof Step.If choice) {
+      choice.otherwise().forEach(part -> place(part, line));
+    }
+  }
+
   private Step step() {
     String label = label();
     if (reader.sees("DECLARE") || reader.sees("BEGIN")) {
       return block(label);
     } else if (simple.seesAssignment()) {
-      return simple.assignment();
+      return simple.assignment(enclosing.stream().map(Enclosing::label).anyMatch(reader::seesName));
     } else if (reader.sees("LOOP")) {
       return new Step.While(label, null, loop(label));
     } else if (reader.take("WHILE")) {
@@ -182,10 +194,10 @@ final class BlockParser {
     } else if (reader.take("FOR")) {
       return forLoop(label);
     } else if (reader.take("FOREACH")) {
-      Step.Target target = simple.target();
+      List<Step.Target> targets = simple.targets();
       int slice = reader.take("SLICE") ? reader.smallNumber() : 0;
       reader.expect("IN", "ARRAY");
-      return new Step.ForEach(label, target, slice, simple.expression("loop"), loop(label));
+      return new Step.ForEach(label, targets, slice, simple.expression("loop"), loop(label));
     } else if (reader.take("IF")) {
       Step choice = choice();
       reader.expect("END", "IF");

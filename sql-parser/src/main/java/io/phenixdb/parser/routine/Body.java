@@ -3,15 +3,20 @@ package io.phenixdb.parser.routine;
 import io.phenixdb.parser.text.TokenCursor;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
+import java.util.Map;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The body of a routine.
  *
  * @param conflict what a name means that is both a column and a variable
  * @param statements all that it holds of SQL, expressions included
+ * @param lines where each step that is written in PL/pgSQL begins, by its identity
  */
-public record Body(Block block, VariableConflict conflict, List<Sql> statements) {
+public record Body(
+    Block block, VariableConflict conflict, List<Sql> statements, Map<Step, Integer> lines) {
   private static final Set<String> BEYOND_ARGUMENTS =
       Set.of(
           "select",
@@ -61,7 +66,7 @@ public record Body(Block block, VariableConflict conflict, List<Sql> statements)
               : new Step.Run(source, List.of(), false, true));
     }
     steps.add(new Step.Return(null));
-    return new Body(Block.of(steps), VariableConflict.USE_COLUMN, statements);
+    return new Body(Block.of(steps), VariableConflict.USE_COLUMN, statements, Map.of());
   }
 
   /**
@@ -76,6 +81,29 @@ public record Body(Block block, VariableConflict conflict, List<Sql> statements)
       }
     }
     return true;
+  }
+
+  /** Where a step stands, as a call stack names it; null stands for the declarations. */
+  public String placeOf(@Nullable Step step) {
+    String kind =
+        switch (step) {
+          case Step.Assign _ -> "assignment";
+          case Step.Run run ->
+              run.source().dynamic() ? "EXECUTE" : run.discards() ? "PERFORM" : "SQL statement";
+          case Step.ForRows loop ->
+              loop.rows().dynamic() ? "FOR over EXECUTE statement" : "FOR over SELECT rows";
+          case Step.Raise raise when "assert_failure".equals(raise.condition()) -> "ASSERT";
+          case Step.Diagnostics _ -> "GET DIAGNOSTICS";
+          case null -> "";
+          default ->
+              step.getClass()
+                  .getSimpleName()
+                  .replaceAll("\\B(?=[A-Z])", " ")
+                  .toUpperCase(Locale.ROOT);
+        };
+    return step != null && lines.get(step) instanceof Integer line
+        ? "line " + line + " at " + kind
+        : "during statement block local variable initialization";
   }
 
   /** The statements of a text that has semicolons between them. */

@@ -27,12 +27,7 @@ public sealed interface Step
         Step.Diagnostics,
         Step.EndTransaction {
   /** A variable or a field of one, with the label of its block if that is written. */
-  record Target(List<String> names) {
-    @Override
-    public String toString() {
-      return String.join(".", names);
-    }
-  }
+  record Target(List<String> names) {}
 
   /**
    * A statement to run.
@@ -47,8 +42,16 @@ public sealed interface Step
     }
   }
 
-  /** {@code target := value}, or {@code target[subscript] := value}. */
-  record Assign(Target target, @Nullable Sql subscript, Sql value) implements Step {}
+  /**
+   * An assignment to a variable or to a part of it.
+   *
+   * @param element for {@code target[subscript]}, which an array changes in place; else null
+   * @param value the new value of the whole target
+   */
+  record Assign(Target target, @Nullable Element element, Sql value) implements Step {}
+
+  /** The position and the new value of an element. */
+  record Element(Sql subscript, Sql value) {}
 
   /** IF; an ELSIF is an IF in {@code otherwise}. */
   record If(Sql condition, List<Step> then, List<Step> otherwise) implements Step {}
@@ -74,8 +77,8 @@ public sealed interface Step
   /** {@code FOR variable IN cursor (arguments)}. */
   record ForCursor(String label, String variable, Open open, List<Step> body) implements Step {}
 
-  /** {@code FOREACH target [SLICE dimensions] IN ARRAY array}. */
-  record ForEach(String label, Target target, int slice, Sql array, List<Step> body)
+  /** {@code FOREACH targets [SLICE dimensions] IN ARRAY array}. */
+  record ForEach(String label, List<Target> targets, int slice, Sql array, List<Step> body)
       implements Step {}
 
   /** EXIT, or CONTINUE where {@code again} is set. */
@@ -119,7 +122,8 @@ public sealed interface Step
   record Call(Sql sql) implements Step {}
 
   /** OPEN of a bound cursor with arguments, or of any with a query. */
-  record Open(String cursor, List<Argument> arguments, @Nullable Source query) implements Step {}
+  record Open(String cursor, List<Argument> arguments, @Nullable Source query, boolean scrolls)
+      implements Step {}
 
   /** An argument of a cursor; the name is null for a positional one. */
   record Argument(@Nullable String name, Sql value) {}

@@ -1,5 +1,6 @@
 package io.phenixdb.parser.routine;
 
+import io.phenixdb.parser.dml.PartAssignment;
 import io.phenixdb.parser.error.ParseError;
 import io.phenixdb.parser.text.TokenCursor;
 import java.util.ArrayList;
@@ -123,15 +124,33 @@ final class StepParser {
     return assigns;
   }
 
-  Step assignment() {
-    Step.Target target = target();
+  /** An assignment; {@code labeled} tells whether its first name is the label of a block. */
+  Step assignment(boolean labeled) {
+    List<String> names = target().names();
+    List<String> whole = names.subList(0, Math.min(names.size(), labeled ? 3 : 2));
+    List<String> path = new ArrayList<>();
+    names.stream().skip(whole.size()).forEach(name -> path.add(PartAssignment.fieldText(name)));
     Sql subscript = null;
-    if (reader.take("[")) {
-      subscript = expression("]");
+    while (reader.takeAny("[", ".") instanceof String sign) {
+      if (sign.equals(".")) {
+        path.add(PartAssignment.fieldText(reader.name()));
+        continue;
+      }
+      Sql first = text("a subscript", "]", ":");
+      boolean slice = reader.take(":");
+      subscript = slice ? null : noted(Sql.ofExpression(first.text(), first.line()));
+      path.add(slice ? PartAssignment.sliceText(first.text(), reader.until("]")) : first.text());
       reader.expect("]");
     }
     expectAssignment();
-    return new Step.Assign(target, subscript, expression(";"));
+    Sql value = text("an expression", ";");
+    Sql given = noted(Sql.ofExpression(value.text(), value.line()));
+    return new Step.Assign(
+        new Step.Target(whole),
+        path.size() == 1 && subscript != null ? new Step.Element(subscript, given) : null,
+        path.isEmpty()
+            ? given
+            : Sql.ofExpression(PartAssignment.text(whole, value.text(), path), value.line()));
   }
 
   private void expectAssignment() {
@@ -166,8 +185,11 @@ final class StepParser {
       return fetch(reader.word().equals("fetch"));
     } else if (reader.take("CLOSE")) {
       return new Step.Close(reader.variable());
-    } else if (reader.sees("COMMIT", ";") || reader.sees("ROLLBACK", ";")) {
-      return new Step.EndTransaction(reader.word().equals("commit"));
+    } else if (!reader.sees("ROLLBACK", "TO")
+        && reader.takeAny("COMMIT", "ROLLBACK") instanceof String end) {
+      // A routine cannot set the modes of its transaction, so the next one has the same anyway.
+      var _ = reader.takeAny("AND CHAIN", "AND NO CHAIN");
+      return new Step.EndTransaction(end.equals("COMMIT"));
     }
     return sql();
   }
@@ -277,8 +299,8 @@ final class StepParser {
   /** What follows OPEN. */
   Step.Open open() {
     String cursor = reader.variable();
-    if (reader.take("FOR") || reader.take("SCROLL", "FOR") || reader.take("NO", "SCROLL", "FOR")) {
-      return new Step.Open(cursor, List.of(), source(";"));
+    if (reader.takeAny("FOR", "SCROLL FOR", "NO SCROLL FOR") instanceof String kind) {
+      return new Step.Open(cursor, List.of(), source(";"), !kind.startsWith("NO"));
     }
     List<Step.Argument> arguments = new ArrayList<>();
     if (reader.take("(")) {
@@ -287,7 +309,7 @@ final class StepParser {
       } while (reader.take(","));
       reader.expect(")");
     }
-    return new Step.Open(cursor, arguments, null);
+    return new Step.Open(cursor, arguments, null, true);
   }
 
   private Step.Argument argument() {

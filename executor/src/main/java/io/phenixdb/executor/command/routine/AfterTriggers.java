@@ -10,14 +10,14 @@ import io.phenixdb.storage.catalog.TriggerDefinition;
 import io.phenixdb.storage.catalog.TriggerDefinition.Event;
 import io.phenixdb.storage.column.batch.Batch;
 import java.util.ArrayDeque;
-import java.util.Arrays;
+import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.Deque;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.IntConsumer;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -33,10 +33,8 @@ final class AfterTriggers implements AutoCloseable {
   /** By table, the rows of the queued steps in their order. */
   private final Map<Long, Versions> queued = new HashMap<>();
 
-  private final Map<Relation, Versions> transitions = new HashMap<>();
-
-  /** The one step of each relation that fires its statement triggers. */
-  private final Map<Relation, Step> lastEnds = new HashMap<>();
+  private final Map<Relation, Round> rounds = new HashMap<>();
+  private final List<Versions> opened = new ArrayList<>();
 
   /** A table, partition or view that the statement names, with one kind of change. */
   record Relation(long id, Event event) {
@@ -53,19 +51,38 @@ final class AfterTriggers implements AutoCloseable {
     STATEMENT
   }
 
+  /**
+   * The changes of a relation that share their statement triggers and transition tables. Once a
+   * trigger has read those tables, referential actions begin another round.
+   */
+  private static final class Round {
+    boolean begun;
+    @Nullable Versions transitions;
+
+    /** The one step that fires the statement triggers. */
+    @Nullable Step end;
+  }
+
   /** Consecutive firings of one kind. */
   private static final class Step {
     final Kind kind;
     final Change change;
+    final Round round;
 
     /** Where the step's writes begin in the transaction. */
     final int position;
 
+    /** Which of its calls are due, in their order. */
+    final BitSet due = new BitSet(0);
+
+    int queuedCalls;
+    int firedCalls;
     long rows;
 
-    Step(Kind kind, Change change, int position) {
+    Step(Kind kind, Change change, Round round, int position) {
       this.kind = kind;
       this.change = change;
+      this.round = round;
       this.position = position;
     }
   }
@@ -142,36 +159,84 @@ final class AfterTriggers implements AutoCloseable {
     if (last == null
         || last.kind != kind
         || !last.change.equals(change)
+        || !last.round.equals(round(change))
         || triggers.releasesKeys(change)) {
       last = addStep(kind, change);
     }
-    last.rows += (rows == null ? requireNonNull(old) : rows).size();
+    for (int i = 0; i < (rows == null ? requireNonNull(old) : rows).size(); i++, last.rows++) {
+      decide(
+          last, old == null ? null : Row.values(old, i), rows == null ? null : Row.values(rows, i));
+    }
+  }
+
+  /** Evaluates the conditions of the triggers, which must not see what earlier triggers do. */
+  private void decide(
+      Step step, @Nullable Object @Nullable [] old, @Nullable Object @Nullable [] now) {
+    for (TriggerCall call : calls(step, old, now)) {
+      step.due.set(step.queuedCalls++, triggers.applies(call));
+    }
+  }
+
+  private List<TriggerCall> calls(
+      Step step, @Nullable Object @Nullable [] old, @Nullable Object @Nullable [] now) {
+    Change change = step.change;
+    List<TriggerCall> calls = new ArrayList<>();
+    for (Change part :
+        step.kind == Kind.MOVED_ROWS
+            ? List.of(change.as(Event.DELETE), change.as(Event.INSERT))
+            : List.of(change)) {
+      Event event = part.event();
+      for (TriggerDefinition trigger :
+          step.kind == Kind.STATEMENT
+              ? triggers.forStatement(part, false)
+              : triggers.forRows(part, false)) {
+        calls.add(
+            new TriggerCall(
+                trigger,
+                part.table(),
+                event,
+                event == Event.INSERT ? null : old,
+                event == Event.DELETE ? null : now));
+      }
+    }
+    return calls;
   }
 
   private Step addStep(Kind kind, Change change) {
-    steps.add(new Step(kind, change, host.transaction().position()));
+    steps.add(new Step(kind, change, round(change), host.transaction().position()));
     return steps.getLast();
+  }
+
+  private Round round(Change change) {
+    return rounds.computeIfAbsent(Relation.of(change), _ -> new Round());
+  }
+
+  /** Whether a change is the first of its round, and so fires the BEFORE statement triggers. */
+  boolean begins(Change named) {
+    boolean first = !round(named).begun;
+    round(named).begun = true;
+    return first;
   }
 
   private void addTransitions(Change change, @Nullable Batch old, @Nullable Batch rows) {
     Change named = triggers.named(change);
     if (hasTransitions(named)) {
-      int[] columns =
-          Arrays.stream(TriggerVariables.ordinals(named.table()))
-              .map(i -> change.table().columnOrdinal(named.table().columns().get(i).name()))
-              .toArray();
-      transitionsOf(named).add(old, rows, columns);
+      Versions versions = transitions(round(named), named);
+      versions.add(old, rows, TriggerVariables.ordinals(change.table(), versions.old().type()));
     }
   }
 
-  private Versions transitionsOf(Change named) {
-    return transitions.computeIfAbsent(
-        Relation.of(named), _ -> versions(DeclaredType.Row.of(named.table())));
+  private Versions transitions(Round round, Change named) {
+    if (round.transitions == null) {
+      round.transitions = versions(TriggerVariables.type(named.table(), named.partitionId()));
+    }
+    return round.transitions;
   }
 
   private Versions versions(DeclaredType.Row type) {
     ExecutionContext context = host.execution(new @Nullable Object[0]);
-    return new Versions(new Rows(type, context), new Rows(type, context));
+    opened.add(new Versions(new Rows(type, context), new Rows(type, context)));
+    return opened.getLast();
   }
 
   /** Gives the next writes a place in the queue, even if they fire no trigger. */
@@ -183,7 +248,9 @@ final class AfterTriggers implements AutoCloseable {
   void addEnd(Change change) {
     Change named = triggers.named(change);
     if (!triggers.forStatement(named, false).isEmpty()) {
-      lastEnds.put(Relation.of(named), addStep(Kind.STATEMENT, named));
+      Step end = addStep(Kind.STATEMENT, named);
+      end.round.end = end;
+      decide(end, null, null);
     }
   }
 
@@ -195,59 +262,42 @@ final class AfterTriggers implements AutoCloseable {
   void fire(IntConsumer before) {
     for (Step step = steps.poll(); step != null; step = steps.poll()) {
       before.accept(steps.isEmpty() ? host.transaction().position() : steps.getFirst().position);
-      Change change = step.change;
-      if (step.kind == Kind.STATEMENT && lastEnds.remove(Relation.of(change), step)) {
-        fire(triggers.forStatement(change, false), change, null, null);
-        // Rows that a later referential action changes get transition tables of their own.
-        Stream.ofNullable(transitions.remove(Relation.of(change))).forEach(Versions::close);
+      if (step.equals(step.round.end)) {
+        fire(step, null, null);
       }
       for (long i = 0; i < step.rows; i++) {
-        fireNextRow(step);
+        Versions rows = requireNonNull(queued.get(step.change.table().id()));
+        Event event = step.change.event();
+        fire(
+            step,
+            event == Event.INSERT ? null : requireNonNull(rows.old().next()).values(),
+            event == Event.DELETE ? null : requireNonNull(rows.now().next()).values());
       }
     }
-  }
-
-  private void fireNextRow(Step step) {
-    Change change = step.change;
-    Versions rows = requireNonNull(queued.get(change.table().id()));
-    Row old = change.event() == Event.INSERT ? null : rows.old().next();
-    Row now = change.event() == Event.DELETE ? null : rows.now().next();
-    if (step.kind == Kind.MOVED_ROWS) {
-      fireRow(change.as(Event.DELETE), old, null);
-      fireRow(change.as(Event.INSERT), null, now);
-    } else {
-      fireRow(change, old, now);
-    }
-  }
-
-  private void fireRow(Change change, @Nullable Row old, @Nullable Row now) {
-    fire(triggers.forRows(change, false), change, old, now);
   }
 
   private void fire(
-      List<TriggerDefinition> all, Change change, @Nullable Row old, @Nullable Row now) {
-    for (TriggerDefinition trigger : all) {
+      Step step, @Nullable Object @Nullable [] old, @Nullable Object @Nullable [] now) {
+    for (TriggerCall call : calls(step, old, now)) {
+      if (!step.due.get(step.firedCalls++)) {
+        continue;
+      }
       Map<String, Rows> tables = new HashMap<>();
-      if (trigger.traits().oldTable() instanceof String name) {
-        tables.put(name, transitionsOf(change).old());
+      if (call.trigger().traits().oldTable() instanceof String name) {
+        tables.put(name, transitions(step.round, step.change).old());
       }
-      if (trigger.traits().newTable() instanceof String name) {
-        tables.put(name, transitionsOf(change).now());
+      if (call.trigger().traits().newTable() instanceof String name) {
+        tables.put(name, transitions(step.round, step.change).now());
       }
-      triggers.fire(
-          new TriggerCall(
-              trigger,
-              change.table(),
-              change.event(),
-              old == null ? null : old.values(),
-              now == null ? null : now.values()),
-          tables);
+      if (!tables.isEmpty()) {
+        rounds.remove(Relation.of(step.change), step.round);
+      }
+      triggers.fire(call, tables);
     }
   }
 
   @Override
   public void close() {
-    queued.values().forEach(Versions::close);
-    transitions.values().forEach(Versions::close);
+    opened.forEach(Versions::close);
   }
 }

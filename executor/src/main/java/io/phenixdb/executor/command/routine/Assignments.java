@@ -1,6 +1,5 @@
 package io.phenixdb.executor.command.routine;
 
-import io.phenixdb.executor.operator.ExecutionContext;
 import io.phenixdb.parser.routine.Block;
 import io.phenixdb.parser.routine.Sql;
 import io.phenixdb.parser.routine.Step;
@@ -15,14 +14,8 @@ import java.util.Map;
 import java.util.Objects;
 
 /** Declares variables and gives them values. Confined to one call. */
-final class Assignments {
+record Assignments(Statements statements) {
   private static final int MAX_SUBSCRIPT = 1 << 24;
-
-  private final Statements statements;
-
-  Assignments(Statements statements) {
-    this.statements = statements;
-  }
 
   void declare(Block.Declaration declaration, Scope scope) {
     switch (declaration) {
@@ -34,7 +27,7 @@ final class Assignments {
 
   private Variable variable(Block.Variable declared, Scope scope) {
     Variable variable = Variable.of(declared.name(), type(declared.type(), scope));
-    variable.constrain(statements.constraints(declared.type()));
+    statements.constrain(variable, declared.type());
     if (declared.value() instanceof Sql value) {
       assign(variable, value, scope);
     }
@@ -55,11 +48,12 @@ final class Assignments {
 
   void assign(Step.Assign assign, Scope scope) {
     Variable target = scope.require(assign.target().names());
-    if (assign.subscript() instanceof Sql subscript) {
-      element(
-          target,
-          statements.number(subscript, scope, "a subscript"),
-          statements.value(assign.value(), scope));
+    if (assign.element() instanceof Step.Element element
+        && target instanceof Variable.Scalar array
+        && array.type().type().component() instanceof DataType component) {
+      int index = index(statements.number(element.subscript(), scope, "a subscript"));
+      array.setElement(
+          index, statements.value(element.value(), scope).as(component, statements.context()));
     } else {
       assign(target, assign.value(), scope);
     }
@@ -69,7 +63,7 @@ final class Assignments {
     if (target instanceof Variable.Fields fields) {
       fields.assign(row(value, fields.declared(), scope), statements.context());
     } else {
-      target.assign(statements.value(value, scope), statements.context());
+      set(target, statements.value(value, scope));
     }
   }
 
@@ -81,35 +75,37 @@ final class Assignments {
         : Row.of(statements.value(expression, scope), wanted, statements.context());
   }
 
-  private void element(Variable target, long subscript, Value value) {
-    if (!(target instanceof Variable.Scalar array
-        && array.type().type().component() instanceof DataType component)) {
-      throw new DatabaseException(
-          SqlState.DATATYPE_MISMATCH, "only an element of an array can be assigned by a subscript");
-    }
+  private static int index(long subscript) {
     if (subscript < 1 || subscript > MAX_SUBSCRIPT) {
       throw new DatabaseException(
           SqlState.ARRAY_ELEMENT_ERROR,
           "subscript " + subscript + " is not between 1 and " + MAX_SUBSCRIPT);
     }
-    array.setElement((int) subscript - 1, value.as(component, statements.context()));
+    return (int) subscript - 1;
   }
 
   /** Gives a row to one variable that is a row, or its values to several variables. */
   void assign(List<Step.Target> targets, Row row, Scope scope) {
-    ExecutionContext context = statements.context();
     for (int i = 0; i < targets.size(); i++) {
       Variable target = scope.require(targets.get(i).names());
       if (targets.size() == 1 && target instanceof Variable.Fields fields) {
-        fields.assign(row, context);
+        fields.assign(row, statements.context());
       } else {
-        target.assign(row.get(i), context);
+        set(target, row.get(i));
       }
     }
   }
 
   void assign(List<String> target, Value value, Scope scope) {
-    scope.require(target).assign(value, statements.context());
+    set(scope.require(target), value);
+  }
+
+  private void set(Variable target, Value value) {
+    target.assign(
+        target instanceof Variable.Scalar scalar
+            ? statements.named(value, scalar.type().reference())
+            : value,
+        statements.context());
   }
 
   /** Runs the query of a cursor; the caller closes the rows. */

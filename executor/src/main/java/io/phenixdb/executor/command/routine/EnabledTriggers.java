@@ -102,11 +102,13 @@ final class EnabledTriggers {
     }
   }
 
-  /** Runs or defers a trigger whose result does not count, if its condition holds. */
+  /** Whether the condition of a trigger holds. */
+  boolean applies(TriggerCall call) {
+    return routines.applies(call);
+  }
+
+  /** Runs or defers a trigger whose result does not count. */
   void fire(TriggerCall call, Map<String, Rows> tables) {
-    if (!routines.applies(call)) {
-      return;
-    }
     if (call.isDeferred(host.transaction())) {
       host.defer(call);
     } else {

@@ -1,6 +1,7 @@
 package io.phenixdb.executor.command.routine;
 
 import io.phenixdb.parser.expression.JsonPrecedence;
+import io.phenixdb.parser.routine.Step;
 import io.phenixdb.planner.catalog.builtin.InterpretedFunction;
 import io.phenixdb.planner.catalog.context.DefinitionScope;
 import io.phenixdb.planner.catalog.context.PlanningContext;
@@ -21,6 +22,12 @@ final class Frame {
   private final long owner;
   private final boolean topLevel;
   private int openHandlers;
+
+  /** The step that runs, or null before the first. */
+  @Nullable Step step;
+
+  /** The text of its latest EXECUTE, once that is computed. */
+  @Nullable String executed;
 
   /** Gives the context of the WHEN condition that this evaluates, or null. */
   private @Nullable UnaryOperator<PlanningContext> condition;
@@ -62,6 +69,10 @@ final class Frame {
     return owner;
   }
 
+  boolean isProcedural() {
+    return definition().language() == FunctionDefinition.Language.PLPGSQL;
+  }
+
   boolean writes() {
     return definition().isVolatile();
   }
@@ -77,7 +88,7 @@ final class Frame {
     return topLevel && openHandlers == 0 && !options.definer() && options.settings().isEmpty();
   }
 
-  /** Does something inside a block with exception handlers. */
+  /** Does something inside a block with exception handlers, or a loop over changed rows. */
   <T extends @Nullable Object> T guarded(Supplier<T> work) {
     openHandlers++;
     try {

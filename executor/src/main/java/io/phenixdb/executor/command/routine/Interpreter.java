@@ -8,8 +8,8 @@ import io.phenixdb.parser.routine.Block;
 import io.phenixdb.parser.routine.Body;
 import io.phenixdb.parser.routine.Sql;
 import io.phenixdb.parser.routine.Step;
+import io.phenixdb.planner.catalog.system.ObjectIds;
 import io.phenixdb.planner.plan.command.Command;
-import io.phenixdb.planner.plan.command.StatementTag;
 import io.phenixdb.planner.rewrite.routine.DeclaredType;
 import io.phenixdb.storage.catalog.FunctionDefinition;
 import io.phenixdb.storage.column.type.DataType;
@@ -34,16 +34,20 @@ final class Interpreter {
   private final Assignments assignments;
   private final Results results;
   private final RoutineCursors cursors;
+  private final CallStack stack;
   private final Variable.Scalar found = new Variable.Scalar("found", DataType.BOOLEAN, 0L);
   private long rowCount;
   private @Nullable DatabaseException handled;
+  private List<CallStack.Place> handledAt = List.of();
 
   Interpreter(
       RoutineHost host,
       Frame frame,
       Statements statements,
       Results results,
-      RoutineCursors cursors) {
+      RoutineCursors cursors,
+      CallStack stack) {
+    this.stack = stack;
     this.cursors = cursors;
     this.host = host;
     this.frame = frame;
@@ -57,7 +61,7 @@ final class Interpreter {
    */
   void run(Body body, Scope parameters) {
     FunctionDefinition function = frame.definition();
-    boolean procedural = function.language() == FunctionDefinition.Language.PLPGSQL;
+    boolean procedural = frame.isProcedural();
     if (procedural) {
       parameters.declare("found", found);
     }
@@ -77,6 +81,7 @@ final class Interpreter {
   private Step.@Nullable Jump steps(List<Step> steps, Scope scope) {
     for (int i = 0; i < steps.size(); i++) {
       Step step = steps.get(i);
+      frame.step = step;
       // The steps of tight loops avoid the type switch, which the JIT compiler does not inline.
       if (step instanceof Step.Assign assign) {
         assignments.assign(assign, scope);
@@ -178,11 +183,14 @@ final class Interpreter {
       inner.declare("sqlstate", Value.of(reported.code()));
       inner.declare("sqlerrm", Value.of(reported.getMessage()));
       DatabaseException before = handled;
+      List<CallStack.Place> beforeAt = handledAt;
       handled = reported;
+      handledAt = stack.origin(error);
       try {
         return steps(handler.steps(), inner);
       } finally {
         handled = before;
+        handledAt = beforeAt;
       }
     }
   }
@@ -191,7 +199,7 @@ final class Interpreter {
   private Step.@Nullable Jump loop(
       String label, List<Step> body, Scope scope, BooleanSupplier advance) {
     ExecutionContext context = statements.context();
-    while (advance.getAsBoolean()) {
+    for (Step own = frame.step; advance.getAsBoolean(); frame.step = own) {
       context.checkCancelled();
       if (steps(body, scope) instanceof Step.Jump jump) {
         if (!jump.label().isEmpty() && !jump.label().equals(label)) {
@@ -242,7 +250,9 @@ final class Interpreter {
       if (rows.count() == 0) {
         assign.accept(new Row(rows.type(), null).orNulls());
       }
-      return each(loop.label(), loop.body(), scope, rows::next, assign);
+      Supplier<Step.@Nullable Jump> run =
+          () -> each(loop.label(), loop.body(), scope, rows::next, assign);
+      return rows.changed ? frame.<Step.@Nullable Jump>guarded(run) : run.get();
     }
   }
 
@@ -280,7 +290,8 @@ final class Interpreter {
     }
     String name = cursorName(open.cursor(), scope);
     boolean shared = mayOutlive && (results.hasCursors() || !Cursors.isGenerated(name));
-    cursors.open(name, () -> assignments.rows(open, scope), shared);
+    boolean scrolls = open.query() == null ? variable.query().scrolls() : open.scrolls();
+    cursors.open(name, () -> assignments.rows(open, scope), shared, scrolls);
     scope.atEndOf(open.cursor(), () -> cursors.closeLocal(name));
     return name;
   }
@@ -323,7 +334,7 @@ final class Interpreter {
       throw new DatabaseException(
           SqlState.NULL_VALUE_NOT_ALLOWED, "the array of FOREACH cannot be NULL");
     }
-    if (dimensions(array.type()) < Math.max(1, loop.slice())) {
+    if (array.type().dimensions() < Math.max(1, loop.slice())) {
       throw new DatabaseException(
           SqlState.DATATYPE_MISMATCH,
           "FOREACH needs an array of at least "
@@ -336,15 +347,20 @@ final class Interpreter {
         loop.body(),
         scope,
         slices(array, loop.slice()),
-        value -> assignments.assign(loop.target().names(), value, scope));
-  }
-
-  static int dimensions(DataType type) {
-    return type.component() == null ? 0 : 1 + dimensions(type.component());
+        value -> {
+          if (loop.targets().size() == 1) {
+            assignments.assign(loop.targets().getFirst().names(), value, scope);
+          } else {
+            assignments.assign(
+                loop.targets(),
+                Row.of(value, DeclaredType.Row.RECORD, statements.context()),
+                scope);
+          }
+        });
   }
 
   private static Stream<Value> slices(Value value, int dimensions) {
-    return dimensions(value.type()) > dimensions && value.boxed() instanceof Object[] parts
+    return value.type().dimensions() > dimensions && value.boxed() instanceof Object[] parts
         ? Arrays.stream(parts)
             .flatMap(part ->
                 slices(new Value(requireNonNull(value.type().component()), part), dimensions))
@@ -355,19 +371,26 @@ final class Interpreter {
     if (value == null) {
       return;
     }
-    if (frame.definition().rows() || results.hasOutputs()) {
+    if (frame.definition().rows()
+        || results.hasOutputs()
+        || FunctionDefinition.VOID.equals(frame.definition().result())) {
       throw new DatabaseException(
           SqlState.DATATYPE_MISMATCH,
-          "RETURN takes no value in a function that returns a set or has output parameters");
+          "RETURN takes no value in a function that returns a set or nothing, or has output parameters");
     }
     addResult(value, scope);
   }
 
   private void addResult(Sql value, Scope scope) {
     if (results.type() instanceof DeclaredType.Row row) {
-      results.add(assignments.row(value, row, scope));
-    } else {
-      results.add(statements.value(value, scope));
+      Row given = assignments.row(value, row, scope);
+      if (given.width() == 0 && frame.definition().rows()) {
+        throw new DatabaseException(
+            SqlState.OBJECT_NOT_IN_PREREQUISITE_STATE, "the record is not assigned yet");
+      }
+      results.add(given, true);
+    } else if (results.type() instanceof DeclaredType.Scalar scalar) {
+      results.add(statements.named(statements.value(value, scope), scalar.reference()));
     }
   }
 
@@ -384,9 +407,8 @@ final class Interpreter {
 
   /** A function in SQL that returns no set returns the first row of its last statement. */
   private void returnQuery(Step.ReturnQuery query, Scope scope) {
-    if (frame.definition().language() == FunctionDefinition.Language.SQL
-        && !frame.definition().rows()) {
-      results.add(statements.first(query.rows(), scope, 1).row());
+    if (!frame.isProcedural() && !frame.definition().rows()) {
+      results.add(statements.first(query.rows(), scope, 1).row(), false);
       return;
     }
     requireSet("RETURN QUERY");
@@ -397,10 +419,11 @@ final class Interpreter {
                 scope,
                 (type, rows) -> {
                   for (int i = 0; i < rows.size(); i++) {
-                    results.add(Row.of(type, rows, i));
+                    results.add(Row.of(type, rows, i), frame.isProcedural());
                   }
                   return true;
                 })
+            .withRows()
             .count(),
         true);
   }
@@ -432,12 +455,8 @@ final class Interpreter {
       return;
     }
     Statements.First first = statements.first(run.source(), scope, run.strict() ? 2 : 1);
-    if (first.row().width() == 0) {
-      throw new DatabaseException(
-          SqlState.SYNTAX_ERROR, "INTO is used with a statement that returns no rows");
-    }
     boolean none = first.row().values() == null;
-    boolean changes = !StatementTag.of(first.done().statement()).equals(StatementTag.SELECT);
+    boolean changes = first.done().withRows().changes();
     if (first.several() && (run.strict() || (changes && written))) {
       throw new DatabaseException(SqlState.TOO_MANY_ROWS, "query returned more than one row");
     }
@@ -453,10 +472,6 @@ final class Interpreter {
         statements.first(Step.Source.of(call.sql()), scope, Statements.ALL_ROWS);
     List<List<String>> receivers = ((Command.RunProcedure) first.done().statement()).receivers();
     for (int i = 0; i < receivers.size(); i++) {
-      if (receivers.get(i).isEmpty()) {
-        throw new DatabaseException(
-            SqlState.SYNTAX_ERROR, "the argument for an output parameter must be a variable");
-      }
       assignments.assign(receivers.get(i), first.row().get(i), scope);
     }
   }
@@ -470,13 +485,15 @@ final class Interpreter {
   }
 
   private Value diagnostics(Step.Diagnostics item) {
-    String context = "PL/pgSQL function " + frame.definition().name().name();
     if (item.stacked()) {
-      return Value.of(Raising.item(item.item(), handled, context));
+      return Value.of(
+          Raising.item(item.item(), handled, () -> CallStack.text(handledAt, statements)));
     }
+    long id = frame.definition().id();
     return switch (item.item()) {
       case "row_count" -> Value.of(rowCount);
-      case "pg_context" -> Value.of(context);
+      case "pg_context" -> Value.of(CallStack.text(stack.places(), statements));
+      case "pg_routine_oid" -> Value.of(id == 0 ? 0 : ObjectIds.of(id));
       default -> throw Raising.unknownItem(item.item());
     };
   }
@@ -485,7 +502,7 @@ final class Interpreter {
     if (!frame.endsTransactions()) {
       throw new DatabaseException(
           SqlState.INVALID_TRANSACTION_TERMINATION,
-          "invalid transaction termination: only a procedure or DO may end the transaction, outside of blocks with EXCEPTION and without SECURITY DEFINER or SET");
+          "invalid transaction termination: only a procedure or DO may end the transaction, outside of blocks with EXCEPTION and loops over changed rows, and without SECURITY DEFINER or SET");
     }
     host.endTransaction(commit);
     statements.invalidate();

@@ -13,6 +13,7 @@ import java.util.Iterator;
 import java.util.Map;
 import java.util.Objects;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
@@ -44,6 +45,10 @@ final class Raising {
           }
           options.put(name, text);
         });
+    if ((raise.format() != null && options.containsKey("message"))
+        || (raise.condition() != null && options.containsKey("errcode"))) {
+      throw new DatabaseException(SqlState.SYNTAX_ERROR, "RAISE has two messages or two codes");
+    }
     boolean error = raise.level().equals("EXCEPTION");
     String usual = error ? "P0001" : raise.level().equals("WARNING") ? "01000" : "00000";
     String condition =
@@ -90,7 +95,7 @@ final class Raising {
    *
    * @param context where the error was raised
    */
-  static String item(String name, @Nullable DatabaseException handled, String context) {
+  static String item(String name, @Nullable DatabaseException handled, Supplier<String> context) {
     if (handled == null) {
       throw outsideHandler("GET STACKED DIAGNOSTICS");
     }
@@ -101,7 +106,7 @@ final class Raising {
       case "message_text" -> String.valueOf(handled.getMessage());
       case "pg_exception_detail" -> Objects.toString(handled.detail(), "");
       case "pg_exception_hint" -> Objects.toString(handled.hint(), "");
-      case "pg_exception_context" -> context;
+      case "pg_exception_context" -> context.get();
       case "pg_datatype_name" -> Objects.toString(handled.dataType(), "");
       case "schema_name" -> subject.schema();
       case "table_name" -> subject.table();

@@ -3,8 +3,6 @@ package io.phenixdb.executor.command.routine;
 import io.phenixdb.executor.operator.Buffer;
 import io.phenixdb.planner.rewrite.routine.DeclaredType;
 import io.phenixdb.storage.column.type.DataType;
-import io.phenixdb.storage.error.DatabaseException;
-import io.phenixdb.storage.error.SqlState;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Supplier;
@@ -65,11 +63,11 @@ final class Results implements AutoCloseable {
   }
 
   void add(Value value) {
-    add(new Row(single(value.type()), new @Nullable Object[] {value.boxed()}));
+    add(new Row(single(value.type()), new @Nullable Object[] {value.boxed()}), false);
   }
 
-  /** Adds a row; 42804 when it has another number of columns than the result. */
-  void add(Row given) {
+  /** Adds a row that {@link Row#fitted fits} the result. */
+  void add(Row given, boolean exactly) {
     Row row =
         type instanceof DeclaredType.Row fields && !fields.fields().isEmpty()
             ? given.unpacked(fields)
@@ -83,19 +81,10 @@ final class Results implements AutoCloseable {
       keep(row);
       return;
     }
-    if (row.values() == null) {
-      keep(new Row(wanted, null));
-      return;
-    }
-    if (row.width() != wanted.fields().size()) {
-      throw new DatabaseException(
-          SqlState.DATATYPE_MISMATCH,
-          "a row of "
-              + row.width()
-              + " columns is returned where the function declares "
-              + wanted.fields().size());
-    }
-    keep(new Row(wanted, row.valuesAs(wanted, statements.context())));
+    keep(
+        row.values() == null
+            ? new Row(wanted, null)
+            : row.fitted(wanted, exactly, statements.context()));
   }
 
   private static DeclaredType.Row single(DataType type) {

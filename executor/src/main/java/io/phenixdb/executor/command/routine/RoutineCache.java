@@ -9,10 +9,12 @@ import io.phenixdb.parser.expression.JsonPrecedence;
 import io.phenixdb.parser.routine.Body;
 import io.phenixdb.parser.routine.Sql;
 import io.phenixdb.planner.StatementPlanner;
+import io.phenixdb.planner.cache.parameter.ParameterCasts;
 import io.phenixdb.planner.catalog.context.DefinitionScope;
 import io.phenixdb.planner.catalog.context.OptimizerSettings;
 import io.phenixdb.planner.catalog.context.PlanningContext;
 import io.phenixdb.planner.plan.command.Command;
+import io.phenixdb.planner.plan.command.NamedExecution;
 import io.phenixdb.planner.plan.command.PlannedStatement;
 import io.phenixdb.planner.plan.command.StatementTag;
 import io.phenixdb.planner.plan.physical.Effects;
@@ -25,6 +27,8 @@ import io.phenixdb.planner.rewrite.routine.RoutineTypes;
 import io.phenixdb.storage.catalog.CatalogReads.Computed;
 import io.phenixdb.storage.catalog.FunctionDefinition;
 import io.phenixdb.storage.column.type.DataType;
+import io.phenixdb.storage.error.DatabaseException;
+import io.phenixdb.storage.error.SqlState;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -224,15 +228,34 @@ public final class RoutineCache {
 
   /**
    * Plans a statement. A command is not kept: a definition carries the ids of objects that are made
-   * once.
+   * once. Nor is an EXECUTE, whose name may be prepared anew.
    */
-  Prepared prepare(Frame frame, Sql sql, int limit, PlanningContext context, Scope scope) {
+  Prepared prepare(
+      Frame frame, Sql sql, int limit, PlanningContext context, Scope scope, RoutineHost host) {
     forgetPlansOfOtherFunctions();
     Computed<EmbeddedPlan> computed =
         JsonPrecedence.parsing(
             frame.bindsJsonTightly(),
             () -> context.recording(recorded -> planner.plan(sql.text(), recorded, scope)));
     EmbeddedPlan plan = computed.value();
+    boolean kept = !(plan.statement() instanceof Command.ExecuteNamed);
+    if (plan.statement() instanceof Command.ExecuteNamed(String name)) {
+      NamedExecution named =
+          planner.plan(sql.text(), context, ParameterCasts.NONE, host.namedStatement(name));
+      if (named.arguments() != null) {
+        throw new DatabaseException(
+            SqlState.FEATURE_NOT_SUPPORTED,
+            "in a routine, a prepared statement takes only constants");
+      }
+      plan = new EmbeddedPlan(named.statement(), List.of(), Map.of());
+    }
+    if (plan.statement() instanceof Command.CopyFrom copy
+        ? copy.file() == null
+        : plan.statement() instanceof PlannedStatement.Query query
+            && query.plan() instanceof PhysicalPlan.Records) {
+      throw new DatabaseException(
+          SqlState.FEATURE_NOT_SUPPORTED, "a routine cannot COPY from or to the client");
+    }
     StatementTracker tracker = StatementTracker.ofRoutine(statistics, context, plan, scope);
     long now = System.nanoTime();
     Prepared prepared =
@@ -259,7 +282,7 @@ public final class RoutineCache {
                   now);
           default -> new Prepared(plan, DeclaredType.Row.RECORD, null, null, true, true, null, now);
         };
-    if (prepared.query() != null || prepared.modification() != null) {
+    if (kept && (prepared.query() != null || prepared.modification() != null)) {
       plans.put(Key.of(frame, sql, limit, context), new Computed<>(prepared, computed.reads()));
     }
     return prepared;

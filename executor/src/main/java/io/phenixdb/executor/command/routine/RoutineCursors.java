@@ -18,17 +18,19 @@ import java.util.function.Supplier;
 final class RoutineCursors {
   private final RoutineHost host;
   private final Map<String, Rows> local = new HashMap<>();
+  private final Map<String, Boolean> scrolling = new HashMap<>();
 
   RoutineCursors(RoutineHost host) {
     this.host = host;
   }
 
   /** Opens a cursor; 42P03 if the name is in use. */
-  void open(String name, Supplier<Rows> query, boolean shared) {
+  void open(String name, Supplier<Rows> query, boolean shared, boolean scrolls) {
     if (local.containsKey(name) || host.cursors().find(name) != null) {
       throw new DatabaseException(
           SqlState.DUPLICATE_CURSOR, "cursor \"" + name + "\" is open already");
     }
+    scrolling.put(name, scrolls);
     if (!shared) {
       local.put(name, query.get());
       return;
@@ -41,6 +43,10 @@ final class RoutineCursors {
 
   /** Moves to a row and returns it; it is NULL outside of the result. */
   Row fetch(String name, boolean absolute, long count) {
+    if (count < 0 && !scrolling.getOrDefault(name, true)) {
+      throw new DatabaseException(
+          SqlState.OBJECT_NOT_IN_PREREQUISITE_STATE, "a NO SCROLL cursor cannot go back");
+    }
     if (local.get(name) instanceof Rows rows) {
       long origin = !absolute ? rows.position() : count < 0 ? rows.count() + 1 : 0;
       Row row = rows.seek(origin + Math.clamp(count, -rows.count() - 1, rows.count() + 1));
@@ -64,6 +70,7 @@ final class RoutineCursors {
   /** Closes a local cursor if it is open. */
   void closeLocal(String name) {
     if (local.remove(name) instanceof Rows rows) {
+      scrolling.remove(name);
       rows.close();
     }
   }

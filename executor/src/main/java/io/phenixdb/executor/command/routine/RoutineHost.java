@@ -5,6 +5,7 @@ import io.phenixdb.executor.operator.Notice;
 import io.phenixdb.executor.session.Outcome;
 import io.phenixdb.executor.session.transaction.Cursors;
 import io.phenixdb.planner.catalog.context.PlanningContext;
+import io.phenixdb.planner.plan.command.NamedStatement;
 import io.phenixdb.planner.plan.command.PlannedStatement;
 import io.phenixdb.storage.column.batch.BatchCursor;
 import io.phenixdb.storage.engine.RowRules;
@@ -65,6 +66,9 @@ public interface RoutineHost {
 
   /** Keeps a trigger until the commit, or until SET CONSTRAINTS makes it immediate. */
   void defer(TriggerCall call);
+
+  /** The statement that PREPARE has named; 26000 if there is none. */
+  NamedStatement namedStatement(String name);
 
   /** The cursors of the session. */
   Cursors cursors();

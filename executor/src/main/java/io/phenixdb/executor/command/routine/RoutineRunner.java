@@ -13,6 +13,7 @@ import io.phenixdb.planner.catalog.builtin.InterpretedFunction;
 import io.phenixdb.planner.plan.command.Command;
 import io.phenixdb.planner.plan.command.PlannedStatement;
 import io.phenixdb.planner.rewrite.routine.DeclaredType;
+import io.phenixdb.planner.rewrite.routine.RoutineTypes;
 import io.phenixdb.planner.rewrite.routine.TriggerFunctions;
 import io.phenixdb.planner.rewrite.time.PartitionConditions;
 import io.phenixdb.storage.catalog.Binding;
@@ -23,6 +24,7 @@ import io.phenixdb.storage.column.batch.Batch;
 import io.phenixdb.storage.column.batch.BatchCursor;
 import io.phenixdb.storage.column.batch.ColumnVector;
 import io.phenixdb.storage.column.type.DataType;
+import io.phenixdb.storage.column.type.RowType;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
 import java.nio.charset.StandardCharsets;
@@ -52,7 +54,7 @@ public final class RoutineRunner implements Routines {
   private final RoutineCache cache;
   private final RoutineCursors cursors;
   private final TriggerRelations relations;
-  private int depth;
+  final CallStack stack = new CallStack();
   private int triggerDepth;
 
   /** The lost race that a statement has given up on, which the statements around it pass on. */
@@ -98,6 +100,19 @@ public final class RoutineRunner implements Routines {
       // PostgreSQL's functions in SQL return NULL, and the others an empty value.
       boolean isNull = definition.language() == FunctionDefinition.Language.SQL;
       rows = List.of(new Row(nothing, new @Nullable Object[] {isNull ? null : new byte[0]}));
+    }
+    if (RoutineTypes.isRecord(String.valueOf(definition.result()))
+        && definition.outputs().isEmpty()
+        && definition.language() == FunctionDefinition.Language.PLPGSQL
+        && type.component() instanceof DataType element
+        && element.row() instanceof RowType listed) {
+      rows =
+          rows.stream()
+              .map(row ->
+                  row.values() == null
+                      ? row
+                      : row.fitted(DeclaredType.Row.of(listed), true, context))
+              .toList();
     }
     return switch (function.shape()) {
       case VALUE, FOLD -> rows.isEmpty() ? null : value(rows.getFirst(), type, context);
@@ -169,7 +184,7 @@ public final class RoutineRunner implements Routines {
     Scope scope = new Scope(function.name().name(), cache.body(function).conflict(), Map.of());
     List<Supplier<Value>> outputs = new ArrayList<>();
     List<DeclaredType.Field> fields = new ArrayList<>();
-    boolean procedural = function.language() == FunctionDefinition.Language.PLPGSQL;
+    boolean procedural = frame.isProcedural();
     int given = 0;
     int number = 0;
     for (FunctionDefinition.Parameter parameter :
@@ -182,7 +197,7 @@ public final class RoutineRunner implements Routines {
               parameter,
               input ? new Value(types.apply(given), arguments[given]) : null,
               statements);
-      variable.constrain(statements.constraints(parameter.type()));
+      statements.constrain(variable, parameter.type());
       if (input) {
         variable.restrict(false, false);
       }
@@ -219,10 +234,13 @@ public final class RoutineRunner implements Routines {
     return switch (statements.type(parameter.type())) {
       // As in PostgreSQL, an array parameter takes any number of dimensions.
       case DeclaredType.Scalar scalar
-          when argument != null
-              && Interpreter.dimensions(argument.type()) > Interpreter.dimensions(scalar.type()) ->
+          when argument != null && argument.type().dimensions() > scalar.type().dimensions() ->
           new Variable.Scalar(parameter.name(), new DeclaredType.Scalar(argument.type()), value);
-      case DeclaredType.Scalar scalar -> new Variable.Scalar(parameter.name(), scalar, value);
+      case DeclaredType.Scalar scalar ->
+          new Variable.Scalar(
+              parameter.name(),
+              scalar,
+              statements.named(new Value(scalar.type(), value), scalar.reference()).boxed());
       case DeclaredType.Row row -> {
         Variable.Fields fields = new Variable.Fields(parameter.name(), row);
         if (argument != null) {
@@ -236,11 +254,11 @@ public final class RoutineRunner implements Routines {
   private List<Row> interpret(Frame frame, Statements statements, Scope scope, Results results) {
     FunctionDefinition function = frame.definition();
     FunctionDefinition.Options options = function.traits();
-    depth++;
+    stack.frames.add(frame);
     try (results;
         scope;
         var _ = statements.withOwnSnapshots()) {
-      if (depth > MAX_DEPTH) {
+      if (stack.frames.size() > MAX_DEPTH) {
         throw new DatabaseException(
             SqlState.STATEMENT_TOO_COMPLEX,
             "functions and triggers call each other deeper than "
@@ -259,19 +277,26 @@ public final class RoutineRunner implements Routines {
           user,
           options.settings(),
           () -> {
-            new Interpreter(host, frame, statements, results, cursors)
+            new Interpreter(host, frame, statements, results, cursors, stack)
                 .run(cache.body(function), scope);
             return results.rows();
           });
+    } catch (DatabaseException error) {
+      var _ = stack.origin(error);
+      throw error;
     } finally {
-      depth--;
+      stack.frames.removeLast();
     }
   }
 
-  /** Fires a trigger that was deferred, unless it has been dropped since. */
-  public void fire(TriggerCall call) {
+  /** Fires a trigger as the role that has deferred it, unless it has been dropped since. */
+  public void fire(TriggerCall call, String role) {
     if (host.transaction().catalog().triggers().contains(call.trigger())) {
-      var unused = fire(call, Map.of());
+      var _ =
+          host.as(
+              role.equals(host.planning().user()) ? null : role,
+              Map.of(),
+              () -> fire(call, Map.of()) != null);
     }
   }
 
@@ -322,10 +347,11 @@ public final class RoutineRunner implements Routines {
   @Nullable Row fire(TriggerCall call, Map<String, Rows> tables) {
     Frame frame = frame(call);
     Statements statements = new Statements(this, host, cache, frame);
+    long relationId = relations.of(call, frame.definition().body());
     Scope scope =
         TriggerVariables.of(
             call,
-            relations.of(call, frame.definition().body()),
+            relationId,
             cache.body(frame.definition()).conflict(),
             tables,
             statements.context());
@@ -338,7 +364,9 @@ public final class RoutineRunner implements Routines {
               statements,
               scope,
               new Results(
-                  counts ? DeclaredType.Row.of(call.table()) : DeclaredType.Row.RECORD,
+                  counts
+                      ? TriggerVariables.type(call.table(), relationId)
+                      : DeclaredType.Row.RECORD,
                   List.of(),
                   statements));
       return rows.isEmpty() || rows.getFirst().values() == null ? null : rows.getFirst();

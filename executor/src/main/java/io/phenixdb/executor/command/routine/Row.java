@@ -7,10 +7,12 @@ import io.phenixdb.planner.rewrite.routine.DeclaredType;
 import io.phenixdb.storage.column.batch.Batch;
 import io.phenixdb.storage.column.type.DataType;
 import io.phenixdb.storage.column.type.RowType;
+import io.phenixdb.storage.column.type.TypeKind;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Set;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
@@ -21,6 +23,9 @@ import org.jspecify.annotations.Nullable;
  */
 @SuppressWarnings("ArrayRecordComponent")
 record Row(DeclaredType.Row type, @Nullable Object @Nullable [] values) {
+  private static final Set<TypeKind> INTEGERS =
+      Set.of(TypeKind.TINYINT, TypeKind.SMALLINT, TypeKind.INTEGER, TypeKind.BIGINT);
+
   /** A row of a batch. */
   static Row of(DeclaredType.Row type, Batch batch, int row) {
     return new Row(type, values(batch, row));
@@ -85,6 +90,31 @@ record Row(DeclaredType.Row type, @Nullable Object @Nullable [] values) {
     @Nullable Object[] converted = new @Nullable Object[wanted.fields().size()];
     Arrays.setAll(converted, i -> get(i).as(wanted.fields().get(i).type(), context));
     return converted;
+  }
+
+  /**
+   * The row in the type that a function returns; 42804 for another number of columns.
+   *
+   * @param exactly whether a fraction in place of an integer is an error too, as in PL/pgSQL
+   */
+  Row fitted(DeclaredType.Row wanted, boolean exactly, ExecutionContext context) {
+    List<DataType> given = type.asValue().types();
+    List<DataType> declared = wanted.asValue().types();
+    if (given.size() != declared.size()
+        || (exactly
+            && IntStream.range(0, width())
+                .anyMatch(i -> isRounded(given.get(i), declared.get(i))))) {
+      throw new DatabaseException(
+          SqlState.DATATYPE_MISMATCH,
+          "the function returns a row of " + given + " in place of " + declared);
+    }
+    return new Row(wanted, valuesAs(wanted, context));
+  }
+
+  private static boolean isRounded(DataType given, DataType declared) {
+    return given.isNumeric()
+        && !INTEGERS.contains(given.kind())
+        && INTEGERS.contains(declared.kind());
   }
 
   List<Value> all() {

@@ -17,6 +17,10 @@ final class Rows implements AutoCloseable {
   private final DeclaredType.Row type;
   private final MaterializedRows rows;
   private long count;
+
+  /** Whether they are those that a modification has returned. */
+  boolean changed;
+
   private @Nullable BatchCursor cursor;
   private Batch batch = Batch.of(0);
 

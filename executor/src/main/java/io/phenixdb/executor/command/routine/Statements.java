@@ -16,14 +16,21 @@ import io.phenixdb.parser.routine.Sql;
 import io.phenixdb.parser.routine.Step;
 import io.phenixdb.parser.routine.TypeReference;
 import io.phenixdb.parser.routine.VariableConflict;
+import io.phenixdb.parser.tree.Identifiers;
 import io.phenixdb.planner.catalog.context.PlanningContext;
+import io.phenixdb.planner.catalog.system.ObjectIds;
+import io.phenixdb.planner.catalog.system.PostgresType;
 import io.phenixdb.planner.plan.command.Command;
 import io.phenixdb.planner.plan.command.PlannedStatement;
 import io.phenixdb.planner.plan.command.StatementTag;
 import io.phenixdb.planner.rewrite.routine.DeclaredType;
+import io.phenixdb.storage.catalog.Catalog;
+import io.phenixdb.storage.catalog.FunctionDefinition;
+import io.phenixdb.storage.catalog.TypeDefinition;
 import io.phenixdb.storage.column.batch.Batch;
 import io.phenixdb.storage.column.batch.BatchCursor;
 import io.phenixdb.storage.column.type.DataType;
+import io.phenixdb.storage.column.type.RowType;
 import io.phenixdb.storage.engine.Transaction;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
@@ -72,7 +79,20 @@ final class Statements {
    * @param type of its rows; without fields where it has none
    * @param count how many rows it has changed or, for a query, given
    */
-  record Done(PlannedStatement statement, DeclaredType.Row type, long count) {}
+  record Done(PlannedStatement statement, DeclaredType.Row type, long count) {
+    boolean changes() {
+      return !StatementTag.of(statement).equals(StatementTag.SELECT);
+    }
+
+    /** Returns itself; 42601 for a statement that has no rows to return. */
+    Done withRows() {
+      if (type.fields().isEmpty()) {
+        throw new DatabaseException(
+            SqlState.SYNTAX_ERROR, "a statement that returns rows is needed");
+      }
+      return this;
+    }
+  }
 
   /** Takes the rows of a statement. */
   interface Receiver {
@@ -138,12 +158,57 @@ final class Statements {
     if (!cache.isDomain(type, frame.planning(host))) {
       return Variable.UNCONSTRAINED;
     }
-    Sql cast = Sql.ofExpression("CAST($1 AS " + TypeReference.Collated.of(type).type() + ")", 0);
+    return checkOf(TypeReference.Collated.of(type).type());
+  }
+
+  private Consumer<Value> checkOf(String domain) {
+    Sql cast = Sql.ofExpression("CAST($1 AS " + domain + ")", 0);
     return value -> {
-      Scope scope = new Scope("", VariableConflict.ERROR, Map.of());
-      scope.declare("$1", value);
-      var unused = value(cast, scope);
+      var _ = applied(cast, value);
     };
+  }
+
+  private Value applied(Sql expression, Value argument) {
+    Scope scope = new Scope("", VariableConflict.ERROR, Map.of());
+    scope.declare("$1", argument);
+    return value(expression, scope);
+  }
+
+  /** An OID as the name that a type such as {@code regclass} holds; other values as they are. */
+  Value named(Value value, @Nullable PostgresType reference) {
+    return reference == null || !String.valueOf(value.text(context())).matches("\\d+")
+        ? value
+        : applied(Sql.ofExpression("$1::" + reference.typeName() + "::text", 0), value);
+  }
+
+  /** Has a variable check the domain of its declared type, and the domains of its fields. */
+  void constrain(Variable variable, String type) {
+    variable.constraints = constraints(type);
+    if (variable instanceof Variable.Fields row && row.type().named() instanceof RowType named) {
+      for (RowType.Field field : named.fields()) {
+        if (host.transaction().catalog().type(field.domainId()) instanceof TypeDefinition domain) {
+          String name =
+              Identifiers.text(domain.name().schema())
+                  + "."
+                  + Identifiers.text(domain.name().name());
+          row.field(field.name()).constraints =
+              checkOf(name + "[]".repeat(Math.max(0, domain.dimensionsAbove(field.type()))));
+        }
+      }
+    }
+  }
+
+  Body body(FunctionDefinition function) {
+    return cache.body(function);
+  }
+
+  /** The name of a routine with the types of its arguments. */
+  String signature(FunctionDefinition function) {
+    return host.transaction().catalog().function(function.id()) == null
+        ? function.name().name()
+        : requireNonNull(
+            named(Value.of(ObjectIds.of(function.id())), PostgresType.REGPROCEDURE)
+                .text(context()));
   }
 
   /** The value of an expression. */
@@ -228,11 +293,9 @@ final class Statements {
                 rows.getFirst().add(batch);
                 return true;
               });
-      if (done.type().fields().isEmpty()) {
-        throw new DatabaseException(
-            SqlState.SYNTAX_ERROR, "the statement returns no rows to go through");
-      }
-      return rows.isEmpty() ? new Rows(done.type(), context()) : rows.removeFirst();
+      Rows all = rows.isEmpty() ? new Rows(done.withRows().type(), context()) : rows.removeFirst();
+      all.changed = done.statement() instanceof PlannedStatement.Modification && done.changes();
+      return all;
     } finally {
       rows.forEach(Rows::close);
     }
@@ -243,6 +306,7 @@ final class Statements {
     if (!source.dynamic()) {
       return run(source.sql(), ALL_ROWS, scope, receiver);
     }
+    frame.executed = null;
     String text = value(source.sql(), scope).text(context());
     if (text == null) {
       throw new DatabaseException(SqlState.NULL_VALUE_NOT_ALLOWED, "the text of EXECUTE is NULL");
@@ -257,6 +321,7 @@ final class Statements {
               : DeclaredType.Row.RECORD;
       arguments.declare(name, Variable.of(name, type)).assign(value, context());
     }
+    frame.executed = text;
     List<Sql> all = Body.split(text);
     Done done =
         new Done(new Command.ChangeCatalog("", List.of(), null), DeclaredType.Row.RECORD, 0);
@@ -328,7 +393,7 @@ final class Statements {
     RoutineCache.Prepared prepared = known;
     @Nullable Object[] parameters = prepared == null ? null : prepared.parameters(scope, host);
     if (prepared == null || parameters == null) {
-      prepared = cache.prepare(frame, sql, limit, planning, scope);
+      prepared = cache.prepare(frame, sql, limit, planning, scope, host);
       parameters = requireNonNull(prepared.parameters(scope, host));
     }
     return new Bound(sql, prepared, parameters);
@@ -415,13 +480,22 @@ final class Statements {
               SqlState.FEATURE_NOT_SUPPORTED,
               StatementTag.of(statement)
                   + " cannot run in a routine; a block with EXCEPTION undoes its own work");
+      case Command.RunProcedure call
+          when frame.step instanceof Step.Call && call.receivers().contains(List.<String>of()) ->
+          throw new DatabaseException(
+              SqlState.SYNTAX_ERROR, "the argument for an output parameter must be a variable");
       case Command.ShowOption _, Command.RunProcedure _ -> {}
       default -> requireWrites(statement);
     }
-    Outcome outcome =
-        statement instanceof Command.RunProcedure call
-            ? routines.run(call, parameters, frame.endsTransactions())
-            : host.run(statement, parameters);
+    Outcome outcome;
+    if (statement instanceof Command.RunProcedure call) {
+      boolean dynamic = frame.step instanceof Step.Run run && run.source().dynamic();
+      outcome = routines.run(call, parameters, frame.endsTransactions() && !dynamic);
+    } else {
+      Catalog before = host.transaction().catalog();
+      outcome = host.run(statement, parameters);
+      routines.stack.requireUnchanged(before, host.transaction().catalog());
+    }
     DeclaredType.Row type = DeclaredType.Row.of(host.columns(statement));
     outcome.warnings().forEach(text -> host.notice(Notice.of(text)));
     outcome.rows().forEach(batch -> receiver.take(type, batch));

@@ -18,11 +18,12 @@ import io.phenixdb.storage.column.type.DataType;
 import io.phenixdb.storage.engine.RowRules;
 import io.phenixdb.storage.engine.Transaction;
 import io.phenixdb.storage.engine.read.ScanStatistics;
+import io.phenixdb.storage.error.DatabaseException;
+import io.phenixdb.storage.error.SqlState;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.BitSet;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -46,7 +47,6 @@ final class TriggerQueue implements Triggers {
   private final RoutineHost host;
   private final EnabledTriggers enabled;
   private final AfterTriggers after;
-  private final Set<AfterTriggers.Relation> begun = new HashSet<>();
   private final Map<AfterTriggers.Relation, Optional<RowMovement>> movements = new HashMap<>();
   private boolean releasesKeys;
 
@@ -81,9 +81,12 @@ final class TriggerQueue implements Triggers {
   @Override
   public void begin(Change change) {
     Change named = enabled.named(change);
-    if (concern(named) && begun.add(AfterTriggers.Relation.of(named))) {
+    if (concern(named) && after.begins(named)) {
       for (TriggerDefinition trigger : enabled.forStatement(named, true)) {
-        enabled.fire(new TriggerCall(trigger, named.table(), named.event(), null, null), Map.of());
+        TriggerCall call = new TriggerCall(trigger, named.table(), named.event(), null, null);
+        if (enabled.applies(call)) {
+          enabled.fire(call, Map.of());
+        }
       }
     }
   }
@@ -244,6 +247,15 @@ final class TriggerQueue implements Triggers {
         Batch.of(
             positions.length,
             columns.stream().map(ColumnBuilder::build).toArray(ColumnVector[]::new));
+    if (change.event() == Event.INSERT
+        && change.partitionId() == 0
+        && !changed.isEmpty()
+        && movement(change).orElse(null) instanceof RowMovement movement
+        && !movement.find(subject.select(positions, positions.length), result).isEmpty()) {
+      throw new DatabaseException(
+          SqlState.FEATURE_NOT_SUPPORTED,
+          "a BEFORE INSERT trigger cannot move a row to another partition");
+    }
     RowRules.Change rules = new RowRules.Change(table, List.copyOf(changed), false);
     boolean computes =
         !changed.isEmpty() && table.columns().stream().anyMatch(ColumnDefinition::isGenerated);
@@ -265,7 +277,6 @@ final class TriggerQueue implements Triggers {
             && row.table().partitioning() != null
             && row.event() == Event.INSERT
             && !routines.isIn(row, named);
-    int[] ordinals = TriggerVariables.ordinals(row.table());
     @Nullable Object[] values = row.newRow();
     for (TriggerDefinition trigger : triggers) {
       TriggerCall call = new TriggerCall(trigger, row.table(), row.event(), row.oldRow(), values);
@@ -279,6 +290,7 @@ final class TriggerQueue implements Triggers {
       if (returned == null) {
         return false;
       }
+      int[] ordinals = TriggerVariables.ordinals(row.table(), returned.type());
       for (int i = 0; values != null && i < ordinals.length; i++) {
         Object value = returned.get(i).boxed();
         if (!row.table().columns().get(ordinals[i]).isGenerated()

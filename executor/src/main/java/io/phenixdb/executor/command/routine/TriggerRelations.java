@@ -14,7 +14,7 @@ import java.util.regex.Pattern;
  * of its row. Confined to the statement's thread.
  */
 final class TriggerRelations {
-  /** The search takes a query for each row, so it runs only for functions that read its result. */
+  /** The search takes a query for each row, so it runs only if a function can see its result. */
   private static final Pattern VARIABLES = Pattern.compile("(?i)tg_(table_|rel)");
 
   private final RoutineRunner routines;
@@ -33,7 +33,8 @@ final class TriggerRelations {
   long of(TriggerCall call, String body) {
     if (call.table().partitioning() == null
         || !call.trigger().eachRow()
-        || !VARIABLES.matcher(body).find()) {
+        || (!VARIABLES.matcher(body).find()
+            && call.table().partitioning().all().allMatch(each -> each.columnOrder().isEmpty()))) {
       return call.trigger().relationId();
     }
     PartitionConditions conditions = new PartitionConditions(call.table());

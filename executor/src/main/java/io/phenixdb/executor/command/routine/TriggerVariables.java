@@ -10,6 +10,7 @@ import io.phenixdb.storage.catalog.TableDefinition;
 import io.phenixdb.storage.catalog.TriggerDefinition;
 import io.phenixdb.storage.catalog.ViewDefinition;
 import io.phenixdb.storage.column.type.DataType;
+import io.phenixdb.storage.column.type.RowType;
 import java.util.Arrays;
 import java.util.Map;
 import java.util.stream.IntStream;
@@ -36,13 +37,14 @@ final class TriggerVariables {
             ? view.name()
             : call.table().name();
     Scope scope = new Scope("", conflict, tables);
-    DeclaredType.Row type = DeclaredType.Row.of(call.table());
+    DeclaredType.Row type = type(call.table(), relationId);
+    int[] ordinals = ordinals(call.table(), type);
     scope
         .declare(TriggerFunctions.NEW, new Variable.Fields(TriggerFunctions.NEW, type))
-        .assign(new Row(type, visible(call.newRow(), call.table())), context);
+        .assign(new Row(type, visible(call.newRow(), ordinals)), context);
     scope
         .declare(TriggerFunctions.OLD, new Variable.Fields(TriggerFunctions.OLD, type))
-        .assign(new Row(type, visible(call.oldRow(), call.table())), context);
+        .assign(new Row(type, visible(call.oldRow(), ordinals)), context);
     scope.declare("tg_op", Value.of(call.event().name()));
     scope.declare("tg_name", Value.of(trigger.name()));
     scope.declare("tg_when", Value.of(context.transaction().catalog().timingOf(trigger)));
@@ -61,6 +63,24 @@ final class TriggerVariables {
     return scope;
   }
 
+  /** The rows of a table or of one of its partitions, which may order the columns differently. */
+  static DeclaredType.Row type(TableDefinition table, long relationId) {
+    return table.partitioning() == null
+            || table.visibleColumns(relationId).equals(table.visibleColumns())
+        ? DeclaredType.Row.of(table)
+        : new DeclaredType.Row(
+            table.visibleColumns(relationId).stream()
+                .map(column -> new DeclaredType.Field(column.name(), column.type()))
+                .toList());
+  }
+
+  /** The ordinals of the columns that are named like the fields of a type. */
+  static int[] ordinals(TableDefinition table, DeclaredType.Row type) {
+    return type.named() instanceof RowType own && own.id() == table.id()
+        ? ordinals(table)
+        : type.fields().stream().mapToInt(field -> table.columnOrdinal(field.name())).toArray();
+  }
+
   /** The ordinals of the columns that NEW and OLD have. */
   static int[] ordinals(TableDefinition table) {
     return IntStream.range(0, table.columns().size())
@@ -69,7 +89,7 @@ final class TriggerVariables {
   }
 
   private static @Nullable Object @Nullable [] visible(
-      @Nullable Object @Nullable [] row, TableDefinition table) {
-    return row == null ? null : Arrays.stream(ordinals(table)).mapToObj(i -> row[i]).toArray();
+      @Nullable Object @Nullable [] row, int[] ordinals) {
+    return row == null ? null : Arrays.stream(ordinals).mapToObj(i -> row[i]).toArray();
   }
 }

@@ -36,6 +36,11 @@ record Value(DataType type, @Nullable Object boxed) {
         || (type.kind() == TypeKind.INTEGER && wanted.kind() == TypeKind.BIGINT)) {
       return boxed;
     }
+    if (wanted.dimensions() > 0 && type.dimensions() > wanted.dimensions()) {
+      throw new DatabaseException(
+          SqlState.FEATURE_NOT_SUPPORTED,
+          type + " has more dimensions than " + wanted + "; declare each, as in INT[][]");
+    }
     try {
       return new CastEvaluator(new ConstantEvaluator(boxed, type), wanted, false).value(context);
     } catch (DatabaseException failure) {
@@ -59,7 +64,7 @@ record Value(DataType type, @Nullable Object boxed) {
   /** The text that PostgreSQL shows, or null. */
   @Nullable String shown(ExecutionContext context) {
     TextOutput output = context.textOutput();
-    return boxed != null && ValueText.differsFromStandard(type, output)
+    return boxed != null && (type.isCharacter() || ValueText.differsFromStandard(type, output))
         ? ValueText.of(BoxedValues.repeat(type, boxed, 1), 0, output)
         : text(context);
   }

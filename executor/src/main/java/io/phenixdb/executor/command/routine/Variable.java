@@ -39,11 +39,6 @@ abstract sealed class Variable {
   /** Takes a value of any type, as an assignment converts it. */
   abstract void assign(Value other, ExecutionContext context);
 
-  /** Has the values that are assigned from now on checked by the constraints of a domain. */
-  final void constrain(Consumer<Value> domain) {
-    constraints = domain;
-  }
-
   /** Checks its value, and restricts the assignments that follow. */
   final void restrict(boolean isConstant, boolean isNotNull) {
     notNull = isNotNull;
@@ -248,6 +243,11 @@ abstract sealed class Variable {
       @Nullable Object[] values = row.valuesAs(type, context);
       if (isRestricted()) {
         check(new Row(type, row.values() == null ? null : values).packed());
+      }
+      for (int i = 0; row.values() != null && i < values.length; i++) {
+        if (fields.get(i).isRestricted()) {
+          fields.get(i).check(new Value(type.fields().get(i).type(), values[i]));
+        }
       }
       absent = row.values() == null;
       for (int i = 0; i < values.length; i++) {

@@ -449,7 +449,8 @@ final class FunctionCalls implements CatalogCalls {
         ? functions.definition(
             new DumpRules(objects, schemas).shown(trigger),
             objects,
-            pretty ? names::text : schemas::full)
+            pretty ? names::text : schemas::full,
+            pretty)
         : null;
   }
 

@@ -117,7 +117,8 @@ final class FunctionTexts {
   String definition(
       TriggerDefinition trigger,
       CatalogObjects objects,
-      Function<QualifiedName, String> relationName) {
+      Function<QualifiedName, String> relationName,
+      boolean pretty) {
     String columns =
         trigger.columns().isEmpty()
             ? ""
@@ -146,7 +147,7 @@ final class FunctionTexts {
         + (trigger.eachRow() ? " FOR EACH ROW" : " FOR EACH STATEMENT")
         + (trigger.condition() == null
             ? ""
-            : " WHEN (" + PostgresText.expression(trigger.condition(), naming) + ")")
+            : " WHEN (" + PostgresText.expression(trigger.condition(), naming, pretty) + ")")
         + " EXECUTE FUNCTION "
         + schemas.text(function.name(), objects.catalog()::hasFunction)
         + "("

@@ -63,7 +63,7 @@ final class ObjectNames {
     String name = parts.getLast();
     DatabaseNames.require(parts, schemas.database()::equalsIgnoreCase);
     if (parts.size() > 1) {
-      String schema = SchemaNames.stored(parts.get(parts.size() - 2));
+      String schema = schemas.stored(parts.get(parts.size() - 2));
       T found = lookup.apply(new QualifiedName(schema, name));
       return found == null && schema.equals(PlanningContext.POSTGRES_DEFAULT_SCHEMA)
           ? lookup.apply(new QualifiedName(Catalog.DEFAULT_SCHEMA, name))
@@ -112,7 +112,7 @@ final class ObjectNames {
 
   /** The OID of a schema as the session calls it, or null. */
   @Nullable Long schema(String shown) {
-    for (String name : List.of(shown, SchemaNames.stored(shown))) {
+    for (String name : List.of(shown, schemas.stored(shown))) {
       if (schemas.shown(name).equals(shown) && objects.schemaOid(name) != 0) {
         return objects.schemaOid(name);
       }

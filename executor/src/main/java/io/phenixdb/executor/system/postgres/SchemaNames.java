@@ -95,7 +95,11 @@ record SchemaNames(String database, String defaultName, List<String> searchPath,
   }
 
   /** What the catalog calls a schema that is shown under a name of a temporary one. */
-  static String stored(String shown) {
+  String stored(String shown) {
+    if (shown.equals(PlanningContext.POSTGRES_TEMPORARY_SCHEMA)
+        && searchPath.getFirst().startsWith(PlanningContext.TEMPORARY_SCHEMA_PREFIX)) {
+      return searchPath.getFirst();
+    }
     return shown.startsWith(TEMPORARY)
         ? PlanningContext.TEMPORARY_SCHEMA_PREFIX + shown.substring(TEMPORARY.length())
         : shown;

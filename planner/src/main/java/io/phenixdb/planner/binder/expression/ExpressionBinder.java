@@ -1,5 +1,6 @@
 package io.phenixdb.planner.binder.expression;
 
+import io.phenixdb.parser.dml.PartAssignment;
 import io.phenixdb.parser.error.CancelPoint;
 import io.phenixdb.parser.expression.CollateOperator;
 import io.phenixdb.parser.expression.IntervalSum;
@@ -133,6 +134,9 @@ public final class ExpressionBinder {
     }
     if (call.getOperator() instanceof Assigned assigned) {
       return casts.assigned(call.operand(0), assigned.type(), scope);
+    }
+    if (PartAssignment.of(call) instanceof PartAssignment part) {
+      return casts.assigned(call, Expressions.typeOf(bind(part.container(), scope)), scope);
     }
     if (call.getOperator() instanceof IndexKey) {
       RexNode key = bind(call.<SqlNode>operand(0), scope);

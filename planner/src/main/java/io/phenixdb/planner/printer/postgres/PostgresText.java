@@ -165,10 +165,15 @@ public final class PostgresText {
 
   /** An expression, or several with commas: a default, a condition, the keys of an index. */
   public static String expression(String canonical, ObjectNaming naming) {
+    return expression(canonical, naming, false);
+  }
+
+  /** An expression; a pretty one has no parentheses that nothing needs. */
+  public static String expression(String canonical, ObjectNaming naming, boolean pretty) {
     List<SqlNode> expressions = StoredSql.expressions(canonical);
     boolean subqueries =
         expressions.stream().anyMatch(each -> Calls.anyIn(each, call -> call.isA(SqlKind.QUERY)));
-    QueryText text = new QueryText(subqueries ? naming.untyped() : naming, false);
+    QueryText text = new QueryText(subqueries ? naming.untyped() : naming, pretty);
     return expressions.stream()
         .map(expression -> text.expression(prepared(expression, naming)))
         .collect(Collectors.joining(", "));

@@ -197,7 +197,7 @@ public final class Overloads {
                     && given != null
                     && Polymorphism.elementOf(parameter.type(), given) == null
                 ? NO_MATCH
-                : POLYMORPHIC;
+                : POLYMORPHIC + (parameter.mode() == FunctionDefinition.Mode.VARIADIC ? 1 : 0);
         continue;
       }
       if (RoutineTypes.isRecord(parameter.type())) {

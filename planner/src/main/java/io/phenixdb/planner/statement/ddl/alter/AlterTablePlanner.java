@@ -60,6 +60,7 @@ import io.phenixdb.storage.catalog.SystemVersioning;
 import io.phenixdb.storage.catalog.TableDefinition;
 import io.phenixdb.storage.catalog.Tier;
 import io.phenixdb.storage.catalog.TierPlace;
+import io.phenixdb.storage.catalog.TriggerDefinition;
 import io.phenixdb.storage.catalog.TypeDefinition;
 import io.phenixdb.storage.catalog.ViewDefinition;
 import io.phenixdb.storage.catalog.access.RowSecurity;
@@ -179,6 +180,9 @@ public record AlterTablePlanner(DdlScope scope) {
             case DropConstraint drop ->
                 table.checks().stream()
                     .anyMatch(check -> check.name().equals(CatalogNames.last(drop.constraint())));
+            case NamedAction named when named.action().name().matches("(EN|DIS)ABLE_.*") ->
+                scope.catalog().triggersOf(table.id()).stream()
+                    .anyMatch(TriggerDefinition::eachRow);
             default -> false;
           };
       if (inherited) {

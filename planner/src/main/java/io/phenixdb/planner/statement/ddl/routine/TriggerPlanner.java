@@ -16,6 +16,7 @@ import io.phenixdb.storage.catalog.TableDefinition;
 import io.phenixdb.storage.catalog.TriggerDefinition;
 import io.phenixdb.storage.catalog.ViewDefinition;
 import io.phenixdb.storage.error.SqlState;
+import java.util.ArrayList;
 import java.util.List;
 import org.apache.calcite.sql.SqlIdentifier;
 import org.apache.calcite.sql.SqlNode;
@@ -69,7 +70,35 @@ public record TriggerPlanner(DdlScope scope) {
                 null,
                 builtIn));
     check(statement, trigger, table);
-    return DdlScope.changed(statement.title(), List.of(new CatalogChange.PutTrigger(trigger)));
+    List<CatalogChange> changes = new ArrayList<>();
+    for (TriggerDefinition other : scope.catalog().triggersOf(trigger.tableId())) {
+      boolean replaced = reaches(trigger, other, table);
+      if (reaches(other, trigger, table) || (replaced && !clauses.replace())) {
+        throw StatementErrors.at(
+            statement,
+            SqlState.DUPLICATE_OBJECT,
+            "a partition would have two triggers named \"" + trigger.name() + '"');
+      } else if (replaced) {
+        changes.add(new CatalogChange.DropTrigger(other.id()));
+      }
+    }
+    changes.add(new CatalogChange.PutTrigger(trigger));
+    return DdlScope.changed(statement.title(), changes);
+  }
+
+  /** Whether a row trigger applies to a partition below it that has a trigger of its name. */
+  private static boolean reaches(
+      TriggerDefinition upper, TriggerDefinition lower, @Nullable TableDefinition table) {
+    long above = upper.traits().partitionId();
+    long below = lower.traits().partitionId();
+    return upper.eachRow()
+        && upper.name().equals(lower.name())
+        && below != 0
+        && below != above
+        && table != null
+        && table.partitioning() != null
+        && (above == 0
+            || table.partitioning().path(below).stream().anyMatch(each -> each.viewId() == above));
   }
 
   /**
