@@ -36,6 +36,9 @@ final class AfterTriggers implements AutoCloseable {
   private final Map<Relation, Round> rounds = new HashMap<>();
   private final List<Versions> opened = new ArrayList<>();
 
+  /** The calls of the last step whose conditions wait until their rows are written. */
+  private final List<TriggerCall> undecided = new ArrayList<>();
+
   /** A table, partition or view that the statement names, with one kind of change. */
   record Relation(long id, Event event) {
     static Relation of(Change named) {
@@ -144,6 +147,7 @@ final class AfterTriggers implements AutoCloseable {
   }
 
   private void queue(Kind kind, Change change, @Nullable Batch old, @Nullable Batch rows) {
+    decide();
     List<ColumnDefinition> columns = change.table().columns();
     queued
         .computeIfAbsent(
@@ -164,17 +168,20 @@ final class AfterTriggers implements AutoCloseable {
       last = addStep(kind, change);
     }
     for (int i = 0; i < (rows == null ? requireNonNull(old) : rows).size(); i++, last.rows++) {
-      decide(
-          last, old == null ? null : Row.values(old, i), rows == null ? null : Row.values(rows, i));
+      undecided.addAll(
+          calls(
+              last,
+              old == null ? null : Row.values(old, i),
+              rows == null ? null : Row.values(rows, i)));
     }
   }
 
-  /** Evaluates the conditions of the triggers, which must not see what earlier triggers do. */
-  private void decide(
-      Step step, @Nullable Object @Nullable [] old, @Nullable Object @Nullable [] now) {
-    for (TriggerCall call : calls(step, old, now)) {
-      step.due.set(step.queuedCalls++, triggers.applies(call));
+  /** Evaluates the conditions for the rows that were queued last, before anything else happens. */
+  void decide() {
+    for (TriggerCall call : undecided) {
+      steps.getLast().due.set(steps.getLast().queuedCalls++, triggers.applies(call));
     }
+    undecided.clear();
   }
 
   private List<TriggerCall> calls(
@@ -203,6 +210,7 @@ final class AfterTriggers implements AutoCloseable {
   }
 
   private Step addStep(Kind kind, Change change) {
+    decide();
     steps.add(new Step(kind, change, round(change), host.transaction().position()));
     return steps.getLast();
   }
@@ -250,7 +258,7 @@ final class AfterTriggers implements AutoCloseable {
     if (!triggers.forStatement(named, false).isEmpty()) {
       Step end = addStep(Kind.STATEMENT, named);
       end.round.end = end;
-      decide(end, null, null);
+      undecided.addAll(calls(end, null, null));
     }
   }
 
@@ -260,8 +268,10 @@ final class AfterTriggers implements AutoCloseable {
    * @param before is told before each step where its writes end
    */
   void fire(IntConsumer before) {
+    decide();
     for (Step step = steps.poll(); step != null; step = steps.poll()) {
       before.accept(steps.isEmpty() ? host.transaction().position() : steps.getFirst().position);
+      decide();
       if (step.equals(step.round.end)) {
         fire(step, null, null);
       }

@@ -221,6 +221,7 @@ final class TriggerQueue implements Triggers {
     if (triggers.isEmpty()) {
       return new Passed(null, subject);
     }
+    after.decide();
     TableDefinition table = change.table();
     List<ColumnBuilder> columns =
         table.columns().stream().map(column -> new ColumnBuilder(column.type())).toList();

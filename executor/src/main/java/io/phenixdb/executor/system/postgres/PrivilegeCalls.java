@@ -18,20 +18,9 @@ import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
 /** Computes {@code has_table_privilege} and its kin for one user. Immutable. */
-final class PrivilegeCalls {
+record PrivilegeCalls(
+    CatalogObjects objects, ObjectNames names, String user, SessionControl session) {
   private static final String WITH_GRANT_OPTION = " WITH GRANT OPTION";
-
-  private final CatalogObjects objects;
-  private final ObjectNames names;
-  private final String user;
-  private final SessionControl session;
-
-  PrivilegeCalls(CatalogObjects objects, ObjectNames names, String user, SessionControl session) {
-    this.session = session;
-    this.objects = objects;
-    this.names = names;
-    this.user = user;
-  }
 
   /** The arguments of a call with the role in front, which a call may leave out. */
   @Nullable Object[] withRole(@Nullable Object[] arguments, int count) {
