@@ -26,6 +26,9 @@ import org.junit.jupiter.api.Test;
 public class ProgramsTest {
   private static final int PROGRAMS = 10;
 
+  /** Each way to reach the database gets other programs. */
+  private static final long WAYS_APART = 1_000_000_000;
+
   @Test
   void embedded() throws Exception {
     check(Databases.Way.EMBEDDED);
@@ -51,7 +54,7 @@ public class ProgramsTest {
 
   private static void check(Databases.Way way) throws Exception {
     assumeTrue(TestPostgres.version18().isPresent(), "needs PostgreSQL 18");
-    long first = Long.getLong("phenix.test.seed", 1 + PROGRAMS * way.ordinal());
+    long first = Long.getLong("phenix.test.seed", 1) + WAYS_APART * way.ordinal();
     Instant end = Instant.now().plus(Duration.ofMinutes(Long.getLong("phenix.test.minutes", 0)));
     try (RealPostgres postgres = RealPostgres.start(TestPostgres.version18().orElseThrow());
         Connection peer = postgres.connectToNewDatabase()) {

@@ -96,7 +96,7 @@ record Routines(Draw draw, World world, Terms terms, Writes writes, Blocks block
   /** Rows that differ in their first column. */
   private String rows(Scope scope) {
     Terms.Source from = terms.source(scope);
-    return "SELECT %s::int, %s FROM %s%s%s"
+    return "SELECT %s::int, %s AS result FROM %s%s%s"
         .formatted(
             from.key(),
             terms.value(from.scope(), 1),

@@ -104,14 +104,7 @@ record Schemas(Draw draw, World world, Terms terms, Routines routines) {
                 .formatted(trigger.getFirst(), trigger.getLast()));
       }
       case 0, 1 -> routines.trigger();
-      case 2, 3 -> {
-        int index = draw.number(0, world.routines.size() - 1);
-        // An index relies on its function, and on the earlier ones that this may call.
-        Routine routine = world.routines.get(index);
-        boolean indexed =
-            routine.calls() == Calls.IMMUTABLE && world.kept.stream().anyMatch(World.Kept::indexed);
-        yield List.of(indexed ? view() : routines.define(index));
-      }
+      case 2, 3 -> replace(draw.number(0, world.routines.size() - 1));
       case 4 -> {
         String column = draw.of("c", "n", "p", "q");
         if (!table.columns().contains(column)) {
@@ -137,6 +130,27 @@ record Schemas(Draw draw, World world, Terms terms, Routines routines) {
     };
   }
 
+  /**
+   * Gives a routine another body. An index would become invalid if that is immutable. A generated
+   * column becomes stale, and it is open which updates repair it, so it is dropped after some
+   * queries.
+   */
+  private List<String> replace(int index) {
+    if (world.routines.get(index).calls() != Calls.IMMUTABLE) {
+      return List.of(routines.define(index));
+    } else if (world.kept.stream().anyMatch(World.Kept::indexed)) {
+      return List.of(view());
+    }
+    List<String> statements = new ArrayList<>(List.of(routines.define(index)));
+    Scope scope = new Scope(List.of(), Calls.STABLE, world.routines.size());
+    for (World.Kept kept : world.kept) {
+      statements.addAll(draw.times(5, 5, () -> terms.query(scope, 2)));
+      statements.add("ALTER TABLE " + kept.table() + " DROP h");
+    }
+    world.kept.clear();
+    return statements;
+  }
+
   /** Keeps the results of a function in an index or in a generated column. */
   private String keep(Relation table, Scope row) {
     List<Routine> functions = terms.routines(row, Shape.SCALAR, Calls.IMMUTABLE);
@@ -144,12 +158,12 @@ record Schemas(Draw draw, World world, Terms terms, Routines routines) {
       return view();
     }
     String function = draw.of(functions).name();
-    boolean indexed = table.columns().contains("h") || draw.chance(30);
+    boolean indexed =
+        draw.chance(15) || world.kept.stream().anyMatch(each -> each.table().equals(table.name()));
     world.kept.add(new World.Kept(table.name(), function, indexed));
     if (indexed) {
       return "CREATE INDEX ON %s (%s(a, b))".formatted(table.name(), function);
     }
-    table.columns().add("h");
     return "ALTER TABLE %s ADD h int GENERATED ALWAYS AS (%s(a, b)) STORED"
         .formatted(table.name(), function);
   }

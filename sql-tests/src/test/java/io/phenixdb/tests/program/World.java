@@ -50,9 +50,9 @@ final class World {
    * @param columns all of them; it changes with the schema
    */
   record Relation(String name, Kind kind, List<String> columns) {
-    /** Neither the key nor a generated column. */
+    /** Neither the key nor the generated column. */
     List<String> values() {
-      return columns.stream().filter(each -> !each.matches("id|g|h")).toList();
+      return columns.stream().filter(each -> !each.matches("id|g")).toList();
     }
   }
 
