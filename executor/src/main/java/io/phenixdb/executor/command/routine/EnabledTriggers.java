@@ -54,13 +54,21 @@ final class EnabledTriggers {
         .toList();
   }
 
-  private static boolean matches(TriggerDefinition trigger, Change change) {
+  private boolean matches(TriggerDefinition trigger, Change change) {
     return trigger.events().contains(change.event())
         && (change.event() != Event.UPDATE
             || trigger.columns().isEmpty()
             || trigger.columns().stream()
-                .anyMatch(
-                    column -> change.assigned().contains(change.table().columnOrdinal(column))));
+                .anyMatch(column -> isUpdated(change.table().columnOrdinal(column), change)));
+  }
+
+  /** A BEFORE trigger may change any column, so with one every generated column counts. */
+  private boolean isUpdated(int ordinal, Change change) {
+    return change.assigned().contains(ordinal)
+        || (change.table().columns().get(ordinal).isGenerated()
+            && catalog().triggersOf(change.table().id()).stream()
+                .anyMatch(each ->
+                    each.before() && each.eachRow() && each.events().contains(Event.UPDATE)));
   }
 
   /** The change of a table that inherits, as one of the ancestor that the statement names. */
