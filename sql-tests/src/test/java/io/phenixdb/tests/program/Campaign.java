@@ -38,7 +38,7 @@ final class Campaign {
 
   void run(long seed, Databases.Way way) throws Exception {
     counts.merge("programs", 1, Integer::sum);
-    if (run(Program.of(seed), way, counts) instanceof Finding found) {
+    if (run(Program.of(seed, way == Databases.Way.SHARDED), way, counts) instanceof Finding found) {
       // A refusal is clear from its message, which is reported once.
       if (found.actual.state().equals("0A000")
           && !refusals.add(found.actual.message().replaceAll("\\d", ""))) {

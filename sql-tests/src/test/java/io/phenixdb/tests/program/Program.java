@@ -23,10 +23,11 @@ record Program(List<String> statements, List<String> tables) {
   private static final Pattern COMPARED = Pattern.compile("(?<=[<>] )\\d\\b");
   private static final Pattern TABLE = Pattern.compile("(?<=(FROM|INTO|UPDATE) )t\\d(?![.\\w])");
 
-  static Program of(long seed) {
+  static Program of(long seed, boolean sharded) {
     Draw draw = new Draw(new Random(seed).nextLong());
     World world = new World();
     Stream.of(Feature.values()).filter(_ -> draw.chance(65)).forEach(world.features::add);
+    world.features.removeIf(each -> sharded && each == Feature.SUBQUERIES_THAT_WRITE);
     Terms terms = new Terms(draw, world);
     Writes writes = new Writes(draw, world, terms);
     Routines routines =

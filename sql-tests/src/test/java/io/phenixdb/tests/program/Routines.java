@@ -7,6 +7,7 @@ import io.phenixdb.tests.program.World.Relation;
 import io.phenixdb.tests.program.World.Routine;
 import io.phenixdb.tests.program.World.Shape;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.function.Function;
 
@@ -152,7 +153,9 @@ record Routines(Draw draw, World world, Terms terms, Writes writes, Blocks block
     world.triggers.add(List.of(table.name(), name));
     String listed = String.join(" OR ", events);
     boolean hasRow = ofRows && !isView && !(events.contains("INSERT") && events.contains("DELETE"));
-    return List.of(
+    List<String> statements = new ArrayList<>(deferred ? witness(name, listed, table) : List.of());
+    Collections.addAll(
+        statements,
         "CREATE FUNCTION %s() RETURNS trigger LANGUAGE plpgsql AS $$%s$$"
             .formatted(name, triggerBody(table, ofRows, transition)),
         "CREATE %sTRIGGER %s %s %s ON %s%s%s FOR EACH %s%s EXECUTE FUNCTION %2$s()"
@@ -170,6 +173,16 @@ record Routines(Draw draw, World world, Terms terms, Writes writes, Blocks block
                 hasRow && draw.chance(25)
                     ? " WHEN (%s.%s <> %s)".formatted(row, draw.of(table.values()), terms.literal())
                     : ""));
+    return statements;
+  }
+
+  /** A trigger that shows the judge the order of rows at once, and not only at the commit. */
+  private static List<String> witness(String deferred, String events, Relation table) {
+    return List.of(
+        "CREATE FUNCTION %s_order() RETURNS trigger LANGUAGE plpgsql AS $$BEGIN %s; RETURN NULL; END$$"
+            .formatted(deferred, Blocks.note("order", "OLD.id", "NEW.id")),
+        "CREATE TRIGGER %s_order AFTER %s ON %s FOR EACH ROW EXECUTE FUNCTION %1$s_order()"
+            .formatted(deferred, events, table.name()));
   }
 
   /** The number of notes ends a recursion, also through deferred triggers. */
@@ -192,7 +205,10 @@ record Routines(Draw draw, World world, Terms terms, Writes writes, Blocks block
             List.of(
                 () -> "NULL",
                 () -> writes.statement(scope.atMost(Calls.STABLE), 0),
-                () -> "IF (%s) THEN RETURN NULL; END IF".formatted(terms.condition(scope, 2)),
+                // PostgreSQL lets a trigger skip a referential action, and so break the key.
+                () ->
+                    "IF (%s) AND pg_trigger_depth() = 1 THEN RETURN NULL; END IF"
+                        .formatted(terms.condition(scope, 2)),
                 () ->
                     blocks
                         .body(new Blocks.Frame(scope, targets), _ -> "")

@@ -52,7 +52,9 @@ record Terms(Draw draw, World world) {
   /** A whole item of a select list, of SET or of an assignment. */
   String item(Scope scope) {
     // A subquery without outer references runs once.
-    return scope.calls() == Calls.WRITING && draw.chance(7)
+    return scope.calls() == Calls.WRITING
+            && world.has(Feature.SUBQUERIES_THAT_WRITE)
+            && draw.chance(10)
         ? "(SELECT "
             + call(
                 new Scope(List.of(), scope.calls(), scope.routines()), Shape.SCALAR, Calls.WRITING)

@@ -25,6 +25,8 @@ final class World {
     /** Variables and parameters have the names of columns. */
     COLLISIONS,
     FUNCTIONS_THAT_WRITE,
+    /** Not on shards, which may get the result of a subquery before they have a row for it. */
+    SUBQUERIES_THAT_WRITE,
     PLPGSQL,
     /** Other ways to write names and numbers. */
     SPELLINGS

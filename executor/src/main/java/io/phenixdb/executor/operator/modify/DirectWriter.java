@@ -43,6 +43,11 @@ record DirectWriter(
         false);
   }
 
+  /** A writer for which no row has been changed yet. */
+  DirectWriter anew() {
+    return new DirectWriter(transaction, statistics, triggers, null, false);
+  }
+
   @Override
   public long[] insert(TableDefinition table, Batch rows) {
     long[] rowIds =

@@ -99,7 +99,10 @@ final class ModificationRun implements BatchCursor {
    * and repeated row by row, so that the error is that of the first wrong row.
    */
   private void add(Modification.Run current, Batch batch) {
-    if (batch.size() == 1 || batch.size() > MAX_REPEATED_ROWS) {
+    if (triggered
+        || batch.size() == 1
+        || batch.size() > MAX_REPEATED_ROWS
+        || !(writer instanceof DirectWriter direct)) {
       current.add(batch);
       return;
     }
@@ -109,7 +112,7 @@ final class ModificationRun implements BatchCursor {
     } catch (DatabaseException violation) {
       if (violation.state().code().matches("(23|44|21).*")) {
         context.transaction().rollbackTo(position);
-        addSingly(modification.start(context, output, writer), batch);
+        addSingly(modification.start(context, output, direct.anew()), batch);
       }
       throw violation;
     }

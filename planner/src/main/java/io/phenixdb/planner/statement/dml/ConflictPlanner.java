@@ -18,6 +18,7 @@ import io.phenixdb.planner.plan.physical.RepeatedParts;
 import io.phenixdb.planner.rewrite.time.PartitionConditions;
 import io.phenixdb.planner.security.access.AccessCheck;
 import io.phenixdb.planner.security.policy.RowConditions;
+import io.phenixdb.planner.statement.ddl.table.InheritedIndexes;
 import io.phenixdb.planner.statement.query.StatementScope;
 import io.phenixdb.planner.syntax.Calls;
 import io.phenixdb.planner.syntax.Selects;
@@ -176,7 +177,8 @@ record ConflictPlanner(StatementScope scope, TargetTable target) {
     SqlIdentifier constraint = clause.constraint();
     if (constraint != null) {
       for (int i = 0; i < keys.size(); i++) {
-        if (keys.get(i).name().equals(constraint.getSimple())) {
+        if (keys.get(i).name().equals(constraint.getSimple())
+            || constraint.getSimple().equals(nameInPartition(keys.get(i)))) {
           return i;
         }
       }
@@ -260,5 +262,17 @@ record ConflictPlanner(StatementScope scope, TargetTable target) {
         condition instanceof SqlCall and && and.getKind() == SqlKind.AND
             ? and.getOperandList().stream().flatMap(ConflictPlanner::implied)
             : Stream.empty());
+  }
+
+  /** The name that the catalog gives a key in the partition that the statement names, or null. */
+  private @Nullable String nameInPartition(KeyDefinition key) {
+    TableDefinition table = target.definition();
+    return target.partition() == null
+        ? null
+        : InheritedIndexes.name(
+            target.name().name(),
+            InheritedIndexes.words(key.columns().stream().map(table.columns()::get).toList(), null),
+            key.equals(table.primaryKey()) ? "pkey" : "key",
+            _ -> false);
   }
 }
