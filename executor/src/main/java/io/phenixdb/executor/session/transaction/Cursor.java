@@ -196,11 +196,8 @@ public final class Cursor implements AutoCloseable {
   }
 
   private @Nullable Batch backward(long most) {
-    if (position == 0) {
-      return null;
-    }
     PassedRows rows = requirePassed();
-    if (position == 1) {
+    if (position <= 1) {
       position = 0;
       return null;
     }

@@ -366,7 +366,7 @@ final class FunctionCalls implements CatalogCalls {
       return "bpchar"; // The type character has the length 1.
     }
     String text = types.text((Long) oid, parameters);
-    return text == null ? "???" : text;
+    return text != null ? text : oid.equals(0L) ? "-" : "???";
   }
 
   private @Nullable String constraint(@Nullable Long oid, boolean pretty) {

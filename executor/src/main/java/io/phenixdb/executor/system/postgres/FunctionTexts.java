@@ -16,6 +16,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.function.Function;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Functions and triggers of users as SQL text, with types as PostgreSQL calls them. Immutable. */
 final class FunctionTexts {
@@ -127,7 +128,9 @@ final class FunctionTexts {
                     .map(SchemaNames::quoted)
                     .collect(Collectors.joining(", "));
     String events =
-        trigger.events().stream()
+        Stream.of("INSERT", "DELETE", "UPDATE", "TRUNCATE")
+            .map(TriggerDefinition.Event::valueOf)
+            .filter(trigger.events()::contains)
             .map(event -> event + (event == TriggerDefinition.Event.UPDATE ? columns : ""))
             .collect(Collectors.joining(" OR "));
     FunctionDefinition function = TriggerFunctions.of(trigger, objects.catalog());

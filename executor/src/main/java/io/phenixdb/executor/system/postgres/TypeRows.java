@@ -608,9 +608,11 @@ final class TypeRows {
         "proretset",
         function.rows(),
         "provolatile",
-        function.isVolatile()
-            ? 'v'
-            : options.volatility() == FunctionDefinition.Volatility.STABLE ? 's' : 'i',
+        options.aggregate() != null
+            ? 'i'
+            : function.isVolatile()
+                ? 'v'
+                : options.volatility() == FunctionDefinition.Volatility.STABLE ? 's' : 'i',
         "proparallel",
         'u',
         "pronargs",

@@ -174,6 +174,9 @@ public final class ExpressionBinder {
               call.<SqlIdentifier>operand(1).names.size() - 1,
               call);
       case LITERAL_CHAIN -> literals.bind(SqlLiteralChainOperator.concatenateOperands(call));
+      case CURRENT_VALUE ->
+          throw StatementErrors.unsupported(
+              call, "CURRENT VALUE FOR is not supported", "call currval");
       case NEXT_VALUE -> CatalogForms.nextValue(functions, call.operand(0));
       case JSON_VALUE_EXPRESSION ->
           coercion.cast(

@@ -3,6 +3,7 @@ package io.phenixdb.planner.binder.macro;
 import io.phenixdb.parser.expression.ArraySlice;
 import io.phenixdb.parser.expression.FunctionOperator;
 import io.phenixdb.parser.expression.MatchFunction;
+import io.phenixdb.parser.expression.QuantifiedPattern;
 import io.phenixdb.planner.syntax.ResolvedTypeName;
 import java.util.Locale;
 import java.util.regex.Pattern;
@@ -87,6 +88,7 @@ public final class ItemNames {
       case EXISTS -> "exists";
       case ARRAY_VALUE_CONSTRUCTOR, ARRAY_QUERY_CONSTRUCTOR -> "array";
       case ROW -> "row";
+      case OVERLAPS -> "overlaps";
       default -> {
         String function = call.getOperator().getName().toLowerCase(Locale.ROOT);
         if (call.getOperator() instanceof MatchFunction) {
@@ -95,7 +97,9 @@ public final class ItemNames {
         if (function.equals(ArraySlice.FUNCTION)) {
           yield name((SqlNode) call.operand(0));
         }
-        yield call.getOperator() instanceof SqlFunction && !FunctionOperator.isSymbol(function)
+        yield call.getOperator() instanceof SqlFunction
+                && !function.equals(QuantifiedPattern.FUNCTION)
+                && !FunctionOperator.isSymbol(function)
             ? function
             : null;
       }

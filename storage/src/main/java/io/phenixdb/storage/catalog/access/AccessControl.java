@@ -418,7 +418,7 @@ public final class AccessControl {
       }
       if (after.withMemberships(membership.role()).contains(role.name())) {
         throw new DatabaseException(
-            SqlState.INVALID_OBJECT_DEFINITION,
+            SqlState.INVALID_GRANT_OPERATION,
             "role " + membership.role() + " is a member of " + role.name() + " itself");
       }
     }

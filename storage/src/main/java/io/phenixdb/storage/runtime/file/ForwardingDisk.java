@@ -82,6 +82,11 @@ public abstract class ForwardingDisk implements Disk {
   }
 
   @Override
+  public void linkFolder(Path folder, Path name) throws IOException {
+    disk.linkFolder(folder, name);
+  }
+
+  @Override
   public void delete(Path file) throws IOException {
     disk.delete(file);
   }

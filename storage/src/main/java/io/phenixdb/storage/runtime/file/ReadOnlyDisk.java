@@ -42,6 +42,11 @@ public final class ReadOnlyDisk extends ForwardingDisk {
   }
 
   @Override
+  public void linkFolder(Path folder, Path name) throws IOException {
+    throw refusal(name);
+  }
+
+  @Override
   public boolean link(Path file, Path name) {
     return false;
   }

@@ -8,6 +8,7 @@ import io.phenixdb.storage.log.effects.CommitEffects.SequenceAdvance;
 import java.math.BigInteger;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The runtime state of a sequence. Values come from a range whose end, the ceiling, is already
@@ -21,6 +22,9 @@ public final class SequenceState {
   private final Log log;
   private Place next;
   private Place ceiling;
+
+  /** The value before the next one, if it was taken since the sequence was last positioned. */
+  private @Nullable Long last;
 
   /** Logs the value at which a sequence resumes after a crash. */
   @FunctionalInterface
@@ -73,14 +77,18 @@ public final class SequenceState {
   }
 
   /**
-   * Lets a changed sequence continue where this one is. With another increment it skips the
-   * reserved values, as it does when the log is replayed.
+   * Lets a changed sequence continue where this one is. Another increment counts from the last
+   * value, if that is known. A replay of the log continues at the ceiling, and so repeats none.
    */
   synchronized void handOver(SequenceState changed) {
     changed.restore(ceiling());
     if (changed.definition.increment() == definition.increment()) {
       changed.goOnAt(next);
+    } else {
+      Place place = last == null ? next : changed.forward(new Place(last, false), 1);
+      changed.restore(new SequenceAdvance(definition.id(), place.value(), place.exhausted()));
     }
+    changed.follow(last);
     next = ceiling;
   }
 
@@ -88,10 +96,15 @@ public final class SequenceState {
     next = place;
   }
 
+  private synchronized void follow(@Nullable Long value) {
+    last = value;
+  }
+
   /** Resumes at a position from the log or the manifest. */
   public synchronized void restore(SequenceAdvance advance) {
     next = new Place(advance.next(), advance.exhausted());
     ceiling = next;
+    last = null;
   }
 
   /**
@@ -100,6 +113,7 @@ public final class SequenceState {
    */
   synchronized void renew() {
     next = ceiling;
+    last = null;
   }
 
   /**
@@ -129,6 +143,7 @@ public final class SequenceState {
     }
     long first = next.value();
     moveTo(forward(next, count));
+    last = first + definition.increment() * (count - 1);
     return first;
   }
 
@@ -139,6 +154,7 @@ public final class SequenceState {
     boolean within = value <= definition.maxValue() && value >= definition.minValue();
     if (!next.exhausted() && beyond && within) {
       moveTo(forward(new Place(value, false), 1));
+      last = value;
     }
   }
 
@@ -170,6 +186,7 @@ public final class SequenceState {
     }
     Place place = new Place(value, false);
     next = taken ? forward(place, 1) : place;
+    last = taken ? value : null;
     ceiling = forward(next, (int) Math.min(RESERVE, remaining(next)));
     return log.write(ceiling());
   }

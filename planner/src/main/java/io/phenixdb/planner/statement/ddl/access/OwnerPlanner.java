@@ -128,15 +128,19 @@ public final class OwnerPlanner {
     return role;
   }
 
-  /** The new owner also becomes the grantor of what the old one has granted. */
+  /** The old owner loses its grants, and the new one becomes the grantor of those that it made. */
   private void give(SecuredObject object, String owner) {
     changes.add(new CatalogChange.SetOwner(new ObjectOwner(object, owner)));
     for (PrivilegeGrant grant : access.on(object).grants()) {
-      if (grant.grantor().equals(access.owner(object))) {
+      boolean toOwner = grant.grantee().equals(access.owner(object));
+      if (toOwner || grant.grantor().equals(access.owner(object))) {
         changes.add(
             new CatalogChange.RevokePrivilege(
                 new PrivilegeGrant(
                     grant.grantee(), grant.privilege(), object, false, grant.grantor())));
+        if (toOwner) {
+          continue;
+        }
         changes.add(
             new CatalogChange.GrantPrivilege(
                 new PrivilegeGrant(

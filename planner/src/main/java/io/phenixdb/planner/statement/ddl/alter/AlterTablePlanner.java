@@ -89,12 +89,25 @@ import org.jspecify.annotations.Nullable;
  */
 public record AlterTablePlanner(DdlScope scope) {
 
+  /** Whether the statement moves a relation to the schema that it is in. */
+  private boolean staysInItsSchema(AlterTable statement) {
+    return statement.actions().size() == 1
+        && statement.actions().getFirst() instanceof NamedAction move
+        && move.action() == NamedAction.Kind.SET_SCHEMA
+        && scope.names().find(statement.table(), name -> scope.isRelation(name) ? name : null)
+            instanceof QualifiedName found
+        && scope.context().schemaNamed(CatalogNames.last(move.name())).equals(found.schema());
+  }
+
   /** Plans ALTER TABLE. */
   public Command plan(AlterTable statement) {
     TableDefinition table = scope.names().findTable(statement.table());
     if (statement.object() == SchemaObject.FOREIGN_TABLE
         && (table != null || !statement.ifExists())) {
       var _ = scope.names().foreignTable(statement.table());
+    }
+    if (staysInItsSchema(statement)) {
+      return DdlScope.changed(statement.title(), List.of());
     }
     ViewDefinition view =
         table == null ? scope.names().find(statement.table(), scope.catalog()::view) : null;
@@ -110,15 +123,6 @@ public record AlterTablePlanner(DdlScope scope) {
           "table \"" + CatalogNames.text(statement.table()) + "\" does not exist");
     }
     TableDefinition found = scope.names().table(statement.table());
-    if (statement.actions().size() == 1
-        && statement.actions().getFirst() instanceof NamedAction move
-        && move.action() == NamedAction.Kind.SET_SCHEMA
-        && scope
-            .context()
-            .schemaNamed(CatalogNames.last(move.name()))
-            .equals(found.name().schema())) {
-      return DdlScope.changed(statement.title(), List.of());
-    }
     checkOnly(statement, found);
     for (SqlNode action : statement.actions()) {
       if (action instanceof SetTier setTier) {
@@ -499,7 +503,9 @@ public record AlterTablePlanner(DdlScope scope) {
       if (inKey || column.identity().isDeclared()) {
         throw StatementErrors.at(
             set.column(),
-            SqlState.INVALID_OBJECT_DEFINITION,
+            column.identity().isDeclared()
+                ? SqlState.SYNTAX_ERROR
+                : SqlState.INVALID_TABLE_DEFINITION,
             "column \"" + column.name() + "\" is part of the primary key or an identity");
       }
     }

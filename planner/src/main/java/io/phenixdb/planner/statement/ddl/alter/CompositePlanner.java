@@ -117,7 +117,9 @@ public record CompositePlanner(DdlScope scope) {
       stored.requireNone();
     }
     List<CatalogChange> changes =
-        List.of(new CatalogChange.PutType(definition(type.id(), type.name(), fields)));
+        List.of(
+            new CatalogChange.PutType(
+                definition(type.id(), type.name(), fields).withComment(type.comment())));
     DropSet readers = new DropSet(scope, statement.cascade());
     dropped(statement)
         .forEach(field ->

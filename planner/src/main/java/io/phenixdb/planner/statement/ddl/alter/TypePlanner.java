@@ -109,11 +109,13 @@ public record TypePlanner(DdlScope scope) {
     }
     if (!renames) {
       EnumType more = enumeration.with(added, place(statement, enumeration, other));
-      return put(statement.title(), TypeDefinition.of(type.name(), more));
+      return put(
+          statement.title(), TypeDefinition.of(type.name(), more).withComment(type.comment()));
     }
     EnumType renamed =
         enumeration.renamed(position(enumeration, statement.subject(), label), added);
-    return renamed(statement, TypeDefinition.of(type.name(), renamed), label);
+    return renamed(
+        statement, TypeDefinition.of(type.name(), renamed).withComment(type.comment()), label);
   }
 
   private Command rename(AlterType statement, TypeDefinition type) {
@@ -136,11 +138,14 @@ public record TypePlanner(DdlScope scope) {
     if (type.isDomain()) {
       return type.named(name);
     }
-    return type.type().enumeration() instanceof EnumType enumeration
-        ? TypeDefinition.of(
-            name, new EnumType(type.id(), name.name(), ObjectText.name(name), enumeration.labels()))
-        : CompositePlanner.definition(
-            type.id(), name, Objects.requireNonNull(type.type().row()).fields());
+    TypeDefinition renamed =
+        type.type().enumeration() instanceof EnumType enumeration
+            ? TypeDefinition.of(
+                name,
+                new EnumType(type.id(), name.name(), ObjectText.name(name), enumeration.labels()))
+            : CompositePlanner.definition(
+                type.id(), name, Objects.requireNonNull(type.type().row()).fields());
+    return renamed.withComment(type.comment());
   }
 
   private Command renamed(AlterType statement, TypeDefinition type, String oldName) {

@@ -295,7 +295,11 @@ public final class FunctionPlanner {
       case RoutineStatement.Alter alter ->
           put(statement, changed(names.required(alter.name()), alter.traits()));
       case RoutineStatement.Comment comment ->
-          put(statement, names.required(comment.name()).withComment(comment.comment()));
+          put(
+              statement,
+              names
+                  .required(comment.name())
+                  .withComment("".equals(comment.comment()) ? null : comment.comment()));
       case RoutineStatement.Rename rename -> put(statement, renamed(statement, rename));
       case RoutineStatement.DropTrigger drop -> new TriggerPlanner(scope).drop(statement, drop);
       case RoutineStatement.RenameTrigger rename ->

@@ -262,7 +262,7 @@ public record TriggerPlanner(DdlScope scope) {
   /** Plans ALTER TRIGGER. */
   Command rename(RoutineStatement statement, RoutineStatement.RenameTrigger rename) {
     Subject table = subject(new SqlIdentifier(rename.table(), statement.getParserPosition()));
-    if (find(table, rename.newName()) != null) {
+    if (!rename.newName().equals(rename.name()) && find(table, rename.newName()) != null) {
       throw StatementErrors.at(
           statement,
           SqlState.DUPLICATE_OBJECT,

@@ -89,7 +89,7 @@ public final class SchemaPlanner {
     }
     if (exists(name, scope)) {
       throw StatementErrors.at(
-          written, SqlState.DUPLICATE_OBJECT, "schema \"" + name + "\" already exists");
+          written, SqlState.DUPLICATE_SCHEMA, "schema \"" + name + "\" already exists");
     }
   }
 

@@ -92,7 +92,7 @@ public final class ConstraintPlanner {
     if (draft.primaryKey != null || deferrable) {
       throw StatementErrors.at(
           place,
-          SqlState.INVALID_OBJECT_DEFINITION,
+          SqlState.INVALID_TABLE_DEFINITION,
           "table \"" + draft.name.name() + "\" cannot have two primary keys");
     }
   }

@@ -43,7 +43,7 @@ record ForeignKeyPlanner(DdlScope scope) {
             .orElseThrow(() ->
                 StatementErrors.at(
                     constraint,
-                    SqlState.INVALID_OBJECT_DEFINITION,
+                    SqlState.INVALID_FOREIGN_KEY,
                     "the referenced columns are no primary or unique key of table \""
                         + referenced.name().name()
                         + "\"; declare one there first"));
@@ -129,7 +129,7 @@ record ForeignKeyPlanner(DdlScope scope) {
     if (primaryKey == null) {
       throw StatementErrors.at(
           constraint,
-          SqlState.INVALID_OBJECT_DEFINITION,
+          SqlState.UNDEFINED_OBJECT,
           "table \"" + referenced.name().name() + "\" has no primary key to refer to");
     }
     return primaryKey.columns();
