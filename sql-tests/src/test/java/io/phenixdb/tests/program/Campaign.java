@@ -15,6 +15,9 @@ import org.jspecify.annotations.Nullable;
 /** Runs programs on new databases, and reduces those that go wrong. Confined to one thread. */
 final class Campaign {
 
+  /** Other orders take most of the time of a reduction. */
+  private static final int ORDERS_OF_A_REPLAY = 3;
+
   private final Connection peer;
   private final Set<String> refusals = new HashSet<>();
   final Map<String, Integer> counts = new TreeMap<>();
@@ -38,7 +41,8 @@ final class Campaign {
 
   void run(long seed, Databases.Way way) throws Exception {
     counts.merge("programs", 1, Integer::sum);
-    if (run(Program.of(seed, way == Databases.Way.SHARDED), way, counts) instanceof Finding found) {
+    if (run(Program.of(seed, way == Databases.Way.SHARDED), way, counts, Judge.ORDERS)
+        instanceof Finding found) {
       // A refusal is clear from its message, which is reported once.
       if (found.actual.state().equals("0A000")
           && !refusals.add(found.actual.message().replaceAll("\\d", ""))) {
@@ -62,7 +66,8 @@ final class Campaign {
     new Reduction(
             found.program,
             shorter -> {
-              Finding again = assertDoesNotThrow(() -> run(shorter, way, new TreeMap<>()));
+              Finding again =
+                  assertDoesNotThrow(() -> run(shorter, way, new TreeMap<>(), ORDERS_OF_A_REPLAY));
               boolean same =
                   again != null && again.program.equals(shorter) && again.resembles(found);
               small[0] = same ? again : small[0];
@@ -72,11 +77,11 @@ final class Campaign {
     return small[0];
   }
 
-  private @Nullable Finding run(Program program, Databases.Way way, Map<String, Integer> seen)
-      throws Exception {
+  private @Nullable Finding run(
+      Program program, Databases.Way way, Map<String, Integer> seen, int orders) throws Exception {
     try (Databases database = Databases.openOnChosenBuild(way, "program");
         Connection own = database.connect()) {
-      Judge judge = new Judge(peer);
+      Judge judge = new Judge(peer, orders);
       List<String> tables = new ArrayList<>();
       Answer before = Answer.of(own, "SELECT 1");
       List<String> statements = program.statements();

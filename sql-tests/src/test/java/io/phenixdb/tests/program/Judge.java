@@ -17,13 +17,14 @@ import java.util.regex.Pattern;
  * tables in other physical orders and with other join methods. Confined to one thread.
  */
 final class Judge {
-  private static final int ORDERS = 24;
+  static final int ORDERS = 24;
   private static final List<String> JOINS = List.of("nestloop", "hashjoin", "mergejoin");
 
   private static final Pattern MERGED_ROWS =
       Pattern.compile("(?<=USING \\(VALUES )[(), \\d]+(?=\\) AS v )");
 
   private final Connection connection;
+  private final int orders;
   private final Random random = new Random(1);
   private boolean inTransaction;
 
@@ -37,7 +38,9 @@ final class Judge {
 
   record Ruling(Verdict verdict, Answer expected) {}
 
-  Judge(Connection connection) throws SQLException {
+  /** A judge that tries so many other orders. */
+  Judge(Connection connection, int orders) throws SQLException {
+    this.orders = orders;
     this.connection = connection;
     run("ROLLBACK; DROP SCHEMA public CASCADE; CREATE SCHEMA public");
     run("SET enable_indexscan = off; SET enable_bitmapscan = off; SET jit = off");
@@ -68,7 +71,7 @@ final class Judge {
     }
     boolean same = true;
     boolean sameOutline = true;
-    for (int i = 0; i < ORDERS; i++) {
+    for (int i = 0; i < orders; i++) {
       Answer other = attempt(shuffled(sql, i), actual, reordering(before, tables, i), tables);
       if (other.agreesWith(actual)) {
         return new Ruling(Verdict.RIGHT_IN_ANOTHER_ORDER, other);

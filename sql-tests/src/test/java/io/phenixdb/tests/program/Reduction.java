@@ -5,10 +5,11 @@ import java.util.List;
 import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /** Removes statements from a program, and then parts of them, while it still fails. Used once. */
 final class Reduction {
-  private static final int MAX_REPLAYS = 300;
+  private static final int MAX_REPLAYS = Integer.getInteger("phenix.test.replays", 300);
 
   /** The start of a call or of an expression in parentheses. */
   private static final Pattern OPERAND =
@@ -17,6 +18,9 @@ final class Reduction {
   /** A statement of a body that contains no other. */
   private static final Pattern STEP =
       Pattern.compile("(?<=(; |BEGIN |THEN |LOOP |\\$\\$))(?!END|RETURN|<<|#)[^;]*; ");
+
+  private static final Pattern ROUTINE =
+      Pattern.compile("CREATE (?:OR REPLACE )?(?:FUNCTION|PROCEDURE) (\\w+\\()");
 
   private final Predicate<Program> fails;
   private Program program;
@@ -28,8 +32,11 @@ final class Reduction {
   }
 
   void run() {
+    var _ = keepsOnly(sql -> sql.matches("(?s)(CREATE|ALTER|DROP|INSERT INTO \\w+ \\(id, a, b).*"));
+    dropUnusedRoutines();
     for (int length : new int[] {16, 4, 1}) {
       dropStatements(length);
+      dropUnusedRoutines();
     }
     for (int i = program.statements().size() - 1; i > 0; i--) {
       if (!program.statements().get(i).matches("(CREATE TABLE|INSERT INTO \\w+ \\(id, a, b).*")) {
@@ -43,6 +50,26 @@ final class Reduction {
     boolean accepted = replays++ < MAX_REPLAYS && fails.test(smaller);
     program = accepted ? smaller : program;
     return accepted;
+  }
+
+  private boolean keepsOnly(Predicate<String> wanted) {
+    List<String> all = program.statements();
+    List<String> kept =
+        Stream.concat(all.stream().limit(all.size() - 1).filter(wanted), Stream.of(all.getLast()))
+            .toList();
+    return kept.size() < all.size() && accepts(new Program(kept, program.tables()));
+  }
+
+  /** Drops the routines that no other statement names. */
+  private void dropUnusedRoutines() {
+    while (keepsOnly(
+        sql -> {
+          Matcher defined = ROUTINE.matcher(sql);
+          return !defined.lookingAt()
+              || program.statements().stream()
+                  .anyMatch(other ->
+                      !other.startsWith(defined.group()) && other.contains(defined.group(1)));
+        })) {}
   }
 
   /** The first statement makes the table of notes, and the last one fails. */
