@@ -13,7 +13,8 @@ final class Reduction {
 
   /** The start of a call or of an expression in parentheses. */
   private static final Pattern OPERAND =
-      Pattern.compile("(?:\\b(?:f\\d+|coalesce|nullif)|(?<=[-+=<>,(] ?))\\(");
+      Pattern.compile(
+          "(?:\\b(?:(?<!FUNCTION |PROCEDURE )f\\d+|coalesce|nullif)|(?<=[-+=<>,(] ?))\\(");
 
   /** A statement of a body that contains no other. */
   private static final Pattern STEP =

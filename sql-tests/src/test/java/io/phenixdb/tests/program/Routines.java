@@ -195,7 +195,12 @@ record Routines(Draw draw, World world, Terms terms, Writes writes, Blocks block
     }
     fields.add("tg_nargs");
     Scope scope = new Scope(fields, Calls.WRITING, world.routines.size());
-    List<String> targets = ofRows ? Scope.qualified("NEW", table.values()) : List.of();
+    // PostgreSQL reports a row outside a partition differently once an inherited trigger assigns to
+    // it.
+    List<String> targets =
+        ofRows && table.kind() != World.Kind.PARTITIONED
+            ? Scope.qualified("NEW", table.values())
+            : List.of();
     String result = ofRows ? "CASE tg_op WHEN 'DELETE' THEN OLD ELSE NEW END" : "NULL";
     String seen =
         "(SELECT count(*) * 100 + coalesce(sum(seen.%s), 0) FROM %s AS seen)"

@@ -260,6 +260,10 @@ final class AfterTriggers implements AutoCloseable {
       end.round.end = end;
       undecided.addAll(calls(end, null, null));
     }
+    // The INSERT of a MERGE stays last, although it does not reach the tables that inherit.
+    if (!named.equals(change) && round(named.as(Event.INSERT)).end != null) {
+      addEnd(named.as(Event.INSERT));
+    }
   }
 
   /**
