@@ -1,7 +1,7 @@
 package io.phenixdb.planner;
 
-import io.phenixdb.parser.ParsedStatement;
-import io.phenixdb.parser.PhenixParser;
+import io.phenixdb.parser.routine.Body;
+import io.phenixdb.parser.routine.Sql;
 import io.phenixdb.planner.catalog.context.GeneratedKeys;
 import io.phenixdb.planner.catalog.context.PlanningContext;
 import io.phenixdb.planner.catalog.file.FileTables;
@@ -31,7 +31,7 @@ public final class CatalogFixture {
 
   /** Runs definitions, separated by semicolons. */
   public CatalogFixture define(String script) {
-    for (ParsedStatement statement : PhenixParser.parseScript(script)) {
+    for (Sql statement : Body.split(script)) {
       Command bound =
           new CalcitePlanner(FileTables.NONE, ConstantEvaluation.NONE)
               .bind((Command) command(statement.text()), context(), ConstantTexts.UNCHANGED);

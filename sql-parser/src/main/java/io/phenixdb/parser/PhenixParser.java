@@ -9,7 +9,6 @@ import io.phenixdb.parser.expression.JsonPrecedence;
 import io.phenixdb.parser.grammar.ParserFactory;
 import io.phenixdb.parser.grammar.ParserFactory.Goal;
 import io.phenixdb.parser.tree.Statement;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -92,24 +91,6 @@ public final class PhenixParser {
     // Leading blanks and comments stay, so that positions count from the beginning of the text.
     String statement = sql.substring(0, only.offset() + only.text().length());
     return parse(statement, Goal.STATEMENT, leaves, only.nesting());
-  }
-
-  /**
-   * Parses statements separated by semicolons; blanks, comments and empty statements are skipped.
-   */
-  public static List<ParsedStatement> parseScript(String sql) {
-    checkLength(sql);
-    List<ParsedStatement> statements = new ArrayList<>();
-    for (StatementScanner.Piece piece : StatementScanner.split(PostgresSpellings.normalized(sql))) {
-      try {
-        SqlNode node = parseOne(piece.text(), SqlNode.class::cast);
-        statements.add(
-            new ParsedStatement(piece.text(), node, piece.firstLine(), piece.firstColumn()));
-      } catch (ParseError e) {
-        throw e.shifted(piece.firstLine(), piece.firstColumn());
-      }
-    }
-    return statements;
   }
 
   /** How many levels a syntax tree has. */

@@ -62,12 +62,13 @@ class AcceptedStatementsTest {
 
   @Test
   void everyStatementOfTheTourParses() {
-    List<ParsedStatement> tour = PhenixParser.parseScript(GrammarScript.text("tour.sql"));
+    List<StatementScanner.Piece> tour = StatementScanner.split(GrammarScript.text("tour.sql"));
     assertEquals(20, tour.size());
-    for (ParsedStatement statement : tour) {
-      String text = CanonicalText.of(statement.node());
+    for (StatementScanner.Piece piece : tour) {
+      SqlNode statement = PhenixParser.parseStatement(piece.text());
+      String text = CanonicalText.of(statement);
       SqlNode again = PhenixParser.parseStatement(text);
-      assertTrue(statement.node().equalsDeep(again, Litmus.IGNORE), text);
+      assertTrue(statement.equalsDeep(again, Litmus.IGNORE), text);
     }
   }
 

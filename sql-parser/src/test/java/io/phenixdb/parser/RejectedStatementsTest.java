@@ -12,10 +12,6 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 class RejectedStatementsTest {
 
-  static List<GrammarScript.Entry> single() {
-    return rejected().stream().filter(entry -> !entry.statement().contains(";")).toList();
-  }
-
   static List<GrammarScript.Entry> rejected() {
     return GrammarScript.rejected();
   }
@@ -35,20 +31,6 @@ class RejectedStatementsTest {
     assertEquals(parts[2], error.line() + ":" + error.column(), error.getMessage());
     assertTrue(error.sentence().contains(parts[3]), error.getMessage());
     assertTrue(error.expected().size() <= 8, () -> error.expected().toString());
-  }
-
-  @ParameterizedTest
-  @MethodSource("single")
-  void inAScriptThePlaceCountsFromItsBeginning(GrammarScript.Entry entry) {
-    ParseError alone =
-        assertThrows(ParseError.class, () -> PhenixParser.parseStatement(entry.statement()));
-    ParseError inScript =
-        assertThrows(
-            ParseError.class,
-            () -> PhenixParser.parseScript("SELECT 1;\n\n  " + entry.statement()));
-    assertEquals(alone.line() + 2, inScript.line());
-    assertEquals(alone.line() == 1 ? alone.column() + 2 : alone.column(), inScript.column());
-    assertEquals(alone.sqlState(), inScript.sqlState());
   }
 
   @Test

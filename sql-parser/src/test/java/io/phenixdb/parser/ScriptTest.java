@@ -15,8 +15,8 @@ class ScriptTest {
 
   @Test
   void statementsEndAtSemicolonsOutsideQuotesAndComments() {
-    List<ParsedStatement> script =
-        PhenixParser.parseScript(
+    List<StatementScanner.Piece> script =
+        StatementScanner.split(
             """
             -- first; not a statement
             SELECT ';' AS "a;b"; /* ; */ SELECT E'\\';' ;;
@@ -25,14 +25,15 @@ class ScriptTest {
             """);
     assertEquals(
         List.of("SELECT ';' AS \"a;b\"", "SELECT E'\\';'", "SELECT 3 -- ;"),
-        script.stream().map(ParsedStatement::text).toList());
-    assertEquals(List.of(2, 2, 4), script.stream().map(ParsedStatement::firstLine).toList());
-    assertEquals(List.of(1, 30, 3), script.stream().map(ParsedStatement::firstColumn).toList());
+        script.stream().map(StatementScanner.Piece::text).toList());
+    assertEquals(List.of(2, 2, 4), script.stream().map(StatementScanner.Piece::firstLine).toList());
+    assertEquals(
+        List.of(1, 30, 3), script.stream().map(StatementScanner.Piece::firstColumn).toList());
   }
 
   @Test
   void anEmptyScriptHasNoStatements() {
-    assertTrue(PhenixParser.parseScript(" ;; -- nothing\n/* here */").isEmpty());
+    assertTrue(StatementScanner.split(" ;; -- nothing\n/* here */").isEmpty());
     assertEquals(
         ParseError.SYNTAX_ERROR,
         assertThrows(ParseError.class, () -> PhenixParser.parseStatement(" -- ")).sqlState());

@@ -115,14 +115,6 @@ public final class ParseError extends RuntimeException {
     return new ParseError(sqlState, sentence, Place.of(position), null, List.of(), hint);
   }
 
-  /** Returns this error for a text that begins at a place of a longer one. */
-  public ParseError shifted(int firstLine, int firstColumn) {
-    Place place = new Place(line + firstLine - 1, line == 1 ? column + firstColumn - 1 : column);
-    ParseError error = new ParseError(sqlState, sentence, place, found, expected, hint);
-    error.setStackTrace(getStackTrace());
-    return error;
-  }
-
   private static String message(String sentence, Place place, @Nullable String hint) {
     String text = sentence + " (line " + place.line() + ", column " + place.column() + ")";
     return hint == null ? text : text + "; " + hint;

@@ -5,6 +5,7 @@ import io.phenixdb.parser.PhenixParser;
 import io.phenixdb.parser.routine.Body;
 import io.phenixdb.parser.routine.CreateFunction;
 import io.phenixdb.parser.routine.RoutineStatement;
+import io.phenixdb.parser.routine.Sql;
 import java.lang.reflect.Field;
 import java.lang.reflect.Modifier;
 import java.util.ArrayList;
@@ -46,7 +47,11 @@ final class Occurrences {
       if (CursorCommand.of(sql) instanceof CursorCommand command) {
         occurrences.visit(command);
       } else {
-        PhenixParser.parseScript(sql).forEach(each -> occurrences.visit(each.node()));
+        // The semicolons after BEGIN ATOMIC are part of one statement.
+        (sql.toUpperCase(Locale.ROOT).contains("BEGIN ATOMIC")
+                ? List.of(new Sql(sql, 1))
+                : Body.split(sql))
+            .forEach(each -> occurrences.visit(PhenixParser.parseStatement(each.text())));
       }
       occurrences.found.forEach(item -> occurrences.counts.merge(item, 1, Integer::sum));
     }

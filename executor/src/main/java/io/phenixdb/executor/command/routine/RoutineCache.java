@@ -190,7 +190,7 @@ public final class RoutineCache {
   }
 
   boolean isDomain(String text, PlanningContext context) {
-    return cached(domains, text, context, RoutineTypes::isDomain);
+    return cached(domains, text, context, (type, in) -> RoutineTypes.domainId(type, in) != 0);
   }
 
   private static <T> T cached(

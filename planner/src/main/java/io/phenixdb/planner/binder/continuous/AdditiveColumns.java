@@ -9,7 +9,9 @@ import static io.phenixdb.planner.syntax.Trees.truth;
 
 import io.phenixdb.parser.CanonicalText;
 import io.phenixdb.planner.syntax.Trees;
+import io.phenixdb.planner.syntax.stored.StoredSql;
 import io.phenixdb.storage.catalog.ContinuousAggregate.AdditiveColumn;
+import io.phenixdb.storage.catalog.TableDefinition;
 import io.phenixdb.storage.column.type.DataType;
 import io.phenixdb.storage.column.type.TypeKind;
 import java.util.ArrayList;
@@ -73,6 +75,21 @@ public final class AdditiveColumns {
    */
   public static List<AdditiveColumn> of(AggregateQuery query, Function<SqlNode, DataType> types) {
     return new AdditiveColumns(query, types).find();
+  }
+
+  /** The parts of a query for a view that exists; empty if its columns cannot hold them. */
+  public static List<AdditiveColumn> of(
+      TableDefinition view, AggregateQuery query, Function<SqlNode, DataType> types) {
+    List<AdditiveColumn> parts = of(query, types);
+    boolean fits =
+        parts.size() == Objects.requireNonNull(view.continuous()).additive().size()
+            && view.columns().stream()
+                .filter(column -> column.isHidden() && column.type().kind() == TypeKind.REAL)
+                .map(column -> parts.get(view.ordinalOf(column.id())).part())
+                .allMatch(part ->
+                    part != null
+                        && types.apply(StoredSql.expression(part)).kind() == TypeKind.REAL);
+    return fits ? parts : List.of();
   }
 
   /** The query whose one column has the type of an aggregate over the sources. */

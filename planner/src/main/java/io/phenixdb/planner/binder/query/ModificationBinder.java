@@ -20,6 +20,7 @@ import io.phenixdb.planner.binder.scope.Relation;
 import io.phenixdb.planner.binder.scope.Scope;
 import io.phenixdb.planner.binder.scope.Source;
 import io.phenixdb.planner.binder.value.Expressions;
+import io.phenixdb.planner.catalog.context.PlanningContext;
 import io.phenixdb.planner.catalog.context.RoutineVariables;
 import io.phenixdb.planner.syntax.Assigned;
 import io.phenixdb.planner.syntax.SelectBuilder;
@@ -258,7 +259,7 @@ public final class ModificationBinder {
 
   private Assignments inserted(MergeAction action, Scope scope) {
     Assignments bound = Assignments.empty();
-    List<SqlNode> values = RoutineVariables.spread(action.values(), binder.relations().context());
+    List<SqlNode> values = spread(action.values(), binder.relations().context());
     List<Integer> ordinals = target.ordinals(action.columns(), values.size(), action);
     for (int i = 0; i < ordinals.size(); i++) {
       SqlNode value = values.get(i);
@@ -313,5 +314,27 @@ public final class ModificationBinder {
 
   private SqlNode prepared(SqlNode node) {
     return binder.relations().prepared(node);
+  }
+
+  /** The items of a row of VALUES, with the fields of a variable in place of {@code r.*}. */
+  public static List<SqlNode> spread(List<SqlNode> items, PlanningContext context) {
+    RoutineVariables variables = context.resolution().variables();
+    List<SqlNode> all = new ArrayList<>();
+    for (SqlNode item : items) {
+      if (variables != null
+          && item instanceof SqlIdentifier star
+          && star.isStar()
+          && star.names.size() > 1
+          && variables.fields(star.skipLast(1).names)
+              instanceof List<RoutineVariables.Parameter> fields
+          && fields.stream().map(RoutineVariables.Parameter::name).distinct().count()
+              == fields.size()) {
+        fields.forEach(
+            field -> all.add(star.skipLast(1).plus(field.name(), star.getParserPosition())));
+      } else {
+        all.add(item);
+      }
+    }
+    return all;
   }
 }

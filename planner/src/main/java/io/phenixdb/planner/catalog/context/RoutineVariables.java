@@ -3,10 +3,7 @@ package io.phenixdb.planner.catalog.context;
 import io.phenixdb.parser.routine.VariableConflict;
 import io.phenixdb.planner.catalog.system.PostgresType;
 import io.phenixdb.storage.column.type.DataType;
-import java.util.ArrayList;
 import java.util.List;
-import org.apache.calcite.sql.SqlIdentifier;
-import org.apache.calcite.sql.SqlNode;
 import org.jspecify.annotations.Nullable;
 
 /** The outermost scope of a statement in a routine. Its variables are typed parameters. */
@@ -29,24 +26,4 @@ public interface RoutineVariables {
 
   /** What the name at a place of the text means if it is both a column and a variable. */
   VariableConflict conflict(List<String> name, int line, int column);
-
-  /** The items of a row of VALUES, with the fields of a variable in place of {@code r.*}. */
-  static List<SqlNode> spread(List<SqlNode> items, PlanningContext context) {
-    RoutineVariables variables = context.resolution().variables();
-    List<SqlNode> all = new ArrayList<>();
-    for (SqlNode item : items) {
-      if (variables != null
-          && item instanceof SqlIdentifier star
-          && star.isStar()
-          && star.names.size() > 1
-          && variables.fields(star.skipLast(1).names) instanceof List<Parameter> fields
-          && fields.stream().map(Parameter::name).distinct().count() == fields.size()) {
-        fields.forEach(
-            field -> all.add(star.skipLast(1).plus(field.name(), star.getParserPosition())));
-      } else {
-        all.add(item);
-      }
-    }
-    return all;
-  }
 }

@@ -83,14 +83,15 @@ public record RoutineTypes(PlanningContext context, QueryPlanning queries) {
     }
   }
 
-  /** Whether the text of a type names a domain, or an array of one. */
-  public static boolean isDomain(String written, PlanningContext context) {
+  /** The id of the domain that the text of a type names, or that its elements are of; else 0. */
+  public static long domainId(String written, PlanningContext context) {
     String text = TypeReference.Collated.of(written).type();
     TypeReference.Kind kind = TypeReference.of(text).kind();
     return context.catalog().hasTypes()
-        && kind != TypeReference.Kind.TYPE_OF
-        && kind != TypeReference.Kind.ROW_OF
-        && DomainValue.domainId(StoredSql.type(text).getTypeNameSpec(), context) != 0;
+            && kind != TypeReference.Kind.TYPE_OF
+            && kind != TypeReference.Kind.ROW_OF
+        ? DomainValue.domainId(StoredSql.type(text).getTypeNameSpec(), context)
+        : 0;
   }
 
   private DataType resolved(String text) {

@@ -3,8 +3,8 @@ package io.phenixdb.planner.statement.dml;
 import io.phenixdb.parser.dml.InsertStatement;
 import io.phenixdb.parser.dml.PartAssignment;
 import io.phenixdb.planner.binder.expression.SetFunctions;
+import io.phenixdb.planner.binder.query.ModificationBinder;
 import io.phenixdb.planner.binder.scope.Namespace;
-import io.phenixdb.planner.catalog.context.RoutineVariables;
 import io.phenixdb.planner.plan.command.PlannedStatement;
 import io.phenixdb.planner.plan.physical.Expression;
 import io.phenixdb.planner.plan.physical.ModifyPlan;
@@ -135,7 +135,7 @@ final class InsertPlanner {
                 .map(row ->
                     SqlStdOperatorTable.ROW.createCall(
                         row.getParserPosition(),
-                        RoutineVariables.spread(DefaultFlags.items(row), scope.context())))
+                        ModificationBinder.spread(DefaultFlags.items(row), scope.context())))
                 .toList());
     boolean returnsSets = rows.operandCount() == 1 && SetFunctions.areCalledIn(rows);
     if (!returnsSets && rows(rows) instanceof PhysicalPlan direct) {

@@ -9,9 +9,7 @@ import io.phenixdb.planner.logical.lookup.UserFunctionNames;
 import io.phenixdb.planner.rewrite.routine.Polymorphism;
 import io.phenixdb.planner.rewrite.routine.RoutineTypes;
 import io.phenixdb.planner.statement.ddl.scope.DdlScope;
-import io.phenixdb.planner.syntax.DomainValue;
 import io.phenixdb.planner.syntax.error.StatementErrors;
-import io.phenixdb.planner.syntax.stored.StoredSql;
 import io.phenixdb.planner.syntax.stored.WrittenSql;
 import io.phenixdb.storage.catalog.FunctionDefinition;
 import io.phenixdb.storage.catalog.FunctionDefinition.Parameter;
@@ -92,12 +90,9 @@ public final class RoutineNames {
   }
 
   private String spelling(String type) {
-    if (RoutineTypes.isDomain(type, scope.context())) {
-      return Long.toString(
-          DomainValue.domainId(StoredSql.type(type).getTypeNameSpec(), scope.context()));
-    }
+    long domainId = RoutineTypes.domainId(type, scope.context());
     Matcher alias = ALIAS.matcher(type.toLowerCase(Locale.ROOT));
-    return alias.matches() ? alias.group(1) : "";
+    return domainId != 0 ? Long.toString(domainId) : alias.matches() ? alias.group(1) : "";
   }
 
   /** Lengths and precisions do not tell routines apart. */

@@ -9,7 +9,6 @@ import io.phenixdb.planner.plan.verification.Verification;
 import io.phenixdb.planner.statement.ddl.scope.DdlScope;
 import io.phenixdb.planner.syntax.error.StatementErrors;
 import io.phenixdb.planner.syntax.stored.StoredExpression;
-import io.phenixdb.planner.syntax.stored.StoredSql;
 import io.phenixdb.storage.catalog.AggregateRetention;
 import io.phenixdb.storage.catalog.ColumnDefinition;
 import io.phenixdb.storage.catalog.ContinuousAggregate;
@@ -18,7 +17,6 @@ import io.phenixdb.storage.catalog.FunctionDefinition;
 import io.phenixdb.storage.catalog.TableDefinition;
 import io.phenixdb.storage.catalog.TieringDefinition;
 import io.phenixdb.storage.column.type.DataType;
-import io.phenixdb.storage.column.type.TypeKind;
 import io.phenixdb.storage.error.SqlState;
 import java.util.List;
 import java.util.Objects;
@@ -86,18 +84,9 @@ public final class ContinuousAggregatePlanner {
     List<AdditiveColumn> parts =
         old.additive().isEmpty()
             ? List.of()
-            : AdditiveColumns.of(query, part -> type(part, query, scope));
-    boolean fits =
-        !parts.isEmpty()
-            && parts.size() == old.additive().size()
-            && view.columns().stream()
-                .filter(column -> column.isHidden() && column.type().kind() == TypeKind.REAL)
-                .map(column -> parts.get(view.ordinalOf(column.id())).part())
-                .allMatch(part ->
-                    part != null
-                        && type(StoredSql.expression(part), query, scope).kind() == TypeKind.REAL);
+            : AdditiveColumns.of(view, query, part -> type(part, query, scope));
     TableDraft draft = new TableDraft(view);
-    draft.continuous = old.withSources(query.sources()).withAdditive(fits ? parts : List.of());
+    draft.continuous = old.withSources(query.sources()).withAdditive(parts);
     return draft.definition();
   }
 
