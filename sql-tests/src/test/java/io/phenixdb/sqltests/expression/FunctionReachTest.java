@@ -1,16 +1,13 @@
 package io.phenixdb.sqltests.expression;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import io.phenixdb.executor.EmbeddedDatabase;
-import io.phenixdb.executor.session.Database;
-import io.phenixdb.executor.session.DatabaseOptions;
 import io.phenixdb.integrations.testing.TestPostgres;
 import io.phenixdb.planner.logical.operator.BuiltInNames;
-import io.phenixdb.server.http.PhenixServer;
-import io.phenixdb.server.http.ServerOptions;
 import io.phenixdb.sqltests.generator.Draw;
+import io.phenixdb.tests.script.Databases;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -36,7 +33,8 @@ import org.junit.jupiter.api.Test;
 /**
  * The built-in functions give the values of PostgreSQL 18 for edge arguments. {@value #REPORT}
  * counts the calls of each, and lists the refusals and types that differ. {@code
- * -Dphenix.test.seed} and {@code -Dphenix.test.scale} choose other and more calls.
+ * -Dphenix.test.seed} and {@code -Dphenix.test.scale} choose other and more calls, and {@code
+ * -Dphenix.test.url} the PostgreSQL port of another build.
  */
 @Tag("long")
 public class FunctionReachTest {
@@ -125,16 +123,21 @@ public class FunctionReachTest {
   }
 
   private void run(TestPostgres server, long seed, int callsAForm) throws Exception {
-    try (Database database = EmbeddedDatabase.open(DatabaseOptions.inMemory());
-        PhenixServer own =
-            PhenixServer.start(database, ServerOptions.onLoopback(0).withPostgresPort(0));
-        Connection postgres = connect(server, database.name());
+    try (Databases database = Databases.openOnChosenBuild(Databases.Way.POSTGRES, "functions");
+        Connection founder = database.connect();
         Connection engine =
             DriverManager.getConnection(
-                "jdbc:postgresql://127.0.0.1:%s/%s?user=postgres"
-                    .formatted(own.postgresPort(), database.name()))) {
+                founder.getMetaData().getURL().replace("user=phenix", "user=postgres"));
+        Connection postgres = connect(server, engine.getCatalog())) {
       execute(postgres, OBJECTS);
-      execute(engine, OBJECTS);
+      for (String definition : OBJECTS.split(";", -1)) {
+        try {
+          execute(engine, definition);
+        } catch (SQLException e) {
+          // An earlier release may lack a kind of object.
+          assertNotNull(System.getProperty("phenix.test.url"), e.getMessage());
+        }
+      }
       CallForms forms = new CallForms(BuiltInNames.callable(), postgres);
       for (CallForms.Form form : forms.forms()) {
         // Each form has its own seed, so a new function changes no other calls.

@@ -38,7 +38,7 @@ import java.util.stream.Collectors;
  * </ol>
  */
 final class Copy {
-  private static final Set<String> DUPLICATE = Set.of("42P07", "42710", "42723");
+  private static final Set<String> DUPLICATE = Set.of("42P06", "42P07", "42710", "42723");
 
   private final Migration migration;
   private final Options options;

@@ -17,6 +17,7 @@ import java.util.stream.Stream;
 import org.apache.calcite.rel.type.RelDataType;
 import org.apache.calcite.rex.RexNode;
 import org.apache.calcite.sql.SqlCall;
+import org.apache.calcite.sql.SqlCollectionTypeNameSpec;
 import org.apache.calcite.sql.SqlDataTypeSpec;
 import org.apache.calcite.sql.SqlJsonConstructorNullClause;
 import org.apache.calcite.sql.SqlKind;
@@ -139,7 +140,12 @@ final class JsonSyntax {
       }
     }
     if (behaviors.isEmpty()) {
-      return coercion.cast(found("JSON_PATH_SCALAR", call), type, true, call);
+      // As JSON, a string keeps its quotes.
+      RexNode scalar =
+          Expressions.typeOf(make.builder().makeNullLiteral(type)).kind() == TypeKind.JSON
+              ? startingWith("[^\\[{n]", found("JSON_PATH_VALUE", call), call)
+              : found("JSON_PATH_SCALAR", call);
+      return coercion.cast(scalar, type, true, call);
     }
     List<RexNode> operands = documentAndPath(call);
     for (String event : List.of("EMPTY", "ERROR")) {
@@ -168,9 +174,23 @@ final class JsonSyntax {
             ? coercion.convert(found("JSON_PATH_VALUE", call), DataType.VARCHAR)
             : make.call(
                 StandardFunction.JSON_QUERY_CLAUSES, make.type(DataType.VARCHAR, true), operands);
-    return call.getOperandList().getLast() instanceof SqlDataTypeSpec type
-        ? binder.casts().cast(value, type.getTypeNameSpec(), true, call)
-        : value;
+    if (!(call.getOperandList().getLast() instanceof SqlDataTypeSpec type)) {
+      return value;
+    }
+    // The text of an object would pass for that of an array.
+    boolean array = type.getTypeNameSpec() instanceof SqlCollectionTypeNameSpec;
+    return binder
+        .casts()
+        .cast(array ? startingWith("\\[", value, call) : value, type.getTypeNameSpec(), true, call);
+  }
+
+  /** The text of a JSON value if its first character matches a pattern, else NULL. */
+  private RexNode startingWith(String pattern, RexNode json, SqlCall call) {
+    return binder.call(
+        "REGEXP_SUBSTR",
+        call,
+        coercion.convert(json, DataType.VARCHAR),
+        make.text("^" + pattern + ".*"));
   }
 
   private static String symbol(@Nullable SqlNode node) {

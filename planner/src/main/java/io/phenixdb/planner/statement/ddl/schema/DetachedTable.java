@@ -15,6 +15,10 @@ import io.phenixdb.storage.catalog.ForeignKeyDefinition;
 import io.phenixdb.storage.catalog.Partitioning;
 import io.phenixdb.storage.catalog.TableDefinition;
 import io.phenixdb.storage.catalog.TriggerDefinition;
+import io.phenixdb.storage.catalog.access.AccessControl;
+import io.phenixdb.storage.catalog.access.AccessList;
+import io.phenixdb.storage.catalog.access.ObjectOwner;
+import io.phenixdb.storage.catalog.access.SecuredObject;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
@@ -26,7 +30,7 @@ import org.apache.calcite.sql.parser.SqlParserPos;
 
 /**
  * The table that a partition becomes when it is detached. It keeps the constraints and indexes that
- * held for its rows, and its own partitions.
+ * held for its rows, its owner and grants, and its own partitions.
  */
 record DetachedTable(DdlScope scope, PartitionedRelation partition) {
 
@@ -87,6 +91,17 @@ record DetachedTable(DdlScope scope, PartitionedRelation partition) {
     TableDefinition table = Objects.requireNonNull(catalog.table(partition.name()));
     Partitioning own = table.partitioning();
     changes.addAll(searchIndexes().creation(table, now));
+    SecuredObject object = SecuredObject.of(SecuredObject.Kind.TABLE, table.id());
+    AccessList rights =
+        scope
+            .catalog()
+            .access()
+            .on(SecuredObject.of(SecuredObject.Kind.VIEW, partition.id()))
+            .movedTo(object);
+    if (!rights.owner().equals(AccessControl.NO_USER)) {
+      changes.add(new CatalogChange.SetOwner(new ObjectOwner(object, rights.owner())));
+    }
+    rights.grants().forEach(grant -> changes.add(new CatalogChange.GrantPrivilege(grant)));
     for (TriggerDefinition trigger : catalog.triggersOf(old.id())) {
       boolean below = own != null && own.ofView(trigger.relationId()) != null;
       if (below || trigger.relationId() == partition.id()) {
