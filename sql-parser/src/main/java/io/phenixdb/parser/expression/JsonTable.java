@@ -160,6 +160,12 @@ public record JsonTable(SqlNode document, SqlNode path, List<Column> columns) {
             json || composed ? "json_path_value" : "json_path_scalar",
             position,
             List.of(row, path));
+    if (type instanceof SqlCollectionTypeNameSpec && !column.strict()) {
+      // The text of an object would pass for that of an array.
+      SqlNode noObject =
+          SqlLiteral.createCharString("strict $ ? (@.type() != \"object\")", position);
+      found = FunctionOperator.call("json_path_value", position, List.of(found, noObject));
+    }
     SqlNode typed = cast.createCall(position, found, column.type());
     if (composed) {
       typed = FunctionOperator.call("json_member", position, List.of(typed));
