@@ -19,7 +19,7 @@ final class Campaign {
   private static final int ORDERS_OF_A_REPLAY = 3;
 
   private final Connection peer;
-  private final Set<String> refusals = new HashSet<>();
+  private final Set<List<String>> reported = new HashSet<>();
   final Map<String, Integer> counts = new TreeMap<>();
   final List<String> findings = new ArrayList<>();
 
@@ -41,13 +41,17 @@ final class Campaign {
 
   void run(long seed, Databases.Way way) throws Exception {
     counts.merge("programs", 1, Integer::sum);
-    if (run(Program.of(seed, way == Databases.Way.SHARDED), way, counts, Judge.ORDERS)
-        instanceof Finding found) {
-      // A refusal is clear from its message, which is reported once.
-      if (found.actual.state().equals("0A000")
-          && !refusals.add(found.actual.message().replaceAll("\\d", ""))) {
-        return;
-      }
+    Program program = Program.of(seed, way == Databases.Way.SHARDED);
+    Finding found = run(program, way, counts, Judge.ORDERS);
+    // Each pair of different states is reported once. The program goes on without its statement.
+    while (found != null
+        && !found.actual.state().equals(found.expected.state())
+        && !reported.add(List.of(found.actual.state(), found.expected.state()))) {
+      int length = found.program.statements().size();
+      program = program.without(length - 1, length);
+      found = run(program, way, new TreeMap<>(), ORDERS_OF_A_REPLAY);
+    }
+    if (found != null) {
       Finding small = reduced(found, way);
       findings.add(
           "-- Seed %s, %s\n%s;\n-- PhenixDB:\n--   %s\n-- PostgreSQL:\n--   %s\n"

@@ -26,7 +26,8 @@ record Program(List<String> statements, List<String> tables) {
   static Program of(long seed, boolean sharded) {
     Draw draw = new Draw(new Random(seed).nextLong());
     World world = new World();
-    Stream.of(Feature.values()).filter(_ -> draw.chance(65)).forEach(world.features::add);
+    int density = draw.number(35, 90);
+    Stream.of(Feature.values()).filter(_ -> draw.chance(density)).forEach(world.features::add);
     world.features.removeIf(each -> sharded && each == Feature.SUBQUERIES_THAT_WRITE);
     Terms terms = new Terms(draw, world);
     Writes writes = new Writes(draw, world, terms);
