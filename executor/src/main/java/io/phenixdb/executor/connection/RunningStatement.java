@@ -76,10 +76,6 @@ final class RunningStatement {
     session.gate().running().add(activity);
   }
 
-  PreparedPlan plan() {
-    return plan;
-  }
-
   /**
    * Has it counted in pg_stat_statements when it succeeds.
    *

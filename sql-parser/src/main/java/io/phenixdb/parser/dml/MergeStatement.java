@@ -2,7 +2,6 @@ package io.phenixdb.parser.dml;
 
 import io.phenixdb.parser.tree.SyntaxNode;
 import io.phenixdb.parser.tree.Texts;
-import java.util.List;
 import org.apache.calcite.sql.SqlIdentifier;
 import org.apache.calcite.sql.SqlKind;
 import org.apache.calcite.sql.SqlNode;
@@ -40,11 +39,6 @@ public final class MergeStatement extends SyntaxNode {
   /** Returns the clauses. */
   public Clauses clauses() {
     return clauses;
-  }
-
-  /** Returns the actions in their order. */
-  public List<MergeAction> actions() {
-    return clauses.actions().stream().map(MergeAction.class::cast).toList();
   }
 
   @Override

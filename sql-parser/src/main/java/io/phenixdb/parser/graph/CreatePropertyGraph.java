@@ -59,16 +59,6 @@ public final class CreatePropertyGraph extends Statement {
     return ifNotExists;
   }
 
-  /** Returns {@link VertexTable}s. */
-  public SqlNodeList vertices() {
-    return vertices;
-  }
-
-  /** Returns {@link EdgeTable}s, perhaps none. */
-  public SqlNodeList edges() {
-    return edges;
-  }
-
   /** Returns the vertex tables. */
   public List<VertexTable> vertexTables() {
     return vertices.stream().map(VertexTable.class::cast).toList();

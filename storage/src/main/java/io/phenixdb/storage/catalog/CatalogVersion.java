@@ -168,11 +168,6 @@ public final class CatalogVersion implements Catalog {
     return new CatalogVersion(newVersion, editor);
   }
 
-  /** The same content under another number. */
-  public CatalogVersion numbered(long newVersion) {
-    return new CatalogVersion(newVersion, new CatalogEditor(this));
-  }
-
   /** This version with its pending migrations applied in memory. */
   public CatalogVersion migrated(Function<Catalog, PendingMigrations> migrations) {
     if (migration >= LAST_MIGRATION) {

@@ -82,33 +82,6 @@ public record ColumnDefinition(
     this(id, name, type, nullable, defaultSql, identity, sequenceId, comment, null, 0, null, null);
   }
 
-  /** A column that older rows hold NULL in. */
-  public ColumnDefinition(
-      int id,
-      String name,
-      DataType type,
-      boolean nullable,
-      @Nullable String defaultSql,
-      IdentityKind identity,
-      long sequenceId,
-      @Nullable String comment,
-      @Nullable String generationSql,
-      long domainId) {
-    this(
-        id,
-        name,
-        type,
-        nullable,
-        defaultSql,
-        identity,
-        sequenceId,
-        comment,
-        generationSql,
-        domainId,
-        null,
-        null);
-  }
-
   /** A column whose type tells its name. */
   public ColumnDefinition(
       int id,

@@ -29,7 +29,6 @@ final class LogDecoder implements CommitLog.LogConsumer {
   private CatalogVersion catalog;
   private SharedPlace begun = SharedPlace.NONE;
   private SharedPlace place = SharedPlace.NONE;
-  private long records;
   private long bytes;
 
   /** Receives what the log holds, in order. */
@@ -65,19 +64,13 @@ final class LogDecoder implements CommitLog.LogConsumer {
     return early;
   }
 
-  /** Records seen. */
-  long records() {
-    return records;
-  }
-
-  /** Bytes of their payloads. */
+  /** Bytes of the payloads of the records seen. */
   long bytes() {
     return bytes;
   }
 
   @Override
   public void accept(LogPosition position, LogRecord content) {
-    records++;
     bytes += content.payload().length;
     if (!parts.belongs(position, content)) {
       parts.clear();

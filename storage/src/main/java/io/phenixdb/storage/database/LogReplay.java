@@ -75,16 +75,11 @@ final class LogReplay {
   }
 
   /**
-   * Replays every record after a position.
+   * Replays the records after a position, up to and including an index.
    *
    * @throws io.phenixdb.storage.error.DatabaseException XX001 when the log is damaged, 0A000 when a
    *     newer release wrote it
    */
-  void run(CommitLog log, LogPosition after) {
-    run(log, after, Long.MAX_VALUE);
-  }
-
-  /** The same up to and including an index. */
   void run(CommitLog log, LogPosition after, long lastIndex) {
     if (!log.isShared() && log.last().index() == after.index()) {
       return;

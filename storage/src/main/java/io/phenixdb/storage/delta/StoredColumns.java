@@ -13,7 +13,6 @@ import io.phenixdb.storage.column.codec.EncodedVectors;
 import io.phenixdb.storage.column.type.DataType;
 import java.lang.foreign.MemorySegment;
 import java.nio.ByteBuffer;
-import java.util.Arrays;
 import java.util.List;
 
 /**
@@ -99,11 +98,6 @@ public final class StoredColumns {
   /** Their types when they were written; not to be changed. */
   public DataType[] types() {
     return types;
-  }
-
-  /** Bytes in the file. */
-  public long sizeBytes() {
-    return Arrays.stream(columns).mapToLong(column -> column.bytes().byteSize()).sum();
   }
 
   /** The mean size of the values of a column that is there. */

@@ -584,20 +584,11 @@ public final class TableStore {
   }
 
   /**
-   * Replaces delta chunks and segments by new segments that hold their rows. Writer only.
+   * Replaces delta chunks and segments by new segments that hold their rows. The part that takes
+   * time for each row is done at once, while commits continue. Until the result has run there must
+   * be no other swap and no {@link #purge}.
    *
-   * @param replaced segments that go away
    * @param newFrozenBelow delta chunks whose rows have smaller ids go away
-   * @param added what takes their place; ends of rows are carried over
-   */
-  public void swap(List<Segment> replaced, long newFrozenBelow, List<Segment> added) {
-    prepareSwap(replaced, newFrozenBelow, added).run();
-  }
-
-  /**
-   * Does the part of a {@link #swap} that takes time for each row, while commits continue. Until
-   * the result has run there must be no other swap and no {@link #purge}.
-   *
    * @return completes the swap; writer only
    */
   public Runnable prepareSwap(List<Segment> replaced, long newFrozenBelow, List<Segment> added) {

@@ -24,11 +24,6 @@ public interface Branch {
   /** What it has done so far. Asking costs no message. */
   Status status();
 
-  /** False for one from {@link ShardAccess#beginForWrite} until its write has reached a leader. */
-  default boolean hasBegun() {
-    return true;
-  }
-
   /** Whether it was on another node, and has ended there. */
   default boolean isLost() {
     return false;

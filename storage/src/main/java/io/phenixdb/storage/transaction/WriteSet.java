@@ -325,11 +325,6 @@ final class WriteSet {
     return operations.get(position);
   }
 
-  /** Operations from a position on; a copy. */
-  List<Operation> since(int position) {
-    return List.copyOf(operations.subList(position, operations.size()));
-  }
-
   void rollbackTo(int position) {
     if (position < 0 || position > operations.size()) {
       throw new IllegalArgumentException(

@@ -40,10 +40,6 @@ final class OpenResult {
     this.owned = owned;
   }
 
-  Result result() {
-    return result;
-  }
-
   /** Makes the next pull fail. */
   void cancel() {
     cancelled = true;

@@ -113,20 +113,6 @@ final class StateFolder {
     return folder.resolve(name + ".parquet");
   }
 
-  /** Forgets a data file. */
-  void forget(String name) {
-    delete(folder.resolve(name + ROWS));
-    delete(waiting(name));
-  }
-
-  private void delete(Path file) {
-    try {
-      disk.delete(file);
-    } catch (IOException e) {
-      throw DiskFailure.of("cannot delete " + file, e);
-    }
-  }
-
   /** Deletes what no version of the state names, or with null everything. */
   void clean(@Nullable MirrorState state) {
     try {

@@ -1,17 +1,11 @@
 package io.phenixdb.executor.function.datetime;
 
 import io.phenixdb.executor.function.Arguments;
-import io.phenixdb.executor.value.Errors;
 import io.phenixdb.executor.value.codec.DateTimes;
-import io.phenixdb.executor.value.codec.ValueText;
-import io.phenixdb.planner.logical.type.DatetimeField;
-import io.phenixdb.storage.column.type.DataType;
 import io.phenixdb.storage.column.type.Interval;
 import io.phenixdb.storage.column.type.TypeKind;
-import java.math.BigDecimal;
 import java.time.LocalDate;
 import java.time.LocalDateTime;
-import java.time.ZoneOffset;
 
 /**
  * The time between two moments as calendars count it; borrowed days are of the earlier month.
@@ -19,8 +13,6 @@ import java.time.ZoneOffset;
  * @param negative whether the later moment came first
  */
 record Age(long months, long days, long micros, boolean negative) {
-  /** What a month counts when intervals are compared. */
-  static final long MICROS_PER_MONTH = 30 * DateTimes.MICROS_PER_DAY;
 
   /**
    * The age that the arguments of AGE ask for: of a moment today, or between two.
@@ -67,52 +59,5 @@ record Age(long months, long days, long micros, boolean negative) {
       months--;
     }
     return new Age(months, days, micros, negative);
-  }
-
-  /** The whole in microseconds, as it is compared. */
-  long length() {
-    long length = months * MICROS_PER_MONTH + days * DateTimes.MICROS_PER_DAY + micros;
-    return negative ? -length : length;
-  }
-
-  /** In words: {@code 1 year 2 mons 3 days 04:05:06}. */
-  String text() {
-    StringBuilder text = new StringBuilder();
-    append(text, months / 12, "year");
-    append(text, months % 12, "mon");
-    append(text, days, "day");
-    if (micros != 0 || text.isEmpty()) {
-      text.append(text.isEmpty() ? "" : " ")
-          .append(micros == 0 || !negative ? "" : "-")
-          .append(ValueText.standard(DataType.TIME, micros, ZoneOffset.UTC));
-    }
-    return text.toString();
-  }
-
-  private void append(StringBuilder text, long count, String unit) {
-    if (count != 0) {
-      text.append(text.isEmpty() ? "" : " ")
-          .append(negative ? "-" : "")
-          .append(count)
-          .append(' ')
-          .append(unit)
-          .append(count == 1 && !negative ? "" : "s");
-    }
-  }
-
-  /** What EXTRACT gives of it. */
-  BigDecimal part(DatetimeField field) {
-    BigDecimal value =
-        switch (field) {
-          case YEAR -> BigDecimal.valueOf(months / 12);
-          case QUARTER -> BigDecimal.valueOf(months % 12 / 3 + 1);
-          case MONTH -> BigDecimal.valueOf(months % 12);
-          case DAY -> BigDecimal.valueOf(days);
-          case HOUR -> BigDecimal.valueOf(micros / DateTimes.MICROS_PER_HOUR);
-          case MINUTE -> BigDecimal.valueOf(micros / DateTimes.MICROS_PER_MINUTE % 60);
-          case SECOND -> BigDecimal.valueOf(micros % DateTimes.MICROS_PER_MINUTE, 6);
-          default -> throw Errors.invalidArgument("EXTRACT " + field + " from an age");
-        };
-    return negative ? value.negate() : value;
   }
 }

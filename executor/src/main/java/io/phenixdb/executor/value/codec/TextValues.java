@@ -43,11 +43,6 @@ public final class TextValues {
     return digitsAfterPoint == scale && plainNumbers && Math.abs(digits) < limit;
   }
 
-  /** The type of the values. */
-  public DataType type() {
-    return type;
-  }
-
   /** Appends the value of a text to a column of the type; errors are those of a cast. */
   public void append(String text, ColumnBuilder column) {
     BoxedValues.append(column, CastText.parse(text, type, datetimes));

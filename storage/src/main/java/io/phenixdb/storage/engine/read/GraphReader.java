@@ -96,7 +96,4 @@ public interface GraphReader {
    * @param atMillis the moment, in milliseconds since 1970: what was not used is forgotten
    */
   LearnedEdges learnedEdges(int edgeTable, long atMillis);
-
-  /** Approximate mean out-degree over the given edge tables, for costing. */
-  double meanDegree(EdgeFilter filter);
 }

@@ -89,16 +89,6 @@ public final class LongHashTable {
     return ((int) hash << 1) & mask;
   }
 
-  /** Number of keys. Writer only. */
-  public int size() {
-    return size;
-  }
-
-  /** Bytes held. */
-  public long memoryBytes() {
-    return 8L * slots.length;
-  }
-
   /** Calls the consumer with each key and value. */
   public void forEach(LongLongConsumer consumer) {
     long[] table = slots;

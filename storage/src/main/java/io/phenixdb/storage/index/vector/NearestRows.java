@@ -30,11 +30,6 @@ public final class NearestRows {
     return limit;
   }
 
-  /** Rows held. */
-  public int size() {
-    return size;
-  }
-
   /** Whether the limit is reached by rows whose rank is a number. */
   public boolean complete() {
     return size == limit && (size == 0 || !Double.isNaN(ranks[0]));
@@ -50,11 +45,6 @@ public final class NearestRows {
   /** Forgets everything. */
   public void clear() {
     size = 0;
-  }
-
-  /** Whether a row would be kept. */
-  public boolean wants(double rank, long rowId) {
-    return size < limit || (size > 0 && compare(rank, rowId, ranks[0], rowIds[0]) < 0);
   }
 
   /** Offers a row that is not held yet. O(log limit). */

@@ -80,12 +80,6 @@ public final class ScratchFiles {
       buffer.putLong(value);
     }
 
-    /** Appends four bytes. */
-    public void putInt(int value) throws IOException {
-      room(Integer.BYTES);
-      buffer.putInt(value);
-    }
-
     /** Appends some bytes of an array. */
     public void putBytes(byte[] bytes, int from, int count) throws IOException {
       for (int done = 0; done < count; ) {

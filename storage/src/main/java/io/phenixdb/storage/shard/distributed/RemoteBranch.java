@@ -116,11 +116,6 @@ final class RemoteBranch implements Branch {
   }
 
   @Override
-  public boolean hasBegun() {
-    return begun;
-  }
-
-  @Override
   public boolean isLost() {
     return conversation.hasEnded();
   }

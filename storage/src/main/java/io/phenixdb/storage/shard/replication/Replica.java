@@ -385,9 +385,4 @@ public final class Replica implements SharedLog.Reader {
   public long appliedIndex() {
     return applied.logId() == shared.id() ? applied.index() : -1;
   }
-
-  /** What this machine has of the shared log. */
-  public SharedPlace applied() {
-    return applied;
-  }
 }

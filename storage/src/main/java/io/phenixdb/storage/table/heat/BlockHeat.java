@@ -19,11 +19,6 @@ public record BlockHeat(byte @Nullable [] counts, long lastLookupMillis, long la
     return ReadCount.heat(count(row));
   }
 
-  /** How often a row was looked up. */
-  public long reads(int row) {
-    return ReadCount.reads(count(row));
-  }
-
   /** How often a row was looked up, as a count in a byte. */
   public byte count(int row) {
     return counts == null ? 0 : counts[row];

@@ -222,11 +222,6 @@ public final class SegmentReads {
     }
   }
 
-  /** Whether there is anything that a file should keep. */
-  public synchronized boolean isKnown() {
-    return sinceMillis != 0;
-  }
-
   /** Writes what is known: docs/formats/heat.md. */
   public synchronized void write(ByteWriter out) {
     out.putByte(placedAs.ordinal());

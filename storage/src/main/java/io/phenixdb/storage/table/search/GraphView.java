@@ -467,20 +467,4 @@ final class GraphView implements GraphReader, GraphTopology {
   public EdgeSource likelyEdges(GraphTopology subgraph, EdgeFilter filter, long atMillis) {
     return LearnedSpread.of(this, subgraph, filter, atMillis);
   }
-
-  @Override
-  public double meanDegree(EdgeFilter filter) {
-    double edges = 0;
-    for (int edgeTable : filter.edgeTables()) {
-      edges += edgeReaders[edgeTable].estimatedRows();
-    }
-    double vertices = 0;
-    for (TableReader vertexTable : vertexReaders) {
-      vertices += vertexTable.estimatedRows();
-    }
-    if (vertices == 0) {
-      return 0;
-    }
-    return (filter.direction() == Direction.ANY ? 2 : 1) * edges / vertices;
-  }
 }

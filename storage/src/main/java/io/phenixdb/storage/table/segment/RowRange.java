@@ -13,11 +13,6 @@ public record RowRange(long from, long to) {
     }
   }
 
-  /** Whether there is no row. */
-  public boolean isEmpty() {
-    return from == to;
-  }
-
   /** The rows that are in both. */
   public RowRange intersect(RowRange other) {
     long first = Math.max(from, other.from);

@@ -197,9 +197,4 @@ final class DiskCache {
     known.forEach(this::remove);
     return !known.isEmpty();
   }
-
-  /** Bytes that it takes. */
-  synchronized long usedBytes() {
-    return usedBytes;
-  }
 }

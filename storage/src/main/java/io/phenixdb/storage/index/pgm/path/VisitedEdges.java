@@ -71,10 +71,6 @@ public final class VisitedEdges {
     return transitions[edge];
   }
 
-  int memory(int edge) {
-    return memoryOf[edge];
-  }
-
   /** The vertex that an edge leaves. */
   public int left(int edge) {
     return lefts[edge];

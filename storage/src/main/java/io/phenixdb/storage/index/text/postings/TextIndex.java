@@ -341,9 +341,4 @@ public final class TextIndex {
       return bytes;
     }
   }
-
-  /** Bytes of all posting lists and dictionaries, on the heap or in files. */
-  public long sizeBytes() {
-    return frozen().stream().mapToLong(IndexSegment::sizeBytes).sum();
-  }
 }
