@@ -66,7 +66,7 @@ public interface Triggers extends AutoCloseable {
 
   /**
    * Whether each row of a change must be written before the triggers of the next one fire: a BEFORE
-   * trigger may access tables, or AFTER triggers take turns with referential actions.
+   * trigger or a WHEN may access tables, or AFTER triggers take turns with referential actions.
    */
   default boolean needSingleRows(Change change) {
     return false;

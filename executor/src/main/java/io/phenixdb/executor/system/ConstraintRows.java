@@ -27,11 +27,11 @@ import org.jspecify.annotations.Nullable;
 final class ConstraintRows {
   private ConstraintRows() {}
 
-  /** The constraints of a table, without exclusion constraints. */
+  /** The constraints of a table, without exclusion constraints and triggers. */
   private static List<TableConstraint> constraints(Reading reading, TableDefinition table) {
     CatalogObjects objects = reading.shown().get();
     return objects.constraintsOf(table.id()).stream()
-        .filter(each -> each.kind() != TableConstraint.EXCLUSION)
+        .filter(each -> each.kind() != TableConstraint.EXCLUSION && each.trigger() == null)
         .filter(each ->
             each.columns().stream().noneMatch(at -> at < 0 || table.columns().get(at).isHidden()))
         .sorted(Comparator.comparing(each -> "pufc".indexOf(each.kind())))

@@ -5,9 +5,13 @@ import io.phenixdb.parser.expression.RowsFrom;
 import io.phenixdb.planner.binder.expression.SetFunctions;
 import io.phenixdb.planner.binder.macro.ItemNames;
 import io.phenixdb.planner.syntax.Calls;
+import io.phenixdb.planner.syntax.SelectBuilder;
 import io.phenixdb.planner.syntax.Trees;
+import io.phenixdb.storage.column.type.DataType;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.apache.calcite.rex.RexNode;
 import org.apache.calcite.sql.SqlCall;
@@ -22,6 +26,7 @@ import org.apache.calcite.sql.SqlUnnestOperator;
 import org.apache.calcite.sql.SqlUtil;
 import org.apache.calcite.sql.fun.SqlStdOperatorTable;
 import org.apache.calcite.sql.parser.SqlParserPos;
+import org.jspecify.annotations.Nullable;
 
 /** Restores the rows of set-returning functions, outer joins and grouping sets. Stateless. */
 final class QueryRules {
@@ -61,6 +66,66 @@ final class QueryRules {
                   null,
                   null));
     }
+  }
+
+  /** WITH ORDINALITY numbered the rows of UNNEST and of built-in sets with an INTEGER. */
+  static void ordinality(Site site) {
+    List<String> names = site.trace.names.columnsOf(site.node);
+    if (numberedSet(site) instanceof String function
+        && !names.isEmpty()
+        && !(site.parent != null && site.parent.isA(Set.of(SqlKind.AS, SqlKind.LATERAL)))) {
+      String alias =
+          site.node.getKind() == SqlKind.AS
+              ? ((SqlIdentifier) site.operands.get(1)).getSimple()
+              : function;
+      site.edit(
+          site.node,
+          each ->
+              Trees.as(
+                  Trees.apply(
+                      SqlStdOperatorTable.LATERAL,
+                      converting(
+                          SqlUtil.stripAs(each),
+                          names,
+                          names.size() - 1,
+                          number -> Trees.cast(number, DataType.INTEGER))),
+                  alias));
+    }
+  }
+
+  /** The name of the function if the node is such an item of FROM; else null. */
+  private static @Nullable String numberedSet(Site site) {
+    if (!(withoutLateral(SqlUtil.stripAs(site.node)) instanceof SqlCall item
+        && item.getOperator() instanceof SqlUnnestOperator operator
+        && operator.withOrdinality)) {
+      return null;
+    }
+    SqlNode first = withoutLateral(item.operand(0));
+    if (first.getKind() != SqlKind.COLLECTION_TABLE) {
+      return first instanceof SqlCall call && call.getOperator() == RowsFrom.INSTANCE
+          ? null
+          : "unnest";
+    }
+    SqlCall call = ((SqlCall) first).operand(0);
+    return SetFunctions.has(Site.nameOf(call))
+            && !site.trace.names.calls.containsKey(call.getOperator())
+        ? call.getOperator().getName()
+        : null;
+  }
+
+  private static SqlNode withoutLateral(SqlNode item) {
+    return item.getKind() == SqlKind.LATERAL ? Site.children(item).getFirst() : item;
+  }
+
+  /** A query of all columns of a relation, of which one is converted. */
+  static SqlNode converting(
+      SqlNode relation, List<String> names, int column, UnaryOperator<SqlNode> conversion) {
+    List<String> inner = Trees.numbered("c", names.size());
+    List<SqlNode> items = new ArrayList<>(Trees.columns("r", inner));
+    items.set(column, conversion.apply(items.get(column)));
+    return SelectBuilder.select(Trees.aliased(items, names))
+        .from(Trees.as(relation, "r", inner))
+        .build();
   }
 
   /** The row of an outer-joined subquery was NULL if all its columns were. */

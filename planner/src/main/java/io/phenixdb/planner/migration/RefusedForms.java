@@ -3,6 +3,8 @@ package io.phenixdb.planner.migration;
 import io.phenixdb.parser.tree.Identifiers;
 import io.phenixdb.planner.binder.macro.ItemNames;
 import io.phenixdb.planner.catalog.context.PlanningContext;
+import io.phenixdb.planner.logical.type.Casts;
+import io.phenixdb.planner.logical.type.WiderTypes;
 import io.phenixdb.planner.syntax.SelectBuilder;
 import io.phenixdb.planner.syntax.Trees;
 import io.phenixdb.storage.catalog.ColumnDefinition;
@@ -13,7 +15,10 @@ import io.phenixdb.storage.catalog.ViewDefinition;
 import io.phenixdb.storage.column.type.DataType;
 import io.phenixdb.storage.column.type.TypeKind;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
+import java.util.function.UnaryOperator;
+import java.util.stream.IntStream;
 import org.apache.calcite.sql.SqlCharStringLiteral;
 import org.apache.calcite.sql.SqlIdentifier;
 import org.apache.calcite.sql.SqlJoin;
@@ -101,6 +106,55 @@ final class RefusedForms {
         }
       }
     }
+  }
+
+  /** A text in a column of a set operation made texts of the other values. */
+  static void mixedColumns(Site site) {
+    List<List<SqlNode>> columns =
+        site.node.isA(SqlKind.SET_QUERY) ? CommonTypeRules.together(site) : List.of();
+    for (int i = 0; i < columns.size(); i++) {
+      if (columns.get(i).stream().map(site::type).anyMatch(Casts::isText)) {
+        columnAsText(site, site.node, i);
+      }
+    }
+  }
+
+  private static void columnAsText(Site site, SqlNode query, int column) {
+    if (query.isA(SqlKind.SET_QUERY)) {
+      Site.children(query).forEach(input -> columnAsText(site, input, column));
+      return;
+    }
+    for (List<SqlNode> row : CommonTypeRules.rows(query)) {
+      SqlNode value = row.get(column);
+      if (WiderTypes.of(site.type(value), DataType.VARCHAR) != null) {
+        continue;
+      }
+      UnaryOperator<SqlNode> text =
+          each ->
+              Trees.cast(
+                  TextRules.hadOtherText(site, value) ? Trees.call("standard_text", each) : each,
+                  DataType.VARCHAR);
+      if (query instanceof SqlOrderBy) {
+        // Its keys must still sort the values, and not their texts.
+        List<String> names = columnNames(query);
+        site.edit(query, each -> QueryRules.converting(each, names, column, text));
+        return;
+      }
+      site.edit(value, text);
+    }
+  }
+
+  private static List<String> columnNames(SqlNode query) {
+    return query instanceof SqlSelect select
+        ? select.getSelectList().stream()
+            .map(item -> Objects.requireNonNullElse(ItemNames.of(item), "?column?"))
+            .toList()
+        : query.getKind() == SqlKind.VALUES
+            ? IntStream.rangeClosed(1, CommonTypeRules.rows(query).getFirst().size())
+                .mapToObj(i -> "column" + i)
+                .toList()
+            : columnNames(
+                query instanceof SqlWith with ? with.body : Site.children(query).getFirst());
   }
 
   /**

@@ -74,9 +74,13 @@ final class TextRules {
 
   /** Gives a value that is converted to text the text that it had. */
   static void asText(Site site, SqlNode value) {
-    if (site.has(Semantics.STANDARD) && changed(site, site.type(value))) {
+    if (hadOtherText(site, value)) {
       site.wrap(value, "standard_text");
     }
+  }
+
+  static boolean hadOtherText(Site site, SqlNode value) {
+    return site.has(Semantics.STANDARD) && changed(site, site.type(value));
   }
 
   /** Casts to text, and the implicit conversions of operators and functions. */

@@ -112,7 +112,9 @@ public record JsonTable(SqlNode document, SqlNode path, List<Column> columns) {
         case Ordinal ordinal ->
             items.add(
                 named(
-                    new SqlIdentifier(List.of("r" + level, "position"), position), ordinal.name()));
+                    XmlSyntax.integer(
+                        new SqlIdentifier(List.of("r" + level, "position"), position)),
+                    ordinal.name()));
         case Value value -> items.add(named(expression(value, row, position), value.name()));
         case Nested inner -> {
           if (nested) {

@@ -113,15 +113,21 @@ public final class XmlSyntax {
 
   private static SqlNode value(Column column, String cell, SqlParserPos position) {
     if (column.type == null) {
-      return cast(
-          new SqlIdentifier("xml_position", position),
-          new SqlDataTypeSpec(new SqlBasicTypeNameSpec(SqlTypeName.INTEGER, position), position));
+      return integer(new SqlIdentifier("xml_position", position));
     }
     SqlNode found = cast(new SqlIdentifier(cell, position), column.type);
     return column.otherwise == null
         ? found
         : SqlStdOperatorTable.COALESCE.createCall(
             position, found, cast(column.otherwise, column.type));
+  }
+
+  /** A column FOR ORDINALITY is an INTEGER, unlike that of WITH ORDINALITY. */
+  static SqlNode integer(SqlNode number) {
+    SqlParserPos position = number.getParserPosition();
+    return cast(
+        number,
+        new SqlDataTypeSpec(new SqlBasicTypeNameSpec(SqlTypeName.INTEGER, position), position));
   }
 
   private static SqlNode cast(SqlNode value, SqlDataTypeSpec type) {

@@ -44,9 +44,15 @@ public final class CreateTrigger extends Statement {
 
   /**
    * The names of the transition tables, or null; and whether the trigger may wait for the commit.
+   *
+   * @param from null for a plain trigger; for a constraint trigger the name after FROM, or empty
    */
   public record Options(
-      @Nullable String oldTable, @Nullable String newTable, boolean deferrable, boolean deferred) {}
+      @Nullable String oldTable,
+      @Nullable String newTable,
+      boolean deferrable,
+      boolean deferred,
+      @Nullable List<String> from) {}
 
   /** Creates the node for a statement's text. */
   CreateTrigger(SqlParserPos position, Clauses clauses, String text) {

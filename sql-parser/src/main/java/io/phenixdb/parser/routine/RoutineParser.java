@@ -98,9 +98,9 @@ public final class RoutineParser {
 
   private Statement create(SqlParserPos start) {
     boolean replace = reader.take("OR", "REPLACE");
-    reader.skip("CONSTRAINT");
+    boolean constraint = reader.take("CONSTRAINT");
     if (reader.take("TRIGGER")) {
-      return trigger(start, replace);
+      return trigger(start, replace, constraint);
     }
     if (reader.take("AGGREGATE")) {
       return CreateAggregate.read(start, replace, reader, text);
@@ -147,7 +147,8 @@ public final class RoutineParser {
     return new RoutineStatement.DropTrigger(name, table, ifExists);
   }
 
-  private CreateTrigger.Options options() {
+  private CreateTrigger.Options options(boolean constraint) {
+    List<String> from = reader.take("FROM") ? reader.qualifiedName() : List.of();
     reader.skip("NOT", "DEFERRABLE");
     boolean deferrable = reader.take("DEFERRABLE");
     boolean deferred = reader.take("INITIALLY", "DEFERRED");
@@ -165,10 +166,11 @@ public final class RoutineParser {
         newTable = reader.name();
       }
     }
-    return new CreateTrigger.Options(oldTable, newTable, deferrable || deferred, deferred);
+    return new CreateTrigger.Options(
+        oldTable, newTable, deferrable || deferred, deferred, constraint ? from : null);
   }
 
-  private Statement trigger(SqlParserPos start, boolean replace) {
+  private Statement trigger(SqlParserPos start, boolean replace, boolean constraint) {
     String name = reader.name();
     boolean instead = reader.take("INSTEAD", "OF");
     boolean before = instead || reader.take("BEFORE");
@@ -182,10 +184,7 @@ public final class RoutineParser {
     } while (reader.take("OR"));
     reader.expect("ON");
     List<String> table = reader.qualifiedName();
-    if (reader.take("FROM")) {
-      var _ = reader.qualifiedName(); // Only PostgreSQL's own foreign keys use that table.
-    }
-    CreateTrigger.Options options = options();
+    CreateTrigger.Options options = options(constraint);
     boolean eachRow = false;
     if (reader.take("FOR")) {
       boolean unused = reader.take("EACH");

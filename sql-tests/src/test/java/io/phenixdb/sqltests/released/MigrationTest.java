@@ -170,6 +170,40 @@ class MigrationTest {
             "INSERT INTO note (id, body) VALUES (4, 'token') => 23514"));
   }
 
+  /** The answers are those that release a6149935 gave for {@code released/types-a6149935.sql}. */
+  @Test
+  void ordinalitiesAndMixedColumnsKeepTheirTypes() throws Exception {
+    Path types =
+        unzipped("types-a6149935.zip", Files.createDirectory(folder.resolve("types")))
+            .resolve("database");
+    assertEquals(
+        List.of(), warnings(types).stream().filter(line -> line.contains(" view ")).toList());
+    String values = "SELECT string_agg(v::text, ' ' ORDER BY v::text) FROM ";
+    assertAnswers(
+        types,
+        List.of(
+            values + "halved => 1",
+            values + "bare => 2",
+            values + "named => 8",
+            values + "starred => 1 1 2",
+            values + "series => integer3 integer4",
+            values + "members => integera",
+            values + "beside => bigint",
+            values + "single => bigint",
+            values + "documents => integer",
+            values + "mixed => 10 2026-04-01 9 x",
+            values + "doubles => 100.0 2.5 9 x",
+            values + "least_one => 9 9 x",
+            values + "rest => 10",
+            values + "listed => 9",
+            values + "grouped => 0 2 4 8",
+            values + "counted => 1 1 x",
+            "SELECT DISTINCT pg_typeof(v) FROM starred => integer",
+            "SELECT n FROM tally() => 2",
+            "SELECT widened()::text => (1,3)",
+            "SELECT prosrc FROM pg_proc WHERE proname = 'one' => BEGIN RETURN 1; END"));
+  }
+
   /** The answers are those that release a6149935 gave for {@code released/values-a6149935.sql}. */
   @Test
   void conversionsKeepTheirValuesInAnyDateStyle() throws Exception {

@@ -50,6 +50,7 @@ public record TriggerDefinition(
    * @param disabledIn ids of the leaf partitions for whose rows it does not run; null for none
    * @param firing null if it runs unless {@code session_replication_role} is {@code replica}
    * @param builtIn its function, if the function id is 0
+   * @param constraint null for a plain trigger, and for all triggers of earlier releases
    */
   public record Options(
       @Nullable String oldTable,
@@ -60,11 +61,15 @@ public record TriggerDefinition(
       long partitionId,
       @Nullable List<Long> disabledIn,
       @Nullable Firing firing,
-      @Nullable BuiltIn builtIn) {
+      @Nullable BuiltIn builtIn,
+      @Nullable Constraint constraint) {
     /** Those of a trigger that declares none. */
     public static final Options DEFAULT =
-        new Options(null, null, false, false, false, 0, null, null, null);
+        new Options(null, null, false, false, false, 0, null, null, null, null);
   }
+
+  /** What a constraint trigger declares: the id of the relation after FROM, or 0. */
+  public record Constraint(long fromId) {}
 
   /** The word after ENABLE. */
   public enum Firing {
@@ -93,6 +98,16 @@ public record TriggerDefinition(
     return options == null ? Options.DEFAULT : options;
   }
 
+  /** Whether it is a constraint trigger. */
+  public boolean isConstraint() {
+    return traits().deferrable() || traits().constraint() != null;
+  }
+
+  /** The id of the relation after FROM, whose drop takes the trigger with it; or 0. */
+  public long fromId() {
+    return traits().constraint() instanceof Constraint own ? own.fromId() : 0;
+  }
+
   /** The id of its table, or of the view of its partition. */
   public long relationId() {
     return traits().partitionId() == 0 ? tableId : traits().partitionId();
@@ -113,7 +128,8 @@ public record TriggerDefinition(
             partitionId,
             old.disabledIn(),
             old.firing(),
-            old.builtIn()));
+            old.builtIn(),
+            old.constraint()));
   }
 
   private TriggerDefinition copy(String name, long tableId, @Nullable Options options) {
@@ -155,7 +171,8 @@ public record TriggerDefinition(
             old.partitionId(),
             partitions.isEmpty() ? null : List.copyOf(partitions),
             firing,
-            old.builtIn());
+            old.builtIn(),
+            old.constraint());
     return copy(name, tableId, other);
   }
 

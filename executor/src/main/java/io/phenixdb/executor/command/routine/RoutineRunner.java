@@ -10,6 +10,7 @@ import io.phenixdb.executor.value.BoxedValues;
 import io.phenixdb.executor.value.codec.JsonText;
 import io.phenixdb.parser.routine.Sql;
 import io.phenixdb.planner.catalog.builtin.InterpretedFunction;
+import io.phenixdb.planner.catalog.system.PostgresType;
 import io.phenixdb.planner.plan.command.Command;
 import io.phenixdb.planner.plan.command.PlannedStatement;
 import io.phenixdb.planner.rewrite.routine.DeclaredType;
@@ -194,6 +195,7 @@ public final class RoutineRunner implements Routines {
       boolean passed = input || function.traits().procedure();
       Variable variable =
           variable(
+              function,
               parameter,
               input ? new Value(types.apply(given), arguments[given]) : null,
               statements);
@@ -228,19 +230,26 @@ public final class RoutineRunner implements Routines {
     return rows;
   }
 
-  private static Variable variable(
-      FunctionDefinition.Parameter parameter, @Nullable Value argument, Statements statements) {
+  private Variable variable(
+      FunctionDefinition function,
+      FunctionDefinition.Parameter parameter,
+      @Nullable Value argument,
+      Statements statements) {
     Object value = argument == null ? null : argument.boxed();
     return switch (statements.type(parameter.type())) {
       // As in PostgreSQL, an array parameter takes any number of dimensions.
       case DeclaredType.Scalar scalar
           when argument != null && argument.type().dimensions() > scalar.type().dimensions() ->
           new Variable.Scalar(parameter.name(), new DeclaredType.Scalar(argument.type()), value);
-      case DeclaredType.Scalar scalar ->
-          new Variable.Scalar(
-              parameter.name(),
-              scalar,
-              statements.named(new Value(scalar.type(), value), scalar.reference()).boxed());
+      case DeclaredType.Scalar scalar
+          when value != null && scalar.reference() instanceof PostgresType reference -> {
+        Value oid = statements.identified(new Value(scalar.type(), value), reference);
+        yield new Variable.Scalar(
+            parameter.name(),
+            scalar,
+            inside(function, () -> statements.named(oid, reference)).boxed());
+      }
+      case DeclaredType.Scalar scalar -> new Variable.Scalar(parameter.name(), scalar, value);
       case DeclaredType.Row row -> {
         Variable.Fields fields = new Variable.Fields(parameter.name(), row);
         if (argument != null) {
@@ -253,7 +262,6 @@ public final class RoutineRunner implements Routines {
 
   private List<Row> interpret(Frame frame, Statements statements, Scope scope, Results results) {
     FunctionDefinition function = frame.definition();
-    FunctionDefinition.Options options = function.traits();
     stack.frames.add(frame);
     try (results;
         scope;
@@ -266,16 +274,8 @@ public final class RoutineRunner implements Routines {
                 + " levels, at "
                 + function.name().name());
       }
-      String user =
-          options.definer()
-              ? host.transaction()
-                  .catalog()
-                  .access()
-                  .owner(SecuredObject.of(SecuredObject.Kind.FUNCTION, function.id()))
-              : null;
-      return host.as(
-          user,
-          options.settings(),
+      return inside(
+          function,
           () -> {
             new Interpreter(host, frame, statements, results, cursors, stack)
                 .run(cache.body(function), scope);
@@ -287,6 +287,14 @@ public final class RoutineRunner implements Routines {
     } finally {
       stack.frames.removeLast();
     }
+  }
+
+  /** Does something with the user and the settings of a routine. */
+  private <T> T inside(FunctionDefinition function, Supplier<T> work) {
+    SecuredObject object = SecuredObject.of(SecuredObject.Kind.FUNCTION, function.id());
+    String user =
+        function.traits().definer() ? host.transaction().catalog().access().owner(object) : null;
+    return host.as(user, function.traits().settings(), work);
   }
 
   /** Fires a trigger as the role that has deferred it, unless it has been dropped since. */

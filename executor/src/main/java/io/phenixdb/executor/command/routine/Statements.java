@@ -174,11 +174,20 @@ final class Statements {
     return value(expression, scope);
   }
 
-  /** An OID as the name that a type such as {@code regclass} holds; other values as they are. */
+  /** An OID or a name as a type such as {@code regclass} shows it; other values as they are. */
   Value named(Value value, @Nullable PostgresType reference) {
-    return reference == null || !String.valueOf(value.text(context())).matches("\\d+")
-        ? value
-        : applied(Sql.ofExpression("$1::" + reference.typeName() + "::text", 0), value);
+    return reference == null ? value : lookedUp(value, reference, "");
+  }
+
+  /** The OID of an object as a text, which means that object under any search path. */
+  Value identified(Value value, PostgresType reference) {
+    return lookedUp(value, reference, "::oid");
+  }
+
+  /** The name of an object that has been dropped stays as it is. */
+  private Value lookedUp(Value value, PostgresType reference, String cast) {
+    String sql = "COALESCE(TRY_CAST($1::text AS %s)%s::text, $1::text)";
+    return applied(Sql.ofExpression(sql.formatted(reference.typeName(), cast), 0), value);
   }
 
   /** Has a variable check the domain of its declared type, and the domains of its fields. */

@@ -74,7 +74,8 @@ final class TriggerQueue implements Triggers {
         || (mayMove
                 ? Stream.of(change, change.as(Event.DELETE), change.as(Event.INSERT))
                 : Stream.of(change))
-            .flatMap(each -> enabled.forRows(each, true).stream())
+            .flatMap(each -> Stream.of(enabled.forRows(each, true), enabled.forRows(each, false)))
+            .flatMap(List::stream)
             .anyMatch(trigger -> TriggerFunctions.mayAccessTables(trigger, catalog));
   }
 
@@ -113,6 +114,7 @@ final class TriggerQueue implements Triggers {
   public void inserted(Change change, Batch rows) {
     if (concern(change)) {
       after.add(change, null, rows);
+      after.decide(); // Unlike other rows, these are queued after they are written.
     }
   }
 
@@ -218,10 +220,10 @@ final class TriggerQueue implements Triggers {
   private Passed before(Change change, @Nullable Batch old, @Nullable Batch rows) {
     Batch subject = rows == null ? requireNonNull(old) : rows;
     List<TriggerDefinition> triggers = enabled.forRows(change, true);
+    after.decide();
     if (triggers.isEmpty()) {
       return new Passed(null, subject);
     }
-    after.decide();
     TableDefinition table = change.table();
     List<ColumnBuilder> columns =
         table.columns().stream().map(column -> new ColumnBuilder(column.type())).toList();

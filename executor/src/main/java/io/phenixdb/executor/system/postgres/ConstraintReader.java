@@ -6,6 +6,7 @@ import io.phenixdb.storage.catalog.Catalog;
 import io.phenixdb.storage.catalog.CheckDefinition;
 import io.phenixdb.storage.catalog.ForeignKeyDefinition;
 import io.phenixdb.storage.catalog.TableDefinition;
+import io.phenixdb.storage.catalog.TriggerDefinition;
 import io.phenixdb.storage.catalog.TypeDefinition;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -52,11 +53,34 @@ final class ConstraintReader {
           .checks()
           .forEach(check ->
               add(table, check.name(), TableConstraint.CHECK, List.of(), null, null, check));
+      objects.triggersOf(ownerId).stream()
+          .filter(each -> each.definition().isConstraint())
+          .forEach(each -> ofTrigger(table, each));
     }
     if (catalog.type(ownerId) instanceof TypeDefinition domain) {
       domain.checks().forEach(check -> check(domain, check));
     }
     return constraints;
+  }
+
+  /** A constraint trigger has one OID in both catalogs. */
+  private void ofTrigger(TableDefinition table, TableTrigger trigger) {
+    TriggerDefinition own = trigger.definition();
+    constraints.add(
+        new TableConstraint(
+            trigger.oid(),
+            own.name(),
+            table.name().schema(),
+            TableConstraint.TRIGGER,
+            table,
+            0,
+            List.of(),
+            null,
+            null,
+            null,
+            null,
+            own,
+            0));
   }
 
   private void ofIndex(TableDefinition table, TableIndex index) {
@@ -101,6 +125,7 @@ final class ConstraintReader {
             foreign,
             foreign == null ? null : catalog.table(foreign.referencedTableId()),
             check,
+            null,
             parentOid));
   }
 
@@ -118,6 +143,7 @@ final class ConstraintReader {
             null,
             null,
             check,
+            null,
             0));
   }
 

@@ -146,7 +146,7 @@ final class ConstraintRows {
               && (!(table.check(constraint.name()) instanceof CheckDefinition check)
                   || check.noInherit()),
           "conkey",
-          table == null ? null : numbers(table, constraint),
+          table == null || constraint.trigger() != null ? null : numbers(table, constraint),
           "confkey",
           foreign == null || referenced == null
               ? null

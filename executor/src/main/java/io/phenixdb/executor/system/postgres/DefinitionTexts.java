@@ -44,6 +44,10 @@ final class DefinitionTexts {
     TableDefinition table = constraint.table();
     return switch (constraint.kind()) {
       case TableConstraint.CHECK -> check(constraint, pretty, naming);
+      case TableConstraint.TRIGGER ->
+          "TRIGGER"
+              + (constraint.isDeferrable() ? " DEFERRABLE" : "")
+              + (constraint.isDeferred() ? " INITIALLY DEFERRED" : "");
       case TableConstraint.FOREIGN_KEY ->
           foreignKey(
               Objects.requireNonNull(constraint.foreign()),

@@ -138,7 +138,7 @@ final class FunctionTexts {
         trigger.arguments().stream()
             .map(argument -> "'" + argument.replace("'", "''") + "'")
             .collect(Collectors.joining(", "));
-    return (trigger.traits().deferrable() ? "CREATE CONSTRAINT TRIGGER " : "CREATE TRIGGER ")
+    return (trigger.isConstraint() ? "CREATE CONSTRAINT TRIGGER " : "CREATE TRIGGER ")
         + SchemaNames.quoted(trigger.name())
         + " "
         + objects.catalog().timingOf(trigger)
@@ -146,7 +146,7 @@ final class FunctionTexts {
         + events
         + " ON "
         + relationName.apply(objects.catalog().relationOf(trigger))
-        + RoutineText.traits(trigger)
+        + RoutineText.traits(trigger, objects.catalog(), relationName)
         + (trigger.eachRow() ? " FOR EACH ROW" : " FOR EACH STATEMENT")
         + (trigger.condition() == null
             ? ""

@@ -148,7 +148,8 @@ final class RelationRows {
             .anyMatch(trigger -> trigger.relationId() == id)
         || (relation.table() instanceof TableDefinition table
             && !(table.foreignKeys().isEmpty() && objects.catalog().childrenOf(id).isEmpty()))
-        || objects.constraintsOf(id).stream().anyMatch(TableConstraint::isDeferrable);
+        || objects.constraintsOf(id).stream()
+            .anyMatch(each -> each.index() != null && each.isDeferrable());
   }
 
   void partitionedTables(CatalogRows rows) {
@@ -370,6 +371,10 @@ final class RelationRows {
               : trigger.traits().firing() instanceof TriggerDefinition.Firing firing
                   ? firing.name().charAt(0)
                   : 'O',
+          "tgconstraint",
+          trigger.isConstraint() ? listed.oid() : 0,
+          "tgconstrrelid",
+          trigger.fromId() == 0 ? 0 : ObjectIds.of(trigger.fromId()),
           "tgdeferrable",
           trigger.traits().deferrable(),
           "tginitdeferred",

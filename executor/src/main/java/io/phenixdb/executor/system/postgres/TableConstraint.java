@@ -4,6 +4,7 @@ import io.phenixdb.storage.catalog.CheckDefinition;
 import io.phenixdb.storage.catalog.ForeignKeyDefinition;
 import io.phenixdb.storage.catalog.IndexConstraint;
 import io.phenixdb.storage.catalog.TableDefinition;
+import io.phenixdb.storage.catalog.TriggerDefinition;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -19,6 +20,7 @@ import org.jspecify.annotations.Nullable;
  * @param foreign the foreign key that it is, or null
  * @param referenced the table that a foreign key refers to, or null
  * @param check the check that it is, or null
+ * @param trigger the constraint trigger that it is, or null
  * @param parentOid the constraint of a partitioned table that a partition has it from, or 0
  */
 public record TableConstraint(
@@ -33,12 +35,14 @@ public record TableConstraint(
     @Nullable ForeignKeyDefinition foreign,
     @Nullable TableDefinition referenced,
     @Nullable CheckDefinition check,
+    @Nullable TriggerDefinition trigger,
     long parentOid) {
   public static final char PRIMARY_KEY = 'p';
   public static final char UNIQUE = 'u';
   public static final char FOREIGN_KEY = 'f';
   public static final char CHECK = 'c';
   public static final char EXCLUSION = 'x';
+  public static final char TRIGGER = 't';
 
   public TableConstraint {
     columns = List.copyOf(columns);
@@ -62,12 +66,16 @@ public record TableConstraint(
   public boolean isDeferrable() {
     return foreign != null
         ? foreign.deferrable()
-        : ofIndex() instanceof IndexConstraint own && own.deferrable();
+        : trigger != null
+            ? trigger.traits().deferrable()
+            : ofIndex() instanceof IndexConstraint own && own.deferrable();
   }
 
   public boolean isDeferred() {
     return foreign != null
         ? foreign.deferred()
-        : ofIndex() instanceof IndexConstraint own && own.deferred();
+        : trigger != null
+            ? trigger.traits().deferred()
+            : ofIndex() instanceof IndexConstraint own && own.deferred();
   }
 }

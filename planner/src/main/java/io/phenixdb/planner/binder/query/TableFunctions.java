@@ -385,7 +385,11 @@ final class TableFunctions {
     }
     boolean scalar = columns.size() == 1;
     if (ordinality) {
-      columns.add(new Column("ordinality", rows.column(functions.size())));
+      RexNode number = binder.coercion().convert(rows.column(functions.size()), DataType.BIGINT);
+      columns.add(
+          new Column(
+              "ordinality",
+              computed.computeIfAbsent(number, _ -> algebra.newColumn(number.getType()))));
     }
     return new FromBinder.Bound(
         algebra.extend(rows, computed),

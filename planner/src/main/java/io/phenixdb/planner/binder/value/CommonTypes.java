@@ -23,6 +23,7 @@ import org.apache.calcite.rel.type.RelDataType;
 import org.apache.calcite.rex.RexCall;
 import org.apache.calcite.rex.RexLiteral;
 import org.apache.calcite.rex.RexNode;
+import org.apache.calcite.sql.SqlKind;
 import org.apache.calcite.sql.SqlNode;
 import org.jspecify.annotations.Nullable;
 
@@ -92,8 +93,12 @@ public final class CommonTypes {
     }
     DataType first = TypeMapping.dataType(Objects.requireNonNull(left));
     DataType second = TypeMapping.dataType(right);
+    // The columns of tables and the variables of routines hold a regclass as a text.
     boolean lenient =
-        (Casts.isText(first) || Casts.isText(second))
+        (!place.isA(SqlKind.SET_QUERY)
+                || ObjectNames.isShownAsText(left)
+                || ObjectNames.isShownAsText(right))
+            && (Casts.isText(first) || Casts.isText(second))
             && CastContext.LENIENT.allows(Casts.context(first, DataType.VARCHAR))
             && CastContext.LENIENT.allows(Casts.context(second, DataType.VARCHAR));
     if (!lenient) {

@@ -8,9 +8,12 @@ import io.phenixdb.planner.syntax.stored.WrittenSql;
 import io.phenixdb.storage.catalog.AggregateDefinition;
 import io.phenixdb.storage.catalog.Catalog;
 import io.phenixdb.storage.catalog.FunctionDefinition;
+import io.phenixdb.storage.catalog.QualifiedName;
+import io.phenixdb.storage.catalog.SchemaMember;
 import io.phenixdb.storage.catalog.TriggerDefinition;
 import java.util.List;
 import java.util.Locale;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /** Writes functions and triggers as the statements that create them. Stateless. */
@@ -100,14 +103,19 @@ public final class RoutineText {
    * The clauses of a trigger that stand between its table and FOR EACH, each with a blank before
    * it.
    */
-  public static String traits(TriggerDefinition trigger) {
+  public static String traits(
+      TriggerDefinition trigger, Catalog catalog, Function<QualifiedName, String> names) {
     TriggerDefinition.Options options = trigger.traits();
     String tables =
         (options.oldTable() == null ? "" : " OLD TABLE AS " + Identifiers.text(options.oldTable()))
             + (options.newTable() == null
                 ? ""
                 : " NEW TABLE AS " + Identifiers.text(options.newTable()));
-    return (options.deferrable()
+    return (SchemaMember.of(catalog, trigger.fromId()) instanceof SchemaMember from
+            ? " FROM " + names.apply(from.name())
+            : "")
+        + (trigger.isConstraint() && !options.deferrable() ? " NOT" : "")
+        + (trigger.isConstraint()
             ? " DEFERRABLE INITIALLY " + (options.deferred() ? "DEFERRED" : "IMMEDIATE")
             : "")
         + (tables.isEmpty() ? "" : " REFERENCING" + tables);
@@ -144,14 +152,14 @@ public final class RoutineText {
     FunctionDefinition function = TriggerFunctions.of(trigger, catalog);
     return "CREATE %sTRIGGER %s %s %s ON %s%s FOR EACH %s%s EXECUTE FUNCTION %s(%s)"
         .formatted(
-            trigger.traits().deferrable() ? "CONSTRAINT " : "",
+            trigger.isConstraint() ? "CONSTRAINT " : "",
             Identifiers.text(trigger.name()),
             catalog.timingOf(trigger),
             trigger.events().stream()
                 .map(event -> event + (event == TriggerDefinition.Event.UPDATE ? columns : ""))
                 .collect(Collectors.joining(" OR ")),
             ObjectText.name(catalog.relationOf(trigger)),
-            traits(trigger),
+            traits(trigger, catalog, ObjectText::name),
             trigger.eachRow() ? "ROW" : "STATEMENT",
             trigger.condition() == null
                 ? ""

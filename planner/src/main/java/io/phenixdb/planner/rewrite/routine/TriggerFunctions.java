@@ -93,13 +93,13 @@ public final class TriggerFunctions {
   }
 
   /**
-   * Whether a trigger may read or write tables: its condition or its function has a statement, a
-   * subquery, or the name of a user-defined function.
+   * Whether a trigger may read or write tables while its statement writes rows: its condition or
+   * the function of a BEFORE trigger has a statement, a subquery, or a user-defined function.
    */
   public static boolean mayAccessTables(TriggerDefinition trigger, Catalog catalog) {
     Set<String> words = new HashSet<>(STATEMENT_WORDS);
     catalog.functions().forEach(function -> words.add(function.name().name()));
-    return Stream.of(trigger.condition(), of(trigger, catalog).body())
+    return Stream.of(trigger.condition(), trigger.before() ? of(trigger, catalog).body() : null)
         .anyMatch(sql -> sql != null && new TokenCursor(sql).holdsAny(words));
   }
 

@@ -367,6 +367,9 @@ public final class DropSet {
         add(trigger);
       }
     }
+    catalog.triggers().stream()
+        .filter(trigger -> trigger.fromId() == id && !objects.containsKey(trigger.tableId()))
+        .forEach(this::add);
     catalog.aggregatesCalling(id).forEach(aggregate -> cascade(object, aggregate));
     if (object instanceof TypeDefinition || object instanceof TableDefinition) {
       addColumnsOf(object);

@@ -68,7 +68,13 @@ public record TriggerPlanner(DdlScope scope) {
                 table == null || table.id() == subject.id() ? 0 : subject.id(),
                 null,
                 null,
-                builtIn));
+                builtIn,
+                options.from() instanceof List<String> from
+                    ? new TriggerDefinition.Constraint(
+                        from.isEmpty()
+                            ? 0
+                            : subject(new SqlIdentifier(from, statement.getParserPosition())).id())
+                    : null));
     check(statement, trigger, table);
     List<CatalogChange> changes = new ArrayList<>();
     for (TriggerDefinition other : scope.catalog().triggersOf(trigger.tableId())) {
