@@ -12,8 +12,10 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Tag;
@@ -32,7 +34,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("required")
 public class PlainSqlTest {
   private static final int SEEDS = 4;
-  private static final int MAX_FINDINGS_A_SCENARIO = 6;
+  private static final int MAX_FINDINGS_A_SCENARIO = Integer.getInteger("phenix.test.findings", 6);
 
   private static final Map<String, Scenario> SCENARIOS =
       new TreeMap<>(
@@ -49,6 +51,7 @@ public class PlainSqlTest {
 
   private final Map<String, List<String>> findings = new TreeMap<>();
   private final Map<String, Integer> comparisons = new TreeMap<>();
+  private final Set<String> errors = new HashSet<>();
   private final List<String> judged = new ArrayList<>();
 
   @Test
@@ -88,6 +91,13 @@ public class PlainSqlTest {
     return test.judged.stream().map(Client::withMarkers).toList();
   }
 
+  /** An error is reported once, whatever the names and values in its message. */
+  private boolean isNew(String finding) {
+    return finding.matches("(?s)(rows|types):.*")
+        || errors.add(
+            finding.lines().findFirst().orElseThrow().replaceAll("'.*'|\".*\"|\\b\\d{1,4}\\b", ""));
+  }
+
   /** Every fourth embedded database has shards. */
   private void run(long seed, Client postgres, Path folder) {
     String url = System.getProperty("phenix.test.url");
@@ -100,11 +110,9 @@ public class PlainSqlTest {
             && found.size() < MAX_FINDINGS_A_SCENARIO) {
           Draw draw = new Draw(new SplittableRandom(seed * 31 + name.hashCode()).nextLong());
           Trial trial = new Trial(engine, postgres, draw, folder, sharded);
-          try {
-            trial.run(scenario);
-          } catch (Trial.Finding finding) {
-            found.add("-- Seed %s, %s, %s".formatted(seed, name, finding.getMessage()));
-          }
+          trial.run(scenario).stream()
+              .filter(this::isNew)
+              .forEach(each -> found.add("-- Seed %s, %s, %s".formatted(seed, name, each)));
           comparisons.merge(name, trial.comparisons(), Integer::sum);
           judged.addAll(trial.judged());
         }

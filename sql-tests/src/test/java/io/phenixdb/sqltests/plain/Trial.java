@@ -19,16 +19,13 @@ final class Trial {
   private final boolean sharded;
   private final List<String> script = new ArrayList<>();
   private final List<String> judged = new ArrayList<>();
+  private final List<String> findings = new ArrayList<>();
   private String zone = "UTC";
   private int comparisons;
 
-  /** A difference that ends a scenario, with the statements that lead to it. */
-  static final class Finding extends RuntimeException {
+  /** Ends a scenario after a difference. */
+  private static final class Ended extends RuntimeException {
     private static final long serialVersionUID = 1;
-
-    Finding(String script) {
-      super(script);
-    }
   }
 
   Trial(Client engine, Client postgres, Draw draw, Path folder, boolean sharded) {
@@ -39,16 +36,25 @@ final class Trial {
     this.sharded = sharded;
   }
 
-  /** Empties the schema, and runs a scenario in it. */
-  void run(Scenario scenario) {
+  /**
+   * Empties the schema, and runs a scenario in it.
+   *
+   * @return the differences, each with the statements that lead to it
+   */
+  List<String> run(Scenario scenario) {
     for (Client client : List.of(engine, postgres)) {
       var _ = client.run("ROLLBACK");
     }
-    define("DROP SCHEMA IF EXISTS trial CASCADE");
-    define("CREATE SCHEMA trial");
-    define("SET search_path = trial");
-    setZone(zone);
-    scenario.run(this);
+    try {
+      define("DROP SCHEMA IF EXISTS trial CASCADE");
+      define("CREATE SCHEMA trial");
+      define("SET search_path = trial");
+      setZone(zone);
+      scenario.run(this);
+      return findings;
+    } catch (Ended _) {
+      return findings;
+    }
   }
 
   Draw draw() {
@@ -123,7 +129,12 @@ final class Trial {
   /** Runs a modification on both. They must count the same rows, or raise the same error. */
   void change(String own, String plain) {
     Answer expected = expected(plain, true);
-    check(own, plain, attempt(own).differenceFrom(expected));
+    Answer actual = attempt(own);
+    if (actual.failed() && expected.failed()) {
+      goOnAfter(own, plain, actual.differenceFrom(expected));
+    } else {
+      check(own, plain, actual.differenceFrom(expected));
+    }
     if (!expected.failed()) {
       judged.add(own);
     }
@@ -142,8 +153,13 @@ final class Trial {
   void compare(String own, String plain, UnaryOperator<Answer> form) {
     Answer expected = form.apply(expected(plain, false));
     comparisons += expected.rows().isEmpty() ? 0 : 1;
-    check(own, plain, form.apply(engine.run(own)).differenceFrom(expected));
-    judged.add(own);
+    Answer actual = engine.run(own);
+    if (actual.failed()) {
+      goOnAfter(own, plain, actual.differenceFrom(expected));
+    } else {
+      check(own, plain, form.apply(actual).differenceFrom(expected));
+      judged.add(own);
+    }
   }
 
   private Answer expected(String plain, boolean mayViolateConstraint) {
@@ -156,7 +172,15 @@ final class Trial {
 
   private void check(String own, String plain, @Nullable String difference) {
     if (difference != null) {
-      throw new Finding(
+      goOnAfter(own, plain, difference);
+      throw new Ended();
+    }
+  }
+
+  /** Notes a difference that leaves the tables equal, so that it hides no later one. */
+  private void goOnAfter(String own, String plain, @Nullable String difference) {
+    if (difference != null) {
+      findings.add(
           "%s\n-- Of: %s\n-- PostgreSQL: %s\n%s"
               .formatted(difference, own, plain, String.join("\n", script)));
     }
