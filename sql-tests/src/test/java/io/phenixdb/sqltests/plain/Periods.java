@@ -103,24 +103,37 @@ final class Periods {
             .formatted(
                 period.getFirst().any(draw, Place.STATEMENT),
                 period.getLast().any(draw, Place.STATEMENT));
+    boolean returns = values != null && draw.chance(40);
+    String changed =
+        "%s, greatest(since, %s), least(till, %s)"
+            .formatted(
+                values == null ? "room, price" : String.join(", ", values),
+                period.getFirst().plain(),
+                period.getLast().plain());
     trial.change(
         values == null
             ? "DELETE FROM stay %s WHERE %s".formatted(clause, where)
-            : "UPDATE stay %s SET room = %s, price = %s WHERE %s"
-                .formatted(clause, values.getFirst(), values.getLast(), where),
+            : "UPDATE stay %s SET room = %s, price = %s WHERE %s%s"
+                .formatted(
+                    clause,
+                    values.getFirst(),
+                    values.getLast(),
+                    where,
+                    returns ? " RETURNING *" : ""),
         """
         WITH old AS (DELETE FROM stay WHERE since < %2$s AND till > %1$s AND %3$s RETURNING *),
         pieces AS (INSERT INTO stay
           SELECT room, price, since, %1$s FROM old WHERE since < %1$s
           UNION ALL SELECT room, price, %2$s, till FROM old WHERE till > %2$s
-          UNION ALL SELECT %4$s, greatest(since, %1$s), least(till, %2$s) FROM old WHERE %5$s)
-        SELECT count(*) FROM old
+          UNION ALL SELECT %4$s FROM old WHERE %5$s)
+        SELECT %6$s FROM old
         """
             .formatted(
                 period.getFirst().plain(),
                 period.getLast().plain(),
                 where,
-                values == null ? "room, price" : String.join(", ", values),
-                values != null));
+                changed,
+                values != null,
+                returns ? changed : "count(*)"));
   }
 }

@@ -128,8 +128,8 @@ final class Trial {
 
   /** Runs a modification on both. They must count the same rows, or raise the same error. */
   void change(String own, String plain) {
-    Answer expected = expected(plain, true);
-    Answer actual = attempt(own);
+    Answer expected = expected(plain, true).sorted();
+    Answer actual = attempt(own).sorted();
     if (actual.failed() && expected.failed()) {
       goOnAfter(own, plain, actual.differenceFrom(expected));
     } else {
