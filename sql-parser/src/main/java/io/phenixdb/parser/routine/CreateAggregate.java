@@ -2,16 +2,14 @@ package io.phenixdb.parser.routine;
 
 import io.phenixdb.parser.error.ParseError;
 import io.phenixdb.parser.text.TokenCursor;
-import io.phenixdb.parser.tree.Statement;
+import io.phenixdb.parser.tree.VerbatimStatement;
 import java.util.List;
 import java.util.Set;
-import org.apache.calcite.sql.SqlNode;
-import org.apache.calcite.sql.SqlWriter;
 import org.apache.calcite.sql.parser.SqlParserPos;
 import org.jspecify.annotations.Nullable;
 
 /** {@code CREATE [OR REPLACE] AGGREGATE name (parameters) (option = value, ...)}. */
-public final class CreateAggregate extends Statement {
+public final class CreateAggregate extends VerbatimStatement {
   /** These let PostgreSQL compute the same result in another way. */
   private static final Set<String> HINTS =
       Set.of(
@@ -32,7 +30,6 @@ public final class CreateAggregate extends Statement {
           "parallel");
 
   private final Clauses clauses;
-  private final String text;
 
   /**
    * What the statement says.
@@ -51,9 +48,8 @@ public final class CreateAggregate extends Statement {
       @Nullable String initial) {}
 
   private CreateAggregate(SqlParserPos position, Clauses clauses, String text) {
-    super(position);
+    super(position, "CREATE AGGREGATE", text);
     this.clauses = clauses;
-    this.text = text;
   }
 
   /** Reads what follows CREATE AGGREGATE. */
@@ -123,26 +119,5 @@ public final class CreateAggregate extends Statement {
   /** Returns what the statement says. */
   public Clauses clauses() {
     return clauses;
-  }
-
-  @Override
-  public String title() {
-    return "CREATE AGGREGATE";
-  }
-
-  /** Visitors do not enter its clauses, which are bound in a scope of their own. */
-  @Override
-  protected List<@Nullable SqlNode> children() {
-    return List.of();
-  }
-
-  @Override
-  protected List<Object> attributes() {
-    return List.of(clauses);
-  }
-
-  @Override
-  protected void write(SqlWriter writer) {
-    writer.literal(text);
   }
 }

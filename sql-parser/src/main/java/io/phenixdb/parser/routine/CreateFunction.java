@@ -1,18 +1,15 @@
 package io.phenixdb.parser.routine;
 
-import io.phenixdb.parser.tree.Statement;
+import io.phenixdb.parser.tree.VerbatimStatement;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import org.apache.calcite.sql.SqlNode;
-import org.apache.calcite.sql.SqlWriter;
 import org.apache.calcite.sql.parser.SqlParserPos;
 import org.jspecify.annotations.Nullable;
 
 /** {@code CREATE [OR REPLACE] FUNCTION} and {@code PROCEDURE}. */
-public final class CreateFunction extends Statement {
+public final class CreateFunction extends VerbatimStatement {
   private final Clauses clauses;
-  private final String text;
 
   /**
    * A parameter, or a column of the result.
@@ -67,34 +64,12 @@ public final class CreateFunction extends Statement {
 
   /** Creates the node for a statement's text. */
   CreateFunction(SqlParserPos position, Clauses clauses, String text) {
-    super(position);
+    super(position, clauses.procedure() ? "CREATE PROCEDURE" : "CREATE FUNCTION", text);
     this.clauses = clauses;
-    this.text = text;
   }
 
   /** Returns what the statement says. */
   public Clauses clauses() {
     return clauses;
-  }
-
-  @Override
-  public String title() {
-    return clauses.procedure() ? "CREATE PROCEDURE" : "CREATE FUNCTION";
-  }
-
-  /** Visitors do not enter its clauses, which are bound in a scope of their own. */
-  @Override
-  protected List<@Nullable SqlNode> children() {
-    return List.of();
-  }
-
-  @Override
-  protected List<Object> attributes() {
-    return List.of(clauses);
-  }
-
-  @Override
-  protected void write(SqlWriter writer) {
-    writer.literal(text);
   }
 }

@@ -1,16 +1,13 @@
 package io.phenixdb.parser.routine;
 
-import io.phenixdb.parser.tree.Statement;
+import io.phenixdb.parser.tree.VerbatimStatement;
 import java.util.List;
-import org.apache.calcite.sql.SqlNode;
-import org.apache.calcite.sql.SqlWriter;
 import org.apache.calcite.sql.parser.SqlParserPos;
 import org.jspecify.annotations.Nullable;
 
 /** {@code CREATE [OR REPLACE] TRIGGER}. */
-public final class CreateTrigger extends Statement {
+public final class CreateTrigger extends VerbatimStatement {
   private final Clauses clauses;
-  private final String text;
 
   /**
    * What the statement says.
@@ -56,34 +53,12 @@ public final class CreateTrigger extends Statement {
 
   /** Creates the node for a statement's text. */
   CreateTrigger(SqlParserPos position, Clauses clauses, String text) {
-    super(position);
+    super(position, "CREATE TRIGGER", text);
     this.clauses = clauses;
-    this.text = text;
   }
 
   /** Returns what the statement says. */
   public Clauses clauses() {
     return clauses;
-  }
-
-  @Override
-  public String title() {
-    return "CREATE TRIGGER";
-  }
-
-  /** Visitors do not enter its clauses, which are bound in a scope of their own. */
-  @Override
-  protected List<@Nullable SqlNode> children() {
-    return List.of();
-  }
-
-  @Override
-  protected List<Object> attributes() {
-    return List.of(clauses);
-  }
-
-  @Override
-  protected void write(SqlWriter writer) {
-    writer.literal(text);
   }
 }

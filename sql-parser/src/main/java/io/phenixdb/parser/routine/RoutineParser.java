@@ -180,6 +180,9 @@ public final class RoutineParser {
     List<String> events = new ArrayList<>();
     List<String> columns = new ArrayList<>();
     do {
+      if (events.stream().anyMatch(reader::sees)) {
+        throw reader.unexpected("another event");
+      }
       events.add(event(columns));
     } while (reader.take("OR"));
     reader.expect("ON");

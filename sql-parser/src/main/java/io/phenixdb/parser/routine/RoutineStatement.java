@@ -1,16 +1,13 @@
 package io.phenixdb.parser.routine;
 
-import io.phenixdb.parser.tree.Statement;
+import io.phenixdb.parser.tree.VerbatimStatement;
 import java.util.List;
-import org.apache.calcite.sql.SqlWriter;
 import org.apache.calcite.sql.parser.SqlParserPos;
 import org.jspecify.annotations.Nullable;
 
 /** A statement about functions, procedures or triggers other than CREATE, or DO. */
-public final class RoutineStatement extends Statement {
-  private final String title;
+public final class RoutineStatement extends VerbatimStatement {
   private final Action action;
-  private final String text;
 
   /** What the statement does. */
   public sealed interface Action {}
@@ -42,29 +39,12 @@ public final class RoutineStatement extends Statement {
   public record Do(String body) implements Action {}
 
   RoutineStatement(SqlParserPos position, String title, Action action, String text) {
-    super(position);
-    this.title = title;
+    super(position, title, text);
     this.action = action;
-    this.text = text;
   }
 
   /** Returns what the statement does. */
   public Action action() {
     return action;
-  }
-
-  @Override
-  public String title() {
-    return title;
-  }
-
-  @Override
-  protected List<Object> attributes() {
-    return List.of(text);
-  }
-
-  @Override
-  protected void write(SqlWriter writer) {
-    writer.literal(text);
   }
 }

@@ -1,16 +1,14 @@
 package io.phenixdb.parser.statement;
 
-import io.phenixdb.parser.tree.Statement;
+import io.phenixdb.parser.tree.VerbatimStatement;
 import java.util.List;
-import org.apache.calcite.sql.SqlWriter;
 import org.apache.calcite.sql.parser.SqlParserPos;
 
 /** CREATE, DROP or COMMENT ON for extensions that are built in. */
-public final class ExtensionStatement extends Statement {
+public final class ExtensionStatement extends VerbatimStatement {
   private final Action action;
   private final List<String> names;
   private final String comment;
-  private final String text;
 
   /** What the statement does. */
   public enum Action {
@@ -26,11 +24,10 @@ public final class ExtensionStatement extends Statement {
    * @param text all of it, as written
    */
   public ExtensionStatement(Action action, List<String> names, String comment, String text) {
-    super(new SqlParserPos(1, 1));
+    super(new SqlParserPos(1, 1), action.name().replace('_', ' ') + " EXTENSION", text);
     this.action = action;
     this.names = List.copyOf(names);
     this.comment = comment;
-    this.text = text;
   }
 
   /** Returns what it does. */
@@ -46,20 +43,5 @@ public final class ExtensionStatement extends Statement {
   /** Returns the new comment, which is empty for none. */
   public String comment() {
     return comment;
-  }
-
-  @Override
-  public String title() {
-    return action.name().replace('_', ' ') + " EXTENSION";
-  }
-
-  @Override
-  protected List<Object> attributes() {
-    return List.of(text);
-  }
-
-  @Override
-  protected void write(SqlWriter writer) {
-    writer.literal(text);
   }
 }

@@ -1,14 +1,11 @@
 package io.phenixdb.parser.statement;
 
-import io.phenixdb.parser.tree.Statement;
+import io.phenixdb.parser.tree.VerbatimStatement;
 import java.util.List;
-import org.apache.calcite.sql.SqlWriter;
 import org.apache.calcite.sql.parser.SqlParserPos;
 
 /** A statement of PostgreSQL that asks for what is so already, such as {@code CREATE LANGUAGE}. */
-public final class NoEffect extends Statement {
-  private final String title;
-  private final String text;
+public final class NoEffect extends VerbatimStatement {
   private final String reason;
   private final List<Mention> mentions;
 
@@ -31,10 +28,8 @@ public final class NoEffect extends Statement {
    */
   public NoEffect(
       SqlParserPos position, String title, String text, String reason, List<Mention> mentions) {
-    super(position);
+    super(position, title, text);
     this.mentions = List.copyOf(mentions);
-    this.title = title;
-    this.text = text;
     this.reason = reason;
   }
 
@@ -46,20 +41,5 @@ public final class NoEffect extends Statement {
   /** Returns the parts of objects that it names. */
   public List<Mention> mentions() {
     return mentions;
-  }
-
-  @Override
-  public String title() {
-    return title;
-  }
-
-  @Override
-  protected List<Object> attributes() {
-    return List.of(title, text, reason);
-  }
-
-  @Override
-  protected void write(SqlWriter writer) {
-    writer.literal(text);
   }
 }

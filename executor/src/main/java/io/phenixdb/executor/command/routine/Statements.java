@@ -39,6 +39,7 @@ import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** Runs the SQL of one call of a routine. Confined to the statement's thread. */
@@ -211,10 +212,15 @@ final class Statements {
     return cache.body(function);
   }
 
-  /** The name of a routine with the types of its arguments. */
+  /** The name of a routine with the types of its arguments; a rollback may have dropped it. */
   String signature(FunctionDefinition function) {
     return host.transaction().catalog().function(function.id()) == null
         ? function.name().name()
+            + (function.id() == 0
+                ? ""
+                : function.inputs().stream()
+                    .map(FunctionDefinition.Parameter::type)
+                    .collect(Collectors.joining(",", "(", ")")))
         : requireNonNull(
             named(Value.of(ObjectIds.of(function.id())), PostgresType.REGPROCEDURE)
                 .text(context()));

@@ -8,6 +8,7 @@ import io.phenixdb.storage.column.type.DataType;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
 import java.util.List;
+import java.util.Set;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -154,6 +155,9 @@ abstract sealed class Variable {
 
   /** A row: of a fixed type, or a record that takes the type of what is assigned. */
   static final class Fields extends Variable {
+    private static final Set<String> SYSTEM_COLUMNS =
+        Set.of("tableoid", "ctid", "xmin", "xmax", "cmin", "cmax");
+
     private final boolean fixed;
     private DeclaredType.Row type;
 
@@ -199,6 +203,11 @@ abstract sealed class Variable {
         if (field.name.equals(wanted)) {
           return field;
         }
+      }
+      if (!fields.isEmpty() && SYSTEM_COLUMNS.contains(wanted)) {
+        throw new DatabaseException(
+            SqlState.FEATURE_NOT_SUPPORTED,
+            "record \"" + name + "\" has no system columns such as " + wanted);
       }
       throw fields.isEmpty()
           ? new DatabaseException(

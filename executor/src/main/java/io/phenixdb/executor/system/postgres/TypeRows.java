@@ -18,12 +18,14 @@ import io.phenixdb.storage.column.type.DataType;
 import io.phenixdb.storage.column.type.EnumType;
 import io.phenixdb.storage.column.type.ExtendedKind;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.function.ToLongFunction;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -96,9 +98,24 @@ final class TypeRows {
     }
   }
 
+  /** Adds a row of pg_type with its input and output functions, and the usual other values. */
+  private static void addType(
+      CatalogRows rows, ToLongFunction<Use> functions, @Nullable Object... namesAndValues) {
+    List<@Nullable Object> all =
+        new ArrayList<>(List.of("typisdefined", true, "typdelim", ',', "typtypmod", -1));
+    for (Use use : Use.values()) {
+      Collections.addAll(
+          all, "typ" + use.name().toLowerCase(Locale.ROOT), functions.applyAsLong(use));
+    }
+    Collections.addAll(all, namesAndValues);
+    rows.add(all.toArray());
+  }
+
   private static void pseudo(CatalogRows rows, PseudoType type) {
     int length = type.lengthBytes();
-    rows.add(
+    addType(
+        rows,
+        use -> TypeFunctions.of(type, use),
         "oid",
         type.oid(),
         "typname",
@@ -115,20 +132,10 @@ final class TypeRows {
         'p',
         "typcategory",
         'P',
-        "typisdefined",
-        true,
-        "typdelim",
-        ',',
-        "typinput",
-        TypeFunctions.of(type, Use.INPUT),
-        "typoutput",
-        TypeFunctions.of(type, Use.OUTPUT),
         "typalign",
         length == 4 ? 'i' : length == -2 ? 'c' : 'd',
         "typstorage",
-        length == -1 ? 'x' : 'p',
-        "typtypmod",
-        -1);
+        length == -1 ? 'x' : 'p');
   }
 
   void types(CatalogRows rows) {
@@ -152,7 +159,9 @@ final class TypeRows {
         array(rows, relation.oid(), relation.name());
       }
       if (relation.typeOid() != 0) {
-        rows.add(
+        addType(
+            rows,
+            use -> TypeFunctions.of(PostgresType.RECORD, use),
             "oid",
             relation.typeOid(),
             "typarray",
@@ -171,26 +180,12 @@ final class TypeRows {
             'c',
             "typcategory",
             'C',
-            "typisdefined",
-            true,
-            "typdelim",
-            ',',
             "typrelid",
             relation.oid(),
-            "typinput",
-            TypeFunctions.of(PostgresType.RECORD, Use.INPUT),
-            "typoutput",
-            TypeFunctions.of(PostgresType.RECORD, Use.OUTPUT),
-            "typreceive",
-            TypeFunctions.of(PostgresType.RECORD, Use.RECEIVE),
-            "typsend",
-            TypeFunctions.of(PostgresType.RECORD, Use.SEND),
             "typalign",
             'd',
             "typstorage",
-            'x',
-            "typtypmod",
-            -1);
+            'x');
       }
     }
   }
@@ -208,7 +203,9 @@ final class TypeRows {
           case RECORD, VOID, TRIGGER, UNKNOWN -> true;
           default -> false;
         };
-    rows.add(
+    addType(
+        rows,
+        use -> TypeFunctions.of(type, use),
         "oid",
         type.oid(),
         "typname",
@@ -229,28 +226,16 @@ final class TypeRows {
         type.category(),
         "typispreferred",
         isPreferred(type),
-        "typisdefined",
-        true,
         "typdelim",
         ArrayText.delimiter(type.columnType()),
         "typelem",
         element == null ? 0 : element.oid(),
         "typarray",
         type.arrayOid(),
-        "typinput",
-        TypeFunctions.of(type, Use.INPUT),
-        "typoutput",
-        TypeFunctions.of(type, Use.OUTPUT),
-        "typreceive",
-        TypeFunctions.of(type, Use.RECEIVE),
-        "typsend",
-        TypeFunctions.of(type, Use.SEND),
         "typalign",
         alignment(type),
         "typstorage",
         storage(type),
-        "typtypmod",
-        -1,
         "typcollation",
         collation(type));
     if (type.arrayOid() != 0) {
@@ -295,7 +280,9 @@ final class TypeRows {
   }
 
   private void array(CatalogRows rows, long oid, String name, long schema, long element) {
-    rows.add(
+    addType(
+        rows,
+        TypeFunctions::ofArrays,
         "oid",
         oid,
         "typname",
@@ -317,31 +304,21 @@ final class TypeRows {
         'b',
         "typcategory",
         'A',
-        "typisdefined",
-        true,
         "typdelim",
         element == PostgresType.BOX.oid() ? ArrayText.delimiter(DataType.BOX) : ',',
         "typelem",
         element,
-        "typinput",
-        TypeFunctions.ofArrays(Use.INPUT),
-        "typoutput",
-        TypeFunctions.ofArrays(Use.OUTPUT),
-        "typreceive",
-        TypeFunctions.ofArrays(Use.RECEIVE),
-        "typsend",
-        TypeFunctions.ofArrays(Use.SEND),
         "typalign",
         'i',
         "typstorage",
-        'x',
-        "typtypmod",
-        -1);
+        'x');
   }
 
   private void enumeration(CatalogRows rows, long oid, TypeDefinition type) {
     long schema = objects.schemaOid(type.name().schema());
-    rows.add(
+    addType(
+        rows,
+        TypeFunctions::ofEnumerations,
         "oid",
         oid,
         "typname",
@@ -360,33 +337,24 @@ final class TypeRows {
         'e',
         "typcategory",
         'E',
-        "typisdefined",
-        true,
-        "typdelim",
-        ',',
         "typarray",
         ObjectIds.arrayOf(oid),
-        "typinput",
-        TypeFunctions.ofEnumerations(Use.INPUT),
-        "typoutput",
-        TypeFunctions.ofEnumerations(Use.OUTPUT),
-        "typreceive",
-        TypeFunctions.ofEnumerations(Use.RECEIVE),
-        "typsend",
-        TypeFunctions.ofEnumerations(Use.SEND),
         "typalign",
         'i',
         "typstorage",
-        'p',
-        "typtypmod",
-        -1);
+        'p');
     array(rows, oid, type.name());
   }
 
   private void domain(CatalogRows rows, long oid, TypeDefinition type) {
     DataType base = type.type();
     PostgresType known = PostgresType.of(base);
-    rows.add(
+    addType(
+        rows,
+        use ->
+            use == Use.INPUT || use == Use.RECEIVE
+                ? TypeFunctions.ofDomains(use)
+                : known == null ? 0 : TypeFunctions.of(known, use),
         "oid",
         oid,
         "typname",
@@ -405,18 +373,6 @@ final class TypeRows {
         'd',
         "typcategory",
         known == null ? 'U' : known.category(),
-        "typisdefined",
-        true,
-        "typdelim",
-        ',',
-        "typinput",
-        TypeFunctions.ofDomains(Use.INPUT),
-        "typoutput",
-        known == null ? 0 : TypeFunctions.of(known, Use.OUTPUT),
-        "typreceive",
-        TypeFunctions.ofDomains(Use.RECEIVE),
-        "typsend",
-        known == null ? 0 : TypeFunctions.of(known, Use.SEND),
         "typalign",
         known == null ? 'i' : alignment(known),
         "typstorage",

@@ -5,9 +5,11 @@ import io.phenixdb.parser.type.TextTypeNameSpec;
 import io.phenixdb.planner.binder.scope.Column;
 import io.phenixdb.planner.binder.scope.Scope;
 import io.phenixdb.planner.binder.value.Expressions;
+import io.phenixdb.planner.catalog.context.PlanningContext;
 import io.phenixdb.planner.catalog.system.PostgresType;
 import io.phenixdb.planner.logical.type.ReferenceSqlType;
 import io.phenixdb.planner.logical.type.ZeroBasedSqlType;
+import io.phenixdb.storage.catalog.Catalog;
 import io.phenixdb.storage.catalog.ColumnDefinition;
 import io.phenixdb.storage.catalog.TypeDefinition;
 import io.phenixdb.storage.column.type.DataType;
@@ -58,9 +60,17 @@ record DeclaredTypeNames(ExpressionBinder binder, Scope scope) {
   }
 
   private @Nullable String domain(long id, DataType type) {
-    return binder.relations().context().catalog().type(id) instanceof TypeDefinition domain
-        ? Identifiers.text(domain.name().name()) + (domain.dimensionsAbove(type) > 0 ? "[]" : "")
-        : null;
+    PlanningContext context = binder.relations().context();
+    if (!(context.catalog().type(id) instanceof TypeDefinition domain)) {
+      return null;
+    }
+    String schema = domain.name().schema();
+    boolean visible =
+        !PlanningContext.hasBuiltInName(domain)
+            && (schema.equals(Catalog.DEFAULT_SCHEMA) || context.searchPath().contains(schema));
+    return (visible ? "" : Identifiers.text(schema) + ".")
+        + Identifiers.text(domain.name().name())
+        + (domain.dimensionsAbove(type) > 0 ? "[]" : "");
   }
 
   /** The name of a type that only the planner tells from numbers; else null. */

@@ -253,13 +253,16 @@ public record PlanningContext(
         || catalog.table(binding.ownerId()) == null;
   }
 
-  /** The type of a name that users have defined, or null; the default schema's is always found. */
+  /**
+   * The type of a name that users have defined, or null. The default schema is searched last, but
+   * does not then hide a built-in type.
+   */
   public @Nullable TypeDefinition findType(List<String> names) {
     TypeDefinition type = find(names, catalog::type);
     return type == null
             && names.size() == 1
             && !isBoundToBuiltIn(names.getFirst())
-            && !prefersBuiltIns(names)
+            && (definition != null || PostgresType.named(names.getFirst()) == null)
         ? find(List.of(Catalog.DEFAULT_SCHEMA, names.getFirst()), catalog::type)
         : type;
   }

@@ -100,8 +100,9 @@ public final class UserFunctionNames {
   }
 
   /**
-   * The functions and procedures of a name; a statement always finds those of the default schema. A
-   * temporary one needs its schema, so that it cannot replace one that a definer's function calls.
+   * The functions and procedures of a name. A statement also finds those of the default schema when
+   * it is not on the search path, unless they have a built-in name. A temporary one needs its
+   * schema. So neither can replace one that a definer's function calls.
    */
   public static List<FunctionDefinition> named(List<String> names, PlanningContext context) {
     Catalog catalog = context.catalog();
@@ -116,7 +117,9 @@ public final class UserFunctionNames {
     if (oldest != null) {
       return catalog.overloads(oldest.name());
     }
-    return names.size() == 1 && context.definition() == null
+    return names.size() == 1
+            && context.definition() == null
+            && !BuiltInNames.contains(names.getFirst())
         ? catalog.overloads(new QualifiedName(Catalog.DEFAULT_SCHEMA, names.getFirst()))
         : List.of();
   }

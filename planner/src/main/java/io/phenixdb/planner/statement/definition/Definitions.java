@@ -53,6 +53,11 @@ public record Definitions(PlanningContext context, QueryPlanning queries) {
             ResolvedText.asQuery(text, StoredSql.expression(text.sql()), context, queries));
   }
 
+  /** Binds the condition of a trigger that sees only some of the rows OLD and NEW. */
+  public void validateOver(List<String> rows, TableDefinition table, String condition) {
+    var _ = queries.columns(ResolvedText.over(rows, table, StoredSql.expression(condition)));
+  }
+
   /** Planners have checked the author's privileges for every text but those of functions. */
   private PlanningContext contextOf(StoredText text) {
     PlanningContext all = context.unrestrictedIn(catalog());

@@ -110,7 +110,7 @@ public record ResolvedText(
         text.target(context.catalog()) instanceof DataType type ? Assigned.to(type, tree) : tree;
     return switch (text.owner(context.catalog())) {
       case TableDefinition table when text.kind() == Kind.TRIGGER ->
-          select(select(tree, row(table, TriggerFunctions.NEW)), row(table, TriggerFunctions.OLD));
+          over(List.of(TriggerFunctions.NEW, TriggerFunctions.OLD), table, tree);
       case TableDefinition table when text.kind() != Kind.DEFAULT ->
           select(value, row(table, table.name().name()));
       case ViewDefinition view -> select(value, row(view, view.name().name()));
@@ -136,6 +136,12 @@ public record ResolvedText(
                   null);
       default -> select(value, null);
     };
+  }
+
+  /** A query in which an expression sees a row of a table under each of some names. */
+  static SqlNode over(List<String> rows, TableDefinition table, SqlNode expression) {
+    SqlNode query = select(expression, rows.isEmpty() ? null : row(table, rows.getFirst()));
+    return rows.size() > 1 ? over(rows.subList(1, rows.size()), table, query) : query;
   }
 
   private static @Nullable SqlNode parameters(FunctionDefinition function, RoutineTypes types) {

@@ -6,6 +6,7 @@ import io.phenixdb.parser.routine.CreateFunction;
 import io.phenixdb.parser.routine.RoutineName;
 import io.phenixdb.parser.routine.RoutineStatement;
 import io.phenixdb.parser.routine.Sql;
+import io.phenixdb.parser.routine.Step;
 import io.phenixdb.parser.routine.TypeReference;
 import io.phenixdb.parser.tree.Statement;
 import io.phenixdb.planner.catalog.context.PlanningContext;
@@ -242,7 +243,32 @@ public final class FunctionPlanner {
     if (!function.isOfTriggers() && (!function.rows() || !function.outputs().isEmpty())) {
       var unused = types.result(example);
     }
-    checkSyntax(procedural ? Body.ofPlpgsql(function.body()) : Body.ofSql(function.body(), false));
+    Body body = procedural ? Body.ofPlpgsql(function.body()) : Body.ofSql(function.body(), false);
+    checkSyntax(body);
+    checkReturns(function, body);
+  }
+
+  /** Refuses a RETURN that lacks the value of its function, or has one that nothing takes. */
+  private static void checkReturns(FunctionDefinition function, Body body) {
+    boolean wanted =
+        !function.rows()
+            && function.outputs().isEmpty()
+            && !FunctionDefinition.VOID.equals(function.result());
+    body.lines()
+        .forEach((step, line) -> {
+          if (step instanceof Step.Return back && wanted == (back.value() == null)) {
+            throw StatementErrors.at(
+                null,
+                wanted || function.traits().procedure()
+                    ? SqlState.SYNTAX_ERROR
+                    : SqlState.DATATYPE_MISMATCH,
+                "line "
+                    + line
+                    + " of the body: RETURN "
+                    + (wanted ? "needs a" : "takes no")
+                    + " value in this routine");
+          }
+        });
   }
 
   /** Refuses a body with a statement that cannot be parsed. */
@@ -338,9 +364,11 @@ public final class FunctionPlanner {
   private Command drop(RoutineStatement statement, RoutineStatement.Drop drop) {
     DropSet drops = new DropSet(scope, drop.cascade());
     for (RoutineName name : drop.names()) {
-      FunctionDefinition function = drop.ifExists() ? names.find(name) : names.required(name);
-      if (function != null) {
+      FunctionDefinition function = names.find(name);
+      if (function != null && !names.meansOther(name, function)) {
         drops.add(function);
+      } else if (!drop.ifExists()) {
+        throw RoutineNames.missing(name);
       }
     }
     if (drops.afterColumns(statement, now -> new FunctionPlanner(now).drop(statement, drop))

@@ -20,6 +20,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /** Finds functions and procedures by their names and the types of their inputs. */
@@ -42,12 +43,38 @@ public final class RoutineNames {
   public FunctionDefinition required(RoutineName name) {
     FunctionDefinition function = find(name);
     if (function == null) {
-      throw StatementErrors.at(
-          name,
-          SqlState.UNDEFINED_FUNCTION,
-          "function " + CanonicalText.of(name) + " does not exist");
+      throw missing(name);
     }
     return function;
+  }
+
+  static RuntimeException missing(RoutineName name) {
+    return StatementErrors.at(
+        name,
+        SqlState.UNDEFINED_FUNCTION,
+        "function " + CanonicalText.of(name) + " does not exist");
+  }
+
+  /**
+   * Whether PostgreSQL takes a name for another overload than the one found. A type that is taken
+   * from a text column is stored as VARCHAR, so that fits any text type.
+   */
+  boolean meansOther(RoutineName name, FunctionDefinition found) {
+    if (!(name.parameters() instanceof List<CreateFunction.Parameter> parameters)) {
+      return false;
+    }
+    List<CreateFunction.Parameter> written =
+        parameters.stream().filter(each -> !"OUT".equals(each.mode())).toList();
+    List<String> stored =
+        found.parameters().stream()
+            .filter(each -> each.mode() != FunctionDefinition.Mode.OUT)
+            .map(each -> spelling(each.type()))
+            .toList();
+    return IntStream.range(0, written.size())
+        .anyMatch(i ->
+            !written.get(i).type().contains("%")
+                && !stored.get(i).equals("var")
+                && !stored.get(i).equals(spelling(written.get(i).type())));
   }
 
   /** The routine of a name, or null; 42725 when the name alone does not tell. */

@@ -15,9 +15,12 @@ import io.phenixdb.storage.catalog.StoredText;
 import io.phenixdb.storage.catalog.TableDefinition;
 import io.phenixdb.storage.catalog.TriggerDefinition;
 import io.phenixdb.storage.catalog.ViewDefinition;
+import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
+import java.util.stream.Stream;
 import org.apache.calcite.sql.SqlIdentifier;
 import org.apache.calcite.sql.SqlNode;
 import org.jspecify.annotations.Nullable;
@@ -43,6 +46,10 @@ public record TriggerPlanner(DdlScope scope) {
     if (table != null) {
       for (String column : clauses.columns()) {
         CatalogNames.column(table, new SqlIdentifier(column, statement.getParserPosition()));
+        if (Collections.frequency(clauses.columns(), column) > 1) {
+          throw StatementErrors.at(
+              statement, SqlState.DUPLICATE_COLUMN, "column \"" + column + "\" is listed twice");
+        }
       }
     }
     TriggerDefinition.BuiltIn builtIn = builtIn(statement, table);
@@ -76,12 +83,22 @@ public record TriggerPlanner(DdlScope scope) {
                             : subject(new SqlIdentifier(from, statement.getParserPosition())).id())
                     : null));
     check(statement, trigger, table);
+    return DdlScope.changed(statement.title(), put(statement, trigger, table, clauses.replace()));
+  }
+
+  /**
+   * The changes that store a trigger; 42710 if a partition would have two of its name.
+   *
+   * @param replace whether it takes the place of those in the partitions below it
+   */
+  public List<CatalogChange> put(
+      SqlNode place, TriggerDefinition trigger, @Nullable TableDefinition table, boolean replace) {
     List<CatalogChange> changes = new ArrayList<>();
     for (TriggerDefinition other : scope.catalog().triggersOf(trigger.tableId())) {
       boolean replaced = reaches(trigger, other, table);
-      if (reaches(other, trigger, table) || (replaced && !clauses.replace())) {
+      if (reaches(other, trigger, table) || (replaced && !replace)) {
         throw StatementErrors.at(
-            statement,
+            place,
             SqlState.DUPLICATE_OBJECT,
             "a partition would have two triggers named \"" + trigger.name() + '"');
       } else if (replaced) {
@@ -89,7 +106,7 @@ public record TriggerPlanner(DdlScope scope) {
       }
     }
     changes.add(new CatalogChange.PutTrigger(trigger));
-    return DdlScope.changed(statement.title(), changes);
+    return changes;
   }
 
   /** Whether a row trigger applies to a partition below it that has a trigger of its name. */
@@ -180,13 +197,35 @@ public record TriggerPlanner(DdlScope scope) {
     if (trigger.events().contains(TriggerDefinition.Event.TRUNCATE) && options.partitionId() != 0) {
       throw StatementErrors.unsupported(place, "a partition has no TRUNCATE triggers", null);
     }
+    boolean hasOld = !trigger.events().equals(List.of(TriggerDefinition.Event.INSERT));
+    boolean hasNew = !trigger.events().equals(List.of(TriggerDefinition.Event.DELETE));
+    if ((options.oldTable() != null && !hasOld) || (options.newTable() != null && !hasNew)) {
+      throw missingRow(place);
+    }
     if (table != null && trigger.condition() instanceof String condition) {
       scope
           .definitions()
           .validate(
               new StoredText(
                   StoredText.Kind.TRIGGER, table.id(), trigger.id(), trigger.name(), condition));
+      List<String> rows =
+          Stream.of(TriggerFunctions.NEW, TriggerFunctions.OLD)
+              .filter(
+                  row -> trigger.eachRow() && (row.equals(TriggerFunctions.OLD) ? hasOld : hasNew))
+              .toList();
+      try {
+        scope.definitions().validateOver(rows, table, condition);
+      } catch (DatabaseException _) {
+        throw missingRow(place);
+      }
     }
+  }
+
+  private static DatabaseException missingRow(SqlNode place) {
+    return StatementErrors.at(
+        place,
+        SqlState.INVALID_OBJECT_DEFINITION,
+        "the trigger reads an old or a new row that it never has");
   }
 
   /** The built-in function that the statement names, unless a user has defined one of that name. */
@@ -275,7 +314,7 @@ public record TriggerPlanner(DdlScope scope) {
           "trigger \"" + rename.newName() + "\" already exists");
     }
     TriggerDefinition renamed = required(statement, table, rename.name()).named(rename.newName());
-    return DdlScope.changed(statement.title(), List.of(new CatalogChange.PutTrigger(renamed)));
+    return DdlScope.changed(statement.title(), put(statement, renamed, table.table(), false));
   }
 
   /** A trigger of a table; 42704 for an unknown name. */

@@ -15,6 +15,7 @@ import io.phenixdb.planner.rewrite.spi.StatementTree;
 import io.phenixdb.planner.rewrite.time.PartitionConditions;
 import io.phenixdb.planner.statement.ddl.alter.AlterTablePlanner;
 import io.phenixdb.planner.statement.ddl.alter.DropSet;
+import io.phenixdb.planner.statement.ddl.routine.TriggerPlanner;
 import io.phenixdb.planner.statement.ddl.scope.DdlScope;
 import io.phenixdb.planner.statement.ddl.table.PartitionKeys;
 import io.phenixdb.planner.statement.ddl.table.PartitionViews;
@@ -192,13 +193,11 @@ public final class PartitionPlanner {
           List<CatalogChange> kept =
               new ArrayList<>(attached.rightsAndComments(partition.viewId()));
           for (TriggerDefinition trigger : scope.catalog().triggersOf(other.id())) {
-            kept.add(
-                new CatalogChange.PutTrigger(
-                    trigger.moved(
-                        table.id(),
-                        trigger.relationId() == other.id()
-                            ? partition.viewId()
-                            : trigger.relationId())));
+            long id =
+                trigger.relationId() == other.id() ? partition.viewId() : trigger.relationId();
+            kept.addAll(
+                new TriggerPlanner(scope)
+                    .put(statement, trigger.moved(table.id(), id), with(partition), false));
           }
           SqlNode committed = Trees.greater(Trees.name(HiddenColumns.ROW_ID), Trees.number(0));
           List<CatalogChange> altered = List.of(new CatalogChange.AlterTable(with(partition)));
