@@ -200,7 +200,7 @@ class MigrationTest {
             values + "counted => 1 1 x",
             "SELECT DISTINCT pg_typeof(v) FROM starred => integer",
             "SELECT n FROM tally() => 2",
-            "SELECT widened()::text => (1,3)",
+            "SELECT widened()::text => 42804",
             "SELECT prosrc FROM pg_proc WHERE proname = 'one' => BEGIN RETURN 1; END"));
   }
 

@@ -9,7 +9,9 @@ import io.phenixdb.planner.catalog.builtin.LibraryFunction;
 import io.phenixdb.planner.catalog.builtin.LogicOperator;
 import io.phenixdb.planner.catalog.builtin.RegisteredFunction;
 import io.phenixdb.planner.catalog.builtin.RowValueFunction;
+import io.phenixdb.planner.catalog.builtin.ScalarFunction;
 import io.phenixdb.planner.catalog.builtin.Stability;
+import io.phenixdb.planner.catalog.builtin.TextFunction;
 import io.phenixdb.planner.catalog.builtin.ValueFunction;
 import io.phenixdb.storage.catalog.FunctionDefinition;
 import io.phenixdb.storage.column.type.DataType;
@@ -17,6 +19,7 @@ import io.phenixdb.storage.column.type.ExtendedKind;
 import io.phenixdb.storage.column.type.TypeKind;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.Set;
 import java.util.function.Predicate;
 
 /**
@@ -24,6 +27,10 @@ import java.util.function.Predicate;
  * numbers. Only immutable ones can be stored. Stateless.
  */
 public final class Immutability {
+  /** These write an interval without regard to {@code intervalstyle}. */
+  private static final Set<ScalarFunction> OWN_FORMATS =
+      Set.of(TextFunction.TO_CHAR, ValueFunction.STANDARD_TEXT);
+
   private Immutability() {}
 
   /** Whether an expression has the same value for the same row, at any time and for anyone. */
@@ -65,8 +72,9 @@ public final class Immutability {
 
   /** A moment as anything else depends on the session's time zone, and "today" on the clock. */
   private static boolean isImmutable(Expression.Cast cast) {
-    if (!(cast.operand() instanceof Expression.Constant)
-        && usesZone(cast.operand().type(), cast.type())) {
+    if (showsInterval(cast.operand().type(), cast.type())
+        || (!(cast.operand() instanceof Expression.Constant)
+            && usesZone(cast.operand().type(), cast.type()))) {
       return false;
     }
     return (isMoment(cast.operand()) == isMoment(cast)
@@ -77,8 +85,25 @@ public final class Immutability {
 
   /** Whether a conversion gives a zone to a time, or takes it from elements, fields or bounds. */
   private static boolean usesZone(DataType from, DataType to) {
-    return (to.is(ExtendedKind.TIMETZ) && !from.is(ExtendedKind.TIMETZ))
+    return (holdsTimeWithZone(to) && !holdsTimeWithZone(from))
         || ((holdsMoments(from) || holdsMoments(to)) && !zones(from).equals(zones(to)));
+  }
+
+  private static boolean holdsTimeWithZone(DataType type) {
+    return type.parts().anyMatch(part -> part.is(ExtendedKind.TIMETZ));
+  }
+
+  /** Whether an interval becomes a text, which follows {@code intervalstyle}. */
+  private static boolean showsInterval(DataType from, DataType to) {
+    return from.parts().anyMatch(Immutability::isInterval)
+        && to.parts().noneMatch(Immutability::isInterval)
+        && to.parts().anyMatch(part -> part.isCharacter() || part.kind() == TypeKind.JSON);
+  }
+
+  private static boolean isInterval(DataType type) {
+    return type.is(ExtendedKind.INTERVAL)
+        || type.kind() == TypeKind.INTERVAL_MONTH
+        || type.kind() == TypeKind.INTERVAL_MICROS;
   }
 
   private static List<Boolean> zones(DataType type) {
@@ -124,11 +149,15 @@ public final class Immutability {
 
   private static boolean isImmutable(Expression.Call call) {
     boolean zoned = isMoment(call) || call.arguments().stream().anyMatch(Immutability::isMoment);
-    // A text shows the moments inside a value in the session's zone.
+    // A text shows the moments inside a value in the session's zone, and intervals in its style.
     zoned |=
         (call.type().isCharacter() || call.type().kind() == TypeKind.JSON)
             && call.function() != RowValueFunction.FIELD
-            && call.arguments().stream().anyMatch(argument -> holdsMoments(argument.type()));
+            && call.arguments().stream()
+                .anyMatch(argument ->
+                    holdsMoments(argument.type())
+                        || (showsInterval(argument.type(), call.type())
+                            && !OWN_FORMATS.contains(call.function())));
     return switch (call.function()) {
       // These compare moments, or choose among them.
       case LogicOperator operator -> true;
