@@ -38,21 +38,27 @@ public class PlainSqlTest {
 
   private static final Map<String, Scenario> SCENARIOS =
       new TreeMap<>(
-          Map.of(
-              "buckets", new TimeBuckets(),
-              "gaps", GapQuery::run,
-              "aggregates", ContinuousAggregates::run,
-              "counters", new Counters(),
-              "frames", new WindowFrames(),
-              "periods", Periods::run,
-              "ranks", new HybridRanks(),
-              "entities", new Entities(),
-              "copy", new CopyRoundTrips()));
+          Map.ofEntries(
+              scenario("buckets", new TimeBuckets()),
+              scenario("gaps", GapQuery::run),
+              scenario("aggregates", ContinuousAggregates::run),
+              scenario("counters", new Counters()),
+              scenario("frames", new WindowFrames()),
+              scenario("periods", Periods::run),
+              scenario("ranks", new HybridRanks()),
+              scenario("entities", new Entities()),
+              scenario("copy", new CopyRoundTrips()),
+              scenario("keywords", new KeywordColumns()),
+              scenario("transactions", new RoutineTransactions())));
 
   private final Map<String, List<String>> findings = new TreeMap<>();
   private final Map<String, Integer> comparisons = new TreeMap<>();
   private final Set<String> errors = new HashSet<>();
   private final List<String> judged = new ArrayList<>();
+
+  private static Map.Entry<String, Scenario> scenario(String name, Scenario scenario) {
+    return Map.entry(name, scenario);
+  }
 
   @Test
   void featuresAgreeWithPlainSqlOnPostgres(@TempDir Path folder) throws Exception {

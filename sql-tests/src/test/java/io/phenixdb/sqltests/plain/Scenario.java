@@ -3,6 +3,6 @@ package io.phenixdb.sqltests.plain;
 /** Random tables and statements for one feature. */
 @FunctionalInterface
 interface Scenario {
-  /** Runs the statements; {@link Trial.Finding} for the first wrong answer. */
+  /** Runs the statements, until an answer is wrong. */
   void run(Trial trial);
 }

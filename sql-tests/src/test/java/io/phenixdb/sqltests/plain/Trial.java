@@ -46,6 +46,7 @@ final class Trial {
       var _ = client.run("ROLLBACK");
     }
     try {
+      define("DISCARD TEMP");
       define("DROP SCHEMA IF EXISTS trial CASCADE");
       define("CREATE SCHEMA trial");
       define("SET search_path = trial");
@@ -160,6 +161,11 @@ final class Trial {
       check(own, plain, form.apply(actual).differenceFrom(expected));
       judged.add(own);
     }
+  }
+
+  /** The first column of a query that PostgreSQL alone runs. */
+  List<String> column(String plain) {
+    return expected(plain, false).rows().stream().map(List::getFirst).toList();
   }
 
   private Answer expected(String plain, boolean mayViolateConstraint) {
