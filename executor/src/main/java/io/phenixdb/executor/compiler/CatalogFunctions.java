@@ -30,8 +30,10 @@ final class CatalogFunctions {
       @Nullable Object[] values = new Object[args.count()];
       return (row, out) -> {
         for (int i = 0; i < values.length; i++) {
-          values[i] =
-              function == CatalogFunction.ACL_ENTRIES ? args.strings(i, row) : value(args, i, row);
+          boolean texts =
+              function == CatalogFunction.ACL_ENTRIES
+                  || (function == CatalogFunction.OBJECT_OIDS && i == 1);
+          values[i] = texts ? args.strings(i, row) : value(args, i, row);
         }
         append(out, calls.call(function, values));
       };

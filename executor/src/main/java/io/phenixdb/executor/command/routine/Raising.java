@@ -45,9 +45,11 @@ final class Raising {
           }
           options.put(name, text);
         });
-    if ((raise.format() != null && options.containsKey("message"))
-        || (raise.condition() != null && options.containsKey("errcode"))) {
-      throw new DatabaseException(SqlState.SYNTAX_ERROR, "RAISE has two messages or two codes");
+    boolean twoMessages = raise.format() != null && options.containsKey("message");
+    if (twoMessages || (raise.condition() != null && options.containsKey("errcode"))) {
+      throw new DatabaseException(
+          SqlState.SYNTAX_ERROR,
+          "RAISE option already specified: " + (twoMessages ? "MESSAGE" : "ERRCODE"));
     }
     boolean error = raise.level().equals("EXCEPTION");
     String usual = error ? "P0001" : raise.level().equals("WARNING") ? "01000" : "00000";

@@ -100,7 +100,10 @@ final class FunctionCalls implements CatalogCalls {
   public @Nullable Object call(CatalogFunction function, @Nullable Object[] arguments) {
     Object first = arguments.length == 0 ? null : arguments[0];
     return switch (function) {
-      case OBJECT_OID -> oid(arguments);
+      case OBJECT_OID -> oid(arguments, present(arguments[1]));
+      case OBJECT_OIDS ->
+          ((List<?>) present(arguments[1]))
+              .stream().map(name -> name == null ? null : oid(arguments, name)).toList();
       case OBJECT_NAME -> names.text(reference(first), (Long) Objects.requireNonNull(arguments[1]));
       case OBJECT_NAMES ->
           ((List<?>) present(arguments[1]))
@@ -293,7 +296,7 @@ final class FunctionCalls implements CatalogCalls {
   /** An OID, which may be written as a text. */
   private long number(@Nullable Object argument) {
     return argument instanceof String text
-        ? Objects.requireNonNull(oid(new Object[] {"regclass", text}))
+        ? Objects.requireNonNull(oid(new Object[] {"regclass"}, text))
         : (Long) present(argument);
   }
 
@@ -347,9 +350,9 @@ final class FunctionCalls implements CatalogCalls {
     return Objects.requireNonNull(PostgresType.named((String) present(name)));
   }
 
-  private @Nullable Long oid(@Nullable Object[] arguments) {
+  private @Nullable Long oid(@Nullable Object[] arguments, Object name) {
     PostgresType reference = reference(arguments[0]);
-    String text = (String) present(arguments[1]);
+    String text = (String) name;
     Long oid = names.find(reference, text);
     if (oid == null && !isTrue(arguments, 2)) {
       throw ObjectNames.undefined(reference, text);

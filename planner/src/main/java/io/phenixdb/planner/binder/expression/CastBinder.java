@@ -13,6 +13,7 @@ import io.phenixdb.planner.binder.value.Coercion;
 import io.phenixdb.planner.binder.value.CommonTypes;
 import io.phenixdb.planner.binder.value.Expressions;
 import io.phenixdb.planner.binder.value.Literals;
+import io.phenixdb.planner.binder.value.ObjectNames;
 import io.phenixdb.planner.binder.value.Untyped;
 import io.phenixdb.planner.catalog.context.PlanningContext;
 import io.phenixdb.planner.catalog.system.PostgresType;
@@ -31,11 +32,8 @@ import io.phenixdb.storage.column.type.DataType;
 import io.phenixdb.storage.column.type.ExtendedKind;
 import io.phenixdb.storage.column.type.TypeKind;
 import io.phenixdb.storage.column.type.VectorElement;
-import io.phenixdb.storage.error.SqlState;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
-import java.util.Objects;
 import org.apache.calcite.avatica.util.TimeUnitRange;
 import org.apache.calcite.rel.type.RelDataType;
 import org.apache.calcite.rex.RexNode;
@@ -174,11 +172,10 @@ final class CastBinder {
         && Untyped.of(value) instanceof Untyped literal) {
       binder.columns().recorder().noteRelation(text, literal.place());
     }
-    if (text != null
-        && ReferenceSqlType.reference(Objects.requireNonNullElse(type.getComponentType(), type))
-            != null
-        && type.getComponentType() != null) {
-      return objects(text, type.getComponentType(), place);
+    if (isText(value) && ObjectNames.hasNamedElements(type)) {
+      RexNode names =
+          coercion.cast(value, make.type(DataType.array(DataType.VARCHAR), true), safe, place);
+      return coercion.cast(names, type, safe, place);
     }
     int depth =
         text != null && text.strip().startsWith("{")
@@ -323,21 +320,6 @@ final class CastBinder {
                 length),
             to)
         : null;
-  }
-
-  /** {@code '{int4,text}'::regtype[]}: each name is looked up. */
-  private RexNode objects(String text, RelDataType element, SqlNode place) {
-    String list = text.strip();
-    if (!list.matches("\\{[^{}\"\\\\]*}")) {
-      throw StatementErrors.at(
-          place, SqlState.INVALID_TEXT_REPRESENTATION, "malformed array of names; write '{a,b}'");
-    }
-    return make.array(
-        element,
-        Arrays.stream(list.substring(1, list.length() - 1).split(",", -1))
-            .filter(name -> !name.isBlank())
-            .map(name -> coercion.convert(make.text(name.strip()), element))
-            .toList());
   }
 
   private static boolean isText(RexNode value) {

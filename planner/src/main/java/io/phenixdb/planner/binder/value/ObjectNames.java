@@ -12,6 +12,7 @@ import io.phenixdb.planner.logical.type.TypeMapping;
 import io.phenixdb.planner.logical.type.ZeroBasedSqlType;
 import io.phenixdb.storage.column.type.DataType;
 import java.util.List;
+import java.util.Objects;
 import org.apache.calcite.rel.type.RelDataType;
 import org.apache.calcite.rex.RexCall;
 import org.apache.calcite.rex.RexNode;
@@ -59,10 +60,13 @@ public final class ObjectNames {
   static @Nullable RexNode converted(
       Coercion coercion, RexNode value, RelDataType target, boolean safe) {
     Expressions make = coercion.make();
-    PostgresType to = ReferenceSqlType.reference(target);
-    if (to != null && Casts.isText(Expressions.typeOf(value))) {
+    boolean many = hasNamedElements(target);
+    PostgresType to =
+        ReferenceSqlType.reference(Objects.requireNonNullElse(target.getComponentType(), target));
+    DataType given = many ? Expressions.typeOf(value).component() : Expressions.typeOf(value);
+    if (to != null && given != null && Casts.isText(given)) {
       return make.call(
-          CatalogFunction.OBJECT_OID,
+          many ? CatalogFunction.OBJECT_OIDS : CatalogFunction.OBJECT_OID,
           make.type(target, true),
           List.of(make.text(to.typeName()), value, make.truth(safe)));
     }

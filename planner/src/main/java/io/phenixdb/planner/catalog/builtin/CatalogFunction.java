@@ -24,6 +24,8 @@ public enum CatalogFunction implements ScalarFunction {
    * does not exist]; the OID.
    */
   OBJECT_OID(about(takes(VARCHAR, VARCHAR, BOOLEAN).requiring(2), BIGINT).hidden()),
+  /** OBJECT_OID for each element of an array. */
+  OBJECT_OIDS(about(takes(VARCHAR, ANY, BOOLEAN), DataType.array(BIGINT)).hidden()),
   /** Arguments: a type such as regclass, an OID; the name, or the number of what has none. */
   OBJECT_NAME(about(takes(VARCHAR, BIGINT), VARCHAR).hidden()),
   /** OBJECT_NAME for each element of an array. */
