@@ -53,6 +53,7 @@ record Schemas(Draw draw, World world, Terms terms, Routines routines) {
                 kind == Kind.PARTITIONED ? " PARTITION BY RANGE (id)" : ""));
     world.relations.add(new Relation(name, kind, columns));
     if (kind == Kind.PARTITIONED) {
+      world.partitioned.add(name);
       statements.add("CREATE TABLE low PARTITION OF t3 FOR VALUES FROM (MINVALUE) TO (3)");
       statements.add("CREATE TABLE high PARTITION OF t3 DEFAULT");
       Stream.of("low", "high")
@@ -71,13 +72,16 @@ record Schemas(Draw draw, World world, Terms terms, Routines routines) {
   }
 
   String view() {
+    Relation base = draw.of(world.relations);
     Terms.Source from =
-        terms.named(
-            draw.of(world.relations), new Scope(List.of(), Calls.STABLE, world.routines.size()));
+        terms.named(base, new Scope(List.of(), Calls.STABLE, world.routines.size()));
     Relation view =
         new Relation(draw.alias("view"), Kind.VIEW, List.of("id", draw.of("a", "c", "n")));
     String condition = terms.where(from.scope(), 1);
     world.relations.add(view);
+    if (world.partitioned.contains(base.name())) {
+      world.partitioned.add(view.name());
+    }
     return "CREATE VIEW %s (%s) AS SELECT %s, %s.%s FROM %s%s%s"
         .formatted(
             view.name(),

@@ -3,6 +3,7 @@ package io.phenixdb.tests.program;
 import io.phenixdb.tests.program.Scope.Calls;
 import java.util.ArrayList;
 import java.util.EnumSet;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 
@@ -36,6 +37,9 @@ final class World {
   final List<Kept> kept = new ArrayList<>();
 
   record Kept(String table, String function, boolean indexed) {}
+
+  /** The names of the partitioned table and of the views over it. */
+  final Set<String> partitioned = new HashSet<>();
 
   enum Kind {
     TABLE,

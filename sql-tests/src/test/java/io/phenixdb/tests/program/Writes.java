@@ -2,6 +2,7 @@ package io.phenixdb.tests.program;
 
 import io.phenixdb.sqltests.generator.Draw;
 import io.phenixdb.tests.program.Scope.Calls;
+import io.phenixdb.tests.program.World.Feature;
 import io.phenixdb.tests.program.World.Relation;
 import java.util.List;
 import java.util.function.Function;
@@ -24,7 +25,7 @@ record Writes(Draw draw, World world, Terms terms) {
             ? insert(table, target, scope)
             : kind < 70
                 ? update(table, target)
-                : kind < 85 ? delete(target) : merge(table, target, scope);
+                : kind < 85 ? delete(table, target) : merge(table, target, scope);
     return width == 0
         ? text
         : text
@@ -148,13 +149,14 @@ record Writes(Draw draw, World world, Terms terms) {
       return start
           + assignments(table, other.scope().with(target.scope().names()))
           + " FROM "
-          + joined(target, other);
+          + joined(target, other)
+          + inOnePartition(table, target, " AND ");
     }
     return draw.chance(12)
         ? start
             + "id = %s WHERE %s = %s"
                 .formatted(key(target.scope()), target.key(), draw.number(1, 5))
-        : start + assignments(table, target.scope()) + where(target);
+        : start + assignments(table, target.scope()) + where(table, target);
   }
 
   /**
@@ -169,10 +171,23 @@ record Writes(Draw draw, World world, Terms terms) {
     return terms.sometimes(5, () -> "ONLY ");
   }
 
-  private String where(Terms.Source target) {
-    return draw.chance(35)
-        ? " WHERE %s = %s".formatted(target.key(), terms.atom(target.scope()))
-        : terms.where(target.scope(), 2);
+  private String where(Relation table, Terms.Source target) {
+    String where =
+        draw.chance(35)
+            ? " WHERE %s = %s".formatted(target.key(), terms.atom(target.scope()))
+            : terms.where(target.scope(), 2);
+    return where + inOnePartition(table, target, where.isEmpty() ? " WHERE " : " AND ");
+  }
+
+  /**
+   * A condition for programs that record the order of rows. PostgreSQL visits the partitions one
+   * after the other, so the judge cannot try the orders in which their rows take turns.
+   */
+  private String inOnePartition(Relation table, Terms.Source target, String keyword) {
+    return world.partitioned.contains(table.name())
+            && (world.has(Feature.TRIGGERS) || world.has(Feature.FUNCTIONS_THAT_WRITE))
+        ? keyword + target.key() + draw.of(" <= 2", " >= 3")
+        : "";
   }
 
   private String joined(Terms.Source target, Terms.Source other) {
@@ -180,13 +195,14 @@ record Writes(Draw draw, World world, Terms terms) {
         .formatted(other.text(), other.key(), target.alias(), draw.of(target.columns()));
   }
 
-  private String delete(Terms.Source target) {
+  private String delete(Relation table, Terms.Source target) {
     return "DELETE FROM "
         + only()
         + target.text()
         + (draw.chance(15)
             ? " USING " + joined(target, beside(target))
-            : " WHERE " + terms.condition(target.scope(), 1));
+            : " WHERE " + terms.condition(target.scope(), 1))
+        + inOnePartition(table, target, " AND ");
   }
 
   private String merge(Relation table, Terms.Source target, Scope scope) {
