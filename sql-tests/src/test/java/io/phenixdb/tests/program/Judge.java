@@ -44,6 +44,7 @@ final class Judge {
     this.connection = connection;
     run("ROLLBACK; DROP SCHEMA public CASCADE; CREATE SCHEMA public");
     run("SET enable_indexscan = off; SET enable_bitmapscan = off; SET jit = off");
+    run("SET statement_timeout = '1min'");
     // PhenixDB binds a body that is given as a string when it runs.
     run("SET check_function_bodies = off");
   }

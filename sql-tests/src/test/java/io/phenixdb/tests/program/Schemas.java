@@ -79,6 +79,7 @@ record Schemas(Draw draw, World world, Terms terms, Routines routines) {
         new Relation(draw.alias("view"), Kind.VIEW, List.of("id", draw.of("a", "c", "n")));
     String condition = terms.where(from.scope(), 1);
     world.relations.add(view);
+    world.callable.put(view.name(), world.routines.size());
     if (world.partitioned.contains(base.name())) {
       world.partitioned.add(view.name());
     }

@@ -180,7 +180,7 @@ record Terms(Draw draw, World world) {
   }
 
   Source source(Scope outer) {
-    Relation relation = draw.of(world.relations);
+    Relation relation = draw.of(world.relations(outer));
     List<Routine> functions = routines(outer, Shape.ROWS, Calls.STABLE);
     if (draw.chance(78)) {
       return named(relation, outer);
@@ -220,7 +220,7 @@ record Terms(Draw draw, World world) {
               alias,
               sometimes(50, () -> " WHERE " + value(scope, 1) + " < " + alias + ".i + 3"));
     }
-    Source from = draw.chance(70) ? named(draw.of(world.relations), outer) : source(outer);
+    Source from = draw.chance(70) ? named(draw.of(world.relations(outer)), outer) : source(outer);
     return "SELECT %s FROM %s%s ORDER BY %s%s"
         .formatted(
             String.join(", ", draw.times(width, width, () -> item(from.scope()))),

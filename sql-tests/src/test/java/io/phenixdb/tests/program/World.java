@@ -3,8 +3,10 @@ package io.phenixdb.tests.program;
 import io.phenixdb.tests.program.Scope.Calls;
 import java.util.ArrayList;
 import java.util.EnumSet;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 
 /** What a program has defined so far. A definition that fails on both sides still counts. */
@@ -37,6 +39,9 @@ final class World {
   final List<Kept> kept = new ArrayList<>();
 
   record Kept(String table, String function, boolean indexed) {}
+
+  /** For each view, how many of the first routines it may call. */
+  final Map<String, Integer> callable = new HashMap<>();
 
   /** The names of the partitioned table and of the views over it. */
   final Set<String> partitioned = new HashSet<>();
@@ -73,6 +78,13 @@ final class World {
 
   boolean has(Feature feature) {
     return features.contains(feature);
+  }
+
+  /** The relations whose use cannot lead to a recursion. */
+  List<Relation> relations(Scope scope) {
+    return relations.stream()
+        .filter(each -> callable.getOrDefault(each.name(), 0) <= scope.routines())
+        .toList();
   }
 
   List<Relation> relations(Kind... kinds) {

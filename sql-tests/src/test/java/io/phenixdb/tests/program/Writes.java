@@ -17,7 +17,8 @@ record Writes(Draw draw, World world, Terms terms) {
   }
 
   private String statement(Scope scope, int width, Function<Scope, String> item) {
-    Relation table = draw.of(draw.chance(50) ? world.relations(World.Kind.TABLE) : world.relations);
+    Relation table =
+        draw.of(draw.chance(50) ? world.relations(World.Kind.TABLE) : world.relations(scope));
     Terms.Source target = terms.named(table, scope);
     int kind = draw.number(0, 99);
     String text =
@@ -121,7 +122,7 @@ record Writes(Draw draw, World world, Terms terms) {
   }
 
   private String selected(Scope outer) {
-    Terms.Source from = terms.named(draw.of(world.relations), outer);
+    Terms.Source from = terms.named(draw.of(world.relations(outer)), outer);
     return "SELECT %s + %s, %s FROM %s WHERE %s ORDER BY %1$s LIMIT 3"
         .formatted(
             from.key(),
