@@ -29,6 +29,9 @@ final class Laboratory implements AutoCloseable {
   /** Few, so that a node is soon too far behind. */
   static final int KEPT_ENTRIES = 32;
 
+  /** Enough for a restart, since a node of an earlier release cannot copy from an upgraded one. */
+  static final int KEPT_ENTRIES_OF_AN_UPGRADE = 1024;
+
   private static final int LOG_LINES = 40;
 
   private final Path folder;
@@ -81,8 +84,12 @@ final class Laboratory implements AutoCloseable {
                 setup.classPath(),
                 setup.zones().isEmpty() ? List.of() : List.of("--zone", setup.zones().get(node))));
       }
+      int kept =
+          setup.classPath().equals(NodeProcess.ownClassPath())
+              ? KEPT_ENTRIES
+              : KEPT_ENTRIES_OF_AN_UPGRADE;
       List<String> options =
-          new ArrayList<>(List.of("--cluster-kept-entries", Integer.toString(KEPT_ENTRIES)));
+          new ArrayList<>(List.of("--cluster-kept-entries", Integer.toString(kept)));
       if (setup.forwarding()) {
         options.add("--forward-writes");
       }

@@ -103,7 +103,7 @@ public final class RollingUpgradeCampaign implements Campaign {
     Breaker.Mending restart =
         new Breaker(trial.laboratory(), trial.random()).inflict(Fault.DOWN_LONG, node);
     trial.client().commitBallast();
-    trial.client().commit(2 * Laboratory.KEPT_ENTRIES);
+    trial.client().commit(2 * Laboratory.KEPT_ENTRIES_OF_AN_UPGRADE);
     restart.run();
     trial.client().awaitAll();
     trial.client().awaitAll(); // The first commit may have come with a copy of the database.
