@@ -15,6 +15,18 @@
         </replace>
       </sequential>
     </macrodef>
+    <macrodef name="remove-from-template">
+      <attribute name="why"/>
+      <attribute name="pattern"/>
+      <sequential>
+        <local name="template"/>
+        <loadfile property="template" srcFile="${codegen.directory}/templates/Parser.jj" encoding="UTF-8"/>
+        <fail message="Nothing to remove: @{why}">
+          <condition><not><matches string="${template}" pattern="@{pattern}" singleline="true"/></not></condition>
+        </fail>
+        <replaceregexp file="${codegen.directory}/templates/Parser.jj" encoding="UTF-8" flags="gs" match="@{pattern}" replace=""/>
+      </sequential>
+    </macrodef>
     <delete dir="${codegen.directory}"/>
     <mkdir dir="${codegen.directory}/templates"/>
     <copy file="${template.directory}/templates/Parser.jj" todir="${codegen.directory}/templates"/>
@@ -580,8 +592,8 @@
 |   <SUCCEEDS> { return SqlStdOperatorTable.SUCCEEDS; }
 |   LOOKAHEAD(2) <IMMEDIATELY> <PRECEDES> { return SqlStdOperatorTable.IMMEDIATELY_PRECEDES; }
 |   <IMMEDIATELY> <SUCCEEDS> { return SqlStdOperatorTable.IMMEDIATELY_SUCCEEDS; }
-|   op = BinaryMultisetOperator()]]></replacetoken>
-      <replacevalue><![CDATA[|   op = BinaryMultisetOperator()]]></replacevalue>
+|   op = BinaryMultisetOperator() { return op; }]]></replacetoken>
+      <replacevalue><![CDATA[]]></replacevalue>
     </change-template>
 
     <change-template why="a[2:3] is a part of an array.">
@@ -1306,6 +1318,38 @@
         matchedToken.image = matchedToken.image.replace("_", "");
     }]]></replacevalue>
     </change-template>
+
+    <change-template why="ARRAY before a parenthesis takes a query.">
+      <replacetoken><![CDATA[return SqlLibraryOperators.ARRAY.createCall(s.end(this), args.getList());]]></replacetoken>
+      <replacevalue><![CDATA[throw ParseError.of("42601", ParseError.Place.of(s.end(this)),
+                    "ARRAY takes a query in parentheses", "write ARRAY[...] for a list of values");]]></replacevalue>
+    </change-template>
+
+    <!-- The syntax of other systems. -->
+    <remove-from-template why="No PIVOT or UNPIVOT."
+        pattern="\[\s+LOOKAHEAD\(2\)\s+tableRef = (?:Pivot|Unpivot)\(tableRef\)\s+\]"/>
+    <remove-from-template why="No REPLACE after a star."
+        pattern="replaceList = StarReplaceList\(\) \{.*?replaceList\);\s+\}\s+\|"/>
+    <remove-from-template why="No RLIKE."
+        pattern="\|\s+&lt;RLIKE&gt; \{ op = [\w.]+; \}"/>
+    <remove-from-template why="No WITHIN DISTINCT."
+        pattern="\[\s+LOOKAHEAD\(2\)[^\n]*\s+call = withinDistinct\(call\)\s+\]"/>
+    <remove-from-template why="No multisets."
+        pattern="\|\s+e = MultisetConstructor\(\)"/>
+    <remove-from-template why="No predicates of multisets, and no UNIQUE before a query."
+        pattern="\|[^|\n]*\{ return SqlStdOperatorTable\.(?:MEMBER_OF|(?:NOT_)?SUBMULTISET_OF|IS_(?:NOT_)?EMPTY|IS_NOT_A_SET|UNIQUE); \}"/>
+    <remove-from-template why="No IS A SET."
+        pattern="&lt;A&gt; &lt;SET&gt; \{ return SqlStdOperatorTable\.IS_A_SET; \}\s+\|"/>
+    <remove-from-template why="No types ROW(...) and MAP."
+        pattern="\|\s+(?:typeNameSpec = RowTypeName|LOOKAHEAD\(2\)\s+typeNameSpec = MapTypeName)\(\)"/>
+    <remove-from-template why="No MAP(...). MAP[...] is the value of an option of a file."
+        pattern="\(\s+// empty map function call.*?\}\s+\}\s+\|"/>
+    <remove-from-template why="Functions of BigQuery are names."
+        pattern="node = (?:ContainsSubstr|DatetimeTrunc|TimestampTrunc|TimeTrunc)FunctionCall\(\) \{ return node; \}\s+\|"/>
+    <remove-from-template why="Functions of BigQuery are names, in JDBC escapes too."
+        pattern="LOOKAHEAD\(1\)\s+call = (?:ContainsSubstr|TimestampTrunc|TimeTrunc)FunctionCall\(\) \{[^}]*\}\s+\|"/>
+    <remove-from-template why="TUMBLE, HOP and SESSION stand in FROM, not in GROUP BY."
+        pattern="\|\s+node = GroupByWindowingCall\(\) \{ return node; \}"/>
   </target>
 
   <target name="keep">

@@ -351,7 +351,10 @@ GrantTarget GrantedKind() :
     LOOKAHEAD({ getToken(1).kind == ALL && getToken(2).image.equalsIgnoreCase("SEQUENCES") })
     <ALL> SimpleIdentifier() <IN> <SCHEMA> { return GrantTarget.ALL_SEQUENCES; }
 |
-    LOOKAHEAD({ getToken(1).kind == ALL && getToken(2).image.matches("(?i)functions|routines") })
+    LOOKAHEAD({ getToken(1).kind == ALL && getToken(2).image.equalsIgnoreCase("ROUTINES") })
+    <ALL> SimpleIdentifier() <IN> <SCHEMA> { return GrantTarget.ALL_ROUTINES; }
+|
+    LOOKAHEAD({ getToken(1).kind == ALL && getToken(2).image.equalsIgnoreCase("FUNCTIONS") })
     <ALL> SimpleIdentifier() <IN> <SCHEMA> { return GrantTarget.ALL_FUNCTIONS; }
 |
     LOOKAHEAD({ getToken(1).kind == ALL && getToken(2).image.equalsIgnoreCase("PROCEDURES") })

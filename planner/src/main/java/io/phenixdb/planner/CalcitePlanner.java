@@ -105,16 +105,6 @@ public final class CalcitePlanner implements StatementPlanner {
   private final PlannerServices services;
 
   /**
-   * A planner with an empty cache.
-   *
-   * @param files finds files as tables
-   * @param constants computes constant expressions
-   */
-  public CalcitePlanner(FileTables files, ConstantEvaluation constants) {
-    this(files, constants, null);
-  }
-
-  /**
    * The planner of a database that may be a branch.
    *
    * @param shared the plans of all branches of its template, or null. A branch uses them until it

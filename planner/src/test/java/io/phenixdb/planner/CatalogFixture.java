@@ -33,7 +33,7 @@ public final class CatalogFixture {
   public CatalogFixture define(String script) {
     for (Sql statement : Body.split(script)) {
       Command bound =
-          new CalcitePlanner(FileTables.NONE, ConstantEvaluation.NONE)
+          new CalcitePlanner(FileTables.NONE, ConstantEvaluation.NONE, null)
               .bind((Command) command(statement.text()), context(), ConstantTexts.UNCHANGED);
       apply(((Command.ChangeCatalog) bound).changes());
     }
@@ -90,7 +90,7 @@ public final class CatalogFixture {
 
   /** Plans a statement. */
   public PlannedStatement command(String sql) {
-    return new CalcitePlanner(FileTables.NONE, ConstantEvaluation.NONE).plan(sql, context());
+    return new CalcitePlanner(FileTables.NONE, ConstantEvaluation.NONE, null).plan(sql, context());
   }
 
   /** The changes of a definition. */

@@ -26,7 +26,7 @@ import org.jspecify.annotations.Nullable;
 final class PlannerFixture implements AutoCloseable {
   private final StorageEngine engine = DatabaseFiles.open(StorageOptions.inMemory());
   private final CalcitePlanner planner =
-      new CalcitePlanner(FileTables.NONE, ConstantEvaluation.NONE);
+      new CalcitePlanner(FileTables.NONE, ConstantEvaluation.NONE, null);
   private final Map<String, Double> rows = new HashMap<>();
   private final Map<String, ColumnStatistics> columns = new HashMap<>();
 

@@ -11,6 +11,7 @@ import io.phenixdb.planner.plan.command.Command;
 import io.phenixdb.planner.plan.command.PlannedStatement;
 import io.phenixdb.planner.plan.command.Substatement;
 import io.phenixdb.planner.plan.physical.ModifyPlan;
+import io.phenixdb.planner.statement.ddl.table.ColumnChanges;
 import io.phenixdb.storage.catalog.Catalog;
 import io.phenixdb.storage.catalog.CatalogChange;
 import io.phenixdb.storage.catalog.CatalogChange.AlterTable;
@@ -197,24 +198,8 @@ final class FillCommand {
     Set<Integer> known = new HashSet<>();
     before.columns().forEach(column -> known.add(column.id()));
     return new AlterTable(
-        withColumns(table, column -> known.contains(column.id()) ? column : nullable(column)));
-  }
-
-  private static ColumnDefinition nullable(ColumnDefinition column) {
-    return new ColumnDefinition(
-        column.id(),
-        column.name(),
-        column.type(),
-        true,
-        column.defaultSql(),
-        column.identity(),
-        column.sequenceId(),
-        column.comment(),
-        column.generationSql(),
-        column.domainId(),
-        column.initial(),
-        column.collation(),
-        column.declaredType(),
-        column.declaresPrecision());
+        withColumns(
+            table,
+            column -> known.contains(column.id()) ? column : ColumnChanges.nullable(column, true)));
   }
 }

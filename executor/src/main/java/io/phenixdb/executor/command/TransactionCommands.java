@@ -6,7 +6,6 @@ import io.phenixdb.executor.session.Session;
 import io.phenixdb.executor.setting.SettingDefinition;
 import io.phenixdb.planner.plan.command.Command;
 import io.phenixdb.storage.catalog.TableDefinition;
-import io.phenixdb.storage.engine.IsolationLevel;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
 
@@ -34,15 +33,11 @@ final class TransactionCommands {
     boolean open = session.inTransaction();
     if (chain) {
       requireTransaction(name + " AND CHAIN", session);
+      boolean deferrable = session.option(SettingDefinition.TRANSACTION_DEFERRABLE).equals("on");
+      Command.Begin modes = new Command.Begin(session.isolation(), session.readOnly(), deferrable);
+      return begin(context.endAndChain(modes, end), context);
     }
-    IsolationLevel isolation = session.isolation();
-    boolean readOnly = session.readOnly();
-    boolean deferrable =
-        chain && session.option(SettingDefinition.TRANSACTION_DEFERRABLE).equals("on");
     end.run();
-    if (chain) {
-      return begin(new Command.Begin(isolation, readOnly, deferrable), context);
-    }
     return open
         ? Outcome.DONE
         : Outcome.warning("no transaction is open; " + name + " did nothing");

@@ -42,6 +42,11 @@ record SessionCommandContext(
   }
 
   @Override
+  public Command.Begin endAndChain(Command.Begin modes, Runnable end) {
+    return session.transaction().endAndChain(modes, end);
+  }
+
+  @Override
   public StorageEngine engine() {
     return services.engine();
   }

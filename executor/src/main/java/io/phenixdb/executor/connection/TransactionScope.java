@@ -296,7 +296,7 @@ final class TransactionScope {
         failure.state() == SqlState.SERIALIZATION_FAILURE
             || failure.state() == SqlState.DEADLOCK_DETECTED;
     if (race && open != null) {
-      discard();
+      discard(Transaction::rollback);
       machine.rolledBackBy(failure);
     }
   }
@@ -425,7 +425,7 @@ final class TransactionScope {
   /** Opens a storage transaction, in place of an unused one if there is one. */
   private Transaction openNew(IsolationLevel level, boolean onlyRead) {
     boolean replaces = open != null;
-    discard();
+    discard(Transaction::close);
     pass = onlyRead || level.hasStatementSnapshots() ? null : gate.enter();
     Transaction transaction;
     try {
@@ -465,11 +465,11 @@ final class TransactionScope {
     }
   }
 
-  private void discard() {
+  private void discard(Consumer<Transaction> how) {
     Transaction transaction = open;
     if (transaction != null) {
       end();
-      transaction.rollback();
+      how.accept(transaction);
     }
   }
 
@@ -507,7 +507,7 @@ final class TransactionScope {
 
   /** Rolls the open transaction back, if any. */
   void rollback() {
-    discard();
+    discard(Transaction::rollback);
     machine.end(false);
   }
 

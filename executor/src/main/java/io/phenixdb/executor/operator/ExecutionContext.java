@@ -591,7 +591,7 @@ public final class ExecutionContext implements EvaluationContext {
 
   @Override
   public long lastSequenceValue() {
-    return session.sequences().last();
+    return session.sequences().last(transaction.catalog());
   }
 
   @Override

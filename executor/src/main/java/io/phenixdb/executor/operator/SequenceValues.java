@@ -1,5 +1,6 @@
 package io.phenixdb.executor.operator;
 
+import io.phenixdb.storage.catalog.Catalog;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
 import java.util.Comparator;
@@ -55,8 +56,8 @@ public final class SequenceValues {
     return value;
   }
 
-  /** The value taken last from any sequence; 55000 when there was none. */
-  synchronized long last() {
-    return current(lastSequence);
+  /** The value taken last from any sequence; 55000 when there was none, or it is gone. */
+  synchronized long last(Catalog catalog) {
+    return current(catalog.sequence(lastSequence) == null ? 0 : lastSequence);
   }
 }

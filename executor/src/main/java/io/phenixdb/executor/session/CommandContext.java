@@ -155,4 +155,7 @@ public interface CommandContext {
 
   /** Forgets what {@code currval} and {@code lastval} give. */
   void forgetSequenceValues();
+
+  /** Ends the transaction, which has some modes, and returns those of the chained one. */
+  Command.Begin endAndChain(Command.Begin modes, Runnable end);
 }

@@ -208,7 +208,7 @@ class AdvisorTest {
     later.now = Instant.now().plus(Duration.ofDays(91));
     HypotheticalPlans plans =
         new HypotheticalPlans(
-            new CalcitePlanner(new LocalFiles(), new ConstantFolding()), table -> 1);
+            new CalcitePlanner(new LocalFiles(), new ConstantFolding(), null), table -> 1);
     Advisor advisor =
         new Advisor(database.engine(), new StatementStatistics(later, 10), plans, later);
     List<Advice> advice = advisor.advise(database.engine().catalog(), () -> {});

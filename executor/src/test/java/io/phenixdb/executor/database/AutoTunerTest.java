@@ -69,7 +69,7 @@ class AutoTunerTest {
 
   private final TurnedClock clock = new TurnedClock();
   private final StatementPlanner planner =
-      new CalcitePlanner(new LocalFiles(), new ConstantFolding());
+      new CalcitePlanner(new LocalFiles(), new ConstantFolding(), null);
   private Database database;
   private Session session;
   private StatementStatistics statistics;

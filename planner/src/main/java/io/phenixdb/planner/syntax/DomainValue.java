@@ -28,13 +28,12 @@ public final class DomainValue extends SqlSpecialOperator {
   }
 
   /**
-   * The node that checks a column.
+   * The node that checks a value of a column.
    *
    * @param stored whether its values are old ones, which NOT VALID constraints leave alone
    */
-  public static SqlNode of(ColumnDefinition column, boolean stored) {
-    return new DomainValue(column.domainId(), stored)
-        .createCall(SqlParserPos.ZERO, Trees.name(column.name()));
+  public static SqlNode of(ColumnDefinition column, SqlNode value, boolean stored) {
+    return new DomainValue(column.domainId(), stored).createCall(SqlParserPos.ZERO, value);
   }
 
   /** The id of the domain that a type names, or that its elements are of; else 0. */

@@ -17,6 +17,8 @@ public enum GrantTarget {
   /** Functions and procedures. */
   FUNCTION,
   /** All functions and procedures of schemas. */
+  ALL_ROUTINES,
+  /** All functions of schemas. */
   ALL_FUNCTIONS,
   /** All procedures of schemas. */
   ALL_PROCEDURES,
@@ -41,13 +43,11 @@ public enum GrantTarget {
       case SCHEMA -> "SCHEMA";
       case SEQUENCE -> "SEQUENCE";
       case GRAPH -> "PROPERTY GRAPH";
-      case ALL_TABLES -> "ALL TABLES IN SCHEMA";
-      case ALL_SEQUENCES -> "ALL SEQUENCES IN SCHEMA";
+      case ALL_TABLES, ALL_SEQUENCES, ALL_ROUTINES, ALL_FUNCTIONS, ALL_PROCEDURES ->
+          name().replace('_', ' ') + " IN SCHEMA";
       case FUNCTION -> "FUNCTION";
       case SERVER -> "FOREIGN SERVER";
       case TYPE, DATABASE, COLLATION -> name();
-      case ALL_PROCEDURES -> "ALL PROCEDURES IN SCHEMA";
-      case ALL_FUNCTIONS -> "ALL FUNCTIONS IN SCHEMA";
     };
   }
 }

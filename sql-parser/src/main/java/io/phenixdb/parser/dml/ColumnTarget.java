@@ -1,6 +1,7 @@
 package io.phenixdb.parser.dml;
 
 import io.phenixdb.parser.error.ParseError;
+import io.phenixdb.parser.tree.Selects;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -129,20 +130,11 @@ public record ColumnTarget(SqlIdentifier column, List<SqlNode> path) {
         names.set(i, literal);
       }
     }
-    return new SqlSelect(
+    return Selects.of(
         position,
-        SqlNodeList.EMPTY,
         new SqlNodeList(values(targets, names), position),
         SqlStdOperatorTable.AS.createCall(position, alias),
-        null,
-        null,
-        null,
-        null,
-        null,
-        null,
-        null,
-        null,
-        SqlNodeList.EMPTY);
+        null);
   }
 
   private static List<SqlNode> values(List<ColumnTarget> targets, List<SqlNode> given) {

@@ -1,6 +1,7 @@
 package io.phenixdb.parser.dml;
 
 import io.phenixdb.parser.error.ParseError;
+import io.phenixdb.parser.tree.Selects;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
@@ -28,22 +29,7 @@ public final class RowAssignment {
   public static List<Assignment> of(SqlNodeList columns, SqlNodeList values) {
     if (values.stream().anyMatch(value -> value instanceof SqlIdentifier name && name.isStar())) {
       return of(
-          columns,
-          SqlNodeList.of(
-              new SqlSelect(
-                  values.getParserPosition(),
-                  SqlNodeList.EMPTY,
-                  values,
-                  null,
-                  null,
-                  null,
-                  null,
-                  null,
-                  null,
-                  null,
-                  null,
-                  null,
-                  SqlNodeList.EMPTY)));
+          columns, SqlNodeList.of(Selects.of(values.getParserPosition(), values, null, null)));
     }
     boolean query = values.size() == 1 && values.get(0).isA(SqlKind.QUERY);
     if (!query && values.size() != columns.size()) {
@@ -113,19 +99,10 @@ public final class RowAssignment {
     for (int i = 0; i < width; i++) {
       names.add(new SqlIdentifier("value" + i, position));
     }
-    return new SqlSelect(
+    return Selects.of(
         position,
-        SqlNodeList.EMPTY,
         SqlNodeList.of(new SqlIdentifier("value" + index, position)),
         SqlStdOperatorTable.AS.createCall(position, names),
-        null,
-        null,
-        null,
-        null,
-        null,
-        null,
-        null,
-        null,
-        SqlNodeList.EMPTY);
+        null);
   }
 }

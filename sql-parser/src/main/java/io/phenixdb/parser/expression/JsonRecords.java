@@ -1,6 +1,7 @@
 package io.phenixdb.parser.expression;
 
 import io.phenixdb.parser.expression.RecordColumns.Column;
+import io.phenixdb.parser.tree.Selects;
 import io.phenixdb.parser.type.JsonTypeNameSpec;
 import java.util.ArrayList;
 import java.util.List;
@@ -71,21 +72,7 @@ final class JsonRecords {
       items.add(
           SqlStdOperatorTable.AS.createCall(position, member(column, position), column.name()));
     }
-    SqlSelect select =
-        new SqlSelect(
-            position,
-            SqlNodeList.EMPTY,
-            new SqlNodeList(items, position),
-            from,
-            null,
-            null,
-            null,
-            null,
-            null,
-            null,
-            null,
-            null,
-            SqlNodeList.EMPTY);
+    SqlSelect select = Selects.of(position, new SqlNodeList(items, position), from, null);
     return SqlStdOperatorTable.AS.createCall(
         position, SqlStdOperatorTable.LATERAL.createCall(position, select), alias);
   }

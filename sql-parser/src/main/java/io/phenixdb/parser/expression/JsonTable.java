@@ -1,15 +1,29 @@
 package io.phenixdb.parser.expression;
 
+import static org.apache.calcite.sql.SqlJsonQueryEmptyOrErrorBehavior.EMPTY_ARRAY;
+import static org.apache.calcite.sql.SqlJsonQueryEmptyOrErrorBehavior.ERROR;
+import static org.apache.calcite.sql.SqlJsonQueryEmptyOrErrorBehavior.NULL;
+import static org.apache.calcite.sql.SqlJsonQueryWrapperBehavior.WITHOUT_ARRAY;
+import static org.apache.calcite.sql.SqlJsonQueryWrapperBehavior.WITH_UNCONDITIONAL_ARRAY;
+import static org.apache.calcite.sql.fun.SqlStdOperatorTable.JSON_EXISTS;
+import static org.apache.calcite.sql.fun.SqlStdOperatorTable.JSON_QUERY;
+import static org.apache.calcite.sql.fun.SqlStdOperatorTable.JSON_VALUE;
+
 import io.phenixdb.parser.error.ParseError;
+import io.phenixdb.parser.tree.Selects;
 import io.phenixdb.parser.type.JsonTypeNameSpec;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 import org.apache.calcite.sql.JoinConditionType;
 import org.apache.calcite.sql.JoinType;
 import org.apache.calcite.sql.SqlCollectionTypeNameSpec;
 import org.apache.calcite.sql.SqlDataTypeSpec;
 import org.apache.calcite.sql.SqlIdentifier;
 import org.apache.calcite.sql.SqlJoin;
+import org.apache.calcite.sql.SqlJsonEmptyOrError;
+import org.apache.calcite.sql.SqlJsonExistsErrorBehavior;
+import org.apache.calcite.sql.SqlJsonValueEmptyOrErrorBehavior;
 import org.apache.calcite.sql.SqlLiteral;
 import org.apache.calcite.sql.SqlNode;
 import org.apache.calcite.sql.SqlNodeList;
@@ -72,21 +86,7 @@ public record JsonTable(SqlNode document, SqlNode path, List<Column> columns) {
 
   /** {@code LATERAL (SELECT items FROM from)}. */
   static SqlNode lateral(SqlNodeList items, SqlNode from, SqlParserPos position) {
-    SqlSelect select =
-        new SqlSelect(
-            position,
-            SqlNodeList.EMPTY,
-            items,
-            from,
-            null,
-            null,
-            null,
-            null,
-            null,
-            null,
-            null,
-            null,
-            SqlNodeList.EMPTY);
+    SqlSelect select = Selects.of(position, items, from, null);
     return SqlStdOperatorTable.LATERAL.createCall(position, select);
   }
 
@@ -150,35 +150,69 @@ public record JsonTable(SqlNode document, SqlNode path, List<Column> columns) {
             ? column.path()
             : SqlLiteral.createCharString("$." + column.name().getSimple(), position);
     SqlOperator cast = column.strict() ? SqlStdOperatorTable.CAST : SqlLibraryOperators.SAFE_CAST;
-    SqlNode exists = SqlStdOperatorTable.JSON_EXISTS.createCall(position, row, path);
     if (column.kind() == Kind.EXISTS) {
-      return cast.createCall(position, exists, column.type());
+      Enum<?> onError =
+          column.strict() ? SqlJsonExistsErrorBehavior.ERROR : SqlJsonExistsErrorBehavior.FALSE;
+      return cast.createCall(position, call(JSON_EXISTS, row, path, onError), column.type());
     }
     SqlTypeNameSpec type = column.type().getTypeNameSpec();
-    boolean json = column.kind() == Kind.JSON || type instanceof JsonTypeNameSpec;
-    boolean composed = type instanceof SqlCollectionTypeNameSpec || JsonRecords.mayHaveRows(type);
+    boolean array = type instanceof SqlCollectionTypeNameSpec;
+    boolean composed = array || JsonRecords.mayHaveRows(type);
+    boolean json = composed || column.kind() == Kind.JSON || type instanceof JsonTypeNameSpec;
     SqlNode found =
         FunctionOperator.call(
-            json || composed ? "json_path_value" : "json_path_scalar",
-            position,
-            List.of(row, path));
-    if (type instanceof SqlCollectionTypeNameSpec && !column.strict()) {
-      // The text of an object would pass for that of an array.
-      SqlNode noObject =
-          SqlLiteral.createCharString("strict $ ? (@.type() != \"object\")", position);
-      found = FunctionOperator.call("json_path_value", position, List.of(found, noObject));
+            json ? "json_path_value" : "json_path_scalar", position, List.of(row, path));
+    if (column.strict()) {
+      found =
+          json
+              ? asJson(call(JSON_QUERY, row, path, WITHOUT_ARRAY, NULL, ERROR))
+              : call(
+                  JSON_VALUE,
+                  row,
+                  path,
+                  SqlJsonValueEmptyOrErrorBehavior.ERROR,
+                  SqlJsonEmptyOrError.ERROR);
+    }
+    if (array) {
+      // The text of an object or a string would pass for that of an array.
+      SqlNode elements = SqlLiteral.createCharString("strict $[*]", position);
+      found =
+          asJson(
+              call(
+                  JSON_QUERY,
+                  found,
+                  elements,
+                  WITH_UNCONDITIONAL_ARRAY,
+                  EMPTY_ARRAY,
+                  column.strict() ? ERROR : NULL));
     }
     SqlNode typed = cast.createCall(position, found, column.type());
     if (composed) {
       typed = FunctionOperator.call("json_member", position, List.of(typed));
     }
+    SqlNode exists = call(JSON_EXISTS, row, path, SqlJsonExistsErrorBehavior.UNKNOWN);
     return column.otherwise() == null
         ? typed
         : new SqlCase(
             position,
             null,
-            SqlNodeList.of(exists),
-            SqlNodeList.of(typed),
-            SqlStdOperatorTable.CAST.createCall(position, column.otherwise(), column.type()));
+            SqlNodeList.of(SqlStdOperatorTable.NOT.createCall(position, exists)),
+            SqlNodeList.of(
+                SqlStdOperatorTable.CAST.createCall(position, column.otherwise(), column.type())),
+            typed);
+  }
+
+  /** An SQL/JSON function with the words of its clauses. */
+  private static SqlNode call(SqlOperator function, SqlNode json, SqlNode path, Enum<?>... words) {
+    List<SqlNode> operands = new ArrayList<>(List.of(json, path));
+    Stream.of(words)
+        .forEach(word -> operands.add(SqlLiteral.createSymbol(word, SqlParserPos.ZERO)));
+    return function.createCall(path.getParserPosition(), operands);
+  }
+
+  private static SqlNode asJson(SqlNode text) {
+    SqlParserPos at = text.getParserPosition();
+    return SqlStdOperatorTable.CAST.createCall(
+        at, text, new SqlDataTypeSpec(new JsonTypeNameSpec(at), at));
   }
 }

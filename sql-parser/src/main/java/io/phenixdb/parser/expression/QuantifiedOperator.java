@@ -1,5 +1,6 @@
 package io.phenixdb.parser.expression;
 
+import io.phenixdb.parser.tree.Selects;
 import org.apache.calcite.sql.SqlBinaryOperator;
 import org.apache.calcite.sql.SqlCall;
 import org.apache.calcite.sql.SqlIdentifier;
@@ -8,7 +9,6 @@ import org.apache.calcite.sql.SqlLiteral;
 import org.apache.calcite.sql.SqlNode;
 import org.apache.calcite.sql.SqlNodeList;
 import org.apache.calcite.sql.SqlOperator;
-import org.apache.calcite.sql.SqlSelect;
 import org.apache.calcite.sql.fun.SqlCase;
 import org.apache.calcite.sql.fun.SqlStdOperatorTable;
 import org.apache.calcite.sql.parser.SqlParserPos;
@@ -62,9 +62,7 @@ public final class QuantifiedOperator extends SqlBinaryOperator {
             .createCall(
                 position,
                 SqlLiteral.createBoolean(true, position),
-                new SqlSelect(
-                    position, null, items, from, null, null, null, null, null, null, null, null,
-                    null));
+                Selects.of(position, items, from, null));
     return query
         ? result
         : new SqlCase(

@@ -1,6 +1,7 @@
 package io.phenixdb.parser.expression;
 
 import io.phenixdb.parser.error.ParseError;
+import io.phenixdb.parser.tree.Selects;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashSet;
@@ -205,20 +206,7 @@ public final class RecursionTrace {
     List<SqlNode> aliased = new ArrayList<>(List.of(half, name(HALF)));
     aliased.addAll(names(columns));
     SqlNode from = SqlStdOperatorTable.AS.createCall(NOWHERE, aliased);
-    return new SqlSelect(
-        half.getParserPosition(),
-        null,
-        new SqlNodeList(items, NOWHERE),
-        from,
-        null,
-        null,
-        null,
-        null,
-        null,
-        null,
-        null,
-        null,
-        null);
+    return Selects.of(half.getParserPosition(), new SqlNodeList(items, NOWHERE), from, null);
   }
 
   private static List<String> joined(List<String> first, List<String> second) {

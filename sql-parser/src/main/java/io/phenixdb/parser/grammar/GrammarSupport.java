@@ -9,6 +9,7 @@ import io.phenixdb.parser.expression.FunctionOperator;
 import io.phenixdb.parser.statement.ExplainStatement;
 import io.phenixdb.parser.statement.PrepareNamed;
 import io.phenixdb.parser.tree.BuiltInName;
+import io.phenixdb.parser.tree.Selects;
 import io.phenixdb.parser.tree.Statement;
 import java.util.ArrayList;
 import java.util.List;
@@ -201,21 +202,7 @@ abstract class GrammarSupport extends Lookahead {
   static SqlNode valueAsTable(SqlIdentifier value) {
     SqlParserPos position = value.getParserPosition();
     String name = value.getSimple().toLowerCase(Locale.ROOT);
-    SqlNode row =
-        new SqlSelect(
-            position,
-            null,
-            SqlNodeList.of(value),
-            null,
-            null,
-            null,
-            null,
-            null,
-            null,
-            null,
-            null,
-            null,
-            null);
+    SqlNode row = Selects.of(position, SqlNodeList.of(value), null, null);
     return SqlStdOperatorTable.AS.createCall(
         position, row, new SqlIdentifier(name, position), new SqlIdentifier(name, position));
   }

@@ -105,7 +105,6 @@ abstract class Lookahead extends SqlAbstractParserImpl implements GeneratedParse
     return switch (kind(1)) {
       case QUALIFY, MATCH_CONDITION -> true;
       case ASOF -> kind(2) == JOIN;
-      case PIVOT, UNPIVOT -> kind(2) == LPAREN;
       case AS -> asOfSystemTimeAhead();
       default -> false;
     };

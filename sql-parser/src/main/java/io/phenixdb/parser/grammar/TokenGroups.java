@@ -92,7 +92,7 @@ final class TokenGroups {
         || switch (kind) {
           case LBRACE_D, LBRACE_T, LBRACE_TS, LBRACE_FN, LPAREN, HOOK, PLUS, MINUS -> true;
           case TILDE, NEGATE, CONCAT, VERTICAL_BAR, AT_SIGN -> true;
-          case NOT, EXISTS, UNIQUE, CASE, CAST, NULL, TRUE, FALSE, ARRAY, LEFT, RIGHT -> true;
+          case NOT, EXISTS, CASE, CAST, NULL, TRUE, FALSE, ARRAY, LEFT, RIGHT -> true;
           case CURRENT_CATALOG, CURRENT_DATE, CURRENT_ROLE, CURRENT_SCHEMA, SOME -> true;
           case CURRENT_TIME, CURRENT_TIMESTAMP, CURRENT_USER, LOCALTIME -> true;
           case LOCALTIMESTAMP, SESSION_USER, SYSTEM_USER, USER -> true;
@@ -104,8 +104,8 @@ final class TokenGroups {
   static boolean continuesExpression(int kind) {
     return switch (kind) {
       case EQ, GT, LT, LE, GE, NE, NE2, PLUS, MINUS, STAR, SLASH, PERCENT_REMAINDER -> true;
-      case CONCAT, AND, OR, IS, IN, BETWEEN, LIKE, ILIKE, RLIKE, SIMILAR, NOT -> true;
-      case MEMBER, SUBMULTISET, MULTISET, OVERLAPS, CARET, AMPERSAND, LEFTSHIFT -> true;
+      case CONCAT, AND, OR, IS, IN, BETWEEN, LIKE, ILIKE, SIMILAR, NOT -> true;
+      case OVERLAPS, CARET, AMPERSAND, LEFTSHIFT -> true;
       case LBRACKET, LPAREN, FORMAT, DOUBLE_COLON, QUOTED_STRING, COLLATE -> true;
       case EUCLIDEAN_OPERATOR, COSINE_OPERATOR, INNER_PRODUCT_OPERATOR -> true;
       case MANHATTAN_OPERATOR, HAMMING_OPERATOR, JACCARD_OPERATOR, TILDE, NEGATE -> true;

@@ -3,12 +3,10 @@ package io.phenixdb.sqltests.reach;
 import io.phenixdb.sqltests.reach.Universe.Group;
 import java.util.ArrayList;
 import java.util.Collection;
-import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
@@ -18,7 +16,6 @@ final class Reach {
 
   private final Map<String, Group> universe;
   private final Map<String, String> reasons = new TreeMap<>();
-  private final Set<String> refused = new HashSet<>();
   private final Map<String, Map<String, Integer>> byGenerator = new LinkedHashMap<>();
 
   /**
@@ -31,11 +28,8 @@ final class Reach {
     unreached.forEach((reason, items) -> items.forEach(item -> reasons.put(item, reason)));
   }
 
-  /**
-   * Takes items that the engine parses but refuses out of the share that their group must reach.
-   */
+  /** Gives the reason of items that the engine parses but refuses. */
   void refuse(List<String> items, String statement) {
-    refused.addAll(items);
     items.forEach(item -> reasons.put(item, "The engine refuses it, as in " + statement));
   }
 
@@ -49,10 +43,6 @@ final class Reach {
 
   private List<String> itemsOf(Group group) {
     return universe.keySet().stream().filter(item -> universe.get(item) == group).sorted().toList();
-  }
-
-  private List<String> implemented(List<String> items) {
-    return items.stream().filter(item -> !refused.contains(item)).toList();
   }
 
   private long reached(Collection<String> items) {
@@ -76,10 +66,7 @@ final class Reach {
         faults.add(item + " is not reached");
       }
     }
-    if (!Stream.of(Group.values())
-        .map(this::itemsOf)
-        .map(this::implemented)
-        .allMatch(this::isEnough)) {
+    if (!Stream.of(Group.values()).map(this::itemsOf).allMatch(this::isEnough)) {
       faults.add("too few are reached: " + summary());
     }
     return faults;
@@ -92,9 +79,7 @@ final class Reach {
   }
 
   private String summary(String title, List<String> items) {
-    return implemented(items).equals(items)
-        ? title + " " + share(items)
-        : title + " " + share(implemented(items)) + ", with the refused syntax " + share(items);
+    return title + " " + share(items);
   }
 
   private String share(Collection<String> items) {

@@ -35,8 +35,8 @@ import org.junit.jupiter.api.io.TempDir;
 /**
  * The generators run at least 95 % of the statement kinds, of the syntax nodes and of the functions
  * under a judge, and {@code not-reached.txt} has a reason for each of the others. {@value #REPORT}
- * has the counts. The syntax in {@code refused.txt} cannot succeed, and is listed apart. The seeds
- * are fixed.
+ * has the counts. The syntax in {@code refused.txt} cannot succeed, and counts as not reached. The
+ * seeds are fixed.
  */
 @Tag("long")
 class ReachTest {

@@ -80,7 +80,8 @@ class InferredOwnersTest {
     json.remove("migration");
     return CatalogVersion.of(RecordJson.fromJson(json, CatalogContents.class, "test"))
         .migrated(stored ->
-            new CalcitePlanner(new LocalFiles(), new ConstantFolding()).migrations(stored, null));
+            new CalcitePlanner(new LocalFiles(), new ConstantFolding(), null)
+                .migrations(stored, null));
   }
 
   private static String owner(Catalog in) {

@@ -81,27 +81,6 @@ public record ForeignKeyDefinition(
         null);
   }
 
-  /** A foreign key that refuses other keys at the end of each statement. */
-  public ForeignKeyDefinition(
-      String name,
-      List<Integer> columns,
-      long referencedTableId,
-      List<Integer> referencedColumns,
-      ReferentialAction onDelete) {
-    this(
-        name,
-        columns,
-        referencedTableId,
-        referencedColumns,
-        onDelete,
-        null,
-        false,
-        false,
-        false,
-        false,
-        null);
-  }
-
   /** The same over columns at other places. */
   public ForeignKeyDefinition withColumns(List<Integer> own, List<Integer> referenced) {
     return changed(copy -> {

@@ -34,12 +34,6 @@ public record IndexDefinition(
     options = IndexClauses.DEFAULT.equals(options) ? null : options;
   }
 
-  /** An index without options. */
-  public IndexDefinition(
-      long id, QualifiedName name, long tableId, List<Integer> columns, boolean unique) {
-    this(id, name, tableId, columns, unique, null, null);
-  }
-
   /** Whether it stands for a deferrable primary key. */
   public boolean isPrimaryKey() {
     return constraint != null && constraint.kind() == IndexConstraint.Kind.PRIMARY_KEY;

@@ -31,16 +31,6 @@ public record PropertyGraphDefinition(
     copies = unlessEmpty(copies);
   }
 
-  /** A graph with an adjacency index. */
-  public PropertyGraphDefinition(
-      long id,
-      QualifiedName name,
-      List<VertexTable> vertexTables,
-      List<EdgeTable> edgeTables,
-      String sql) {
-    this(id, name, vertexTables, edgeTables, sql, false, null);
-  }
-
   /** A list that is absent from a stored definition is read as an empty one. */
   private static <T> @Nullable List<T> unlessEmpty(@Nullable List<T> list) {
     return list == null || list.isEmpty() ? null : List.copyOf(list);

@@ -24,6 +24,14 @@ public record SequenceDefinition(
         id, other, start, increment, minValue, maxValue, cycle, ownerTableId);
   }
 
+  /** Whether another definition gives the same value after each one. */
+  public boolean countsLike(SequenceDefinition other) {
+    return increment == other.increment
+        && minValue == other.minValue
+        && maxValue == other.maxValue
+        && cycle == other.cycle;
+  }
+
   /** The smallest integer type that has one of the bounds at its end. */
   public TypeKind kind() {
     return minValue == Short.MIN_VALUE || maxValue == Short.MAX_VALUE

@@ -30,12 +30,6 @@ public record TextIndexDefinition(
     columns = List.copyOf(columns);
   }
 
-  /** An index of all rows. */
-  public TextIndexDefinition(
-      long id, QualifiedName name, long tableId, List<Integer> columns, String language) {
-    this(id, name, tableId, columns, language, null, null);
-  }
-
   @Override
   public List<Integer> readColumns() {
     return Stream.concat(columns.stream(), IndexPredicate.columns(predicate).stream()).toList();

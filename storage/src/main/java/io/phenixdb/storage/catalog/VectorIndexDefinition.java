@@ -33,30 +33,6 @@ public record VectorIndexDefinition(
     options = Map.copyOf(options);
   }
 
-  /** An index of all rows. */
-  public VectorIndexDefinition(
-      long id,
-      QualifiedName name,
-      long tableId,
-      int column,
-      List<Integer> includedColumns,
-      Method method,
-      Distance distance,
-      int targetAccuracyPercent,
-      Map<String, String> options) {
-    this(
-        id,
-        name,
-        tableId,
-        column,
-        includedColumns,
-        method,
-        distance,
-        targetAccuracyPercent,
-        options,
-        null);
-  }
-
   @Override
   public List<Integer> readColumns() {
     return Stream.concat(Stream.of(column), IndexPredicate.columns(predicate).stream()).toList();

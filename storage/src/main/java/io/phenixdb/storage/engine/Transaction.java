@@ -567,7 +567,7 @@ public interface Transaction extends AutoCloseable {
   @MethodId(-1246299115)
   void rollback();
 
-  /** Rolls back unless the transaction has ended. */
+  /** Discards the transaction unless it has ended. The statistics count no rollback. */
   @Override
   @MethodId(-1093193271)
   void close();

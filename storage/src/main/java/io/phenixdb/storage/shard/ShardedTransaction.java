@@ -424,7 +424,7 @@ final class ShardedTransaction implements Transaction {
 
   @Override
   public void close() {
-    rollback();
+    branches.close();
   }
 
   @Override

@@ -726,8 +726,15 @@ public final class Branches {
   /** As {@link Transaction#rollback}. */
   public void rollback() {
     if (!ended) {
-      recordReads();
       system.countRollback();
+    }
+    close();
+  }
+
+  /** As {@link Transaction#close}. */
+  public void close() {
+    if (!ended) {
+      recordReads();
       end();
     }
   }

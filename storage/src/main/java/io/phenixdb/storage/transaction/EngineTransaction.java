@@ -100,7 +100,7 @@ final class EngineTransaction implements Transaction, LockingTransaction {
     this.state = system.state();
     this.pin = pin;
     this.writes = new WriteSet(catalog, state.hotBudget(), system.files());
-    this.sequences = new TransactionSequences(writes, state);
+    this.sequences = new TransactionSequences(writes, state, this::lockSequence);
     this.snapshot = new TransactionSnapshot(this, pin);
     this.locks = locks;
     this.rowLocks = new RowLocks(this, locks);
@@ -703,8 +703,11 @@ final class EngineTransaction implements Transaction, LockingTransaction {
   @Override
   public void restartSequence(long sequenceId, long value) {
     checkWritable();
-    locks.takeWhole(Claim.ofSequence(sequenceId), LockMode.ACCESS_EXCLUSIVE, false);
     sequences.restart(sequenceId, value);
+  }
+
+  private void lockSequence(long sequenceId) {
+    locks.takeWhole(Claim.ofSequence(sequenceId), LockMode.ACCESS_EXCLUSIVE, false);
   }
 
   TransactionSequences sequences() {
@@ -822,7 +825,9 @@ final class EngineTransaction implements Transaction, LockingTransaction {
     }
     try {
       checkDeferred();
-      return system.sequencer().commit(this, wait);
+      long timestamp = system.sequencer().commit(this, wait);
+      sequences.publish();
+      return timestamp;
     } finally {
       end();
     }
@@ -865,6 +870,6 @@ final class EngineTransaction implements Transaction, LockingTransaction {
 
   @Override
   public void close() {
-    rollback();
+    end();
   }
 }

@@ -6,29 +6,41 @@ import io.phenixdb.storage.error.SqlState;
 import io.phenixdb.storage.log.effects.CommitEffects.SequenceAdvance;
 import io.phenixdb.storage.table.state.DatabaseState;
 import io.phenixdb.storage.table.state.SequenceState;
-import java.util.Comparator;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.LongConsumer;
+import java.util.stream.Stream;
 
 /**
- * The sequences that a transaction sees: the shared ones, and those that it has created or
- * restarted, which are private until its commit. Confined to the transaction.
+ * The sequences that a transaction sees: the shared ones, and those that it has created, restarted,
+ * or used after a change, which are private until its commit. Confined to the transaction.
+ *
+ * @param lock keeps other transactions from a shared sequence that becomes private
  */
-record TransactionSequences(WriteSet writes, DatabaseState committed) {
+record TransactionSequences(WriteSet writes, DatabaseState committed, LongConsumer lock) {
 
   /** The sequence that the transaction takes values of. */
   SequenceState find(long sequenceId) {
-    SequenceState own = writes.sequences().get(sequenceId);
-    if (own != null) {
-      return own;
+    SequenceState found = current(sequenceId);
+    if (writes.catalog().sequence(sequenceId) instanceof SequenceDefinition wanted
+        && !wanted.countsLike(found.definition())
+        && (writes.sequences().containsKey(sequenceId)
+            || !wanted.equals(writes.base().sequence(sequenceId)))) {
+      lock.accept(sequenceId);
+      found = current(sequenceId).copyTo(create(sequenceId));
+      writes.restart(found);
     }
-    SequenceState shared = committed.sequence(sequenceId);
-    if (shared != null) {
-      return shared;
+    return found;
+  }
+
+  private SequenceState current(long sequenceId) {
+    SequenceState known =
+        writes.sequences().getOrDefault(sequenceId, committed.sequence(sequenceId));
+    if (known == null) {
+      known = create(sequenceId);
+      var _ = writes.putSequence(sequenceId, known);
     }
-    SequenceState created = create(sequenceId);
-    var _ = writes.putSequence(sequenceId, created);
-    return created;
+    return known;
   }
 
   private SequenceState create(long sequenceId) {
@@ -41,6 +53,7 @@ record TransactionSequences(WriteSet writes, DatabaseState committed) {
   }
 
   void restart(long sequenceId, long value) {
+    lock.accept(sequenceId);
     SequenceState restarted = create(sequenceId);
     restarted.restore(new SequenceAdvance(sequenceId, value, false));
     writes.restart(restarted);
@@ -48,13 +61,23 @@ record TransactionSequences(WriteSet writes, DatabaseState committed) {
 
   /** Where those stand that the transaction has created or restarted. */
   List<SequenceAdvance> advances() {
-    if (writes.sequences().isEmpty()) {
-      return List.of();
+    return writes.sequences().isEmpty() ? List.of() : own().map(SequenceState::position).toList();
+  }
+
+  /** Passes on what the log does not store, after the commit. */
+  void publish() {
+    if (!writes.sequences().isEmpty()) {
+      own()
+          .forEach(own ->
+              Stream.ofNullable(committed.sequence(own.definition().id()))
+                  .forEach(shared -> shared.follow(own)));
     }
-    return writes.sequences().values().stream()
-        .filter(sequence -> writes.catalog().sequence(sequence.definition().id()) != null)
-        .map(SequenceState::position)
-        .sorted(Comparator.comparingLong(SequenceAdvance::sequenceId))
-        .toList();
+  }
+
+  private Stream<SequenceState> own() {
+    return writes.sequences().keySet().stream()
+        .filter(id -> writes.catalog().sequence(id) != null)
+        .sorted()
+        .map(id -> current(id).copyTo(create(id)));
   }
 }

@@ -13,6 +13,7 @@ import io.phenixdb.storage.catalog.VectorIndexDefinition;
 import io.phenixdb.storage.column.batch.Batch;
 import io.phenixdb.storage.column.type.DataType;
 import io.phenixdb.storage.column.type.VectorElement;
+import io.phenixdb.storage.delta.HotBudget;
 import io.phenixdb.storage.engine.Durability;
 import io.phenixdb.storage.engine.IsolationLevel;
 import io.phenixdb.storage.engine.StorageEngine;
@@ -32,8 +33,10 @@ import io.phenixdb.storage.log.LogRecord;
 import io.phenixdb.storage.log.MemoryCommitLog;
 import io.phenixdb.storage.runtime.file.Disk;
 import io.phenixdb.storage.runtime.file.LocalDisk;
+import io.phenixdb.storage.table.KeySpill;
 import io.phenixdb.storage.table.search.DerivedIndexes;
 import io.phenixdb.storage.table.state.DatabaseState;
+import io.phenixdb.storage.table.state.SnapshotRegistry;
 import io.phenixdb.storage.table.state.TimestampSource;
 import io.phenixdb.storage.tier.encryption.Encryption;
 import io.phenixdb.storage.transaction.CommitSequencer;
@@ -73,7 +76,8 @@ class CommitFailureTest {
           VectorIndexDefinition.Method.RPI,
           Distance.values()[0],
           90,
-          Map.of());
+          Map.of(),
+          null);
 
   @TempDir Path folder;
 
@@ -177,7 +181,7 @@ class CommitFailureTest {
             .key(0)
             .define();
     IndexDefinition index =
-        new IndexDefinition(3, new QualifiedName("main", "j"), 1, List.of(2), false);
+        new IndexDefinition(3, new QualifiedName("main", "j"), 1, List.of(2), false, null, null);
     StorageOptions options =
         new StorageOptions(
             folder.resolve("db"), true, Durability.ON, 10, 1024, null, false, Clock.systemUTC());
@@ -305,7 +309,13 @@ class CommitFailureTest {
 
   /** An engine with an empty table, whose next commits wait for the test. */
   private static TransactionSystem over(PromisingLog log) {
-    DatabaseState state = new DatabaseState(log, new NoDerivedIndexes());
+    DatabaseState state =
+        new DatabaseState(
+            log,
+            new NoDerivedIndexes(),
+            HotBudget.unlimited(),
+            new KeySpill(HotBudget.unlimited(), null),
+            new SnapshotRegistry());
     CommitSequencer sequencer =
         new CommitSequencer(
             state,

@@ -61,7 +61,9 @@ class DerivedIndexTest {
           new QualifiedName("main", "citations"),
           List.of(new VertexTable("paper", 1, List.of(0), List.of())),
           List.of(new EdgeTable("cites", 2, List.of(0), List.of(1), 0, List.of(2), 0, List.of())),
-          "CREATE PROPERTY GRAPH citations");
+          "CREATE PROPERTY GRAPH citations",
+          false,
+          null);
 
   @TempDir Path folder;
   private StorageEngine engine;
@@ -245,7 +247,8 @@ class DerivedIndexTest {
             VectorIndexDefinition.Method.RPI,
             Distance.COSINE,
             95,
-            Map.of());
+            Map.of(),
+            null);
     change(new CatalogChange.CreateVectorIndex(cosine));
     float[] zero = new float[DIMENSION];
     Tables.insert(engine, PAPER, Tables.row(900, zero), Tables.row(901, null));
@@ -271,7 +274,8 @@ class DerivedIndexTest {
             VectorIndexDefinition.Method.RPI,
             Distance.EUCLIDEAN,
             95,
-            Map.of());
+            Map.of(),
+            null);
     try (Transaction transaction = Tables.begin(engine)) {
       DatabaseException error =
           assertThrows(

@@ -45,7 +45,8 @@ class EngineModelTest {
           .key(0)
           .define();
   private static final IndexDefinition BY_NAME =
-      new IndexDefinition(2, new QualifiedName("main", "by_name"), 1, List.of(1), false);
+      new IndexDefinition(
+          2, new QualifiedName("main", "by_name"), 1, List.of(1), false, null, null);
 
   private static final int KEYS = 10_000;
 

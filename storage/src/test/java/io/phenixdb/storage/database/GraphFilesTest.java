@@ -53,7 +53,9 @@ class GraphFilesTest {
           new QualifiedName("main", "citations"),
           List.of(new VertexTable("paper", 1, List.of(0), List.of())),
           List.of(new EdgeTable("cites", 2, List.of(0), List.of(1), 0, List.of(2), 0, List.of())),
-          "CREATE PROPERTY GRAPH citations");
+          "CREATE PROPERTY GRAPH citations",
+          false,
+          null);
 
   @TempDir Path folder;
   private final Random random = new Random(11);

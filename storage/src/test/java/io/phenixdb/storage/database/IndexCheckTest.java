@@ -45,7 +45,9 @@ class IndexCheckTest {
                     new QualifiedName("main", "i" + column),
                     TABLE.id(),
                     List.of((int) column),
-                    false)));
+                    false,
+                    null,
+                    null)));
       }
       Object[][] some =
           LongStream.range(0, rows)

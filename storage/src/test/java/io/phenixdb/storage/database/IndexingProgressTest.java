@@ -33,7 +33,7 @@ class IndexingProgressTest {
   @Test
   void newIndexesTellHowManyRowsTheyHaveRead() {
     IndexDefinition index =
-        new IndexDefinition(3, new QualifiedName("main", "j"), 1, List.of(2), false);
+        new IndexDefinition(3, new QualifiedName("main", "j"), 1, List.of(2), false, null, null);
     try (StorageEngine engine = DatabaseFiles.open(StorageOptions.inMemory())) {
       Tables.create(engine, TABLE);
       Object[][] rows = new Object[ROWS][];

@@ -279,7 +279,7 @@ final class LargeTransactionTest {
         transaction.change(
             new CatalogChange.CreateIndex(
                 new IndexDefinition(
-                    9, new QualifiedName("main", "i"), TABLE.id(), List.of(1), false)));
+                    9, new QualifiedName("main", "i"), TABLE.id(), List.of(1), false, null, null)));
         transaction.commit();
       }
       long taken = engine.metrics().hotUse().usedBytes() - before;
@@ -291,7 +291,8 @@ final class LargeTransactionTest {
   @Test
   void aKeyThatCameWithItsIndexOutlivesTheNextLargeCommit() {
     IndexDefinition index =
-        new IndexDefinition(9, new QualifiedName("main", "i"), TABLE.id(), List.of(1), false);
+        new IndexDefinition(
+            9, new QualifiedName("main", "i"), TABLE.id(), List.of(1), false, null, null);
     try (StorageEngine engine = open(folder.resolve("db"))) {
       Tables.create(engine, TABLE);
       Model model = new Model();

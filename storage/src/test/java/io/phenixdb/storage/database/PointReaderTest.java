@@ -102,7 +102,8 @@ class PointReaderTest {
     try (Transaction transaction = Tables.begin(engine)) {
       transaction.change(
           new CatalogChange.CreateIndex(
-              new IndexDefinition(9, new QualifiedName("main", "by_town"), 1, List.of(2), false)));
+              new IndexDefinition(
+                  9, new QualifiedName("main", "by_town"), 1, List.of(2), false, null, null)));
       transaction.commit();
     }
   }

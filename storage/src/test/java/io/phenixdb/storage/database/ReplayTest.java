@@ -9,6 +9,7 @@ import io.phenixdb.storage.catalog.QualifiedName;
 import io.phenixdb.storage.catalog.SequenceDefinition;
 import io.phenixdb.storage.catalog.TableDefinition;
 import io.phenixdb.storage.column.type.DataType;
+import io.phenixdb.storage.delta.HotBudget;
 import io.phenixdb.storage.engine.Durability;
 import io.phenixdb.storage.engine.StorageEngine;
 import io.phenixdb.storage.engine.StorageOptions;
@@ -25,8 +26,10 @@ import io.phenixdb.storage.log.effects.SharedPlace;
 import io.phenixdb.storage.runtime.file.LocalDisk;
 import io.phenixdb.storage.runtime.json.JsonText;
 import io.phenixdb.storage.runtime.json.RecordJson;
+import io.phenixdb.storage.table.KeySpill;
 import io.phenixdb.storage.table.TableStore;
 import io.phenixdb.storage.table.state.DatabaseState;
+import io.phenixdb.storage.table.state.SnapshotRegistry;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -193,7 +196,12 @@ class ReplayTest {
           Thread.ofPlatform()
               .start(() -> {
                 DatabaseState state =
-                    new DatabaseState(new MemoryCommitLog(), new NoDerivedIndexes());
+                    new DatabaseState(
+                        new MemoryCommitLog(),
+                        new NoDerivedIndexes(),
+                        HotBudget.unlimited(),
+                        new KeySpill(HotBudget.unlimited(), null),
+                        new SnapshotRegistry());
                 LogDecoder replay =
                     new LogDecoder(
                         state.published().catalog(),

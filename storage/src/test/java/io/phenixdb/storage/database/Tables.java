@@ -92,7 +92,13 @@ public final class Tables {
               List.of(column),
               parent.id(),
               List.of(parentColumn),
-              action));
+              action,
+              null,
+              false,
+              false,
+              false,
+              false,
+              null));
       return this;
     }
 
@@ -126,7 +132,8 @@ public final class Tables {
         method,
         Distance.EUCLIDEAN,
         95,
-        Map.of());
+        Map.of(),
+        null);
   }
 
   public static Transaction begin(StorageEngine engine) {

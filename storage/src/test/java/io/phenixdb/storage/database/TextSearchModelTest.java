@@ -62,7 +62,7 @@ class TextSearchModelTest {
           .define();
   private static final TextIndexDefinition INDEX =
       new TextIndexDefinition(
-          5, new QualifiedName("main", "turn_words"), 1, List.of(1, 2), "english");
+          5, new QualifiedName("main", "turn_words"), 1, List.of(1, 2), "english", null, null);
   private static final String[] WORDS = {
     "cat", "cats", "dog", "the", "bird", "running", "run", "category", "wi-fi", "köln", "x"
   };

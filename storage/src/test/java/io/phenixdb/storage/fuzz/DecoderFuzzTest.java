@@ -269,7 +269,10 @@ class DecoderFuzzTest {
             List.of(new SequenceAdvance(3, 9, false)),
             List.of(
                 new Manifest.TableFiles(
-                    4, 5, List.of(new Manifest.SegmentFiles(6, Tier.COLD, "f", 7, 8, "e", 9)))),
+                    4,
+                    5,
+                    List.of(new Manifest.SegmentFiles(6, Tier.COLD, "f", 7, 8, "e", 9)),
+                    null)),
             null,
             List.of(new Manifest.IndexFile(10, "g", 11, 12)),
             false);

@@ -231,7 +231,9 @@ public final class KillWriter {
                       new QualifiedName("main", "by_partner"),
                       TABLE_ID,
                       List.of(1),
-                      false)));
+                      false,
+                      null,
+                      null)));
           transaction.change(
               new CatalogChange.CreateVectorIndex(
                   new VectorIndexDefinition(
@@ -243,7 +245,8 @@ public final class KillWriter {
                       VectorIndexDefinition.Method.RPI,
                       Distance.values()[0],
                       90,
-                      Map.of())));
+                      Map.of(),
+                      null)));
         }
       });
     } catch (DatabaseException e) {

@@ -342,7 +342,9 @@ public final class Workload {
                 new QualifiedName(table.definition.name().schema(), "i" + id),
                 table.definition.id(),
                 List.of(1 + random.nextInt(2)),
-                false)));
+                false,
+                null,
+                null)));
     table.indexes.put(id, "index");
   }
 
@@ -359,7 +361,8 @@ public final class Workload {
                 VectorIndexDefinition.Method.RPI,
                 Distance.values()[0],
                 90,
-                Map.of())));
+                Map.of(),
+                null)));
     table.indexes.put(id, "vector index");
   }
 

@@ -5,6 +5,7 @@ import io.phenixdb.executor.value.HeapLimits;
 import io.phenixdb.executor.value.codec.CastText;
 import io.phenixdb.executor.value.codec.JsonText;
 import io.phenixdb.storage.column.type.DataType;
+import io.phenixdb.storage.column.type.TypeKind;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
 import java.util.ArrayList;
@@ -58,10 +59,16 @@ public final class JsonClauses {
       List<JsonItem> items = items(args, args.string(0, row), path);
       if (items.size() > 1 || items.stream().anyMatch(item -> item.isArray() || item.isObject())) {
         throw new DatabaseException(
-            SqlState.SINGLE_JSON_ITEM_REQUIRED, "JSON_VALUE needs a single scalar");
+            items.size() > 1 ? SqlState.SEVERAL_JSON_ITEMS : SqlState.JSON_SCALAR_REQUIRED,
+            "JSON_VALUE needs a single scalar");
       } else if (!items.isEmpty()) {
-        String text = JsonPath.scalar(items.getFirst().text());
-        return text == null ? null : CastText.parse(text, type, args.context().datetimeInput());
+        String json = items.getFirst().text();
+        String text = JsonPath.scalar(json);
+        // As JSON, a string keeps its quotes.
+        return text == null
+            ? null
+            : CastText.parse(
+                type.kind() == TypeKind.JSON ? json : text, type, args.context().datetimeInput());
       }
     } catch (DatabaseException e) {
       requireHandled(e, args.string(4, row));
@@ -81,8 +88,7 @@ public final class JsonClauses {
         return JsonDocuments.compact(items.getFirst().text());
       } else if (!items.isEmpty() && wrapper.equals("WITHOUT_ARRAY")) {
         throw new DatabaseException(
-            SqlState.SINGLE_JSON_ITEM_REQUIRED,
-            "JSON_QUERY without a wrapper needs a single value");
+            SqlState.SEVERAL_JSON_ITEMS, "JSON_QUERY without a wrapper needs a single value");
       } else if (!items.isEmpty()) {
         return JsonDocuments.compact(
             JsonEditing.array(items.stream().map(JsonItem::text).toList()));

@@ -2,6 +2,7 @@ package io.phenixdb.executor.session.transaction;
 
 import io.phenixdb.executor.expression.notification.Channels;
 import io.phenixdb.executor.session.transaction.TransactionState.Event;
+import io.phenixdb.planner.plan.command.Command.Begin;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
 import java.util.ArrayDeque;
@@ -16,6 +17,8 @@ import org.jspecify.annotations.Nullable;
  * the state.
  */
 public final class TransactionMachine {
+  private static final Begin DEFAULT_MODES = new Begin(null, null, false);
+
   private final Lock sessionLock;
   private final TransactionEffects effects;
   private final Cursors cursors = new Cursors();
@@ -25,6 +28,9 @@ public final class TransactionMachine {
 
   /** The cause of {@link TransactionState#ROLLED_BACK}; null in other states. */
   private @Nullable DatabaseException conflict;
+
+  /** The modes that the transaction has from the one before it, by AND CHAIN. */
+  private Begin inherited = DEFAULT_MODES;
 
   /** A position in each of the write set, the locks, the effects and the cursors. */
   private record Savepoint(String name, int writes, int locks, int effects, long cursors) {}
@@ -126,7 +132,16 @@ public final class TransactionMachine {
     finish(Event.END, committed, null);
   }
 
+  /** Returns the next modes. An error outside of savepoints has undone those that were set. */
+  public Begin endAndChain(Begin modes, Runnable end) {
+    Begin next = state.isAborted() && savepoints.isEmpty() ? inherited : modes;
+    end.run();
+    inherited = next;
+    return next;
+  }
+
   private void finish(Event event, boolean committed, @Nullable DatabaseException cause) {
+    inherited = DEFAULT_MODES;
     state = state.after(event);
     conflict = state == TransactionState.ROLLED_BACK ? cause : null;
     savepoints.clear();

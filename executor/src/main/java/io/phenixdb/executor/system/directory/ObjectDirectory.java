@@ -142,7 +142,7 @@ public final class ObjectDirectory {
         Stream.of(
                 Stream.of(id),
                 oids.find(oid).map(NamedObject::ownerId),
-                ObjectIds.heirsOf(oid).boxed().filter(each -> catalog.partitioned(each) != null))
+                ObjectIds.heirsOf(oid).boxed())
             .flatMap(ids -> ids));
   }
 

@@ -154,6 +154,10 @@ final class AccessMethods {
     });
   }
 
+  static boolean isClass(long oid) {
+    return CLASS_OIDS.containsValue(oid);
+  }
+
   private static boolean isOfVectors(PostgresType type) {
     return type == PostgresType.VECTOR
         || type == PostgresType.HALFVEC

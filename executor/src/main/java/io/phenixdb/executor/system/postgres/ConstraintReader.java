@@ -5,13 +5,16 @@ import io.phenixdb.planner.catalog.system.ObjectIds;
 import io.phenixdb.storage.catalog.Catalog;
 import io.phenixdb.storage.catalog.CheckDefinition;
 import io.phenixdb.storage.catalog.ForeignKeyDefinition;
+import io.phenixdb.storage.catalog.Partitioning;
 import io.phenixdb.storage.catalog.TableDefinition;
 import io.phenixdb.storage.catalog.TriggerDefinition;
 import io.phenixdb.storage.catalog.TypeDefinition;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.function.ToLongFunction;
 import org.jspecify.annotations.Nullable;
@@ -21,6 +24,7 @@ final class ConstraintReader {
   private final Catalog catalog;
   private final CatalogObjects objects;
   private final List<TableConstraint> constraints = new ArrayList<>();
+  private final Map<String, Integer> copies = new HashMap<>();
 
   // For a partition: the constraints of the relation above it, and the source of its own OIDs.
   private List<TableConstraint> above = List.of();
@@ -36,7 +40,7 @@ final class ConstraintReader {
       PartitionTable partition = objects.partition(ownerId);
       if (partition != null) {
         above = objects.constraintsOf(partition.parentId());
-        partitionOids = partition.oids();
+        partitionOids = NamedIds.inheritedBy(partition.id());
       }
       objects.indexesOf(ownerId).stream()
           .filter(index -> index.kind() != TableIndex.PLAIN)
@@ -48,6 +52,10 @@ final class ConstraintReader {
                 Objects.requireNonNull(catalog.table(key.referencedTableId())),
                 key.referencedColumns());
         add(table, key.name(), TableConstraint.FOREIGN_KEY, key.columns(), index, key, null);
+      }
+      if (partition == null) {
+        ToLongFunction<String> oids = NamedIds.inheritedBy(ownerId);
+        List.copyOf(constraints).forEach(each -> addForPartitions(each, each.name(), oids));
       }
       table
           .checks()
@@ -61,6 +69,39 @@ final class ConstraintReader {
       domain.checks().forEach(check -> check(domain, check));
     }
     return constraints;
+  }
+
+  /** A foreign key has a numbered copy for each partition of the relation that it refers to. */
+  private void addForPartitions(TableConstraint parent, String stem, ToLongFunction<String> oids) {
+    if (!(parent.referenced() instanceof TableDefinition whole)
+        || !(parent.foreign() instanceof ForeignKeyDefinition key)
+        || !(PartitionTable.level(whole) instanceof Partitioning level)) {
+      return;
+    }
+    for (Partitioning.Partition each : level.partitions()) {
+      TableDefinition part = Objects.requireNonNull(objects.table(each.viewId()));
+      List<Integer> targets =
+          key.referencedColumns().stream()
+              .map(at -> part.ordinalOf(whole.columns().get(at).id()))
+              .toList();
+      String name = stem + "_" + copies.merge(stem, 1, Integer::sum);
+      constraints.add(
+          new TableConstraint(
+              oids.applyAsLong(name),
+              name,
+              parent.schema(),
+              parent.kind(),
+              parent.table(),
+              0,
+              parent.columns(),
+              index(part, targets),
+              key.withColumns(key.columns(), targets),
+              part,
+              null,
+              null,
+              parent.oid()));
+      addForPartitions(constraints.getLast(), stem, oids);
+    }
   }
 
   /** A constraint trigger has one OID in both catalogs. */

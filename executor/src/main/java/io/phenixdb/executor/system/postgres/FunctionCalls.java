@@ -38,6 +38,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Computes the functions about the catalog for one statement. */
@@ -156,17 +157,18 @@ final class FunctionCalls implements CatalogCalls {
           (Long) present(first) != ownTemporarySchema()
               && objects.schema((Long) present(first)) instanceof String schema
               && schema.startsWith(Catalog.TEMPORARY_SCHEMA_PREFIX);
-      case PG_TYPE_IS_VISIBLE -> types.isVisible((Long) present(first));
-      case PG_FUNCTION_IS_VISIBLE -> isVisibleFunction((Long) present(first));
+      case PG_TYPE_IS_VISIBLE -> types.isVisible(number(first));
+      case PG_FUNCTION_IS_VISIBLE -> isVisibleFunction(number(first));
       case PG_COLLATION_IS_VISIBLE -> isVisibleCollation(number(first));
       // They stand in pg_catalog, which every session searches.
+      case PG_OPCLASS_IS_VISIBLE -> AccessMethods.isClass(number(first)) ? true : null;
+      case PG_OPERATOR_IS_VISIBLE -> OperatorRows.isOperator(number(first)) ? true : null;
+      // The catalog lists no objects of these kinds.
       case PG_CONVERSION_IS_VISIBLE,
-          PG_OPCLASS_IS_VISIBLE,
-          PG_OPERATOR_IS_VISIBLE,
           PG_OPFAMILY_IS_VISIBLE,
           PG_STATISTICS_OBJ_IS_VISIBLE,
           PG_TS_CONFIG_IS_VISIBLE ->
-          true;
+          null;
       case OBJ_DESCRIPTION -> comment((Long) present(first), (String) second(arguments));
       case SHOBJ_DESCRIPTION -> null;
       case COL_DESCRIPTION -> columnComment((Long) present(first), (Long) present(arguments[1]));
@@ -512,16 +514,21 @@ final class FunctionCalls implements CatalogCalls {
             schemas.isVisible(relation.name(), name -> objects.relation(name) != null));
   }
 
-  private boolean isVisibleCollation(long oid) {
+  private @Nullable Boolean isVisibleCollation(long oid) {
     Map<QualifiedName, Collation> own = objects.catalog().collations();
-    return own.values().stream()
+    return Stream.concat(own.values().stream(), BuiltInCollations.listed().stream())
         .filter(each -> BuiltInCollations.oid(each) == oid)
-        .allMatch(each -> schemas.isVisible(each.name(), own::containsKey));
+        .map(each ->
+            BuiltInCollations.isBuiltIn(each) || schemas.isVisible(each.name(), own::containsKey))
+        .findFirst()
+        .orElse(null);
   }
 
-  private boolean isVisibleFunction(long oid) {
-    FunctionDefinition function = objects.function(oid);
-    return function == null || schemas.isVisible(function.name(), objects.catalog()::hasFunction);
+  private @Nullable Boolean isVisibleFunction(long oid) {
+    if (objects.function(oid) instanceof FunctionDefinition function) {
+      return schemas.isVisible(function.name(), objects.catalog()::hasFunction);
+    }
+    return oid == 0 || names.text(PostgresType.REGPROC, oid).equals("" + oid) ? null : true;
   }
 
   private @Nullable String comment(long oid, @Nullable String table) {

@@ -11,6 +11,7 @@ import io.phenixdb.storage.catalog.SequenceDefinition;
 import io.phenixdb.storage.catalog.TableDefinition;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.stream.Stream;
@@ -68,7 +69,11 @@ record KeyResolver(CatalogObjects objects, SchemaNames schemas) {
               : owners.flatMap(each ->
                   Stream.concat(
                       Stream.of(each),
-                      catalog.childrenOf(each.id()).stream().flatMap(this::withPartitions)));
+                      catalog
+                          .childrenOf(
+                              Objects.requireNonNullElse(catalog.partitioned(each.id()), each).id())
+                          .stream()
+                          .flatMap(this::withPartitions)));
       case PARENT ->
           owners.flatMap(each ->
               Stream.concat(

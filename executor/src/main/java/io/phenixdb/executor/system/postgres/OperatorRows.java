@@ -2,7 +2,9 @@ package io.phenixdb.executor.system.postgres;
 
 import io.phenixdb.planner.catalog.system.ObjectIds;
 import io.phenixdb.planner.catalog.system.PostgresType;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 
 /** Rows about operators and casts between built-in types. Stateless. */
@@ -78,14 +80,25 @@ final class OperatorRows {
       halfvec: vector; ;
       """;
 
+  /** The columns and values of each operator, by OID. */
+  private static final Map<Long, Object[]> ALL = new LinkedHashMap<>();
+
   private OperatorRows() {}
 
   static void operators(CatalogRows rows) {
+    ALL.values().forEach(rows::add);
+  }
+
+  static boolean isOperator(long oid) {
+    return ALL.containsKey(oid);
+  }
+
+  static {
     NamedIds ids = new NamedIds();
     for (PostgresType type : PostgresType.values()) {
       if (isCompared(type)) {
         for (String name : COMPARISONS) {
-          operator(rows, ids, name, type, type, PostgresType.BOOL);
+          operator(ids, name, type, type, PostgresType.BOOL);
         }
       }
     }
@@ -93,7 +106,7 @@ final class OperatorRows {
       String[] parts = line.split(" ", 2);
       for (String kind : parts[1].split(",")) {
         String[] types = kind.strip().split(" ");
-        operator(rows, ids, parts[0], type(types[0]), type(types[1]), type(types[2]));
+        operator(ids, parts[0], type(types[0]), type(types[1]), type(types[2]));
       }
     }
   }
@@ -111,24 +124,32 @@ final class OperatorRows {
   }
 
   private static void operator(
-      CatalogRows rows,
-      NamedIds ids,
-      String name,
-      PostgresType left,
-      PostgresType right,
-      PostgresType result) {
-    String key = name + " " + left + " " + right;
-    rows.add(
-        "oid", ids.of(ObjectIds.BuiltIn.OPERATORS, key),
-        "oprname", name,
-        "oprnamespace", 11,
-        "oprowner", 10,
-        "oprkind", 'b',
-        "oprcanmerge", name.equals("="),
-        "oprcanhash", name.equals("="),
-        "oprleft", left.oid(),
-        "oprright", right.oid(),
-        "oprresult", result.oid());
+      NamedIds ids, String name, PostgresType left, PostgresType right, PostgresType result) {
+    long oid = ids.of(ObjectIds.BuiltIn.OPERATORS, name + " " + left + " " + right);
+    ALL.put(
+        oid,
+        new Object[] {
+          "oid",
+          oid,
+          "oprname",
+          name,
+          "oprnamespace",
+          11,
+          "oprowner",
+          10,
+          "oprkind",
+          'b',
+          "oprcanmerge",
+          name.equals("="),
+          "oprcanhash",
+          name.equals("="),
+          "oprleft",
+          left.oid(),
+          "oprright",
+          right.oid(),
+          "oprresult",
+          result.oid()
+        });
   }
 
   static void casts(CatalogRows rows) {

@@ -59,7 +59,7 @@ final class PartitionIndexes {
     List<TableIndex> own = new ArrayList<>(stored);
     Set<String> names = new HashSet<>();
     Stream.concat(above.stream(), own.stream()).forEach(index -> names.add(index.name().name()));
-    ToLongFunction<String> oids = partition.oids();
+    ToLongFunction<String> oids = NamedIds.inheritedBy(partition.id());
     List<TableIndex> all = new ArrayList<>();
     for (TableIndex parent : above) {
       if (own.stream().filter(index -> isLike(index, parent)).findFirst().orElse(null)

@@ -1,6 +1,5 @@
 package io.phenixdb.executor.system.postgres;
 
-import io.phenixdb.planner.catalog.system.ObjectIds;
 import io.phenixdb.planner.statement.ddl.table.ColumnChanges;
 import io.phenixdb.planner.statement.ddl.table.PartitionedRelation;
 import io.phenixdb.planner.statement.ddl.table.TableDraft;
@@ -12,13 +11,9 @@ import io.phenixdb.storage.catalog.Partitioning.Partition;
 import io.phenixdb.storage.catalog.TableDefinition;
 import io.phenixdb.storage.catalog.ViewDefinition;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Set;
-import java.util.function.ToLongFunction;
-import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -82,16 +77,5 @@ record PartitionTable(TableDefinition whole, ViewDefinition view, List<Partition
     draft.partitioning = path.getLast().partitioning();
     draft.comment = comments.get("");
     return draft.definition();
-  }
-
-  /** A supplier of OIDs for what it inherits of one kind, by name. */
-  ToLongFunction<String> oids() {
-    Set<Long> taken = new HashSet<>();
-    return name ->
-        IntStream.rangeClosed(0, taken.size())
-            .mapToLong(attempt -> ObjectIds.inherited(id(), name, attempt))
-            .filter(taken::add)
-            .findFirst()
-            .orElseThrow();
   }
 }

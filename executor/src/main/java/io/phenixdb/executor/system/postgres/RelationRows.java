@@ -321,7 +321,7 @@ final class RelationRows {
     for (SequenceDefinition sequence : rows.wanted().sequences()) {
       rows.add(
           "seqrelid", ObjectIds.of(sequence.id()),
-          "seqtypid", PostgresType.oid(DataType.of(sequence.kind())),
+          "seqtypid", PostgresType.oid(type(sequence)),
           "seqstart", sequence.start(),
           "seqincrement", sequence.increment(),
           "seqmax", sequence.maxValue(),
@@ -329,6 +329,16 @@ final class RelationRows {
           "seqcache", 1L,
           "seqcycle", sequence.cycle());
     }
+  }
+
+  /** The type of a sequence is not stored. It is that of its column, or follows from its bounds. */
+  private DataType type(SequenceDefinition sequence) {
+    return Stream.ofNullable(objects.catalog().table(sequence.ownerTableId()))
+        .flatMap(table -> table.columns().stream())
+        .filter(column -> column.sequenceId() == sequence.id() && column.identity().isDeclared())
+        .map(ColumnDefinition::type)
+        .findFirst()
+        .orElse(DataType.of(sequence.kind()));
   }
 
   void triggers(CatalogRows rows) {

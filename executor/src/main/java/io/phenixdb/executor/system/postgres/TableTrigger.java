@@ -26,7 +26,7 @@ public record TableTrigger(long oid, long parentOid, TriggerDefinition definitio
       }
     }
     if (objects.partition(id) instanceof PartitionTable partition) {
-      ToLongFunction<String> oids = partition.oids();
+      ToLongFunction<String> oids = NamedIds.inheritedBy(partition.id());
       for (TableTrigger above : of(objects, partition.parentId())) {
         TriggerDefinition trigger = above.definition();
         if (trigger.eachRow()) {

@@ -87,10 +87,13 @@ final class TypeNames {
     return objects.catalog().type(name) != null;
   }
 
-  /** Whether a name without a schema means a type. */
-  boolean isVisible(long oid) {
-    TypeDefinition type = objects.type(oid);
-    return type == null || schemas.isVisible(type.name(), this::exists);
+  /** Whether a name without a schema means a type; null if there is no such type. */
+  @Nullable Boolean isVisible(long oid) {
+    if (objects.type(oid) instanceof TypeDefinition type) {
+      return schemas.isVisible(type.name(), this::exists);
+    }
+    boolean ofRelation = objects.relation(oid % ObjectIds.arrayOf(0)) != null;
+    return ofRelation || text(oid, PostgresType.NO_MODIFIER) != null ? true : null;
   }
 
   /** The OID of a type that a text names as SQL does, perhaps with parameters; null for none. */

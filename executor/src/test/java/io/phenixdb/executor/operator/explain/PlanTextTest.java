@@ -19,6 +19,7 @@ import io.phenixdb.planner.catalog.builtin.PatternFunction;
 import io.phenixdb.planner.plan.physical.AggregateFunction;
 import io.phenixdb.planner.plan.physical.Expression;
 import io.phenixdb.planner.plan.physical.JoinKind;
+import io.phenixdb.planner.plan.physical.PathOutput;
 import io.phenixdb.planner.plan.physical.PathSpecification;
 import io.phenixdb.planner.plan.physical.PhysicalPlan;
 import io.phenixdb.planner.plan.physical.PlanColumn;
@@ -85,7 +86,8 @@ class PlanTextTest {
             VectorIndexDefinition.Method.RPI,
             Distance.COSINE,
             95,
-            Map.of());
+            Map.of(),
+            null);
     PhysicalPlan lookup =
         new PhysicalPlan.KeyLookup(
             PAPER,
@@ -143,7 +145,9 @@ class PlanTextTest {
             List.of(
                 new PropertyGraphDefinition.EdgeTable(
                     "cites", 10, List.of(0), List.of(1), 0, List.of(2), 0, List.of())),
-            "");
+            "",
+            false,
+            null);
     PathSpecification path =
         new PathSpecification(
             List.of(new PathSpecification.Step(0, List.of(), null)),
@@ -154,7 +158,11 @@ class PlanTextTest {
             4,
             PathSearch.Selector.ANY_SHORTEST,
             1,
-            PathSearch.Mode.WALK);
+            PathSearch.Mode.WALK,
+            null,
+            List.of(
+                new PathOutput.Vertices(DataType.array(DataType.BIGINT)),
+                new PathOutput.Edges(DataType.array(DataType.BIGINT))));
     assertText(
         """
         PathExpand citations -[cites]-{1,4} ANY SHORTEST from: 43 to: 2341 (rows=10)

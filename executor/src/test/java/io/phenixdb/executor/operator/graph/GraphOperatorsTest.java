@@ -13,6 +13,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import io.phenixdb.executor.fixture.TestDatabase;
 import io.phenixdb.planner.catalog.builtin.LogicOperator;
 import io.phenixdb.planner.plan.physical.Expression;
+import io.phenixdb.planner.plan.physical.PathOutput;
 import io.phenixdb.planner.plan.physical.PathSpecification;
 import io.phenixdb.planner.plan.physical.PhysicalPlan;
 import io.phenixdb.planner.plan.physical.PlanColumn;
@@ -55,7 +56,9 @@ class GraphOperatorsTest {
             List.of(
                 new PropertyGraphDefinition.EdgeTable(
                     "e", edges.id(), List.of(0), List.of(1), 0, List.of(2), 0, List.of())),
-            "");
+            "",
+            false,
+            null);
     database.transaction().change(new CatalogChange.CreateGraph(graph, false));
     database.commit();
     database.insert(vertices, new Object[][] {{1L}, {2L}, {3L}, {4L}, {5L}, {6L}});
@@ -127,7 +130,11 @@ class GraphOperatorsTest {
             max,
             selector,
             1,
-            PathSearch.Mode.WALK);
+            PathSearch.Mode.WALK,
+            null,
+            List.of(
+                new PathOutput.Vertices(DataType.array(DataType.BIGINT)),
+                new PathOutput.Edges(DataType.array(DataType.BIGINT))));
     return new PhysicalPlan.PathExpand(
         input,
         graph,

@@ -114,7 +114,7 @@ class FragmentRunsTest {
               () -> 0,
               GeneratedKeys.NONE);
       PlannedStatement planned =
-          new CalcitePlanner(new LocalFiles(), new ConstantFolding())
+          new CalcitePlanner(new LocalFiles(), new ConstantFolding(), null)
               .plan("SELECT COUNT(*) FROM t GROUP BY g", context);
       run(session, "ALTER TABLE t SET DISTRIBUTED BY (id)");
       old.commit();

@@ -63,7 +63,8 @@ class VectorSearchTest {
             VectorIndexDefinition.Method.RPI,
             Distance.EUCLIDEAN,
             95,
-            Map.of());
+            Map.of(),
+            null);
     database.transaction().change(new CatalogChange.CreateVectorIndex(index));
     database.commit();
     Random random = new Random(11);

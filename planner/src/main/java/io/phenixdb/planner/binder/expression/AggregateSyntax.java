@@ -75,8 +75,6 @@ public record AggregateSyntax(
         case OVER -> window = call.operand(1);
         case FILTER -> filter = call.operand(1);
         case WITHIN_GROUP -> order = call.<SqlNodeList>operand(1);
-        case WITHIN_DISTINCT ->
-            throw StatementErrors.unsupported(call, "WITHIN DISTINCT is not supported", null);
         default -> ignoreNulls = call.getKind() == SqlKind.IGNORE_NULLS;
       }
       if (!(call.operand(0) instanceof SqlCall inner)) {
@@ -105,7 +103,7 @@ public record AggregateSyntax(
   /** Whether a call is OVER, FILTER or another clause around a function. */
   public static boolean isClause(SqlCall call) {
     return switch (call.getKind()) {
-      case OVER, FILTER, WITHIN_GROUP, WITHIN_DISTINCT, IGNORE_NULLS, RESPECT_NULLS -> true;
+      case OVER, FILTER, WITHIN_GROUP, IGNORE_NULLS, RESPECT_NULLS -> true;
       default -> false;
     };
   }

@@ -45,7 +45,7 @@ import org.jspecify.annotations.Nullable;
 /** Resolves the names in expressions. Confined to one statement. */
 public final class ColumnReferences {
   /** Functions that are called without parentheses. */
-  private static final Set<String> NILADIC =
+  public static final Set<String> NILADIC =
       Set.of(
           "CURRENT_CATALOG",
           "CURRENT_DATE",

@@ -6,6 +6,7 @@ import io.phenixdb.planner.binder.value.Coercion;
 import io.phenixdb.planner.binder.value.Expressions;
 import io.phenixdb.planner.binder.value.Untyped;
 import io.phenixdb.planner.catalog.builtin.StandardFunction;
+import io.phenixdb.planner.logical.type.JsonSqlType;
 import io.phenixdb.storage.column.type.DataType;
 import io.phenixdb.storage.column.type.TypeKind;
 import java.util.ArrayList;
@@ -139,13 +140,8 @@ final class JsonSyntax {
             List.of(make.text(word), coercion.cast(otherwise, type, false, call)));
       }
     }
-    if (behaviors.isEmpty()) {
-      // As JSON, a string keeps its quotes.
-      RexNode scalar =
-          Expressions.typeOf(make.builder().makeNullLiteral(type)).kind() == TypeKind.JSON
-              ? startingWith("[^\\[{n]", found("JSON_PATH_VALUE", call), call)
-              : found("JSON_PATH_SCALAR", call);
-      return coercion.cast(scalar, type, true, call);
+    if (behaviors.isEmpty() && !(type instanceof JsonSqlType)) {
+      return coercion.cast(found("JSON_PATH_SCALAR", call), type, true, call);
     }
     List<RexNode> operands = documentAndPath(call);
     for (String event : List.of("EMPTY", "ERROR")) {
@@ -178,19 +174,10 @@ final class JsonSyntax {
       return value;
     }
     // The text of an object would pass for that of an array.
-    boolean array = type.getTypeNameSpec() instanceof SqlCollectionTypeNameSpec;
-    return binder
-        .casts()
-        .cast(array ? startingWith("\\[", value, call) : value, type.getTypeNameSpec(), true, call);
-  }
-
-  /** The text of a JSON value if its first character matches a pattern, else NULL. */
-  private RexNode startingWith(String pattern, RexNode json, SqlCall call) {
-    return binder.call(
-        "REGEXP_SUBSTR",
-        call,
-        coercion.convert(json, DataType.VARCHAR),
-        make.text("^" + pattern + ".*"));
+    if (type.getTypeNameSpec() instanceof SqlCollectionTypeNameSpec) {
+      value = binder.call("REGEXP_SUBSTR", call, value, make.text("^\\[.*"));
+    }
+    return binder.casts().cast(value, type.getTypeNameSpec(), true, call);
   }
 
   private static String symbol(@Nullable SqlNode node) {

@@ -9,6 +9,7 @@ import io.phenixdb.planner.binder.value.Expressions;
 import io.phenixdb.planner.binder.value.FixedScales;
 import io.phenixdb.planner.binder.value.Untyped;
 import io.phenixdb.planner.catalog.builtin.PatternFunction;
+import io.phenixdb.planner.catalog.builtin.StandardFunction;
 import io.phenixdb.planner.catalog.system.PostgresType;
 import io.phenixdb.planner.logical.operator.BuiltinOperator;
 import io.phenixdb.planner.syntax.error.StatementErrors;
@@ -32,6 +33,7 @@ import org.apache.calcite.sql.SqlKind;
 import org.apache.calcite.sql.SqlNode;
 import org.apache.calcite.sql.SqlNodeList;
 import org.apache.calcite.sql.SqlNumericLiteral;
+import org.apache.calcite.sql.SqlPostfixOperator;
 import org.apache.calcite.sql.fun.SqlBetweenOperator;
 import org.apache.calcite.sql.fun.SqlLikeOperator;
 import org.apache.calcite.sql.fun.SqlPosixRegexOperator;
@@ -96,8 +98,32 @@ final class Predicates {
                           .flatMap(period -> values(period, scope).stream())
                           .toList(),
                       call));
-      default -> null;
+      default ->
+          call.getOperator().getName().contains(" JSON ")
+                  && call.getOperator() instanceof SqlPostfixOperator
+              ? jsonTest(call, scope)
+              : null;
     };
+  }
+
+  /** The name of the operator ends with the kind of value. */
+  private RexNode jsonTest(SqlCall call, Scope scope) {
+    RexNode value = binder.value(call.operand(0), scope);
+    DataType type = typeOf(value);
+    if (type.kind() == TypeKind.VARBINARY && type.extension() == null) {
+      value = binder.call("CONVERT_FROM", call, value, make.text("UTF8"));
+    } else if (!type.isText() && type.kind() != TypeKind.JSON && type.kind() != TypeKind.NULL) {
+      throw StatementErrors.at(
+          call, SqlState.DATATYPE_MISMATCH, "IS JSON cannot test the type " + type);
+    }
+    List<String> words = List.of(call.getOperator().getName().split(" "));
+    RexNode test =
+        make.call(
+            StandardFunction.IS_JSON,
+            make.type(DataType.BOOLEAN, true),
+            List.of(
+                binder.coercion().convert(value, DataType.VARCHAR), make.text(words.getLast())));
+    return words.contains("NOT") ? make.not(test) : test;
   }
 
   private List<RexNode> conditions(SqlCall call, Scope scope) {

@@ -2,6 +2,7 @@ package io.phenixdb.planner.binder.graph;
 
 import static java.util.Objects.requireNonNull;
 
+import io.phenixdb.parser.tree.Selects;
 import io.phenixdb.planner.binder.graph.PatternLink.PathSearching;
 import io.phenixdb.planner.logical.table.HiddenColumns;
 import io.phenixdb.planner.plan.physical.PathOutput;
@@ -11,7 +12,6 @@ import io.phenixdb.planner.rewrite.graph.KeyEquality;
 import io.phenixdb.planner.rewrite.graph.Names;
 import io.phenixdb.planner.rewrite.graph.PathExpandFunction;
 import io.phenixdb.planner.syntax.SelectBuilder;
-import io.phenixdb.planner.syntax.Selects;
 import io.phenixdb.storage.catalog.ColumnDefinition;
 import io.phenixdb.storage.catalog.PropertyGraphDefinition.EdgeTable;
 import io.phenixdb.storage.catalog.TableDefinition;

@@ -81,7 +81,7 @@ public final class ItemNames {
 
   private static @Nullable String name(SqlCall call) {
     return switch (call.getKind()) {
-      case CAST, OVER, FILTER, WITHIN_GROUP, IGNORE_NULLS, RESPECT_NULLS, WITHIN_DISTINCT ->
+      case CAST, OVER, FILTER, WITHIN_GROUP, IGNORE_NULLS, RESPECT_NULLS ->
           name((SqlNode) call.operand(0));
       case ITEM -> name((SqlNode) call.operand(0));
       case DOT -> name((SqlNode) call.operand(1));

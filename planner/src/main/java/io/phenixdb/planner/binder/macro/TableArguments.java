@@ -1,6 +1,6 @@
 package io.phenixdb.planner.binder.macro;
 
-import io.phenixdb.planner.syntax.Selects;
+import io.phenixdb.parser.tree.Selects;
 import io.phenixdb.planner.syntax.error.StatementErrors;
 import io.phenixdb.storage.error.SqlState;
 import java.util.ArrayList;

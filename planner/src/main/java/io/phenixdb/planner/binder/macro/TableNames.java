@@ -1,10 +1,10 @@
 package io.phenixdb.planner.binder.macro;
 
 import io.phenixdb.parser.tree.Identifiers;
+import io.phenixdb.parser.tree.Selects;
 import io.phenixdb.planner.binder.expression.ExpressionBinder;
 import io.phenixdb.planner.binder.scope.Scope;
 import io.phenixdb.planner.catalog.context.PlanningContext;
-import io.phenixdb.planner.syntax.Selects;
 import io.phenixdb.planner.syntax.error.StatementErrors;
 import io.phenixdb.storage.catalog.Catalog;
 import io.phenixdb.storage.catalog.TableDefinition;

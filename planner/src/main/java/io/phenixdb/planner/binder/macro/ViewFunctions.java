@@ -1,7 +1,7 @@
 package io.phenixdb.planner.binder.macro;
 
+import io.phenixdb.parser.tree.Selects;
 import io.phenixdb.planner.catalog.system.SystemTableDefinitions;
-import io.phenixdb.planner.syntax.Selects;
 import io.phenixdb.planner.syntax.Trees;
 import java.util.List;
 import java.util.Map;

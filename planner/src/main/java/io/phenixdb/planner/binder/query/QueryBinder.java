@@ -2,6 +2,7 @@ package io.phenixdb.planner.binder.query;
 
 import io.phenixdb.parser.dml.RowLock;
 import io.phenixdb.parser.error.CancelPoint;
+import io.phenixdb.parser.tree.Selects;
 import io.phenixdb.planner.binder.expression.ExpressionBinder;
 import io.phenixdb.planner.binder.scope.Algebra;
 import io.phenixdb.planner.binder.scope.BoundQuery;
@@ -12,7 +13,6 @@ import io.phenixdb.planner.binder.search.HybridRanks;
 import io.phenixdb.planner.binder.value.Coercion;
 import io.phenixdb.planner.binder.value.Expressions;
 import io.phenixdb.planner.syntax.Calls;
-import io.phenixdb.planner.syntax.Selects;
 import io.phenixdb.planner.syntax.error.StatementErrors;
 import io.phenixdb.storage.column.type.DataType;
 import java.util.ArrayList;

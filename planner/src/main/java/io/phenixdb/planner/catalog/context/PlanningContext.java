@@ -15,6 +15,8 @@ import io.phenixdb.storage.catalog.TableDefinition;
 import io.phenixdb.storage.catalog.TypeDefinition;
 import io.phenixdb.storage.catalog.ViewDefinition;
 import io.phenixdb.storage.catalog.access.AccessControl;
+import io.phenixdb.storage.catalog.access.Privilege;
+import io.phenixdb.storage.catalog.access.SecuredObject;
 import io.phenixdb.storage.catalog.access.TokenLimits;
 import io.phenixdb.storage.error.DatabaseException;
 import java.util.List;
@@ -191,11 +193,18 @@ public record PlanningContext(
     List<String> schemas = names.size() == 1 ? searchPath() : List.of(schemaOf(names));
     for (String each : schemas) {
       T found = lookup.apply(new QualifiedName(each, names.getLast()));
-      if (found != null) {
+      if (found != null && (names.size() > 1 || mayUse(each))) {
         return found;
       }
     }
     return null;
+  }
+
+  /** The search path skips the schemas on which the user lacks USAGE. */
+  private boolean mayUse(String name) {
+    return name.equals(temporarySchema)
+        || !catalog.hasSchema(name)
+        || catalog.access().has(user, Privilege.USAGE, SecuredObject.schema(name));
   }
 
   /**

@@ -75,6 +75,9 @@ public final class ObjectIds {
    * @param attempt 0, or how often the result was taken already
    */
   public static long inherited(long partitionId, String name, int attempt) {
+    if (attempt >= 1 << SLOT_BITS) {
+      return named(partitionId, name, attempt); // All slots are taken.
+    }
     long slot = Math.floorMod(named(0, name, 0) + attempt, 1 << SLOT_BITS);
     return 2 * RANGE + ((partitionId << SLOT_BITS) & (RANGE - 1)) + slot;
   }

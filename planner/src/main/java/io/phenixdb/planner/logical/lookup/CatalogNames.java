@@ -22,6 +22,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import org.apache.calcite.sql.SqlIdentifier;
 import org.apache.calcite.sql.SqlNode;
@@ -42,9 +43,16 @@ public final class CatalogNames {
   private final Catalog catalog;
   private final String schema;
   private final String temporarySchema;
+  private final Consumer<String> schemaCheck;
 
   /** Names of a statement that is planned in a context. */
   public CatalogNames(PlanningContext context) {
+    this(context, _ -> {});
+  }
+
+  /** Names whose schema must pass a check if the text qualifies them with it. */
+  public CatalogNames(PlanningContext context, Consumer<String> schemaCheck) {
+    this.schemaCheck = schemaCheck;
     this.context = context;
     this.catalog = context.catalog();
     this.schema = context.schema();
@@ -213,6 +221,9 @@ public final class CatalogNames {
   public <T> @Nullable T find(SqlIdentifier name, Function<QualifiedName, @Nullable T> lookup) {
     String explicit = explicitSchema(name, schema);
     T found = context.find(name.isSimple() ? name.names : List.of(explicit, last(name)), lookup);
+    if (found != null && !name.isSimple()) {
+      schemaCheck.accept(explicit);
+    }
     if (found instanceof SchemaMember || found instanceof Collation) {
       context.note(names -> names.objects.put(name, found));
     }

@@ -1,6 +1,5 @@
 package io.phenixdb.planner.plan.physical;
 
-import io.phenixdb.storage.column.type.DataType;
 import io.phenixdb.storage.index.pgm.EdgeFilter;
 import io.phenixdb.storage.index.pgm.path.PathSearch;
 import java.util.List;
@@ -31,33 +30,6 @@ public record PathSpecification(
   public PathSpecification {
     steps = List.copyOf(steps);
     outputs = List.copyOf(outputs);
-  }
-
-  /** Paths of one quantified edge, told with the BIGINT keys of their vertices and edges. */
-  public PathSpecification(
-      List<Step> steps,
-      EdgeFilter.Direction direction,
-      int startVertexTable,
-      int endVertexTable,
-      int minHops,
-      int maxHops,
-      PathSearch.Selector selector,
-      int count,
-      PathSearch.Mode mode) {
-    this(
-        steps,
-        direction,
-        startVertexTable,
-        endVertexTable,
-        minHops,
-        maxHops,
-        selector,
-        count,
-        mode,
-        null,
-        List.of(
-            new PathOutput.Vertices(DataType.array(DataType.BIGINT)),
-            new PathOutput.Edges(DataType.array(DataType.BIGINT))));
   }
 
   /** The search for any one path between each pair of ends. */

@@ -2,11 +2,11 @@ package io.phenixdb.planner.printer.postgres;
 
 import io.phenixdb.parser.CanonicalText;
 import io.phenixdb.parser.tree.CopyingShuttle;
+import io.phenixdb.parser.tree.Selects;
 import io.phenixdb.planner.binder.macro.ItemNames;
 import io.phenixdb.planner.logical.lookup.RelationNames;
 import io.phenixdb.planner.syntax.Calls;
 import io.phenixdb.planner.syntax.SelectItems;
-import io.phenixdb.planner.syntax.Selects;
 import io.phenixdb.planner.syntax.Trees;
 import io.phenixdb.planner.syntax.stored.StoredSql;
 import io.phenixdb.storage.catalog.QualifiedName;

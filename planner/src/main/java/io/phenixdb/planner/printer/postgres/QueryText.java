@@ -7,13 +7,13 @@ import io.phenixdb.parser.expression.RowsFrom;
 import io.phenixdb.parser.query.MaterializedWithItem;
 import io.phenixdb.parser.tree.CopyingShuttle;
 import io.phenixdb.parser.tree.OnlyName;
+import io.phenixdb.planner.binder.expression.ColumnReferences;
 import io.phenixdb.planner.binder.macro.ItemNames;
 import io.phenixdb.planner.syntax.JoinsAfterComma;
 import io.phenixdb.storage.catalog.QualifiedName;
 import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
-import java.util.Set;
 import java.util.stream.Collectors;
 import org.apache.calcite.sql.JoinConditionType;
 import org.apache.calcite.sql.JoinType;
@@ -41,21 +41,6 @@ import org.jspecify.annotations.Nullable;
  */
 final class QueryText {
   private static final int STEP = 8;
-
-  /** Functions that are called without parentheses. */
-  private static final Set<String> VALUES =
-      Set.of(
-          "CURRENT_CATALOG",
-          "CURRENT_DATE",
-          "CURRENT_ROLE",
-          "CURRENT_SCHEMA",
-          "CURRENT_TIME",
-          "CURRENT_TIMESTAMP",
-          "CURRENT_USER",
-          "LOCALTIME",
-          "LOCALTIMESTAMP",
-          "SESSION_USER",
-          "USER");
 
   private final ObjectNaming naming;
   private final ExpressionText expressions;
@@ -392,7 +377,7 @@ final class QueryText {
       return printed.getSimple();
     }
     String word = name.isSimple() ? name.getSimple().toUpperCase(Locale.ROOT) : "";
-    if (VALUES.contains(word) && !name.isComponentQuoted(0)) {
+    if (ColumnReferences.NILADIC.contains(word) && !name.isComponentQuoted(0)) {
       return word;
     }
     return name.names.stream()

@@ -1,9 +1,9 @@
 package io.phenixdb.planner.rewrite.graph;
 
 import io.phenixdb.parser.graph.LabelExpression;
+import io.phenixdb.parser.tree.Selects;
 import io.phenixdb.planner.plan.command.PlannedStatement;
 import io.phenixdb.planner.rewrite.spi.QueryPlanning;
-import io.phenixdb.planner.syntax.Selects;
 import io.phenixdb.planner.syntax.Trees;
 import io.phenixdb.planner.syntax.error.StatementErrors;
 import io.phenixdb.storage.catalog.Catalog;

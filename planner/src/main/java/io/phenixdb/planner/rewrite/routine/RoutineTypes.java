@@ -3,12 +3,12 @@ package io.phenixdb.planner.rewrite.routine;
 import static java.util.Objects.requireNonNull;
 
 import io.phenixdb.parser.routine.TypeReference;
+import io.phenixdb.parser.tree.Selects;
 import io.phenixdb.planner.catalog.context.PlanningContext;
 import io.phenixdb.planner.catalog.system.PostgresType;
 import io.phenixdb.planner.logical.lookup.CatalogNames;
 import io.phenixdb.planner.rewrite.spi.QueryPlanning;
 import io.phenixdb.planner.syntax.DomainValue;
-import io.phenixdb.planner.syntax.Selects;
 import io.phenixdb.planner.syntax.Trees;
 import io.phenixdb.planner.syntax.stored.StoredSql;
 import io.phenixdb.storage.catalog.Collation;

@@ -267,8 +267,10 @@ public final class AccessCheck {
     }
   }
 
-  private void requireUsage(String schema) {
-    if (!access.has(user, Privilege.USAGE, SecuredObject.schema(schema))) {
+  /** Refuses who may not look names up in a schema. */
+  public void requireUsage(String schema) {
+    if (!schema.equals(temporarySchema)
+        && !access.has(user, Privilege.USAGE, SecuredObject.schema(schema))) {
       throw refused(
           "user "
               + user

@@ -301,7 +301,8 @@ public final class StatementAuthorization {
                   .equals(ForeignOption.sourceName(alter.table()))) {
             check.requireServer(catalog.serverOf(before));
           }
-          if (!before.name().schema().equals(alter.table().name().schema())) {
+          if (!before.name().schema().equals(alter.table().name().schema())
+              || alter.table().declaredKeys().size() > before.declaredKeys().size()) {
             check.requireCreate(alter.table().name().schema());
           }
         }
@@ -315,9 +316,11 @@ public final class StatementAuthorization {
         check.requireCreate(create.view().name().schema());
       }
       case CatalogChange.DropView drop -> owner(Kind.VIEW, drop.viewId());
-      case CatalogChange.CreateIndex create -> owner(create.index().tableId(), created);
-      case CatalogChange.CreateVectorIndex create -> owner(create.index().tableId(), created);
-      case CatalogChange.CreateTextIndex create -> owner(create.index().tableId(), created);
+      case CatalogChange.CreateIndex(var index) -> index(index.name(), index.tableId(), created);
+      case CatalogChange.CreateVectorIndex(var index) ->
+          index(index.name(), index.tableId(), created);
+      case CatalogChange.CreateTextIndex(var index) ->
+          index(index.name(), index.tableId(), created);
       case CatalogChange.DropIndex drop ->
           owner(
               catalog.tableOfIndex(drop.indexId()) instanceof TableDefinition table
@@ -391,6 +394,14 @@ public final class StatementAuthorization {
       case CatalogChange.SetShardMap _, CatalogChange.SetShardSetting _ ->
           check.requireSuperuser("change the shards");
       case CatalogChange.SetDistribution set -> owner(set.distribution().tableId(), created);
+    }
+  }
+
+  /** An index needs CREATE on its schema, unless it is only built again. */
+  private void index(QualifiedName name, long tableId, Set<Long> created) {
+    owner(tableId, created);
+    if (catalog.tableOfIndex(name) == null) {
+      check.requireCreate(name.schema());
     }
   }
 

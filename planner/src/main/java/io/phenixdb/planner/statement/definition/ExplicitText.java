@@ -2,13 +2,13 @@ package io.phenixdb.planner.statement.definition;
 
 import io.phenixdb.parser.expression.MergedAlias;
 import io.phenixdb.parser.graph.GraphTable;
+import io.phenixdb.parser.tree.Selects;
 import io.phenixdb.planner.catalog.context.ResolvedNames;
 import io.phenixdb.planner.catalog.system.SystemTableDefinitions;
 import io.phenixdb.planner.logical.lookup.UserFunctionNames;
 import io.phenixdb.planner.logical.operator.BuiltInNames;
 import io.phenixdb.planner.syntax.Calls;
 import io.phenixdb.planner.syntax.SelectItems;
-import io.phenixdb.planner.syntax.Selects;
 import io.phenixdb.planner.syntax.Trees;
 import io.phenixdb.storage.catalog.StoredText.Kind;
 import io.phenixdb.storage.column.type.DataType;

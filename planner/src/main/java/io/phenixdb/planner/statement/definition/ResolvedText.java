@@ -2,6 +2,7 @@ package io.phenixdb.planner.statement.definition;
 
 import io.phenixdb.parser.PhenixParser;
 import io.phenixdb.parser.tree.OnlyName;
+import io.phenixdb.parser.tree.Selects;
 import io.phenixdb.planner.catalog.context.PlanningContext;
 import io.phenixdb.planner.catalog.context.ResolvedNames;
 import io.phenixdb.planner.rewrite.routine.Polymorphism;
@@ -10,7 +11,6 @@ import io.phenixdb.planner.rewrite.routine.TriggerFunctions;
 import io.phenixdb.planner.rewrite.spi.QueryPlanning;
 import io.phenixdb.planner.syntax.Assigned;
 import io.phenixdb.planner.syntax.Calls;
-import io.phenixdb.planner.syntax.Selects;
 import io.phenixdb.planner.syntax.Trees;
 import io.phenixdb.planner.syntax.error.PlanningLimits;
 import io.phenixdb.planner.syntax.stored.StoredSql;

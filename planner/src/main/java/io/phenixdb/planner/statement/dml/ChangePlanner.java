@@ -38,12 +38,14 @@ record ChangePlanner(StatementScope scope) {
         new ReturningPlanner(statement.returning(), SqlKind.UPDATE, bound.others(), target, scope);
     ActionInput.Rows rows = new ActionInput(bound, target, scope, part).ofUpdate(clause.carried());
     ReturningClause returning = clause.plan(rows.carried());
-    List<Integer> assigned = bound.actions().getFirst().assignments().ordinals();
+    BoundModification.Assignments assignments = bound.actions().getFirst().assignments();
+    List<Integer> assigned = assignments.ordinals();
     GeneratedColumns generated = target.generated(scope);
     Set<Integer> affected = generated.affectedBy(assigned);
     PhysicalPlan input = generated.computed(rows.plan(), 1, affected);
     affected.addAll(assigned);
-    List<ModifyPlan.Check> checks = new ArrayList<>(target.checksOfUpdate(scope, affected));
+    List<ModifyPlan.Check> checks =
+        new ArrayList<>(target.checksOfUpdate(scope, affected, assignments.defaults()));
     checks.addAll(target.policyChecks(scope, ModifyPlan.Check.Rule.UPDATE_POLICY, true));
     ModifyPlan.Update plan =
         new ModifyPlan.Update(

@@ -4,6 +4,7 @@ import static java.util.Objects.requireNonNull;
 
 import io.phenixdb.parser.CanonicalText;
 import io.phenixdb.parser.dml.ConflictClause;
+import io.phenixdb.parser.tree.Selects;
 import io.phenixdb.planner.binder.expression.ExpressionBinder;
 import io.phenixdb.planner.binder.query.BoundModification.Assignments;
 import io.phenixdb.planner.binder.query.ModificationBinder;
@@ -21,7 +22,6 @@ import io.phenixdb.planner.security.policy.RowConditions;
 import io.phenixdb.planner.statement.ddl.table.InheritedIndexes;
 import io.phenixdb.planner.statement.query.StatementScope;
 import io.phenixdb.planner.syntax.Calls;
-import io.phenixdb.planner.syntax.Selects;
 import io.phenixdb.planner.syntax.error.StatementErrors;
 import io.phenixdb.storage.catalog.ColumnDefinition;
 import io.phenixdb.storage.catalog.KeyDefinition;

@@ -7,6 +7,7 @@ import static io.phenixdb.planner.syntax.Trees.truth;
 import static io.phenixdb.planner.syntax.Trees.unionAll;
 
 import io.phenixdb.parser.time.DeleteHistory;
+import io.phenixdb.parser.tree.Selects;
 import io.phenixdb.planner.logical.lookup.CatalogNames;
 import io.phenixdb.planner.logical.table.HiddenColumns;
 import io.phenixdb.planner.plan.command.PlannedStatement;
@@ -15,7 +16,6 @@ import io.phenixdb.planner.plan.physical.ModifyPlan;
 import io.phenixdb.planner.security.access.AccessCheck;
 import io.phenixdb.planner.statement.query.PastMoments;
 import io.phenixdb.planner.statement.query.StatementScope;
-import io.phenixdb.planner.syntax.Selects;
 import io.phenixdb.planner.syntax.error.StatementErrors;
 import io.phenixdb.storage.catalog.ColumnDefinition;
 import io.phenixdb.storage.catalog.SystemVersioning;

@@ -2,6 +2,7 @@ package io.phenixdb.planner.statement.dml;
 
 import io.phenixdb.parser.dml.InsertStatement;
 import io.phenixdb.parser.dml.PartAssignment;
+import io.phenixdb.parser.tree.Selects;
 import io.phenixdb.planner.binder.expression.SetFunctions;
 import io.phenixdb.planner.binder.query.ModificationBinder;
 import io.phenixdb.planner.binder.scope.Namespace;
@@ -13,7 +14,6 @@ import io.phenixdb.planner.plan.physical.PlanColumn;
 import io.phenixdb.planner.plan.physical.PlanNotes;
 import io.phenixdb.planner.statement.query.StatementScope;
 import io.phenixdb.planner.syntax.Assigned;
-import io.phenixdb.planner.syntax.Selects;
 import io.phenixdb.planner.syntax.Trees;
 import io.phenixdb.planner.syntax.error.StatementErrors;
 import io.phenixdb.storage.catalog.ColumnDefinition;

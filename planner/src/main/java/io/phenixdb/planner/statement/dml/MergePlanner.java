@@ -2,6 +2,7 @@ package io.phenixdb.planner.statement.dml;
 
 import io.phenixdb.parser.dml.MergeAction;
 import io.phenixdb.parser.dml.MergeStatement;
+import io.phenixdb.parser.tree.Selects;
 import io.phenixdb.planner.binder.query.BoundModification;
 import io.phenixdb.planner.binder.query.ModificationBinder;
 import io.phenixdb.planner.logical.table.HiddenColumns;
@@ -11,7 +12,6 @@ import io.phenixdb.planner.plan.physical.PhysicalPlan;
 import io.phenixdb.planner.security.policy.RowConditions;
 import io.phenixdb.planner.statement.query.StatementScope;
 import io.phenixdb.planner.syntax.SelectBuilder;
-import io.phenixdb.planner.syntax.Selects;
 import io.phenixdb.planner.syntax.Trees;
 import io.phenixdb.planner.syntax.error.StatementErrors;
 import io.phenixdb.storage.catalog.TriggerDefinition;

@@ -13,6 +13,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 import org.apache.calcite.sql.SqlNode;
 import org.jspecify.annotations.Nullable;
 
@@ -57,6 +58,15 @@ record PartitionChecks(TableDefinition table, StatementScope scope) {
                       ModifyPlan.Check.Rule.CONSTRAINT)));
     }
     return checks;
+  }
+
+  /** NOT NULL as checks. For an INSERT that names a partition, it comes before the bound. */
+  Stream<ModifyPlan.Check> notNull() {
+    return table.visibleColumns().stream()
+        .filter(column -> !column.nullable())
+        .map(ColumnDefinition::name)
+        .map(
+            name -> check(name, Trees.isNotNull(Trees.name(name)), ModifyPlan.Check.Rule.NOT_NULL));
   }
 
   /** That a row is within the bound of a partition. */

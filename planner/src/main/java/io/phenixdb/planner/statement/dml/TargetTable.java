@@ -38,6 +38,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.function.IntPredicate;
+import java.util.stream.Stream;
 import org.apache.calcite.sql.SqlIdentifier;
 import org.apache.calcite.sql.SqlNode;
 import org.apache.calcite.sql.SqlNodeList;
@@ -424,32 +425,38 @@ record TargetTable(
 
   /** What new rows must satisfy. */
   List<ModifyPlan.Check> checks(StatementScope scope) {
-    return checks(scope, _ -> true, false);
+    List<ModifyPlan.Check> checks = checks(scope, _ -> true, Set.of(), false);
+    return partition == null
+        ? checks
+        : Stream.concat(new PartitionChecks(definition, scope).notNull(), checks.stream()).toList();
   }
 
   /**
    * The checks of an UPDATE. One that a schema change runs leaves old rows as NOT VALID found them.
    */
-  List<ModifyPlan.Check> checksOfUpdate(StatementScope scope, Set<Integer> assigned) {
-    return checks(scope, assigned::contains, scope.context().internal());
+  List<ModifyPlan.Check> checksOfUpdate(
+      StatementScope scope, Set<Integer> assigned, Set<Integer> defaults) {
+    return checks(scope, assigned::contains, defaults, scope.context().internal());
   }
 
   /**
    * The checks of rows.
    *
    * @param written tells the ordinals of the columns whose domains are checked
+   * @param defaults the columns that get their defaults, which are no old values
    * @param stored whether NOT VALID constraints are left out
    */
   private List<ModifyPlan.Check> checks(
-      StatementScope scope, IntPredicate written, boolean stored) {
+      StatementScope scope, IntPredicate written, Set<Integer> defaults, boolean stored) {
     List<ModifyPlan.Check> checks = new ArrayList<>();
     for (int ordinal = 0; ordinal < columnCount(); ordinal++) {
       ColumnDefinition column = definition.columns().get(ordinal);
       if (written.test(ordinal) && column.hasDomain()) {
+        boolean old = stored && (column.isGenerated() || !defaults.contains(ordinal));
         checks.add(
             new ModifyPlan.Check(
                 column.name(),
-                condition(DomainValue.of(column, stored), scope),
+                condition(DomainValue.of(column, Trees.name(column.name()), old), scope),
                 ModifyPlan.Check.Rule.DOMAIN));
       }
     }

@@ -1,11 +1,11 @@
 package io.phenixdb.planner.statement.dml;
 
+import io.phenixdb.parser.tree.Selects;
 import io.phenixdb.planner.catalog.context.PlanningContext;
 import io.phenixdb.planner.logical.lookup.CatalogNames;
 import io.phenixdb.planner.plan.command.PlannedStatement.ResultColumn;
 import io.phenixdb.planner.security.access.AccessCheck;
 import io.phenixdb.planner.statement.query.StatementScope;
-import io.phenixdb.planner.syntax.Selects;
 import io.phenixdb.planner.syntax.Trees;
 import io.phenixdb.planner.syntax.stored.StoredSql;
 import io.phenixdb.storage.catalog.Catalog;

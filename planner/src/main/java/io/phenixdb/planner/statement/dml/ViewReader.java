@@ -3,6 +3,7 @@ package io.phenixdb.planner.statement.dml;
 import static io.phenixdb.planner.syntax.Trees.as;
 
 import io.phenixdb.parser.tree.OnlyName;
+import io.phenixdb.parser.tree.Selects;
 import io.phenixdb.planner.catalog.context.PlanningContext;
 import io.phenixdb.planner.logical.lookup.OnlyPartitioned;
 import io.phenixdb.planner.logical.table.HiddenColumns;
@@ -10,7 +11,6 @@ import io.phenixdb.planner.rewrite.time.PartitionConditions;
 import io.phenixdb.planner.security.access.AccessCheck;
 import io.phenixdb.planner.security.policy.RowConditions;
 import io.phenixdb.planner.statement.query.StatementScope;
-import io.phenixdb.planner.syntax.Selects;
 import io.phenixdb.planner.syntax.Trees;
 import io.phenixdb.planner.syntax.error.StatementErrors;
 import io.phenixdb.planner.syntax.stored.StoredSql;

@@ -1,11 +1,11 @@
 package io.phenixdb.planner.statement.query;
 
+import io.phenixdb.parser.tree.Selects;
 import io.phenixdb.planner.catalog.context.PlanningContext;
 import io.phenixdb.planner.catalog.system.SystemTable;
 import io.phenixdb.planner.logical.table.ReadGuard;
 import io.phenixdb.planner.rewrite.time.PartitionConditions;
 import io.phenixdb.planner.security.access.AccessCheck;
-import io.phenixdb.planner.syntax.Selects;
 import io.phenixdb.storage.catalog.SequenceDefinition;
 import io.phenixdb.storage.catalog.TableDefinition;
 import io.phenixdb.storage.catalog.ViewDefinition;

@@ -7,13 +7,13 @@ import static io.phenixdb.planner.syntax.Trees.truth;
 
 import io.phenixdb.parser.time.PastTable;
 import io.phenixdb.parser.tree.CopyingShuttle;
+import io.phenixdb.parser.tree.Selects;
 import io.phenixdb.planner.binder.scope.BoundQuery;
 import io.phenixdb.planner.catalog.context.PlanningContext;
 import io.phenixdb.planner.logical.lookup.CatalogNames;
 import io.phenixdb.planner.logical.lookup.OnlyPartitioned;
 import io.phenixdb.planner.logical.lookup.TableNameShuttle;
 import io.phenixdb.planner.syntax.Calls;
-import io.phenixdb.planner.syntax.Selects;
 import io.phenixdb.planner.syntax.Trees;
 import io.phenixdb.planner.syntax.error.StatementErrors;
 import io.phenixdb.planner.syntax.stored.StoredSql;

@@ -2,6 +2,7 @@ package io.phenixdb.planner.statement.query;
 
 import io.phenixdb.parser.tree.CopyingShuttle;
 import io.phenixdb.parser.tree.OnlyName;
+import io.phenixdb.parser.tree.Selects;
 import io.phenixdb.planner.binder.expression.ExpressionBinder;
 import io.phenixdb.planner.binder.expression.TypeResolver;
 import io.phenixdb.planner.binder.expression.UserFunctions;
@@ -29,7 +30,6 @@ import io.phenixdb.planner.plan.physical.ModifyPlan;
 import io.phenixdb.planner.plan.physical.PhysicalPlan;
 import io.phenixdb.planner.rewrite.spi.QueryPlanning;
 import io.phenixdb.planner.security.policy.RowConditions;
-import io.phenixdb.planner.syntax.Selects;
 import io.phenixdb.planner.syntax.Trees;
 import io.phenixdb.planner.syntax.error.StatementErrors;
 import io.phenixdb.storage.catalog.QualifiedName;

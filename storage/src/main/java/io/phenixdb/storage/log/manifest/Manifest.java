@@ -118,11 +118,6 @@ public record Manifest(
       pendingColumns =
           pendingColumns == null || pendingColumns.isEmpty() ? null : List.copyOf(pendingColumns);
     }
-
-    /** A table without pending columns. */
-    public TableFiles(long tableId, long frozenBelow, List<SegmentFiles> segments) {
-      this(tableId, frozenBelow, segments, null);
-    }
   }
 
   /**

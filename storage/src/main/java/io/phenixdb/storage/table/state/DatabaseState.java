@@ -79,16 +79,6 @@ public final class DatabaseState {
   private final CatalogHistory catalogs = new CatalogHistory();
   private volatile @Nullable CompletableFuture<?> lastCeiling;
 
-  /** The state of an empty database. */
-  public DatabaseState(CommitLog log, DerivedIndexFactory factory) {
-    this(
-        log,
-        factory,
-        HotBudget.unlimited(),
-        new KeySpill(HotBudget.unlimited(), null),
-        new SnapshotRegistry());
-  }
-
   /**
    * The state of an empty database whose new rows and keys have limited memory.
    *

@@ -81,23 +81,23 @@ public final class SequenceState {
    * value, if that is known. A replay of the log continues at the ceiling, and so repeats none.
    */
   synchronized void handOver(SequenceState changed) {
-    changed.restore(ceiling());
-    if (changed.definition.increment() == definition.increment()) {
-      changed.goOnAt(next);
-    } else {
-      Place place = last == null ? next : changed.forward(new Place(last, false), 1);
-      changed.restore(new SequenceAdvance(definition.id(), place.value(), place.exhausted()));
-    }
-    changed.follow(last);
+    copyTo(changed);
     next = ceiling;
   }
 
-  private synchronized void goOnAt(Place place) {
-    next = place;
+  /** Positions a sequence that no other thread uses yet after the values of this one. */
+  public synchronized SequenceState copyTo(SequenceState changed) {
+    changed.next = last == null ? next : changed.forward(new Place(last, false), 1);
+    changed.ceiling = changed.definition.countsLike(definition) ? ceiling : changed.next;
+    changed.last = last;
+    return changed;
   }
 
-  private synchronized void follow(@Nullable Long value) {
-    last = value;
+  /** Learns the last value from the private copy whose position a commit has stored. */
+  public synchronized void follow(SequenceState committed) {
+    if (next.equals(committed.next)) {
+      last = committed.last;
+    }
   }
 
   /** Resumes at a position from the log or the manifest. */

@@ -26,7 +26,9 @@ class UsedEdgesTest {
               new QualifiedName("main", "g"),
               List.of(new VertexTable("v", 1, List.of(0), List.of())),
               List.of(new EdgeTable("e", 2, List.of(), List.of(0), 0, List.of(1), 0, List.of(), 3)),
-              ""),
+              "",
+              false,
+              null),
           new Object());
 
   /** Edges from vertex to vertex of one edge table. */

@@ -82,7 +82,8 @@ class ManifestFormatTest {
                 new TableFiles(
                     1,
                     4096,
-                    List.of(new SegmentFiles(8, Tier.WARM, "a.seg", 10, 11, "a.ends", 12)))),
+                    List.of(new SegmentFiles(8, Tier.WARM, "a.seg", 10, 11, "a.ends", 12)),
+                    null)),
             "0123456789abcdef0123456789abcdef",
             List.of(new IndexFile(13, "a.vix", 14, 15)),
             false);

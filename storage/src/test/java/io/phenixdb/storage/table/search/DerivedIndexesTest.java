@@ -57,7 +57,8 @@ class DerivedIndexesTest {
           Method.RPI,
           Distance.EUCLIDEAN,
           95,
-          Map.of());
+          Map.of(),
+          null);
   private static final PropertyGraphDefinition GRAPH =
       new PropertyGraphDefinition(
           1_000_004,
@@ -66,7 +67,9 @@ class DerivedIndexesTest {
           List.of(
               new EdgeTable(
                   "cites", CITES.id(), List.of(), List.of(0), 0, List.of(1), 0, List.of())),
-          "");
+          "",
+          false,
+          null);
 
   private static TableDefinition table(
       long id, String name, @Nullable KeyDefinition key, DataType... types) {

@@ -28,7 +28,9 @@ class GraphComparisonTest {
               List.of(new VertexTable("person", 1, List.of(0), List.of())),
               List.of(
                   new EdgeTable("knows", 2, List.of(), List.of(0), 0, List.of(1), 0, List.of())),
-              ""),
+              "",
+              false,
+              null),
           TestCatalog.of(TYPES),
           GraphMemory.HEAP);
 

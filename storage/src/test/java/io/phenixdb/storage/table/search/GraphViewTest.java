@@ -53,7 +53,9 @@ class GraphViewTest {
           List.of(
               new EdgeTable("knows", KNOWS, List.of(), List.of(0), 0, List.of(1), 0, List.of()),
               new EdgeTable("lives", LIVES, List.of(), List.of(0), 0, List.of(1, 2), 1, List.of())),
-          "");
+          "",
+          false,
+          null);
 
   private static final Map<Long, List<DataType>> TYPES =
       Map.of(

@@ -42,7 +42,16 @@ class IndexVectorReaderTest {
 
   private static VectorIndexDefinition definition(Method method, Distance distance) {
     return new VectorIndexDefinition(
-        7, new QualifiedName("main", "i"), TABLE, 1, List.of(), method, distance, 95, Map.of());
+        7,
+        new QualifiedName("main", "i"),
+        TABLE,
+        1,
+        List.of(),
+        method,
+        distance,
+        95,
+        Map.of(),
+        null);
   }
 
   private static float[] vector(float x) {

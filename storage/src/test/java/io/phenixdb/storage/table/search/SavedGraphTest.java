@@ -56,7 +56,9 @@ class SavedGraphTest {
                     List.of(destinationColumn),
                     0,
                     List.of())),
-            ""),
+            "",
+            false,
+            null),
         TestCatalog.of(TYPES),
         GraphMemory.HEAP);
   }

@@ -4,12 +4,12 @@ import static java.util.Objects.requireNonNull;
 
 import io.phenixdb.parser.access.GrantTarget;
 import io.phenixdb.parser.ddl.CommentOn;
+import io.phenixdb.parser.tree.Selects;
 import io.phenixdb.planner.logical.lookup.CatalogNames;
 import io.phenixdb.planner.plan.command.Command;
 import io.phenixdb.planner.statement.ddl.scope.DdlScope;
 import io.phenixdb.planner.statement.ddl.scope.Options;
 import io.phenixdb.planner.statement.ddl.table.TableDraft;
-import io.phenixdb.planner.syntax.Selects;
 import io.phenixdb.planner.syntax.error.StatementErrors;
 import io.phenixdb.storage.catalog.Catalog;
 import io.phenixdb.storage.catalog.CatalogChange;

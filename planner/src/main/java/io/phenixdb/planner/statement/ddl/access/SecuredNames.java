@@ -31,10 +31,12 @@ record SecuredNames(DdlScope scope) {
       case SCHEMA -> inSchema(name, Kind.SCHEMA);
       case ALL_TABLES -> inSchema(name, Kind.TABLE, Kind.VIEW);
       case ALL_SEQUENCES -> inSchema(name, Kind.SEQUENCE);
-      case ALL_FUNCTIONS -> inSchema(name, Kind.FUNCTION);
-      case ALL_PROCEDURES ->
+      case ALL_ROUTINES -> inSchema(name, Kind.FUNCTION);
+      case ALL_FUNCTIONS, ALL_PROCEDURES ->
           inSchema(name, Kind.FUNCTION).stream()
-              .filter(each -> requireNonNull(catalog.function(each.id())).traits().procedure())
+              .filter(each ->
+                  requireNonNull(catalog.function(each.id())).traits().procedure()
+                      == (target == GrantTarget.ALL_PROCEDURES))
               .toList();
       case SEQUENCE ->
           one(

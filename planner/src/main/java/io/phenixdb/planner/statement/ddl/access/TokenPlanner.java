@@ -5,10 +5,10 @@ import static io.phenixdb.planner.syntax.Trees.number;
 import static io.phenixdb.planner.syntax.Trees.text;
 
 import io.phenixdb.parser.access.CreateToken;
+import io.phenixdb.parser.tree.Selects;
 import io.phenixdb.planner.logical.lookup.CatalogNames;
 import io.phenixdb.planner.plan.command.Command;
 import io.phenixdb.planner.statement.ddl.scope.DdlScope;
-import io.phenixdb.planner.syntax.Selects;
 import io.phenixdb.planner.syntax.error.StatementErrors;
 import io.phenixdb.storage.catalog.QualifiedName;
 import io.phenixdb.storage.catalog.SequenceDefinition;

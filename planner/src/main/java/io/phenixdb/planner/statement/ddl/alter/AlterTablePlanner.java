@@ -30,6 +30,7 @@ import io.phenixdb.parser.foreign.SetForeignOptions;
 import io.phenixdb.parser.tier.TieredTable;
 import io.phenixdb.parser.time.PeriodDefinition;
 import io.phenixdb.parser.tree.OnlyName;
+import io.phenixdb.parser.tree.Selects;
 import io.phenixdb.planner.binder.continuous.AggregateQueries;
 import io.phenixdb.planner.logical.lookup.CatalogNames;
 import io.phenixdb.planner.plan.command.Command;
@@ -46,7 +47,6 @@ import io.phenixdb.planner.statement.ddl.table.TableDraft;
 import io.phenixdb.planner.statement.ddl.table.TieringPlanner;
 import io.phenixdb.planner.statement.ddl.table.ValidTimePlanner;
 import io.phenixdb.planner.syntax.Calls;
-import io.phenixdb.planner.syntax.Selects;
 import io.phenixdb.planner.syntax.Trees;
 import io.phenixdb.planner.syntax.error.StatementErrors;
 import io.phenixdb.storage.catalog.AggregateRetention;
@@ -89,25 +89,12 @@ import org.jspecify.annotations.Nullable;
  */
 public record AlterTablePlanner(DdlScope scope) {
 
-  /** Whether the statement moves a relation to the schema that it is in. */
-  private boolean staysInItsSchema(AlterTable statement) {
-    return statement.actions().size() == 1
-        && statement.actions().getFirst() instanceof NamedAction move
-        && move.action() == NamedAction.Kind.SET_SCHEMA
-        && scope.names().find(statement.table(), name -> scope.isRelation(name) ? name : null)
-            instanceof QualifiedName found
-        && scope.context().schemaNamed(CatalogNames.last(move.name())).equals(found.schema());
-  }
-
   /** Plans ALTER TABLE. */
   public Command plan(AlterTable statement) {
     TableDefinition table = scope.names().findTable(statement.table());
     if (statement.object() == SchemaObject.FOREIGN_TABLE
         && (table != null || !statement.ifExists())) {
       var _ = scope.names().foreignTable(statement.table());
-    }
-    if (staysInItsSchema(statement)) {
-      return DdlScope.changed(statement.title(), List.of());
     }
     ViewDefinition view =
         table == null ? scope.names().find(statement.table(), scope.catalog()::view) : null;
@@ -123,6 +110,7 @@ public record AlterTablePlanner(DdlScope scope) {
           "table \"" + CatalogNames.text(statement.table()) + "\" does not exist");
     }
     TableDefinition found = scope.names().table(statement.table());
+    scope.requireOwner(found);
     checkOnly(statement, found);
     for (SqlNode action : statement.actions()) {
       if (action instanceof SetTier setTier) {
@@ -343,6 +331,7 @@ public record AlterTablePlanner(DdlScope scope) {
     String old = CatalogNames.last(statement.table());
     QualifiedName name =
         new QualifiedName(table.name().schema(), CatalogNames.last(rename.newName()));
+    scope.requireUnused(rename, name);
     Alteration alteration = new Alteration(scope, table);
     if (table.keys().stream().anyMatch(key -> key.name().equals(old))) {
       new ConstraintAlterations(scope, alteration)

@@ -11,6 +11,8 @@ import io.phenixdb.planner.statement.ddl.table.IndexedColumns;
 import io.phenixdb.planner.statement.ddl.table.PartitionKeys;
 import io.phenixdb.planner.statement.ddl.table.PartitionedRelation;
 import io.phenixdb.planner.statement.ddl.table.TableDraft;
+import io.phenixdb.planner.syntax.Assigned;
+import io.phenixdb.planner.syntax.DomainValue;
 import io.phenixdb.planner.syntax.Trees;
 import io.phenixdb.planner.syntax.error.StatementErrors;
 import io.phenixdb.planner.syntax.stored.StoredExpression;
@@ -24,6 +26,7 @@ import io.phenixdb.storage.catalog.IdentityKind;
 import io.phenixdb.storage.catalog.Partitioning;
 import io.phenixdb.storage.catalog.PropertyGraphDefinition;
 import io.phenixdb.storage.catalog.TableDefinition;
+import io.phenixdb.storage.catalog.TypeDefinition;
 import io.phenixdb.storage.catalog.ViewDefinition;
 import io.phenixdb.storage.error.SqlState;
 import java.util.ArrayList;
@@ -133,6 +136,17 @@ public final class Alteration {
           action, SqlState.DUPLICATE_COLUMN, "column " + column + " is set twice");
     }
     where = condition;
+  }
+
+  /** Has the values that a column is filled with pass the NOT VALID checks of its domain too. */
+  void checkDomain(ColumnDefinition column) {
+    if (scope.catalog().type(column.domainId()) instanceof TypeDefinition domain
+        && domain.checks().stream().anyMatch(CheckDefinition::notValid)
+        && !column.isGenerated()) {
+      assignments.computeIfPresent(
+          column.name(),
+          (_, value) -> DomainValue.of(column, Assigned.to(column.type(), value), false));
+    }
   }
 
   /** Gives a new column the same value in all existing rows. */

@@ -6,6 +6,7 @@ import io.phenixdb.planner.logical.lookup.CatalogNames;
 import io.phenixdb.planner.statement.ddl.scope.DdlScope;
 import io.phenixdb.planner.statement.ddl.table.ColumnChanges;
 import io.phenixdb.planner.statement.ddl.table.ColumnPlanner;
+import io.phenixdb.planner.statement.ddl.table.ForeignKeyPlanner;
 import io.phenixdb.planner.statement.ddl.table.GenerationPlanner;
 import io.phenixdb.planner.statement.ddl.table.SequencePlanner;
 import io.phenixdb.planner.statement.ddl.table.TableDraft;
@@ -17,6 +18,7 @@ import io.phenixdb.planner.syntax.stored.StoredExpression;
 import io.phenixdb.storage.catalog.CatalogChange;
 import io.phenixdb.storage.catalog.Collation;
 import io.phenixdb.storage.catalog.ColumnDefinition;
+import io.phenixdb.storage.catalog.ForeignKeyDefinition;
 import io.phenixdb.storage.catalog.IdentityKind;
 import io.phenixdb.storage.catalog.PropertyGraphDefinition;
 import io.phenixdb.storage.catalog.Reference;
@@ -87,6 +89,13 @@ record ColumnTypePlanner(DdlScope scope) {
             .spelled(draft.columns.get(ordinal).withDomain(domainId), set.type()));
     if (domainId != 0 && draft.columns.get(ordinal).id() == column.id()) {
       alteration.touch(set, List.of(ordinal), null);
+    }
+    alteration.checkDomain(draft.columns.get(ordinal));
+    for (ForeignKeyDefinition key : draft.foreignKeys) {
+      if (key.columns().contains(ordinal)
+          && scope.catalog().table(key.referencedTableId()) instanceof TableDefinition referenced) {
+        ForeignKeyPlanner.requireSameTypes(draft, set, key, referenced);
+      }
     }
     collate(alteration, set, ordinal, column);
     SequenceDefinition sequence = scope.catalog().sequence(column.sequenceId());

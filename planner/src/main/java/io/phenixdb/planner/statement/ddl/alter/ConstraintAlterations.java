@@ -107,6 +107,10 @@ final class ConstraintAlterations {
   void rename(RenameConstraint rename) {
     String old = CatalogNames.last(rename.constraint());
     String name = CatalogNames.last(rename.newName());
+    boolean indexed = scope.catalog().hasIndex(alteration.table, old);
+    if (indexed) {
+      scope.requireUnused(rename, new QualifiedName(draft.name.schema(), name));
+    }
     if (!exists(old) || exists(name)) {
       boolean missing = !exists(old);
       throw StatementErrors.at(
@@ -115,7 +119,7 @@ final class ConstraintAlterations {
           "constraint \"" + (missing ? old + "\" does not exist" : name + "\" already exists"));
     }
     alteration.renamed.put(old, name);
-    if (scope.catalog().hasIndex(alteration.table, old)) {
+    if (indexed) {
       new IndexRenewal(scope)
           .rename(
               alteration,

@@ -124,6 +124,7 @@ public record IndexRenewal(DdlScope scope) {
   }
 
   private List<Index> of(TableDefinition table) {
+    scope.requireOwner(table);
     List<Index> all = new ArrayList<>();
     for (IndexDefinition old : scope.catalog().indexesOf(table.id())) {
       all.add(

@@ -98,12 +98,18 @@ record RenamePlanner(DdlScope scope) {
     } else {
       name = scope.movedTo(((NamedAction) action).name(), old);
     }
-    scope.requireFree(action, name);
+    if (action instanceof RenameTable || !name.equals(old)) {
+      scope.requireUnused(action, name);
+    }
     return name;
   }
 
   /** RENAME TO or SET SCHEMA of a sequence. */
   Command sequence(AlterTable statement, SequenceDefinition sequence, SqlNode action) {
+    if (sequence.ownerTableId() != 0 && !(action instanceof RenameTable)) {
+      throw StatementErrors.unsupported(
+          action, "an owned sequence cannot move to another schema", "move its table");
+    }
     List<CatalogChange> changes =
         List.of(new CatalogChange.AlterSequence(sequence.named(newName(sequence.name(), action))));
     return DdlScope.changed(statement.title(), changes);
@@ -134,7 +140,8 @@ record RenamePlanner(DdlScope scope) {
       moveParts(alteration, action, name.schema());
     }
 
-    alteration.warn(FunctionBodies.warning(scope.catalog(), draft.name.name(), function -> true));
+    alteration.warn(
+        FunctionBodies.warning(scope.catalog(), draft.name.name(), _ -> !name.equals(draft.name)));
     draft.name = name;
   }
 
@@ -151,6 +158,7 @@ record RenamePlanner(DdlScope scope) {
     return new Command.ChangeCatalog(
         statement.title(),
         changes,
-        FunctionBodies.warning(scope.catalog(), view.name().name(), function -> true));
+        FunctionBodies.warning(
+            scope.catalog(), view.name().name(), _ -> !name.equals(view.name())));
   }
 }

@@ -1,6 +1,7 @@
 package io.phenixdb.planner.statement.ddl.routine;
 
 import io.phenixdb.parser.routine.CreateAggregate;
+import io.phenixdb.parser.tree.Selects;
 import io.phenixdb.planner.binder.value.Functions;
 import io.phenixdb.planner.logical.lookup.UserFunctionNames;
 import io.phenixdb.planner.plan.command.Command;
@@ -9,7 +10,6 @@ import io.phenixdb.planner.rewrite.routine.Polymorphism;
 import io.phenixdb.planner.rewrite.routine.RoutineTypes;
 import io.phenixdb.planner.security.access.AccessCheck;
 import io.phenixdb.planner.statement.ddl.scope.DdlScope;
-import io.phenixdb.planner.syntax.Selects;
 import io.phenixdb.planner.syntax.Trees;
 import io.phenixdb.planner.syntax.error.StatementErrors;
 import io.phenixdb.storage.catalog.AggregateDefinition;

@@ -345,7 +345,7 @@ public final class FunctionPlanner {
     FunctionDefinition renamed =
         function.named(
             new QualifiedName(schema, Objects.requireNonNullElse(rename.newName(), old)));
-    if (names.twin(renamed) != null) {
+    if (old.equals(rename.newName()) || names.twin(renamed) != null) {
       throw StatementErrors.at(
           place, SqlState.DUPLICATE_FUNCTION, "function " + renamed.name() + " already exists");
     }

@@ -47,6 +47,10 @@ public record MaterializedViewPlanner(DdlScope scope) {
     }
     scope.requireFree(clauses.name(), name);
     StoredQuery query = StoredQuery.of(clauses, scope);
+    if (query.usesSchema(scope.context().temporarySchema())) {
+      throw StatementErrors.unsupported(
+          clauses.query(), "a materialized view cannot use temporary objects", null);
+    }
     TableDraft draft = new TableDraft(scope.newId(), name);
     draft.addColumns(query.names(clauses.columns(), clauses.query()), query.columns());
     draft.query = query.sql();

@@ -61,6 +61,10 @@ record StoredQuery(String sql, List<ResultColumn> columns, List<SchemaMember> ob
             .toList());
   }
 
+  boolean usesSchema(String schema) {
+    return objects.stream().anyMatch(each -> each.name().schema().equals(schema));
+  }
+
   /**
    * The names of the columns.
    *

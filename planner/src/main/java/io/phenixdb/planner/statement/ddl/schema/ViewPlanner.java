@@ -30,10 +30,7 @@ public record ViewPlanner(DdlScope scope) {
     }
     StoredQuery query = StoredQuery.of(clauses.query(), scope);
     // A view cannot outlive what it reads.
-    boolean temporary =
-        clauses.temporary()
-            || query.objects().stream()
-                .anyMatch(each -> each.name().schema().equals(scope.context().temporarySchema()));
+    boolean temporary = clauses.temporary() || query.usesSchema(scope.context().temporarySchema());
     QualifiedName name =
         temporary
             ? scope.names().createdTemporary(clauses.name())

@@ -16,6 +16,7 @@ import io.phenixdb.storage.catalog.Catalog;
 import io.phenixdb.storage.catalog.CatalogChange;
 import io.phenixdb.storage.catalog.QualifiedName;
 import io.phenixdb.storage.catalog.TableDefinition;
+import io.phenixdb.storage.catalog.access.SecuredObject;
 import io.phenixdb.storage.column.type.DataType;
 import io.phenixdb.storage.error.SqlState;
 import java.util.List;
@@ -45,7 +46,8 @@ public record DdlScope(PlanningContext context, QueryPlanning queries, CatalogNa
 
   /** The scope of a statement. */
   public static DdlScope of(PlanningContext context, QueryPlanning queries) {
-    return new DdlScope(context, queries, new CatalogNames(context));
+    return new DdlScope(
+        context, queries, new CatalogNames(context, new AccessCheck(context)::requireUsage));
   }
 
   /** The same in another context. */
@@ -88,6 +90,20 @@ public record DdlScope(PlanningContext context, QueryPlanning queries, CatalogNa
       throw StatementErrors.at(
           place, SqlState.DUPLICATE_TABLE, "relation \"" + name.name() + "\" already exists");
     }
+  }
+
+  /** Refuses a new name that an index, a key or a relation has already (42P07). */
+  public void requireUnused(SqlNode place, QualifiedName name) {
+    requireFree(place, name);
+    if (catalog().tableOfIndex(name) != null) {
+      throw StatementErrors.at(
+          place, SqlState.DUPLICATE_TABLE, "relation \"" + name.name() + "\" already exists");
+    }
+  }
+
+  /** Refuses who does not own a table, also for a statement that would change nothing. */
+  public void requireOwner(TableDefinition table) {
+    new AccessCheck(context).requireOwner(SecuredObject.of(SecuredObject.Kind.TABLE, table.id()));
   }
 
   /** The name that SET SCHEMA gives a relation, if the user may move it there. */

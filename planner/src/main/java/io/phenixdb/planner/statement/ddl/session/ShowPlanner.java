@@ -15,6 +15,7 @@ import io.phenixdb.parser.statement.DescribeQuery;
 import io.phenixdb.parser.statement.DescribeTable;
 import io.phenixdb.parser.statement.ShowCreate;
 import io.phenixdb.parser.statement.ShowObjects;
+import io.phenixdb.parser.tree.Selects;
 import io.phenixdb.planner.logical.lookup.CatalogNames;
 import io.phenixdb.planner.plan.command.Command;
 import io.phenixdb.planner.plan.command.PlannedStatement;
@@ -25,7 +26,6 @@ import io.phenixdb.planner.statement.ddl.schema.Partitions;
 import io.phenixdb.planner.statement.ddl.scope.DdlScope;
 import io.phenixdb.planner.statement.ddl.scope.Options;
 import io.phenixdb.planner.syntax.SelectBuilder;
-import io.phenixdb.planner.syntax.Selects;
 import io.phenixdb.planner.syntax.error.PlanningErrors;
 import io.phenixdb.planner.syntax.error.StatementErrors;
 import io.phenixdb.storage.catalog.Catalog;
@@ -49,6 +49,11 @@ import org.jspecify.annotations.Nullable;
 
 /** Plans DESCRIBE, SHOW of listings and SHOW CREATE as queries over the system tables. */
 public record ShowPlanner(DdlScope scope) {
+  /** Every user sees the catalog, so the names need no USAGE on their schemas. */
+  public ShowPlanner {
+    scope = new DdlScope(scope.context(), scope.queries(), new CatalogNames(scope.context()));
+  }
+
   private static final List<String> INDEX_COLUMNS =
       List.of("schema_name", "table_name", "index_name", "index_kind", "is_unique");
   private static final List<String> DESCRIBED_COLUMNS =

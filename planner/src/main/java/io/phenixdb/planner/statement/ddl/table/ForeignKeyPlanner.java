@@ -18,11 +18,12 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import org.apache.calcite.sql.SqlIdentifier;
+import org.apache.calcite.sql.SqlNode;
 import org.apache.calcite.sql.SqlNodeList;
 import org.jspecify.annotations.Nullable;
 
 /** Plans FOREIGN KEY constraints: finds the key that they refer to. */
-record ForeignKeyPlanner(DdlScope scope) {
+public record ForeignKeyPlanner(DdlScope scope) {
 
   /** Adds a foreign key to a draft; a reference to the draft's own name refers to the draft. */
   void add(TableDraft draft, TableConstraint constraint) {
@@ -36,7 +37,6 @@ record ForeignKeyPlanner(DdlScope scope) {
           SqlState.INVALID_OBJECT_DEFINITION,
           "the foreign key has " + columns.size() + " columns and refers to " + targets.size());
     }
-    requireSameTypes(draft, constraint, columns, referenced, targets);
     requireNoGeneratedColumns(draft, constraint, columns);
     KeyDefinition key =
         keyOf(referenced, targets)
@@ -65,6 +65,7 @@ record ForeignKeyPlanner(DdlScope scope) {
             constraint.timing().notValid(),
             reference.matchFull(),
             setOnDelete(draft, constraint, ordered));
+    requireSameTypes(draft, constraint, declared, referenced);
     draft.foreignKeys.add(CompanionKeys.withSortKeys(scope, draft, declared, referenced));
   }
 
@@ -141,18 +142,15 @@ record ForeignKeyPlanner(DdlScope scope) {
         .findFirst();
   }
 
-  private static void requireSameTypes(
-      TableDraft draft,
-      TableConstraint constraint,
-      List<Integer> columns,
-      TableDefinition referenced,
-      List<Integer> targets) {
+  /** Refuses a foreign key whose columns cannot be compared with those that it refers to. */
+  public static void requireSameTypes(
+      TableDraft draft, SqlNode constraint, ForeignKeyDefinition key, TableDefinition referenced) {
+    List<Integer> columns = key.columns();
     for (int i = 0; i < columns.size(); i++) {
       DataType own = draft.columns.get(columns.get(i)).type();
-      DataType other = referenced.columns().get(targets.get(i)).type();
+      DataType other = referenced.columns().get(key.referencedColumns().get(i)).type();
       if (KeyTypes.isWidened(own, other)
-          && action(requireNonNull(constraint.reference()).onUpdate())
-              == ForeignKeyDefinition.ReferentialAction.CASCADE) {
+          && key.onUpdate() == ForeignKeyDefinition.ReferentialAction.CASCADE) {
         throw StatementErrors.unsupported(
             constraint,
             "ON UPDATE CASCADE from %s to %s is not supported".formatted(other, own),

@@ -23,14 +23,17 @@ import io.phenixdb.storage.catalog.QualifiedName;
 import io.phenixdb.storage.catalog.TableDefinition;
 import io.phenixdb.storage.column.type.DataType;
 import io.phenixdb.storage.error.SqlState;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Objects;
 import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.apache.calcite.sql.SqlIdentifier;
 import org.apache.calcite.sql.SqlLiteral;
 import org.apache.calcite.sql.SqlNode;
+import org.apache.calcite.sql.SqlNodeList;
 import org.jspecify.annotations.Nullable;
 
 /** Plans CREATE INDEX over columns and expressions, of all rows or of some. */
@@ -59,6 +62,7 @@ public record IndexPlanner(DdlScope scope) {
     }
     CreateIndex.Clauses clauses = statement.clauses();
     TableDefinition table = scope.names().table(clauses.table());
+    scope.requireOwner(table);
     String method = clauses.method() == null ? "" : CatalogNames.last(clauses.method());
     if (OF_WORDS.matcher(method).matches() && isOfWordLists(statement, table)) {
       return new TextIndexPlanner(scope).plan(statement);
@@ -70,7 +74,7 @@ public record IndexPlanner(DdlScope scope) {
     }
     TableDraft draft = new TableDraft(table);
     IndexedColumns columns = columns(statement, draft, inverted, unbuilt);
-    QualifiedName name = name(clauses.name(), table.name(), columns.words());
+    QualifiedName name = name(clauses.name(), table.name(), withIncluded(columns.words(), clauses));
     if (scope.isIndex(name)) {
       if (clauses.ifNotExists()) {
         return DdlScope.skipped(
@@ -152,7 +156,7 @@ public record IndexPlanner(DdlScope scope) {
             .toList();
     String free =
         Naming.free(
-            Naming.joined(partition.name().name(), words, "idx"),
+            Naming.joined(partition.name().name(), withIncluded(words, clauses), "idx"),
             name -> scope.isIndex(new QualifiedName(partition.table().name().schema(), name)));
     return new CreateIndex(
         statement.getParserPosition(),
@@ -167,6 +171,15 @@ public record IndexPlanner(DdlScope scope) {
             clauses.options(),
             new PartitionConditions(partition.table()).syntax(partition.id()),
             clauses.nullsNotDistinct()));
+  }
+
+  /** The words of a default name. A repeated one gets a number. */
+  private static List<String> withIncluded(List<String> keys, CreateIndex.Clauses clauses) {
+    List<String> words = new ArrayList<>(keys);
+    for (SqlNode column : Objects.requireNonNullElse(clauses.include(), SqlNodeList.EMPTY)) {
+      words.add(Naming.free(CatalogNames.last((SqlIdentifier) column), words::contains));
+    }
+    return words;
   }
 
   static void requireIndexable(

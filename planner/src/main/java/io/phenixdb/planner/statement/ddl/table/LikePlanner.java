@@ -2,10 +2,10 @@ package io.phenixdb.planner.statement.ddl.table;
 
 import io.phenixdb.parser.ddl.LikeTable;
 import io.phenixdb.parser.ddl.LikeTable.Part;
+import io.phenixdb.parser.tree.Selects;
 import io.phenixdb.planner.security.access.AccessCheck;
 import io.phenixdb.planner.statement.ddl.scope.DdlScope;
 import io.phenixdb.planner.statement.ddl.scope.Naming;
-import io.phenixdb.planner.syntax.Selects;
 import io.phenixdb.storage.catalog.Binding;
 import io.phenixdb.storage.catalog.CatalogChange;
 import io.phenixdb.storage.catalog.CheckDefinition;

@@ -1,8 +1,8 @@
 package io.phenixdb.planner.statement.ddl.table;
 
 import io.phenixdb.parser.CanonicalText;
+import io.phenixdb.parser.tree.Selects;
 import io.phenixdb.planner.rewrite.time.PartitionConditions;
-import io.phenixdb.planner.syntax.Selects;
 import io.phenixdb.planner.syntax.Trees;
 import io.phenixdb.storage.catalog.Catalog;
 import io.phenixdb.storage.catalog.QualifiedName;

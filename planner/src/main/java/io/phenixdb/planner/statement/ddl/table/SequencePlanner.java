@@ -67,6 +67,13 @@ public record SequencePlanner(DdlScope scope) {
       throw StatementErrors.at(statement.name(), SqlState.UNDEFINED_OBJECT, message);
     }
     SequenceOptions options = statement.options();
+    if (options.owner() != null
+        && catalog.table(sequence.ownerTableId()) instanceof TableDefinition table
+        && table.columns().stream()
+            .anyMatch(each -> each.sequenceId() == sequence.id() && each.identity().isDeclared())) {
+      throw StatementErrors.unsupported(
+          statement.name(), "the sequence of an identity column cannot change its owner", null);
+    }
     SequenceDefinition changed =
         altered(
             statement.name(),

@@ -13,6 +13,7 @@ import io.phenixdb.planner.logical.convention.PlanLowering;
 import io.phenixdb.planner.logical.type.PhenixTypeFactory;
 import io.phenixdb.planner.plan.command.PlannedStatement;
 import io.phenixdb.planner.plan.physical.Expression;
+import io.phenixdb.planner.plan.physical.PathOutput;
 import io.phenixdb.planner.plan.physical.PathSpecification;
 import io.phenixdb.planner.plan.physical.PhysicalPlan;
 import io.phenixdb.planner.rewrite.graph.PathExpandFunction;
@@ -272,7 +273,11 @@ final class PgmRulesTest {
                 3,
                 PathSearch.Selector.ALL,
                 1,
-                PathSearch.Mode.WALK),
+                PathSearch.Mode.WALK,
+                null,
+                List.of(
+                    new PathOutput.Vertices(DataType.array(DataType.BIGINT)),
+                    new PathOutput.Edges(DataType.array(DataType.BIGINT)))),
             new PathExpandFunction.Columns(
                 List.of(DataType.INTEGER), List.of(DataType.INTEGER), List.of()));
     PhenixTypeFactory types = new PhenixTypeFactory();

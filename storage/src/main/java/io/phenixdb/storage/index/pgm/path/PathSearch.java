@@ -39,30 +39,6 @@ public record PathSearch(
     @Nullable EdgeCosts costs,
     SearchGuard guard) {
 
-  /** A search for any number of ends, each edge of cost 1, without a guard. */
-  public PathSearch(
-      EdgeFilter edges,
-      int minHops,
-      int maxHops,
-      Selector selector,
-      int count,
-      Mode mode,
-      @Nullable IntPredicate destination,
-      long maxPaths) {
-    this(
-        edges,
-        minHops,
-        maxHops,
-        selector,
-        count,
-        mode,
-        destination,
-        ANYWHERE,
-        maxPaths,
-        (edgeTable, edgeRow, vertex) -> 1,
-        SearchGuard.NONE);
-  }
-
   /** No only end. */
   public static final int ANYWHERE = -1;
 

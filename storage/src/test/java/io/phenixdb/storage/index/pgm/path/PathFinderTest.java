@@ -98,7 +98,10 @@ class PathFinderTest {
               1,
               Mode.WALK,
               null,
-              MANY);
+              PathSearch.ANYWHERE,
+              MANY,
+              (_, _, _) -> 1,
+              SearchGuard.NONE);
       int source = random.nextInt(graph.vertices);
       List<Found> every = everyWalk(graph, search, source, graph.vertices);
       check(search, every, run(graph, search, source), "seed " + seed + " " + search);
@@ -248,7 +251,10 @@ class PathFinderTest {
             1,
             Mode.WALK,
             null,
-            MANY);
+            PathSearch.ANYWHERE,
+            MANY,
+            (_, _, _) -> 1,
+            SearchGuard.NONE);
     assertState(SqlState.INVALID_ARGUMENT, search, new ListGraph(2).edge(0, 1));
   }
 
@@ -264,11 +270,32 @@ class PathFinderTest {
       assertState(
           SqlState.OUT_OF_MEMORY,
           new PathSearch(
-              EdgeFilter.of(Direction.OUT, 0), 3, 9, selector, 50, Mode.TRAIL, null, 100),
+              EdgeFilter.of(Direction.OUT, 0),
+              3,
+              9,
+              selector,
+              50,
+              Mode.TRAIL,
+              null,
+              PathSearch.ANYWHERE,
+              100,
+              (_, _, _) -> 1,
+              SearchGuard.NONE),
           graph);
       assertState(
           SqlState.OUT_OF_MEMORY,
-          new PathSearch(EdgeFilter.of(Direction.OUT, 0), 3, 9, selector, 50, Mode.WALK, null, 100),
+          new PathSearch(
+              EdgeFilter.of(Direction.OUT, 0),
+              3,
+              9,
+              selector,
+              50,
+              Mode.WALK,
+              null,
+              PathSearch.ANYWHERE,
+              100,
+              (_, _, _) -> 1,
+              SearchGuard.NONE),
           graph);
     }
   }
@@ -280,7 +307,17 @@ class PathFinderTest {
     try {
       PathSearch search =
           new PathSearch(
-              EdgeFilter.of(Direction.OUT, 0), 0, 2, Selector.ALL, 1, Mode.WALK, null, MANY);
+              EdgeFilter.of(Direction.OUT, 0),
+              0,
+              2,
+              Selector.ALL,
+              1,
+              Mode.WALK,
+              null,
+              PathSearch.ANYWHERE,
+              MANY,
+              (_, _, _) -> 1,
+              SearchGuard.NONE);
       assertState(SqlState.QUERY_CANCELED, search, new CheckedGraph(graph));
     } finally {
       assertTrue(Thread.interrupted());

@@ -1,4 +1,4 @@
-package io.phenixdb.planner.syntax;
+package io.phenixdb.parser.tree;
 
 import java.util.List;
 import org.apache.calcite.sql.SqlIdentifier;
@@ -19,7 +19,19 @@ public final class Selects {
       @Nullable SqlNode from,
       @Nullable SqlNode condition) {
     return new SqlSelect(
-        position, null, items, from, condition, null, null, null, null, null, null, null, null);
+        position,
+        null,
+        items,
+        from,
+        condition,
+        null,
+        null,
+        null,
+        null,
+        null,
+        null,
+        null,
+        SqlNodeList.EMPTY);
   }
 
   /** {@code SELECT * FROM from}. */
@@ -31,6 +43,6 @@ public final class Selects {
   /** The same without a position. */
   public static SqlSelect of(
       List<? extends SqlNode> items, @Nullable SqlNode from, @Nullable SqlNode condition) {
-    return of(SqlParserPos.ZERO, Trees.list(items), from, condition);
+    return of(SqlParserPos.ZERO, new SqlNodeList(items, SqlParserPos.ZERO), from, condition);
   }
 }
