@@ -45,12 +45,12 @@ public record MaterializedViewPlanner(DdlScope scope) {
     if (clauses.ifNotExists() && scope.isRelation(name)) {
       return DdlScope.skipped(statement.title(), "relation \"" + name.name() + "\" already exists");
     }
-    scope.requireFree(clauses.name(), name);
     StoredQuery query = StoredQuery.of(clauses, scope);
     if (query.usesSchema(scope.context().temporarySchema())) {
       throw StatementErrors.unsupported(
           clauses.query(), "a materialized view cannot use temporary objects", null);
     }
+    scope.requireFree(clauses.name(), name);
     TableDraft draft = new TableDraft(scope.newId(), name);
     draft.addColumns(query.names(clauses.columns(), clauses.query()), query.columns());
     draft.query = query.sql();
