@@ -180,15 +180,19 @@ record Writes(Draw draw, World world, Terms terms) {
     return where + inOnePartition(table, target, where.isEmpty() ? " WHERE " : " AND ");
   }
 
-  /**
-   * A condition for programs that record the order of rows. PostgreSQL visits the partitions one
-   * after the other, so the judge cannot try the orders in which their rows take turns.
-   */
   private String inOnePartition(Relation table, Terms.Source target, String keyword) {
-    return world.partitioned.contains(table.name())
-            && (world.has(Feature.TRIGGERS) || world.has(Feature.FUNCTIONS_THAT_WRITE))
+    return recordsOrderOfPartitions(table)
         ? keyword + target.key() + draw.of(" <= 2", " >= 3")
         : "";
+  }
+
+  /**
+   * Whether a change must stay in one partition. PostgreSQL visits the partitions in one order, so
+   * the judge cannot try the others, which triggers and functions would record.
+   */
+  private boolean recordsOrderOfPartitions(Relation table) {
+    return world.partitioned.contains(table.name())
+        && (world.has(Feature.TRIGGERS) || world.has(Feature.FUNCTIONS_THAT_WRITE));
   }
 
   private String joined(Terms.Source target, Terms.Source other) {
@@ -209,9 +213,13 @@ record Writes(Draw draw, World world, Terms terms) {
   private String merge(Relation table, Terms.Source target, Scope scope) {
     List<String> given = List.of("v.k", "v.x");
     Scope both = target.scope().with(given);
+    List<Integer> keys =
+        !recordsOrderOfPartitions(table)
+            ? List.of(1, 2, 3, 4, 5, 6, 7)
+            : draw.of(List.of(List.of(0, 1, 2), List.of(3, 4, 5, 6, 7)));
     // The judge tries the rows in other orders, which it cannot do inside a routine.
     String rows =
-        draw.some(List.of(1, 2, 3, 4, 5, 6, 7), 1, scope.names().isEmpty() ? 3 : 1).stream()
+        draw.some(keys, 1, scope.names().isEmpty() ? 3 : 1).stream()
             .map(key -> "(%s, %s)".formatted(key, terms.atom(scope)))
             .collect(Collectors.joining(", "));
     return "MERGE INTO %s USING (VALUES %s) AS v (k, x) ON %s = v.k%s WHEN MATCHED THEN %s%s"

@@ -282,7 +282,13 @@ final class TriggerQueue implements Triggers {
             && !routines.isIn(row, named);
     @Nullable Object[] values = row.newRow();
     for (TriggerDefinition trigger : triggers) {
-      TriggerCall call = new TriggerCall(trigger, row.table(), row.event(), row.oldRow(), values);
+      TriggerCall call =
+          new TriggerCall(
+              outside ? trigger.moved(trigger.tableId(), named) : trigger,
+              row.table(),
+              row.event(),
+              row.oldRow(),
+              values);
       if (outside
           ? (trigger.relationId() != named && trigger.relationId() != row.table().id())
               || !routines.meetsCondition(call)

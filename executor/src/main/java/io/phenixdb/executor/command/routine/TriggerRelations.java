@@ -3,6 +3,7 @@ package io.phenixdb.executor.command.routine;
 import io.phenixdb.parser.routine.Sql;
 import io.phenixdb.planner.catalog.system.ObjectIds;
 import io.phenixdb.planner.rewrite.time.PartitionConditions;
+import io.phenixdb.storage.catalog.Partitioning;
 import io.phenixdb.storage.catalog.TableDefinition;
 import java.util.HashMap;
 import java.util.IdentityHashMap;
@@ -33,6 +34,9 @@ final class TriggerRelations {
   long of(TriggerCall call, String body) {
     if (call.table().partitioning() == null
         || !call.trigger().eachRow()
+        || (call.table().partitioning().ofView(call.trigger().relationId())
+                instanceof Partitioning.Partition own
+            && own.partitioning() == null)
         || (!VARIABLES.matcher(body).find()
             && call.table().partitioning().all().allMatch(each -> each.columnOrder().isEmpty()))) {
       return call.trigger().relationId();

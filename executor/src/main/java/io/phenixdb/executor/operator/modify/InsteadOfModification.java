@@ -35,7 +35,7 @@ public final class InsteadOfModification extends Modification {
         Batch done = writer.triggers().instead(change, old, rows);
         if (done.size() > 0) {
           evaluators.check(done, ModifyPlan.Check.Rule.UPDATE_POLICY, context);
-          output.add(done);
+          output.add(output.inserted(done));
           count += done.size();
         }
       }

@@ -152,6 +152,7 @@ public final class UserFunctions {
         || !InterpretedCalls.isInlined(function)
         || hasColumnsOfQuery(result)
         || isComposite(result)) {
+      binder.relations().noteCall(function);
       return binder.bind(binder.relations().interpreted().value(function, call), scope);
     }
     int before = make.volatileCalls();
@@ -221,6 +222,7 @@ public final class UserFunctions {
   /** The rows of a call in FROM. */
   public BoundQuery rows(FunctionDefinition function, SqlCall call, Scope scope) {
     if (!inlining || !InterpretedCalls.isInlined(function)) {
+      binder.relations().noteCall(function);
       return binder.query(binder.relations().interpreted().rows(function, call), scope);
     }
     noteResultTable(function);

@@ -72,6 +72,9 @@ public interface Relations {
   /** How often the text bound so far reads a table that may change while the statement runs. */
   int readsOfChangedTables();
 
+  /** Notes the call of an interpreted function, which may read any table unless it is immutable. */
+  void noteCall(FunctionDefinition function);
+
   /** The Java functions of the database. */
   RegisteredFunctions registered();
 

@@ -86,7 +86,8 @@ final class ReturningPlanner {
     }
     Query joined = part.result(bound.query());
     // A routine sees which rows are written, so each row is returned before the next is written.
-    if (CallOrder.isAnywhereIn(joined.plan())
+    if (!target.definition().isForeign()
+        && CallOrder.isAnywhereIn(joined.plan())
         && part.scalars(bound.query(), true) instanceof StatementScope.Scalars scalars) {
       return new ReturningClause(scalars.expressions(), scalars.columns(), null);
     }

@@ -151,6 +151,14 @@ final class CatalogRelations implements Relations {
   }
 
   @Override
+  public void noteCall(FunctionDefinition function) {
+    if (function.mayReadTables()) {
+      reads++;
+      readsOfChangedTables += anyTableChanges || !changedTables.isEmpty() ? 1 : 0;
+    }
+  }
+
+  @Override
   public RegisteredFunctions registered() {
     return registered;
   }
