@@ -8,7 +8,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.SQLException;
-import java.sql.Statement;
 import java.util.List;
 
 /**
@@ -40,10 +39,11 @@ record TpchData(double scaleFactor, Path directory) {
     long start = System.nanoTime();
     for (String table : TpchTables.names()) {
       String tiering = warm && engine.name().equals(SqlEngines.PHENIX) ? tiering(table) : "";
-      execute(connection, TpchTables.definition(table, engine.dialect().textType()) + tiering);
+      Facts.execute(
+          connection, TpchTables.definition(table, engine.dialect().textType()) + tiering);
       if (copies) {
         boolean duck = engine.name().equals(StorageEngines.DUCKDB);
-        execute(
+        Facts.execute(
             connection,
             "COPY "
                 + table
@@ -58,16 +58,16 @@ record TpchData(double scaleFactor, Path directory) {
     if (engine.rowStore()) {
       for (String key : FOREIGN_KEYS) {
         String[] parts = key.split(" ");
-        execute(
+        Facts.execute(
             connection,
             "CREATE INDEX " + parts[1] + "_index ON " + parts[0] + " (" + parts[1] + ")");
       }
     }
     switch (engine.name()) {
-      case "H2", "SQLite" -> execute(connection, "ANALYZE");
+      case "H2", "SQLite" -> Facts.execute(connection, "ANALYZE");
       case SqlEngines.PHENIX -> {
         if (warm) {
-          execute(connection, "CHECKPOINT");
+          Facts.execute(connection, "CHECKPOINT");
         }
       }
       default -> {}
@@ -78,7 +78,7 @@ record TpchData(double scaleFactor, Path directory) {
   /** Creates all tables of PhenixDB, empty. */
   static void create(Connection connection) throws SQLException {
     for (String table : TpchTables.names()) {
-      execute(connection, TpchTables.definition(table, "VARCHAR(200)"));
+      Facts.execute(connection, TpchTables.definition(table, "VARCHAR(200)"));
     }
   }
 
@@ -96,11 +96,5 @@ record TpchData(double scaleFactor, Path directory) {
       TpchTables.write(file, table, scaleFactor);
     }
     return file;
-  }
-
-  private static void execute(Connection connection, String sql) throws SQLException {
-    try (Statement statement = connection.createStatement()) {
-      statement.execute(sql);
-    }
   }
 }

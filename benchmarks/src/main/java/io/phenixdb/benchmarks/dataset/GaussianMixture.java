@@ -38,9 +38,10 @@ public final class GaussianMixture {
     Random random = new Random(seed);
     double total = 0;
     for (int cluster = 0; cluster < clusters; cluster++) {
-      centers[cluster] = gaussian(random, dimension, 1);
+      centers[cluster] = TopicEmbeddings.gaussian(random, dimension, 1);
       int intrinsic = random.nextInt(shape.minIntrinsic, shape.maxIntrinsic + 1);
-      directions[cluster] = gaussian(random, intrinsic * dimension, SPREAD / Math.sqrt(intrinsic));
+      directions[cluster] =
+          TopicEmbeddings.gaussian(random, intrinsic * dimension, SPREAD / Math.sqrt(intrinsic));
       total += 1.0 / (cluster + 1);
       cumulativeSizes[cluster] = total;
     }
@@ -69,14 +70,6 @@ public final class GaussianMixture {
     return new GaussianMixture(dimension, clusters, seed, Shape.STANDARD);
   }
 
-  private static float[] gaussian(Random random, int count, double scale) {
-    float[] values = new float[count];
-    for (int i = 0; i < count; i++) {
-      values[i] = (float) (random.nextGaussian() * scale);
-    }
-    return values;
-  }
-
   /** Vectors drawn with a seed of their own; the vectors of another seed follow the same law. */
   public float[][] draw(int count, long seed) {
     Random random = new Random(seed);
@@ -92,7 +85,7 @@ public final class GaussianMixture {
     float[][] vectors = draw(count, seed);
     Random random = new Random(-seed);
     for (float[] vector : vectors) {
-      float[] shift = gaussian(random, dimension, SPREAD / 2);
+      float[] shift = TopicEmbeddings.gaussian(random, dimension, SPREAD / 2);
       for (int i = 0; i < dimension; i++) {
         vector[i] += shift[i];
       }
@@ -102,7 +95,7 @@ public final class GaussianMixture {
 
   private float[] draw(Random random) {
     int cluster = cluster(random);
-    float[] vector = gaussian(random, dimension, shape.noise);
+    float[] vector = TopicEmbeddings.gaussian(random, dimension, shape.noise);
     float[] center = centers[cluster];
     for (int i = 0; i < dimension; i++) {
       vector[i] += center[i];

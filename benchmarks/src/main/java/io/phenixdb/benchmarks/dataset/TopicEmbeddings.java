@@ -74,7 +74,7 @@ public final class TopicEmbeddings {
     }
   }
 
-  private static float[] gaussian(RandomGenerator random, int count, double scale) {
+  static float[] gaussian(RandomGenerator random, int count, double scale) {
     float[] values = new float[count];
     for (int i = 0; i < count; i++) {
       values[i] = (float) (random.nextGaussian() * scale);

@@ -10,9 +10,7 @@ import io.phenixdb.benchmarks.suite.Workbench;
 import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.PreparedStatement;
-import java.sql.ResultSet;
 import java.sql.SQLException;
-import java.sql.Statement;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -54,20 +52,22 @@ public final class HistoryBenchmark implements Benchmark {
     try (Connection connection = DriverManager.getConnection("jdbc:phenix:mem:history")) {
       AccountTable.create(connection);
       if (versioned) {
-        execute(connection, "ALTER TABLE account ADD SYSTEM VERSIONING");
+        EncryptionBenchmark.execute(connection, "ALTER TABLE account ADD SYSTEM VERSIONING");
       }
       time(warm, kind + "inserts one by one", () -> insert(connection, rows));
       time(warm, kind + "updates by key", () -> update(connection, rows));
       time(
           warm,
           kind + "one update of all rows",
-          () -> execute(connection, "UPDATE account SET balance = balance + 1"));
+          () ->
+              EncryptionBenchmark.execute(connection, "UPDATE account SET balance = balance + 1"));
       time(
           warm,
           kind + SCANS + " scans",
           () -> {
             for (int i = 0; i < SCANS; i++) {
-              execute(connection, "SELECT SUM(balance), MAX(region) FROM account");
+              EncryptionBenchmark.execute(
+                  connection, "SELECT SUM(balance), MAX(region) FROM account");
             }
           });
       AccountTable.drop(connection);
@@ -98,18 +98,6 @@ public final class HistoryBenchmark implements Benchmark {
       for (int i = 0; i < rows; i++) {
         update.setLong(1, random.nextInt(rows));
         update.executeUpdate();
-      }
-    }
-  }
-
-  private static void execute(Connection connection, String sql) throws SQLException {
-    try (Statement statement = connection.createStatement()) {
-      if (statement.execute(sql)) {
-        try (ResultSet rows = statement.getResultSet()) {
-          while (rows.next()) {
-            rows.getObject(1);
-          }
-        }
       }
     }
   }

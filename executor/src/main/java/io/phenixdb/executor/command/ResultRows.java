@@ -48,12 +48,7 @@ final class ResultRows {
     for (int i = 0; i < width; i++) {
       builders[i] = new ColumnBuilder(DataType.VARCHAR);
       for (List<? extends @Nullable String> row : rows) {
-        String value = row.get(i);
-        if (value == null) {
-          builders[i].appendNull();
-        } else {
-          builders[i].appendString(value);
-        }
+        builders[i].appendStringOrNull(row.get(i));
       }
     }
     return List.of(

@@ -23,6 +23,11 @@ public final class MemoryBudget implements AutoCloseable {
   private final AtomicLong reserved = new AtomicLong();
   private final @Nullable PoolShare share;
 
+  /** A budget without a parent; {@code owner} names it in the error message. */
+  public MemoryBudget(String owner, long limitBytes) {
+    this(owner, limitBytes, null, null);
+  }
+
   /** The budget of all statements of a database, with an account in the pool of the process. */
   public MemoryBudget(String owner, long limitBytes, MemoryPool pool) {
     this(owner, limitBytes, null, new PoolShare(pool, pool.open(MemoryUse.STATEMENTS)));

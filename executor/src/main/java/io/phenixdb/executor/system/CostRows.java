@@ -7,7 +7,6 @@ import io.phenixdb.executor.monitor.cost.PlacementPlan;
 import io.phenixdb.executor.monitor.cost.Prices;
 import io.phenixdb.executor.monitor.cost.Usage;
 import io.phenixdb.executor.monitor.cost.UsageSample;
-import io.phenixdb.executor.value.codec.DateTimes;
 import io.phenixdb.storage.engine.report.SegmentLoad;
 import java.time.Duration;
 import java.util.Map;
@@ -21,7 +20,10 @@ record CostRows(Monitor monitor) {
   void costs(SystemRows.Reading reading, RowSink sink) {
     CostForecast forecast = monitor.forecast();
     Map<Account, Usage> future = forecast.projection().apply(CostForecast.HORIZON);
-    Long diskFull = forecast.diskFullMillis() instanceof Long millis ? time(millis, reading) : null;
+    Long diskFull =
+        forecast.diskFullMillis() instanceof Long millis
+            ? EngineRows.localMicros(millis, reading)
+            : null;
     forecast
         .now()
         .accounts()
@@ -63,17 +65,13 @@ record CostRows(Monitor monitor) {
   private void add(UsageSample sample, String kind, SystemRows.Reading reading, RowSink sink) {
     Usage total = sample.total();
     sink.add(
-        time(sample.atMillis(), reading),
+        EngineRows.localMicros(sample.atMillis(), reading),
         kind,
         total.memoryBytes(),
         total.diskBytes(),
         total.objectBytes(),
         sample.freeBytes() == UsageSample.NO_DISK ? null : sample.freeBytes(),
         monitor.prices().hourly(total));
-  }
-
-  private static long time(long millis, SystemRows.Reading reading) {
-    return DateTimes.toLocal(millis * 1000, reading.execution().zone());
   }
 
   void tierPrices(SystemRows.Reading reading, RowSink sink) {

@@ -1,7 +1,6 @@
 package io.phenixdb.executor.system;
 
 import io.phenixdb.executor.system.SystemRows.Reading;
-import io.phenixdb.executor.value.codec.DateTimes;
 import io.phenixdb.storage.catalog.TableDefinition;
 import io.phenixdb.storage.engine.StorageEngine;
 import io.phenixdb.storage.engine.report.EngineMetrics.CacheUse;
@@ -29,7 +28,7 @@ final class HeatRows {
             segment.bytes(),
             segment.lookups(),
             segment.scans(),
-            localMicros(segment.lastReadMillis(), reading),
+            EngineRows.localMicros(segment.lastReadMillis(), reading),
             segment.heat().name());
       }
     }
@@ -40,7 +39,7 @@ final class HeatRows {
       TableDefinition table = reading.catalog().table(move.tableId());
       if (table != null) {
         sink.add(
-            localMicros(move.atMillis(), reading),
+            EngineRows.localMicros(move.atMillis(), reading),
             table.name().schema(),
             table.name().name(),
             move.from().name(),
@@ -59,9 +58,5 @@ final class HeatRows {
       CacheUse use = engine.cacheUse(table.id());
       sink.add(table.name().schema(), table.name().name(), use.hits(), use.misses());
     }
-  }
-
-  private static long localMicros(long epochMillis, Reading reading) {
-    return DateTimes.toLocal(epochMillis * 1000, reading.execution().zone());
   }
 }

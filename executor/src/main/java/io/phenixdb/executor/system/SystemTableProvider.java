@@ -24,7 +24,6 @@ import io.phenixdb.planner.catalog.system.SystemTable;
 import io.phenixdb.planner.catalog.system.SystemTableDefinitions;
 import io.phenixdb.storage.catalog.QualifiedName;
 import io.phenixdb.storage.catalog.TriggerDefinition;
-import io.phenixdb.storage.column.batch.Batch;
 import io.phenixdb.storage.column.batch.BatchCursor;
 import io.phenixdb.storage.engine.EventJournal;
 import io.phenixdb.storage.engine.StorageEngine;
@@ -32,12 +31,10 @@ import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
 import io.phenixdb.storage.runtime.memory.MemoryPool;
 import java.util.HashMap;
-import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Supplier;
-import org.jspecify.annotations.Nullable;
 
 /** Finds the producer of each system table and runs it. Thread-safe. */
 public final class SystemTableProvider implements SystemTables {
@@ -288,7 +285,7 @@ public final class SystemTableProvider implements SystemTables {
       ExecutionContext context) {
     SystemTable definition = SystemTableDefinitions.find(schema, table);
     if (definition != null && schema.equals(SystemTableDefinitions.PG_CATALOG)) {
-      return cursor(postgres.read(definition, columns, needed, keys, context).iterator());
+      return BatchCursor.of(postgres.read(definition, columns, needed, keys, context).iterator());
     }
     SystemRows rows = producers.get().get(new QualifiedName(schema, table));
     if (rows == null || definition == null) {
@@ -301,18 +298,6 @@ public final class SystemTableProvider implements SystemTables {
     boolean filtered = schema.equals(SystemTableDefinitions.INFORMATION_SCHEMA);
     rows.produce(new Reading(context, named, () -> postgres.objects(context), filtered), sink);
 
-    return cursor(sink.batches(columns).iterator());
-  }
-
-  private static BatchCursor cursor(Iterator<Batch> batches) {
-    return new BatchCursor() {
-      @Override
-      public @Nullable Batch next() {
-        return batches.hasNext() ? batches.next() : null;
-      }
-
-      @Override
-      public void close() {}
-    };
+    return BatchCursor.of(sink.batches(columns).iterator());
   }
 }

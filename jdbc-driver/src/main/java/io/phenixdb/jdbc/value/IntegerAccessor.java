@@ -4,7 +4,7 @@ import java.math.BigDecimal;
 import org.jspecify.annotations.Nullable;
 
 /** TINYINT to BIGINT. */
-final class IntegerAccessor extends ColumnAccessor {
+sealed class IntegerAccessor extends ColumnAccessor permits BooleanAccessor {
   private final boolean wide;
 
   IntegerAccessor(ColumnType type, ColumnSource source, @Nullable RowCursor cursor) {

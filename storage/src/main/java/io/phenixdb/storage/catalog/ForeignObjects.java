@@ -42,7 +42,7 @@ final class ForeignObjects {
       for (ForeignServer.UserMapping mapping : server.mappings()) {
         if (!mapping.role().equals(AccessControl.PUBLIC)
             && catalog.access.role(mapping.role()) == null) {
-          throw needed("role " + mapping.role(), "its user mapping on " + server);
+          throw CatalogEditor.needed("role " + mapping.role(), "its user mapping on " + server);
         }
       }
     }
@@ -55,7 +55,7 @@ final class ForeignObjects {
     if (table.foreign() instanceof ForeignTable foreign) {
       requirePlain(table);
       if (catalog.servers.stream().noneMatch(server -> server.id() == foreign.serverId())) {
-        throw needed("the server", "foreign table " + table.name());
+        throw CatalogEditor.needed("the server", "foreign table " + table.name());
       }
       requireUnused(catalog, table.id());
     }
@@ -92,11 +92,5 @@ final class ForeignObjects {
     if (condition) {
       throw new DatabaseException(SqlState.FEATURE_NOT_SUPPORTED, "a foreign table cannot " + what);
     }
-  }
-
-  private static DatabaseException needed(String what, String by) {
-    return new DatabaseException(
-        SqlState.DEPENDENT_OBJECTS_STILL_EXIST,
-        what + " cannot be dropped: " + by + " needs it; drop that first");
   }
 }

@@ -75,7 +75,7 @@ public final class DiskFullCampaign implements Campaign {
     tally.count(full ? "disk was full" : "disk was large enough");
   }
 
-  private static void compare(StorageEngine engine, Workload workload, String when, Tally tally) {
+  static void compare(StorageEngine engine, Workload workload, String when, Tally tally) {
     Finding finding =
         Verification.holds(
             engine, workload.states(), workload.acknowledged(), workload.acknowledged());

@@ -6,8 +6,6 @@ import io.phenixdb.storage.engine.StorageEngine;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.torture.campaign.Campaign;
 import io.phenixdb.torture.campaign.Tally;
-import io.phenixdb.torture.workload.Verification;
-import io.phenixdb.torture.workload.Verification.Finding;
 import io.phenixdb.torture.workload.Workload;
 import java.nio.file.Path;
 import java.util.Random;
@@ -62,7 +60,7 @@ public final class InterruptCampaign implements Campaign {
       boolean unused = Thread.interrupted();
     }
     try (StorageEngine engine = open(directory)) {
-      verify(engine, workload, "after reopening", tally);
+      DiskFullCampaign.compare(engine, workload, "after reopening", tally);
     }
   }
 
@@ -84,18 +82,7 @@ public final class InterruptCampaign implements Campaign {
       if (engine.metrics().logFailed()) {
         tally.fail("STUCK", "the log takes no more commits");
       }
-      verify(engine, workload, "while interrupted", tally);
-    }
-  }
-
-  private static void verify(StorageEngine engine, Workload workload, String when, Tally tally) {
-    Finding finding =
-        Verification.holds(
-            engine, workload.states(), workload.acknowledged(), workload.acknowledged());
-    if (finding.right()) {
-      tally.count("right " + when);
-    } else {
-      tally.fail(finding.kind().name(), when + ": " + finding.problem());
+      DiskFullCampaign.compare(engine, workload, "while interrupted", tally);
     }
   }
 }

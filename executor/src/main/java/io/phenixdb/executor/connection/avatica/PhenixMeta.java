@@ -23,6 +23,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BiPredicate;
+import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import org.apache.calcite.avatica.Meta;
@@ -254,21 +256,7 @@ public final class PhenixMeta extends StandardMeta implements DatabaseMeta {
 
   @Override
   public ConnectionProperties connectionSync(ConnectionHandle handle, ConnectionProperties change) {
-    try {
-      MetaConnection connection = requireConnection(handle.id);
-      connection.lock(0);
-      try {
-        return SessionProperties.sync(connection, change);
-      } catch (DatabaseException e) {
-        throw connection.presented(e);
-      } finally {
-        connection.unlock();
-      }
-    } catch (SQLException e) {
-      throw SqlFailures.avatica(e);
-    } catch (RuntimeException e) {
-      throw SqlFailures.avatica(e);
-    }
+    return inSession(handle, connection -> SessionProperties.sync(connection, change));
   }
 
   @Override
@@ -279,21 +267,30 @@ public final class PhenixMeta extends StandardMeta implements DatabaseMeta {
 
   @Override
   public void commit(ConnectionHandle handle) {
-    inSession(handle, MetaConnection::commit);
+    runInSession(handle, MetaConnection::commit);
   }
 
   @Override
   public void rollback(ConnectionHandle handle) {
-    inSession(handle, connection -> connection.session().rollback());
+    runInSession(handle, connection -> connection.session().rollback());
   }
 
-  private void inSession(
-      ConnectionHandle handle, java.util.function.Consumer<MetaConnection> action) {
+  private void runInSession(ConnectionHandle handle, Consumer<MetaConnection> action) {
+    var _ =
+        inSession(
+            handle,
+            connection -> {
+              action.accept(connection);
+              return true;
+            });
+  }
+
+  private <T> T inSession(ConnectionHandle handle, Function<MetaConnection, T> action) {
     try {
       MetaConnection connection = requireConnection(handle.id);
       connection.lock(0);
       try {
-        action.accept(connection);
+        return action.apply(connection);
       } catch (DatabaseException e) {
         throw connection.presented(e);
       } finally {

@@ -79,12 +79,7 @@ public record RecordsOperator(PhysicalPlan.Records plan, Operator input) impleme
     private static ColumnVector texts(ColumnVector column, int size, TextOutput datetimes) {
       ColumnBuilder texts = new ColumnBuilder(DataType.VARCHAR, size);
       for (int row = 0; row < size; row++) {
-        String text = ValueText.of(column, row, datetimes);
-        if (text == null) {
-          texts.appendNull();
-        } else {
-          texts.appendString(text);
-        }
+        texts.appendStringOrNull(ValueText.of(column, row, datetimes));
       }
       return texts.build();
     }

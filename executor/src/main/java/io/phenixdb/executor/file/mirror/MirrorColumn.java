@@ -93,12 +93,7 @@ record MirrorColumn(int ordinal, DataType type, IcebergField field) {
     }
     ColumnBuilder texts = new ColumnBuilder(field.type(), values.size());
     for (int row = 0; row < values.size(); row++) {
-      String text = ValueText.standard(values, row, ZoneOffset.UTC);
-      if (text == null) {
-        texts.appendNull();
-      } else {
-        texts.appendString(text);
-      }
+      texts.appendStringOrNull(ValueText.standard(values, row, ZoneOffset.UTC));
     }
     return texts.build();
   }

@@ -24,7 +24,7 @@ final class ArrayElementFunctions {
     return ValueOrder.of(Objects.requireNonNull(arrays.type().component()));
   }
 
-  private static int start(Arguments args, int argument, int row) {
+  static int start(Arguments args, int argument, int row) {
     return args.arrays(argument).offsets()[args.position(argument, row)];
   }
 

@@ -1,5 +1,7 @@
 package io.phenixdb.executor.function.array;
 
+import static io.phenixdb.executor.function.array.ArrayElementFunctions.start;
+
 import io.phenixdb.executor.function.Arguments;
 import io.phenixdb.executor.function.RowFunction;
 import io.phenixdb.executor.value.BoxedValues;
@@ -67,10 +69,6 @@ public final class ArrayFunctions {
       case ENUM_LAST ->
           args -> (row, out) -> out.appendLong(EnumFunctions.type(args).labels().getLast().code());
     };
-  }
-
-  private static int start(Arguments args, int argument, int row) {
-    return args.arrays(argument).offsets()[args.position(argument, row)];
   }
 
   private static int end(Arguments args, int argument, int row) {

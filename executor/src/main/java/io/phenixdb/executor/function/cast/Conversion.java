@@ -136,21 +136,13 @@ interface Conversion {
     };
   }
 
-  private static String withoutBlanks(String text) {
-    int end = text.length();
-    while (end > 0 && text.charAt(end - 1) == ' ') {
-      end--;
-    }
-    return text.substring(0, end);
-  }
-
   private static Conversion toText(ColumnVector column, DataType to, EvaluationContext context) {
     if (column.type().isCharacter() && to.kind() != TypeKind.JSON) {
       BytesColumn text = (BytesColumn) column;
       if (column.type().kind() == TypeKind.CHAR && to.kind() == TypeKind.VARCHAR) {
         // The blanks at the end belong to the type, not to the value.
         return (row, out) -> {
-          byte[] fitted = CastText.fitText(withoutBlanks(text.string(row)), to, false);
+          byte[] fitted = CastText.fitText(CastText.withoutBlanks(text.string(row)), to, false);
           out.appendBytes(fitted, 0, fitted.length);
         };
       }

@@ -90,12 +90,7 @@ final class JsonAccess {
   }
 
   private static void append(ColumnBuilder out, @Nullable String value, boolean text) {
-    String result = value == null || !text ? value : text(value);
-    if (result == null) {
-      out.appendNull();
-    } else {
-      out.appendString(result);
-    }
+    out.appendStringOrNull(value == null || !text ? value : text(value));
   }
 
   /** A value as text: a string without its quotes, null for JSON's null. */

@@ -3,7 +3,6 @@ package io.phenixdb.executor.function.json;
 import io.phenixdb.executor.value.codec.JsonText;
 import java.math.BigDecimal;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
@@ -29,8 +28,8 @@ final class JsonContainment {
     JsonText inner = new JsonText(right);
     char kind = inner.at(0);
     if (kind == '{' && outer.at(0) == '{') {
-      Map<String, String> members = members(outer);
-      return members(inner).entrySet().stream()
+      Map<String, String> members = JsonEditing.members(outer);
+      return JsonEditing.members(inner).entrySet().stream()
           .allMatch(member -> {
             String value = members.get(member.getKey());
             return value != null && containsValue(value, member.getValue());
@@ -57,15 +56,6 @@ final class JsonContainment {
       case "number" -> new BigDecimal(left.text()).compareTo(new BigDecimal(right.text())) == 0;
       default -> left.text().equals(right.text());
     };
-  }
-
-  static Map<String, String> members(JsonText reader) {
-    Map<String, String> members = new LinkedHashMap<>();
-    JsonPath.members(
-        reader,
-        0,
-        (key, start) -> members.put(key, reader.text().substring(start, reader.skipValue(start))));
-    return members;
   }
 
   static List<String> values(JsonText reader) {

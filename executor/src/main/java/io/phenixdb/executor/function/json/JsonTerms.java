@@ -65,7 +65,7 @@ final class JsonTerms {
       JsonText value = new JsonText(next.json);
       switch (JsonAccess.typeOf(value)) {
         case "object" ->
-            JsonContainment.members(value)
+            JsonEditing.members(value)
                 .forEach((name, member) ->
                     unvisited.push(new Nested(member, hash(next.path, '.', name))));
         case "array" ->

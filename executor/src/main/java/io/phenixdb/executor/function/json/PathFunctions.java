@@ -9,7 +9,6 @@ import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
 import java.util.ArrayList;
 import java.util.List;
-import org.jspecify.annotations.Nullable;
 
 /**
  * The functions of a JSON value and a path over one batch. PostgreSQL's take an object of variables
@@ -46,7 +45,7 @@ final class PathFunctions {
 
   void queryFirst(int row, ColumnBuilder out) {
     List<String> values = evaluate(row, isSilent(row), false).values();
-    append(out, values.isEmpty() ? null : values.getFirst());
+    out.appendStringOrNull(values.isEmpty() ? null : values.getFirst());
   }
 
   void exists(int row, ColumnBuilder out) {
@@ -89,13 +88,13 @@ final class PathFunctions {
   /** JSON_VALUE. */
   void scalar(int row, ColumnBuilder out) {
     List<String> values = valuesOrNone(row);
-    append(out, values.size() == 1 ? JsonPath.scalar(values.getFirst()) : null);
+    out.appendStringOrNull(values.size() == 1 ? JsonPath.scalar(values.getFirst()) : null);
   }
 
   /** JSON_QUERY. */
   void value(int row, ColumnBuilder out) {
     List<String> values = valuesOrNone(row);
-    append(out, values.size() == 1 ? values.getFirst() : null);
+    out.appendStringOrNull(values.size() == 1 ? values.getFirst() : null);
   }
 
   /** JSON_EXISTS. */
@@ -140,14 +139,6 @@ final class PathFunctions {
         return new Found(values, true);
       }
       throw e;
-    }
-  }
-
-  private static void append(ColumnBuilder out, @Nullable String text) {
-    if (text == null) {
-      out.appendNull();
-    } else {
-      out.appendString(text);
     }
   }
 }

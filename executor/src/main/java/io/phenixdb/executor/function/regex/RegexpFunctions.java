@@ -9,7 +9,6 @@ import java.util.List;
 import java.util.Objects;
 import java.util.function.Function;
 import java.util.function.IntFunction;
-import org.jspecify.annotations.Nullable;
 
 /**
  * The REGEXP_* functions of one batch. The first argument is the text and the second the pattern.
@@ -44,7 +43,8 @@ public final class RegexpFunctions {
     int occurrence = number(3, row, 1, "occurrence", 1);
     int group = number(5, row, 0, "group", 0);
     RegexSearch search = search(row, flags(4, row));
-    append(out, search.find(start, occurrence) ? search.group(subexpression(search, group)) : null);
+    out.appendStringOrNull(
+        search.find(start, occurrence) ? search.group(subexpression(search, group)) : null);
   }
 
   /** Further arguments: start, occurrence, 1 for the end of the match, flags, group. */
@@ -151,7 +151,7 @@ public final class RegexpFunctions {
   /** The groups of a match, or the whole match if the pattern has none, as one array. */
   private static void appendGroups(RegexSearch match, ColumnBuilder out) {
     for (int group = Math.min(1, match.groupCount()); group <= match.groupCount(); group++) {
-      append(out.elements(), match.group(group));
+      out.elements().appendStringOrNull(match.group(group));
     }
     out.endArray();
   }
@@ -202,13 +202,5 @@ public final class RegexpFunctions {
       throw Errors.invalidArgument(name + " " + value + " must be at least " + min);
     }
     return value;
-  }
-
-  private static void append(ColumnBuilder out, @Nullable String text) {
-    if (text == null) {
-      out.appendNull();
-    } else {
-      out.appendString(text);
-    }
   }
 }

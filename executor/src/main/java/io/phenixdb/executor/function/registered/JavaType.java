@@ -121,7 +121,9 @@ record JavaType(SqlType<?> declared, DataType type, @Nullable JavaType element) 
   private Object ofBytes(BytesColumn column, int row) {
     return switch (type.kind()) {
       case VARCHAR, JSON ->
-          column.type().kind() == TypeKind.CHAR ? unpadded(column.string(row)) : column.string(row);
+          column.type().kind() == TypeKind.CHAR
+              ? CastText.withoutBlanks(column.string(row))
+              : column.string(row);
       case UUID -> {
         ByteBuffer bytes = ByteBuffer.wrap(column.get(row));
         yield new UUID(bytes.getLong(), bytes.getLong());
@@ -129,14 +131,6 @@ record JavaType(SqlType<?> declared, DataType type, @Nullable JavaType element) 
       case EXTENDED -> ofExtended(column, row);
       default -> column.get(row);
     };
-  }
-
-  private static String unpadded(String text) {
-    int end = text.length();
-    while (end > 0 && text.charAt(end - 1) == ' ') {
-      end--;
-    }
-    return text.substring(0, end);
   }
 
   private Object ofExtended(BytesColumn column, int row) {

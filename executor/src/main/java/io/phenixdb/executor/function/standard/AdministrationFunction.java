@@ -87,6 +87,7 @@ public enum AdministrationFunction implements ComputedFunction {
           .named("PG_STAT_CLEAR_SNAPSHOT", "PG_STAT_FORCE_NEXT_FLUSH")),
   PG_STAT_GET_SNAPSHOT_TIMESTAMP(ofSession(TIMESTAMP_TZ)),
   PG_CLIENT_ENCODING(takes().gives(VARCHAR).varying(Stability.SESSION)),
+  GETDATABASEENCODING(takes().gives(VARCHAR).varying(Stability.SESSION)),
   /** Only the statement's own thread knows the depth. */
   PG_TRIGGER_DEPTH(takes().gives(INTEGER).varying(Stability.EFFECT)),
   PG_JIT_AVAILABLE(takes().gives(BOOLEAN).named("PG_JIT_AVAILABLE", "PG_IS_WAL_REPLAY_PAUSED"));
@@ -135,6 +136,7 @@ public enum AdministrationFunction implements ComputedFunction {
           case PG_POSTMASTER_START_TIME ->
               (args, row) -> 1000 * ManagementFactory.getRuntimeMXBean().getStartTime();
           case PG_CLIENT_ENCODING -> (args, row) -> args.context().setting("client_encoding");
+          case GETDATABASEENCODING -> (args, row) -> args.context().setting("server_encoding");
           case PG_TRIGGER_DEPTH -> (args, row) -> args.context().triggerDepth();
           case INET_SERVER_ADDR -> ofSocket(socket -> ClientSocket.inet(socket.server()));
           case INET_CLIENT_ADDR -> ofSocket(socket -> ClientSocket.inet(socket.client()));

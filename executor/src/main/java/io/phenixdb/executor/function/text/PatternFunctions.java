@@ -90,11 +90,7 @@ public final class PatternFunctions {
     return (row, out) -> {
       String part =
           SimilarPattern.substring(patterns.apply(row), args.string(0, row), cancellation);
-      if (part == null) {
-        out.appendNull();
-      } else {
-        out.appendString(part);
-      }
+      out.appendStringOrNull(part);
     };
   }
 

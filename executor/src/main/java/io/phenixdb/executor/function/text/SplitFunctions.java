@@ -32,14 +32,6 @@ final class SplitFunctions {
   }
 
   private static void appendPart(ColumnBuilder out, String part, @Nullable String nullText) {
-    append(out, part.equals(nullText) ? null : part);
-  }
-
-  private static void append(ColumnBuilder out, @Nullable String element) {
-    if (element == null) {
-      out.elements().appendNull();
-    } else {
-      out.elements().appendString(element);
-    }
+    out.elements().appendStringOrNull(part.equals(nullText) ? null : part);
   }
 }

@@ -189,11 +189,7 @@ final class MemberDictionary {
     if (values == null) {
       ColumnBuilder column = new ColumnBuilder(key.table.columns().get(key.column).type());
       for (String value : byValue.keySet()) {
-        if (value == null) {
-          column.appendNull();
-        } else {
-          column.appendString(value);
-        }
+        column.appendStringOrNull(value);
       }
       values = column.build();
     }

@@ -18,10 +18,12 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -30,6 +32,22 @@ import org.jspecify.annotations.Nullable;
  */
 final class BuiltInFunctions {
   private static final long ANY = PseudoType.ANY.oid();
+
+  /** The trigger functions, with PostgreSQL's OIDs. */
+  private static final Map<String, Long> OF_TRIGGERS =
+      Stream.of(
+              """
+              unique_key_recheck=1250 suppress_redundant_updates_trigger=1291 RI_FKey_check_ins=1644
+              RI_FKey_check_upd=1645 RI_FKey_cascade_del=1646 RI_FKey_cascade_upd=1647
+              RI_FKey_restrict_del=1648 RI_FKey_restrict_upd=1649 RI_FKey_setnull_del=1650
+              RI_FKey_setnull_upd=1651 RI_FKey_setdefault_del=1652 RI_FKey_setdefault_upd=1653
+              RI_FKey_noaction_del=1654 RI_FKey_noaction_upd=1655 tsvector_update_trigger=3752
+              tsvector_update_trigger_column=3753
+              """
+                  .split("\\s+"))
+          .map(entry -> entry.split("="))
+          .collect(Collectors.toMap(entry -> entry[0], entry -> Long.valueOf(entry[1])));
+
   private static final Map<Long, Signature> BY_OID = collect();
 
   /**
@@ -57,6 +75,10 @@ final class BuiltInFunctions {
 
     /** Adds its row of pg_proc. */
     void addTo(CatalogRows rows, long oid) {
+      addTo(rows, oid, 1, volatility != 'v', name);
+    }
+
+    void addTo(CatalogRows rows, long oid, int cost, boolean parallel, String source) {
       rows.add(
           "oid",
           oid,
@@ -69,7 +91,7 @@ final class BuiltInFunctions {
           "prolang",
           12,
           "procost",
-          1,
+          cost,
           "prorows",
           returnsSet ? 1000 : 0,
           "provariadic",
@@ -83,7 +105,7 @@ final class BuiltInFunctions {
           "provolatile",
           volatility,
           "proparallel",
-          volatility == 'v' ? 'u' : 's',
+          parallel ? 's' : 'u',
           "pronargs",
           arguments.size(),
           "prorettype",
@@ -95,7 +117,7 @@ final class BuiltInFunctions {
           "proargmodes",
           variadic ? List.of(("i".repeat(arguments.size() - 1) + "v").split("")) : null,
           "prosrc",
-          name);
+          source);
     }
 
     String resultText(TypeNames types) {
@@ -116,7 +138,18 @@ final class BuiltInFunctions {
         }
       }
     }
+    long trigger = PostgresType.TRIGGER.oid();
+    OF_TRIGGERS.forEach((name, oid) ->
+        all.put(
+            oid,
+            new Signature(
+                name, 'f', List.of(), false, trigger, false, !name.startsWith("tsvector"), 'v')));
     return all;
+  }
+
+  /** The OID of a trigger function. */
+  static long ofTriggers(String name) {
+    return Objects.requireNonNull(OF_TRIGGERS.get(name), name);
   }
 
   /** A function whose types the binder decides takes and gives any type. */

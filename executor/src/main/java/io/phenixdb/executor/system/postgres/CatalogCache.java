@@ -34,6 +34,9 @@ final class CatalogCache {
   /** By the id of their table or domain. */
   final Map<Long, List<TableConstraint>> constraints = new ConcurrentHashMap<>();
 
+  /** By the id of their table or partition. */
+  final Map<Long, List<TableTrigger>> internalTriggers = new ConcurrentHashMap<>();
+
   /** Null until it is first needed. */
   volatile @Nullable ExtensionUse extensions;
 

@@ -276,9 +276,14 @@ public final class CatalogObjects {
     return TableTrigger.of(this, id);
   }
 
+  List<TableTrigger> internalTriggersOf(long id) {
+    return cached(cache.internalTriggers, id, () -> new InternalTriggers(this, id).read());
+  }
+
   @Nullable TableTrigger trigger(long oid) {
     return withOid(oid)
-        .flatMap(owner -> triggersOf(owner.id()).stream())
+        .flatMap(owner -> Stream.of(triggersOf(owner.id()), internalTriggersOf(owner.id())))
+        .flatMap(List::stream)
         .filter(trigger -> trigger.oid() == oid)
         .findFirst()
         .orElse(null);

@@ -72,6 +72,17 @@ final class CatalogRows {
     rows++;
   }
 
+  /** Adds a row of pg_depend: an object depends on another one, or on a column of that. */
+  void addDependency(String table, long oid, String usedTable, long used, int column, char kind) {
+    add(
+        "classid", RelationRows.tableOid(table),
+        "objid", oid,
+        "refclassid", RelationRows.tableOid(usedTable),
+        "refobjid", used,
+        "refobjsubid", column,
+        "deptype", kind);
+  }
+
   private static void append(ColumnBuilder out, @Nullable Object value) {
     switch (value) {
       case null -> out.appendNull();

@@ -97,17 +97,7 @@ final class DependencyRows {
    */
   private static void ofConstraint(CatalogRows rows, TableConstraint constraint) {
     if (constraint.index() instanceof TableIndex index && constraint.foreign() == null) {
-      rows.add(
-          "classid",
-          RelationRows.tableOid("pg_class"),
-          "objid",
-          index.oid(),
-          "refclassid",
-          RelationRows.tableOid("pg_constraint"),
-          "refobjid",
-          constraint.oid(),
-          "deptype",
-          INTERNAL);
+      rows.addDependency("pg_class", index.oid(), "pg_constraint", constraint.oid(), 0, INTERNAL);
     } else if (constraint.index() instanceof TableIndex referenced) {
       dependency(rows, "pg_constraint", constraint.oid(), referenced.oid(), NORMAL);
     }
@@ -128,31 +118,20 @@ final class DependencyRows {
 
   private static void inherited(CatalogRows rows, String table, long oid, long parentOid) {
     if (parentOid != 0) {
-      long tableOid = RelationRows.tableOid(table);
-      rows.add(
-          "classid",
-          tableOid,
-          "objid",
-          oid,
-          "refclassid",
-          tableOid,
-          "refobjid",
-          parentOid,
-          "deptype",
-          'P');
+      rows.addDependency(table, oid, table, parentOid, 0, 'P');
     }
   }
 
   /** The sequence that a column takes its values from, and that goes with it. */
   private static void ownSequence(CatalogRows rows, Relation table, ColumnDefinition column) {
     if (column.identity().isDeclared()) {
-      rows.add(
-          "classid", RelationRows.tableOid("pg_class"),
-          "objid", ObjectIds.of(column.sequenceId()),
-          "refclassid", RelationRows.tableOid("pg_class"),
-          "refobjid", table.oid(),
-          "refobjsubid", table.numberOf(column.name()),
-          "deptype", INTERNAL);
+      rows.addDependency(
+          "pg_class",
+          ObjectIds.of(column.sequenceId()),
+          "pg_class",
+          table.oid(),
+          table.numberOf(column.name()),
+          INTERNAL);
     }
   }
 
@@ -178,18 +157,12 @@ final class DependencyRows {
           || (column.defaultSql() instanceof String sql
               && catalog.binding(stored.id(), sql) instanceof Binding binding
               && binding.uses(Reference.of(owned)))) {
-        rows.add(
-            "classid",
-            RelationRows.tableOid("pg_class"),
-            "objid",
+        rows.addDependency(
+            "pg_class",
             ObjectIds.of(owned.id()),
-            "refclassid",
-            RelationRows.tableOid("pg_class"),
-            "refobjid",
+            "pg_class",
             table.oid(),
-            "refobjsubid",
             attribute.number(),
-            "deptype",
             AUTOMATIC);
       }
     }
@@ -197,12 +170,7 @@ final class DependencyRows {
 
   private static void dependency(
       CatalogRows rows, String table, long oid, long relation, char kind) {
-    rows.add(
-        "classid", RelationRows.tableOid(table),
-        "objid", oid,
-        "refclassid", RelationRows.tableOid("pg_class"),
-        "refobjid", relation,
-        "deptype", kind);
+    rows.addDependency(table, oid, "pg_class", relation, 0, kind);
   }
 
   /**

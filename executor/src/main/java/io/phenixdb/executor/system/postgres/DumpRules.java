@@ -142,16 +142,6 @@ record DumpRules(CatalogObjects objects, SchemaNames schemas) {
   }
 
   private static void add(CatalogRows rows, long rule, String table, long needed) {
-    rows.add(
-        "classid",
-        RelationRows.tableOid("pg_rewrite"),
-        "objid",
-        rule,
-        "refclassid",
-        RelationRows.tableOid(table),
-        "refobjid",
-        needed,
-        "deptype",
-        'n');
+    rows.addDependency("pg_rewrite", rule, table, needed, 0, 'n');
   }
 }

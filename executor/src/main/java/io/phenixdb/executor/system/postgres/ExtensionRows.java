@@ -175,16 +175,12 @@ record ExtensionRows(CatalogObjects objects, SchemaNames schemas) {
     for (PostgresType type : PostgresType.values()) {
       if (Extension.of(type) instanceof Extension extension) {
         for (long oid : List.of(type.oid(), type.arrayOid())) {
-          rows.add(
-              "classid",
-              RelationRows.tableOid("pg_type"),
-              "objid",
+          rows.addDependency(
+              "pg_type",
               oid,
-              "refclassid",
-              RelationRows.tableOid("pg_extension"),
-              "refobjid",
+              "pg_extension",
               oid(isInstalled(extension) ? extension : Extension.VECTOR),
-              "deptype",
+              0,
               'e');
         }
       }

@@ -451,11 +451,7 @@ final class FunctionCalls implements CatalogCalls {
 
   private @Nullable String trigger(@Nullable Long oid, boolean pretty) {
     return oid != null && objects.trigger(oid) instanceof TableTrigger trigger
-        ? functions.definition(
-            new DumpRules(objects, schemas).shown(trigger),
-            objects,
-            pretty ? names::text : schemas::full,
-            pretty)
+        ? functions.definition(trigger, objects, pretty ? names::text : schemas::full, pretty)
         : null;
   }
 

@@ -116,10 +116,11 @@ final class FunctionTexts {
    * @param relationName names its table
    */
   String definition(
-      TriggerDefinition trigger,
+      TableTrigger listed,
       CatalogObjects objects,
       Function<QualifiedName, String> relationName,
       boolean pretty) {
+    TriggerDefinition trigger = new DumpRules(objects, schemas).shown(listed);
     String columns =
         trigger.columns().isEmpty()
             ? ""
@@ -133,7 +134,12 @@ final class FunctionTexts {
             .filter(trigger.events()::contains)
             .map(event -> event + (event == TriggerDefinition.Event.UPDATE ? columns : ""))
             .collect(Collectors.joining(" OR "));
-    FunctionDefinition function = TriggerFunctions.of(trigger, objects.catalog());
+    String function =
+        BuiltInFunctions.of(listed.functionOid()) instanceof BuiltInFunctions.Signature builtIn
+            ? SchemaNames.quoted(builtIn.name())
+            : schemas.text(
+                TriggerFunctions.of(trigger, objects.catalog()).name(),
+                objects.catalog()::hasFunction);
     String arguments =
         trigger.arguments().stream()
             .map(argument -> "'" + argument.replace("'", "''") + "'")
@@ -152,7 +158,7 @@ final class FunctionTexts {
             ? ""
             : " WHEN (" + PostgresText.expression(trigger.condition(), naming, pretty) + ")")
         + " EXECUTE FUNCTION "
-        + schemas.text(function.name(), objects.catalog()::hasFunction)
+        + function
         + "("
         + arguments
         + ")";

@@ -131,11 +131,6 @@ record GraphPartRows(CatalogObjects objects) {
 
   private static void dependency(
       CatalogRows rows, GraphPart part, String table, long oid, char kind) {
-    rows.add(
-        "classid", RelationRows.tableOid(part.kind().table()),
-        "objid", part.oid(),
-        "refclassid", RelationRows.tableOid(table),
-        "refobjid", oid,
-        "deptype", kind);
+    rows.addDependency(part.kind().table(), part.oid(), table, oid, 0, kind);
   }
 }

@@ -141,6 +141,10 @@ record Listing(CatalogObjects objects, Coverage coverage) {
         .toList();
   }
 
+  Stream<TableTrigger> internalTriggers() {
+    return tables().stream().flatMap(table -> objects.internalTriggersOf(table.id()).stream());
+  }
+
   List<RowPolicy> policies() {
     return storedTables().stream()
         .map(TableDefinition::id)

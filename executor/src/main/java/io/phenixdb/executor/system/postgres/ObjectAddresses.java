@@ -46,7 +46,7 @@ record ObjectAddresses(CatalogObjects objects, SchemaNames schemas) {
           objects.constraint(oid) instanceof TableConstraint found ? of(found) : null;
       case "pg_rewrite" -> member("rule", "_RETURN", ObjectIds.viewOf(oid));
       case "pg_trigger" ->
-          objects.trigger(oid) instanceof TableTrigger(_, _, TriggerDefinition trigger)
+          objects.trigger(oid) instanceof TableTrigger(_, _, TriggerDefinition trigger, _, _)
               ? member("trigger", trigger.name(), ObjectIds.of(trigger.relationId()))
               : null;
       case "pg_policy" -> policy(oid);

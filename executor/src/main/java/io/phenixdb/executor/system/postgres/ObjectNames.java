@@ -229,7 +229,7 @@ final class ObjectNames {
         return name;
       }
       return oid != 0 && BuiltInFunctions.of(oid) instanceof BuiltInFunctions.Signature builtIn
-          ? builtIn.name()
+          ? SchemaNames.quoted(builtIn.name())
               + (withArguments ? "(" + builtIn.argumentsText(types).replace(", ", ",") + ")" : "")
           : UserAggregateRows.builtInName(objects, oid);
     }

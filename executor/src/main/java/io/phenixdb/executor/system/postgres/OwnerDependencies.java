@@ -24,7 +24,7 @@ record OwnerDependencies(CatalogObjects objects, CatalogRows rows) {
       }
       for (Attribute column : relation.columns()) {
         if (column.expression() != null) {
-          add(
+          rows.addDependency(
               "pg_attrdef",
               RelationRows.defaultOid(relation, column),
               CLASS,
@@ -48,7 +48,7 @@ record OwnerDependencies(CatalogObjects objects, CatalogRows rows) {
     }
     rows.wanted().constraints().forEach(this::add);
     for (TableTrigger trigger : rows.wanted().triggers()) {
-      add(
+      rows.addDependency(
           "pg_trigger",
           trigger.oid(),
           CLASS,
@@ -56,8 +56,12 @@ record OwnerDependencies(CatalogObjects objects, CatalogRows rows) {
           0,
           'a');
     }
+    for (TableTrigger trigger : rows.wanted().internalTriggers().toList()) {
+      long key = Objects.requireNonNull(trigger.enforced()).oid();
+      rows.addDependency("pg_trigger", trigger.oid(), "pg_constraint", key, 0, 'i');
+    }
     for (RowPolicy policy : rows.wanted().policies()) {
-      add(
+      rows.addDependency(
           "pg_policy",
           objects.policyOid(policy.tableId(), policy.name()),
           CLASS,
@@ -69,7 +73,8 @@ record OwnerDependencies(CatalogObjects objects, CatalogRows rows) {
 
   private void add(TableConstraint constraint) {
     if (!(constraint.table() instanceof TableDefinition table)) {
-      add("pg_constraint", constraint.oid(), "pg_type", constraint.domainOid(), 0, 'a');
+      rows.addDependency(
+          "pg_constraint", constraint.oid(), "pg_type", constraint.domainOid(), 0, 'a');
       return;
     }
     Stream<String> columns =
@@ -99,26 +104,10 @@ record OwnerDependencies(CatalogObjects objects, CatalogRows rows) {
     List<Integer> numbers =
         columns.map(relation::numberOf).filter(at -> at > 0).distinct().toList();
     (numbers.isEmpty() ? List.of(0) : numbers)
-        .forEach(number -> add(catalog, oid, CLASS, relation.oid(), number, kind));
+        .forEach(number -> rows.addDependency(catalog, oid, CLASS, relation.oid(), number, kind));
   }
 
   private void inSchema(String catalog, long oid, QualifiedName name) {
-    add(catalog, oid, "pg_namespace", objects.schemaOid(name.schema()), 0, 'n');
-  }
-
-  private void add(String catalog, long oid, String usedCatalog, long used, int column, char kind) {
-    rows.add(
-        "classid",
-        RelationRows.tableOid(catalog),
-        "objid",
-        oid,
-        "refclassid",
-        RelationRows.tableOid(usedCatalog),
-        "refobjid",
-        used,
-        "refobjsubid",
-        column,
-        "deptype",
-        kind);
+    rows.addDependency(catalog, oid, "pg_namespace", objects.schemaOid(name.schema()), 0, 'n');
   }
 }

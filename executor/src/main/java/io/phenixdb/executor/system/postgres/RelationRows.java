@@ -141,13 +141,14 @@ final class RelationRows {
    */
   boolean hasTriggers(Relation relation) {
     long id = relation.id();
+    long storedId = objects.partition(id) instanceof PartitionTable part ? part.whole().id() : id;
     return Stream.ofNullable(SchemaMember.of(objects.catalog(), id))
             .flatMap(objects::withOwners)
             .flatMap(owner -> objects.triggersOf(owner.id()).stream())
             .map(new DumpRules(objects, schemas)::shown)
             .anyMatch(trigger -> trigger.relationId() == id)
         || (relation.table() instanceof TableDefinition table
-            && !(table.foreignKeys().isEmpty() && objects.catalog().childrenOf(id).isEmpty()))
+            && !(table.foreignKeys().isEmpty() && objects.catalog().childrenOf(storedId).isEmpty()))
         || objects.constraintsOf(id).stream()
             .anyMatch(each -> each.index() != null && each.isDeferrable());
   }
@@ -342,7 +343,10 @@ final class RelationRows {
   }
 
   void triggers(CatalogRows rows) {
-    for (TableTrigger listed : rows.wanted().triggers()) {
+    for (TableTrigger listed :
+        Stream.concat(rows.wanted().triggers().stream(), rows.wanted().internalTriggers())
+            .toList()) {
+      TableConstraint key = listed.enforced();
       TriggerDefinition trigger = new DumpRules(objects, schemas).shown(listed);
       int kind =
           (trigger.eachRow() ? 1 : 0)
@@ -372,7 +376,11 @@ final class RelationRows {
           "tgname",
           trigger.name(),
           "tgfoid",
-          ObjectIds.of(trigger.functionId()),
+          listed.functionOid(),
+          "tgisinternal",
+          key != null,
+          "tgconstrindid",
+          key != null && key.index() instanceof TableIndex index ? index.oid() : 0,
           "tgtype",
           kind,
           "tgenabled",
@@ -382,7 +390,7 @@ final class RelationRows {
                   ? firing.name().charAt(0)
                   : 'O',
           "tgconstraint",
-          trigger.isConstraint() ? listed.oid() : 0,
+          key != null ? key.oid() : trigger.isConstraint() ? listed.oid() : 0,
           "tgconstrrelid",
           trigger.fromId() == 0 ? 0 : ObjectIds.of(trigger.fromId()),
           "tgdeferrable",

@@ -7,14 +7,32 @@ import io.phenixdb.storage.catalog.TriggerDefinition;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Locale;
 import java.util.function.ToLongFunction;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A trigger of one relation. A partition has a copy of each row trigger above it. Immutable.
  *
  * @param parentOid that of the trigger that it is a copy of, or 0
+ * @param enforced the constraint that it stands for if it is {@linkplain InternalTriggers internal}
  */
-public record TableTrigger(long oid, long parentOid, TriggerDefinition definition) {
+public record TableTrigger(
+    long oid,
+    long parentOid,
+    TriggerDefinition definition,
+    long functionOid,
+    @Nullable TableConstraint enforced) {
+  private TableTrigger(long oid, long parentOid, TriggerDefinition own) {
+    this(oid, parentOid, own, functionOf(own), null);
+  }
+
+  private static long functionOf(TriggerDefinition trigger) {
+    return trigger.traits().builtIn() instanceof TriggerDefinition.BuiltIn function
+        ? BuiltInFunctions.ofTriggers(function.name().toLowerCase(Locale.ROOT))
+        : ObjectIds.of(trigger.functionId());
+  }
+
   /** The triggers of a table or a view, in the order in which they run. */
   static List<TableTrigger> of(CatalogObjects objects, long id) {
     Catalog catalog = objects.catalog();

@@ -488,10 +488,9 @@ final class TypeRows {
   /** The functions of users, and those that read and write values. */
   void functions(CatalogRows rows) {
     rows.wanted().functions().forEach((oid, function) -> function(rows, oid, function));
-    if (!rows.wanted().hasBuiltIns()) {
-      return;
+    if (rows.wanted().hasBuiltIns()) {
+      TypeFunctions.addTo(rows);
     }
-    TypeFunctions.addTo(rows);
   }
 
   void aggregates(CatalogRows rows) {

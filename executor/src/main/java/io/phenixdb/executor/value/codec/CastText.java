@@ -309,4 +309,13 @@ public final class CastText {
     }
     return bits.toString();
   }
+
+  /** A text without the blanks at its end. */
+  public static String withoutBlanks(String text) {
+    int end = text.length();
+    while (end > 0 && text.charAt(end - 1) == ' ') {
+      end--;
+    }
+    return text.substring(0, end);
+  }
 }

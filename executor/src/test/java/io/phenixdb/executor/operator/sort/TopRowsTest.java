@@ -35,7 +35,7 @@ class TopRowsTest {
       int wanted = 1 + random.nextInt(30);
       int variety = round % 2 == 0 ? 100_000 : 50;
       List<Batch> all = new ArrayList<>();
-      try (Buffer buffer = new Buffer(new MemoryBudget("test", 1L << 40, null, null))) {
+      try (Buffer buffer = new Buffer(new MemoryBudget("test", 1L << 40))) {
         TopRows top = new TopRows(comparator, TYPES, wanted, buffer);
         for (int i = 0; i < 8; i++) {
           Batch batch =

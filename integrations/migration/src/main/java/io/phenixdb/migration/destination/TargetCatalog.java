@@ -33,7 +33,7 @@ public record TargetCatalog(SqlConnection session) {
     TRIGGER(
         "SELECT nspname, relname, tgname, pg_get_triggerdef(t.oid) FROM pg_trigger t JOIN pg_class c ON c.oid = tgrelid"
             + RELATIONS
-            + " AND tgenabled <> 'D' AND tgname NOT LIKE 'phenix_migration_%'"),
+            + " AND NOT tgisinternal AND tgenabled <> 'D' AND tgname NOT LIKE 'phenix_migration_%'"),
     ROW_SECURITY(
         "SELECT nspname, relname, mode, mode FROM (VALUES ('enable'), ('force')) AS m (mode) CROSS JOIN pg_class c"
             + RELATIONS

@@ -23,8 +23,9 @@ import org.jspecify.annotations.Nullable;
  * change makes a new object. Immutable and thread-safe; a decision is made when a statement is
  * planned, not when it runs.
  *
- * <p>While a database has no role at all, everybody may do everything. The session without a user,
- * which only the process that opened the database can have, is always a superuser.
+ * <p>While a database has no role at all, everybody but the predefined roles may do everything. The
+ * session without a user, which only the process that opened the database can have, is always a
+ * superuser.
  */
 public final class AccessControl {
   /** The grantee that stands for every role. */
@@ -346,7 +347,7 @@ public final class AccessControl {
   /** Whether a user passes every check. */
   public boolean isSuperuser(String user) {
     RoleDefinition role = role(user);
-    return isOpen() || user.equals(NO_USER) || (role != null && role.superuser());
+    return user.equals(NO_USER) || (role == null ? isOpen() : role.superuser());
   }
 
   /** Whether a user is, or is a member of, the owner of an object, or a superuser. */

@@ -1,5 +1,6 @@
 package io.phenixdb.storage.column.batch;
 
+import java.util.Iterator;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -13,4 +14,17 @@ public interface BatchCursor extends AutoCloseable {
 
   @Override
   void close();
+
+  /** A cursor over batches that need no closing. */
+  static BatchCursor of(Iterator<Batch> batches) {
+    return new BatchCursor() {
+      @Override
+      public @Nullable Batch next() {
+        return batches.hasNext() ? batches.next() : null;
+      }
+
+      @Override
+      public void close() {}
+    };
+  }
 }

@@ -9,7 +9,6 @@ import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.transaction.BranchOperations.Start;
 import io.phenixdb.storage.transaction.LocalBranch;
 import java.util.ArrayList;
-import java.util.Iterator;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
@@ -76,21 +75,9 @@ final class ShortTasks {
     return new FallbackCursor(
         () ->
             RequestBatches.await(answer) instanceof List<Batch> batches
-                ? cursor(batches.iterator())
+                ? BatchCursor.of(batches.iterator())
                 : null,
         alone);
-  }
-
-  private static BatchCursor cursor(Iterator<Batch> batches) {
-    return new BatchCursor() {
-      @Override
-      public @Nullable Batch next() {
-        return batches.hasNext() ? batches.next() : null;
-      }
-
-      @Override
-      public void close() {}
-    };
   }
 
   /** The rows of each task of another node, or null. */

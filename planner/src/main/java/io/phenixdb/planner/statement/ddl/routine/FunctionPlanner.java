@@ -388,6 +388,9 @@ public final class FunctionPlanner {
     List<String> name = TypeReference.of(type).names();
     new AccessCheck(scope.context())
         .requireType(name.isEmpty() ? null : scope.context().findType(name));
+    if (RoutineTypes.domainId(type, scope.context()) != 0) {
+      scope.refuseArrayOfArrays(StoredSql.type(type));
+    }
     return type;
   }
 }

@@ -16,6 +16,7 @@ import io.phenixdb.storage.catalog.Catalog;
 import io.phenixdb.storage.catalog.CatalogChange;
 import io.phenixdb.storage.catalog.QualifiedName;
 import io.phenixdb.storage.catalog.TableDefinition;
+import io.phenixdb.storage.catalog.TypeDefinition;
 import io.phenixdb.storage.catalog.access.SecuredObject;
 import io.phenixdb.storage.column.type.DataType;
 import io.phenixdb.storage.error.SqlState;
@@ -133,7 +134,22 @@ public record DdlScope(PlanningContext context, QueryPlanning queries, CatalogNa
       throw StatementErrors.unsupported(
           written, "bpchar without a length cannot be stored", "write TEXT or CHAR(n)");
     }
+    refuseArrayOfArrays(written);
     return withFields(type, written.getTypeNameSpec());
+  }
+
+  /**
+   * Refuses to declare an array of a domain over an array, which would be one of two dimensions.
+   */
+  public void refuseArrayOfArrays(SqlDataTypeSpec written) {
+    if (written.getTypeNameSpec() instanceof SqlCollectionTypeNameSpec
+        && context.catalog().type(domainId(written)) instanceof TypeDefinition domain
+        && domain.type().dimensions() > 0) {
+      throw StatementErrors.unsupported(
+          written,
+          "an array of a domain over an array is not supported",
+          "use an array of two dimensions, or a composite type with one field of the domain");
+    }
   }
 
   /**
