@@ -11,7 +11,6 @@ import io.phenixdb.planner.plan.command.Command;
 import io.phenixdb.planner.plan.command.PlannedStatement;
 import io.phenixdb.planner.plan.command.Substatement;
 import io.phenixdb.planner.plan.physical.ModifyPlan;
-import io.phenixdb.planner.statement.ddl.table.ColumnChanges;
 import io.phenixdb.storage.catalog.Catalog;
 import io.phenixdb.storage.catalog.CatalogChange;
 import io.phenixdb.storage.catalog.CatalogChange.AlterTable;
@@ -199,7 +198,6 @@ final class FillCommand {
     before.columns().forEach(column -> known.add(column.id()));
     return new AlterTable(
         withColumns(
-            table,
-            column -> known.contains(column.id()) ? column : ColumnChanges.nullable(column, true)));
+            table, column -> known.contains(column.id()) ? column : column.withNullable(true)));
   }
 }

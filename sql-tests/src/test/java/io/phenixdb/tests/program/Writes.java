@@ -4,6 +4,8 @@ import io.phenixdb.sqltests.generator.Draw;
 import io.phenixdb.tests.program.Scope.Calls;
 import io.phenixdb.tests.program.World.Feature;
 import io.phenixdb.tests.program.World.Relation;
+import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.function.Function;
 import java.util.stream.Collectors;
@@ -133,7 +135,11 @@ record Writes(Draw draw, World world, Terms terms) {
   }
 
   private String assignments(Relation table, Scope scope) {
-    List<String> columns = draw.some(table.values(), 1, 2);
+    List<String> columns = new ArrayList<>(draw.some(table.values(), 1, 2));
+    if (scope.calls() == Calls.WRITING && world.has(Feature.FUNCTIONS_THAT_WRITE)) {
+      // It is open whether the values are computed in the order of the text or of the table.
+      columns.sort(Comparator.comparing(table.columns()::indexOf));
+    }
     if (columns.size() == 2 && draw.chance(30)) {
       return "(%s) = (SELECT %s, %s)"
           .formatted(String.join(", ", columns), terms.itemOfSubquery(scope), terms.atom(scope));

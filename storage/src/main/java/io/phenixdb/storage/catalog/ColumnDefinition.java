@@ -79,23 +79,6 @@ public record ColumnDefinition(
       IdentityKind identity,
       long sequenceId,
       @Nullable String comment) {
-    this(id, name, type, nullable, defaultSql, identity, sequenceId, comment, null, 0, null, null);
-  }
-
-  /** A column whose type tells its name. */
-  public ColumnDefinition(
-      int id,
-      String name,
-      DataType type,
-      boolean nullable,
-      @Nullable String defaultSql,
-      IdentityKind identity,
-      long sequenceId,
-      @Nullable String comment,
-      @Nullable String generationSql,
-      long domainId,
-      @Nullable String initial,
-      @Nullable Collation collation) {
     this(
         id,
         name,
@@ -105,10 +88,10 @@ public record ColumnDefinition(
         identity,
         sequenceId,
         comment,
-        generationSql,
-        domainId,
-        initial,
-        collation,
+        null,
+        0,
+        null,
+        null,
         null,
         false);
   }
@@ -118,6 +101,34 @@ public record ColumnDefinition(
     return changed(copy -> {
       copy.declaredType = typeName;
       copy.declaresPrecision = precision;
+    });
+  }
+
+  /** The column with or without NOT NULL. */
+  public ColumnDefinition withNullable(boolean other) {
+    return changed(copy -> copy.nullable = other);
+  }
+
+  /** The column by another name. */
+  public ColumnDefinition withName(String other) {
+    return changed(copy -> copy.name = other);
+  }
+
+  /** The column under another id: one with values of its own. */
+  public ColumnDefinition withId(int other) {
+    return changed(copy -> copy.id = other).withInitial(null);
+  }
+
+  /** The column with another default, or none. */
+  public ColumnDefinition withDefault(@Nullable String sql) {
+    return changed(copy -> copy.defaultSql = sql);
+  }
+
+  /** The column as an identity over a sequence. */
+  public ColumnDefinition withIdentity(IdentityKind kind, long sequence) {
+    return changed(copy -> {
+      copy.identity = kind;
+      copy.sequenceId = sequence;
     });
   }
 
@@ -200,6 +211,12 @@ public record ColumnDefinition(
 
   /** The components that a copy may change. */
   private final class Copy {
+    int id = ColumnDefinition.this.id;
+    String name = ColumnDefinition.this.name;
+    boolean nullable = ColumnDefinition.this.nullable;
+    @Nullable String defaultSql = ColumnDefinition.this.defaultSql;
+    IdentityKind identity = ColumnDefinition.this.identity;
+    long sequenceId = ColumnDefinition.this.sequenceId;
     DataType type = ColumnDefinition.this.type;
     @Nullable String comment = ColumnDefinition.this.comment;
     @Nullable String generationSql = ColumnDefinition.this.generationSql;
@@ -214,13 +231,13 @@ public record ColumnDefinition(
     Copy copy = new Copy();
     change.accept(copy);
     return new ColumnDefinition(
-        id,
-        name,
+        copy.id,
+        copy.name,
         copy.type,
-        nullable,
-        defaultSql,
-        identity,
-        sequenceId,
+        copy.nullable,
+        copy.defaultSql,
+        copy.identity,
+        copy.sequenceId,
         copy.comment,
         copy.generationSql,
         copy.domainId,

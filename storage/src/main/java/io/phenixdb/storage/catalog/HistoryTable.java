@@ -59,18 +59,9 @@ public final class HistoryTable {
 
   /** Old versions may hold what the table no longer allows. */
   private static ColumnDefinition column(ColumnDefinition column) {
-    return new ColumnDefinition(
-        column.id(),
-        column.name(),
-        column.type(),
-        true,
-        null,
-        IdentityKind.NONE,
-        0,
-        null,
-        null,
-        column.domainId(),
-        column.initial(),
-        column.collation());
+    return new ColumnDefinition(column.id(), column.name(), column.type(), true)
+        .withCollation(column.collation())
+        .withDomain(column.domainId())
+        .withInitial(column.initial());
   }
 }

@@ -210,26 +210,16 @@ public record StoredTexts(Function<StoredText, String> replacement) {
     if (SystemVersioning.words(table, column) != null) {
       return column;
     }
-    return new ColumnDefinition(
-        column.id(),
-        column.name(),
-        column.type(),
-        column.nullable(),
-        part(Kind.DEFAULT, table.id(), column.id(), column.name(), column.defaultSql()),
-        column.identity(),
-        column.sequenceId(),
-        column.comment(),
-        part(
-            column.isHidden() ? Kind.INDEX : Kind.GENERATED,
-            table.id(),
-            column.id(),
-            column.name(),
-            column.generationSql()),
-        column.domainId(),
-        column.initial(),
-        column.collation(),
-        column.declaredType(),
-        column.declaresPrecision());
+    return column
+        .withDefault(
+            part(Kind.DEFAULT, table.id(), column.id(), column.name(), column.defaultSql()))
+        .generatedAs(
+            part(
+                column.isHidden() ? Kind.INDEX : Kind.GENERATED,
+                table.id(),
+                column.id(),
+                column.name(),
+                column.generationSql()));
   }
 
   private @Nullable Partitioning partitioning(TableDefinition table, @Nullable Partitioning level) {

@@ -128,28 +128,31 @@ final class OperatorRows {
     long oid = ids.of(ObjectIds.BuiltIn.OPERATORS, name + " " + left + " " + right);
     ALL.put(
         oid,
-        new Object[] {
-          "oid",
-          oid,
-          "oprname",
-          name,
-          "oprnamespace",
-          11,
-          "oprowner",
-          10,
-          "oprkind",
-          'b',
-          "oprcanmerge",
-          name.equals("="),
-          "oprcanhash",
-          name.equals("="),
-          "oprleft",
-          left.oid(),
-          "oprright",
-          right.oid(),
-          "oprresult",
-          result.oid()
-        });
+        row(
+            "oid",
+            oid,
+            "oprname",
+            name,
+            "oprnamespace",
+            11,
+            "oprowner",
+            10,
+            "oprkind",
+            'b',
+            "oprcanmerge",
+            name.equals("="),
+            "oprcanhash",
+            name.equals("="),
+            "oprleft",
+            left.oid(),
+            "oprright",
+            right.oid(),
+            "oprresult",
+            result.oid()));
+  }
+
+  private static Object[] row(Object... namesAndValues) {
+    return namesAndValues;
   }
 
   static void casts(CatalogRows rows) {

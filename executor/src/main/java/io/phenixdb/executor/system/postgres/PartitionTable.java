@@ -1,6 +1,5 @@
 package io.phenixdb.executor.system.postgres;
 
-import io.phenixdb.planner.statement.ddl.table.ColumnChanges;
 import io.phenixdb.planner.statement.ddl.table.PartitionedRelation;
 import io.phenixdb.planner.statement.ddl.table.TableDraft;
 import io.phenixdb.storage.catalog.Catalog;
@@ -63,7 +62,8 @@ record PartitionTable(TableDefinition whole, ViewDefinition view, List<Partition
     TableDraft draft = new TableDraft(id(), view.name());
     for (ColumnDefinition column : relation.columns()) {
       draft.columns.add(
-          ColumnChanges.nullable(column, relation.isNullable(column))
+          column
+              .withNullable(relation.isNullable(column))
               .withComment(comments.get(column.name())));
     }
     List<Integer> ids = draft.columns.stream().map(ColumnDefinition::id).toList();

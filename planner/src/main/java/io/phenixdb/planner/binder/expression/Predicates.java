@@ -10,19 +10,15 @@ import io.phenixdb.planner.binder.value.FixedScales;
 import io.phenixdb.planner.binder.value.Untyped;
 import io.phenixdb.planner.catalog.builtin.PatternFunction;
 import io.phenixdb.planner.catalog.builtin.StandardFunction;
-import io.phenixdb.planner.catalog.system.PostgresType;
 import io.phenixdb.planner.logical.operator.BuiltinOperator;
 import io.phenixdb.planner.syntax.error.StatementErrors;
 import io.phenixdb.storage.column.type.DataType;
 import io.phenixdb.storage.column.type.ExtendedKind;
-import io.phenixdb.storage.column.type.RowType;
 import io.phenixdb.storage.column.type.TypeKind;
-import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
-import java.util.stream.Stream;
 import org.apache.calcite.rex.RexCall;
 import org.apache.calcite.rex.RexDynamicParam;
 import org.apache.calcite.rex.RexLiteral;
@@ -168,31 +164,10 @@ final class Predicates {
     return node.getKind() == SqlKind.ROW ? values(node, scope) : List.of(binder.bind(node, scope));
   }
 
-  /** Unlike row constructors, the rows of two variables are not converted to common types. */
-  private static void requireSimilar(RexNode left, RexNode right) {
-    if (typeOf(left).row() instanceof RowType one
-        && typeOf(right).row() instanceof RowType other
-        && Stream.of(left, right)
-            .allMatch(row -> RexUtil.removeCast(row) instanceof RexDynamicParam)) {
-      int at = PostgresType.firstOtherNumber(one.types(), other.types());
-      if (at >= 0) {
-        throw new DatabaseException(
-            SqlState.DATATYPE_MISMATCH,
-            "cannot compare dissimilar column types %s and %s at record column %d"
-                .formatted(
-                    Objects.requireNonNull(PostgresType.of(one.types().get(at))).sqlName(),
-                    Objects.requireNonNull(PostgresType.of(other.types().get(at))).sqlName(),
-                    at + 1));
-      }
-    }
-  }
-
   private RexNode compare(SqlKind kind, List<RexNode> left, List<RexNode> right, SqlNode place) {
-    if (left.size() != 1 || right.size() != 1) {
-      return binder.comparisons().compare(kind, fields(left), fields(right), place);
-    }
-    requireSimilar(left.getFirst(), right.getFirst());
-    return binder.comparisons().compare(kind, left.getFirst(), right.getFirst(), place);
+    return left.size() == 1 && right.size() == 1
+        ? binder.comparisons().compare(kind, left.getFirst(), right.getFirst(), place)
+        : binder.comparisons().compare(kind, fields(left), fields(right), place);
   }
 
   private List<RexNode> fields(List<RexNode> side) {

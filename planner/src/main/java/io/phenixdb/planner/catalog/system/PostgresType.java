@@ -4,13 +4,11 @@ import io.phenixdb.storage.column.type.DataType;
 import io.phenixdb.storage.column.type.ExtendedKind;
 import io.phenixdb.storage.column.type.RowType;
 import java.util.Arrays;
-import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.function.Function;
 import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -183,15 +181,6 @@ public enum PostgresType {
       case EXTENDED -> named(Objects.requireNonNull(type.extension()).typeName());
       case ARRAY, ENUM -> null;
     };
-  }
-
-  /** The first position at which two rows have numbers of different types; -1 if there is none. */
-  public static int firstOtherNumber(List<DataType> left, List<DataType> right) {
-    return IntStream.range(0, Math.min(left.size(), right.size()))
-        .filter(i -> left.get(i).isNumeric() && right.get(i).isNumeric())
-        .filter(i -> of(left.get(i)) != of(right.get(i)))
-        .findFirst()
-        .orElse(-1);
   }
 
   /** The OID that a type has as that of a column or parameter. */

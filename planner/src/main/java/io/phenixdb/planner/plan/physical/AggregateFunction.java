@@ -92,56 +92,6 @@ public enum AggregateFunction {
 
   /** Whether the result shows the order of the rows. */
   public boolean isOrderSensitive() {
-    return switch (this) {
-      case LISTAGG, ARRAY_AGG, REGISTERED -> true;
-      case COUNT_ROWS,
-          COUNT,
-          SUM,
-          AVG,
-          PARTIAL_SUM,
-          MERGE_AVG,
-          MIN,
-          MAX,
-          EVERY,
-          ANY_TRUE,
-          ANY_VALUE,
-          MIN_BY,
-          MAX_BY,
-          SINGLE_VALUE,
-          STDDEV_POP,
-          STDDEV_SAMP,
-          VAR_POP,
-          VAR_SAMP,
-          COVAR_POP,
-          COVAR_SAMP,
-          CORR,
-          REGR_SLOPE,
-          REGR_INTERCEPT,
-          REGR_R2,
-          REGR_AVGX,
-          REGR_AVGY,
-          REGR_SXX,
-          REGR_SYY,
-          REGR_SXY,
-          REGR_COUNT,
-          GROUPING,
-          MODE,
-          MEDIAN,
-          PERCENTILE_CONT,
-          PERCENTILE_DISC,
-          PERCENTILE_AGG,
-          APPROX_QUANTILE,
-          HYPERLOGLOG,
-          APPROX_COUNT_DISTINCT,
-          TIME_WEIGHT,
-          ROLLUP,
-          BIT_AND,
-          BIT_OR,
-          BIT_XOR,
-          VECTOR_SUM,
-          PAILLIER_SUM,
-          VECTOR_AVG ->
-          false;
-    };
+    return this == LISTAGG || this == ARRAY_AGG || this == REGISTERED;
   }
 }

@@ -9,7 +9,6 @@ import io.phenixdb.planner.statement.ddl.scope.FunctionBodies;
 import io.phenixdb.planner.statement.ddl.scope.ObjectText;
 import io.phenixdb.planner.statement.ddl.session.DdlText;
 import io.phenixdb.planner.statement.ddl.session.PartitionText;
-import io.phenixdb.planner.statement.ddl.table.ColumnChanges;
 import io.phenixdb.planner.statement.ddl.table.PartitionedRelation;
 import io.phenixdb.planner.statement.ddl.table.TableDraft;
 import io.phenixdb.storage.catalog.Binding;
@@ -261,10 +260,8 @@ public final class DumpScript {
     table.columns().forEach(column -> used(column.type(), column.domainId()));
     TableDraft plain = new TableDraft(table);
     plain.columns.replaceAll(column ->
-        ColumnChanges.identified(
-            isLate(table, column.defaultSql()) ? ColumnChanges.defaulted(column, null) : column,
-            IdentityKind.NONE,
-            0));
+        (isLate(table, column.defaultSql()) ? column.withDefault(null) : column)
+            .withIdentity(IdentityKind.NONE, 0));
     plain.uniqueKeys.sort(Comparator.comparing(KeyDefinition::name));
     plain.foreignKeys.clear();
     plain.checks.clear();

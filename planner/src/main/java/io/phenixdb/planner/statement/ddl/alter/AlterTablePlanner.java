@@ -36,7 +36,6 @@ import io.phenixdb.planner.logical.lookup.CatalogNames;
 import io.phenixdb.planner.plan.command.Command;
 import io.phenixdb.planner.plan.command.PlannedStatement;
 import io.phenixdb.planner.statement.ddl.scope.DdlScope;
-import io.phenixdb.planner.statement.ddl.table.ColumnChanges;
 import io.phenixdb.planner.statement.ddl.table.ColumnPlanner;
 import io.phenixdb.planner.statement.ddl.table.ConstraintPlanner;
 import io.phenixdb.planner.statement.ddl.table.DistributionPlanner;
@@ -498,7 +497,7 @@ public record AlterTablePlanner(DdlScope scope) {
             "column \"" + column.name() + "\" is part of the primary key or an identity");
       }
     }
-    draft.columns.set(ordinal, ColumnChanges.nullable(column, !set.notNull()));
+    draft.columns.set(ordinal, column.withNullable(!set.notNull()));
   }
 
   private void setDefault(Alteration alteration, SetColumnDefault set) {
@@ -518,9 +517,8 @@ public record AlterTablePlanner(DdlScope scope) {
     draft.columns.set(
         ordinal,
         sequence == null
-            ? ColumnChanges.identified(ColumnChanges.defaulted(column, text), IdentityKind.NONE, 0)
-            : ColumnChanges.identified(
-                ColumnChanges.defaulted(column, null), IdentityKind.SERIAL, sequence.id()));
+            ? column.withDefault(text).withIdentity(IdentityKind.NONE, 0)
+            : column.withDefault(null).withIdentity(IdentityKind.SERIAL, sequence.id()));
   }
 
   private void setRowSecurity(Alteration alteration, SetRowSecurity set) {

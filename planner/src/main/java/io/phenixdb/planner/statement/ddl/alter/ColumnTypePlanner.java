@@ -202,7 +202,7 @@ record ColumnTypePlanner(DdlScope scope) {
     }
     alteration.fill(set, column.name(), value, null);
     int columnId = Math.toIntExact(ColumnPlanner.MAX_COLUMNS + scope.newId());
-    draft.columns.set(ordinal, ColumnChanges.numbered(ColumnChanges.typed(column, type), columnId));
+    draft.columns.set(ordinal, ColumnChanges.typed(column, type).withId(columnId));
   }
 
   /** Whether a conversion reads values out of texts, and so loses their spelling. */

@@ -1,7 +1,6 @@
 package io.phenixdb.planner.statement.ddl.alter;
 
 import io.phenixdb.planner.statement.ddl.scope.DdlScope;
-import io.phenixdb.planner.statement.ddl.table.ColumnChanges;
 import io.phenixdb.planner.statement.ddl.table.ColumnPlanner;
 import io.phenixdb.planner.statement.ddl.table.TableDraft;
 import io.phenixdb.planner.syntax.Calls;
@@ -68,9 +67,10 @@ final class ConvertedColumns {
   void replaceDerived(TableDraft draft, int ordinal) {
     draft.columns.set(
         ordinal,
-        ColumnChanges.numbered(
-            draft.columns.get(ordinal),
-            Math.toIntExact(ColumnPlanner.MAX_COLUMNS + scope.newId())));
+        draft
+            .columns
+            .get(ordinal)
+            .withId(Math.toIntExact(ColumnPlanner.MAX_COLUMNS + scope.newId())));
     derived.add(ordinal);
   }
 
@@ -95,7 +95,7 @@ final class ConvertedColumns {
     TableDraft open = new TableDraft(draft.definition());
     columns.forEach((ordinal, old) -> {
       open.columns.set(ordinal, plain(open.columns.get(ordinal)));
-      open.columns.add(ColumnChanges.named(plain(old), old(old.name())));
+      open.columns.add(plain(old).withName(old(old.name())));
     });
     if (open.primaryKey != null && concerns(open.primaryKey.columns())) {
       open.primaryKey = null;
@@ -126,6 +126,6 @@ final class ConvertedColumns {
   }
 
   private static ColumnDefinition plain(ColumnDefinition column) {
-    return ColumnChanges.nullable(ColumnChanges.identified(column, IdentityKind.NONE, 0), true);
+    return column.withIdentity(IdentityKind.NONE, 0).withNullable(true);
   }
 }

@@ -8,7 +8,6 @@ import io.phenixdb.parser.tree.Statement;
 import io.phenixdb.planner.plan.command.Command;
 import io.phenixdb.planner.rewrite.time.PartitionConditions;
 import io.phenixdb.planner.statement.ddl.scope.DdlScope;
-import io.phenixdb.planner.statement.ddl.table.ColumnChanges;
 import io.phenixdb.planner.statement.ddl.table.CompanionKeys;
 import io.phenixdb.planner.statement.ddl.table.IndexedColumns;
 import io.phenixdb.planner.statement.ddl.table.PartitionKeys;
@@ -313,8 +312,8 @@ public final class DropSet {
       case DEFAULT ->
           draft((TableDefinition) owner)
               .columns
-              .replaceAll(column ->
-                  column.id() == text.partId() ? ColumnChanges.defaulted(column, null) : column);
+              .replaceAll(
+                  column -> column.id() == text.partId() ? column.withDefault(null) : column);
       case INDEX -> dropIndexesOn((TableDefinition) owner, text.part());
       case CHECK -> {
         TableDraft draft = draft((TableDefinition) owner);
@@ -396,7 +395,7 @@ public final class DropSet {
           "drop the column");
     }
     requireCascade(title(sequence), "the default of column " + column.name());
-    return ColumnChanges.identified(column, IdentityKind.NONE, 0);
+    return column.withIdentity(IdentityKind.NONE, 0);
   }
 
   private void addColumnsOf(SchemaMember type) {

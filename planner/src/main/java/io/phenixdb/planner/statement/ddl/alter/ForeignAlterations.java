@@ -55,8 +55,8 @@ final class ForeignAlterations {
     ColumnDefinition column =
         new ColumnPlanner(scope)
             .spelled(
-                ColumnChanges.numbered(
-                        ColumnChanges.typed(old, scope.storedType(action.type())), id)
+                ColumnChanges.typed(old, scope.storedType(action.type()))
+                    .withId(id)
                     .withDomain(scope.domainId(action.type())),
                 action.type());
     draft.columns.set(ordinal, column);

@@ -5,7 +5,6 @@ import io.phenixdb.parser.tree.Identifiers;
 import io.phenixdb.planner.logical.lookup.CatalogNames;
 import io.phenixdb.planner.logical.type.Casts;
 import io.phenixdb.planner.statement.ddl.scope.DdlScope;
-import io.phenixdb.planner.statement.ddl.table.ColumnChanges;
 import io.phenixdb.planner.statement.ddl.table.ColumnPlanner;
 import io.phenixdb.planner.statement.ddl.table.SequencePlanner;
 import io.phenixdb.planner.syntax.error.StatementErrors;
@@ -43,7 +42,7 @@ record IdentityPlanner(DdlScope scope) {
       alteration.draft.columns.set(ordinal, changed(alteration, action, column, sequence));
     } else {
       alteration.after.add(new CatalogChange.DropSequence(sequence.id()));
-      alteration.draft.columns.set(ordinal, ColumnChanges.identified(column, IdentityKind.NONE, 0));
+      alteration.draft.columns.set(ordinal, column.withIdentity(IdentityKind.NONE, 0));
     }
   }
 
@@ -93,7 +92,7 @@ record IdentityPlanner(DdlScope scope) {
             .identitySequence(
                 alteration.draft, action.column(), column.name(), column.type(), action.options());
     alteration.before.add(new CatalogChange.CreateSequence(sequence));
-    return ColumnChanges.identified(column, kind(action, IdentityKind.NONE), sequence.id());
+    return column.withIdentity(kind(action, IdentityKind.NONE), sequence.id());
   }
 
   private static ColumnDefinition changed(
@@ -107,8 +106,8 @@ record IdentityPlanner(DdlScope scope) {
       alteration.after.add(new CatalogChange.AlterSequence(altered));
     }
     alteration.restarts.addAll(SequencePlanner.restarts(action, altered, action.options()));
-    return ColumnChanges.identified(
-        column, kind(action, Objects.requireNonNull(column.identity())), sequence.id());
+    return column.withIdentity(
+        kind(action, Objects.requireNonNull(column.identity())), sequence.id());
   }
 
   private static IdentityKind kind(AlterIdentity action, IdentityKind before) {

@@ -8,7 +8,6 @@ import io.phenixdb.planner.logical.lookup.CatalogNames;
 import io.phenixdb.planner.plan.command.Command;
 import io.phenixdb.planner.statement.ddl.scope.DdlScope;
 import io.phenixdb.planner.statement.ddl.scope.FunctionBodies;
-import io.phenixdb.planner.statement.ddl.table.ColumnChanges;
 import io.phenixdb.planner.statement.ddl.table.ColumnPlanner;
 import io.phenixdb.planner.statement.ddl.table.TableDraft;
 import io.phenixdb.planner.syntax.error.StatementErrors;
@@ -34,7 +33,7 @@ record RenamePlanner(DdlScope scope) {
     String newName = CatalogNames.last(rename.newName());
     ColumnPlanner.requireNewName(draft, rename.newName(), newName);
 
-    draft.columns.set(ordinal, ColumnChanges.named(draft.columns.get(ordinal), newName));
+    draft.columns.set(ordinal, draft.columns.get(ordinal).withName(newName));
     Set<Long> functions = new HashSet<>();
     for (TriggerDefinition trigger : scope.catalog().triggersOf(draft.id)) {
       functions.add(trigger.functionId());

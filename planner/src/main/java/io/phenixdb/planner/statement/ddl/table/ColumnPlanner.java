@@ -123,8 +123,8 @@ public record ColumnPlanner(DdlScope scope) {
     if (identity == null) {
       String defaultSql = defaultText(defaultValue, type);
       draft.columns.add(
-          ColumnChanges.defaulted(
-                  new ColumnDefinition(columnId, name, type, !properties.notNull()), defaultSql)
+          new ColumnDefinition(columnId, name, type, !properties.notNull())
+              .withDefault(defaultSql)
               .withDomain(domainId));
       return;
     }

@@ -111,8 +111,7 @@ final class LikePlanner {
         ColumnPlanner.requireNewName(draft, like, column.name());
       }
       ordinals.put(model.ordinalOf(column.id()), draft.columns.size());
-      draft.columns.add(
-          copy(plain(ColumnChanges.nullable(column, source.isNullable(column))), changes));
+      draft.columns.add(copy(plain(column.withNullable(source.isNullable(column))), changes));
     }
   }
 
@@ -141,7 +140,7 @@ final class LikePlanner {
     }
     return column.isHidden()
         ? IndexedColumns.freed(scope)
-        : ColumnChanges.nullable(column.generatedAs(null), true);
+        : column.generatedAs(null).withNullable(true);
   }
 
   private ColumnDefinition copy(ColumnDefinition column, List<CatalogChange> changes) {

@@ -56,10 +56,8 @@ public record LineagePlanner(DdlScope scope, TableDraft draft) {
   /** An identity is not inherited, but the sequence of a serial column is shared. */
   private ColumnDefinition inherited(ColumnDefinition column) {
     ColumnDefinition plain =
-        ColumnChanges.numbered(
-            ColumnChanges.identified(column, IdentityKind.NONE, 0).withComment(null),
-            draft.columns.size());
-    return ColumnChanges.defaulted(plain, ColumnChanges.sharedDefault(column, scope.catalog()));
+        column.withIdentity(IdentityKind.NONE, 0).withComment(null).withId(draft.columns.size());
+    return plain.withDefault(ColumnChanges.sharedDefault(column, scope.catalog()));
   }
 
   private void addColumn(SqlNode place, ColumnDefinition column, CreateTable statement) {
@@ -120,11 +118,10 @@ public record LineagePlanner(DdlScope scope, TableDraft draft) {
   private static ColumnDefinition merged(
       SqlNode place, ColumnDefinition own, ColumnDefinition inherited) {
     requireSameType(place, own, inherited);
-    ColumnDefinition column = ColumnChanges.nullable(own, own.nullable() && inherited.nullable());
+    ColumnDefinition column = own.withNullable(own.nullable() && inherited.nullable());
     return own.isGenerated() || own.defaultSql() != null || own.identity() != IdentityKind.NONE
         ? column
-        : ColumnChanges.defaulted(column, inherited.defaultSql())
-            .generatedAs(inherited.generationSql());
+        : column.withDefault(inherited.defaultSql()).generatedAs(inherited.generationSql());
   }
 
   /** Refuses a column that differs in its type from the parent's (42804). */

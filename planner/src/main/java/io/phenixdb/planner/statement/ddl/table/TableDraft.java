@@ -167,7 +167,7 @@ public final class TableDraft {
   /** Makes columns refuse NULL. */
   void requireValues(List<Integer> ordinals) {
     for (int ordinal : ordinals) {
-      columns.set(ordinal, ColumnChanges.nullable(columns.get(ordinal), false));
+      columns.set(ordinal, columns.get(ordinal).withNullable(false));
     }
   }
 }
