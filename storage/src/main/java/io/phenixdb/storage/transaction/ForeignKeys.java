@@ -363,8 +363,8 @@ final class ForeignKeys {
 
   /**
    * The actions for rows that refer to ended ones. Only NO ACTION accepts another parent that has
-   * taken over the key of an updated one. An action may give rows the old key of another parent, so
-   * all referring rows are found first.
+   * taken over the key. An action may give rows the old key of another parent, so all referring
+   * rows are found first.
    */
   List<Runnable> actions(Reference reference, Release release) {
     if (reference.equals(to(transaction.writeSet().catalog(), release.parent()).getLast())) {
@@ -391,12 +391,16 @@ final class ForeignKeys {
     ColumnVector[] columns = TransactionReader.columns(keys);
     KeyLookup parents = reference.parents(scope);
     long[] holders = parents.find(reference.asParentKey(keys));
-    boolean followsRow = firstNew >= 0 && action != ReferentialAction.NO_ACTION;
+    // What FOR PORTION OF leaves of a deleted row keeps the row's key and its children.
+    boolean followsRow =
+        action != ReferentialAction.NO_ACTION
+            && (firstNew >= 0 || reference.parent().validTime() == null);
     int[] released =
         IntStream.range(0, rowIds.length)
             .filter(row ->
                 holders[row] == 0
-                    || (followsRow && isChanged(reference, rowIds[row], firstNew + row)))
+                    || (followsRow
+                        && (firstNew < 0 || isChanged(reference, rowIds[row], firstNew + row))))
             .toArray();
     long[][] users =
         reference

@@ -125,8 +125,10 @@ final class CatalogRelations implements Relations {
   }
 
   void noteChanged(TableDefinition table) {
-    changedTables.add(table.id());
-    anyTableChanges |= !context().catalog().triggersOf(table.id()).isEmpty();
+    for (TableDefinition each : new Inheritance(context().catalog()).family(table)) {
+      changedTables.add(each.id());
+      anyTableChanges |= !context().catalog().triggersOf(each.id()).isEmpty();
+    }
   }
 
   void noteAnyTableChanges() {
