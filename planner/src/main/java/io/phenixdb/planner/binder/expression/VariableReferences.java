@@ -65,7 +65,9 @@ record VariableReferences(
     }
     T column = ofQuery.get();
     if (column == null) {
-      context.get().note(names -> names.variables.put(name, parts(name)));
+      if (variables.has(parts(name))) {
+        context.get().note(names -> names.variables.put(name, parts(name)));
+      }
       return ofRoutine.apply(variables);
     }
     if (conflict == VariableConflict.ERROR && variables.has(parts(name))) {

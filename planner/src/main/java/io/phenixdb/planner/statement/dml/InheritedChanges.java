@@ -2,6 +2,7 @@ package io.phenixdb.planner.statement.dml;
 
 import io.phenixdb.parser.dml.ModificationShuttle;
 import io.phenixdb.parser.dml.RowAssignment;
+import io.phenixdb.planner.catalog.context.RoutineVariables;
 import io.phenixdb.planner.plan.command.PlannedStatement;
 import io.phenixdb.planner.plan.command.PlannedStatement.Modification;
 import io.phenixdb.planner.plan.command.PlannedStatement.Query;
@@ -10,6 +11,7 @@ import io.phenixdb.planner.plan.physical.PhysicalPlan;
 import io.phenixdb.planner.plan.physical.RepeatedParts;
 import io.phenixdb.planner.statement.query.StatementScope;
 import io.phenixdb.planner.syntax.Trees;
+import io.phenixdb.storage.catalog.TableDefinition;
 import io.phenixdb.storage.error.DatabaseException;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -20,9 +22,11 @@ import java.util.Set;
 import java.util.function.BiFunction;
 import java.util.stream.Stream;
 import org.apache.calcite.sql.SqlCall;
+import org.apache.calcite.sql.SqlIdentifier;
 import org.apache.calcite.sql.SqlKind;
 import org.apache.calcite.sql.SqlNode;
 import org.apache.calcite.sql.SqlWithItem;
+import org.apache.calcite.sql.util.SqlBasicVisitor;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -51,7 +55,7 @@ final class InheritedChanges {
     if (heirs.isEmpty()) {
       return planning.apply(statement, parent);
     }
-    SqlNode shared = new VolatileSubqueries().in(statement);
+    SqlNode shared = new VolatileSubqueries(parent.definition()).in(statement);
     Modification own = planning.apply(shared, parent);
     List<Modification> others = heirs.stream().map(heir -> planning.apply(shared, heir)).toList();
     PhysicalPlan last = own.plan();
@@ -97,17 +101,43 @@ final class InheritedChanges {
     /** {@code SET (a, b) = (SELECT ...)} has the same subquery once for each column. */
     private final Map<SqlNode, SqlNode> replaced = new IdentityHashMap<>();
 
+    private final TableDefinition table;
+
+    VolatileSubqueries(TableDefinition table) {
+      this.table = table;
+    }
+
     @Override
     public @Nullable SqlNode visit(SqlCall call) {
       if (!call.isA(SqlKind.QUERY) || RowAssignment.partOf(call) != null) {
         return super.visit(call);
       }
       if (!replaced.containsKey(call)
+          && !namesColumnLikeVariable(call)
           && planned(call) instanceof Query query
           && !RepeatedParts.isRepeatable(query.plan())) {
         replaced.put(call, add(query.plan(), query.columns()));
       }
       return replaced.getOrDefault(call, call);
+    }
+
+    /** Planned alone, such a query would take a column of the changed row for the variable. */
+    private boolean namesColumnLikeVariable(SqlNode query) {
+      RoutineVariables variables = scope.context().resolution().variables();
+      boolean[] found = {false};
+      query.accept(
+          new SqlBasicVisitor<Void>() {
+            @Override
+            public @Nullable Void visit(SqlIdentifier name) {
+              found[0] |=
+                  variables != null
+                      && name.isSimple()
+                      && variables.has(name.names)
+                      && table.columnOrdinal(name.getSimple()) >= 0;
+              return null;
+            }
+          });
+      return found[0];
     }
 
     /** Null for a query that reads the changed row. Other errors come again with the statement. */
