@@ -86,7 +86,8 @@ class RoutineSessionsTest {
     try (Connection ann = open()) {
       Answers.run(ann, "SET ROLE ann");
       assertEquals(List.of("secret | "), Answers.rows(ann, "SELECT as_owner()"));
-      assertEquals("42501", state(ann, "SELECT as_caller()"));
+      // The search path skips a schema that she may not use.
+      assertEquals("42P01", state(ann, "SELECT as_caller()"));
       assertEquals("42501", state(ann, "SELECT * FROM vault.note"));
       assertEquals(List.of("main | "), Answers.rows(ann, "SELECT current_schema()"));
       Answers.run(
