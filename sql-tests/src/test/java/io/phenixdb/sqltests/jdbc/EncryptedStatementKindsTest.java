@@ -7,6 +7,7 @@ import io.phenixdb.parser.PhenixParser;
 import io.phenixdb.parser.time.InsertHistory;
 import io.phenixdb.parser.tree.Statement;
 import java.io.IOException;
+import java.lang.reflect.Modifier;
 import java.nio.file.FileSystem;
 import java.nio.file.FileSystems;
 import java.nio.file.Files;
@@ -240,7 +241,7 @@ class EncryptedStatementKindsTest {
             files.filter(each -> each.toString().matches(".*/\\w+\\.class")).toList()) {
           String name = root.relativize(file).toString().replace(".class", "").replace('/', '.');
           Class<?> type = Class.forName(name, false, Statement.class.getClassLoader());
-          if (type != Statement.class && Statement.class.isAssignableFrom(type)) {
+          if (!Modifier.isAbstract(type.getModifiers()) && Statement.class.isAssignableFrom(type)) {
             names.add(name);
           }
         }

@@ -78,7 +78,11 @@ final class Campaign {
               return same;
             })
         .run();
-    return small[0];
+    // With few orders, a reduction may have ended at a difference that another order explains.
+    return assertDoesNotThrow(() -> run(small[0].program, way, new TreeMap<>(), Judge.ORDERS))
+            == null
+        ? found
+        : small[0];
   }
 
   private @Nullable Finding run(

@@ -110,6 +110,8 @@ final class Judge {
       } else if (attempt >= JOINS.size()) {
         Collections.shuffle(keys, random);
       }
+      // Until a scan has seen that an update was undone, CLUSTER does not move its row.
+      sql.append("SELECT count(*) FROM " + table + "; ");
       sql.append(
           "CREATE INDEX o ON %s (array_position(ARRAY%s::int[], id)); CLUSTER %1$s USING o; DROP INDEX o; "
               .formatted(table, keys));
