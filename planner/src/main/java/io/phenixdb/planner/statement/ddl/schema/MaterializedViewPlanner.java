@@ -42,13 +42,13 @@ public record MaterializedViewPlanner(DdlScope scope) {
           time, SqlState.SYNTAX_ERROR, "FINAL BEFORE needs ON PREBUILT TABLE, whose rows it keeps");
     }
     QualifiedName name = scope.names().created(clauses.name());
-    if (clauses.ifNotExists() && scope.isRelation(name)) {
-      return DdlScope.skipped(statement.title(), "relation \"" + name.name() + "\" already exists");
-    }
     StoredQuery query = StoredQuery.of(clauses, scope);
     if (query.usesSchema(scope.context().temporarySchema())) {
       throw StatementErrors.unsupported(
           clauses.query(), "a materialized view cannot use temporary objects", null);
+    }
+    if (clauses.ifNotExists() && scope.isRelation(name)) {
+      return DdlScope.skipped(statement.title(), "relation \"" + name.name() + "\" already exists");
     }
     scope.requireFree(clauses.name(), name);
     TableDraft draft = new TableDraft(scope.newId(), name);
