@@ -28,7 +28,6 @@ import io.phenixdb.storage.table.StoredIndex;
 import io.phenixdb.storage.table.TableStore;
 import io.phenixdb.storage.table.state.Watermark;
 import io.phenixdb.storage.transaction.ConstraintRows.KeyLookup;
-import io.phenixdb.storage.transaction.ForeignKeys.Reference;
 import io.phenixdb.storage.transaction.TransactionReader.KeyProbe;
 import java.util.Arrays;
 import java.util.List;
@@ -81,7 +80,7 @@ record ConstraintValidation(
                 PeriodKeys.checkRows(
                     scope, table, key, Arrays.stream(rowIds).map(scope::rowId).toArray()));
       }
-      case NewConstraint.ForeignKey(Reference reference) -> {
+      case NewConstraint.ForeignKey(KeyReference reference) -> {
         KeyLookup parents = reference.parents(transaction.scope());
         scan(
             reference.child(),
@@ -208,7 +207,7 @@ record ConstraintValidation(
   }
 
   /** Rows that were checked before may have lost their parents since. */
-  private void checkEndedParents(Reference reference, KeyLookup parents) {
+  private void checkEndedParents(KeyReference reference, KeyLookup parents) {
     TableStore store = transaction.system().state().table(reference.parent().id());
     if (isFirst() || store == null || transaction.scope().isCopy(reference.parent())) {
       return;

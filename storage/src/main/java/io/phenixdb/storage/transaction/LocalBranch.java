@@ -407,7 +407,7 @@ public final class LocalBranch implements Branch, BranchOperations {
       @Override
       public boolean find() {
         return found.addAll(
-            keys.actions(ForeignKeys.to(catalog(), release.parent()).get(foreignKey), release));
+            keys.actions(KeyReference.to(catalog(), release.parent()).get(foreignKey), release));
       }
 
       @Override

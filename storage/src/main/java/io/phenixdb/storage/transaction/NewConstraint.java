@@ -9,7 +9,6 @@ import io.phenixdb.storage.catalog.IndexDefinition;
 import io.phenixdb.storage.catalog.KeyDefinition;
 import io.phenixdb.storage.catalog.TableDefinition;
 import io.phenixdb.storage.catalog.ValidTime;
-import io.phenixdb.storage.transaction.ForeignKeys.Reference;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -33,7 +32,7 @@ sealed interface NewConstraint {
   /** A key WITHOUT OVERLAPS. */
   record Period(TableDefinition table, ValidTime.Key key) implements NewConstraint {}
 
-  record ForeignKey(Reference reference) implements NewConstraint {
+  record ForeignKey(KeyReference reference) implements NewConstraint {
     @Override
     public TableDefinition table() {
       return reference.child();
@@ -75,9 +74,9 @@ sealed interface NewConstraint {
         added.add(new Period(table, key));
       }
     }
-    for (Reference reference : ForeignKeys.of(after, table)) {
+    for (KeyReference reference : KeyReference.of(after, table)) {
       if (!reference.key().notValid()
-          && ForeignKeys.of(before, old).stream().noneMatch(known -> implies(known, reference))) {
+          && KeyReference.of(before, old).stream().noneMatch(known -> implies(known, reference))) {
         added.add(new ForeignKey(reference));
       }
     }
@@ -88,7 +87,7 @@ sealed interface NewConstraint {
     return table.validTime() == null ? List.of() : table.validTime().keys();
   }
 
-  private static boolean implies(Reference known, Reference added) {
+  private static boolean implies(KeyReference known, KeyReference added) {
     return !known.key().notValid()
         && (known.key().isTrusted() || known.key().name().equals(added.key().name()))
         && known.parent().id() == added.parent().id()

@@ -6,7 +6,6 @@ import io.phenixdb.storage.column.batch.Batch;
 import io.phenixdb.storage.column.batch.ColumnVector;
 import io.phenixdb.storage.engine.read.ScanStatistics;
 import io.phenixdb.storage.table.state.DatabaseState;
-import io.phenixdb.storage.transaction.ForeignKeys.Reference;
 import io.phenixdb.storage.transaction.WriteSet.Operation;
 import java.util.Arrays;
 import java.util.BitSet;
@@ -29,14 +28,14 @@ record ReferenceValidation(DatabaseState state, TransactionView transaction, Com
   void check(TableWriteSet own, TableDefinition table) {
     WriteSet writes = transaction.writeSet();
     if (own.standingCount() > 0) {
-      for (Reference reference : ForeignKeys.of(writes.catalog(), table)) {
+      for (KeyReference reference : KeyReference.of(writes.catalog(), table)) {
         if (parties.contended(reference.parent().id())) {
           checkParentsStand(reference, own);
         }
       }
     }
     if (own.removesKeys()) {
-      for (Reference reference : ForeignKeys.to(state.published().catalog(), table)) {
+      for (KeyReference reference : KeyReference.to(state.published().catalog(), table)) {
         TableDefinition child = reference.child();
         if (!child.equals(writes.base().table(child.id())) || parties.contended(child.id())) {
           checkNoChildren(reference, own);
@@ -44,7 +43,7 @@ record ReferenceValidation(DatabaseState state, TransactionView transaction, Com
       }
       if (writes
           .hasCatalogChanges()) { // Its own new foreign keys cover rows that its snapshot lacks.
-        ForeignKeys.to(writes.catalog(), table).stream()
+        KeyReference.to(writes.catalog(), table).stream()
             .filter(reference ->
                 !reference.child().equals(writes.base().table(reference.child().id()))
                     && parties.contended(reference.child().id()))
@@ -57,7 +56,7 @@ record ReferenceValidation(DatabaseState state, TransactionView transaction, Com
    * A row that keeps its reference is skipped. Its old version protects the parent, whose shard
    * need not be among the parties.
    */
-  private void checkParentsStand(Reference reference, TableWriteSet own) {
+  private void checkParentsStand(KeyReference reference, TableWriteSet own) {
     boolean isNew =
         own.base() instanceof TableDefinition base
             && !reference.key().isIn(base)
@@ -86,7 +85,7 @@ record ReferenceValidation(DatabaseState state, TransactionView transaction, Com
         });
   }
 
-  private void checkNoChildren(Reference reference, TableWriteSet own) {
+  private void checkNoChildren(KeyReference reference, TableWriteSet own) {
     long[] exempt =
         operations(reference, ForeignKeyDefinition::parentDisabled)
             .flatMapToLong(operation ->
@@ -115,14 +114,15 @@ record ReferenceValidation(DatabaseState state, TransactionView transaction, Com
   }
 
   /** The operations during which a foreign key was in some state. */
-  private Stream<Operation> operations(Reference reference, Predicate<ForeignKeyDefinition> state) {
+  private Stream<Operation> operations(
+      KeyReference reference, Predicate<ForeignKeyDefinition> state) {
     WriteSet writes = transaction.writeSet();
     return IntStream.range(0, writes.position())
         .filter(position -> state.test(reference.keyAt(writes, position)))
         .mapToObj(writes::operation);
   }
 
-  private BitSet parents(Reference reference, Batch keys) {
+  private BitSet parents(KeyReference reference, Batch keys) {
     return parties.existing(
         reference.parent(), reference.parentKey().columns(), reference.asParentKey(keys));
   }

@@ -43,7 +43,7 @@ record StatementChecks(Branches branches) {
         parts = nextRelease(done, end)) {
       TableDefinition parent =
           requireNonNull(branches.catalog().table(parts.getFirst().release().tableId()));
-      int foreignKeys = ForeignKeys.to(branches.catalog(), parent).size();
+      int foreignKeys = KeyReference.to(branches.catalog(), parent).size();
       for (int key = 0; key < foreignKeys; key++) {
         applyActions(parts, key);
       }
