@@ -25,6 +25,7 @@ import io.phenixdb.storage.catalog.Reference;
 import io.phenixdb.storage.catalog.TableDefinition;
 import io.phenixdb.storage.catalog.ViewDefinition;
 import io.phenixdb.storage.column.type.DataType;
+import io.phenixdb.storage.column.type.RowType;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
 import java.util.ArrayList;
@@ -219,11 +220,15 @@ public final class UserFunctions {
     });
   }
 
-  /** The rows of a call in FROM. */
-  public BoundQuery rows(FunctionDefinition function, SqlCall call, Scope scope) {
+  /**
+   * The rows of a call in FROM.
+   *
+   * @param declared the column definition list; null without one
+   */
+  public BoundQuery rows(
+      FunctionDefinition function, SqlCall call, @Nullable RowType declared, Scope scope) {
     if (!inlining || !InterpretedCalls.isInlined(function)) {
-      binder.relations().noteCall(function);
-      return binder.query(binder.relations().interpreted().rows(function, call), scope);
+      return interpretedRows(function, call, declared, scope);
     }
     noteResultTable(function);
     int reads = binder.relations().readsOfChangedTables();
@@ -231,8 +236,8 @@ public final class UserFunctions {
     // A subquery would not see the rows that have been changed so far.
     if (function.isVolatile()
         && binder.relations().readsOfChangedTables() > reads
-        && !(function.result() instanceof String type && RoutineTypes.isRecord(type))) {
-      return binder.query(binder.relations().interpreted().rows(function, call), scope);
+        && (declared != null || !returnsRecords(function))) {
+      return interpretedRows(function, call, declared, scope);
     }
     if (function.rows()) {
       return rows;
@@ -248,6 +253,25 @@ public final class UserFunctions {
             columns.subList(columns.size() - rows.names().size(), columns.size()),
             rows.names()),
         rows.columns());
+  }
+
+  /** Whether the result of a function has the type {@code record}. */
+  public static boolean returnsRecords(FunctionDefinition function) {
+    return function.result() instanceof String type && RoutineTypes.isRecord(type);
+  }
+
+  private BoundQuery interpretedRows(
+      FunctionDefinition function, SqlCall call, @Nullable RowType declared, Scope scope) {
+    InterpretedCalls calls = binder.relations().interpreted();
+    binder.relations().noteCall(function);
+    if (declared == null || !(calls.records(function, call, declared) instanceof SqlNode array)) {
+      return binder.query(calls.rows(function, call), scope);
+    }
+    Relation rows = algebra.relation(algebra.unnest(List.of(binder.bind(array, scope)), false));
+    List<String> names = Rows.names(rows.column(0));
+    return new BoundQuery(
+        algebra.project(rows, Objects.requireNonNull(binder.rows().fields(rows.column(0))), names),
+        names.stream().map(BoundQuery.Output::new).toList());
   }
 
   private BoundQuery inlinedRows(FunctionDefinition function, SqlCall call, Scope scope) {

@@ -20,6 +20,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
@@ -31,6 +32,7 @@ import org.apache.calcite.sql.SqlNodeList;
 import org.apache.calcite.sql.SqlOrderBy;
 import org.apache.calcite.sql.SqlSelect;
 import org.apache.calcite.sql.SqlWith;
+import org.jspecify.annotations.Nullable;
 
 /** Turns the syntax of a query into relational algebra. Confined to one statement. */
 public final class QueryBinder {
@@ -39,6 +41,7 @@ public final class QueryBinder {
   private final Ordering ordering;
   private final CommonTables commonTables;
   private final Map<String, Locking.Target> lockedTables = new HashMap<>();
+  private @Nullable Set<SqlNode> uncorrelated;
 
   /** A binder for one statement. */
   @SuppressWarnings({"NullAway", "this-escape"}) // the parts keep the binder and call it later
@@ -127,6 +130,25 @@ public final class QueryBinder {
    */
   BoundQuery bind(SqlNode query, Scope scope, boolean open) {
     CancelPoint.check();
+    BoundQuery bound = byKind(query, scope, open);
+    if (uncorrelated != null && !algebra.isCorrelated(bound.rel())) {
+      uncorrelated.add(query);
+    }
+    return bound;
+  }
+
+  /** Binds something, and adds each of its queries that reads no outer column to a set. */
+  public <T> T notingUncorrelated(Set<SqlNode> queries, Supplier<T> binding) {
+    Set<SqlNode> outer = uncorrelated;
+    uncorrelated = queries;
+    try {
+      return binding.get();
+    } finally {
+      uncorrelated = outer;
+    }
+  }
+
+  private BoundQuery byKind(SqlNode query, Scope scope, boolean open) {
     return switch (query) {
       case SqlWith with -> commonTables.bind(with, scope, inner -> bind(with.body, inner, open));
       case SqlOrderBy ordered -> ordered(ordered, scope, open);

@@ -6,6 +6,7 @@ import io.phenixdb.planner.binder.expression.ExpressionBinder;
 import io.phenixdb.planner.binder.expression.SetFunctions;
 import io.phenixdb.planner.binder.expression.SharedRows;
 import io.phenixdb.planner.binder.expression.TypeResolver;
+import io.phenixdb.planner.binder.expression.UserFunctions;
 import io.phenixdb.planner.binder.expression.WindowBinder;
 import io.phenixdb.planner.binder.graph.AlgorithmBinder;
 import io.phenixdb.planner.binder.macro.TableNames;
@@ -29,7 +30,6 @@ import io.phenixdb.planner.catalog.builtin.RegisteredFunction;
 import io.phenixdb.planner.logical.type.TypeMapping;
 import io.phenixdb.planner.plan.physical.WindowFunction;
 import io.phenixdb.planner.rewrite.graph.TableOperator;
-import io.phenixdb.planner.rewrite.routine.InterpretedCalls;
 import io.phenixdb.planner.syntax.SelectBuilder;
 import io.phenixdb.planner.syntax.Trees;
 import io.phenixdb.planner.syntax.error.StatementErrors;
@@ -142,7 +142,7 @@ final class TableFunctions {
   private FromBinder.Bound records(SqlCall item) {
     SqlCall call = item.<SqlCall>operand(0).operand(0);
     if (binder.userFunctions().find(call, scope) instanceof FunctionDefinition own
-        && !InterpretedCalls.isInlined(own)) {
+        && UserFunctions.returnsRecords(own)) {
       RowType type =
           RowType.of(
               RecordColumns.columns(item).stream()
@@ -155,14 +155,7 @@ final class TableFunctions {
                                   binder.make(),
                                   binder.relations().context()))))
                   .toList());
-      if (binder.relations().interpreted().records(own, call, type) instanceof SqlNode array) {
-        Relation rows = algebra.relation(algebra.unnest(List.of(binder.bind(array, scope)), false));
-        return rows(
-            "",
-            rows,
-            Objects.requireNonNull(binder.rows().fields(rows.column(0))),
-            Rows.names(rows.column(0)));
-      }
+      return rows("", binder.userFunctions().rows(own, call, type, scope), false, false);
     }
     return bind(item.operand(0));
   }
@@ -226,7 +219,7 @@ final class TableFunctions {
     FunctionDefinition own =
         AlgorithmBinder.namesGraph(call) ? null : binder.userFunctions().find(call, scope);
     if (own != null) {
-      BoundQuery rows = binder.userFunctions().rows(own, call, scope);
+      BoundQuery rows = binder.userFunctions().rows(own, call, null, scope);
       // A single OUT or TABLE column is the function's value, whatever its name is.
       boolean oneOutput = own.outputs().size() == 1 && rows.columns().size() == 1;
       return rows(name, rows, ordinality, oneOutput || isNamed(rows, name));

@@ -2,7 +2,6 @@ package io.phenixdb.planner.statement.dml;
 
 import io.phenixdb.parser.dml.ModificationShuttle;
 import io.phenixdb.parser.dml.RowAssignment;
-import io.phenixdb.planner.catalog.context.RoutineVariables;
 import io.phenixdb.planner.plan.command.PlannedStatement;
 import io.phenixdb.planner.plan.command.PlannedStatement.Modification;
 import io.phenixdb.planner.plan.command.PlannedStatement.Query;
@@ -11,9 +10,9 @@ import io.phenixdb.planner.plan.physical.PhysicalPlan;
 import io.phenixdb.planner.plan.physical.RepeatedParts;
 import io.phenixdb.planner.statement.query.StatementScope;
 import io.phenixdb.planner.syntax.Trees;
-import io.phenixdb.storage.catalog.TableDefinition;
 import io.phenixdb.storage.error.DatabaseException;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashSet;
 import java.util.IdentityHashMap;
 import java.util.List;
@@ -22,11 +21,9 @@ import java.util.Set;
 import java.util.function.BiFunction;
 import java.util.stream.Stream;
 import org.apache.calcite.sql.SqlCall;
-import org.apache.calcite.sql.SqlIdentifier;
 import org.apache.calcite.sql.SqlKind;
 import org.apache.calcite.sql.SqlNode;
 import org.apache.calcite.sql.SqlWithItem;
-import org.apache.calcite.sql.util.SqlBasicVisitor;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -55,8 +52,11 @@ final class InheritedChanges {
     if (heirs.isEmpty()) {
       return planning.apply(statement, parent);
     }
-    SqlNode shared = new VolatileSubqueries(parent.definition()).in(statement);
-    Modification own = planning.apply(shared, parent);
+    Set<SqlNode> uncorrelated = Collections.newSetFromMap(new IdentityHashMap<>());
+    Modification alone =
+        scope.notingUncorrelated(uncorrelated, () -> planning.apply(statement, parent));
+    SqlNode shared = new VolatileSubqueries(uncorrelated).in(statement);
+    Modification own = parts.isEmpty() ? alone : planning.apply(shared, parent);
     List<Modification> others = heirs.stream().map(heir -> planning.apply(shared, heir)).toList();
     PhysicalPlan last = own.plan();
     if (WithPlanner.returning(statement) == null) {
@@ -101,10 +101,10 @@ final class InheritedChanges {
     /** {@code SET (a, b) = (SELECT ...)} has the same subquery once for each column. */
     private final Map<SqlNode, SqlNode> replaced = new IdentityHashMap<>();
 
-    private final TableDefinition table;
+    private final Set<SqlNode> uncorrelated;
 
-    VolatileSubqueries(TableDefinition table) {
-      this.table = table;
+    VolatileSubqueries(Set<SqlNode> uncorrelated) {
+      this.uncorrelated = uncorrelated;
     }
 
     @Override
@@ -113,7 +113,7 @@ final class InheritedChanges {
         return super.visit(call);
       }
       if (!replaced.containsKey(call)
-          && !namesColumnLikeVariable(call)
+          && uncorrelated.contains(call)
           && planned(call) instanceof Query query
           && !RepeatedParts.isRepeatable(query.plan())) {
         replaced.put(call, add(query.plan(), query.columns()));
@@ -121,26 +121,7 @@ final class InheritedChanges {
       return replaced.getOrDefault(call, call);
     }
 
-    /** Planned alone, such a query would take a column of the changed row for the variable. */
-    private boolean namesColumnLikeVariable(SqlNode query) {
-      RoutineVariables variables = scope.context().resolution().variables();
-      boolean[] found = {false};
-      query.accept(
-          new SqlBasicVisitor<Void>() {
-            @Override
-            public @Nullable Void visit(SqlIdentifier name) {
-              found[0] |=
-                  variables != null
-                      && name.isSimple()
-                      && variables.has(name.names)
-                      && table.columnOrdinal(name.getSimple()) >= 0;
-              return null;
-            }
-          });
-      return found[0];
-    }
-
-    /** Null for a query that reads the changed row. Other errors come again with the statement. */
+    /** Null for a query that needs its place in the statement, such as an item of FROM. */
     private @Nullable Query planned(SqlNode query) {
       try {
         return scope.query(query);

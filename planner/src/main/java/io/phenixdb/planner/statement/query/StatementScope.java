@@ -310,6 +310,11 @@ public final class StatementScope implements QueryPlanning {
     return binder.mayBeVolatile(query);
   }
 
+  /** As {@link QueryBinder#notingUncorrelated}. */
+  public <T> T notingUncorrelated(Set<SqlNode> queries, Supplier<T> planning) {
+    return binder.notingUncorrelated(queries, planning);
+  }
+
   /** Begins a clause of a modification that is planned apart from the others. */
   public Part part() {
     return new Part();
