@@ -16,6 +16,7 @@ final class DeferredTriggers {
   private final Consumer<Runnable> atEnd;
   private final NavigableMap<Long, Waiting> waiting = new TreeMap<>();
   private long lastNumber;
+  private boolean commitWaits;
 
   private record Waiting(TriggerCall call, String role) {}
 
@@ -53,14 +54,31 @@ final class DeferredTriggers {
     }
   }
 
-  /** Fires all of them. When one fails, the open transaction is rolled back. */
+  /**
+   * Fires all of them if the statement runs for {@link #fireBeforeCommit}. The modes have not
+   * changed yet, so the triggers that these set off still wait for their turn.
+   */
+  void fireIfCommitWaits(RoutineRunner routines) {
+    if (commitWaits) {
+      commitWaits = false;
+      fire(_ -> true, routines);
+    }
+  }
+
+  /**
+   * Fires all of them in a statement, which routines need. When one fails, the open transaction is
+   * rolled back.
+   */
   void fireBeforeCommit(Session session, TransactionScope transactions) {
     if (!waiting.isEmpty() && transactions.open() != null) {
+      commitWaits = true;
       try (PreparedStatement immediate = session.prepare("SET CONSTRAINTS ALL IMMEDIATE")) {
         immediate.execute(List.of(), 0, 0).close();
       } catch (DatabaseException failure) {
         transactions.rollback();
         throw failure;
+      } finally {
+        commitWaits = false;
       }
     }
   }

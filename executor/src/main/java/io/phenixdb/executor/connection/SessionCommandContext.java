@@ -196,16 +196,15 @@ record SessionCommandContext(
 
   @Override
   public void setConstraints(Command.SetConstraints set) {
+    DeferredTriggers triggers = session.resources().deferredTriggers();
+    triggers.fireIfCommitWaits(statement.routines());
     Transaction transaction = transaction();
     ConstraintModes before = transaction.constraintModes();
     transaction.setConstraintModes(before.with(set.names(), set.deferred()));
     transactions.onEnd(() -> transaction.setConstraintModes(before));
     if (!set.deferred()) {
       transaction.checkImmediateConstraints();
-      session
-          .resources()
-          .deferredTriggers()
-          .fire(call -> !call.isDeferred(transaction), statement.routines());
+      triggers.fire(call -> !call.isDeferred(transaction), statement.routines());
     }
   }
 

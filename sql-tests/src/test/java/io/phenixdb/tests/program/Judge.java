@@ -23,10 +23,30 @@ final class Judge {
   private static final Pattern MERGED_ROWS =
       Pattern.compile("(?<=USING \\(VALUES )[(), \\d]+(?=\\) AS v )");
 
+  /**
+   * A commit fires deferred triggers in rounds, and those that they set off wait for the next one.
+   * SET CONSTRAINTS would run those at once, so the first trigger of each round defers them again.
+   */
+  private static final String ROUNDS_OF_A_COMMIT =
+      """
+      CREATE TABLE round (remaining int);
+      CREATE FUNCTION next_round() RETURNS trigger LANGUAGE plpgsql AS $$BEGIN
+        SET CONSTRAINTS ALL DEFERRED;
+        INSERT INTO round SELECT NEW.remaining - 1 WHERE NEW.remaining > 1;
+        RETURN NULL;
+      END$$;
+      CREATE CONSTRAINT TRIGGER next_round AFTER INSERT ON round INITIALLY DEFERRED
+        FOR EACH ROW EXECUTE FUNCTION next_round()
+      """;
+
+  /** Each round adds a note, and triggers stop writing at 30 notes. */
+  private static final int ROUNDS = 31;
+
   private final Connection connection;
   private final int orders;
   private final Random random = new Random(1);
   private boolean inTransaction;
+  private boolean defersTriggers;
 
   enum Verdict {
     RIGHT,
@@ -65,6 +85,10 @@ final class Judge {
       inTransaction = sql.equals("BEGIN") || (inTransaction && sql.contains(" "));
       Answer expected = Answer.of(connection, sql).in(connection, tables);
       return new Ruling(expected.agreesWith(actual) ? Verdict.RIGHT : Verdict.WRONG, expected);
+    }
+    if (!defersTriggers && sql.startsWith("CREATE CONSTRAINT TRIGGER")) {
+      defersTriggers = true;
+      run(ROUNDS_OF_A_COMMIT);
     }
     Answer first = attempt(sql, actual, "", tables);
     if (first.agreesWith(actual)) {
@@ -126,11 +150,16 @@ final class Judge {
       throws SQLException {
     run(inTransaction ? "SAVEPOINT attempt" : "BEGIN");
     String undo = inTransaction ? "ROLLBACK TO attempt; RELEASE attempt" : "ROLLBACK";
+    boolean inRounds = defersTriggers && !inTransaction;
+    if (inRounds) {
+      run("INSERT INTO round VALUES (" + ROUNDS + ")");
+    }
     // Tables with pending trigger events cannot be reordered, which counts as another answer.
     Answer answer = Answer.of(connection, preparation);
     answer = answer.failed() ? answer : Answer.of(connection, sql);
     if (!answer.failed() && !inTransaction) {
-      Answer deferred = Answer.of(connection, "SET CONSTRAINTS ALL IMMEDIATE");
+      Answer deferred =
+          Answer.of(connection, "SET CONSTRAINTS ALL IMMEDIATE;".repeat(inRounds ? ROUNDS + 1 : 1));
       answer = deferred.failed() ? deferred : answer;
     }
     if (answer.failed()) {
