@@ -19,6 +19,7 @@ final class Campaign {
   private static final int ORDERS_OF_A_REPLAY = 3;
 
   private final Connection peer;
+  private String shardOrder = "";
   private final Set<List<String>> reported = new HashSet<>();
   final Map<String, Integer> counts = new TreeMap<>();
   final List<String> findings = new ArrayList<>();
@@ -41,6 +42,9 @@ final class Campaign {
 
   void run(long seed, Databases.Way way) throws Exception {
     counts.merge("programs", 1, Integer::sum);
+    if (way == Databases.Way.SHARDED && shardOrder.isEmpty()) {
+      shardOrder = ShardOrder.preparation();
+    }
     Program program = Program.of(seed, way == Databases.Way.SHARDED);
     Finding found = run(program, way, counts, Judge.ORDERS);
     // Each pair of different states is reported once. The program goes on without its statement.
@@ -89,7 +93,7 @@ final class Campaign {
       Program program, Databases.Way way, Map<String, Integer> seen, int orders) throws Exception {
     try (Databases database = Databases.openOnChosenBuild(way, "program");
         Connection own = database.connect()) {
-      Judge judge = new Judge(peer, orders);
+      Judge judge = new Judge(peer, orders, shardOrder);
       List<String> tables = new ArrayList<>();
       Answer before = Answer.of(own, "SELECT 1");
       List<String> statements = program.statements();
@@ -108,7 +112,8 @@ final class Campaign {
             actual.failed() ? "failed with " + actual.state() : "succeeded", 1, Integer::sum);
         if (ruling.verdict() == Judge.Verdict.WRONG) {
           return new Finding(program.without(i + 1, statements.size()), actual, ruling.expected());
-        } else if (ruling.verdict() == Judge.Verdict.DEPENDS_ON_THE_ORDER) {
+        } else if (ruling.verdict() == Judge.Verdict.DEPENDS_ON_THE_ORDER
+            || ruling.verdict() == Judge.Verdict.RIGHT_IN_THE_ORDER_OF_SHARDS) {
           break;
         } else if (!actual.failed()) {
           judged.add(sql);

@@ -8,6 +8,7 @@ import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
 import java.util.Random;
+import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -44,6 +45,7 @@ final class Judge {
 
   private final Connection connection;
   private final int orders;
+  private final String shardOrder;
   private final Random random = new Random(1);
   private boolean inTransaction;
   private boolean defersTriggers;
@@ -51,6 +53,8 @@ final class Judge {
   enum Verdict {
     RIGHT,
     RIGHT_IN_ANOTHER_ORDER,
+    /** The program ends, because the statement is undone together with its {@link ShardOrder}. */
+    RIGHT_IN_THE_ORDER_OF_SHARDS,
     /** The answers of PostgreSQL differ among themselves, and none is the given one. */
     DEPENDS_ON_THE_ORDER,
     WRONG
@@ -58,8 +62,13 @@ final class Judge {
 
   record Ruling(Verdict verdict, Answer expected) {}
 
-  /** A judge that tries so many other orders. */
-  Judge(Connection connection, int orders) throws SQLException {
+  /**
+   * A judge that tries so many other orders.
+   *
+   * @param shardOrder the preparation of {@link ShardOrder}; empty without shards
+   */
+  Judge(Connection connection, int orders, String shardOrder) throws SQLException {
+    this.shardOrder = shardOrder;
     this.orders = orders;
     this.connection = connection;
     run("ROLLBACK; DROP SCHEMA public CASCADE; CREATE SCHEMA public");
@@ -90,14 +99,15 @@ final class Judge {
       defersTriggers = true;
       run(ROUNDS_OF_A_COMMIT);
     }
-    Answer first = attempt(sql, actual, "", tables);
+    Answer first = attempt(sql, actual::agreesWith, "", tables);
     if (first.agreesWith(actual)) {
       return new Ruling(Verdict.RIGHT, first);
     }
     boolean same = true;
     boolean sameOutline = true;
     for (int i = 0; i < orders; i++) {
-      Answer other = attempt(shuffled(sql, i), actual, reordering(before, tables, i), tables);
+      Answer other =
+          attempt(shuffled(sql, i), actual::agreesWith, reordering(before, tables, i), tables);
       if (other.agreesWith(actual)) {
         return new Ruling(Verdict.RIGHT_IN_ANOTHER_ORDER, other);
       }
@@ -105,6 +115,12 @@ final class Judge {
       sameOutline &= other.outline().equals(first.outline());
     }
     boolean wrong = same || (sameOutline && !first.outline().equals(actual.outline()));
+    for (int i = 0; wrong && !shardOrder.isEmpty() && i < JOINS.size(); i++) {
+      Answer other = attempt(sql, _ -> false, reordering(before, tables, i) + shardOrder, tables);
+      if (other.agreesWith(actual)) {
+        return new Ruling(Verdict.RIGHT_IN_THE_ORDER_OF_SHARDS, other);
+      }
+    }
     return new Ruling(wrong ? Verdict.WRONG : Verdict.DEPENDS_ON_THE_ORDER, first);
   }
 
@@ -146,7 +162,8 @@ final class Judge {
     return sql.toString();
   }
 
-  private Answer attempt(String sql, Answer actual, String preparation, List<String> tables)
+  private Answer attempt(
+      String sql, Predicate<Answer> kept, String preparation, List<String> tables)
       throws SQLException {
     run(inTransaction ? "SAVEPOINT attempt" : "BEGIN");
     String undo = inTransaction ? "ROLLBACK TO attempt; RELEASE attempt" : "ROLLBACK";
@@ -167,7 +184,7 @@ final class Judge {
       return answer.in(connection, tables);
     }
     answer = answer.in(connection, tables);
-    run(!answer.agreesWith(actual) ? undo : inTransaction ? "RELEASE attempt" : "COMMIT");
+    run(!kept.test(answer) ? undo : inTransaction ? "RELEASE attempt" : "COMMIT");
     return answer;
   }
 }
