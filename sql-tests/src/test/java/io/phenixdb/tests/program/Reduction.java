@@ -16,9 +16,9 @@ final class Reduction {
       Pattern.compile(
           "(?:\\b(?:(?<!FUNCTION |PROCEDURE )f\\d+|coalesce|nullif)|(?<=[-+=<>,(] ?))\\(");
 
-  /** A statement of a body that contains no other. */
+  /** A statement of a body that contains no other. The note of a trigger ends its recursion. */
   private static final Pattern STEP =
-      Pattern.compile("(?<=(; |BEGIN |THEN |LOOP |\\$\\$))(?!END|RETURN|<<|#)[^;]*; ");
+      Pattern.compile("(?<=(; |BEGIN |THEN |LOOP |\\$\\$))(?!END|RETURN|<<|#|[^;]*tg_name)[^;]*; ");
 
   private static final Pattern ROUTINE =
       Pattern.compile("CREATE (?:OR REPLACE )?(?:FUNCTION|PROCEDURE) (\\w+\\()");
