@@ -4,12 +4,12 @@ import io.phenixdb.executor.command.routine.RoutineRunner;
 import io.phenixdb.executor.command.routine.TriggerCall;
 import io.phenixdb.executor.session.PreparedStatement;
 import io.phenixdb.executor.session.Session;
+import io.phenixdb.storage.engine.Transaction;
 import io.phenixdb.storage.error.DatabaseException;
 import java.util.List;
 import java.util.NavigableMap;
 import java.util.TreeMap;
 import java.util.function.Consumer;
-import java.util.function.Predicate;
 
 /** The triggers that wait for the end of the session's transaction. Confined to the session. */
 final class DeferredTriggers {
@@ -18,7 +18,7 @@ final class DeferredTriggers {
   private long lastNumber;
   private boolean commitWaits;
 
-  private record Waiting(TriggerCall call, String role) {}
+  private record Waiting(TriggerCall call, String role, int written) {}
 
   /**
    * None yet; {@code atEnd} takes what is to be done when the transaction, or a part of it, ends.
@@ -32,36 +32,53 @@ final class DeferredTriggers {
   }
 
   /** Keeps a trigger, until it fires or the statement that has set it off is undone. */
-  void add(TriggerCall call, String role) {
+  void add(TriggerCall call, String role, int written) {
     long number = ++lastNumber;
-    waiting.put(number, new Waiting(call, role));
+    waiting.put(number, new Waiting(call, role, written));
     atEnd.accept(() -> waiting.remove(number));
   }
 
   /**
-   * Fires those that pass a test, and those that they set off in turn. Undoing that lets them wait
-   * again.
+   * Fires those that are no longer deferred, and those that they set off in turn. Undoing that lets
+   * them wait again.
    */
-  void fire(Predicate<TriggerCall> due, RoutineRunner routines) {
+  void fireImmediate(Transaction transaction, RoutineRunner routines) {
     for (var next = waiting.firstEntry(); next != null; next = waiting.higherEntry(next.getKey())) {
-      long key = next.getKey();
-      Waiting first = next.getValue();
-      if (due.test(first.call())) {
-        waiting.remove(key);
-        atEnd.accept(() -> waiting.put(key, first));
-        routines.fire(first.call(), first.role());
+      if (!next.getValue().call().isDeferred(transaction)) {
+        fire(next.getKey(), next.getValue(), routines);
       }
     }
+  }
+
+  /**
+   * Fires all of them for a commit. The deferred foreign keys of a row come before its triggers.
+   */
+  void fireAll(Transaction transaction, RoutineRunner routines) {
+    int checked = 0;
+    for (var next = waiting.firstEntry(); next != null; next = waiting.firstEntry()) {
+      int written = next.getValue().written();
+      if (written > checked) {
+        transaction.checkForeignKeys(checked, written, true);
+        checked = written;
+      }
+      fire(next.getKey(), next.getValue(), routines);
+    }
+  }
+
+  private void fire(long number, Waiting trigger, RoutineRunner routines) {
+    waiting.remove(number);
+    atEnd.accept(() -> waiting.put(number, trigger));
+    routines.fire(trigger.call(), trigger.role());
   }
 
   /**
    * Fires all of them if the statement runs for {@link #fireBeforeCommit}. The modes have not
    * changed yet, so the triggers that these set off still wait for their turn.
    */
-  void fireIfCommitWaits(RoutineRunner routines) {
+  void fireIfCommitWaits(Transaction transaction, RoutineRunner routines) {
     if (commitWaits) {
       commitWaits = false;
-      fire(_ -> true, routines);
+      fireAll(transaction, routines);
     }
   }
 

@@ -155,7 +155,7 @@ final class RunningStatement {
 
   private void fireDeferred() {
     if (!deferred.isEmpty() && unit.commits()) {
-      deferred.fire(call -> true, routines());
+      deferred.fireAll(unit.transaction(), routines());
     }
   }
 

@@ -197,14 +197,14 @@ record SessionCommandContext(
   @Override
   public void setConstraints(Command.SetConstraints set) {
     DeferredTriggers triggers = session.resources().deferredTriggers();
-    triggers.fireIfCommitWaits(statement.routines());
     Transaction transaction = transaction();
+    triggers.fireIfCommitWaits(transaction, statement.routines());
     ConstraintModes before = transaction.constraintModes();
     transaction.setConstraintModes(before.with(set.names(), set.deferred()));
     transactions.onEnd(() -> transaction.setConstraintModes(before));
     if (!set.deferred()) {
       transaction.checkImmediateConstraints();
-      triggers.fire(call -> !call.isDeferred(transaction), statement.routines());
+      triggers.fireImmediate(transaction, statement.routines());
     }
   }
 

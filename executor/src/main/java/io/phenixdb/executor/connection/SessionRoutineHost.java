@@ -165,8 +165,8 @@ record SessionRoutineHost(
   }
 
   @Override
-  public void defer(TriggerCall call) {
-    session.resources().deferredTriggers().add(call, session.role());
+  public void defer(TriggerCall call, int written) {
+    session.resources().deferredTriggers().add(call, session.role(), written);
   }
 
   @Override

@@ -468,6 +468,11 @@ final class ShardedTransaction implements Transaction {
   }
 
   @Override
+  public void checkForeignKeys(int from, int to, boolean deferred) {
+    branches.checkForeignKeys(from, to, deferred);
+  }
+
+  @Override
   public void completeStatement(int position) {
     branches.completeStatement(position);
   }

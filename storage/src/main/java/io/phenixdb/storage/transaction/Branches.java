@@ -639,6 +639,11 @@ public final class Branches {
     check(checks -> checks.applyActions(positionsAt(from), shard -> end[shard]));
   }
 
+  /** As {@link Transaction#checkForeignKeys}. */
+  public void checkForeignKeys(int from, int to, boolean deferred) {
+    check(checks -> checks.checkForeignKeys(positionsAt(from), positionsAt(to), deferred));
+  }
+
   private void check(Consumer<StatementChecks> work) {
     checkActive();
     if (shipped.commitTimestamp() == 0) {

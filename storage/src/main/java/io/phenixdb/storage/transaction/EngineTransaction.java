@@ -775,6 +775,14 @@ final class EngineTransaction implements Transaction, LockingTransaction {
   }
 
   @Override
+  public void checkForeignKeys(int from, int to, boolean deferred) {
+    checkActive();
+    if (foreignKeys) {
+      snapshot.atNewest(() -> new ForeignKeys(this).check(from, to, deferred));
+    }
+  }
+
+  @Override
   public void completeStatement(int position) {
     checkActive();
     snapshot.atNewest(() -> checkRows(position));
@@ -782,7 +790,7 @@ final class EngineTransaction implements Transaction, LockingTransaction {
 
   private void checkRows(int position) {
     if (foreignKeys) {
-      new ForeignKeys(this).complete(position);
+      new ForeignKeys(this).complete(position, LATEST);
     }
     PeriodKeys.complete(this, position);
     Exclusions.completeStatement(this, position);
@@ -805,7 +813,7 @@ final class EngineTransaction implements Transaction, LockingTransaction {
 
   void checkDeferred() {
     if (foreignKeys) {
-      new ForeignKeys(this).completeTransaction();
+      new ForeignKeys(this).check(0, LATEST, true);
     }
     Exclusions.completeTransaction(this);
   }

@@ -34,19 +34,21 @@ final class ForeignKeys {
     this.scope = transaction.scope();
   }
 
-  /** Checks the foreign keys that are deferred (23503). */
-  void completeTransaction() {
+  /** As {@link Transaction#checkForeignKeys}. */
+  void check(int from, int to, boolean deferred) {
     boolean changed = transaction.modesChanged();
-    if (changed || transaction.writeSet().catalog().defersForeignKeys()) {
+    if (!deferred) {
+      requireParents(from, to);
+    } else if (changed || transaction.writeSet().catalog().defersForeignKeys()) {
       rechecked = reference -> changed ? reference.key().deferrable() : reference.key().deferred();
-      complete(0);
+      complete(from, to);
     }
   }
 
   /** Checks the foreign keys that may have been deferred and are not (23503). */
   void completeImmediate() {
     rechecked = reference -> reference.key().deferrable() && !isDeferred(reference);
-    complete(0);
+    complete(0, Transaction.LATEST);
   }
 
   private boolean isDeferred(KeyReference reference) {
@@ -61,9 +63,9 @@ final class ForeignKeys {
   }
 
   /** Does what {@link Transaction#completeStatement} says. */
-  void complete(int position) {
-    applyActions(position, Transaction.LATEST);
-    requireParents(position);
+  void complete(int from, int to) {
+    applyActions(from, to);
+    requireParents(from, to);
   }
 
   /**
@@ -115,10 +117,10 @@ final class ForeignKeys {
     return null;
   }
 
-  /** Checks that the rows written since a position have their parents (23503). */
-  void requireParents(int position) {
+  /** Checks that the rows written between two positions have their parents (23503). */
+  void requireParents(int from, int to) {
     WriteSet writes = transaction.writeSet();
-    for (int i = position; i < writes.position(); i++) {
+    for (int i = from; i < Math.min(to, writes.position()); i++) {
       if (writes.operation(i) instanceof Operation.Inserted inserted) {
         TableDefinition child = writes.catalog().table(inserted.table().tableId());
         if (child != null && !child.foreignKeys().isEmpty()) {

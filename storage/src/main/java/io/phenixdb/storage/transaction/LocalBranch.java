@@ -420,7 +420,7 @@ public final class LocalBranch implements Branch, BranchOperations {
   @Override
   public void checkRows(int position) {
     if (local.enforcesForeignKeys()) {
-      new ForeignKeys(local).requireParents(position);
+      new ForeignKeys(local).requireParents(position, Transaction.LATEST);
     }
     PeriodKeys.complete(local, position);
     Exclusions.completeStatement(local, position);

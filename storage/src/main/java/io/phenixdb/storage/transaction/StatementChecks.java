@@ -22,6 +22,15 @@ record StatementChecks(Branches branches) {
     }
   }
 
+  void checkForeignKeys(int[] from, int[] to, boolean deferred) {
+    for (Branch branch : branches.begun()) {
+      int shard = branch.shard();
+      if (branch.status().constrained() && from[shard] < to[shard]) {
+        branches.on(shard).transaction().checkForeignKeys(from[shard], to[shard], deferred);
+      }
+    }
+  }
+
   private static boolean hasWork(Branch branch, int[] done) {
     Branch.Status status = branch.status();
     return status.constrained() && status.position() > done[branch.shard()];

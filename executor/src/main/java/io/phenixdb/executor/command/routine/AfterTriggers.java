@@ -16,6 +16,7 @@ import java.util.Deque;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.PrimitiveIterator;
 import java.util.function.IntConsumer;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
@@ -38,6 +39,11 @@ final class AfterTriggers implements AutoCloseable {
 
   /** The calls of the last step whose conditions wait until their rows are written. */
   private final List<TriggerCall> undecided = new ArrayList<>();
+
+  /** The deferred calls that are not yet in the queue of the transaction. */
+  private final List<Deferred> deferred = new ArrayList<>();
+
+  private record Deferred(TriggerCall call, int written) {}
 
   /** A table, partition or view that the statement names, with one kind of change. */
   record Relation(long id, Event event) {
@@ -74,6 +80,9 @@ final class AfterTriggers implements AutoCloseable {
 
     /** Where the step's writes begin in the transaction. */
     final int position;
+
+    /** For each call that is due, the position of the transaction behind its row. */
+    final IntStream.Builder written = IntStream.builder();
 
     /** Which of its calls are due, in their order. */
     final BitSet due = new BitSet(0);
@@ -178,8 +187,20 @@ final class AfterTriggers implements AutoCloseable {
 
   /** Evaluates the conditions for the rows that were queued last, before anything else happens. */
   void decide() {
+    if (undecided.isEmpty()) {
+      return;
+    }
+    Step last = steps.getLast();
+    int written = host.transaction().position();
     for (TriggerCall call : undecided) {
-      steps.getLast().due.set(steps.getLast().queuedCalls++, triggers.applies(call));
+      boolean applies = triggers.applies(call);
+      boolean waits = applies && call.isDeferred(host.transaction());
+      last.due.set(last.queuedCalls++, applies && !waits);
+      if (waits) {
+        deferred.add(new Deferred(call, written));
+      } else if (applies) {
+        last.written.add(written);
+      }
     }
     undecided.clear();
   }
@@ -266,36 +287,59 @@ final class AfterTriggers implements AutoCloseable {
     }
   }
 
+  /** Whether a trigger waits for a row of a table that has foreign keys. */
+  boolean hasReferringRows() {
+    return steps.stream()
+        .anyMatch(step -> step.rows > 0 && !step.change.table().foreignKeys().isEmpty());
+  }
+
   /**
-   * Fires the queued triggers, and those that are queued meanwhile.
+   * Fires the queued triggers, and then those that were queued meanwhile. The deferred triggers of
+   * each such group come before those that its other triggers set off.
    *
-   * @param before is told before each step where its writes end
+   * @param beforeStep is told before each step where its writes end
+   * @param beforeCall is told before each trigger the position behind its row
    */
-  void fire(IntConsumer before) {
-    decide();
-    for (Step step = steps.poll(); step != null; step = steps.poll()) {
-      before.accept(steps.isEmpty() ? host.transaction().position() : steps.getFirst().position);
-      decide();
-      if (step.equals(step.round.end)) {
-        fire(step, null, null);
-      }
-      for (long i = 0; i < step.rows; i++) {
-        Versions rows = requireNonNull(queued.get(step.change.table().id()));
-        Event event = step.change.event();
-        fire(
-            step,
-            event == Event.INSERT ? null : requireNonNull(rows.old().next()).values(),
-            event == Event.DELETE ? null : requireNonNull(rows.now().next()).values());
+  void fire(IntConsumer beforeStep, IntConsumer beforeCall) {
+    for (decide(); !steps.isEmpty(); decide()) {
+      deferred.forEach(each -> host.defer(each.call(), each.written()));
+      deferred.clear();
+      for (int left = steps.size(); left > 0; left--) {
+        Step step = steps.removeFirst();
+        beforeStep.accept(
+            steps.isEmpty() ? host.transaction().position() : steps.getFirst().position);
+        decide();
+        PrimitiveIterator.OfInt written = step.written.build().iterator();
+        fire(step, () -> beforeCall.accept(written.nextInt()));
       }
     }
   }
 
+  private void fire(Step step, Runnable beforeCall) {
+    if (step.equals(step.round.end)) {
+      fire(step, null, null, beforeCall);
+    }
+    for (long i = 0; i < step.rows; i++) {
+      Versions rows = requireNonNull(queued.get(step.change.table().id()));
+      Event event = step.change.event();
+      fire(
+          step,
+          event == Event.INSERT ? null : requireNonNull(rows.old().next()).values(),
+          event == Event.DELETE ? null : requireNonNull(rows.now().next()).values(),
+          beforeCall);
+    }
+  }
+
   private void fire(
-      Step step, @Nullable Object @Nullable [] old, @Nullable Object @Nullable [] now) {
+      Step step,
+      @Nullable Object @Nullable [] old,
+      @Nullable Object @Nullable [] now,
+      Runnable beforeCall) {
     for (TriggerCall call : calls(step, old, now)) {
       if (!step.due.get(step.firedCalls++)) {
         continue;
       }
+      beforeCall.run();
       Map<String, Rows> tables = new HashMap<>();
       if (call.trigger().traits().oldTable() instanceof String name) {
         tables.put(name, transitions(step.round, step.change).old());
@@ -306,7 +350,7 @@ final class AfterTriggers implements AutoCloseable {
       if (!tables.isEmpty()) {
         rounds.remove(Relation.of(step.change), step.round);
       }
-      triggers.fire(call, tables);
+      var _ = triggers.run(call, tables);
     }
   }
 

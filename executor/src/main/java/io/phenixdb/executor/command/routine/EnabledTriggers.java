@@ -115,15 +115,6 @@ final class EnabledTriggers {
     return routines.applies(call);
   }
 
-  /** Runs or defers a trigger whose result does not count. */
-  void fire(TriggerCall call, Map<String, Rows> tables) {
-    if (call.isDeferred(host.transaction())) {
-      host.defer(call);
-    } else {
-      var _ = run(call, tables);
-    }
-  }
-
   private Catalog catalog() {
     return host.transaction().catalog();
   }

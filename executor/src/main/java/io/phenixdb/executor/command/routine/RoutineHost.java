@@ -64,8 +64,12 @@ public interface RoutineHost {
    */
   void endTransaction(boolean commit);
 
-  /** Keeps a trigger until the commit, or until SET CONSTRAINTS makes it immediate. */
-  void defer(TriggerCall call);
+  /**
+   * Keeps a trigger until the commit, or until SET CONSTRAINTS makes it immediate.
+   *
+   * @param written the position of the transaction behind the trigger's row
+   */
+  void defer(TriggerCall call, int written);
 
   /** The statement that PREPARE has named; 26000 if there is none. */
   NamedStatement namedStatement(String name);

@@ -50,7 +50,7 @@ final class TriggerQueue implements Triggers {
   private final Map<AfterTriggers.Relation, Optional<RowMovement>> movements = new HashMap<>();
   private boolean releasesKeys;
 
-  /** The position of the first write whose referential actions have not run. */
+  /** The position of the first write that its foreign keys have not dealt with. */
   private int acted;
 
   TriggerQueue(RoutineRunner routines, RoutineHost host) {
@@ -86,7 +86,7 @@ final class TriggerQueue implements Triggers {
       for (TriggerDefinition trigger : enabled.forStatement(named, true)) {
         TriggerCall call = new TriggerCall(trigger, named.table(), named.event(), null, null);
         if (enabled.applies(call)) {
-          enabled.fire(call, Map.of());
+          var _ = enabled.run(call, Map.of());
         }
       }
     }
@@ -323,11 +323,15 @@ final class TriggerQueue implements Triggers {
     try {
       if (releasesKeys) {
         acted = position;
-        after.fire(end -> {
-          transaction.setRowRules(firing);
-          routines.asTrigger(() -> transaction.applyActions(acted, end));
-          acted = end;
-        });
+        after.fire(
+            end -> {
+              transaction.setRowRules(firing);
+              routines.asTrigger(() -> transaction.applyActions(acted, end));
+              acted = end;
+            },
+            _ -> {});
+      } else if (after.hasReferringRows()) {
+        requireParents(transaction, position);
       }
       transaction.setRowRules(firing);
       transaction.completeStatement(position);
@@ -336,9 +340,30 @@ final class TriggerQueue implements Triggers {
     }
   }
 
+  /**
+   * A row's foreign keys are checked after the triggers of the rows before it, which may supply its
+   * parent or fail first. That matters only if a parent is missing now.
+   */
+  private void requireParents(Transaction transaction, int position) {
+    try {
+      transaction.checkForeignKeys(position, transaction.position(), false);
+    } catch (DatabaseException failure) {
+      if (failure.state() != SqlState.FOREIGN_KEY_VIOLATION) {
+        throw failure;
+      }
+      acted = position;
+      after.fire(
+          _ -> {},
+          written -> {
+            transaction.checkForeignKeys(acted, written, false);
+            acted = written;
+          });
+    }
+  }
+
   @Override
   public void finish() {
-    after.fire(_ -> {});
+    after.fire(_ -> {}, _ -> {});
   }
 
   @Override
