@@ -1,6 +1,5 @@
 package io.phenixdb.planner.migration;
 
-import io.phenixdb.planner.binder.value.Expressions;
 import io.phenixdb.planner.binder.value.Literals;
 import io.phenixdb.planner.logical.type.WiderTypes;
 import io.phenixdb.storage.column.type.DataType;
@@ -11,7 +10,6 @@ import java.util.Set;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.apache.calcite.rex.RexCall;
-import org.apache.calcite.rex.RexNode;
 import org.apache.calcite.sql.SqlCharStringLiteral;
 import org.apache.calcite.sql.SqlIdentifier;
 import org.apache.calcite.sql.SqlKind;
@@ -49,21 +47,11 @@ final class CommonTypeRules {
     }
     if (site.node instanceof SqlIdentifier name
         && Set.of(TypeKind.EXTENDED, TypeKind.REAL, TypeKind.CHAR).contains(site.type().kind())
-        && site.trace.withFullJoins(name) instanceof Trace full) {
-      if (full.value(name) == null) {
-        site.doubt("a column that USING merges in a lateral join");
-      } else if (full.value(name) instanceof RexCall merged
-          && oldType(site, columnTypes(merged).toList()) instanceof DataType old
-          && (old.kind() != site.type().kind() || site.trace.value(name) instanceof RexCall)) {
-        site.restore(old);
-      }
+        && site.trace.names.merged.get(name) instanceof List<DataType> sides
+        && oldType(site, sides) instanceof DataType old
+        && (old.kind() != site.type().kind() || site.trace.value(name) instanceof RexCall)) {
+      site.restore(old);
     }
-  }
-
-  private static Stream<DataType> columnTypes(RexNode value) {
-    return value instanceof RexCall call
-        ? call.getOperands().stream().flatMap(CommonTypeRules::columnTypes)
-        : Stream.of(Expressions.typeOf(value));
   }
 
   /** The lists of values that a node gives a common type. */

@@ -139,6 +139,9 @@ final class DefinitionMigration {
       upgrade.mixedCluster.translated(text, result.sql());
       upgrade.notes.add(title + ": " + text.sql() + " becomes " + result.sql());
     }
+    if (changed && text.kind() == Kind.INDEX) {
+      upgrade.warnings.add(title + " serves only queries that have its new text " + result.sql());
+    }
     if (result.binding() instanceof Binding now
         && catalog().table(text.ownerId()) instanceof TableDefinition table
         && (changed || now.references().stream().anyMatch(this::isFunction))

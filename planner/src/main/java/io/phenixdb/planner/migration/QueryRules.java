@@ -131,7 +131,7 @@ final class QueryRules {
   /** The row of an outer-joined subquery was NULL if all its columns were. */
   static void absentRows(Site site) {
     if (site.node instanceof SqlIdentifier name
-        && name.isSimple()
+        && (name.isSimple() || name.isStar())
         && site.type().row() != null
         && site.trace.value(name) instanceof RexNode row
         && row.isA(SqlKind.CASE)

@@ -7,15 +7,19 @@ import io.phenixdb.storage.catalog.Binding;
 import io.phenixdb.storage.catalog.StoredText;
 import io.phenixdb.storage.column.type.DataType;
 import java.time.ZoneId;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
+import org.apache.calcite.rex.RexNode;
+import org.apache.calcite.sql.SqlKind;
+import org.apache.calcite.sql.SqlNode;
 
 /**
  * Keeps the meaning of names and calls that had another one in both dialects. A replacement read
  * {@code $1} as a group, the flag g was ignored where one match is returned, JSON_QUERY gave NULL
- * for a scalar, Java's three-letter zone IDs were accepted, and before 0.5.0 ONLY had no effect on
- * partitions. Stateless.
+ * for a scalar, JSON_EACH gave each repeated name the last value, Java's three-letter zone IDs were
+ * accepted, and before 0.5.0 ONLY had no effect on partitions. Stateless.
  */
 final class ReleasedCalls {
   /** The position of the flags, by function. */
@@ -60,6 +64,9 @@ final class ReleasedCalls {
                   each,
                   null));
     }
+    if (site.name.matches("JSON_EACH(_TEXT)?") && !site.type(0).equals(DataType.JSONB)) {
+      site.wrap(site.operands.getFirst(), "standard_members");
+    }
     if (FLAGS.get(site.name) instanceof Integer at
         && site.text(at) instanceof String flags
         && flags.contains("g")) {
@@ -71,5 +78,21 @@ final class ReleasedCalls {
         site.edit(site.operands.get(i), _ -> Trees.text(region));
       }
     }
+  }
+
+  /** OVERLAPS did not need the end of the later period. */
+  static void overlaps(Site site) {
+    if (site.node.getKind() == SqlKind.OVERLAPS
+        && site.trace.value(site.node) != null
+        && ends(site.node).stream()
+            .anyMatch(end ->
+                !(site.trace.value(end) instanceof RexNode known)
+                    || known.getType().isNullable())) {
+      site.edit(site.node, each -> Trees.call("standard_overlaps", ends(each)));
+    }
+  }
+
+  private static List<SqlNode> ends(SqlNode overlaps) {
+    return Site.children(overlaps).stream().flatMap(each -> Site.children(each).stream()).toList();
   }
 }

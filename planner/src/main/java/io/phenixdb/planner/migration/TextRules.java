@@ -264,9 +264,7 @@ final class TextRules {
   }
 
   private static void ofStandard(Site site, DataType first) {
-    if (site.name.equals("TS_HEADLINE")) {
-      site.rename("ts_excerpt");
-    } else if (site.name.equals("TO_CHAR") && first.is(ExtendedKind.INTERVAL)) {
+    if (site.name.equals("TO_CHAR") && first.is(ExtendedKind.INTERVAL)) {
       site.wrap(site.operands.getFirst(), "justify_hours");
     } else if (site.name.equals("PG_TYPEOF") && !(site.operands.getFirst() instanceof SqlLiteral)) {
       site.rename("standard_typeof");

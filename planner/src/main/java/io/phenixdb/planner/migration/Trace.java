@@ -1,6 +1,5 @@
 package io.phenixdb.planner.migration;
 
-import io.phenixdb.parser.tree.CopyingShuttle;
 import io.phenixdb.planner.catalog.context.PlanningContext;
 import io.phenixdb.planner.catalog.context.ResolvedNames;
 import io.phenixdb.planner.rewrite.spi.QueryPlanning;
@@ -15,12 +14,8 @@ import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import org.apache.calcite.rex.RexNode;
-import org.apache.calcite.sql.JoinType;
 import org.apache.calcite.sql.SqlCall;
-import org.apache.calcite.sql.SqlIdentifier;
-import org.apache.calcite.sql.SqlJoin;
 import org.apache.calcite.sql.SqlNode;
-import org.apache.calcite.sql.SqlNodeList;
 import org.apache.calcite.sql.parser.SqlParserPos;
 import org.jspecify.annotations.Nullable;
 
@@ -31,8 +26,6 @@ final class Trace {
   final PlanningContext context;
   final ResolvedNames names = new ResolvedNames();
 
-  private final Definitions definitions;
-  private final SqlNode tree;
   private @Nullable DatabaseException fault;
 
   /** The index of the first step for each node. */
@@ -63,8 +56,6 @@ final class Trace {
   Trace(Definitions definitions, StoredText text, @Nullable Binding binding, SqlNode tree) {
     this.text = text;
     this.binding = binding;
-    this.definitions = definitions;
-    this.tree = tree;
     this.context = definitions.contextOf(text, binding);
     try {
       QueryPlanning queries = definitions.queries().in(context);
@@ -78,23 +69,6 @@ final class Trace {
         steps.putIfAbsent(Key.of(node), i);
       }
     }
-  }
-
-  /** The trace with full joins, in which a name that USING merges reads both sides; else null. */
-  @Nullable Trace withFullJoins(SqlIdentifier name) {
-    SqlNode full = CopyingShuttle.copy(tree);
-    List<String> merged = new ArrayList<>();
-    Site.walk(
-        full,
-        null,
-        (node, _) -> {
-          if (node instanceof SqlJoin join
-              && (join.isNatural() || join.getCondition() instanceof SqlNodeList)) {
-            merged.addAll(names.commonColumns(join));
-            join.setOperand(2, JoinType.FULL.symbol(SqlParserPos.ZERO));
-          }
-        });
-    return merged.contains(name.toString()) ? new Trace(definitions, text, binding, full) : null;
   }
 
   /** Whether the binder stopped because a string is no value of the type that it needs. */

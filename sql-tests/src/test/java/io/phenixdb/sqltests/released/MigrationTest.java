@@ -53,6 +53,9 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("long")
 @Tag("required")
 class MigrationTest {
+  private static final String INDEX_WARNING =
+      "warning: an index over an expression of table main.%s serves only queries that have its new text %s";
+
   @TempDir Path folder;
   private Path directory;
 
@@ -225,13 +228,35 @@ class MigrationTest {
   void patternsSetsAndRowsKeepTheirValues() throws Exception {
     Path root = unzipped("spellings-a6149935.zip", Files.createDirectory(folder.resolve("more")));
     assertEquals(
-        List.of(
-            "warning: view main.doubted_lateral may give other results, because it has a column that USING merges in a lateral join"),
+        List.of(INDEX_WARNING.formatted("note", "SUBSTRING(body, '(a|ab)(c|bcd)(?i:)')")),
         warnings(root.resolve("database")));
     List<String> lines = new ArrayList<>(List.of("SET datestyle = 'German' => done"));
     lines.addAll(answers("spellings"));
+    lines.add("SELECT v FROM doubted_lateral => 1.500");
     lines.add("CHECK DATABASE => ");
     assertAnswers(root.resolve("database"), lines);
+  }
+
+  /** The answers are those that release a6149935 gave for {@code released/fixes-a6149935.sql}. */
+  @Test
+  void wordsPeriodsMembersAndObjectNamesKeepTheirValues() throws Exception {
+    Path fixes =
+        unzipped("fixes-a6149935.zip", Files.createDirectory(folder.resolve("fixes")))
+            .resolve("database");
+    assertEquals(
+        List.of(
+            INDEX_WARNING.formatted("page", "length(to_tsvector('simple_whole_words', body))"),
+            INDEX_WARNING.formatted(
+                "page", "setweight(to_tsvector('simple_whole_words', body), 'A')"),
+            "warning: view main.doubted_match may give other results, because it has MATCH, which now also finds the parts of a word with an apostrophe"),
+        warnings(fixes).stream().sorted().toList());
+    assertAnswers(fixes, answers("fixes"));
+    assertAnswers(fixes, List.of("CHECK DATABASE => "));
+    try (Connection connection = DriverManager.getConnection("jdbc:phenix:" + fixes);
+        Statement statement = connection.createStatement()) {
+      String plan = answer(statement, "EXPLAIN SELECT * FROM v_found");
+      assertTrue(plan.contains("page_body"), plan);
+    }
   }
 
   @Test
@@ -296,10 +321,16 @@ class MigrationTest {
               "will change: the generated column shown of table main.stock: f becomes standard_text(f)"),
           lines::toString);
       assertEquals(
-          List.of("warning: function main.fire", "warning: function main.label"),
+          List.of(
+              "warning: an index over an expression of table main.cost",
+              "warning: an index over an expression of table main.stock",
+              "warning: function main.fire",
+              "warning: function main.label"),
           lines.stream()
               .filter(line -> line.startsWith("warning"))
-              .map(line -> line.replaceFirst(" has a body that is not translated.*", ""))
+              .map(line ->
+                  line.replaceFirst(" (has a body that is not translated|serves only).*", ""))
+              .distinct()
               .sorted()
               .toList());
     }

@@ -12,8 +12,10 @@ import io.phenixdb.storage.error.SqlState;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
@@ -193,6 +195,22 @@ final class JsonAccess {
           out.elements().appendString(pair.append(']').toString());
         });
     out.endArray();
+  }
+
+  static void lastValues(Arguments args, int row, ColumnBuilder out) {
+    JsonText reader = object(args, row);
+    Map<String, Integer> last = new HashMap<>();
+    JsonPath.members(reader, 0, last::put);
+    StringBuilder object = new StringBuilder("{");
+    JsonPath.members(
+        reader,
+        0,
+        (key, own) -> {
+          int start = last.getOrDefault(key, own);
+          JsonText.quote(object.append(object.length() > 1 ? "," : ""), key);
+          object.append(':').append(reader.text(), start, reader.skipValue(start));
+        });
+    out.appendString(object.append('}').toString());
   }
 
   private static JsonText object(Arguments args, int row) {

@@ -77,6 +77,7 @@ public final class JsonFunctions {
       case JSON_ELEMENTS -> args -> (row, out) -> JsonAccess.elements(args, row, false, out);
       case JSON_ELEMENTS_TEXT -> args -> (row, out) -> JsonAccess.elements(args, row, true, out);
       case JSON_MEMBERS -> args -> (row, out) -> JsonAccess.members(args, row, out);
+      case STANDARD_MEMBERS -> args -> (row, out) -> JsonAccess.lastValues(args, row, out);
       case JSON_KEYS -> JsonAccess::keys;
       case JSON_SORTED_KEYS -> JsonAccess::sortedKeys;
       case JSON_VALUE -> args -> new PathFunctions(args, false)::scalar;

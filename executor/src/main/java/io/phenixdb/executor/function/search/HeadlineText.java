@@ -1,7 +1,6 @@
 package io.phenixdb.executor.function.search;
 
 import io.phenixdb.storage.index.text.TextAnalyzer;
-import io.phenixdb.storage.index.text.TextLanguage;
 import io.phenixdb.storage.index.text.TsMatcher;
 import io.phenixdb.storage.index.text.TsQuery;
 import io.phenixdb.storage.index.text.WordList;
@@ -43,8 +42,8 @@ final class HeadlineText {
     this.shortWordBytes = shortWordBytes;
     List<TsQuery.Lexeme> wanted = query.lexemes();
     Map<Integer, Word> byStart = new TreeMap<>();
-    TextLanguage.SIMPLE
-        .analyzer()
+    analyzer
+        .withoutStemming()
         .analyze(text, (_, _, start, end) -> byStart.put(start, new Word(start, end, null)));
     analyzer.analyze(
         text,

@@ -54,7 +54,9 @@ final class Headlines {
     LastValue<String, Options> parsed = new LastValue<>(Headlines::options);
     return (row, out) -> {
       boolean named =
-          args.count() == 4 || (args.count() == 3 && TextLanguage.isOne(args.string(0, row)));
+          args.count() == 4
+              || (args.count() == 3
+                  && TextLanguage.isOne(TextAnalyzer.languageOf(args.string(0, row))));
       int text = named ? 1 : 0;
       Options options = parsed.of(args.count() > text + 2 ? args.string(text + 2, row) : "");
       TsQuery query = queries.of(args.string(text + 1, row));

@@ -8,6 +8,7 @@ import io.phenixdb.planner.catalog.embedding.TextEmbedder;
 import io.phenixdb.storage.column.type.DataType;
 import io.phenixdb.storage.index.text.QueryMode;
 import io.phenixdb.storage.index.text.QueryText;
+import io.phenixdb.storage.index.text.TextAnalyzer;
 import io.phenixdb.storage.index.text.TextScorer;
 import io.phenixdb.storage.index.text.TsQueries;
 import io.phenixdb.storage.index.text.TsQuery;
@@ -18,6 +19,7 @@ import org.jspecify.annotations.Nullable;
 /** Functions of full-text search. */
 public final class SearchFunctions {
   private static final int TEXTS = SearchFunction.BEFORE_TEXTS;
+  private static final String WHOLE_ENGLISH = "english" + TextAnalyzer.WHOLE_WORDS;
 
   private SearchFunctions() {}
 
@@ -51,8 +53,13 @@ public final class SearchFunctions {
       case TSQUERY_AND -> args -> TsQueryFunctions.binary(args, TsQuery.And::new);
       case TSQUERY_PHRASE -> TsQueryFunctions::phrase;
       case NUMNODE -> TsQueryFunctions::nodeCount;
-      case TS_MATCHES -> TsQueryFunctions::matches;
-      case UNTYPED_MATCHES -> TsQueryFunctions::untypedMatches;
+      case TS_MATCHES -> args -> TsQueryFunctions.matches(args, "");
+      case UNTYPED_MATCHES -> args -> TsQueryFunctions.untypedMatches(args, "");
+      case STANDARD_MATCHES ->
+          args ->
+              args.type(1).equals(DataType.TSQUERY)
+                  ? TsQueryFunctions.matches(args, WHOLE_ENGLISH)
+                  : TsQueryFunctions.untypedMatches(args, WHOLE_ENGLISH);
       case TS_RANK -> args -> TsQueryFunctions.rank(args, false, false);
       case TS_RANK_CD -> args -> TsQueryFunctions.rank(args, false, true);
       case WEIGHTED_RANK -> args -> TsQueryFunctions.rank(args, true, false);

@@ -65,12 +65,18 @@ final class TsQueryFunctions {
     return (row, out) -> out.appendLong(query(args, 0, row).nodeCount());
   }
 
-  static RowFunction matches(Arguments args) {
+  /** {@code @@}, where a plain text has the words of a configuration. */
+  static RowFunction matches(Arguments args, String configuration) {
     IntFunction<TsQuery> queries = args.meaning(1, TsQueries::read);
     LastValue<String, TextAnalyzer> analyzers = TsVectorFunctions.analyzers();
-    return (row, out) ->
-        out.appendLong(
-            TsMatcher.matches(queries.apply(row), words(args.string(0, row), analyzers)) ? 1 : 0);
+    return (row, out) -> {
+      String document = args.string(0, row);
+      WordList words =
+          isWordList(document)
+              ? WordList.read(document)
+              : WordList.of(analyzers.of(configuration), document);
+      out.appendLong(TsMatcher.matches(queries.apply(row), words) ? 1 : 0);
+    };
   }
 
   /** A {@code tsvector} column of an earlier release is a string, so its values tell what it is. */
@@ -78,16 +84,12 @@ final class TsQueryFunctions {
     return document.isEmpty() || document.startsWith("'") || POSITION.matcher(document).lookingAt();
   }
 
-  private static WordList words(String document, LastValue<String, TextAnalyzer> analyzers) {
-    return isWordList(document) ? WordList.read(document) : WordList.of(analyzers.of(""), document);
-  }
-
   /**
    * {@code @@} of two strings. Their values tell what is meant: a JSON path has a {@code $}, and a
    * query has operators or follows a word list. Otherwise the text must have all of the words.
    */
-  static RowFunction untypedMatches(Arguments args) {
-    RowFunction query = matches(args);
+  static RowFunction untypedMatches(Arguments args, String configuration) {
+    RowFunction query = matches(args, configuration);
     RowFunction path = JsonFunctions.of(JsonFunction.JSON_PATH_MATCHED).open(args);
     LastValue<String, TextAnalyzer> analyzers = TsVectorFunctions.analyzers();
     return (row, out) -> {
@@ -99,8 +101,9 @@ final class TsQueryFunctions {
       } else if (isWordList(document) || wanted.chars().anyMatch(c -> "&|!<:".indexOf(c) >= 0)) {
         query.apply(row, out);
       } else {
-        TsQuery all = TsQueries.plain(wanted, analyzers.of(""));
-        out.appendLong(TsMatcher.matches(all, words(document, analyzers)) ? 1 : 0);
+        TextAnalyzer analyzer = analyzers.of(configuration);
+        TsQuery all = TsQueries.plain(wanted, analyzer);
+        out.appendLong(TsMatcher.matches(all, WordList.of(analyzer, document)) ? 1 : 0);
       }
     };
   }

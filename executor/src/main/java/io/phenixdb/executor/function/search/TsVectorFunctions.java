@@ -14,7 +14,6 @@ import io.phenixdb.storage.column.type.DataType;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
 import io.phenixdb.storage.index.text.TextAnalyzer;
-import io.phenixdb.storage.index.text.TextLanguage;
 import io.phenixdb.storage.index.text.WordList;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -32,10 +31,9 @@ final class TsVectorFunctions {
 
   private TsVectorFunctions() {}
 
-  /** Analyzers by the names of their languages; the empty name means English. */
+  /** Analyzers by the names of their configurations; the empty name means English. */
   static LastValue<String, TextAnalyzer> analyzers() {
-    return new LastValue<>(
-        name -> (name.isEmpty() ? TextLanguage.ENGLISH : TextLanguage.of(name)).analyzer());
+    return new LastValue<>(name -> TextAnalyzer.named(name.isEmpty() ? "english" : name));
   }
 
   /**

@@ -240,6 +240,7 @@ final class JoinBinder {
               : isUnchanged(sides.get(side), values.get(side))
                   ? sides.get(side)
                   : new Column(name, values.get(side)));
+      binder.columns().recorder().noteMerge(columns.getLast(), sides);
     }
     Namespace both = leftNames.and(rightNames);
     both.columns().stream().filter(column -> !common.contains(column.name())).forEach(columns::add);

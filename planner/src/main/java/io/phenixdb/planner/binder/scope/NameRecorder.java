@@ -4,6 +4,7 @@ import io.phenixdb.parser.tree.Identifiers;
 import io.phenixdb.planner.catalog.context.PlanningContext;
 import io.phenixdb.planner.catalog.context.ResolvedNames;
 import io.phenixdb.planner.logical.lookup.CatalogNames;
+import io.phenixdb.planner.logical.type.TypeMapping;
 import io.phenixdb.storage.catalog.Catalog;
 import io.phenixdb.storage.catalog.QualifiedName;
 import io.phenixdb.storage.catalog.Reference;
@@ -17,9 +18,11 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
+import org.apache.calcite.plan.RelOptUtil;
 import org.apache.calcite.rex.RexInputRef;
 import org.apache.calcite.sql.SqlIdentifier;
 import org.apache.calcite.sql.SqlNode;
+import org.apache.calcite.util.ImmutableBitSet;
 import org.jspecify.annotations.Nullable;
 
 /** Notes what names mean in their scopes while a query is bound. Confined to one statement. */
@@ -30,6 +33,15 @@ public final class NameRecorder {
   private final Map<Integer, Reference> stored = new HashMap<>();
 
   private final Set<Integer> ownRow = new HashSet<>();
+
+  private final Map<Merged, List<DataType>> merged = new HashMap<>();
+
+  /** Identifies a column also where an outer join has made it nullable. */
+  private record Merged(String name, ImmutableBitSet ids) {
+    static Merged of(Column column) {
+      return new Merged(column.name(), RelOptUtil.InputFinder.bits(column.value()));
+    }
+  }
 
   /** It does nothing unless the current context has a recorder. */
   public NameRecorder(Supplier<PlanningContext> context) {
@@ -115,7 +127,25 @@ public final class NameRecorder {
           List<List<String>> names =
               columns.stream().flatMap(column -> Stream.ofNullable(nameOf(column, scope))).toList();
           resolved.columns.put(name, names.size() == columns.size() ? names : null);
+          if (columns.size() == 1) {
+            resolved.merged.put(name, merged.get(Merged.of(columns.getFirst())));
+          }
         });
+  }
+
+  /** Notes the column that USING or NATURAL makes of one of each side. */
+  public void noteMerge(Column column, List<Column> sides) {
+    context
+        .get()
+        .note(_ ->
+            merged.put(
+                Merged.of(column),
+                sides.stream().flatMap(side -> typesIn(side).stream()).toList()));
+  }
+
+  private List<DataType> typesIn(Column side) {
+    return merged.getOrDefault(
+        Merged.of(side), List.of(TypeMapping.dataType(side.value().getType())));
   }
 
   /** Notes the names that an item of FROM defines. */

@@ -58,7 +58,9 @@ final class DatetimeForms {
     forms.put("MAKE_TIMESTAMPTZ", DatetimeForms::moment);
     forms.put("TIMESTAMPTZ", DatetimeForms::instant);
     forms.put("CURRENT_TIME", DatetimeForms::currentTime);
-    forms.put("OVERLAPS", Form.of(4, DatetimeForms::overlaps));
+    forms.put("OVERLAPS", Form.of(4, (functions, call) -> overlaps(functions, call, true)));
+    forms.put(
+        "STANDARD_OVERLAPS", Form.of(4, (functions, call) -> overlaps(functions, call, false)));
     for (String name : List.of("LOCALTIME", "LOCALTIMESTAMP", "CURRENT_TIMESTAMP")) {
       forms.put(name, Form.of(1, DatetimeForms::withPrecision));
     }
@@ -213,8 +215,11 @@ final class DatetimeForms {
   /**
    * Arguments: the ends of two periods; the second of each may be its length. A period holds its
    * first moment and not its last, and one without length is a moment.
+   *
+   * @param needsLaterEnd whether the result is NULL if the period that does not begin first has an
+   *     unknown end, and does not begin inside the other
    */
-  private static RexNode overlaps(Functions functions, Call call) {
+  private static RexNode overlaps(Functions functions, Call call, boolean needsLaterEnd) {
     Expressions make = functions.make();
     List<RexNode> given = new ArrayList<>(call.arguments());
     for (int end = 1; end < given.size(); end += 2) {
@@ -242,7 +247,13 @@ final class DatetimeForms {
                   ends.get(first + 1),
                   make.builder().makeNullLiteral(ends.get(first).getType()))));
     }
-    // The standard's formula, whose result is NULL wherever an unknown end could decide it.
+    // It is NULL for a period whose unknown end leaves the result open, and otherwise true.
+    IntFunction<RexNode> decides =
+        period ->
+            needsLaterEnd
+                ? make.when(
+                    make.test(SqlStdOperatorTable.IS_NOT_NULL, stops.get(period)), make.truth(true))
+                : make.truth(true);
     IntFunction<RexNode> beginsInside =
         later ->
             make.and(
@@ -251,16 +262,12 @@ final class DatetimeForms {
                     make.or(
                         List.of(
                             before.apply(starts.get(later), stops.get(1 - later)),
-                            before.apply(stops.get(later), stops.get(1 - later))))));
-    RexNode known =
-        make.and(
-            stops.stream().map(stop -> make.test(SqlStdOperatorTable.IS_NOT_NULL, stop)).toList());
+                            make.not(decides.apply(later))))));
+    RexNode together =
+        comparisons.compare(SqlKind.EQUALS, starts.get(0), starts.get(1), call.place());
     return make.or(
         List.of(
-            make.and(
-                List.of(
-                    comparisons.compare(SqlKind.EQUALS, starts.get(0), starts.get(1), call.place()),
-                    make.when(known, make.truth(true)))),
+            make.and(List.of(together, decides.apply(0), decides.apply(1))),
             beginsInside.apply(0),
             beginsInside.apply(1)));
   }

@@ -56,6 +56,13 @@ public final class ObjectNames {
         coercion.convert(value, DataType.VARCHAR));
   }
 
+  /** Whether a value is the result of {@link #asName}. */
+  public static boolean isName(RexNode value) {
+    return value instanceof RexCall call
+        && BuiltinOperator.functionOf(call) instanceof ScalarFunction function
+        && function.declaration().names().contains(ReferenceSqlType.NAME_FUNCTION);
+  }
+
   /** The conversion, or null if it is none of these. */
   static @Nullable RexNode converted(
       Coercion coercion, RexNode value, RelDataType target, boolean safe) {
@@ -71,8 +78,7 @@ public final class ObjectNames {
           List.of(make.text(to.typeName()), value, make.truth(safe)));
     }
     if (value instanceof RexCall name
-        && BuiltinOperator.functionOf(name) instanceof ScalarFunction function
-        && function.declaration().names().contains(ReferenceSqlType.NAME_FUNCTION)
+        && isName(name)
         && Casts.isInteger(TypeMapping.dataType(target))) {
       return coercion.convert(
           make.call(

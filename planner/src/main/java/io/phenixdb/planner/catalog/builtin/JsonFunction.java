@@ -190,7 +190,9 @@ public enum JsonFunction implements ScalarFunction {
       takes(JSON, VARCHAR).gives(JSON).nullable().named("JSON_PATH_VALUE").written("JSON_QUERY")),
   JSON_EXISTS(bound()),
   /** The members of an object in their order, each as a JSON array of its name and its value. */
-  JSON_MEMBERS(takes(JSON).gives(array(JSON)).hidden());
+  JSON_MEMBERS(takes(JSON).gives(array(JSON)).hidden()),
+  /** An object in which each occurrence of a repeated name has the value of the last. */
+  STANDARD_MEMBERS(takes(JSON).gives(JSON));
 
   private final Declaration declaration;
 

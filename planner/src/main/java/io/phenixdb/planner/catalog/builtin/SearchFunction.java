@@ -1,5 +1,6 @@
 package io.phenixdb.planner.catalog.builtin;
 
+import static io.phenixdb.planner.catalog.builtin.Parameters.ANY;
 import static io.phenixdb.planner.catalog.builtin.Parameters.TEXTS;
 import static io.phenixdb.planner.catalog.builtin.Parameters.takes;
 import static io.phenixdb.storage.column.type.DataType.BIGINT;
@@ -127,7 +128,9 @@ public enum SearchFunction implements ScalarFunction {
   TS_HEADLINE(takes(VARCHAR, VARCHAR, VARCHAR, VARCHAR).requiring(2).gives(VARCHAR)),
   /** Takes the arguments of TS_HEADLINE, and returns MaxWords words around the first match. */
   @WireName("TS_HEADLINE")
-  TS_EXCERPT(takes(VARCHAR, VARCHAR, VARCHAR, VARCHAR).requiring(2).gives(VARCHAR));
+  TS_EXCERPT(takes(VARCHAR, VARCHAR, VARCHAR, VARCHAR).requiring(2).gives(VARCHAR)),
+  /** {@code @@} of a plain text, in which a word with an apostrophe has no parts. */
+  STANDARD_MATCHES(takes(VARCHAR, ANY).gives(BOOLEAN).nullable());
 
   /** Arguments of {@link #MATCH_SCORE} before the texts. */
   public static final int BEFORE_TEXTS = 5;

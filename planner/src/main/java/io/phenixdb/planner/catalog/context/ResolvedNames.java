@@ -44,6 +44,9 @@ public final class ResolvedNames {
   /** The most specific names of the columns that an unqualified name or a star stands for. */
   public final Entries<List<List<String>>> columns = new Entries<>();
 
+  /** The types of the columns that a join has merged into the one of an unqualified name. */
+  public final Entries<List<DataType>> merged = new Entries<>();
+
   /** The parts of identifiers that name columns of relations or fields of types. */
   public final IdentityHashMap<SqlParserPos, Set<Part>> parts = new IdentityHashMap<>();
 

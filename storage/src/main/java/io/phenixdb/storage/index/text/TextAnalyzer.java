@@ -14,6 +14,8 @@ import java.util.NavigableMap;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import org.apache.lucene.analysis.Analyzer;
 import org.apache.lucene.analysis.TokenStream;
 import org.apache.lucene.analysis.tokenattributes.CharTermAttribute;
@@ -34,8 +36,14 @@ public final class TextAnalyzer {
   /** The distance between the words of two texts of a row. No phrase spans it. */
   static final int GAP = 100;
 
+  /** Ends the name of a configuration in which a word with an apostrophe has no parts. */
+  public static final String WHOLE_WORDS = "_whole_words";
+
+  private static final Pattern APOSTROPHE = Pattern.compile("['\u2019]");
+
   private final TextLanguage language;
   private final boolean skipsMarkup;
+  private final boolean splitsWords;
 
   /** Null unless it is that of an index with options. */
   private final @Nullable TextNormalizer normalizer;
@@ -45,15 +53,39 @@ public final class TextAnalyzer {
 
   /** The analyzer of {@code to_tsvector}, which skips markup and does not normalize. */
   TextAnalyzer(TextLanguage language) {
-    this(language, true, null);
+    this(language, true, true, null);
   }
 
   private TextAnalyzer(
-      TextLanguage language, boolean skipsMarkup, @Nullable TextNormalizer normalizer) {
+      TextLanguage language,
+      boolean skipsMarkup,
+      boolean splitsWords,
+      @Nullable TextNormalizer normalizer) {
     this.language = language;
+    this.splitsWords = splitsWords;
     this.skipsMarkup = skipsMarkup && language != TextLanguage.TSVECTOR;
     this.normalizer = normalizer;
     this.analyzer = language.tokenizer(normalizer);
+  }
+
+  /**
+   * The analyzer of a configuration: a language, which {@link #WHOLE_WORDS} may follow.
+   *
+   * @throws io.phenixdb.storage.error.DatabaseException 42704 for an unknown language
+   */
+  public static TextAnalyzer named(String configuration) {
+    return new TextAnalyzer(
+        TextLanguage.of(languageOf(configuration)),
+        true,
+        !configuration.endsWith(WHOLE_WORDS),
+        null);
+  }
+
+  /** The name of a configuration without {@link #WHOLE_WORDS}. */
+  public static String languageOf(String configuration) {
+    return configuration.endsWith(WHOLE_WORDS)
+        ? configuration.substring(0, configuration.length() - WHOLE_WORDS.length())
+        : configuration;
   }
 
   /**
@@ -68,6 +100,7 @@ public final class TextAnalyzer {
             new TextAnalyzer(
                 language,
                 options != null && !options.keepsMarkup(),
+                true,
                 options == null ? null : new TextNormalizer(options)));
   }
 
@@ -76,6 +109,11 @@ public final class TextAnalyzer {
     return normalizer == null
         ? options == null && !skipsMarkup
         : normalizer.options().equals(options);
+  }
+
+  /** An analyzer that splits words as this one does, and that has no stems and no stop words. */
+  public TextAnalyzer withoutStemming() {
+    return new TextAnalyzer(TextLanguage.SIMPLE, skipsMarkup, splitsWords, null);
   }
 
   /** The language of the texts. */
@@ -122,22 +160,23 @@ public final class TextAnalyzer {
    * finds "O'Brien". A query keeps such a word whole.
    */
   WordConsumer withParts(String text, WordConsumer words) {
-    if (analyzer == null || text.indexOf('\'') < 0) {
+    if (analyzer == null || !splitsWords || !hasApostrophe(text, 0, text.length())) {
       return words;
     }
     // The analyzer of a thread reads one text at a time, so the parts are found first.
     NavigableMap<Integer, Part> parts = new TreeMap<>();
-    for (int to = text.indexOf('\''); to >= 0; to = text.indexOf('\'', to)) {
-      int from = text.lastIndexOf(' ', to) + 1;
-      int blank = text.indexOf(' ', to);
+    Matcher apostrophe = APOSTROPHE.matcher(text);
+    for (int to = 0; apostrophe.find(to); ) {
+      int from = text.lastIndexOf(' ', apostrophe.start()) + 1;
+      int blank = text.indexOf(' ', apostrophe.start());
       to = blank < 0 ? text.length() : blank;
       tokenize(
-          text.substring(from, to).replace('\'', ' '),
+          text.substring(from, to).replace('\'', ' ').replace('\u2019', ' '),
           (stem, _, start, end) -> parts.put(from + start, new Part(stem, from + end)));
     }
     return (word, position, start, end) -> {
       words.accept(word, position, start, end);
-      if (text.indexOf('\'', start, end) >= 0) {
+      if (hasApostrophe(text, start, end)) {
         Set<String> given = new HashSet<>(Set.of(word));
         parts
             .subMap(start, end)
@@ -148,6 +187,10 @@ public final class TextAnalyzer {
             });
       }
     };
+  }
+
+  private static boolean hasApostrophe(String text, int start, int end) {
+    return text.indexOf('\'', start, end) >= 0 || text.indexOf('\u2019', start, end) >= 0;
   }
 
   /** A text as it is tokenized. */

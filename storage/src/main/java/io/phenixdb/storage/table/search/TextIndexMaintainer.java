@@ -8,6 +8,8 @@ import io.phenixdb.storage.engine.spi.DerivedIndex;
 import io.phenixdb.storage.engine.spi.RowComparison;
 import io.phenixdb.storage.engine.spi.RowFeed;
 import io.phenixdb.storage.engine.spi.RowPredicate;
+import io.phenixdb.storage.error.DatabaseException;
+import io.phenixdb.storage.error.SqlState;
 import io.phenixdb.storage.index.key.DerivedIndexInfo;
 import io.phenixdb.storage.index.pgm.GraphMemory;
 import io.phenixdb.storage.index.text.analysis.TextOptions;
@@ -152,7 +154,8 @@ final class TextIndexMaintainer implements DerivedIndex {
     byte[] savedKind = new byte[saved.readInt(0, MAX_KIND_BYTES)];
     saved.readBytes(savedKind, savedKind.length);
     if (!Arrays.equals(kind, savedKind)) {
-      throw saved.damaged("it holds an index of another kind");
+      throw new DatabaseException(
+          SqlState.DATA_CORRUPTED, "its file was written with another analysis of words");
     }
     long limit = saved.readLong();
     RowIdSet standing = rows.standing(tableId, limit);

@@ -9,8 +9,10 @@ import io.phenixdb.planner.logical.convention.PlanLowering;
 import io.phenixdb.planner.optimizer.adapter.segment.AccessPath;
 import io.phenixdb.storage.catalog.TextIndexDefinition;
 import io.phenixdb.storage.index.text.QueryMode;
+import io.phenixdb.storage.index.text.TextAnalyzer;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Objects;
 import org.apache.calcite.rex.RexInputRef;
 import org.apache.calcite.rex.RexNode;
 import org.apache.calcite.rex.RexUtil;
@@ -32,14 +34,16 @@ record LexemeSearch(MatchCall call, boolean recheck) {
     RexNode query = Matches.operands(condition).get(1);
     return lowering.context().catalog().textIndexesOf(path.table().id()).stream()
         .filter(index ->
-            index.isOfWordLists() ? keeps(index, words, path, lowering) : analyzes(index, words))
+            index.isOfWordLists()
+                ? keeps(index, words, path, lowering)
+                : analyzes(index, words, query))
         .min(
             Comparator.comparing((TextIndexDefinition index) -> index.predicate() != null)
                 .thenComparing(index -> !index.hasExactLexemes()))
         .map(index ->
             new LexemeSearch(
                 new MatchCall(index, QueryMode.LEXEMES, query, false, null),
-                !index.hasExactLexemes() || !isExact(query)))
+                !index.hasExactLexemes() || !isExact(query) || hasWholeWords(words)))
         .orElse(null);
   }
 
@@ -60,15 +64,40 @@ record LexemeSearch(MatchCall call, boolean recheck) {
         && lowering.expression(words).equals(lowering.generated(path.table()).get(column));
   }
 
-  /** Whether some words are those that an index finds in its texts. */
-  private static boolean analyzes(TextIndexDefinition index, RexNode words) {
-    if (!index.hasAllLexemes() || !isCall(words, SearchFunction.TO_TSVECTOR)) {
-      return false;
+  /**
+   * Whether an index finds some words in its texts. It also has the parts that whole words lack, by
+   * which a negation would exclude too many rows.
+   */
+  private static boolean analyzes(TextIndexDefinition index, RexNode words, RexNode query) {
+    return index.hasAllLexemes()
+        && index.language().equalsIgnoreCase(TextAnalyzer.languageOf(configuration(words)))
+        && isJoined(Matches.operands(words).getLast(), index.columns())
+        && !(hasWholeWords(words) && mayNegate(query));
+  }
+
+  /** The configuration of a call of {@code to_tsvector}; empty if it is no constant or no call. */
+  private static String configuration(RexNode words) {
+    if (!isCall(words, SearchFunction.TO_TSVECTOR)) {
+      return "";
     }
     List<RexNode> operands = Matches.operands(words);
-    String language = operands.size() == 1 ? "english" : text(operands.getFirst());
-    return index.language().equalsIgnoreCase(language)
-        && isJoined(operands.getLast(), index.columns());
+    return operands.size() == 1 ? "english" : Objects.toString(text(operands.getFirst()), "");
+  }
+
+  private static boolean hasWholeWords(RexNode words) {
+    return configuration(words).endsWith(TextAnalyzer.WHOLE_WORDS);
+  }
+
+  private static boolean mayNegate(RexNode query) {
+    if (isCall(query, SearchFunction.TO_TSQUERY)
+        || isCall(query, SearchFunction.AS_TSQUERY)
+        || isCall(query, SearchFunction.WEBSEARCH_TO_TSQUERY)) {
+      return mayNegate(Matches.operands(query).getLast());
+    }
+    return text(query) instanceof String literal
+        ? literal.contains("!") || literal.contains("-")
+        : !isCall(query, SearchFunction.PLAINTO_TSQUERY)
+            && !isCall(query, SearchFunction.PHRASETO_TSQUERY);
   }
 
   /** Whether an expression is some columns, joined as in {@code a || ' ' || b}. */
