@@ -30,9 +30,11 @@ import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -111,12 +113,7 @@ public final class UserFunctions {
   public @Nullable FunctionDefinition find(SqlCall call, Scope scope) {
     List<FunctionDefinition> candidates =
         UserFunctionNames.candidates(call, binder.relations().context());
-    return candidates.isEmpty()
-        ? null
-        : binder
-            .relations()
-            .interpreted()
-            .choose(candidates, call, argument -> typeOf(argument, scope));
+    return candidates.isEmpty() ? null : choose(candidates, call, scope);
   }
 
   /** Whether a call names an aggregate that a user has created. */
@@ -131,15 +128,27 @@ public final class UserFunctions {
         UserFunctionNames.candidates(call, binder.relations().context()).stream()
             .filter(each -> each.traits().aggregate() != null)
             .toList();
+    return choose(candidates, call, scope);
+  }
+
+  /** Binds an argument at most once, or nested calls would multiply their numbers of overloads. */
+  private FunctionDefinition choose(
+      List<FunctionDefinition> candidates, SqlCall call, Scope scope) {
+    Map<SqlNode, Optional<DataType>> types = new IdentityHashMap<>();
     return binder
         .relations()
         .interpreted()
-        .choose(candidates, call, argument -> typeOf(argument, scope));
+        .choose(
+            candidates,
+            call,
+            argument -> types.computeIfAbsent(argument, _ -> typeOf(argument, scope)).orElse(null));
   }
 
-  private @Nullable DataType typeOf(SqlNode argument, Scope scope) {
+  private Optional<DataType> typeOf(SqlNode argument, Scope scope) {
     RexNode value = binder.relations().describing(() -> binder.bind(argument, scope));
-    return Expressions.isFlexible(value) ? null : Expressions.typeOf(value);
+    return Expressions.isFlexible(value)
+        ? Optional.empty()
+        : Optional.of(Expressions.typeOf(value));
   }
 
   /** The value of a call in an expression. */
