@@ -16,6 +16,7 @@ import org.apache.calcite.sql.SqlNode;
 import org.apache.calcite.sql.SqlNodeList;
 import org.apache.calcite.sql.SqlWriter;
 import org.apache.calcite.sql.parser.SqlParserPos;
+import org.apache.calcite.util.Litmus;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -198,6 +199,15 @@ public final class TableConstraint extends SyntaxNode {
       KeyOptions options) {
     return new TableConstraint(
         position, Kind.EXCLUDE, name, elements, condition, null, Timing.USUAL, null, options);
+  }
+
+  /** Whether another constraint is a primary or unique key with the same columns and clauses. */
+  public boolean isSameKey(TableConstraint other) {
+    return (other.kind == Kind.PRIMARY_KEY || other.kind == Kind.UNIQUE)
+        && columns.equalsDeep(other.columns, Litmus.IGNORE)
+        && SqlNode.equalDeep(period, other.period, Litmus.IGNORE)
+        && timing.equals(other.timing)
+        && options.equals(other.options);
   }
 
   /** Returns the rarer clauses of a key. */

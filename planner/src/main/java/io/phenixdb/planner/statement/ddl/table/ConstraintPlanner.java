@@ -18,6 +18,7 @@ import io.phenixdb.storage.catalog.TableDefinition;
 import io.phenixdb.storage.column.type.DataType;
 import io.phenixdb.storage.column.type.TypeKind;
 import io.phenixdb.storage.error.SqlState;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 import org.apache.calcite.sql.SqlIdentifier;
@@ -36,9 +37,21 @@ public final class ConstraintPlanner {
     this.foreignKeys = new ForeignKeyPlanner(scope);
   }
 
-  /** Adds the primary and unique keys among some constraints: foreign keys may refer to them. */
+  /**
+   * Adds the primary and unique keys among some constraints: foreign keys may refer to them. An
+   * unnamed unique key that repeats another of them is left out.
+   */
   public void addKeys(TableDraft draft, List<TableConstraint> constraints) {
-    for (TableConstraint constraint : constraints) {
+    List<TableConstraint> keys = new ArrayList<>(constraints);
+    for (int i = keys.size() - 1; i >= 0; i--) {
+      TableConstraint key = keys.get(i);
+      if (key.constraintKind() == TableConstraint.Kind.UNIQUE
+          && key.name() == null
+          && keys.stream().filter(key::isSameKey).count() > 1) {
+        keys.remove(i);
+      }
+    }
+    for (TableConstraint constraint : keys) {
       switch (constraint.constraintKind()) {
         case PRIMARY_KEY, UNIQUE, EXCLUDE -> add(draft, constraint, null);
         case CHECK, FOREIGN_KEY -> {}
