@@ -5,7 +5,11 @@ import io.phenixdb.parser.routine.Sql;
 import io.phenixdb.parser.routine.Step;
 import io.phenixdb.parser.routine.TypeReference;
 import io.phenixdb.planner.rewrite.routine.DeclaredType;
+import io.phenixdb.storage.catalog.Catalog;
+import io.phenixdb.storage.catalog.TableDefinition;
+import io.phenixdb.storage.catalog.TypeDefinition;
 import io.phenixdb.storage.column.type.DataType;
+import io.phenixdb.storage.column.type.RowType;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
 import java.util.HashMap;
@@ -28,11 +32,36 @@ record Assignments(Statements statements) {
   private Variable variable(Block.Variable declared, Scope scope) {
     Variable variable = Variable.of(declared.name(), type(declared.type(), scope));
     statements.constrain(variable, declared.type());
+    if (variable instanceof Variable.Fields row) {
+      row.typeText = declared.type();
+    }
     if (declared.value() instanceof Sql value) {
       assign(variable, value, scope);
     }
     variable.restrict(declared.constant(), declared.notNull());
     return variable;
+  }
+
+  /** Looks the type of each row variable up again if its table or composite type has changed. */
+  void followDefinitions(Catalog before, Catalog now, Scope scope) {
+    scope.forEachRow(row -> {
+      if (row.typeText instanceof String text
+          && row.declared().named() instanceof RowType named
+          && !(now.table(named.id()) instanceof TableDefinition table
+              ? table.equals(before.table(named.id()))
+              : now.type(named.id()) instanceof TypeDefinition type
+                  && type.equals(before.type(named.id())))) {
+        try {
+          if (type(text, scope) instanceof DeclaredType.Row current
+              && !current.equals(row.declared())) {
+            row.redeclare(current);
+            statements.constrain(row, text);
+          }
+        } catch (DatabaseException _) {
+          // A variable outlives a type that has been dropped or renamed.
+        }
+      }
+    });
   }
 
   private DeclaredType type(String text, Scope scope) {

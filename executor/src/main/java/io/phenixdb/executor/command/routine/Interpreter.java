@@ -11,6 +11,7 @@ import io.phenixdb.parser.routine.Step;
 import io.phenixdb.planner.catalog.system.ObjectIds;
 import io.phenixdb.planner.plan.command.Command;
 import io.phenixdb.planner.rewrite.routine.DeclaredType;
+import io.phenixdb.storage.catalog.Catalog;
 import io.phenixdb.storage.catalog.FunctionDefinition;
 import io.phenixdb.storage.column.type.DataType;
 import io.phenixdb.storage.error.DatabaseException;
@@ -137,16 +138,27 @@ final class Interpreter {
               sql -> statements.value(sql, scope).shown(statements.context()),
               handled,
               host);
-      case Step.Run run -> sql(run, scope);
-      case Step.Call call -> call(call, scope);
+      case Step.Run run -> followingDefinitions(scope, () -> sql(run, scope));
+      case Step.Call call -> followingDefinitions(scope, () -> call(call, scope));
       case Step.Open open -> open(open, scope, true);
       case Step.Fetch fetch -> fetch(fetch, scope);
       case Step.Close close -> cursors.close(cursorName(close.cursor(), scope));
       case Step.Diagnostics item ->
           assignments.assign(item.target().names(), diagnostics(item), scope);
-      case Step.EndTransaction end -> endTransaction(end.commit());
+      case Step.EndTransaction end ->
+          followingDefinitions(scope, () -> endTransaction(end.commit()));
     }
     return null;
+  }
+
+  /** Does something that may change the types of the row variables. */
+  private void followingDefinitions(Scope scope, Runnable work) {
+    Catalog before = host.transaction().catalog();
+    work.run();
+    Catalog now = host.transaction().catalog();
+    if (!now.equals(before)) {
+      assignments.followDefinitions(before, now, scope);
+    }
   }
 
   private Step.@Nullable Jump branch(Step.If choice, Scope scope) {
@@ -177,7 +189,7 @@ final class Interpreter {
               .findFirst()
               .orElseThrow(() -> error);
       DatabaseException reported = host.reported(error);
-      undo.run();
+      followingDefinitions(scope, undo);
       statements.invalidate();
       Scope inner = scope.inner("");
       inner.declare("sqlstate", Value.of(reported.code()));

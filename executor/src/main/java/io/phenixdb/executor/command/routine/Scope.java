@@ -10,6 +10,7 @@ import io.phenixdb.storage.error.SqlState;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /** The variables of a block, a loop or a routine, within those around it. Confined to one call. */
@@ -133,6 +134,17 @@ final class Scope implements Variables, AutoCloseable {
   /** Lets a plan read the transition tables. */
   void offerTables(ExecutionContext context) {
     tables.forEach((name, rows) -> context.setWorkingTable(name, rows.all()));
+  }
+
+  /** Visits the row variables of this scope and of those around it. */
+  void forEachRow(Consumer<Variable.Fields> action) {
+    for (Scope scope = this; scope != null; scope = scope.outer) {
+      for (Variable variable : scope.variables.values()) {
+        if (variable instanceof Variable.Fields row) {
+          action.accept(row);
+        }
+      }
+    }
   }
 
   /** The block that declares a variable. */

@@ -7,6 +7,7 @@ import io.phenixdb.planner.rewrite.routine.DeclaredType;
 import io.phenixdb.storage.column.type.DataType;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Consumer;
@@ -158,7 +159,10 @@ abstract sealed class Variable {
     private static final Set<String> SYSTEM_COLUMNS =
         Set.of("tableoid", "ctid", "xmin", "xmax", "cmin", "cmax");
 
-    private final boolean fixed;
+    /** The text of the type in its declaration, or null. */
+    @Nullable String typeText;
+
+    private DeclaredType.Row declared;
     private DeclaredType.Row type;
 
     /** The type of the row that a record has taken its own from. */
@@ -170,13 +174,39 @@ abstract sealed class Variable {
     Fields(String name, DeclaredType.Row type) {
       super(name);
       this.type = type;
-      this.fixed = !type.fields().isEmpty();
+      this.declared = type;
       shape(type);
     }
 
     /** The type that it was declared with. */
     DeclaredType.Row declared() {
-      return fixed ? type : DeclaredType.Row.RECORD;
+      return declared;
+    }
+
+    /**
+     * Takes the new definition of its declared type. A field keeps its value under its name, or
+     * under its position if it was renamed. A value is not converted, so it keeps its old type
+     * until a whole row is assigned.
+     */
+    void redeclare(DeclaredType.Row current) {
+      List<String> names = fields.stream().map(field -> field.name).toList();
+      Row old = get();
+      List<DeclaredType.Field> kept = new ArrayList<>();
+      List<@Nullable Object> values = new ArrayList<>();
+      for (DeclaredType.Field field : current.fields()) {
+        int position = names.indexOf(field.name());
+        boolean sameWidth = names.size() == current.fields().size();
+        Value value = old.get(position >= 0 ? position : sameWidth ? kept.size() : names.size());
+        kept.add(
+            value.boxed() == null ? field : new DeclaredType.Field(field.name(), value.type()));
+        values.add(value.boxed());
+      }
+      declared = current;
+      shape(kept.equals(current.fields()) ? current : new DeclaredType.Row(kept));
+      absent = old.values() == null;
+      for (int i = 0; i < values.size(); i++) {
+        fields.get(i).value = values.get(i);
+      }
     }
 
     @Override
@@ -244,8 +274,11 @@ abstract sealed class Variable {
     }
 
     void assign(Row given, ExecutionContext context) {
-      Row row = fixed ? given.unpacked(type) : given;
-      if (!fixed && !row.type().equals(assigned)) {
+      boolean fixed = !declared.fields().isEmpty();
+      Row row = fixed ? given.unpacked(declared) : given;
+      if (fixed && !type.equals(declared)) {
+        shape(declared);
+      } else if (!fixed && !row.type().equals(assigned)) {
         assigned = row.type();
         shape(assigned.unconstrained());
       }
