@@ -240,7 +240,7 @@ final class CommitValidator {
       if (!alone && own.standingCount() > 0) {
         checkOtherShards(own, table, transaction, others);
       }
-      if (transaction.enforcesForeignKeys() && !transaction.scope().isCopy(table)) {
+      if (transaction.checks().enforcesForeignKeys() && !transaction.scope().isCopy(table)) {
         CommitParty all =
             alone ? party(transaction) : new CommitParty.All(List.of(party(transaction), others));
         new ReferenceValidation(state, transaction, all).check(own, table);

@@ -72,9 +72,7 @@ final class EngineTransaction implements Transaction, LockingTransaction {
   private final TransactionSnapshot snapshot;
   private SerialOrder.@Nullable Member serial;
   private Durability durability;
-  private boolean foreignKeys = true;
-  private ConstraintModes constraintModes = ConstraintModes.DECLARED;
-  private boolean modesChanged;
+  private final ConstraintChecks checks = new ConstraintChecks(this);
   private RowRules rowRules = RowRules.NONE;
   private final Participation participation = new Participation();
   private @Nullable ConstraintScope scope;
@@ -181,7 +179,7 @@ final class EngineTransaction implements Transaction, LockingTransaction {
 
   @Override
   public void enforceForeignKeys(boolean enforced) {
-    foreignKeys = enforced;
+    checks.enforceForeignKeys(enforced);
   }
 
   @Override
@@ -191,27 +189,22 @@ final class EngineTransaction implements Transaction, LockingTransaction {
 
   @Override
   public ConstraintModes constraintModes() {
-    return constraintModes;
+    return checks.modes();
   }
 
   @Override
   public void setConstraintModes(ConstraintModes modes) {
-    constraintModes = modes;
-    modesChanged = true;
+    checks.setModes(modes);
   }
 
-  /** Whether any deferrable constraint may have been deferred for a time. */
-  boolean modesChanged() {
-    return modesChanged;
+  ConstraintChecks checks() {
+    return checks;
   }
 
   @Override
   public void checkImmediateConstraints() {
     checkActive();
-    if (foreignKeys) {
-      new ForeignKeys(this).completeImmediate();
-    }
-    Exclusions.completeStatement(this, 0);
+    checks.checkImmediate();
   }
 
   RowRules rowRules() {
@@ -221,11 +214,6 @@ final class EngineTransaction implements Transaction, LockingTransaction {
   @Override
   public long[] unreferenced(TableDefinition table, long[] rowIds) {
     return new ForeignKeys(this).unreferenced(table, rowIds);
-  }
-
-  /** Whether foreign keys are checked. */
-  boolean enforcesForeignKeys() {
-    return foreignKeys;
   }
 
   @Override
@@ -769,31 +757,19 @@ final class EngineTransaction implements Transaction, LockingTransaction {
   @Override
   public void applyActions(int from, int to) {
     checkActive();
-    if (foreignKeys) {
-      snapshot.atNewest(() -> new ForeignKeys(this).applyActions(from, to));
-    }
+    snapshot.atNewest(() -> checks.applyActions(from, to));
   }
 
   @Override
   public void checkForeignKeys(int from, int to, boolean deferred) {
     checkActive();
-    if (foreignKeys) {
-      snapshot.atNewest(() -> new ForeignKeys(this).check(from, to, deferred));
-    }
+    snapshot.atNewest(() -> checks.checkForeignKeys(from, to, deferred));
   }
 
   @Override
   public void completeStatement(int position) {
     checkActive();
-    snapshot.atNewest(() -> checkRows(position));
-  }
-
-  private void checkRows(int position) {
-    if (foreignKeys) {
-      new ForeignKeys(this).complete(position, LATEST);
-    }
-    PeriodKeys.complete(this, position);
-    Exclusions.completeStatement(this, position);
+    snapshot.atNewest(() -> checks.completeStatement(position));
   }
 
   @Override
@@ -804,18 +780,11 @@ final class EngineTransaction implements Transaction, LockingTransaction {
       return commitOwn(wait);
     }
     try {
-      checkDeferred();
+      checks.checkDeferred();
       return participation.commitBefore(() -> commitOwn(wait));
     } finally {
       rollback();
     }
-  }
-
-  void checkDeferred() {
-    if (foreignKeys) {
-      new ForeignKeys(this).check(0, LATEST, true);
-    }
-    Exclusions.completeTransaction(this);
   }
 
   private long commitOwn(CommitWait wait) {
@@ -832,7 +801,7 @@ final class EngineTransaction implements Transaction, LockingTransaction {
       return snapshotTimestamp();
     }
     try {
-      checkDeferred();
+      checks.checkDeferred();
       long timestamp = system.sequencer().commit(this, wait);
       sequences.publish();
       return timestamp;

@@ -36,7 +36,7 @@ final class ForeignKeys {
 
   /** As {@link Transaction#checkForeignKeys}. */
   void check(int from, int to, boolean deferred) {
-    boolean changed = transaction.modesChanged();
+    boolean changed = transaction.checks().modesChanged();
     if (!deferred) {
       requireParents(from, to);
     } else if (changed || transaction.writeSet().catalog().defersForeignKeys()) {
@@ -62,8 +62,7 @@ final class ForeignKeys {
     return rechecked == null ? !isDeferred(reference) : rechecked.test(reference);
   }
 
-  /** Does what {@link Transaction#completeStatement} says. */
-  void complete(int from, int to) {
+  private void complete(int from, int to) {
     applyActions(from, to);
     requireParents(from, to);
   }
@@ -118,7 +117,7 @@ final class ForeignKeys {
   }
 
   /** Checks that the rows written between two positions have their parents (23503). */
-  void requireParents(int from, int to) {
+  private void requireParents(int from, int to) {
     WriteSet writes = transaction.writeSet();
     for (int i = from; i < Math.min(to, writes.position()); i++) {
       if (writes.operation(i) instanceof Operation.Inserted inserted) {

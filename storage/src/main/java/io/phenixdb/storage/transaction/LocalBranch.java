@@ -419,16 +419,12 @@ public final class LocalBranch implements Branch, BranchOperations {
 
   @Override
   public void checkRows(int position) {
-    if (local.enforcesForeignKeys()) {
-      new ForeignKeys(local).requireParents(position, Transaction.LATEST);
-    }
-    PeriodKeys.complete(local, position);
-    Exclusions.completeStatement(local, position);
+    local.checks().checkRows(position);
   }
 
   @Override
   public void checkDeferred() {
-    local.checkDeferred();
+    local.checks().checkDeferred();
   }
 
   @Override

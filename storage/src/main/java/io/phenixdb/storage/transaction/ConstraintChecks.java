@@ -1,0 +1,82 @@
+package io.phenixdb.storage.transaction;
+
+import io.phenixdb.storage.catalog.ConstraintModes;
+import io.phenixdb.storage.engine.Transaction;
+
+/**
+ * Decides when one transaction checks the constraints that span rows: at the end of a statement, or
+ * at the commit. Confined to the transaction's thread.
+ */
+final class ConstraintChecks {
+  private final EngineTransaction transaction;
+  private boolean foreignKeys = true;
+  private ConstraintModes modes = ConstraintModes.DECLARED;
+  private boolean modesChanged;
+
+  ConstraintChecks(EngineTransaction transaction) {
+    this.transaction = transaction;
+  }
+
+  void enforceForeignKeys(boolean enforced) {
+    foreignKeys = enforced;
+  }
+
+  boolean enforcesForeignKeys() {
+    return foreignKeys;
+  }
+
+  ConstraintModes modes() {
+    return modes;
+  }
+
+  void setModes(ConstraintModes others) {
+    modes = others;
+    modesChanged = true;
+  }
+
+  /** Whether any deferrable constraint may have been deferred for a time. */
+  boolean modesChanged() {
+    return modesChanged;
+  }
+
+  /** As {@link Transaction#applyActions}. */
+  void applyActions(int from, int to) {
+    if (foreignKeys) {
+      new ForeignKeys(transaction).applyActions(from, to);
+    }
+  }
+
+  /** As {@link Transaction#checkForeignKeys}. */
+  void checkForeignKeys(int from, int to, boolean deferred) {
+    if (foreignKeys) {
+      new ForeignKeys(transaction).check(from, to, deferred);
+    }
+  }
+
+  /** As {@link Transaction#completeStatement}. */
+  void completeStatement(int position) {
+    applyActions(position, Transaction.LATEST);
+    checkRows(position);
+  }
+
+  /** As {@link BranchOperations#checkRows}. */
+  void checkRows(int position) {
+    checkForeignKeys(position, Transaction.LATEST, false);
+    PeriodKeys.complete(transaction, position);
+    Exclusions.completeStatement(transaction, position);
+  }
+
+  /** As {@link Transaction#checkImmediateConstraints}. */
+  void checkImmediate() {
+    if (foreignKeys) {
+      new ForeignKeys(transaction).completeImmediate();
+    }
+    Exclusions.completeStatement(transaction, 0);
+  }
+
+  /** Checks what has waited for the commit. */
+  void checkDeferred() {
+    checkForeignKeys(0, Transaction.LATEST, true);
+    Exclusions.completeTransaction(transaction);
+  }
+}
