@@ -68,6 +68,7 @@ final class PatternRules {
   static void caseCounts(Site site) {
     if (takesPattern(site)
         || site.node.getKind() == SqlKind.SIMILAR
+        || (site.node.getKind() == SqlKind.LIKE && !site.type(0).is(ExtendedKind.CITEXT))
         || site.name.matches("STRPOS|POSITION|REPLACE|SPLIT_PART|TRANSLATE3?")) {
       site.operands.stream()
           .filter(each -> site.type(each).is(ExtendedKind.CITEXT))

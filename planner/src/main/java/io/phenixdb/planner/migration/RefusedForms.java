@@ -113,10 +113,22 @@ final class RefusedForms {
     List<List<SqlNode>> columns =
         site.node.isA(SqlKind.SET_QUERY) ? CommonTypeRules.together(site) : List.of();
     for (int i = 0; i < columns.size(); i++) {
-      if (columns.get(i).stream().map(site::type).anyMatch(Casts::isText)) {
+      if (columns.get(i).stream().map(site::type).anyMatch(Casts::isText)
+          || hasStrings(site.node, i)) {
         columnAsText(site, site.node, i);
       }
     }
+  }
+
+  /**
+   * Whether a VALUES in a set operation has only string literals in a column, which make a text.
+   */
+  private static boolean hasStrings(SqlNode query, int column) {
+    return query.isA(SqlKind.SET_QUERY)
+        ? Site.children(query).stream().anyMatch(input -> hasStrings(input, column))
+        : query.getKind() == SqlKind.VALUES
+            && CommonTypeRules.rows(query).stream()
+                .allMatch(row -> row.get(column) instanceof SqlCharStringLiteral);
   }
 
   private static void columnAsText(Site site, SqlNode query, int column) {

@@ -6,6 +6,9 @@ import io.phenixdb.planner.syntax.Trees;
 import io.phenixdb.storage.catalog.Binding;
 import io.phenixdb.storage.catalog.StoredText;
 import io.phenixdb.storage.column.type.DataType;
+import io.phenixdb.storage.column.type.ExtendedKind;
+import io.phenixdb.storage.column.type.TypeKind;
+import io.phenixdb.storage.column.type.VectorElement;
 import java.time.ZoneId;
 import java.util.List;
 import java.util.Locale;
@@ -16,10 +19,16 @@ import org.apache.calcite.sql.SqlKind;
 import org.apache.calcite.sql.SqlNode;
 
 /**
- * Keeps the meaning of names and calls that had another one in both dialects. A replacement read
- * {@code $1} as a group, the flag g was ignored where one match is returned, JSON_QUERY gave NULL
- * for a scalar, JSON_EACH gave each repeated name the last value, Java's three-letter zone IDs were
- * accepted, and before 0.5.0 ONLY had no effect on partitions. Stateless.
+ * Keeps the meaning of names and calls that had another one in both dialects. Stateless.
+ *
+ * <ul>
+ *   <li>A replacement read {@code $1} as a group, and the flag g was ignored for a single match.
+ *   <li>JSON_QUERY gave NULL for a scalar, and JSON_EACH gave a repeated name its last value.
+ *   <li>JSON_OBJECT_AGG had the standard texts of its names.
+ *   <li>HSTORE gave NULL without an array of values, and L2_NORMALIZE did not round a HALFVEC.
+ *   <li>Java's three-letter zone IDs were accepted, and a TIMETZ minus a TIME was an interval.
+ *   <li>Before 0.5.0, ONLY had no effect on partitions.
+ * </ul>
  */
 final class ReleasedCalls {
   /** The position of the flags, by function. */
@@ -54,7 +63,9 @@ final class ReleasedCalls {
         && !(site.text(2) instanceof String replacement && !replacement.contains("$"))) {
       site.rename("regexp_replace_dollars");
     }
-    if (site.name.equals("JSON_QUERY") && !site.node.toString().matches("(?s).*WITH .*WRAPPER.*")) {
+    if (site.name.equals("JSON_PATH_VALUE")
+        || (site.name.equals("JSON_QUERY")
+            && !site.node.toString().matches("(?s).*WITH .*WRAPPER.*"))) {
       site.edit(
           site.node,
           each ->
@@ -64,13 +75,34 @@ final class ReleasedCalls {
                   each,
                   null));
     }
-    if (site.name.matches("JSON_EACH(_TEXT)?") && !site.type(0).equals(DataType.JSONB)) {
-      site.wrap(site.operands.getFirst(), "standard_members");
+    if (site.name.equals("HSTORE") && site.type(0).dimensions() == 1 && site.operands.size() == 2) {
+      site.edit(
+          site.node,
+          each -> Trees.when(Trees.isNotNull(Site.children(each).getLast()), each, null));
     }
-    if (FLAGS.get(site.name) instanceof Integer at
-        && site.text(at) instanceof String flags
-        && flags.contains("g")) {
-      site.edit(site.operands.get(at), _ -> Trees.text(flags.replace("g", "")));
+  }
+
+  /** Gives the arguments of a call the form in which it read them. */
+  static void arguments(Site site) {
+    DataType first = site.type(0);
+    if (site.name.matches("JSON_EACH(_TEXT)?") && !first.equals(DataType.JSONB)) {
+      site.wrap(site.operands.getFirst(), "standard_members");
+    } else if (site.name.matches("JSONB?_OBJECT_?AGG.*") && TextRules.hasJsonName(first)) {
+      site.wrap(site.operands.getFirst(), "standard_text");
+    } else if (site.name.equals("L2_NORMALIZE") && first.element() == VectorElement.FLOAT16) {
+      site.cast(
+          site.operands.getFirst(), DataType.vector(first.precision(), VectorElement.FLOAT32));
+    } else if (site.name.equals("-")
+        && first.is(ExtendedKind.TIMETZ)
+        && site.type(1).kind() == TypeKind.TIME) {
+      site.cast(site.operands.getFirst(), DataType.TIME);
+    }
+    if (FLAGS.get(site.name) instanceof Integer at && at < site.operands.size()) {
+      if (!(site.text(at) instanceof String flags)) {
+        site.wrap(site.operands.get(at), "replace", Trees.text("g"), Trees.text(""));
+      } else if (flags.contains("g")) {
+        site.edit(site.operands.get(at), _ -> Trees.text(flags.replace("g", "")));
+      }
     }
     for (int i = 0; ZONED.contains(site.name) && i < site.operands.size(); i++) {
       String id = site.text(i) instanceof String text ? text.toUpperCase(Locale.ROOT) : "";

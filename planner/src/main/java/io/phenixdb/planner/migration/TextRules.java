@@ -58,6 +58,11 @@ final class TextRules {
         || type.is(ExtendedKind.HALFVEC);
   }
 
+  /** Whether a value has another text than the standard one where it names a JSON member. */
+  static boolean hasJsonName(DataType type) {
+    return differs(type) || (Casts.isMoment(type) && type.kind() != TypeKind.DATE);
+  }
+
   /** Whether the text of a type differs, or was in the ISO format and follows datestyle today. */
   private static boolean changed(Site site, DataType type) {
     Kind kind = site.trace.text.kind();
@@ -208,9 +213,9 @@ final class TextRules {
       for (SqlNode operand : compared(site.node).toList()) {
         DataType type = site.type(operand);
         if (type.kind() == TypeKind.VARCHAR
-            && (type.precision() == DataType.UNBOUNDED
-                ? site.trace.value(operand) instanceof RexNode value && !RexUtil.isConstant(value)
-                : site.has(Semantics.STANDARD))) {
+            && site.trace.value(operand) instanceof RexNode value
+            && !RexUtil.isConstant(value)
+            && (type.precision() == DataType.UNBOUNDED || site.has(Semantics.STANDARD))) {
           SqlNode text =
               new SqlDataTypeSpec(new TextTypeNameSpec(SqlParserPos.ZERO), SqlParserPos.ZERO);
           site.edit(operand, each -> Trees.apply(SqlStdOperatorTable.CAST, each, text));

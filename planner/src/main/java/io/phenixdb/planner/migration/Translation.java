@@ -37,6 +37,8 @@ final class Translation {
   /** In this order on one node: those that change operands come before those that wrap it. */
   private static final List<Consumer<Site>> RULES =
       List.of(
+          Corrections::report,
+          ReleasedCalls::arguments,
           ReleasedCalls::rewrite,
           PatternRules::wordBoundaries,
           PatternRules::firstMatches,

@@ -56,6 +56,9 @@ class MigrationTest {
   private static final String INDEX_WARNING =
       "warning: an index over an expression of table main.%s serves only queries that have its new text %s";
 
+  private static final String DOUBT =
+      "warning: view main.doubted_%s may give other results, because it has %s";
+
   @TempDir Path folder;
   private Path directory;
 
@@ -239,7 +242,7 @@ class MigrationTest {
 
   /** The answers are those that release a6149935 gave for {@code released/fixes-a6149935.sql}. */
   @Test
-  void wordsPeriodsMembersAndObjectNamesKeepTheirValues() throws Exception {
+  void correctedFunctionsKeepTheirValuesOrAreReported() throws Exception {
     Path fixes =
         unzipped("fixes-a6149935.zip", Files.createDirectory(folder.resolve("fixes")))
             .resolve("database");
@@ -248,7 +251,12 @@ class MigrationTest {
             INDEX_WARNING.formatted("page", "length(to_tsvector('simple_whole_words', body))"),
             INDEX_WARNING.formatted(
                 "page", "setweight(to_tsvector('simple_whole_words', body), 'A')"),
-            "warning: view main.doubted_match may give other results, because it has MATCH, which now also finds the parts of a word with an apostrophe"),
+            DOUBT.formatted("faults", "OVERLAY, which replaced bytes above 127"),
+            DOUBT.formatted("faults", "a RANGE frame, whose offset was rounded or taken as hours"),
+            DOUBT.formatted(
+                "faults", "a computed time zone, which could be one of Java's three-letter names"),
+            DOUBT.formatted(
+                "match", "MATCH, which now also finds the parts of a word with an apostrophe")),
         warnings(fixes).stream().sorted().toList());
     assertAnswers(fixes, answers("fixes"));
     assertAnswers(fixes, List.of("CHECK DATABASE => "));
