@@ -6,13 +6,16 @@ import io.phenixdb.planner.binder.scope.Algebra;
 import io.phenixdb.planner.binder.scope.BoundQuery;
 import io.phenixdb.planner.binder.scope.Relation;
 import io.phenixdb.planner.binder.scope.Scope;
+import io.phenixdb.planner.binder.scope.Source;
 import io.phenixdb.planner.binder.value.Expressions;
 import io.phenixdb.planner.binder.value.Rows;
 import io.phenixdb.planner.catalog.builtin.RegisteredFunction;
 import io.phenixdb.planner.catalog.context.PlanningContext;
 import io.phenixdb.planner.logical.lookup.UserFunctionNames;
+import io.phenixdb.planner.logical.type.TableRowType;
 import io.phenixdb.planner.logical.type.TypeMapping;
 import io.phenixdb.planner.rewrite.routine.InterpretedCalls;
+import io.phenixdb.planner.rewrite.routine.Overloads;
 import io.phenixdb.planner.rewrite.routine.RoutineTypes;
 import io.phenixdb.planner.security.access.AccessCheck;
 import io.phenixdb.planner.syntax.Calls;
@@ -36,7 +39,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Supplier;
-import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.apache.calcite.rel.core.JoinRelType;
 import org.apache.calcite.rex.RexNode;
@@ -146,6 +148,15 @@ public final class UserFunctions {
 
   private Optional<DataType> typeOf(SqlNode argument, Scope scope) {
     RexNode value = binder.relations().describing(() -> binder.bind(argument, scope));
+    if (Expressions.typeOf(value).row() instanceof RowType row
+        && row.id() == 0
+        && argument instanceof SqlIdentifier name
+        && (name.isSimple() || name.isStar())
+        && scope.source(name.isStar() ? name.skipLast(1).names : name.names, name)
+            instanceof Source source
+        && source.table() instanceof TableDefinition table) {
+      return Optional.of(TableRowType.of(table));
+    }
     return Expressions.isFlexible(value)
         ? Optional.empty()
         : Optional.of(Expressions.typeOf(value));
@@ -470,62 +481,23 @@ public final class UserFunctions {
 
   /** The arguments in the order and the types of the parameters. */
   private List<RexNode> arguments(FunctionDefinition function, SqlCall call, Scope scope) {
-    List<FunctionDefinition.Parameter> parameters = function.parameters();
-    Map<Integer, RexNode> given = new HashMap<>();
-    for (int i = 0; i < call.operandCount(); i++) {
-      SqlNode operand = call.operand(i);
-      boolean named = operand.getKind() == SqlKind.ARGUMENT_ASSIGNMENT;
-      int index =
-          named
-              ? parameters.stream()
-                  .map(FunctionDefinition.Parameter::name)
-                  .toList()
-                  .indexOf(((SqlCall) operand).<SqlIdentifier>operand(1).getSimple())
-              : i;
-      if (index < 0
-          || index >= parameters.size()
-          || given.put(
-                  index,
-                  binder.bind(named ? ((SqlCall) operand).<SqlNode>operand(0) : operand, scope))
-              != null) {
-        throw wrongArguments(function, call);
-      }
-    }
+    List<RexNode> given =
+        binder.bind(
+            Overloads.arguments(function, call, sql -> StoredExpression.defaultOf(function, sql)),
+            scope);
     return binder
         .relations()
         .inside(
             function,
             () ->
-                IntStream.range(0, parameters.size())
-                    .mapToObj(i -> {
-                      String otherwise = parameters.get(i).defaultSql();
-                      if (!given.containsKey(i) && otherwise == null) {
-                        throw wrongArguments(function, call);
-                      }
-                      RexNode value =
-                          given.containsKey(i)
-                              ? given.get(i)
-                              : binder.bind(
-                                  StoredExpression.of(
-                                      function.id(), Objects.requireNonNull(otherwise)),
-                                  Scope.root());
-                      return cast(value, parameters.get(i).type(), call);
-                    })
+                IntStream.range(0, given.size())
+                    .mapToObj(i -> cast(given.get(i), function.parameters().get(i).type(), call))
                     .toList());
   }
 
   private RexNode cast(RexNode value, String type, SqlNode place) {
-    return binder.casts().cast(value, StoredSql.type(type).getTypeNameSpec(), false, place);
-  }
-
-  private static DatabaseException wrongArguments(FunctionDefinition function, SqlCall call) {
-    return StatementErrors.at(
-        call,
-        SqlState.UNDEFINED_FUNCTION,
-        "the arguments do not fit "
-            + function.name().name()
-            + function.parameters().stream()
-                .map(parameter -> (parameter.name() + " " + parameter.type()).strip())
-                .collect(Collectors.joining(", ", "(", ")")));
+    return RoutineTypes.isRecord(type)
+        ? value
+        : binder.casts().cast(value, StoredSql.type(type).getTypeNameSpec(), false, place);
   }
 }

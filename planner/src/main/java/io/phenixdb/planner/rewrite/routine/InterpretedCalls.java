@@ -25,7 +25,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 import org.apache.calcite.sql.SqlCall;
 import org.apache.calcite.sql.SqlKind;
 import org.apache.calcite.sql.SqlLiteral;
@@ -152,18 +151,13 @@ public final class InterpretedCalls {
       SqlNode position = SqlLiteral.createExactNumeric(Integer.toString(items.size()), NOWHERE);
       SqlNode text =
           FunctionOperator.FIELD_TEXT.createCall(NOWHERE, Trees.name(ROW, ROW), position);
-      items.add(named(Trees.cast(text, field.type()), field.name()));
+      items.add(Trees.as(Trees.cast(text, field.type()), field.name()));
     }
     SqlNode packed =
         call(function, InterpretedFunction.Shape.ROWS, DataType.array(DataType.JSON), call);
-    SqlNode from = named(SqlStdOperatorTable.UNNEST.createCall(NOWHERE, packed), ROW, ROW);
+    SqlNode from =
+        Trees.as(SqlStdOperatorTable.UNNEST.createCall(NOWHERE, packed), ROW, List.of(ROW));
     return Selects.of(items, from, null);
-  }
-
-  private static SqlNode named(SqlNode node, String... names) {
-    return SqlStdOperatorTable.AS.createCall(
-        NOWHERE,
-        Stream.concat(Stream.of(node), Stream.of(names).map(name -> Trees.name(name))).toList());
   }
 
   private DeclaredType result(FunctionDefinition function, SqlCall call) {
