@@ -24,7 +24,7 @@ final class Conditions {
               invalid_sql_statement_name=26000 triggered_data_change_violation=27000 \
               invalid_authorization_specification=28000 sql_routine_exception=2F000 \
               external_routine_exception=38000 transaction_rollback=40000 \
-              syntax_error_or_access_rule_violation=42000 duplicate_schema=42P06 \
+              syntax_error_or_access_rule_violation=42000 \
               duplicate_alias=42712 invalid_foreign_key=42830 with_check_option_violation=44000 \
               operator_intervention=57000 admin_shutdown=57P01 system_error=58000 \
               plpgsql_error=P0000\
@@ -82,9 +82,7 @@ final class Conditions {
       };
     }
     String code = code(condition);
-    // A schema that exists is a duplicate object here.
     return code.equals(error.code())
-        || (code.endsWith("000") && error.code().startsWith(code.substring(0, 2)))
-        || (code.equals("42P06") && error.state() == SqlState.DUPLICATE_OBJECT);
+        || (code.endsWith("000") && error.code().startsWith(code.substring(0, 2)));
   }
 }
