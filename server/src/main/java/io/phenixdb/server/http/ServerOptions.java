@@ -42,64 +42,19 @@ public record ServerOptions(
   /** The longest request unless told otherwise. */
   public static final long DEFAULT_MAX_REQUEST_BYTES = 256L << 20;
 
-  /** Options of a server without a port for PostgreSQL's clients. */
-  public ServerOptions(
-      String host,
-      int port,
-      long maxRequestBytes,
-      Duration idleConnection,
-      Duration drain,
-      @Nullable ServerTls tls,
-      ServerLimits limits,
-      @Nullable URI traces) {
-    this(
-        host,
-        port,
-        NO_PORT,
-        maxRequestBytes,
-        idleConnection,
-        drain,
-        tls,
-        limits,
-        traces,
-        OptionalInterfaces.NONE);
-  }
-
-  /** Options of a server without Flight SQL and GraphQL. */
-  public ServerOptions(
-      String host,
-      int port,
-      int postgresPort,
-      long maxRequestBytes,
-      Duration idleConnection,
-      Duration drain,
-      @Nullable ServerTls tls,
-      ServerLimits limits,
-      @Nullable URI traces) {
-    this(
-        host,
-        port,
-        postgresPort,
-        maxRequestBytes,
-        idleConnection,
-        drain,
-        tls,
-        limits,
-        traces,
-        OptionalInterfaces.NONE);
-  }
-
   /** On the loopback address, with defaults for the rest. */
   public static ServerOptions onLoopback(int port) {
     return new ServerOptions(
         "127.0.0.1",
         port,
+        NO_PORT,
         DEFAULT_MAX_REQUEST_BYTES,
         Duration.ZERO,
         Duration.ofSeconds(10),
         null,
         ServerLimits.DEFAULT,
-        null);
+        null,
+        OptionalInterfaces.NONE);
   }
 
   /** The same with a port for PostgreSQL's clients, 0 for any free one. */

@@ -24,11 +24,6 @@ import org.jspecify.annotations.Nullable;
 public record ServerTls(SSLContext context, boolean clientCertificates, @Nullable Files files) {
   private static final String OWN = "phenix";
 
-  /** TLS that stays as it is. */
-  public ServerTls(SSLContext context, boolean clientCertificates) {
-    this(context, clientCertificates, null);
-  }
-
   /**
    * The files of a server's TLS.
    *

@@ -252,12 +252,14 @@ class HostileClientsTest {
         new ServerOptions(
             "127.0.0.1",
             0,
+            ServerOptions.NO_PORT,
             1 << 20,
             Duration.ofSeconds(1),
             Duration.ZERO,
             null,
             ServerLimits.DEFAULT,
-            null);
+            null,
+            OptionalInterfaces.NONE);
     try (PhenixServer other = PhenixServer.start(database, impatient);
         HttpClient client = HttpClient.newHttpClient()) {
       List<byte[]> begun = messages();

@@ -141,12 +141,14 @@ class LimitsTest {
             new ServerOptions(
                 "127.0.0.1",
                 0,
+                ServerOptions.NO_PORT,
                 1 << 20,
                 Duration.ofHours(1),
                 Duration.ofMillis(50),
                 null,
                 ServerLimits.DEFAULT,
-                null));
+                null,
+                OptionalInterfaces.NONE));
     try (Connection busy = DriverManager.getConnection(server.jdbcUrl());
         Statement running = busy.createStatement();
         var thread = Executors.newSingleThreadExecutor()) {

@@ -472,12 +472,14 @@ class ProtocolTest {
         new ServerOptions(
             "127.0.0.1",
             0,
+            ServerOptions.NO_PORT,
             4096,
             Duration.ofSeconds(1),
             Duration.ZERO,
             null,
             ServerLimits.DEFAULT,
-            null);
+            null,
+            OptionalInterfaces.NONE);
     try (PhenixServer other = PhenixServer.start(DATABASE, quick);
         Connection connection = open(other.jdbcUrl())) {
       while (other.connectionCount() > 0) {

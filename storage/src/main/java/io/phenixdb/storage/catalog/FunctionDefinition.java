@@ -55,11 +55,6 @@ public record FunctionDefinition(
    */
   public record Parameter(
       String name, String type, @Nullable String defaultSql, @Nullable Mode mode) {
-    /** An input parameter, or a column. */
-    public Parameter(String name, String type, @Nullable String defaultSql) {
-      this(name, type, defaultSql, null);
-    }
-
     /** Whether the caller gets its last value. */
     public boolean isOutput() {
       return mode == Mode.OUT || mode == Mode.INOUT;
