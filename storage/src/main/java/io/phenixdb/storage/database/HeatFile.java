@@ -3,6 +3,7 @@ package io.phenixdb.storage.database;
 import io.phenixdb.storage.column.codec.ByteReader;
 import io.phenixdb.storage.column.codec.ByteWriter;
 import io.phenixdb.storage.error.DatabaseException;
+import io.phenixdb.storage.runtime.file.Crc32c;
 import io.phenixdb.storage.runtime.file.Disk;
 import io.phenixdb.storage.runtime.file.Disk.DiskFile;
 import io.phenixdb.storage.table.segment.Segment;
@@ -13,7 +14,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
 import java.util.stream.Collectors;
-import java.util.zip.CRC32C;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -54,7 +54,7 @@ final class HeatFile {
       out.putBytes(reads.array(), 0, reads.size());
     }
     out.putVarLong(0);
-    out.putInt(checksum(out.array(), out.size()));
+    out.putInt(Crc32c.of(out.array(), out.size()));
     Path temporary = path.resolveSibling(NAME + ".tmp");
     try {
       try (DiskFile file = disk.create(temporary)) {
@@ -85,12 +85,6 @@ final class HeatFile {
     return columns;
   }
 
-  private static int checksum(byte[] bytes, int count) {
-    CRC32C crc = new CRC32C();
-    crc.update(bytes, 0, count);
-    return (int) crc.getValue();
-  }
-
   /**
    * Tells segments what the file knows of them.
    *
@@ -119,7 +113,7 @@ final class HeatFile {
       throw in.corrupt("heat of format version " + FORMAT_VERSION + " expected");
     }
     byte[] end = java.util.Arrays.copyOfRange(bytes, body, bytes.length);
-    if (new ByteReader(end, path.toString()).getInt() != checksum(bytes, body)) {
+    if (new ByteReader(end, path.toString()).getInt() != Crc32c.of(bytes, body)) {
       throw in.corrupt("another checksum");
     }
     long savedMillis = in.getLong();

@@ -3,11 +3,11 @@ package io.phenixdb.executor.monitor.cost;
 import io.phenixdb.storage.column.codec.ByteReader;
 import io.phenixdb.storage.column.codec.ByteWriter;
 import io.phenixdb.storage.error.DatabaseException;
+import io.phenixdb.storage.runtime.file.Crc32c;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.zip.CRC32C;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -40,7 +40,7 @@ final class UsageFormat {
             out.putDoubles(new double[] {usage.requestsPerHour(), usage.cores()}, 0, 2);
           });
     }
-    out.putInt(checksum(out.array(), out.size()));
+    out.putInt(Crc32c.of(out.array(), out.size()));
     return out.toByteArray();
   }
 
@@ -55,7 +55,7 @@ final class UsageFormat {
       for (int left = in.getCount(1); left > 0; left--) {
         samples.add(new UsageSample(in.getLong(), in.getLong(), accounts(in)));
       }
-      if (checksum(content, in.position()) != in.getInt()) {
+      if (Crc32c.of(content, in.position()) != in.getInt()) {
         throw in.corrupt("another checksum");
       }
       return samples;
@@ -78,11 +78,5 @@ final class UsageFormat {
               Double.longBitsToDouble(in.getLong())));
     }
     return accounts;
-  }
-
-  private static int checksum(byte[] bytes, int count) {
-    CRC32C crc = new CRC32C();
-    crc.update(bytes, 0, count);
-    return (int) crc.getValue();
   }
 }

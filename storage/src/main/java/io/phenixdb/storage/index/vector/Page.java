@@ -2,13 +2,13 @@ package io.phenixdb.storage.index.vector;
 
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
+import io.phenixdb.storage.runtime.file.Crc32c;
 import io.phenixdb.storage.runtime.file.ScratchFiles;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.nio.IntBuffer;
 import java.util.Objects;
-import java.util.zip.CRC32C;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -77,14 +77,8 @@ public final class Page {
   /** Whether the bytes of a page match the checksum that follows them. */
   static boolean isIntact(ByteBuffer stored) {
     int length = stored.limit() - Integer.BYTES;
-    return checksum(stored.slice(0, length))
+    return Crc32c.of(stored.slice(0, length))
         == stored.order(ByteOrder.LITTLE_ENDIAN).getInt(length);
-  }
-
-  private static int checksum(ByteBuffer bytes) {
-    CRC32C crc = new CRC32C();
-    crc.update(bytes);
-    return (int) crc.getValue();
   }
 
   public int lengthBytes() {
@@ -149,7 +143,7 @@ public final class Page {
     copy(0, stored, 0, lengthBytes);
     ByteBuffer.wrap(stored)
         .order(ByteOrder.LITTLE_ENDIAN)
-        .putInt(lengthBytes, checksum(ByteBuffer.wrap(stored, 0, lengthBytes)));
+        .putInt(lengthBytes, Crc32c.of(ByteBuffer.wrap(stored, 0, lengthBytes)));
     return stored;
   }
 

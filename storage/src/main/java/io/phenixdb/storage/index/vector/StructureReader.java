@@ -2,9 +2,9 @@ package io.phenixdb.storage.index.vector;
 
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
+import io.phenixdb.storage.runtime.file.Crc32c;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
-import java.util.zip.CRC32C;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -72,9 +72,7 @@ public final class StructureReader {
         throw damaged("a frame of " + length + " bytes");
       }
       ByteBuffer payload = source.read(offset + StructureWriter.HEADER_BYTES, length);
-      CRC32C crc = new CRC32C();
-      crc.update(payload.duplicate());
-      if ((int) crc.getValue() != checksum) {
+      if (Crc32c.of(payload.duplicate()) != checksum) {
         throw damaged("a frame has another checksum than it says");
       }
       frame = payload.order(ByteOrder.LITTLE_ENDIAN);

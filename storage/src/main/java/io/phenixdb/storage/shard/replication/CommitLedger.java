@@ -6,12 +6,12 @@ import io.phenixdb.storage.column.codec.ByteReader;
 import io.phenixdb.storage.column.codec.ByteWriter;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
+import io.phenixdb.storage.runtime.file.Crc32c;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.zip.CRC32C;
 
 /**
  * The state of distributed commits in a shard's Raft log: the intents that other shards may still
@@ -126,7 +126,7 @@ public final class CommitLedger {
       Intent.writeByShard(intent.participants(), out);
       out.putByte(undecided.contains(intent.timestamp()) ? 0 : 1);
     }
-    out.putInt(checksum(out.array(), out.size()));
+    out.putInt(Crc32c.of(out.array(), out.size()));
     return out.toByteArray();
   }
 
@@ -154,7 +154,7 @@ public final class CommitLedger {
     ByteReader footer = new ByteReader(bytes, source);
     footer.skip(Math.max(0, bytes.length - Integer.BYTES));
     ByteReader in = new ByteReader(bytes, source);
-    if (footer.getInt() != checksum(bytes, bytes.length - Integer.BYTES) || in.getInt() != MAGIC) {
+    if (footer.getInt() != Crc32c.of(bytes, bytes.length - Integer.BYTES) || in.getInt() != MAGIC) {
       throw in.corrupt("a wrong checksum or magic number");
     }
     int version = in.getInt();
@@ -164,11 +164,5 @@ public final class CommitLedger {
           source + " has format version " + version + "; open it with a newer release");
     }
     return in;
-  }
-
-  private static int checksum(byte[] bytes, int length) {
-    CRC32C crc = new CRC32C();
-    crc.update(bytes, 0, length);
-    return (int) crc.getValue();
   }
 }

@@ -13,6 +13,7 @@ import io.phenixdb.storage.column.type.DataType;
 import io.phenixdb.storage.column.type.Layout;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
+import io.phenixdb.storage.runtime.file.Crc32c;
 import io.phenixdb.storage.table.segment.SegmentFooter.BlockPart;
 import io.phenixdb.storage.tier.ObjectStore;
 import java.nio.ByteBuffer;
@@ -22,7 +23,6 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 import java.util.function.IntUnaryOperator;
 import java.util.function.Supplier;
-import java.util.zip.CRC32C;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -106,9 +106,7 @@ final class BlockReader {
   }
 
   private static boolean isDamaged(BlockPart part, ByteBuffer bytes) {
-    CRC32C crc = new CRC32C();
-    crc.update(bytes.duplicate());
-    return (int) crc.getValue() != part.crc32c();
+    return Crc32c.of(bytes.duplicate()) != part.crc32c();
   }
 
   /** A column of some rows: reads and verifies only those pages that tell their values. */

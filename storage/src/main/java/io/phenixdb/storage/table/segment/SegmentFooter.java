@@ -3,6 +3,7 @@ package io.phenixdb.storage.table.segment;
 import io.phenixdb.storage.column.codec.ByteReader;
 import io.phenixdb.storage.column.codec.ByteWriter;
 import io.phenixdb.storage.column.type.DataType;
+import io.phenixdb.storage.runtime.file.Crc32c;
 import io.phenixdb.storage.runtime.json.JsonText;
 import io.phenixdb.storage.runtime.json.RecordJson;
 import io.phenixdb.storage.tier.ObjectStore.Span;
@@ -10,7 +11,6 @@ import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.zip.CRC32C;
 
 /**
  * The directory of a segment file, at its end: columns, blocks, and of each block of a column its
@@ -139,10 +139,8 @@ record SegmentFooter(
       column.write(out);
     }
     int length = out.size();
-    CRC32C crc = new CRC32C();
-    crc.update(out.array(), 0, length);
     out.putInt(length);
-    out.putInt((int) crc.getValue());
+    out.putInt(Crc32c.of(out.array(), length));
     out.putInt(END_MAGIC);
     return out.toByteArray();
   }
@@ -168,10 +166,9 @@ record SegmentFooter(
    */
   static SegmentFooter read(
       ByteBuffer footer, int expectedCrc, int version, long fileBytes, String source) {
-    CRC32C crc = new CRC32C();
-    crc.update(footer.duplicate());
+    int crc = Crc32c.of(footer.duplicate());
     ByteReader in = new ByteReader(footer, source);
-    if ((int) crc.getValue() != expectedCrc) {
+    if (crc != expectedCrc) {
       throw in.corrupt("a footer with another checksum");
     }
     long tableId = in.getLong();

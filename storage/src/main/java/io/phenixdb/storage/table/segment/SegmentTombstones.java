@@ -3,9 +3,9 @@ package io.phenixdb.storage.table.segment;
 import io.phenixdb.storage.column.codec.ByteReader;
 import io.phenixdb.storage.column.codec.ByteWriter;
 import io.phenixdb.storage.delta.BlockTombstones;
+import io.phenixdb.storage.runtime.file.Crc32c;
 import java.util.Arrays;
 import java.util.concurrent.atomic.AtomicReferenceArray;
-import java.util.zip.CRC32C;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -83,9 +83,7 @@ public final class SegmentTombstones {
       }
     }
     out.putVarLong(0);
-    CRC32C crc = new CRC32C();
-    crc.update(out.array(), 0, out.size());
-    out.putInt((int) crc.getValue());
+    out.putInt(Crc32c.of(out.array(), out.size()));
     return out.toByteArray();
   }
 
@@ -97,12 +95,10 @@ public final class SegmentTombstones {
    */
   void restore(byte[] bytes, long segmentId, String source) {
     ByteReader in = new ByteReader(bytes, source);
-    CRC32C crc = new CRC32C();
-    crc.update(bytes, 0, Math.max(0, bytes.length - 4));
     ByteReader end =
         new ByteReader(
             Arrays.copyOfRange(bytes, Math.max(0, bytes.length - 4), bytes.length), source);
-    if (bytes.length < 21 || end.getInt() != (int) crc.getValue()) {
+    if (bytes.length < 21 || end.getInt() != Crc32c.of(bytes, Math.max(0, bytes.length - 4))) {
       throw in.corrupt("end marks with another checksum");
     }
     if (in.getInt() != MAGIC || in.getInt() != FORMAT_VERSION || in.getLong() != segmentId) {

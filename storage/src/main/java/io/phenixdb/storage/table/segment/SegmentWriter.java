@@ -6,6 +6,7 @@ import io.phenixdb.storage.column.codec.BlockCodec;
 import io.phenixdb.storage.column.codec.ByteWriter;
 import io.phenixdb.storage.column.type.DataType;
 import io.phenixdb.storage.column.type.Layout;
+import io.phenixdb.storage.runtime.file.Crc32c;
 import io.phenixdb.storage.runtime.file.NewFile;
 import io.phenixdb.storage.runtime.schedule.BulkWork;
 import io.phenixdb.storage.table.segment.SegmentFooter.Block;
@@ -18,7 +19,6 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
-import java.util.zip.CRC32C;
 import org.jspecify.annotations.Nullable;
 
 /** Writes a segment block by block. Confined to one thread; the caller closes it. */
@@ -82,14 +82,12 @@ public final class SegmentWriter implements AutoCloseable {
   private BlockPart part(ColumnVector column) throws IOException {
     BulkWork.pace();
     byte[] bytes = BlockCodec.encode(column, heavy, omitsNullVectors);
-    CRC32C crc = new CRC32C();
-    crc.update(bytes);
     long offset = out.sizeBytes();
     int pagesBytes = pages.size();
     out.write(bytes);
     PageChecksums.write(bytes, pages);
     return new BlockPart(
-        offset, bytes.length, (int) crc.getValue(), ZoneMap.of(column), pagesBytes);
+        offset, bytes.length, Crc32c.of(bytes, bytes.length), ZoneMap.of(column), pagesBytes);
   }
 
   /** Bytes written so far. */

@@ -1,6 +1,7 @@
 package io.phenixdb.storage.tier.remote;
 
 import io.phenixdb.storage.log.manifest.DurableFiles;
+import io.phenixdb.storage.runtime.file.Crc32c;
 import io.phenixdb.storage.runtime.file.Disk;
 import io.phenixdb.storage.runtime.file.Disk.DiskFile;
 import io.phenixdb.storage.tier.ObjectStore;
@@ -12,7 +13,6 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
-import java.util.zip.CRC32C;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -91,7 +91,7 @@ final class KeptParts {
             .order(ByteOrder.LITTLE_ENDIAN);
     head.putInt(MAGIC).putInt(VERSION).putLong(sizeBytes).putInt(spans.size());
     spans.forEach(span -> head.putLong(span.offsetBytes()).putInt(span.lengthBytes()));
-    head.putInt(checksum(head.array(), head.position()));
+    head.putInt(Crc32c.of(head.array(), head.position()));
     Path temporary = file.resolveSibling(file.getFileName() + ".tmp");
     try (DiskFile out = disk.create(temporary)) {
       out.write(0, head.array(), 0, head.position());
@@ -121,7 +121,7 @@ final class KeptParts {
       }
       int length = Math.addExact(HEADER_BYTES, Math.multiplyExact(ENTRY_BYTES, count));
       ByteBuffer head = read(disk, file, Math.addExact(length, Integer.BYTES));
-      if (head.getInt(length) != checksum(head.array(), length)) {
+      if (head.getInt(length) != Crc32c.of(head.array(), length)) {
         return null;
       }
       List<Span> spans = new ArrayList<>(count);
@@ -136,11 +136,5 @@ final class KeptParts {
 
   private static ByteBuffer read(Disk disk, Path file, int length) throws IOException {
     return ByteBuffer.wrap(disk.read(file, 0, length)).order(ByteOrder.LITTLE_ENDIAN);
-  }
-
-  private static int checksum(byte[] bytes, int length) {
-    CRC32C crc = new CRC32C();
-    crc.update(bytes, 0, length);
-    return (int) crc.getValue();
   }
 }

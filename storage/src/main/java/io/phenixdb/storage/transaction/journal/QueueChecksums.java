@@ -3,6 +3,7 @@ package io.phenixdb.storage.transaction.journal;
 import io.phenixdb.storage.column.codec.ByteWriter;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
+import io.phenixdb.storage.runtime.file.Crc32c;
 import io.phenixdb.storage.runtime.file.Disk;
 import io.phenixdb.storage.runtime.file.Disk.DiskFile;
 import java.io.IOException;
@@ -161,9 +162,7 @@ final class QueueChecksums {
     for (int crc : pages(file)) {
       out.putInt(crc);
     }
-    CRC32C crc = new CRC32C();
-    crc.update(out.array(), 0, out.size());
-    out.putInt((int) crc.getValue());
+    out.putInt(Crc32c.of(out.array(), out.size()));
     Path temporary = file.resolveSibling(file.getFileName() + SUFFIX + ".tmp");
     try (DiskFile sealed = disk.create(temporary)) {
       sealed.write(0, out.array(), 0, out.size());
@@ -189,10 +188,8 @@ final class QueueChecksums {
   private Seal read(Path seal) throws IOException {
     byte[] bytes = disk.read(seal, 0, Math.toIntExact(disk.sizeBytes(seal)));
     int end = bytes.length - Integer.BYTES;
-    CRC32C crc = new CRC32C();
-    crc.update(bytes, 0, Math.max(0, end));
     ByteBuffer in = ByteBuffer.wrap(bytes).order(ByteOrder.LITTLE_ENDIAN);
-    if (end < 16 || in.getInt(end) != (int) crc.getValue() || in.getInt() != MAGIC) {
+    if (end < 16 || in.getInt(end) != Crc32c.of(bytes, Math.max(0, end)) || in.getInt() != MAGIC) {
       throw damaged(seal, 0);
     }
     int version = in.getInt();
