@@ -94,12 +94,12 @@ import io.phenixdb.storage.runtime.schedule.Scheduler;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.time.ZoneId;
-import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -467,20 +467,9 @@ public final class EmbeddedDatabase implements Database {
 
   /** Columns that keep where they come from under other names; none given leaves them. */
   private static List<ResultColumn> named(List<ResultColumn> columns, List<String> names) {
-    List<ResultColumn> named = new ArrayList<>();
-    for (int i = 0; i < columns.size(); i++) {
-      ResultColumn column = columns.get(i);
-      named.add(
-          new ResultColumn(
-              i < names.size() ? names.get(i) : column.label(),
-              column.type(),
-              column.nullable(),
-              column.schema(),
-              column.table(),
-              column.column(),
-              column.autoIncrement()));
-    }
-    return named;
+    return IntStream.range(0, columns.size())
+        .mapToObj(i -> i < names.size() ? columns.get(i).labeled(names.get(i)) : columns.get(i))
+        .toList();
   }
 
   @Override

@@ -34,6 +34,8 @@ final class SessionFunctions {
       case SESSION_USER ->
           args ->
               (row, out) -> out.appendString(args.context().roleName(args.context().sessionUser()));
+      case SYSTEM_USER ->
+          args -> (row, out) -> out.appendStringOrNull(args.context().sessions().login());
       case CURRENT_SCHEMA -> args -> (row, out) -> currentSchema(args.context(), out);
       case CURRENT_CATALOG -> args -> (row, out) -> out.appendString(args.context().catalogName());
       case VERSION -> args -> (row, out) -> out.appendString(args.context().version());
@@ -47,7 +49,8 @@ final class SessionFunctions {
                   if (!optional || e.state() != SqlState.UNDEFINED_OBJECT) {
                     throw e;
                   }
-                  out.appendNull();
+                  boolean known = args.context().sessions().knowsSetting(args.string(0, row));
+                  out.appendStringOrNull(known ? "" : null);
                 }
               };
       case SET_CONFIG ->

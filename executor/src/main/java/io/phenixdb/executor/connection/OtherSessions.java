@@ -55,6 +55,22 @@ final class OtherSessions implements SessionControl {
   }
 
   @Override
+  public @Nullable String login() {
+    return identity.token() != null
+        ? "oauth:" + identity.user()
+        : services.engine().catalog().access().needsLogin()
+                && !identity.trusted()
+                && !identity.user().isEmpty()
+            ? "scram-sha-256:" + identity.user()
+            : null;
+  }
+
+  @Override
+  public boolean knowsSetting(String name) {
+    return environment.options().isKnown(name);
+  }
+
+  @Override
   public boolean isNarrowed() {
     return identity.limits().isNarrowed();
   }

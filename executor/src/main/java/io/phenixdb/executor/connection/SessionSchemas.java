@@ -6,6 +6,7 @@ import io.phenixdb.planner.catalog.system.SystemTableDefinitions;
 import io.phenixdb.storage.catalog.Catalog;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Supplier;
 
@@ -89,8 +90,20 @@ final class SessionSchemas {
   private void resolve() {
     existing = path.schemas(catalog.get(), role.current());
     String first = existing.isEmpty() ? path.fallback() : existing.getFirst();
+    List<String> later = new ArrayList<>(existing);
+    int builtIns = path.names().indexOf(SystemTableDefinitions.PG_CATALOG);
+    if (builtIns > 0 && !later.contains(SystemTableDefinitions.PG_CATALOG)) {
+      // The functions of the schemas before it hide the built-in ones.
+      List<String> before =
+          new SearchPath("", path.names().subList(0, builtIns))
+              .schemas(catalog.get(), role.current());
+      int position = (int) later.stream().takeWhile(before::contains).count();
+      if (position > 0) {
+        later.add(position, SystemTableDefinitions.PG_CATALOG);
+      }
+    }
     preparer.setLaterSchemas(
-        path.names().isEmpty() ? PlanningContext.EMPTY_PATH : existing.stream().skip(1).toList());
+        path.names().isEmpty() ? PlanningContext.EMPTY_PATH : later.stream().skip(1).toList());
     if (!first.equals(current)) {
       current = first;
       onChange.run();

@@ -12,6 +12,11 @@ public interface SessionControl {
   /** The id of the statement's session, as in {@code sys.sessions}. */
   long ownId();
 
+  /** How the session's user was authenticated, as {@code method:name}; null if it was not. */
+  default @Nullable String login() {
+    return null;
+  }
+
   /**
    * Whether the session has a narrowed token, so that other sessions of its user are not its own.
    */
@@ -47,6 +52,11 @@ public interface SessionControl {
    * @return the value that is in force now
    */
   String change(String setting, @Nullable String value, boolean local);
+
+  /** Whether the session has ever set or reset a custom setting. */
+  default boolean knowsSetting(String name) {
+    return false;
+  }
 
   /** Whether a server runs that has a setting. */
   default boolean hasServerSetting(String name) {

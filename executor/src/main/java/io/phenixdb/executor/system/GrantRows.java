@@ -218,7 +218,13 @@ final class GrantRows {
             ? OF_OWNERS
             : object.kind().privileges().stream().map(Privilege::name).toList();
     grants.addAll(
-        0, all.stream().map(privilege -> new Grant(owner, owner, privilege, true)).toList());
+        0,
+        all.stream()
+            .filter(privilege ->
+                access.on(object).revoked().stream()
+                    .noneMatch(each -> each.name().equals(privilege)))
+            .map(privilege -> new Grant(owner, owner, privilege, true))
+            .toList());
     if (!access.isSuperuser(reading.user())) {
       Set<String> roles = access.withInherited(reading.user());
       grants.removeIf(grant ->

@@ -125,7 +125,11 @@ final class InformationSchemaRows {
                 view.name().name(),
                 position++,
                 updatable && !column.column().isEmpty());
-        addColumn(reading, sink, described, plain(column.label(), column.type(), true));
+        addColumn(
+            reading,
+            sink,
+            described,
+            plain(column.label(), column.type(), true).withDomain(column.domainId()));
       }
     }
     for (SystemTable table : reading.systemTables()) {

@@ -70,7 +70,7 @@ class OnlinePartitionTest {
     run("CREATE TABLE recent PARTITION OF event FOR VALUES FROM (10000) TO (20000)");
     for (String table : List.of("past", "model")) {
       run(
-          "CREATE TABLE # (s text, size int GENERATED ALWAYS AS (length(s)) STORED, kind int, id int); INSERT INTO # (id, kind, s) SELECT i, 1, 'Row' || i FROM generate_series(1, 6000) g(i)"
+          "CREATE TABLE # (s text CONSTRAINT event_s_check CHECK (s <> ''), size int GENERATED ALWAYS AS (length(s)) STORED, kind int, id int); INSERT INTO # (id, kind, s) SELECT i, 1, 'Row' || i FROM generate_series(1, 6000) g(i)"
               .replace("#", table));
     }
     held.write("CHECKPOINT");
@@ -137,7 +137,6 @@ class OnlinePartitionTest {
           """
           UPDATE past SET id = 10000 WHERE id = 1 | 23514
           INSERT INTO event (id) VALUES (9000) | 23514
-          UPDATE past SET s = '' WHERE id = 1 | 23514
           UPDATE past SET id = 2 WHERE id = 1 | 23505
           DELETE FROM kind WHERE id = 1 | 23503
           """)

@@ -63,6 +63,9 @@ final class ReleasedCalls {
         && !(site.text(2) instanceof String replacement && !replacement.contains("$"))) {
       site.rename("regexp_replace_dollars");
     }
+    if (site.name.equals("JSON_QUERY")) {
+      site.edit(site.node, each -> ReleasedValues.query(site, each));
+    }
     if (site.name.equals("JSON_PATH_VALUE")
         || (site.name.equals("JSON_QUERY")
             && !site.node.toString().matches("(?s).*WITH .*WRAPPER.*"))) {

@@ -3,6 +3,7 @@ package io.phenixdb.planner.migration;
 import io.phenixdb.parser.expression.Variadic;
 import io.phenixdb.parser.type.TextTypeNameSpec;
 import io.phenixdb.planner.binder.value.Expressions;
+import io.phenixdb.planner.catalog.builtin.Parameters;
 import io.phenixdb.planner.logical.type.Casts;
 import io.phenixdb.planner.syntax.Trees;
 import io.phenixdb.storage.catalog.StoredText.Kind;
@@ -44,13 +45,9 @@ final class TextRules {
 
   private TextRules() {}
 
-  static boolean isInterval(DataType type) {
-    return Casts.isInterval(type) || type.is(ExtendedKind.INTERVAL);
-  }
-
   /** Whether PostgreSQL writes a value in another way than the standard dialect did. */
   private static boolean differs(DataType type) {
-    return isInterval(type)
+    return Parameters.isAnyInterval(type)
         || type.layout() == Layout.DOUBLE
         || type.kind() == TypeKind.ARRAY
         || type.kind() == TypeKind.VECTOR
@@ -191,7 +188,7 @@ final class TextRules {
       } else if (site.name.contains("AGG") && type.row() != null) {
         site.wrap(value, "standard_row_to_json");
       } else if (type.parts()
-          .anyMatch(part -> isInterval(part) || part.layout() == Layout.DOUBLE)) {
+          .anyMatch(part -> Parameters.isAnyInterval(part) || part.layout() == Layout.DOUBLE)) {
         if (site.name.equals("ARRAY_TO_JSON")) {
           site.rename("standard_array_to_json");
         } else if (alone) {

@@ -4,6 +4,7 @@ import io.phenixdb.parser.datetime.IntervalText;
 import io.phenixdb.parser.expression.IntervalLiterals;
 import io.phenixdb.parser.type.IntervalTypeNameSpec;
 import io.phenixdb.planner.binder.value.IntervalTypes;
+import io.phenixdb.planner.catalog.builtin.Parameters;
 import io.phenixdb.planner.logical.type.Casts;
 import io.phenixdb.planner.logical.type.DatetimeField;
 import io.phenixdb.planner.syntax.Trees;
@@ -211,7 +212,7 @@ final class TimeRules {
             && site.parent != null
             && (Casts.isMoment(site.type(site.parent))
                 || Stream.concat(Stream.of(site.parent), Site.children(site.parent).stream())
-                    .anyMatch(each -> TextRules.isInterval(site.type(each))))
+                    .anyMatch(each -> Parameters.isAnyInterval(site.type(each))))
         ? literal.getValueAs(String.class)
         : null;
   }
@@ -300,10 +301,10 @@ final class TimeRules {
 
   /** The fields of a type such as INTERVAL HOUR did not truncate an interval. */
   private static void cast(Site site) {
-    if (site.type(0).isCharacter() && TextRules.isInterval(site.type())) {
+    if (site.type(0).isCharacter() && Parameters.isAnyInterval(site.type())) {
       replace(site, ALL_NEGATIVE, "\\1 ago");
     } else if (site.type(0).parts().anyMatch(DataType::isCharacter)
-        && site.type().parts().anyMatch(TextRules::isInterval)) {
+        && site.type().parts().anyMatch(Parameters::isAnyInterval)) {
       // In the text of an array, an element with a blank is in quotes.
       String quoted = ALL_NEGATIVE.replace('^', '"').replace('$', '"');
       site.cast(site.operands.getFirst(), DataType.VARCHAR);
@@ -321,7 +322,7 @@ final class TimeRules {
       return;
     }
     SqlIntervalQualifier range = interval.qualifier();
-    if (TextRules.isInterval(site.type(0))
+    if (Parameters.isAnyInterval(site.type(0))
         && site.trace.value(site.operands.getFirst()) instanceof RexNode value) {
       site.edit(site.node, each -> Site.children(each).getFirst());
       if (RexUtil.isConstant(value)

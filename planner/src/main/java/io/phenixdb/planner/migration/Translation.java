@@ -37,8 +37,10 @@ final class Translation {
   /** In this order on one node: those that change operands come before those that wrap it. */
   private static final List<Consumer<Site>> RULES =
       List.of(
+          ReleasedValues::ownFunctions,
           Corrections::report,
           ReleasedCalls::arguments,
+          ReleasedValues::rewrite,
           ReleasedCalls::rewrite,
           PatternRules::wordBoundaries,
           PatternRules::firstMatches,

@@ -160,19 +160,17 @@ public record JsonTable(SqlNode document, SqlNode path, List<Column> columns) {
     boolean composed = array || JsonRecords.mayHaveRows(type);
     boolean json = composed || column.kind() == Kind.JSON || type instanceof JsonTypeNameSpec;
     SqlNode found =
-        FunctionOperator.call(
-            json ? "json_path_value" : "json_path_scalar", position, List.of(row, path));
-    if (column.strict()) {
-      found =
-          json
-              ? asJson(call(JSON_QUERY, row, path, WITHOUT_ARRAY, NULL, ERROR))
-              : call(
-                  JSON_VALUE,
-                  row,
-                  path,
-                  SqlJsonValueEmptyOrErrorBehavior.ERROR,
-                  SqlJsonEmptyOrError.ERROR);
-    }
+        json
+            ? asJson(
+                call(JSON_QUERY, row, path, WITHOUT_ARRAY, NULL, column.strict() ? ERROR : NULL))
+            : column.strict()
+                ? call(
+                    JSON_VALUE,
+                    row,
+                    path,
+                    SqlJsonValueEmptyOrErrorBehavior.ERROR,
+                    SqlJsonEmptyOrError.ERROR)
+                : call(JSON_VALUE, row, path);
     if (array) {
       // The text of an object or a string would pass for that of an array.
       SqlNode elements = SqlLiteral.createCharString("strict $[*]", position);

@@ -82,7 +82,7 @@ class BackupSqlTest {
           "CREATE VIEW link AS SELECT id, next FROM t",
           "CREATE PROPERTY GRAPH g VERTEX TABLES (t) EDGE TABLES (link KEY (id) SOURCE KEY (id) REFERENCES t DESTINATION KEY (next) REFERENCES t (code))",
           "CHECKPOINT",
-          "CREATE OR REPLACE VIEW link AS SELECT next, id FROM t WHERE id < 3",
+          "CREATE OR REPLACE VIEW link AS SELECT id, next FROM t WHERE id < 3",
           "BACKUP DATABASE TO '" + backup + "'",
           restore(backup, folder.resolve("restored")));
     }

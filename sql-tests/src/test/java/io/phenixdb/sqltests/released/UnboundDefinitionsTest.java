@@ -42,6 +42,7 @@ class UnboundDefinitionsTest {
         "CREATE SCHEMA shop",
         "CREATE TABLE shop.item (n INT)",
         "INSERT INTO shop.item VALUES (1)",
+        "CREATE FUNCTION shop.reverse(TEXT) RETURNS TEXT RETURN 'own'",
         "CREATE FUNCTION shop.kind(BIGINT) RETURNS TEXT RETURN 'wide'");
     try (StorageEngine engine = DatabaseFiles.open(DatabaseOptions.at(folder).storage());
         Transaction transaction = engine.begin(IsolationLevel.SNAPSHOT, false)) {
@@ -50,6 +51,12 @@ class UnboundDefinitionsTest {
               "SELECT kind(n) FROM item",
               "grouped",
               "SELECT sum(n) OVER (ORDER BY n ROWS 1099511627776 PRECEDING) FROM (VALUES (1), (2), (2)) AS t (n)",
+              "released",
+              """
+              SELECT concat_ws('/', reverse('ab'), JSON_VALUE('[true]', '$[0]'), JSON_VALUE('[1e2]', '$[0]' ERROR ON ERROR),
+                JSON_QUERY('{"z":1,  "b":2}', '$'), JSON_QUERY('[1,2]', '$[*]' RETURNING VARCHAR(9) WITH WRAPPER),
+                to_date('Mon 03-05', 'Dy MM-DD'), to_date('2026', 'YYYY'), system_user)\
+              """,
               "broken",
               "SELECT gone(1)",
               "dialect",
@@ -73,6 +80,13 @@ class UnboundDefinitionsTest {
   @Test
   void aFrameOfGroupsIsReadFromItsOldSpelling() throws SQLException {
     assertEquals(List.of("1", "4", "4"), run("", "SELECT v FROM shop.grouped ORDER BY v"));
+  }
+
+  @Test
+  void callsKeepTheValuesThatTheyHad() throws SQLException {
+    assertEquals(
+        List.of("own/true/1e2/{\"z\":1,  \"b\":2}/[1,2]/0001-03-05/2026-01-01/phenix"),
+        run("", "SELECT v FROM shop.released"));
   }
 
   @Test

@@ -1,5 +1,6 @@
 package io.phenixdb.storage.catalog;
 
+import io.phenixdb.storage.runtime.protocol.NotSent;
 import java.util.List;
 import java.util.stream.IntStream;
 
@@ -9,9 +10,14 @@ import java.util.stream.IntStream;
  *
  * @param operators one for each column of the index, without that of its condition
  * @param deferred whether it is checked at the commit unless SET CONSTRAINTS says otherwise
+ * @param disabled whether DISABLE TRIGGER ALL has stopped the checks of a deferrable one
  */
 public record IndexConstraint(
-    Kind kind, List<Operator> operators, boolean deferrable, boolean deferred) {
+    Kind kind,
+    List<Operator> operators,
+    boolean deferrable,
+    boolean deferred,
+    @NotSent boolean disabled) {
   public IndexConstraint {
     operators = List.copyOf(operators);
   }

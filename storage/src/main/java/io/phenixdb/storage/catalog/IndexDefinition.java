@@ -155,4 +155,19 @@ public record IndexDefinition(
         traits().withIncluded(ordinals.apply(traits().included())),
         constraint);
   }
+
+  /** The same with the checks of its constraint stopped or in force, if that is deferrable. */
+  public IndexDefinition disabled(boolean wanted) {
+    return constraint == null || !constraint.deferrable()
+        ? this
+        : new IndexDefinition(
+            id,
+            name,
+            tableId,
+            columns,
+            unique,
+            options,
+            new IndexConstraint(
+                constraint.kind(), constraint.operators(), true, constraint.deferred(), wanted));
+  }
 }

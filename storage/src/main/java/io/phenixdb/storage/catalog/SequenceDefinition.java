@@ -1,12 +1,15 @@
 package io.phenixdb.storage.catalog;
 
 import io.phenixdb.storage.column.type.TypeKind;
+import io.phenixdb.storage.runtime.protocol.NotSent;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A sequence generator; also the source of identity columns. Values are handed out outside of
  * transactions: a rollback leaves a gap.
  *
  * @param ownerTableId the table whose identity column it feeds, or 0
+ * @param type SMALLINT, INTEGER or BIGINT; null if it follows from the bounds
  */
 public record SequenceDefinition(
     long id,
@@ -16,12 +19,13 @@ public record SequenceDefinition(
     long minValue,
     long maxValue,
     boolean cycle,
-    long ownerTableId)
+    long ownerTableId,
+    @NotSent @Nullable TypeKind type)
     implements SchemaMember {
   /** The same under another name. */
   public SequenceDefinition named(QualifiedName other) {
     return new SequenceDefinition(
-        id, other, start, increment, minValue, maxValue, cycle, ownerTableId);
+        id, other, start, increment, minValue, maxValue, cycle, ownerTableId, type);
   }
 
   /** Whether another definition gives the same value after each one. */
@@ -32,8 +36,11 @@ public record SequenceDefinition(
         && cycle == other.cycle;
   }
 
-  /** The smallest integer type that has one of the bounds at its end. */
+  /** Its type, or without one the smallest that has one of the bounds at its end. */
   public TypeKind kind() {
+    if (type != null) {
+      return type;
+    }
     return minValue == Short.MIN_VALUE || maxValue == Short.MAX_VALUE
         ? TypeKind.SMALLINT
         : minValue == Integer.MIN_VALUE || maxValue == Integer.MAX_VALUE

@@ -69,7 +69,7 @@ final class Exclusions {
                     && transaction
                         .constraintModes()
                         .defers(table, index.name().name(), constraint.deferred());
-            if (atCommit ? constraint.deferrable() : !deferred) {
+            if (!constraint.disabled() && (atCommit ? constraint.deferrable() : !deferred)) {
               ConstraintScope scope =
                   transaction.scopeOf(
                       table, constraint.columns(index, IndexConstraint.Operator.EQUAL));
@@ -195,7 +195,9 @@ final class Exclusions {
       TableDefinition table) {
     TableStore store = state.table(table.id());
     List<IndexDefinition> indexes =
-        transaction.writeSet().catalog().constraintIndexesOf(table.id());
+        transaction.writeSet().catalog().constraintIndexesOf(table.id()).stream()
+            .filter(index -> !Objects.requireNonNull(index.constraint()).disabled())
+            .toList();
     if (store != null && !indexes.isEmpty()) {
       Latest rows = new Latest(transaction, store, table, own, state.published().timestamp());
       for (IndexDefinition index : indexes) {

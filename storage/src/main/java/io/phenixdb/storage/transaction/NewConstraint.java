@@ -5,6 +5,7 @@ import static java.util.Objects.requireNonNull;
 import io.phenixdb.storage.catalog.CatalogChange;
 import io.phenixdb.storage.catalog.CatalogVersion;
 import io.phenixdb.storage.catalog.ColumnDefinition;
+import io.phenixdb.storage.catalog.IndexConstraint;
 import io.phenixdb.storage.catalog.IndexDefinition;
 import io.phenixdb.storage.catalog.KeyDefinition;
 import io.phenixdb.storage.catalog.TableDefinition;
@@ -46,7 +47,9 @@ sealed interface NewConstraint {
 
   /** Those of a change. A constraint that is only renamed, or whose columns move, is not new. */
   static List<NewConstraint> of(CatalogChange change, CatalogVersion before, CatalogVersion after) {
-    if (change instanceof CatalogChange.CreateIndex create && create.index().constraint() != null) {
+    if (change instanceof CatalogChange.CreateIndex create
+        && create.index().constraint() instanceof IndexConstraint own
+        && !own.disabled()) {
       return List.of(
           new Exclusion(requireNonNull(after.table(create.index().tableId())), create.index()));
     }

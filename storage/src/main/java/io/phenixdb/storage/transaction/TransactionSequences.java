@@ -55,7 +55,7 @@ record TransactionSequences(WriteSet writes, DatabaseState committed, LongConsum
   void restart(long sequenceId, long value) {
     lock.accept(sequenceId);
     SequenceState restarted = create(sequenceId);
-    restarted.restore(new SequenceAdvance(sequenceId, value, false));
+    restarted.restore(new SequenceAdvance(sequenceId, value, false, SequenceAdvance.Origin.SET));
     writes.restart(restarted);
   }
 

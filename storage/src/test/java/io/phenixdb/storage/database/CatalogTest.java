@@ -219,9 +219,9 @@ class CatalogTest {
   @Test
   void sequencesNeverGiveAValueTwice() {
     SequenceDefinition up =
-        new SequenceDefinition(2, new QualifiedName("main", "up"), 5, 3, 1, 1000, false, 0);
+        new SequenceDefinition(2, new QualifiedName("main", "up"), 5, 3, 1, 1000, false, 0, null);
     SequenceDefinition cycle =
-        new SequenceDefinition(3, new QualifiedName("main", "cy"), 2, -1, 0, 2, true, 0);
+        new SequenceDefinition(3, new QualifiedName("main", "cy"), 2, -1, 0, 2, true, 0, null);
     try (Transaction transaction = Tables.begin(engine)) {
       transaction.change(new CatalogChange.CreateSequence(up));
       transaction.change(new CatalogChange.CreateSequence(cycle));

@@ -50,7 +50,8 @@ class ReplayTest {
           .key(0)
           .define();
   private static final SequenceDefinition SEQUENCE =
-      new SequenceDefinition(2, new QualifiedName("main", "s"), 1, 1, 1, Long.MAX_VALUE, false, 0);
+      new SequenceDefinition(
+          2, new QualifiedName("main", "s"), 1, 1, 1, Long.MAX_VALUE, false, 0, null);
 
   @TempDir Path folder;
 

@@ -141,7 +141,15 @@ public final class KillWriter {
       transaction.change(
           new CatalogChange.CreateSequence(
               new SequenceDefinition(
-                  SEQUENCE_ID, new QualifiedName("main", "s"), 1, 1, 1, Long.MAX_VALUE, false, 0)));
+                  SEQUENCE_ID,
+                  new QualifiedName("main", "s"),
+                  1,
+                  1,
+                  1,
+                  Long.MAX_VALUE,
+                  false,
+                  0,
+                  null)));
     });
   }
 

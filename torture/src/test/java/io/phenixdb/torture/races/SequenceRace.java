@@ -15,7 +15,7 @@ public class SequenceRace {
   private final SequenceState sequence =
       new SequenceState(
           new SequenceDefinition(
-              1, new QualifiedName("main", "s"), 1, 1, 1, Long.MAX_VALUE, false, 0),
+              1, new QualifiedName("main", "s"), 1, 1, 1, Long.MAX_VALUE, false, 0, null),
           ceiling -> {
             logged = ceiling.next();
             return CompletableFuture.completedFuture(null);

@@ -129,8 +129,9 @@ final class TimestampPattern {
           SqlState.INVALID_DATETIME_FORMAT,
           "the format '" + format + "' mixes Gregorian and ISO week dates; use IYYY for the year");
     }
-    int year = number("YYYY", numbers.containsKey("CC") ? number("CC", 1) * 100 - 99 : 1);
-    year = beforeChrist ? 1 - year : year;
+    int year = number("YYYY", numbers.containsKey("CC") ? number("CC", 1) * 100 - 99 : 0);
+    // The year 0 is 1 BC, also in a text without a year.
+    year = beforeChrist && year != 0 ? 1 - year : year;
     if (numbers.containsKey("DDD")) {
       return LocalDate.ofYearDay(year, number("DDD", 1));
     }

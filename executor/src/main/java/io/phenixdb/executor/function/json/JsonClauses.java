@@ -8,6 +8,7 @@ import io.phenixdb.storage.column.type.DataType;
 import io.phenixdb.storage.column.type.TypeKind;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -49,6 +50,18 @@ public final class JsonClauses {
     }
   }
 
+  /** The text of the SQL value of a scalar; null for null, objects and arrays. */
+  static @Nullable String output(Arguments args, String json) {
+    return switch (json.charAt(0)) {
+      case 't', 'f' -> json.substring(0, 1);
+      case '"', '{', '[', 'n' -> JsonPath.scalar(json);
+      default ->
+          new String(
+              (byte[]) CastText.parse(json, DataType.JSONB, args.context().datetimeInput()),
+              StandardCharsets.UTF_8);
+    };
+  }
+
   /** JSON_VALUE. */
   public static @Nullable Object value(Arguments args, int row, DataType type) {
     if (args.isNull(0, row) || args.isNull(1, row)) {
@@ -63,7 +76,7 @@ public final class JsonClauses {
             "JSON_VALUE needs a single scalar");
       } else if (!items.isEmpty()) {
         String json = items.getFirst().text();
-        String text = JsonPath.scalar(json);
+        String text = type.isCharacter() ? output(args, json) : JsonPath.scalar(json);
         // As JSON, a string keeps its quotes.
         return text == null
             ? null

@@ -81,6 +81,7 @@ public final class JsonFunctions {
       case JSON_KEYS -> JsonAccess::keys;
       case JSON_SORTED_KEYS -> JsonAccess::sortedKeys;
       case JSON_VALUE -> args -> new PathFunctions(args, false)::scalar;
+      case JSON_PATH_OUTPUT -> args -> new PathFunctions(args, false)::output;
       case JSON_QUERY -> args -> new PathFunctions(args, false)::value;
       case JSON_EXISTS -> args -> new PathFunctions(args, false)::found;
     };

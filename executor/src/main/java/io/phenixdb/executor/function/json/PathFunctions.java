@@ -91,6 +91,12 @@ final class PathFunctions {
     out.appendStringOrNull(values.size() == 1 ? JsonPath.scalar(values.getFirst()) : null);
   }
 
+  /** JSON_VALUE with a character type. */
+  void output(int row, ColumnBuilder out) {
+    List<String> values = valuesOrNone(row);
+    out.appendStringOrNull(values.size() == 1 ? JsonClauses.output(args, values.getFirst()) : null);
+  }
+
   /** JSON_QUERY. */
   void value(int row, ColumnBuilder out) {
     List<String> values = valuesOrNone(row);

@@ -30,6 +30,11 @@ record AbsentSession(@Nullable Instant transactionStart) implements SessionContr
   }
 
   @Override
+  public String login() {
+    throw refusal();
+  }
+
+  @Override
   public boolean cancel(long sessionId) {
     throw refusal();
   }

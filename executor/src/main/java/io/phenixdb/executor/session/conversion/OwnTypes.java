@@ -1,6 +1,7 @@
 package io.phenixdb.executor.session.conversion;
 
 import io.phenixdb.planner.cache.parameter.ParameterUse;
+import io.phenixdb.planner.catalog.builtin.Parameters;
 import io.phenixdb.planner.logical.type.Casts;
 import io.phenixdb.planner.logical.type.WiderTypes;
 import io.phenixdb.storage.column.type.DataType;
@@ -93,7 +94,7 @@ public final class OwnTypes {
       return false;
     }
     if (use == ParameterUse.COMPARED) {
-      return Casts.isText(inferred) && (own.component() != null || isInterval(own));
+      return Casts.isText(inferred) && (own.component() != null || Parameters.isAnyInterval(own));
     }
     if (Casts.isText(inferred) || inferred.kind() == TypeKind.NULL) {
       return true;
@@ -109,7 +110,7 @@ public final class OwnTypes {
     }
     return (own.kind() != inferred.kind() || own.extension() != inferred.extension())
         && inferred.kind() != TypeKind.JSON
-        && !(isInterval(own) && inferred.is(ExtendedKind.INTERVAL))
+        && !(Parameters.isAnyInterval(own) && inferred.is(ExtendedKind.INTERVAL))
         && !(own.kind() == TypeKind.DECIMAL && inferred.is(ExtendedKind.NUMERIC));
   }
 
@@ -125,9 +126,5 @@ public final class OwnTypes {
           column.is(ExtendedKind.TIMETZ) || column.kind() == TypeKind.TIME || Casts.isText(column);
       case null, default -> false;
     };
-  }
-
-  private static boolean isInterval(DataType type) {
-    return Casts.isInterval(type) || type.is(ExtendedKind.INTERVAL);
   }
 }

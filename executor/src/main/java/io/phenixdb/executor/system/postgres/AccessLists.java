@@ -68,7 +68,7 @@ final class AccessLists {
 
     boolean isDefaultSchema = object.equals(AccessControl.DEFAULT_USAGE.object());
 
-    if (granted.isEmpty() && !list.restricted() && !isDefaultSchema) {
+    if (granted.isEmpty() && !list.restricted() && list.revoked().isEmpty() && !isDefaultSchema) {
       return null;
     }
     if (object.publicPrivilege() instanceof Privilege open && !list.restricted()) {
@@ -77,7 +77,9 @@ final class AccessLists {
           .put(open, false);
     }
     List<String> items = new ArrayList<>();
-    items.add(ofOwner(object.kind(), owner));
+    if (!list.revoked().containsAll(object.kind().privileges())) {
+      items.add(ofOwner(object.kind(), owner, list.revoked()));
+    }
     granted.forEach((parties, privileges) -> items.add(item(parties, privileges)));
     return items;
   }
@@ -132,13 +134,19 @@ final class AccessLists {
 
   /** All that an owner may do; PostgreSQL makes no difference between tables and views. */
   private static String ofOwner(SecuredObject.Kind kind, String owner) {
+    return ofOwner(kind, owner, List.of());
+  }
+
+  private static String ofOwner(SecuredObject.Kind kind, String owner, List<Privilege> revoked) {
     Map<Privilege, Boolean> all = new EnumMap<>(Privilege.class);
     (kind == SecuredObject.Kind.VIEW ? SecuredObject.Kind.TABLE : kind)
         .privileges()
         .forEach(privilege -> all.put(privilege, false));
+    boolean isTable = all.containsKey(Privilege.REFERENCES);
+    revoked.forEach(all::remove);
     String item = item(new Parties(owner, owner), all);
     // Nobody else can have TRIGGER.
-    return item.replace("=arwdDx/", "=arwdDxt/");
+    return isTable ? item.replace("/" + name(owner), "t/" + name(owner)) : item;
   }
 
   /**

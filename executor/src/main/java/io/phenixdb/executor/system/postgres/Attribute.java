@@ -2,6 +2,8 @@ package io.phenixdb.executor.system.postgres;
 
 import io.phenixdb.planner.catalog.system.ObjectIds;
 import io.phenixdb.planner.catalog.system.PostgresType;
+import io.phenixdb.planner.catalog.system.SystemTable;
+import io.phenixdb.planner.catalog.system.SystemTableDefinitions;
 import io.phenixdb.planner.statement.ddl.scope.ObjectText;
 import io.phenixdb.storage.catalog.Catalog;
 import io.phenixdb.storage.catalog.Collation;
@@ -48,11 +50,36 @@ record Attribute(
   /** The modifier of INTERVAL YEAR TO MONTH. */
   private static final int YEAR_TO_MONTH = 0x6ffff;
 
+  private static final Pattern NULLABLE =
+      Pattern.compile("tg(old|new)table|rolvaliduntil|srsublsn|subslotname");
+  private static final Pattern NOT_NULL =
+      Pattern.compile(
+          "pro(argtypes|src)|adbin|ind(key|collation|class|option)|data|stx(keys|kind)|ev_(qual|action)|tg(attr|args)"
+              + "|description|dat(collate|ctype)|extversion|polroles|defaclacl|initprivs|provider|label"
+              + "|part(attrs|class|collation)|sub(conninfo|synccommit|publications)");
   private static final Pattern TEXT_CAST =
       Pattern.compile("CAST\\((?:NULL|'(?:[^']++|'')*+') AS VARCHAR(?: ARRAY)?\\)");
 
-  /** A column of a view or system table. */
+  /** A column of a view or an index. */
   static Attribute plain(int number, String name, long typeOid, DataType type) {
+    return plain(number, name, typeOid, type, false);
+  }
+
+  /** A column of a system table. In those of pg_catalog, most of a fixed length are NOT NULL. */
+  static Attribute of(int number, SystemTable table, SystemTable.Column column) {
+    boolean fixed =
+        PostgresType.of(column.typeOid()) instanceof PostgresType type && type.lengthBytes() > 0;
+    boolean notNull =
+        table.base()
+            && table.schema().equals(SystemTableDefinitions.PG_CATALOG)
+            && (fixed
+                ? !NULLABLE.matcher(column.name()).matches()
+                : NOT_NULL.matcher(column.name()).matches());
+    return plain(number, column.name(), column.typeOid(), column.type(), notNull);
+  }
+
+  private static Attribute plain(
+      int number, String name, long typeOid, DataType type, boolean notNull) {
     return new Attribute(
         number,
         name,
@@ -60,12 +87,17 @@ record Attribute(
         PostgresType.modifier(type),
         length(type),
         type.component() == null ? 0 : 1,
-        false,
+        notNull,
         null,
         "",
         "",
         null,
         Collation.of(type));
+  }
+
+  /** A column of a view or composite type, which may have a domain. */
+  static Attribute of(int number, String name, DataType type, long domainId, Catalog catalog) {
+    return of(number, new ColumnDefinition(0, name, type, true).withDomain(domainId), catalog);
   }
 
   /** The columns of a table that users see. */

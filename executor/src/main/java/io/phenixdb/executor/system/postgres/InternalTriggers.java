@@ -41,7 +41,14 @@ final class InternalTriggers {
     }
     for (TableConstraint own : objects.constraintsOf(id)) {
       if (own.foreign() == null && own.index() != null && own.isDeferrable()) {
-        add(own, "unique_key_recheck", 0, true, false, Event.INSERT, Event.UPDATE);
+        add(
+            own,
+            "unique_key_recheck",
+            0,
+            true,
+            requireNonNull(own.ofIndex()).disabled(),
+            Event.INSERT,
+            Event.UPDATE);
       } else if (own.foreign() instanceof ForeignKeyDefinition key
           // The copies for the partitions of the referenced table check nothing.
           && requireNonNull(own.referenced()).id() == key.referencedTableId()) {

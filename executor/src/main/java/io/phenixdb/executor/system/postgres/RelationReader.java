@@ -122,17 +122,9 @@ final class RelationReader {
         PartitionConditions.queryOf(view, catalog));
   }
 
-  /** A column of a view: one of a table keeps the type that users have defined for it. */
   private Attribute column(int number, ResultColumn column) {
-    TableDefinition table = catalog.table(new QualifiedName(column.schema(), column.table()));
-    int ordinal = table == null ? -1 : table.columnOrdinal(column.column());
-    if (table != null && ordinal >= 0) {
-      ColumnDefinition origin = table.columns().get(ordinal);
-      boolean same = origin.type().shown().equals(column.type());
-      if (same && (origin.domainId() != 0 || origin.type().enumeration() != null)) {
-        long type = Attribute.typeOid(origin.type(), origin.domainId(), catalog);
-        return Attribute.plain(number, column.label(), type, origin.type());
-      }
+    if (column.domainId() != 0) {
+      return Attribute.of(number, column.label(), column.type(), column.domainId(), catalog);
     }
     // PostgreSQL does not tell the digits of what was computed.
     boolean open = column.type().kind() == TypeKind.DECIMAL && column.table().isEmpty();
@@ -144,11 +136,7 @@ final class RelationReader {
     List<Attribute> columns = new ArrayList<>();
     for (RowType.Field field : row.fields()) {
       columns.add(
-          Attribute.plain(
-              columns.size() + 1,
-              field.name(),
-              Attribute.typeOid(field.type(), field.domainId(), catalog),
-              field.type()));
+          Attribute.of(columns.size() + 1, field.name(), field.type(), field.domainId(), catalog));
     }
     return new Relation(
         ObjectIds.of(type.id()),
@@ -186,8 +174,7 @@ final class RelationReader {
   private static Relation systemTable(SystemTable table) {
     List<Attribute> columns = new ArrayList<>();
     for (SystemTable.Column column : table.visibleColumns()) {
-      columns.add(
-          Attribute.plain(columns.size() + 1, column.name(), column.typeOid(), column.type()));
+      columns.add(Attribute.of(columns.size() + 1, table, column));
     }
     return new Relation(
         table.oid(),

@@ -332,7 +332,7 @@ final class RelationRows {
     }
   }
 
-  /** The type of a sequence is not stored. It is that of its column, or follows from its bounds. */
+  /** The sequence of an identity has the type of its column, also if it stores none. */
   private DataType type(SequenceDefinition sequence) {
     return Stream.ofNullable(objects.catalog().table(sequence.ownerTableId()))
         .flatMap(table -> table.columns().stream())

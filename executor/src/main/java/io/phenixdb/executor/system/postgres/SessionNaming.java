@@ -4,6 +4,7 @@ import io.phenixdb.parser.routine.TypeReference;
 import io.phenixdb.planner.catalog.system.PostgresType;
 import io.phenixdb.planner.catalog.system.SystemTableDefinitions;
 import io.phenixdb.planner.logical.operator.BuiltInNames;
+import io.phenixdb.planner.logical.operator.PostgresSignatures;
 import io.phenixdb.planner.printer.postgres.ObjectNaming;
 import io.phenixdb.storage.catalog.Catalog;
 import io.phenixdb.storage.catalog.Collation;
@@ -75,7 +76,9 @@ record SessionNaming(CatalogObjects objects, SchemaNames schemas) implements Obj
         catalog.hasFunction(written)
             ? written
             : new QualifiedName(Catalog.DEFAULT_SCHEMA, written.name());
-    return !catalog.hasFunction(name) || schemas.isVisible(name, catalog::hasFunction)
+    return !catalog.hasFunction(name)
+            || (schemas.isVisible(name, catalog::hasFunction)
+                && PostgresSignatures.of(name.name()).isEmpty())
         ? List.of(name.name())
         : List.of(schemas.shown(name.schema()), name.name());
   }

@@ -15,6 +15,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class TypeFunctions {
   private static final String ARRAY = "array_";
+  static final long CSTRING_ARRAY = 1263;
 
   private static final List<Long> TYPE_AND_MODIFIER =
       List.of(PostgresType.OID.oid(), PostgresType.INT4.oid());
@@ -25,6 +26,12 @@ final class TypeFunctions {
     NamedIds ids = new NamedIds();
     for (PostgresType type : PostgresType.values()) {
       addAll(prefix(type), type.oid(), details(type), ids);
+      if (type != PostgresType.RECORD && !details(type).isEmpty()) {
+        long cstring = PseudoType.CSTRING.oid();
+        long int4 = PostgresType.INT4.oid();
+        add(new Signature(modifierFunction(type, Use.INPUT), List.of(CSTRING_ARRAY), int4), ids);
+        add(new Signature(modifierFunction(type, Use.OUTPUT), List.of(int4), cstring), ids);
+      }
     }
     addAll(ARRAY, PseudoType.ANYARRAY.oid(), TYPE_AND_MODIFIER, ids);
     addAll("enum_", PseudoType.ANYENUM.oid(), List.of(PostgresType.OID.oid()), ids);
@@ -129,6 +136,17 @@ final class TypeFunctions {
 
   static long of(PostgresType type, Use use) {
     return BY_NAME.getOrDefault(prefix(type) + use.suffix, 0L);
+  }
+
+  private static String modifierFunction(PostgresType type, Use use) {
+    return type.typeName() + (Extension.of(type) == null ? "typmod" : "_typmod_") + use.suffix;
+  }
+
+  /** The function that reads or writes the modifier of a built-in type, or 0. */
+  static long ofModifier(long typeOid, Use use) {
+    return PostgresType.of(typeOid) instanceof PostgresType type
+        ? BY_NAME.getOrDefault(modifierFunction(type, use), 0L)
+        : 0;
   }
 
   static long of(PseudoType type, Use use) {

@@ -81,6 +81,7 @@ final class TypeRows {
     for (PseudoType type : PseudoType.values()) {
       pseudo(rows, type);
     }
+    array(rows, TypeFunctions.CSTRING_ARRAY, "_cstring", 11, PseudoType.CSTRING.oid());
   }
 
   /**
@@ -120,6 +121,8 @@ final class TypeRows {
         type.oid(),
         "typname",
         type.typeName(),
+        "typarray",
+        type == PseudoType.CSTRING ? TypeFunctions.CSTRING_ARRAY : 0,
         "typnamespace",
         11,
         "typowner",
@@ -230,6 +233,10 @@ final class TypeRows {
         ArrayText.delimiter(type.columnType()),
         "typelem",
         element == null ? 0 : element.oid(),
+        "typmodin",
+        TypeFunctions.ofModifier(type.oid(), Use.INPUT),
+        "typmodout",
+        TypeFunctions.ofModifier(type.oid(), Use.OUTPUT),
         "typarray",
         type.arrayOid(),
         "typalign",
@@ -306,6 +313,10 @@ final class TypeRows {
         'A',
         "typdelim",
         element == PostgresType.BOX.oid() ? ArrayText.delimiter(DataType.BOX) : ',',
+        "typmodin",
+        TypeFunctions.ofModifier(element, Use.INPUT),
+        "typmodout",
+        TypeFunctions.ofModifier(element, Use.OUTPUT),
         "typelem",
         element,
         "typalign",

@@ -96,14 +96,14 @@ final class AggregateBinder {
     this.scope = scope;
     this.overWindow = overWindow;
     if (binder.javaCalls().kindOf(syntax.call()) != null
-        && !binder.userFunctions().isAggregate(syntax.call())) {
+        && !binder.userFunctions().isAggregate(syntax.call(), scope)) {
       JavaCalls.requirePositional(syntax.call());
     }
     Scope inner = overWindow == null ? scope.in(Clause.AGGREGATE) : scope;
     this.arguments =
         syntax.isOfAllRows()
                 && (syntax.name().equals("COUNT")
-                    || binder.userFunctions().isAggregate(syntax.call()))
+                    || binder.userFunctions().isAggregate(syntax.call(), scope))
             ? List.of()
             : binder.bind(syntax.arguments(), inner);
     this.order =
@@ -163,7 +163,7 @@ final class AggregateBinder {
 
   RexNode bind() {
     String name = syntax.name();
-    if (binder.userFunctions().isAggregate(syntax.call())) {
+    if (binder.userFunctions().isAggregate(syntax.call(), scope)) {
       return ofUser();
     }
     RegisteredFunction.Kind registered = binder.javaCalls().kindOf(syntax.call());

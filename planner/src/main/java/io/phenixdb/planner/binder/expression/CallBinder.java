@@ -78,7 +78,7 @@ final class CallBinder {
         && gaps.call(call, scope) instanceof RexNode filled) {
       return filled;
     }
-    if (AggregateSyntax.isClause(call) || binder.userFunctions().isAggregate(call)) {
+    if (AggregateSyntax.isClause(call) || binder.userFunctions().isAggregate(call, scope)) {
       return aggregate(call, scope);
     }
     FunctionDefinition own = binder.userFunctions().find(call, scope);

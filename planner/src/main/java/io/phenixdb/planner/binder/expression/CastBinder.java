@@ -15,6 +15,7 @@ import io.phenixdb.planner.binder.value.Expressions;
 import io.phenixdb.planner.binder.value.Literals;
 import io.phenixdb.planner.binder.value.ObjectNames;
 import io.phenixdb.planner.binder.value.Untyped;
+import io.phenixdb.planner.catalog.builtin.Parameters;
 import io.phenixdb.planner.catalog.context.PlanningContext;
 import io.phenixdb.planner.catalog.system.PostgresType;
 import io.phenixdb.planner.logical.scalar.ConstantFolder;
@@ -220,7 +221,7 @@ final class CastBinder {
     }
     boolean anyFields = fields.timeUnitRange == TimeUnitRange.DAY_TO_SECOND;
     boolean exact = name.isPlain() ? name.digits() >= 0 : !anyFields;
-    boolean interval = Casts.isInterval(from) || from.is(ExtendedKind.INTERVAL);
+    boolean interval = Parameters.isAnyInterval(from);
     if (!exact
         && interval
         && (anyFields

@@ -1,8 +1,10 @@
 package io.phenixdb.planner.binder.expression;
 
+import io.phenixdb.planner.binder.scope.Column;
 import io.phenixdb.planner.binder.scope.Origin;
 import io.phenixdb.planner.binder.scope.Scope;
 import io.phenixdb.planner.binder.value.Expressions;
+import io.phenixdb.planner.rewrite.routine.RoutineTypes;
 import io.phenixdb.planner.syntax.DomainValue;
 import io.phenixdb.storage.catalog.Catalog;
 import io.phenixdb.storage.catalog.ColumnDefinition;
@@ -20,15 +22,14 @@ import org.apache.calcite.sql.fun.SqlCase;
 import org.jspecify.annotations.Nullable;
 
 /** Finds the domain of an expression in its syntax, since a bound value has only the base type. */
-record DeclaredDomains(ExpressionBinder binder, Scope scope) {
+public record DeclaredDomains(ExpressionBinder binder, Scope scope) {
   /** The id of the domain of a value or of its elements, or 0. */
-  long of(SqlNode value) {
+  public long of(SqlNode value) {
+    if (!catalog().hasTypes()) {
+      return 0;
+    }
     return switch (value) {
-      case SqlIdentifier name ->
-          definition(binder.columns().column(name, scope).origin())
-                  instanceof ColumnDefinition column
-              ? column.domainId()
-              : 0;
+      case SqlIdentifier name -> name.isStar() ? 0 : of(binder.columns().column(name, scope));
       case SqlCall cast
           when cast.getKind() == SqlKind.CAST && cast.operand(1) instanceof SqlDataTypeSpec type ->
           DomainValue.domainId(type.getTypeNameSpec(), binder.relations().context());
@@ -36,10 +37,40 @@ record DeclaredDomains(ExpressionBinder binder, Scope scope) {
           shared(
               Stream.concat(
                   choice.getThenOperands().stream(), Stream.ofNullable(choice.getElseOperand())));
-      case SqlCall call when call.getKind() == SqlKind.ITEM -> ofElement(call.operand(0));
+      case SqlCall call when call.isA(SqlKind.QUERY) -> binder.subqueries().domainOf(call);
       case SqlCall call
-          when List.of("COALESCE", "GREATEST", "LEAST").contains(CallBinder.nameOf(call)) ->
-          shared(call.getOperandList().stream());
+          when AggregateSyntax.isClause(call) || call.getKind() == SqlKind.SCALAR_QUERY ->
+          of(call.<SqlNode>operand(0));
+      case SqlCall call when call.getKind() == SqlKind.ITEM -> ofElement(call.operand(0));
+      case SqlCall call -> ofResult(call);
+      default -> 0;
+    };
+  }
+
+  /** The same for a column. */
+  public long of(Column column) {
+    return catalog().hasTypes() && definition(column.origin()) instanceof ColumnDefinition stored
+        ? stored.domainId()
+        : column.domainId();
+  }
+
+  private long ofResult(SqlCall call) {
+    if (binder.userFunctions().declaredResult(call) instanceof String type) {
+      return RoutineTypes.domainId(type, binder.relations().context());
+    }
+    List<SqlNode> arguments = AggregateSyntax.of(call).arguments();
+    return switch (CallBinder.nameOf(call)) {
+      case "COALESCE", "GREATEST", "LEAST" -> shared(arguments.stream());
+      case "ANY_VALUE", "FIRST_VALUE", "LAST_VALUE", "NTH_VALUE" ->
+          shared(arguments.stream().limit(1));
+      case "LAG", "LEAD" ->
+          shared(Stream.concat(arguments.stream().limit(1), arguments.stream().skip(2)));
+      // An array of a domain over an array would be one of two dimensions.
+      case "ARRAY", "ARRAY_AGG" ->
+          catalog().type(shared(arguments.stream())) instanceof TypeDefinition domain
+                  && domain.type().component() == null
+              ? domain.id()
+              : 0;
       default -> 0;
     };
   }

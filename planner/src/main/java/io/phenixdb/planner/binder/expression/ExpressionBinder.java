@@ -328,6 +328,10 @@ public final class ExpressionBinder {
     return rows;
   }
 
+  Subqueries subqueries() {
+    return subqueries;
+  }
+
   /** Converts values. */
   public Coercion coercion() {
     return coercion;

@@ -7,6 +7,7 @@ import io.phenixdb.planner.binder.value.Expressions;
 import io.phenixdb.planner.binder.value.Untyped;
 import io.phenixdb.planner.catalog.builtin.StandardFunction;
 import io.phenixdb.planner.logical.type.JsonSqlType;
+import io.phenixdb.planner.logical.type.TypeMapping;
 import io.phenixdb.storage.column.type.DataType;
 import io.phenixdb.storage.column.type.TypeKind;
 import java.util.ArrayList;
@@ -141,7 +142,9 @@ final class JsonSyntax {
       }
     }
     if (behaviors.isEmpty() && !(type instanceof JsonSqlType)) {
-      return coercion.cast(found("JSON_PATH_SCALAR", call), type, true, call);
+      boolean text = TypeMapping.dataType(type).isCharacter();
+      return coercion.cast(
+          found(text ? "JSON_PATH_OUTPUT" : "JSON_PATH_SCALAR", call), type, true, call);
     }
     List<RexNode> operands = documentAndPath(call);
     for (String event : List.of("EMPTY", "ERROR")) {
@@ -167,12 +170,14 @@ final class JsonSyntax {
             .equals(QUERY_DEFAULTS);
     RexNode value =
         plain
-            ? coercion.convert(found("JSON_PATH_VALUE", call), DataType.VARCHAR)
+            ? found("JSON_PATH_VALUE", call)
             : make.call(
                 StandardFunction.JSON_QUERY_CLAUSES, make.type(DataType.VARCHAR, true), operands);
+    value = coercion.cast(value, make.type(DataType.JSONB, true), false, call);
     if (!(call.getOperandList().getLast() instanceof SqlDataTypeSpec type)) {
       return value;
     }
+    value = coercion.convert(value, DataType.VARCHAR);
     // The text of an object would pass for that of an array.
     if (type.getTypeNameSpec() instanceof SqlCollectionTypeNameSpec) {
       value = binder.call("REGEXP_SUBSTR", call, value, make.text("^\\[.*"));

@@ -15,6 +15,7 @@ import io.phenixdb.storage.column.type.DataType;
 import io.phenixdb.storage.column.type.TypeKind;
 import io.phenixdb.storage.error.SqlState;
 import java.util.ArrayList;
+import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.Supplier;
@@ -40,6 +41,7 @@ final class Subqueries {
   private final ExpressionBinder binder;
   private final Expressions make;
   private final Algebra algebra;
+  private final IdentityHashMap<SqlNode, Long> domains = new IdentityHashMap<>();
 
   Subqueries(ExpressionBinder binder) {
     this.binder = binder;
@@ -119,7 +121,13 @@ final class Subqueries {
       throw StatementErrors.at(
           query, SqlState.SYNTAX_ERROR, "the subquery must return only one column");
     }
+    domains.put(query, bound.columns().getFirst().domainId());
     return bound.rel();
+  }
+
+  /** The domain of the one column of a subquery that has been bound, or 0. */
+  long domainOf(SqlNode query) {
+    return domains.getOrDefault(query, 0L);
   }
 
   /** A comparison with any or all rows of a query. */

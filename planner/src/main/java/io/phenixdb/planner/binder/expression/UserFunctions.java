@@ -38,6 +38,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import org.apache.calcite.rel.core.JoinRelType;
@@ -75,6 +76,12 @@ public final class UserFunctions {
   private final ExpressionBinder binder;
   private final Expressions make;
   private final Algebra algebra;
+  private final IdentityHashMap<SqlCall, FunctionDefinition> called = new IdentityHashMap<>();
+
+  /** Whether a call means a built-in function. Finding out binds the calls in its arguments. */
+  private final IdentityHashMap<SqlCall, IdentityHashMap<Scope, Boolean>> builtIn =
+      new IdentityHashMap<>();
+
   private boolean inlining = true;
   private boolean inliningImmutable = true;
   private int depth;
@@ -113,37 +120,52 @@ public final class UserFunctions {
 
   /** The user-defined function that a call means, or null. */
   public @Nullable FunctionDefinition find(SqlCall call, Scope scope) {
-    List<FunctionDefinition> candidates =
-        UserFunctionNames.candidates(call, binder.relations().context());
+    List<FunctionDefinition> candidates = candidates(call, scope);
     return candidates.isEmpty() ? null : choose(candidates, call, scope);
   }
 
   /** Whether a call names an aggregate that a user has created. */
-  boolean isAggregate(SqlCall call) {
-    return UserFunctionNames.candidates(call, binder.relations().context()).stream()
-        .anyMatch(each -> each.traits().aggregate() != null);
+  boolean isAggregate(SqlCall call, Scope scope) {
+    return candidates(call, scope).stream().anyMatch(each -> each.traits().aggregate() != null);
   }
 
   /** The aggregate that a call means; 42883 if none takes its arguments. */
   FunctionDefinition aggregate(SqlCall call, Scope scope) {
-    List<FunctionDefinition> candidates =
-        UserFunctionNames.candidates(call, binder.relations().context()).stream()
-            .filter(each -> each.traits().aggregate() != null)
-            .toList();
-    return choose(candidates, call, scope);
+    return choose(
+        candidates(call, scope).stream().filter(each -> each.traits().aggregate() != null).toList(),
+        call,
+        scope);
+  }
+
+  /** The functions of a call's name; none if it means the built-in one. */
+  private List<FunctionDefinition> candidates(SqlCall call, Scope scope) {
+    List<FunctionDefinition> named =
+        UserFunctionNames.candidates(call, binder.relations().context());
+    if (named.isEmpty()) {
+      return named;
+    }
+    IdentityHashMap<Scope, Boolean> known =
+        builtIn.computeIfAbsent(call, _ -> new IdentityHashMap<>(2));
+    boolean meansBuiltIn =
+        known.computeIfAbsent(
+            scope,
+            _ ->
+                binder
+                    .relations()
+                    .interpreted()
+                    .meansBuiltIn(named, AggregateSyntax.of(call).bare(), types(scope)));
+    return meansBuiltIn ? List.of() : named;
+  }
+
+  private FunctionDefinition choose(
+      List<FunctionDefinition> candidates, SqlCall call, Scope scope) {
+    return binder.relations().interpreted().choose(candidates, call, types(scope));
   }
 
   /** Binds an argument at most once, or nested calls would multiply their numbers of overloads. */
-  private FunctionDefinition choose(
-      List<FunctionDefinition> candidates, SqlCall call, Scope scope) {
+  private Function<SqlNode, @Nullable DataType> types(Scope scope) {
     Map<SqlNode, Optional<DataType>> types = new IdentityHashMap<>();
-    return binder
-        .relations()
-        .interpreted()
-        .choose(
-            candidates,
-            call,
-            argument -> types.computeIfAbsent(argument, _ -> typeOf(argument, scope)).orElse(null));
+    return argument -> types.computeIfAbsent(argument, _ -> typeOf(argument, scope)).orElse(null);
   }
 
   private Optional<DataType> typeOf(SqlNode argument, Scope scope) {
@@ -162,8 +184,14 @@ public final class UserFunctions {
         : Optional.of(Expressions.typeOf(value));
   }
 
+  /** The result type of the function that a call in an expression was bound to, or null. */
+  @Nullable String declaredResult(SqlCall call) {
+    return called.get(call) instanceof FunctionDefinition function ? function.result() : null;
+  }
+
   /** The value of a call in an expression. */
   RexNode value(FunctionDefinition function, SqlCall call, Scope scope) {
+    called.put(call, function);
     String result = function.result();
     if (function.rows()
         || result == null

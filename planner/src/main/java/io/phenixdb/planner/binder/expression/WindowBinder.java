@@ -10,6 +10,7 @@ import io.phenixdb.planner.binder.value.CommonTypes;
 import io.phenixdb.planner.binder.value.Expressions;
 import io.phenixdb.planner.binder.value.OverloadResolver;
 import io.phenixdb.planner.catalog.builtin.ArrayFunction;
+import io.phenixdb.planner.catalog.builtin.Parameters;
 import io.phenixdb.planner.catalog.builtin.RegisteredFunction;
 import io.phenixdb.planner.logical.operator.AggregateOperator;
 import io.phenixdb.planner.logical.operator.GroupsOffset;
@@ -101,7 +102,7 @@ public final class WindowBinder {
     String name = syntax.name();
     boolean counter = name.equals("COUNTER_DELTA") || name.equals("COUNTER_RATE");
     if ((!counter && !Registry.WINDOWS.has(name))
-        || binder.userFunctions().isAggregate(syntax.call())) {
+        || binder.userFunctions().isAggregate(syntax.call(), inner)) {
       return new AggregateBinder(binder, syntax, inner, this::aggregate).bind();
     }
     if (syntax.filter() != null || syntax.isDistinct() || !syntax.order().isEmpty()) {
@@ -316,8 +317,7 @@ public final class WindowBinder {
     boolean fits =
         numeric
             ? type.isNumeric()
-            : !Casts.isText(Expressions.typeOf(key))
-                && (Casts.isInterval(type) || type.is(ExtendedKind.INTERVAL));
+            : !Casts.isText(Expressions.typeOf(key)) && Parameters.isAnyInterval(type);
     if (!fits && !Expressions.isFlexible(typed)) {
       throw StatementErrors.unsupported(
           node,

@@ -271,7 +271,8 @@ final class PatternValues {
         meaning,
         syntax,
         sample,
-        new Column(VALUE, sample.column(0), output.origin(), null, output.computed()));
+        new Column(
+            VALUE, sample.column(0), output.origin(), null, output.computed(), output.domainId()));
   }
 
   /** A column of the paths of a link. */

@@ -100,7 +100,7 @@ public final class ItemNames {
         yield call.getOperator() instanceof SqlFunction
                 && !function.equals(QuantifiedPattern.FUNCTION)
                 && !FunctionOperator.isSymbol(function)
-            ? function
+            ? function.replaceFirst("^\\$", "")
             : null;
       }
     };

@@ -322,7 +322,8 @@ final class FromBinder {
                 values.get(i),
                 query.columns().get(i).origin(),
                 null,
-                query.columns().get(i).computed()))
+                query.columns().get(i).computed(),
+                query.columns().get(i).domainId()))
         .toList();
   }
 

@@ -237,7 +237,9 @@ final class Grouping {
     List<SelectList.Item> items = new ArrayList<>(list.items());
     copies.forEach((position, key) -> {
       SelectList.Item item = items.get(position);
-      items.set(position, new SelectList.Item(item.name(), key, item.origin(), item.computed()));
+      items.set(
+          position,
+          new SelectList.Item(item.name(), key, item.origin(), item.computed(), item.domainId()));
     });
     return new SelectList(items);
   }

@@ -95,7 +95,8 @@ final class Ordering {
         new SelectList(
             columns.stream()
                 .map(column ->
-                    new SelectList.Item(column.name(), column.value(), null, column.computed()))
+                    new SelectList.Item(
+                        column.name(), column.value(), null, column.computed(), column.domainId()))
                 .toList());
     List<RexNode> values = new ArrayList<>(rows.columns());
     List<RelFieldCollation> keys = new ArrayList<>();

@@ -212,7 +212,8 @@ final class SelectBinder {
                 item.name(),
                 item.origin(),
                 open && Untyped.of(item.value()) != null ? item.value() : null,
-                item.computed()))
+                item.computed(),
+                item.domainId()))
         .toList();
   }
 

@@ -2,6 +2,7 @@ package io.phenixdb.planner.binder.query;
 
 import io.phenixdb.parser.expression.AllItems;
 import io.phenixdb.planner.binder.expression.ColumnReferences;
+import io.phenixdb.planner.binder.expression.DeclaredDomains;
 import io.phenixdb.planner.binder.expression.ExpressionBinder;
 import io.phenixdb.planner.binder.macro.ItemNames;
 import io.phenixdb.planner.binder.scope.Column;
@@ -37,16 +38,24 @@ import org.jspecify.annotations.Nullable;
 /** The bound items of a select list, as GROUP BY and ORDER BY refer to them. Immutable. */
 record SelectList(List<Item> items) {
   /** One result column. */
-  record Item(String name, RexNode value, @Nullable Origin origin, boolean computed) {}
+  record Item(
+      String name, RexNode value, @Nullable Origin origin, boolean computed, long domainId) {}
 
   /** Binds the items. */
   static SelectList bind(SqlNodeList written, Scope scope, ExpressionBinder binder) {
     List<Item> items = new ArrayList<>();
+    DeclaredDomains domains = new DeclaredDomains(binder, scope);
     for (SqlNode node : written) {
       List<Column> columns = expanded(node, scope, binder);
       if (columns != null) {
         columns.forEach(column ->
-            items.add(new Item(column.name(), column.value(), column.origin(), column.computed())));
+            items.add(
+                new Item(
+                    column.name(),
+                    column.value(),
+                    column.origin(),
+                    column.computed(),
+                    domains.of(column))));
         continue;
       }
       if (node instanceof SqlCall as && as.getKind() == SqlKind.AS) {
@@ -61,13 +70,15 @@ record SelectList(List<Item> items) {
                   value(expression, scope, binder),
                   collected(expression, scope),
                   null,
-                  expression.getKind() != SqlKind.CAST);
+                  expression.getKind() != SqlKind.CAST,
+                  domains.of(expression));
       items.add(
           new Item(
               Objects.requireNonNullElse(ItemNames.of(node), "?column?"),
               column.value(),
               column.origin(),
-              column.computed()));
+              column.computed(),
+              domains.of(column)));
     }
     return new SelectList(items);
   }

@@ -99,6 +99,11 @@ final class SetOperations {
             .anyMatch(input ->
                 input.columns().get(column).computed()
                     || input.type(column).getScale() != first.type(column).getScale());
-    return new BoundQuery.Output(first.columns().get(column).name(), null, null, computed);
+    BoundQuery.Output output = first.columns().get(column);
+    boolean shared =
+        inputs.stream()
+            .allMatch(input -> input.columns().get(column).domainId() == output.domainId());
+    return new BoundQuery.Output(
+        output.name(), null, null, computed, shared ? output.domainId() : 0);
   }
 }

@@ -349,7 +349,7 @@ final class TableFunctions {
     return new FromBinder.Bound(
         row.rows(),
         Namespace.of(
-            source.with(List.of(new Column(name, row.rows().column(0), null, value, false)))));
+            source.with(List.of(new Column(name, row.rows().column(0), null, value, false, 0)))));
   }
 
   /** The elements of arrays side by side; those that are rows give a column for each field. */

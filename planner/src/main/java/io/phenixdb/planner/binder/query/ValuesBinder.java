@@ -68,7 +68,8 @@ final class ValuesBinder {
               "column" + (i + 1),
               null,
               untyped ? first.set(i, binder.make().nullOf(DataType.VARCHAR)) : null,
-              !areCasts(values, i)));
+              !areCasts(values, i),
+              0));
     }
     new CommonTypes(binder.coercion()).unifyColumns(rows, "VALUES", values);
     return new BoundQuery(

@@ -21,12 +21,17 @@ public record BoundQuery(RelNode rel, List<Output> columns) {
    * @param untyped a string literal or parameter whose type the query's user has yet to decide; the
    *     field holds a placeholder then. Null for every other column.
    * @param computed whether its type follows from an expression, and not from a declaration or cast
+   * @param domainId the domain of its values or of their elements, or 0
    */
   public record Output(
-      String name, @Nullable Origin origin, @Nullable RexNode untyped, boolean computed) {
+      String name,
+      @Nullable Origin origin,
+      @Nullable RexNode untyped,
+      boolean computed,
+      long domainId) {
     /** A column with a declared type. */
     public Output(String name, @Nullable Origin origin, @Nullable RexNode untyped) {
-      this(name, origin, untyped, false);
+      this(name, origin, untyped, false, 0);
     }
 
     /** The same without an origin. */
@@ -41,7 +46,7 @@ public record BoundQuery(RelNode rel, List<Output> columns) {
     public Output combined() {
       return origin != null && origin.schema().equals(SystemTableDefinitions.PG_CATALOG)
           ? new Output(name, origin, null)
-          : new Output(name, null, null, computed);
+          : new Output(name, null, null, computed, domainId);
     }
   }
 
@@ -72,7 +77,8 @@ public record BoundQuery(RelNode rel, List<Output> columns) {
     List<Output> renamed = new ArrayList<>(columns);
     for (int i = 0; i < Math.min(names.size(), columns.size()); i++) {
       Output old = columns.get(i);
-      renamed.set(i, new Output(names.get(i), old.origin(), old.untyped(), old.computed()));
+      renamed.set(
+          i, new Output(names.get(i), old.origin(), old.untyped(), old.computed(), old.domainId()));
     }
     return new BoundQuery(rel, renamed);
   }

@@ -14,16 +14,19 @@ import org.jspecify.annotations.Nullable;
  * @param value a reference by id, or the expression of a column that a join merges
  * @param constant what the column holds in every row, if that is known; else null
  * @param computed as in {@link BoundQuery.Output}
+ * @param domainId as in {@link BoundQuery.Output}; 0 for the column of a table, whose origin tells
+ *     it
  */
 public record Column(
     String name,
     RexNode value,
     @Nullable Origin origin,
     @Nullable RexNode constant,
-    boolean computed) {
+    boolean computed,
+    long domainId) {
   /** A column that no table has. */
   public Column(String name, RexNode value) {
-    this(name, value, null, null, false);
+    this(name, value, null, null, false, 0);
   }
 
   /** Whether {@code *} leaves it out. */
@@ -33,12 +36,12 @@ public record Column(
 
   /** The same column under another name. */
   public Column named(String other) {
-    return new Column(other, value, origin, constant, computed);
+    return new Column(other, value, origin, constant, computed, domainId);
   }
 
   /** The same column with another expression for its value. */
   public Column with(RexNode other) {
-    return new Column(name, other, origin, constant, computed);
+    return new Column(name, other, origin, constant, computed, domainId);
   }
 
   /** The same column on the side of an outer join that may be missing. */
@@ -51,6 +54,6 @@ public record Column(
                 reference.getIndex(), types.createTypeWithNullability(reference.getType(), true));
           }
         };
-    return new Column(name, value.accept(nullable), origin, null, computed);
+    return new Column(name, value.accept(nullable), origin, null, computed, domainId);
   }
 }

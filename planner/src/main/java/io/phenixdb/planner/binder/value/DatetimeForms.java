@@ -4,6 +4,7 @@ import static io.phenixdb.planner.binder.value.Expressions.typeOf;
 
 import io.phenixdb.parser.expression.IntervalLiterals;
 import io.phenixdb.planner.catalog.builtin.DatetimeFunction;
+import io.phenixdb.planner.catalog.builtin.Parameters;
 import io.phenixdb.planner.logical.operator.BuiltinOperator;
 import io.phenixdb.planner.logical.operator.ConstantOperator;
 import io.phenixdb.planner.logical.type.Casts;
@@ -224,7 +225,7 @@ final class DatetimeForms {
     List<RexNode> given = new ArrayList<>(call.arguments());
     for (int end = 1; end < given.size(); end += 2) {
       DataType type = typeOf(given.get(end));
-      if (Casts.isInterval(type) || type.is(ExtendedKind.INTERVAL)) {
+      if (Parameters.isAnyInterval(type)) {
         given.set(end, functions.call(call.to("+", given.get(end - 1), given.get(end))));
       }
     }

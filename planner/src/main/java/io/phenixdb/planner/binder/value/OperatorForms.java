@@ -5,6 +5,7 @@ import static io.phenixdb.planner.binder.value.Expressions.typeOf;
 import io.phenixdb.planner.catalog.builtin.ArithmeticOperator;
 import io.phenixdb.planner.catalog.builtin.ArrayFunction;
 import io.phenixdb.planner.catalog.builtin.JsonFunction;
+import io.phenixdb.planner.catalog.builtin.Parameters;
 import io.phenixdb.planner.catalog.builtin.ScalarFunction;
 import io.phenixdb.planner.logical.operator.Overload;
 import io.phenixdb.planner.logical.operator.Registry;
@@ -126,7 +127,7 @@ final class OperatorForms {
   /** The sums with a time with time zone are declared for one order of their operands. */
   private static boolean isDeclaredReversed(DataType left, DataType right) {
     return right.is(ExtendedKind.TIMETZ)
-        ? Casts.isInterval(left) || left.is(ExtendedKind.INTERVAL)
+        ? Parameters.isAnyInterval(left)
         : left.is(ExtendedKind.TIMETZ) && right.kind() == TypeKind.DATE;
   }
 

@@ -249,8 +249,7 @@ public final class OverloadResolver {
         || (parameter.equals(Parameters.NUMBER) && given.isNumeric())
         || (parameter.equals(Parameters.WHOLE) && Casts.isInteger(given))
         || (parameter.equals(Parameters.MOMENT) && Casts.isMoment(given))
-        || (parameter.equals(Parameters.ANY_INTERVAL)
-            && (Casts.isInterval(given) || given.is(ExtendedKind.INTERVAL)))
+        || (parameter.equals(Parameters.ANY_INTERVAL) && Parameters.isAnyInterval(given))
         || (parameter.equals(Parameters.ANY_VECTOR) && given.kind() == TypeKind.VECTOR);
   }
 

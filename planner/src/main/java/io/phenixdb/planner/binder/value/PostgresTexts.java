@@ -1,5 +1,6 @@
 package io.phenixdb.planner.binder.value;
 
+import io.phenixdb.planner.catalog.builtin.Parameters;
 import io.phenixdb.planner.catalog.builtin.ValueFunction;
 import io.phenixdb.planner.logical.type.Casts;
 import io.phenixdb.planner.logical.type.ReferenceSqlType;
@@ -47,7 +48,7 @@ final class PostgresTexts {
   }
 
   private static boolean differs(Coercion coercion, DataType scalar) {
-    return isInterval(scalar)
+    return Parameters.isAnyInterval(scalar)
         || (Casts.isMoment(scalar) && coercion.followsDateStyle())
         || scalar.layout() == Layout.DOUBLE
         || scalar.kind() == TypeKind.VECTOR
@@ -129,7 +130,7 @@ final class PostgresTexts {
             || type.is(ExtendedKind.INET))) {
       return of(coercion.make(), value);
     }
-    if (isInterval(type)) {
+    if (Parameters.isAnyInterval(type)) {
       return coercion.convert(value, DataType.VARCHAR);
     }
     return asText ? value : forJson(coercion, value);
@@ -180,9 +181,5 @@ final class PostgresTexts {
     return type.component() instanceof DataType element
         ? DataType.array(withInnermost(element, other))
         : other;
-  }
-
-  static boolean isInterval(DataType type) {
-    return Casts.isInterval(type) || type.is(ExtendedKind.INTERVAL);
   }
 }

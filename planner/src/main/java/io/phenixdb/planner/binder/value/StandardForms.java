@@ -1,5 +1,6 @@
 package io.phenixdb.planner.binder.value;
 
+import io.phenixdb.planner.catalog.builtin.Parameters;
 import io.phenixdb.planner.catalog.builtin.ValueFunction;
 import io.phenixdb.storage.column.type.DataType;
 import java.util.List;
@@ -46,7 +47,7 @@ final class StandardForms {
     return functions.declared(
         call.to(
             "TO_JSON",
-            PostgresTexts.isInterval(Expressions.typeOf(value))
+            Parameters.isAnyInterval(Expressions.typeOf(value))
                 ? functions.declared(call.to(PREFIX + "TEXT", value))
                 : value));
   }

@@ -186,6 +186,10 @@ public enum JsonFunction implements ScalarFunction {
           .nullable()
           .named("JSON_PATH_SCALAR")
           .written("JSON_VALUE")),
+  /**
+   * Arguments: JSON, path as VARCHAR; the text of the SQL value of a scalar, such as t for true.
+   */
+  JSON_PATH_OUTPUT(takes(JSON, VARCHAR).gives(VARCHAR).nullable().hidden()),
   JSON_QUERY(
       takes(JSON, VARCHAR).gives(JSON).nullable().named("JSON_PATH_VALUE").written("JSON_QUERY")),
   JSON_EXISTS(bound()),

@@ -1,6 +1,7 @@
 package io.phenixdb.planner.catalog.builtin;
 
 import io.phenixdb.storage.column.type.DataType;
+import io.phenixdb.storage.column.type.ExtendedKind;
 import io.phenixdb.storage.column.type.TypeKind;
 import java.util.List;
 import java.util.Locale;
@@ -147,5 +148,12 @@ public record Parameters(List<DataType> types, int required, boolean variadic) {
     return text.append(variadic ? " ..." : "")
         .append(required < types.size() ? "])" : ")")
         .toString();
+  }
+
+  /** Whether a type is one of those that {@link #ANY_INTERVAL} stands for. */
+  public static boolean isAnyInterval(DataType type) {
+    return type.kind() == TypeKind.INTERVAL_MONTH
+        || type.kind() == TypeKind.INTERVAL_MICROS
+        || type.is(ExtendedKind.INTERVAL);
   }
 }

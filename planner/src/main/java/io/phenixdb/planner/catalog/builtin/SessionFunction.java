@@ -16,8 +16,9 @@ public enum SessionFunction implements ScalarFunction {
           .gives(VARCHAR)
           .named("CURRENT_USER", "USER", "CURRENT_ROLE")
           .varying(Stability.SESSION)),
-  SESSION_USER(
-      takes().gives(VARCHAR).named("SESSION_USER", "SYSTEM_USER").varying(Stability.SESSION)),
+  SESSION_USER(takes().gives(VARCHAR).varying(Stability.SESSION)),
+  /** The method and the name of the login; NULL without authentication. */
+  SYSTEM_USER(takes().gives(VARCHAR).nullable().varying(Stability.STATEMENT)),
   /** It is NULL if no schema of the search path exists. */
   CURRENT_SCHEMA(takes().gives(VARCHAR).nullable().varying(Stability.SESSION)),
   CURRENT_CATALOG(

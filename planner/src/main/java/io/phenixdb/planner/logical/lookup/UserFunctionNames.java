@@ -32,9 +32,9 @@ public final class UserFunctionNames {
   }
 
   /**
-   * The user-defined functions that a node may call, all of one schema and name. In a statement
-   * they hide the built-in function of their name, unless the search path is empty. In a stored
-   * definition they do so only if they are older than the definition.
+   * The user-defined functions that a node may call, all of one schema and name. The binder decides
+   * by the arguments between them and a built-in function. With an empty search path, and in a
+   * stored definition that is older than they are, a built-in name has none.
    */
   public static List<FunctionDefinition> candidates(SqlNode node, PlanningContext context) {
     if (!(node instanceof SqlCall call) || !(call.getOperator() instanceof SqlFunction function)) {
@@ -59,6 +59,14 @@ public final class UserFunctionNames {
         definition.isNewerThan(found.getFirst())
             && definition.schemas().contains(found.getFirst().name().schema());
     return hidesBuiltIn || !BuiltInNames.contains(names.getFirst()) ? found : List.of();
+  }
+
+  /** Whether a call that has a user's function as a candidate may also mean a built-in one. */
+  public static boolean mayBeBuiltIn(SqlCall call, PlanningContext context) {
+    List<String> names = names((SqlFunction) call.getOperator());
+    return context.resolution().binding() == null
+        && names.size() == 1
+        && BuiltInNames.contains(names.getFirst());
   }
 
   /** A bound text sees only the overloads that it has called from the start. */

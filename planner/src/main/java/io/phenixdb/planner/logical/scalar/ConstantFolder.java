@@ -7,10 +7,10 @@ import io.phenixdb.planner.catalog.builtin.IntervalFunction;
 import io.phenixdb.planner.catalog.builtin.LogicOperator;
 import io.phenixdb.planner.catalog.builtin.MathFunction;
 import io.phenixdb.planner.catalog.builtin.NumberFunction;
+import io.phenixdb.planner.catalog.builtin.Parameters;
 import io.phenixdb.planner.catalog.builtin.TextFunction;
 import io.phenixdb.planner.logical.operator.ConstantOperator;
 import io.phenixdb.planner.logical.operator.ExpressionBuilder;
-import io.phenixdb.planner.logical.type.Casts;
 import io.phenixdb.planner.plan.physical.ConstantEvaluation;
 import io.phenixdb.planner.plan.physical.Expression;
 import io.phenixdb.planner.plan.physical.Immutability;
@@ -89,7 +89,7 @@ public final class ConstantFolder {
     DataType from = cast.operand().type();
     DataType to = cast.type();
     boolean negativeInterval =
-        (Casts.isInterval(to) || to.is(ExtendedKind.INTERVAL))
+        Parameters.isAnyInterval(to)
             && cast.operand() instanceof Expression.Constant(byte[] text, DataType _)
             && new String(text, StandardCharsets.UTF_8).strip().startsWith("-");
     return negativeInterval

@@ -30,6 +30,7 @@ public sealed interface PlannedStatement
    * @param isVoid whether it is the empty result of a function that returns nothing
    * @param computed whether no column or cast declares its type, whose scale then only holds its
    *     values
+   * @param domainId the domain of its values or of their elements, or 0
    */
   record ResultColumn(
       String label,
@@ -41,7 +42,8 @@ public sealed interface PlannedStatement
       boolean autoIncrement,
       long enumerationId,
       boolean isVoid,
-      boolean computed) {
+      boolean computed,
+      long domainId) {
     /** A column that holds no labels. */
     public ResultColumn(
         String label,
@@ -51,14 +53,23 @@ public sealed interface PlannedStatement
         String table,
         String column,
         boolean autoIncrement) {
-      this(label, type, nullable, schema, table, column, autoIncrement, 0, false, false);
+      this(label, type, nullable, schema, table, column, autoIncrement, 0, false, false, 0);
+    }
+
+    /** The same with another label. */
+    public ResultColumn labeled(String other) {
+      return with(other, type);
     }
 
     /** The same with another type. */
     public ResultColumn withType(DataType other) {
+      return with(label, other);
+    }
+
+    private ResultColumn with(String otherLabel, DataType otherType) {
       return new ResultColumn(
-          label,
-          other,
+          otherLabel,
+          otherType,
           nullable,
           schema,
           table,
@@ -66,7 +77,8 @@ public sealed interface PlannedStatement
           autoIncrement,
           enumerationId,
           isVoid,
-          computed);
+          computed,
+          domainId);
     }
 
     /** The type modifier that clients are told. A computed number has none, as in PostgreSQL. */

@@ -106,7 +106,8 @@ public final class ShownResults {
                 column.autoIncrement(),
                 column.type().anyEnumeration() instanceof EnumType labels ? labels.id() : 0,
                 column.isVoid(),
-                column.computed()))
+                column.computed(),
+                column.domainId()))
         .toList();
   }
 }

@@ -7,6 +7,7 @@ import io.phenixdb.planner.catalog.builtin.DatetimeFunction;
 import io.phenixdb.planner.catalog.builtin.InterpretedFunction;
 import io.phenixdb.planner.catalog.builtin.LibraryFunction;
 import io.phenixdb.planner.catalog.builtin.LogicOperator;
+import io.phenixdb.planner.catalog.builtin.Parameters;
 import io.phenixdb.planner.catalog.builtin.RegisteredFunction;
 import io.phenixdb.planner.catalog.builtin.RowValueFunction;
 import io.phenixdb.planner.catalog.builtin.ScalarFunction;
@@ -95,15 +96,9 @@ public final class Immutability {
 
   /** Whether an interval becomes a text, which follows {@code intervalstyle}. */
   private static boolean showsInterval(DataType from, DataType to) {
-    return from.parts().anyMatch(Immutability::isInterval)
-        && to.parts().noneMatch(Immutability::isInterval)
+    return from.parts().anyMatch(Parameters::isAnyInterval)
+        && to.parts().noneMatch(Parameters::isAnyInterval)
         && to.parts().anyMatch(part -> part.isCharacter() || part.kind() == TypeKind.JSON);
-  }
-
-  private static boolean isInterval(DataType type) {
-    return type.is(ExtendedKind.INTERVAL)
-        || type.kind() == TypeKind.INTERVAL_MONTH
-        || type.kind() == TypeKind.INTERVAL_MICROS;
   }
 
   private static List<Boolean> zones(DataType type) {

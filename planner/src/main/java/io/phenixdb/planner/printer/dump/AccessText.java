@@ -9,6 +9,7 @@ import io.phenixdb.storage.catalog.QualifiedName;
 import io.phenixdb.storage.catalog.SecuredObjects;
 import io.phenixdb.storage.catalog.TableDefinition;
 import io.phenixdb.storage.catalog.access.AccessControl;
+import io.phenixdb.storage.catalog.access.AccessList;
 import io.phenixdb.storage.catalog.access.DefaultPrivileges;
 import io.phenixdb.storage.catalog.access.Privilege;
 import io.phenixdb.storage.catalog.access.PrivilegeGrant;
@@ -262,15 +263,31 @@ final class AccessText {
           "REVOKE %s ON %s %s FROM PUBLIC"
               .formatted(object.publicPrivilege(), object.kind(), names.get(object)));
     }
+    this.names.forEach((object, name) -> {
+      AccessList list = access.on(object);
+      String owner =
+          list.owner().equals(AccessControl.NO_USER)
+              ? "CURRENT_USER"
+              : Identifiers.text(list.owner());
+      list.revoked()
+          .forEach(privilege ->
+              statements.add(
+                  "REVOKE %s ON %s %s FROM %s".formatted(privilege, target(object), name, owner)));
+    });
     return statements;
   }
 
+  private static String target(SecuredObject object) {
+    return object.kind() == SecuredObject.Kind.VIEW
+        ? "TABLE"
+        : object.kind().words().toUpperCase(Locale.ROOT);
+  }
+
   private String grant(PrivilegeGrant grant) {
-    SecuredObject.Kind kind = grant.object().kind();
     return "GRANT %s ON %s %s TO %s%s"
         .formatted(
             grant.privilege(),
-            kind == SecuredObject.Kind.VIEW ? "TABLE" : kind.words().toUpperCase(Locale.ROOT),
+            target(grant.object()),
             names.getOrDefault(grant.object(), OWN_DATABASE),
             Identifiers.text(grant.grantee()),
             grant.grantable() ? " WITH GRANT OPTION" : "");

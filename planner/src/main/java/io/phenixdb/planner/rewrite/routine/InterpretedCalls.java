@@ -8,6 +8,7 @@ import io.phenixdb.planner.catalog.builtin.InterpretedFunction;
 import io.phenixdb.planner.catalog.context.DefinitionScope;
 import io.phenixdb.planner.catalog.context.PlanningContext;
 import io.phenixdb.planner.catalog.context.ResolvedNames;
+import io.phenixdb.planner.logical.lookup.UserFunctionNames;
 import io.phenixdb.planner.rewrite.spi.QueryPlanning;
 import io.phenixdb.planner.security.access.AccessCheck;
 import io.phenixdb.planner.syntax.Calls;
@@ -83,6 +84,15 @@ public final class InterpretedCalls {
         && StoredSql.statement(body) instanceof SqlCall query
         && query.isA(SqlKind.QUERY)
         && !Calls.anyIn(query, RowLock.class::isInstance);
+  }
+
+  /** See {@link Overloads#meansBuiltIn}. */
+  public boolean meansBuiltIn(
+      List<FunctionDefinition> candidates,
+      SqlCall call,
+      Function<SqlNode, @Nullable DataType> typeOf) {
+    return UserFunctionNames.mayBeBuiltIn(call, context)
+        && Overloads.meansBuiltIn(candidates, call, typeOf, types);
   }
 
   /** The function that a call means among those of its name; see {@link Overloads#choose}. */

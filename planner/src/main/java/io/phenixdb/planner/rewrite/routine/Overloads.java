@@ -3,11 +3,15 @@ package io.phenixdb.planner.rewrite.routine;
 import static java.util.Objects.requireNonNull;
 
 import io.phenixdb.parser.expression.Variadic;
+import io.phenixdb.planner.catalog.system.PostgresType;
+import io.phenixdb.planner.catalog.system.SystemTableDefinitions;
+import io.phenixdb.planner.logical.operator.PostgresSignatures;
 import io.phenixdb.planner.logical.type.CastContext;
 import io.phenixdb.planner.logical.type.Casts;
 import io.phenixdb.planner.syntax.error.StatementErrors;
 import io.phenixdb.storage.catalog.FunctionDefinition;
 import io.phenixdb.storage.catalog.FunctionDefinition.Parameter;
+import io.phenixdb.storage.catalog.QualifiedName;
 import io.phenixdb.storage.column.type.DataType;
 import io.phenixdb.storage.column.type.ExtendedKind;
 import io.phenixdb.storage.column.type.TypeKind;
@@ -52,7 +56,7 @@ public final class Overloads {
       Function<SqlNode, @Nullable DataType> typeOf,
       RoutineTypes types) {
     List<FunctionDefinition> fitting =
-        candidates.stream().filter(each -> positions(each, call) != null).toList();
+        candidates.stream().filter(each -> positions(each.inputs(), call) != null).toList();
     if (fitting.size() == 1) {
       return fitting.getFirst();
     }
@@ -60,7 +64,9 @@ public final class Overloads {
         fitting.stream()
             .collect(
                 Collectors.groupingBy(
-                    each -> cost(each, call, typeOf, types), TreeMap::new, Collectors.toList()));
+                    each -> cost(each.inputs(), call, typeOf, types::scalar),
+                    TreeMap::new,
+                    Collectors.toList()));
     if (byCost.isEmpty() || byCost.firstKey() >= NO_MATCH) {
       throw StatementErrors.at(
           call, SqlState.UNDEFINED_FUNCTION, "the arguments do not fit " + signatures(candidates));
@@ -74,6 +80,50 @@ public final class Overloads {
           "cast them to the types of one");
     }
     return best.getFirst();
+  }
+
+  /**
+   * Whether a call means the built-in function of its name rather than one of some functions of
+   * users. It does if none of them takes so many arguments, or if one of {@link PostgresSignatures}
+   * fits better. Of two that fit equally well, the first on the search path wins.
+   */
+  static boolean meansBuiltIn(
+      List<FunctionDefinition> candidates,
+      SqlCall call,
+      Function<SqlNode, @Nullable DataType> typeOf,
+      RoutineTypes types) {
+    QualifiedName name = candidates.getFirst().name();
+    List<List<Parameter>> own = candidates.stream().map(FunctionDefinition::inputs).toList();
+    List<List<Parameter>> builtIn = PostgresSignatures.of(name.name());
+    if (own.stream().allMatch(inputs -> positions(inputs, call) == null)) {
+      return true;
+    }
+    if (builtIn.isEmpty()) {
+      return false;
+    }
+    int ownCost = leastCost(own, call, typeOf, types::scalar);
+    int builtInCost = leastCost(builtIn, call, typeOf, Overloads::builtInType);
+    List<String> path = types.context().searchPath();
+    return builtInCost == ownCost
+        ? path.indexOf(SystemTableDefinitions.PG_CATALOG) <= path.indexOf(name.schema())
+        : builtInCost < ownCost;
+  }
+
+  private static int leastCost(
+      List<List<Parameter>> overloads,
+      SqlCall call,
+      Function<SqlNode, @Nullable DataType> typeOf,
+      Function<String, DataType> types) {
+    return overloads.stream()
+        .filter(inputs -> positions(inputs, call) != null)
+        .mapToInt(inputs -> cost(inputs, call, typeOf, types))
+        .reduce(NO_MATCH, Math::min);
+  }
+
+  private static DataType builtInType(String name) {
+    return name.startsWith("_")
+        ? DataType.array(builtInType(name.substring(1)))
+        : requireNonNull(PostgresType.named(name), name).columnType();
   }
 
   private static String signatures(List<FunctionDefinition> functions) {
@@ -94,7 +144,7 @@ public final class Overloads {
    */
   public static List<SqlNode> arguments(
       FunctionDefinition function, SqlCall call, Function<String, SqlNode> defaults) {
-    int[] positions = requireNonNull(positions(function, call));
+    int[] positions = requireNonNull(positions(function.inputs(), call));
     List<SqlNode> arguments = new ArrayList<>();
     for (Parameter parameter : function.inputs()) {
       List<SqlNode> given =
@@ -127,7 +177,7 @@ public final class Overloads {
       SqlCall call,
       Function<SqlNode, @Nullable DataType> typeOf,
       RoutineTypes types) {
-    int[] positions = requireNonNull(positions(function, call));
+    int[] positions = requireNonNull(positions(function.inputs(), call));
     Map<Integer, DataType> casts = new TreeMap<>();
     for (int i = 0; i < positions.length; i++) {
       Parameter parameter = function.inputs().get(positions[i]);
@@ -152,8 +202,7 @@ public final class Overloads {
   }
 
   /** The input that each argument goes to; null when their number or names do not fit. */
-  private static int @Nullable [] positions(FunctionDefinition function, SqlCall call) {
-    List<Parameter> inputs = function.inputs();
+  private static int @Nullable [] positions(List<Parameter> inputs, SqlCall call) {
     boolean variadic =
         !inputs.isEmpty() && inputs.getLast().mode() == FunctionDefinition.Mode.VARIADIC;
     int[] positions = new int[call.operandCount()];
@@ -178,14 +227,14 @@ public final class Overloads {
   }
 
   private static int cost(
-      FunctionDefinition function,
+      List<Parameter> inputs,
       SqlCall call,
       Function<SqlNode, @Nullable DataType> typeOf,
-      RoutineTypes types) {
-    int[] positions = requireNonNull(positions(function, call));
+      Function<String, DataType> types) {
+    int[] positions = requireNonNull(positions(inputs, call));
     int cost = 0;
     for (int i = 0; i < positions.length; i++) {
-      Parameter parameter = function.inputs().get(positions[i]);
+      Parameter parameter = inputs.get(positions[i]);
       if (Variadic.is(call.operand(i))) {
         cost += parameter.mode() == FunctionDefinition.Mode.VARIADIC ? 0 : NO_MATCH;
         continue;
@@ -207,7 +256,7 @@ public final class Overloads {
                 : POLYMORPHIC;
         continue;
       }
-      DataType wanted = types.scalar(parameter.type());
+      DataType wanted = types.apply(parameter.type());
       if (parameter.mode() == FunctionDefinition.Mode.VARIADIC) {
         wanted = requireNonNull(wanted.component());
         cost++;

@@ -37,6 +37,7 @@ public final class AccessCheck {
   private final @Nullable DefinitionScope definition;
   private final TokenRules token;
   private final SessionFacts session;
+  private final boolean internal;
 
   /** Checks for the user of a context. */
   public AccessCheck(PlanningContext context) {
@@ -48,6 +49,7 @@ public final class AccessCheck {
     this.definition = context.definition();
     this.token = new TokenRules(context);
     this.session = context.session();
+    this.internal = context.internal();
   }
 
   /** Refuses who is no superuser. */
@@ -151,7 +153,9 @@ public final class AccessCheck {
   }
 
   private void requireGranted(Privilege privilege, SecuredObject object, Object name) {
-    if (!access.has(user, privilege, object)) {
+    // The statements by which a command rewrites a table need only its ownership.
+    boolean rewrites = internal && privilege != Privilege.SELECT && object.kind() == Kind.TABLE;
+    if (!access.has(user, privilege, object) && !(rewrites && access.owns(user, object))) {
       String words = object.kind().words() + " " + name;
       throw refused(
           "user "

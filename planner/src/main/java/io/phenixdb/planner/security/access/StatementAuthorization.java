@@ -301,7 +301,7 @@ public final class StatementAuthorization {
                   .equals(ForeignOption.sourceName(alter.table()))) {
             check.requireServer(catalog.serverOf(before));
           }
-          if (!before.name().schema().equals(alter.table().name().schema())
+          if (!before.name().equals(alter.table().name())
               || alter.table().declaredKeys().size() > before.declaredKeys().size()) {
             check.requireCreate(alter.table().name().schema());
           }
@@ -333,6 +333,9 @@ public final class StatementAuthorization {
         SequenceDefinition before = catalog.sequence(alter.sequence().id());
         if (before != null) {
           sequence(before, created);
+          if (!before.name().equals(alter.sequence().name())) {
+            check.requireCreate(alter.sequence().name().schema());
+          }
         }
         if (alter.sequence().ownerTableId() != 0) {
           owner(alter.sequence().ownerTableId(), created);

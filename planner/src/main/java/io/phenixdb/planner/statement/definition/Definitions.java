@@ -137,6 +137,7 @@ public record Definitions(PlanningContext context, QueryPlanning queries) {
             String schema =
                 meant == null ? SystemTableDefinitions.PG_CATALOG : meant.name().schema();
             return Objects.equals(meant, UserFunctionNames.find(call, context))
+                    && (meant == null || !UserFunctionNames.mayBeBuiltIn(call, context))
                 ? call
                 : UserFunctionNames.renamed(call, List.of(schema, call.getOperator().getName()));
           }
@@ -177,7 +178,10 @@ public record Definitions(PlanningContext context, QueryPlanning queries) {
   private ResolvedText respelled(ResolvedText old, String sql) {
     return sql.equals(old.text().sql())
         ? old
-        : ResolvedText.of(old.text().with(sql), old.context().bound(old.binding()), queries);
+        : ResolvedText.of(
+            old.text().with(sql),
+            old.context().bound(old.binding().of(old.text().ownerId(), sql)),
+            queries);
   }
 
   /** The text that has the same meaning after a change; see {@link RenamedText}. */

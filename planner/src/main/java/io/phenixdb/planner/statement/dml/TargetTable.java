@@ -423,9 +423,10 @@ record TargetTable(
     }
   }
 
-  /** What new rows must satisfy. */
+  /** What new rows must satisfy. Those that a command copies have their domains already. */
   List<ModifyPlan.Check> checks(StatementScope scope) {
-    List<ModifyPlan.Check> checks = checks(scope, _ -> true, Set.of(), false);
+    List<ModifyPlan.Check> checks =
+        checks(scope, _ -> !scope.context().internal(), Set.of(), false);
     return partition == null
         ? checks
         : Stream.concat(new PartitionChecks(definition, scope).notNull(), checks.stream()).toList();

@@ -409,7 +409,8 @@ final class CatalogRelations implements Relations {
                     column.name(),
                     new Origin(name.schema(), name.name(), column.name()),
                     null,
-                    column.computed()))
+                    column.computed(),
+                    column.domainId()))
             .toList());
   }
 

@@ -109,7 +109,7 @@ final class ResultColumns {
       columns.add(
           isVoid(query.rel(), i)
               ? new PlannedStatement.ResultColumn(
-                  output.name(), type, declared.isNullable(), "", "", "", false, 0, true, false)
+                  output.name(), type, declared.isNullable(), "", "", "", false, 0, true, false, 0)
               : column(output, type, declared.isNullable(), catalog));
     }
     return columns;
@@ -120,7 +120,17 @@ final class ResultColumns {
     Origin origin = output.origin();
     if (origin == null) {
       return new PlannedStatement.ResultColumn(
-          output.name(), type, nullable, "", "", "", false, 0, false, output.computed());
+          output.name(),
+          type,
+          nullable,
+          "",
+          "",
+          "",
+          false,
+          0,
+          false,
+          output.computed(),
+          output.domainId());
     }
     TableDefinition table = catalog.table(new QualifiedName(origin.schema(), origin.table()));
     int ordinal = table == null ? -1 : table.columnOrdinal(origin.column());
@@ -136,7 +146,8 @@ final class ResultColumns {
         column != null && isNumbered(column),
         0,
         false,
-        output.computed());
+        output.computed(),
+        output.domainId());
   }
 
   private static boolean isVoid(RelNode rel, int field) {

@@ -94,7 +94,7 @@ public final class AccessControl {
     }
     AccessControl all = new AccessControl(byName, OPEN.lists, OPEN.byRole, tokens, List.of(), null);
     for (ObjectOwner owner : owners) {
-      all = all.with(owner.object(), new AccessList(owner.owner(), List.of(), false));
+      all = all.ownedBy(owner);
     }
     for (var group :
         grants.stream().collect(Collectors.groupingBy(PrivilegeGrant::object)).entrySet()) {
@@ -245,11 +245,12 @@ public final class AccessControl {
     return entries().flatMap(each -> each.getValue().grants().stream()).toList();
   }
 
-  /** The owners of all objects that belong to a role. */
+  /** The owners that are roles or lack a privilege. */
   public List<ObjectOwner> owners() {
     return entries()
-        .map(each -> new ObjectOwner(each.getKey(), each.getValue().owner()))
-        .filter(each -> !each.owner().equals(NO_USER))
+        .map(each ->
+            new ObjectOwner(each.getKey(), each.getValue().owner(), each.getValue().revoked()))
+        .filter(each -> !each.owner().equals(NO_USER) || each.revoked() != null)
         .toList();
   }
 
@@ -368,7 +369,8 @@ public final class AccessControl {
 
   private boolean has(
       String user, Privilege privilege, SecuredObject object, boolean withGrantOption) {
-    if (owns(user, object)) {
+    if (owns(user, object)
+        && (withGrantOption || isSuperuser(user) || !on(object).revoked().contains(privilege))) {
       return true;
     }
     Set<String> names = withInherited(user);
@@ -485,7 +487,7 @@ public final class AccessControl {
       if (old.owner().equals(name)
           && (object.kind() == SecuredObject.Kind.TYPE
               || object.kind() == SecuredObject.Kind.COLLATION)) {
-        rest = rest.with(object, new AccessList(NO_USER, old.grants(), old.restricted()));
+        rest = rest.ownedBy(new ObjectOwner(object, NO_USER, old.revoked()));
       }
     }
     return rest;
@@ -506,7 +508,8 @@ public final class AccessControl {
 
   /** With the {@link SecuredObject#publicPrivilege} of an object revoked or granted. */
   public AccessControl withRestriction(SecuredObject object, boolean restricted) {
-    return with(object, new AccessList(owner(object), on(object).grants(), restricted));
+    AccessList old = on(object);
+    return with(object, new AccessList(old.owner(), old.grants(), restricted, old.revoked()));
   }
 
   /** With another owner of an object. */
@@ -514,8 +517,14 @@ public final class AccessControl {
     if (!owner.owner().equals(NO_USER) && role(owner.owner()) == null) {
       throw unknown(owner.owner());
     }
+    return ownedBy(owner);
+  }
+
+  private AccessControl ownedBy(ObjectOwner owner) {
     AccessList old = on(owner.object());
-    return with(owner.object(), new AccessList(owner.owner(), old.grants(), old.restricted()));
+    List<Privilege> revoked = Objects.requireNonNullElse(owner.revoked(), List.of());
+    return with(
+        owner.object(), new AccessList(owner.owner(), old.grants(), old.restricted(), revoked));
   }
 
   /** Without what was said of an object that is gone. */

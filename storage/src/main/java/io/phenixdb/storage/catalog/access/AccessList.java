@@ -11,12 +11,16 @@ import java.util.Set;
  * @param owner {@link AccessControl#NO_USER} if it belongs to the superusers
  * @param grants each grantee and privilege once
  * @param restricted whether its {@link SecuredObject#publicPrivilege} was revoked
+ * @param revoked the privileges that the owner lacks. It can still grant them, also to itself.
  */
-public record AccessList(String owner, List<PrivilegeGrant> grants, boolean restricted) {
-  static final AccessList DEFAULT = new AccessList(AccessControl.NO_USER, List.of(), false);
+public record AccessList(
+    String owner, List<PrivilegeGrant> grants, boolean restricted, List<Privilege> revoked) {
+  static final AccessList DEFAULT =
+      new AccessList(AccessControl.NO_USER, List.of(), false, List.of());
 
   public AccessList {
     grants = List.copyOf(grants);
+    revoked = List.copyOf(revoked);
   }
 
   /** With a privilege granted; a grant option that was there stays. */
@@ -29,22 +33,22 @@ public record AccessList(String owner, List<PrivilegeGrant> grants, boolean rest
     List<PrivilegeGrant> changed = new ArrayList<>(grants);
     changed.removeIf(grant::isSameRight);
     changed.add(grant);
-    return new AccessList(owner, changed, restricted && !isDefault(grant));
+    return new AccessList(owner, changed, restricted && !isDefault(grant), revoked);
   }
 
-  AccessList without(PrivilegeGrant revoked) {
+  AccessList without(PrivilegeGrant taken) {
     List<PrivilegeGrant> changed = new ArrayList<>();
     for (PrivilegeGrant known : grants) {
-      if (!known.isSameRight(revoked)) {
+      if (!known.isSameRight(taken)) {
         changed.add(known);
-      } else if (revoked.grantable()) {
+      } else if (taken.grantable()) {
         changed.add(
             new PrivilegeGrant(
                 known.grantee(), known.privilege(), known.object(), false, known.grantor()));
       }
     }
     return new AccessList(
-        owner, changed, restricted || (isDefault(revoked) && !revoked.grantable()));
+        owner, changed, restricted || (isDefault(taken) && !taken.grantable()), revoked);
   }
 
   public AccessList movedTo(SecuredObject other) {
@@ -55,7 +59,8 @@ public record AccessList(String owner, List<PrivilegeGrant> grants, boolean rest
                 new PrivilegeGrant(
                     grant.grantee(), grant.privilege(), other, grant.grantable(), grant.grantor()))
             .toList(),
-        restricted);
+        restricted,
+        revoked);
   }
 
   private static boolean isDefault(PrivilegeGrant grant) {

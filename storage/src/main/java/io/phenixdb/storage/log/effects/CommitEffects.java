@@ -2,6 +2,7 @@ package io.phenixdb.storage.log.effects;
 
 import io.phenixdb.storage.catalog.CatalogChange;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Everything that one transaction changes, ready to be applied: first the catalog, then sequences,
@@ -54,6 +55,21 @@ public record CommitEffects(
    * A sequence continues at {@code next} or beyond.
    *
    * @param exhausted whether it has no value left
+   * @param origin how it came to that value; null if that is unknown, as in the log
    */
-  public record SequenceAdvance(long sequenceId, long next, boolean exhausted) {}
+  public record SequenceAdvance(
+      long sequenceId, long next, boolean exhausted, @Nullable Origin origin) {
+    /** How a sequence came to its next value. */
+    public enum Origin {
+      /** It follows the value that was taken last. */
+      STEP,
+      /** It was set, and no value has been taken since. */
+      SET
+    }
+
+    /** A position of unknown origin. */
+    public SequenceAdvance(long sequenceId, long next, boolean exhausted) {
+      this(sequenceId, next, exhausted, null);
+    }
+  }
 }

@@ -5,6 +5,7 @@ import io.phenixdb.storage.engine.SequencePlace;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
 import io.phenixdb.storage.log.effects.CommitEffects.SequenceAdvance;
+import io.phenixdb.storage.log.effects.CommitEffects.SequenceAdvance.Origin;
 import java.math.BigInteger;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
@@ -23,8 +24,8 @@ public final class SequenceState {
   private Place next;
   private Place ceiling;
 
-  /** The value before the next one, if it was taken since the sequence was last positioned. */
-  private @Nullable Long last;
+  /** How the sequence came to the next value; null if that is unknown. */
+  private @Nullable Origin origin = Origin.SET;
 
   /** Logs the value at which a sequence resumes after a crash. */
   @FunctionalInterface
@@ -55,7 +56,7 @@ public final class SequenceState {
 
   /** Where it stands. */
   public synchronized SequenceAdvance position() {
-    return new SequenceAdvance(definition.id(), next.value(), next.exhausted());
+    return new SequenceAdvance(definition.id(), next.value(), next.exhausted(), origin);
   }
 
   /** The value that it gave last, or the one that comes first. */
@@ -65,15 +66,21 @@ public final class SequenceState {
     }
     long before = next.value() - definition.increment();
     boolean given =
-        next.value() != definition.start()
-            && before >= definition.minValue()
-            && before <= definition.maxValue();
+        origin != null
+            ? origin == Origin.STEP
+            : next.value() != definition.start()
+                && before >= definition.minValue()
+                && before <= definition.maxValue();
     return new SequencePlace(given ? before : next.value(), given);
   }
 
   /** The value at which it resumes after a crash. */
   public synchronized SequenceAdvance ceiling() {
-    return new SequenceAdvance(definition.id(), ceiling.value(), ceiling.exhausted());
+    return new SequenceAdvance(
+        definition.id(),
+        ceiling.value(),
+        ceiling.exhausted(),
+        ceiling.equals(next) ? origin : null);
   }
 
   /**
@@ -82,21 +89,22 @@ public final class SequenceState {
    */
   synchronized void handOver(SequenceState changed) {
     copyTo(changed);
-    next = ceiling;
+    renew();
   }
 
   /** Positions a sequence that no other thread uses yet after the values of this one. */
   public synchronized SequenceState copyTo(SequenceState changed) {
-    changed.next = last == null ? next : changed.forward(new Place(last, false), 1);
+    changed.next =
+        origin == Origin.STEP ? changed.forward(new Place(place().value(), false), 1) : next;
     changed.ceiling = changed.definition.countsLike(definition) ? ceiling : changed.next;
-    changed.last = last;
+    changed.origin = origin;
     return changed;
   }
 
-  /** Learns the last value from the private copy whose position a commit has stored. */
+  /** Learns the origin from the private copy whose position a commit has stored. */
   public synchronized void follow(SequenceState committed) {
     if (next.equals(committed.next)) {
-      last = committed.last;
+      origin = committed.origin;
     }
   }
 
@@ -104,7 +112,7 @@ public final class SequenceState {
   public synchronized void restore(SequenceAdvance advance) {
     next = new Place(advance.next(), advance.exhausted());
     ceiling = next;
-    last = null;
+    origin = advance.origin();
   }
 
   /**
@@ -112,8 +120,8 @@ public final class SequenceState {
    * ceiling or not: the next one writes a new ceiling.
    */
   synchronized void renew() {
+    origin = next.equals(ceiling) ? origin : null;
     next = ceiling;
-    last = null;
   }
 
   /**
@@ -143,7 +151,7 @@ public final class SequenceState {
     }
     long first = next.value();
     moveTo(forward(next, count));
-    last = first + definition.increment() * (count - 1);
+
     return first;
   }
 
@@ -154,7 +162,6 @@ public final class SequenceState {
     boolean within = value <= definition.maxValue() && value >= definition.minValue();
     if (!next.exhausted() && beyond && within) {
       moveTo(forward(new Place(value, false), 1));
-      last = value;
     }
   }
 
@@ -186,7 +193,7 @@ public final class SequenceState {
     }
     Place place = new Place(value, false);
     next = taken ? forward(place, 1) : place;
-    last = taken ? value : null;
+    origin = taken ? Origin.STEP : Origin.SET;
     ceiling = forward(next, (int) Math.min(RESERVE, remaining(next)));
     return log.write(ceiling());
   }
@@ -201,6 +208,7 @@ public final class SequenceState {
       ceiling = reserved;
     }
     next = place;
+    origin = Origin.STEP;
   }
 
   private boolean isBeyondCeiling(Place place) {

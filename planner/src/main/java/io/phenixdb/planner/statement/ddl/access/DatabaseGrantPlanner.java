@@ -48,6 +48,14 @@ record DatabaseGrantPlanner(DdlScope scope) {
       if (grantee.equals(AccessControl.NO_USER)) {
         continue; // It has all privileges.
       }
+      if (clauses.revoke()
+          && !scope.catalog().access().isSuperuser(grantee)
+          && databases.stream().map(scope.context().session()::ownerOf).anyMatch(grantee::equals)) {
+        throw StatementErrors.unsupported(
+            node,
+            "privileges on a database cannot be revoked from its owner",
+            "give it another owner");
+      }
       privileges.forEach(privilege -> ofEach.add(change(grantee, privilege, clauses.revoke())));
       if (create && !grantee.equals(AccessControl.PUBLIC)) {
         RoleDefinition role = new RoleNames(scope).stored(node);

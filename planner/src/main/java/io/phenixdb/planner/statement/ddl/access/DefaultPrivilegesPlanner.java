@@ -84,8 +84,14 @@ public record DefaultPrivilegesPlanner(DdlScope scope) {
         DefaultPrivileges.Entry grantable = new DefaultPrivileges.Entry(grantee, privilege, true);
         if (grantee.equals(AccessControl.PUBLIC) && privilege == ofPublic) {
           restricted = clauses.revoke() && (restricted || !clauses.option());
-        } else if (!grantee.equals(AccessControl.NO_USER)
-            && !(grantee.equals(before.owner()) && before.schema().isEmpty())) {
+        } else if (grantee.equals(before.owner()) && before.schema().isEmpty()) {
+          if (clauses.revoke() && !clauses.option() && !grantee.equals(AccessControl.NO_USER)) {
+            throw StatementErrors.unsupported(
+                node,
+                "default privileges cannot be revoked from the owner",
+                "revoke them on each object");
+          }
+        } else if (!grantee.equals(AccessControl.NO_USER)) {
           boolean hadOption = grants.remove(grantable);
           boolean had = grants.remove(plain) || hadOption;
           if (!clauses.revoke()) {

@@ -15,6 +15,8 @@ import io.phenixdb.storage.catalog.CatalogChange;
 import io.phenixdb.storage.catalog.FunctionDefinition;
 import io.phenixdb.storage.catalog.SecuredObjects;
 import io.phenixdb.storage.catalog.access.AccessControl;
+import io.phenixdb.storage.catalog.access.AccessList;
+import io.phenixdb.storage.catalog.access.ObjectOwner;
 import io.phenixdb.storage.catalog.access.Privilege;
 import io.phenixdb.storage.catalog.access.PrivilegeGrant;
 import io.phenixdb.storage.catalog.access.SecuredObject;
@@ -105,6 +107,9 @@ public final class GrantPlanner {
       }
       for (SqlNode node : clauses.roles()) {
         String grantee = new RoleNames(scope).grantee(node);
+        if (grantee.equals(access.owner(object))) {
+          ofOwner(clauses, privilege, object);
+        }
         if (grantee.equals(AccessControl.NO_USER)) {
           continue; // It has all privileges.
         }
@@ -126,6 +131,23 @@ public final class GrantPlanner {
           changes.add(new CatalogChange.GrantPrivilege(grant));
         }
       }
+    }
+  }
+
+  /** Takes a privilege from the owner or gives it back. The owner always keeps the grant option. */
+  private void ofOwner(GrantStatement.Clauses clauses, Privilege privilege, SecuredObject object) {
+    AccessList list = remaining.on(object);
+    List<Privilege> revoked = new ArrayList<>(list.revoked());
+    // Only the grantor can revoke, and the owner has its privileges from itself.
+    boolean changed =
+        access.owns(user, object)
+            && (clauses.revoke()
+                ? !clauses.option() && revoked.add(privilege)
+                : revoked.remove(privilege));
+    if (changed) {
+      ObjectOwner owner = new ObjectOwner(object, list.owner(), revoked);
+      changes.add(new CatalogChange.SetOwner(owner));
+      remaining = remaining.withOwner(owner);
     }
   }
 

@@ -130,7 +130,8 @@ public final class OwnerPlanner {
 
   /** The old owner loses its grants, and the new one becomes the grantor of those that it made. */
   private void give(SecuredObject object, String owner) {
-    changes.add(new CatalogChange.SetOwner(new ObjectOwner(object, owner)));
+    changes.add(
+        new CatalogChange.SetOwner(new ObjectOwner(object, owner, access.on(object).revoked())));
     for (PrivilegeGrant grant : access.on(object).grants()) {
       boolean toOwner = grant.grantee().equals(access.owner(object));
       if (toOwner || grant.grantor().equals(access.owner(object))) {

@@ -114,7 +114,9 @@ final class AlterPartitionPlanner {
       alteration.verify(constraint, check, relation.view());
     }
     return with(
-        Stream.concat(partition.checks().stream(), Stream.of(check.withNotValid(notValid)))
+        Stream.concat(
+                partition.checks().stream(),
+                Stream.of(notValid ? check.validFrom(scope.newId()) : check))
             .toList(),
         partition.notNull());
   }

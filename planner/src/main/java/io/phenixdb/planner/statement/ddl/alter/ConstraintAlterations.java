@@ -6,6 +6,8 @@ import io.phenixdb.parser.ddl.alter.RenameConstraint;
 import io.phenixdb.planner.logical.lookup.CatalogNames;
 import io.phenixdb.planner.statement.ddl.scope.DdlScope;
 import io.phenixdb.planner.statement.ddl.table.ConstraintPlanner;
+import io.phenixdb.planner.statement.ddl.table.InheritedIndexes;
+import io.phenixdb.planner.statement.ddl.table.PartitionedRelation;
 import io.phenixdb.planner.statement.ddl.table.TableDraft;
 import io.phenixdb.planner.statement.ddl.table.ValidTimePlanner;
 import io.phenixdb.planner.syntax.error.StatementErrors;
@@ -52,7 +54,8 @@ final class ConstraintAlterations {
       case UNIQUE, PRIMARY_KEY, EXCLUDE, FOREIGN_KEY -> {}
       case CHECK -> {
         if (notValid) {
-          draft.checks.add(draft.checks.removeLast().withNotValid(true));
+          draft.checks.add(
+              draft.checks.removeLast().validFrom(draft.partitioning == null ? 0 : scope.newId()));
         } else {
           alteration.verify(constraint, draft.checks.getLast(), null);
         }
@@ -62,13 +65,22 @@ final class ConstraintAlterations {
 
   /** USING INDEX: the key of a unique index stays, and the index goes. */
   private void adopt(TableConstraint constraint, String indexName) {
-    IndexDefinition index =
-        scope.catalog().index(new QualifiedName(draft.name.schema(), indexName));
-    if (index == null || index.tableId() != draft.id) {
+    QualifiedName written = new QualifiedName(draft.name.schema(), indexName);
+    if (scope.catalog().tableOfIndex(written) == null
+        && InheritedIndexes.origin(written, scope.catalog()) == null) {
+      throw StatementErrors.at(
+          constraint, SqlState.UNDEFINED_OBJECT, "index \"" + indexName + "\" does not exist");
+    }
+    IndexDefinition index = scope.catalog().index(written);
+    if (index == null
+        || index.tableId() != draft.id
+        || index.constraint() != null
+        || new PartitionedRelation(alteration.table, null).isOfAnyPartition(index)) {
       throw StatementErrors.at(
           constraint,
-          SqlState.UNDEFINED_OBJECT,
-          "index \"" + indexName + "\" of table \"" + draft.name.name() + "\" does not exist");
+          SqlState.OBJECT_NOT_IN_PREREQUISITE_STATE,
+          "index \"%s\" belongs to a constraint, or to another table than \"%s\""
+              .formatted(indexName, draft.name.name()));
     }
     if (!index.unique()
         || index.columns().stream().anyMatch(ordinal -> draft.columns.get(ordinal).isHidden())) {
@@ -76,6 +88,12 @@ final class ConstraintAlterations {
           constraint,
           SqlState.WRONG_OBJECT_TYPE,
           "\"" + indexName + "\" is not a unique index over columns of all rows");
+    }
+    if (draft.partitioning != null && draft.partitioning.isComplete()) {
+      throw StatementErrors.unsupported(
+          constraint,
+          "USING INDEX is not supported on a partitioned table",
+          "list the columns of the key");
     }
     KeyDefinition key =
         draft.uniqueKeys.stream()

@@ -7,6 +7,7 @@ import io.phenixdb.planner.statement.ddl.scope.DdlScope;
 import io.phenixdb.planner.syntax.error.StatementErrors;
 import io.phenixdb.storage.catalog.CatalogChange;
 import io.phenixdb.storage.catalog.ForeignKeyDefinition;
+import io.phenixdb.storage.catalog.IndexDefinition;
 import io.phenixdb.storage.catalog.Partitioning;
 import io.phenixdb.storage.catalog.TableDefinition;
 import io.phenixdb.storage.catalog.TriggerDefinition;
@@ -21,7 +22,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Plans ENABLE TRIGGER and DISABLE TRIGGER. PostgreSQL enforces a foreign key by triggers on both
- * of its tables, so ALL includes the table's side of each foreign key.
+ * of its tables, and a deferrable key by one on its table. ALL includes those of the table.
  */
 record TriggerStates(DdlScope scope, Alteration alteration, NamedAction action) {
 
@@ -54,8 +55,10 @@ record TriggerStates(DdlScope scope, Alteration alteration, NamedAction action) 
     triggers.forEach(trigger ->
         alteration.after.add(new CatalogChange.PutTrigger(switched(trigger, relationId))));
     boolean hasKeys = name.equals("all") && switchForeignKeys();
-    if (hasKeys) {
-      check.requireSuperuser("disable or enable foreign keys");
+    boolean hasDeferrable =
+        name.equals("all") && relationId == table.id() && switchDeferrableKeys();
+    if (hasKeys || hasDeferrable) {
+      check.requireSuperuser("disable or enable foreign keys and deferrable keys");
     }
     if (relationId != table.id() && hasKeys && disables()) {
       throw StatementErrors.unsupported(
@@ -105,6 +108,22 @@ record TriggerStates(DdlScope scope, Alteration alteration, NamedAction action) 
 
   private boolean disables() {
     return action.action() == NamedAction.Kind.DISABLE_TRIGGER;
+  }
+
+  /** Returns whether any has changed. Its index is built again, so enabling checks the rows. */
+  private boolean switchDeferrableKeys() {
+    boolean any = false;
+    for (IndexDefinition index : scope.catalog().indexesOf(alteration.table.id())) {
+      IndexDefinition switched = index.disabled(disables());
+      if (!switched.equals(index)) {
+        alteration.renamed.put(index.name().name(), index.name().name());
+        alteration.before.add(new CatalogChange.DropIndex(index.id()));
+        alteration.after.add(
+            new CatalogChange.CreateIndex(switched.renewed(scope.newId(), index.name())));
+        any = true;
+      }
+    }
+    return any;
   }
 
   /** Returns whether the table takes part in any foreign key. */

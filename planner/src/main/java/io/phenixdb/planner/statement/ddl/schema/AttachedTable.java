@@ -5,6 +5,7 @@ import io.phenixdb.planner.statement.ddl.table.PartitionedRelation;
 import io.phenixdb.planner.syntax.error.StatementErrors;
 import io.phenixdb.storage.catalog.Catalog;
 import io.phenixdb.storage.catalog.CatalogChange;
+import io.phenixdb.storage.catalog.CheckDefinition;
 import io.phenixdb.storage.catalog.ColumnDefinition;
 import io.phenixdb.storage.catalog.Comment;
 import io.phenixdb.storage.catalog.ForeignKeyDefinition;
@@ -17,13 +18,9 @@ import io.phenixdb.storage.catalog.Partitioning;
 import io.phenixdb.storage.catalog.Partitioning.Partition;
 import io.phenixdb.storage.catalog.TableDefinition;
 import io.phenixdb.storage.catalog.TriggerDefinition;
-import io.phenixdb.storage.catalog.access.AccessControl;
-import io.phenixdb.storage.catalog.access.AccessList;
-import io.phenixdb.storage.catalog.access.ObjectOwner;
 import io.phenixdb.storage.catalog.access.SecuredObject;
 import io.phenixdb.storage.column.type.DataType;
 import io.phenixdb.storage.error.SqlState;
-import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -49,7 +46,7 @@ record AttachedTable(DdlScope scope, TableDefinition table, PartitionedRelation 
                 table.checks().stream()
                     .filter(check ->
                         parent.checks().stream()
-                            .noneMatch(other -> other.sql().equals(check.sql())))
+                            .noneMatch(other -> other.name().equals(check.name())))
                     .toList(),
                 table.visibleColumns().stream()
                     .filter(column ->
@@ -68,19 +65,8 @@ record AttachedTable(DdlScope scope, TableDefinition table, PartitionedRelation 
   /** The changes that give the view of the partition its owner, its grants and its comments. */
   List<CatalogChange> rightsAndComments(long viewId) {
     SecuredObject view = SecuredObject.of(SecuredObject.Kind.VIEW, viewId);
-    AccessList list =
-        scope
-            .catalog()
-            .access()
-            .on(SecuredObject.of(SecuredObject.Kind.TABLE, table.id()))
-            .movedTo(view);
-    List<CatalogChange> changes = new ArrayList<>();
-    if (!list.owner().equals(AccessControl.NO_USER)) {
-      changes.add(new CatalogChange.SetOwner(new ObjectOwner(view, list.owner())));
-    }
-    list.grants().stream()
-        .filter(grant -> view.kind().privileges().contains(grant.privilege()))
-        .forEach(grant -> changes.add(new CatalogChange.GrantPrivilege(grant)));
+    List<CatalogChange> changes =
+        scope.copiedRights(SecuredObject.of(SecuredObject.Kind.TABLE, table.id()), view);
     if (table.comment() instanceof String text) {
       changes.add(new CatalogChange.PutComment(Comment.on(view, text)));
     }
@@ -159,6 +145,26 @@ record AttachedTable(DdlScope scope, TableDefinition table, PartitionedRelation 
         "its tiering rules",
         "SET TIERING NONE and DROP TIER POLICY");
     requireConstraints(place);
+    parent.checks().forEach(check -> requireCheck(place, check));
+  }
+
+  private void requireCheck(SqlNode place, CheckDefinition inherited) {
+    CheckDefinition own = table.check(inherited.name());
+    if (own == null || !scope.queries().areEquivalent(own.sql(), inherited.sql(), table)) {
+      throw StatementErrors.at(
+          place,
+          SqlState.DATATYPE_MISMATCH,
+          "table %s lacks the constraint \"%s\" of %s"
+              .formatted(table.name(), inherited.name(), parent.name()),
+          "add a check of that name with the condition " + inherited.sql());
+    }
+    if (own.noInherit() || (own.notValid() && !inherited.notValid())) {
+      throw StatementErrors.at(
+          place,
+          SqlState.INVALID_OBJECT_DEFINITION,
+          "constraint \"%s\" of table %s is NO INHERIT or NOT VALID"
+              .formatted(own.name(), table.name()));
+    }
   }
 
   private void refuse(SqlNode place, boolean has, String what, String remedy) {

@@ -15,9 +15,6 @@ import io.phenixdb.storage.catalog.ForeignKeyDefinition;
 import io.phenixdb.storage.catalog.Partitioning;
 import io.phenixdb.storage.catalog.TableDefinition;
 import io.phenixdb.storage.catalog.TriggerDefinition;
-import io.phenixdb.storage.catalog.access.AccessControl;
-import io.phenixdb.storage.catalog.access.AccessList;
-import io.phenixdb.storage.catalog.access.ObjectOwner;
 import io.phenixdb.storage.catalog.access.SecuredObject;
 import java.util.ArrayList;
 import java.util.EnumSet;
@@ -92,16 +89,8 @@ record DetachedTable(DdlScope scope, PartitionedRelation partition) {
     Partitioning own = table.partitioning();
     changes.addAll(searchIndexes().creation(table, now));
     SecuredObject object = SecuredObject.of(SecuredObject.Kind.TABLE, table.id());
-    AccessList rights =
-        scope
-            .catalog()
-            .access()
-            .on(SecuredObject.of(SecuredObject.Kind.VIEW, partition.id()))
-            .movedTo(object);
-    if (!rights.owner().equals(AccessControl.NO_USER)) {
-      changes.add(new CatalogChange.SetOwner(new ObjectOwner(object, rights.owner())));
-    }
-    rights.grants().forEach(grant -> changes.add(new CatalogChange.GrantPrivilege(grant)));
+    changes.addAll(
+        scope.copiedRights(SecuredObject.of(SecuredObject.Kind.VIEW, partition.id()), object));
     for (TriggerDefinition trigger : catalog.triggersOf(old.id())) {
       boolean below = own != null && own.ofView(trigger.relationId()) != null;
       if (below || trigger.relationId() == partition.id()) {

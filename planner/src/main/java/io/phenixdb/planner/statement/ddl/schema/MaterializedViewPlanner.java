@@ -52,7 +52,8 @@ public record MaterializedViewPlanner(DdlScope scope) {
     }
     scope.requireFree(clauses.name(), name);
     TableDraft draft = new TableDraft(scope.newId(), name);
-    draft.addColumns(query.names(clauses.columns(), clauses.query()), query.columns());
+    draft.addColumns(
+        query.names(clauses.columns(), clauses.query()), query.columns(), scope.catalog());
     draft.query = query.sql();
     draft.unpopulated = !clauses.withData();
     ContinuousRefresh refresh = clauses.refresh();

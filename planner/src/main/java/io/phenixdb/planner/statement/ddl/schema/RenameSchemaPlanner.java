@@ -17,9 +17,7 @@ import io.phenixdb.storage.catalog.SequenceDefinition;
 import io.phenixdb.storage.catalog.TableDefinition;
 import io.phenixdb.storage.catalog.TypeDefinition;
 import io.phenixdb.storage.catalog.ViewDefinition;
-import io.phenixdb.storage.catalog.access.AccessControl;
 import io.phenixdb.storage.catalog.access.DefaultPrivileges;
-import io.phenixdb.storage.catalog.access.ObjectOwner;
 import io.phenixdb.storage.catalog.access.SecuredObject;
 import java.util.ArrayList;
 import java.util.List;
@@ -136,12 +134,8 @@ public final class RenameSchemaPlanner {
   private void moveAccess() {
     SecuredObject from = SecuredObject.schema(oldName);
     SecuredObject to = SecuredObject.schema(newName);
-    AccessControl access = catalog.access().moved(from, to);
-    if (!access.owner(to).equals(AccessControl.NO_USER)) {
-      changes.add(new CatalogChange.SetOwner(new ObjectOwner(to, access.owner(to))));
-    }
-    access.on(to).grants().forEach(grant -> changes.add(new CatalogChange.GrantPrivilege(grant)));
-    access.defaults().stream()
+    changes.addAll(scope.copiedRights(from, to));
+    catalog.access().defaults().stream()
         .filter(each -> each.schema().equals(oldName))
         .forEach(each ->
             changes.add(

@@ -11,6 +11,7 @@ import io.phenixdb.storage.catalog.SchemaMember;
 import io.phenixdb.storage.catalog.ViewDefinition;
 import io.phenixdb.storage.error.SqlState;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
@@ -59,12 +60,27 @@ public record ViewPlanner(DdlScope scope) {
                 false),
             clauses.options(),
             clauses.name());
+    if (replaces) {
+      requireColumnsOf(Objects.requireNonNull(scope.catalog().view(name)), view, clauses.name());
+    }
     List<CatalogChange> changes = new ArrayList<>();
     if (temporary && !scope.names().hasTemporarySchema()) {
       changes.add(new CatalogChange.CreateSchema(scope.context().temporarySchema()));
     }
     changes.add(new CatalogChange.CreateView(view, replaces));
     return DdlScope.changed(statement.title(), changes);
+  }
+
+  /** Refuses a new query that drops, moves or renames a column (42P16). */
+  private static void requireColumnsOf(
+      ViewDefinition old, ViewDefinition view, SqlIdentifier place) {
+    if (Collections.indexOfSubList(view.columnNames(), old.columnNames()) != 0) {
+      throw StatementErrors.at(
+          place,
+          SqlState.INVALID_TABLE_DEFINITION,
+          "view \"%s\" must keep its columns %s".formatted(old.name().name(), old.columnNames()),
+          "add columns at the end, or drop the view and create it again");
+    }
   }
 
   private static ViewDefinition.@Nullable CheckOption check(CreateView.Clauses clauses) {

@@ -17,9 +17,13 @@ import io.phenixdb.storage.catalog.CatalogChange;
 import io.phenixdb.storage.catalog.QualifiedName;
 import io.phenixdb.storage.catalog.TableDefinition;
 import io.phenixdb.storage.catalog.TypeDefinition;
+import io.phenixdb.storage.catalog.access.AccessControl;
+import io.phenixdb.storage.catalog.access.AccessList;
+import io.phenixdb.storage.catalog.access.ObjectOwner;
 import io.phenixdb.storage.catalog.access.SecuredObject;
 import io.phenixdb.storage.column.type.DataType;
 import io.phenixdb.storage.error.SqlState;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Function;
@@ -171,6 +175,19 @@ public record DdlScope(PlanningContext context, QueryPlanning queries, CatalogNa
   /** The id of the domain that a type names, or that its elements are of; else 0. */
   public long domainId(SqlDataTypeSpec type) {
     return DomainValue.domainId(type.getTypeNameSpec(), context);
+  }
+
+  /** The changes that give a new object the owner of another, and the grants that apply to it. */
+  public List<CatalogChange> copiedRights(SecuredObject from, SecuredObject to) {
+    AccessList list = catalog().access().on(from).movedTo(to);
+    List<CatalogChange> changes = new ArrayList<>();
+    if (!list.owner().equals(AccessControl.NO_USER) || !list.revoked().isEmpty()) {
+      changes.add(new CatalogChange.SetOwner(new ObjectOwner(to, list.owner(), list.revoked())));
+    }
+    list.grants().stream()
+        .filter(grant -> to.kind().privileges().contains(grant.privilege()))
+        .forEach(grant -> changes.add(new CatalogChange.GrantPrivilege(grant)));
+    return changes;
   }
 
   /** A definition whose stages are each planned with the catalog that the one before has left. */

@@ -41,6 +41,7 @@ import io.phenixdb.storage.catalog.ViewDefinition;
 import io.phenixdb.storage.column.type.DataType;
 import io.phenixdb.storage.column.type.EnumType;
 import io.phenixdb.storage.column.type.RowType;
+import io.phenixdb.storage.column.type.TypeKind;
 import io.phenixdb.storage.index.text.analysis.TextOptions;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -378,6 +379,7 @@ public record DdlText(Catalog catalog) {
   public String of(SequenceDefinition sequence) {
     return "CREATE SEQUENCE "
         + ObjectText.name(sequence.name())
+        + (sequence.kind() == TypeKind.BIGINT ? "" : " AS " + sequence.kind())
         + " START WITH "
         + sequence.start()
         + " INCREMENT BY "

@@ -16,13 +16,10 @@ import io.phenixdb.planner.statement.ddl.scope.DdlScope;
 import io.phenixdb.planner.syntax.Trees;
 import io.phenixdb.planner.syntax.error.StatementErrors;
 import io.phenixdb.storage.catalog.CatalogChange;
-import io.phenixdb.storage.catalog.CheckDefinition;
 import io.phenixdb.storage.catalog.Inheritance;
 import io.phenixdb.storage.catalog.OnCommit;
 import io.phenixdb.storage.catalog.QualifiedName;
 import io.phenixdb.storage.catalog.SchemaMember;
-import io.phenixdb.storage.catalog.TableDefinition;
-import io.phenixdb.storage.catalog.TypeDefinition;
 import io.phenixdb.storage.error.SqlState;
 import java.util.ArrayList;
 import java.util.List;
@@ -165,8 +162,7 @@ public final class CreateTablePlanner {
       SqlNode place = i >= names.size() ? statement : names.get(i);
       String column = i >= names.size() ? results.get(i).label() : CatalogNames.last(names.get(i));
       ColumnPlanner.requireNewName(draft, place, column);
-      draft.addColumns(List.of(column), List.of(results.get(i)));
-      draft.columns.set(i, draft.columns.get(i).withDomain(domainOf(results.get(i))));
+      draft.addColumns(List.of(column), List.of(results.get(i)), scope.catalog());
     }
     addPartitioning(draft, statement);
     addTiering(draft, statement);
@@ -183,22 +179,5 @@ public final class CreateTablePlanner {
         new StatementTree(
             _ -> Trees.insert(name, List.of(), rows), scope.context().resolution().variables());
     return new Command.CreateTableAs(changes, insert, scope.queries().parameters());
-  }
-
-  /** The domain of the column that a result shows, unless its values may violate that; else 0. */
-  private long domainOf(ResultColumn result) {
-    TableDefinition table =
-        scope.catalog().table(new QualifiedName(result.schema(), result.table()));
-    int ordinal = table == null ? -1 : table.columnOrdinal(result.column());
-    long id = table == null || ordinal < 0 ? 0 : table.columns().get(ordinal).domainId();
-    for (long at = id;
-        scope.catalog().type(at) instanceof TypeDefinition domain;
-        at = domain.baseId()) {
-      if ((result.nullable() && !domain.nullable())
-          || domain.checks().stream().anyMatch(CheckDefinition::notValid)) {
-        return 0;
-      }
-    }
-    return id;
   }
 }

@@ -117,6 +117,6 @@ record IndexConstraintPlanner(DdlScope scope, TableDraft draft, TableConstraint 
             columns,
             false,
             options,
-            new IndexConstraint(kind, operators, timing.deferrable(), timing.deferred())));
+            new IndexConstraint(kind, operators, timing.deferrable(), timing.deferred(), false)));
   }
 }

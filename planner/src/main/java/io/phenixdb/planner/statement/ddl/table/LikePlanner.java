@@ -186,7 +186,8 @@ final class LikePlanner {
         model.minValue(),
         model.maxValue(),
         model.cycle(),
-        draft.id);
+        draft.id,
+        model.type());
   }
 
   /**
@@ -251,11 +252,13 @@ final class LikePlanner {
         .forEach(key -> draft.uniqueKeys.add(key.named(name).withColumns(columns)));
     after.add(
         new CatalogChange.CreateIndex(
-            index.moved(
-                scope.newId(),
-                new QualifiedName(draft.name.schema(), name),
-                draft.id,
-                inModel -> moved(inModel.equals(index.columns()) ? columns(index) : inModel))));
+            index
+                .disabled(false)
+                .moved(
+                    scope.newId(),
+                    new QualifiedName(draft.name.schema(), name),
+                    draft.id,
+                    inModel -> moved(inModel.equals(index.columns()) ? columns(index) : inModel))));
   }
 
   private List<Integer> moved(List<Integer> inModel) {

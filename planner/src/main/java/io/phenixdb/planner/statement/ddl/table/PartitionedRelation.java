@@ -71,6 +71,7 @@ public record PartitionedRelation(TableDefinition table, @Nullable ViewDefinitio
   public List<CheckDefinition> checks() {
     return Stream.concat(
             table.checks().stream(), path().stream().flatMap(each -> each.checks().stream()))
+        .map(check -> check.inPartition(id()))
         .toList();
   }
 
@@ -112,7 +113,7 @@ public record PartitionedRelation(TableDefinition table, @Nullable ViewDefinitio
   }
 
   /** Whether an index of the table was created for any of its partitions. */
-  boolean isOfAnyPartition(IndexDefinition index) {
+  public boolean isOfAnyPartition(IndexDefinition index) {
     return table.partitioning() != null
         && table
             .partitioning()

@@ -183,7 +183,8 @@ public record SequencePlanner(DdlScope scope) {
         minimum,
         maximum,
         options.get(Option.CYCLE) != null,
-        ownerTableId);
+        ownerTableId,
+        kind);
   }
 
   /** A sequence with other options; those that the text leaves open stay. */
@@ -221,7 +222,8 @@ public record SequencePlanner(DdlScope scope) {
         least,
         greatest,
         sequence.cycle(),
-        sequence.ownerTableId());
+        sequence.ownerTableId(),
+        to);
   }
 
   private static long leastOf(TypeKind kind) {

@@ -1,6 +1,7 @@
 package io.phenixdb.planner.statement.ddl.table;
 
 import io.phenixdb.planner.plan.command.PlannedStatement.ResultColumn;
+import io.phenixdb.storage.catalog.Catalog;
 import io.phenixdb.storage.catalog.CheckDefinition;
 import io.phenixdb.storage.catalog.ColumnDefinition;
 import io.phenixdb.storage.catalog.ContinuousAggregate;
@@ -15,6 +16,7 @@ import io.phenixdb.storage.catalog.QualifiedName;
 import io.phenixdb.storage.catalog.SystemVersioning;
 import io.phenixdb.storage.catalog.TableDefinition;
 import io.phenixdb.storage.catalog.TieringDefinition;
+import io.phenixdb.storage.catalog.TypeDefinition;
 import io.phenixdb.storage.catalog.ValidTime;
 import io.phenixdb.storage.column.type.DataType;
 import io.phenixdb.storage.column.type.TypeKind;
@@ -138,15 +140,23 @@ public final class TableDraft {
   }
 
   /** Appends columns that hold a query's results; an untyped NULL becomes text. */
-  public void addColumns(List<String> names, List<ResultColumn> results) {
+  public void addColumns(List<String> names, List<ResultColumn> results, Catalog catalog) {
     for (int i = 0; i < names.size(); i++) {
-      DataType type = results.get(i).type();
+      ResultColumn result = results.get(i);
+      DataType type = result.type();
+      if (catalog.type(result.domainId()) instanceof TypeDefinition domain) {
+        type = domain.type();
+        for (int above = domain.dimensionsAbove(result.type()); above > 0; above--) {
+          type = DataType.array(type);
+        }
+      }
       columns.add(
           new ColumnDefinition(
-              columns.size(),
-              names.get(i),
-              type.kind() == TypeKind.NULL ? DataType.VARCHAR : type,
-              true));
+                  columns.size(),
+                  names.get(i),
+                  type.kind() == TypeKind.NULL ? DataType.VARCHAR : type,
+                  true)
+              .withDomain(result.domainId()));
     }
   }
 
