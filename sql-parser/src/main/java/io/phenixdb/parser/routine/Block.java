@@ -1,6 +1,8 @@
 package io.phenixdb.parser.routine;
 
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -40,7 +42,23 @@ public record Block(
 
   /** {@code name [NO SCROLL] CURSOR (parameters) FOR query}. */
   public record Cursor(String name, List<Variable> parameters, Sql query, boolean scrolls)
-      implements Declaration {}
+      implements Declaration {
+    /** The argument of each parameter; null unless every parameter has exactly one. */
+    public @Nullable List<Sql> placed(List<Argument> arguments) {
+      if (arguments.size() != parameters.size()) {
+        return null;
+      }
+      List<String> names = parameters.stream().map(Variable::name).toList();
+      Map<Integer, Sql> given = new TreeMap<>();
+      for (int i = 0; i < arguments.size(); i++) {
+        Argument argument = arguments.get(i);
+        given.put(argument.name() == null ? i : names.indexOf(argument.name()), argument.value());
+      }
+      return given.size() == names.size() && !given.containsKey(-1)
+          ? List.copyOf(given.values())
+          : null;
+    }
+  }
 
   /**
    * {@code WHEN conditions THEN steps}.

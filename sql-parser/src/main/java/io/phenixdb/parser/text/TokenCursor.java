@@ -253,7 +253,7 @@ public final class TokenCursor {
   }
 
   /**
-   * The source up to a word or sign outside of parentheses and CASE, or to the end.
+   * The source up to a word or sign outside of parentheses, CASE and BEGIN ATOMIC, or to the end.
    *
    * @param stops in lower case
    */
@@ -261,12 +261,17 @@ public final class TokenCursor {
     Set<String> wanted = Set.of(stops);
     int first = at;
     int depth = 0;
+    boolean inBody = false;
     while (token(at) instanceof Token token) {
       boolean quoted = token.kind() == Kind.NAME || token.kind() == Kind.STRING;
       boolean member = token.kind() == Kind.WORD && follows(".");
       String value = quoted || member ? "" : token.value().toLowerCase(Locale.ROOT);
-      if (wanted.contains(value) && (depth <= 0 || value.equals(";"))) {
+      if (wanted.contains(value) && (depth <= 0 || (value.equals(";") && !inBody))) {
         break;
+      }
+      if (value.equals("atomic") && at > first && follows("BEGIN")) {
+        inBody = true;
+        depth++;
       }
       boolean field = follows("AS");
       depth +=

@@ -12,10 +12,7 @@ import io.phenixdb.storage.column.type.DataType;
 import io.phenixdb.storage.column.type.RowType;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
-import java.util.Objects;
 
 /** Declares variables and gives them values. Confined to one call. */
 record Assignments(Statements statements) {
@@ -143,26 +140,15 @@ record Assignments(Statements statements) {
       return statements.all(query, scope);
     }
     Block.Cursor cursor = scope.cursor(open.cursor()).query();
-    List<Block.Variable> parameters = cursor.parameters();
-    if (parameters.size() != open.arguments().size()) {
+    if (!(cursor.placed(open.arguments()) instanceof List<Sql> values)) {
       throw new DatabaseException(
           SqlState.SYNTAX_ERROR,
-          "cursor \"" + open.cursor() + "\" takes " + parameters.size() + " arguments");
+          "cursor \"" + open.cursor() + "\" needs one argument for each parameter");
     }
     Scope inner = scope.declaring(open.cursor()).inner(open.cursor());
-    Map<String, Sql> given = new HashMap<>();
-    for (int i = 0; i < parameters.size(); i++) {
-      Step.Argument argument = open.arguments().get(i);
-      given.put(
-          Objects.requireNonNullElse(argument.name(), parameters.get(i).name()), argument.value());
-    }
-    for (Block.Variable parameter : parameters) {
-      if (!(given.get(parameter.name()) instanceof Sql value)) {
-        throw new DatabaseException(
-            SqlState.SYNTAX_ERROR,
-            "cursor \"" + open.cursor() + "\" needs an argument for " + parameter.name());
-      }
-      assign(inner.declare(parameter.name(), variable(parameter, scope)), value, scope);
+    for (int i = 0; i < values.size(); i++) {
+      Block.Variable parameter = cursor.parameters().get(i);
+      assign(inner.declare(parameter.name(), variable(parameter, scope)), values.get(i), scope);
     }
     return statements.all(Step.Source.of(cursor.query()), inner);
   }

@@ -1,6 +1,7 @@
 package io.phenixdb.planner.statement.ddl.routine;
 
 import io.phenixdb.parser.error.ParseError;
+import io.phenixdb.parser.routine.Block;
 import io.phenixdb.parser.routine.Body;
 import io.phenixdb.parser.routine.CreateFunction;
 import io.phenixdb.parser.routine.RoutineName;
@@ -32,6 +33,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.apache.calcite.sql.SqlIdentifier;
 import org.apache.calcite.sql.SqlNode;
 import org.jspecify.annotations.Nullable;
@@ -246,6 +249,29 @@ public final class FunctionPlanner {
     Body body = procedural ? Body.ofPlpgsql(function.body()) : Body.ofSql(function.body(), false);
     checkSyntax(body);
     checkReturns(function, body);
+    checkCursors(body);
+  }
+
+  /** Refuses an OPEN or a loop whose arguments fit no cursor of that name. */
+  private static void checkCursors(Body body) {
+    Map<String, List<Block.Cursor>> cursors =
+        Stream.concat(Stream.of(body.block()), body.lines().keySet().stream())
+            .flatMap(step ->
+                step instanceof Block block ? block.declarations().stream() : Stream.empty())
+            .filter(Block.Cursor.class::isInstance)
+            .map(Block.Cursor.class::cast)
+            .collect(Collectors.groupingBy(Block.Cursor::name));
+    for (Step step : body.lines().keySet()) {
+      if ((step instanceof Step.ForCursor loop ? loop.open() : step) instanceof Step.Open open
+          && open.query() == null
+          && cursors.get(open.cursor()) instanceof List<Block.Cursor> named
+          && named.stream().allMatch(cursor -> cursor.placed(open.arguments()) == null)) {
+        throw StatementErrors.at(
+            null,
+            SqlState.SYNTAX_ERROR,
+            "cursor \"" + open.cursor() + "\" needs one argument for each parameter");
+      }
+    }
   }
 
   /** Refuses a RETURN that lacks the value of its function, or has one that nothing takes. */
