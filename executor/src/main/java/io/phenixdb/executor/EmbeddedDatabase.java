@@ -457,6 +457,7 @@ public final class EmbeddedDatabase implements Database {
               ? List.of()
               : table.visibleColumns(view.id()).stream().map(ColumnDefinition::name).toList();
       return columns.stream()
+          .map(ResultColumn::asDeclared)
           .sorted(Comparator.comparingInt(column -> order.indexOf(column.label())))
           .toList();
     } catch (DatabaseException e) {

@@ -22,7 +22,6 @@ import io.phenixdb.storage.catalog.access.SecuredObject;
 import io.phenixdb.storage.catalog.access.SecuredObject.Kind;
 import io.phenixdb.storage.column.type.DataType;
 import io.phenixdb.storage.column.type.RowType;
-import io.phenixdb.storage.column.type.TypeKind;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -126,10 +125,7 @@ final class RelationReader {
     if (column.domainId() != 0) {
       return Attribute.of(number, column.label(), column.type(), column.domainId(), catalog);
     }
-    // PostgreSQL does not tell the digits of what was computed.
-    boolean open = column.type().kind() == TypeKind.DECIMAL && column.table().isEmpty();
-    DataType type = open ? PostgresType.NUMERIC.columnType() : column.type();
-    return Attribute.plain(number, column.label(), PostgresType.oid(type), type);
+    return Attribute.plain(number, column.label(), PostgresType.oid(column.type()), column.type());
   }
 
   private Relation composite(TypeDefinition type, RowType row) {

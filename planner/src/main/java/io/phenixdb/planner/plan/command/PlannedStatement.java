@@ -81,6 +81,11 @@ public sealed interface PlannedStatement
           domainId);
     }
 
+    /** The column as a catalog lists it: a computed number has no precision and no scale. */
+    public ResultColumn asDeclared() {
+      return computed && type.kind() == TypeKind.DECIMAL ? withType(DataType.NUMERIC) : this;
+    }
+
     /** The type modifier that clients are told. A computed number has none, as in PostgreSQL. */
     public int modifier() {
       return computed && type.parts().anyMatch(part -> part.kind() == TypeKind.DECIMAL)
