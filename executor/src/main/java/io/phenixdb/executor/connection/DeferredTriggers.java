@@ -10,6 +10,8 @@ import java.util.List;
 import java.util.NavigableMap;
 import java.util.TreeMap;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
 
 /** The triggers that wait for the end of the session's transaction. Confined to the session. */
 final class DeferredTriggers {
@@ -39,36 +41,46 @@ final class DeferredTriggers {
   }
 
   /**
-   * Fires those that are no longer deferred, and those that they set off in turn. Undoing that lets
-   * them wait again.
+   * Checks the constraints and fires the triggers that SET CONSTRAINTS has made immediate.
+   *
+   * @param all whether it has named ALL, so that every deferred key can be checked in its turn
    */
-  void fireImmediate(Transaction transaction, RoutineRunner routines) {
-    for (var next = waiting.firstEntry(); next != null; next = waiting.higherEntry(next.getKey())) {
-      if (!next.getValue().call().isDeferred(transaction)) {
-        fire(next.getKey(), next.getValue(), routines);
-      }
+  void fireImmediate(Transaction transaction, boolean all, RoutineRunner routines) {
+    Predicate<TriggerCall> due = call -> !call.isDeferred(transaction);
+    if (all) {
+      fire(due, transaction, routines);
     }
+    transaction.checkImmediateConstraints();
+    fire(due, null, routines);
+  }
+
+  /** Fires all of them for a commit. */
+  void fireAll(Transaction transaction, RoutineRunner routines) {
+    fire(_ -> true, transaction, routines);
   }
 
   /**
-   * Fires all of them for a commit. The deferred foreign keys of a row come before its triggers.
+   * Fires those that pass a test, and those that they set off in turn. Undoing that lets them wait
+   * again.
+   *
+   * @param keys checks the deferred foreign keys of each row before its triggers, unless it is null
    */
-  void fireAll(Transaction transaction, RoutineRunner routines) {
+  private void fire(
+      Predicate<TriggerCall> due, @Nullable Transaction keys, RoutineRunner routines) {
     int checked = 0;
-    for (var next = waiting.firstEntry(); next != null; next = waiting.firstEntry()) {
-      int written = next.getValue().written();
-      if (written > checked) {
-        transaction.checkForeignKeys(checked, written, true);
-        checked = written;
+    for (var next = waiting.firstEntry(); next != null; next = waiting.higherEntry(next.getKey())) {
+      long number = next.getKey();
+      Waiting trigger = next.getValue();
+      if (due.test(trigger.call())) {
+        if (keys != null && trigger.written() > checked) {
+          keys.checkForeignKeys(checked, trigger.written(), true);
+          checked = trigger.written();
+        }
+        waiting.remove(number);
+        atEnd.accept(() -> waiting.put(number, trigger));
+        routines.fire(trigger.call(), trigger.role());
       }
-      fire(next.getKey(), next.getValue(), routines);
     }
-  }
-
-  private void fire(long number, Waiting trigger, RoutineRunner routines) {
-    waiting.remove(number);
-    atEnd.accept(() -> waiting.put(number, trigger));
-    routines.fire(trigger.call(), trigger.role());
   }
 
   /**

@@ -203,8 +203,7 @@ record SessionCommandContext(
     transaction.setConstraintModes(before.with(set.names(), set.deferred()));
     transactions.onEnd(() -> transaction.setConstraintModes(before));
     if (!set.deferred()) {
-      transaction.checkImmediateConstraints();
-      triggers.fireImmediate(transaction, statement.routines());
+      triggers.fireImmediate(transaction, set.names().isEmpty(), statement.routines());
     }
   }
 
