@@ -78,11 +78,13 @@ record SessionCommandContext(
 
   @Override
   public PlannedStatement plan(Substatement part, UnaryOperator<PlanningContext> scope) {
-    PlannedStatement planned =
-        planner()
-            .plan(part, scope.apply(preparer.internalContext(session.schema(), transaction())));
+    return planner()
+        .plan(part, scope.apply(preparer.partContext(session.schema(), transaction(), true)));
+  }
 
-    return planned;
+  @Override
+  public PlannedStatement planAsWritten(Substatement part) {
+    return planner().plan(part, preparer.partContext(session.schema(), transaction(), false));
   }
 
   @Override
@@ -156,6 +158,11 @@ record SessionCommandContext(
   @Override
   public void setOption(String name, @Nullable String value, boolean local) {
     session.environment().changes().set(name, value, local);
+  }
+
+  @Override
+  public void declareOption(String name) {
+    session.environment().options().declare(name);
   }
 
   @Override

@@ -116,6 +116,12 @@ final class SessionOptions {
     }
   }
 
+  void declare(String name) {
+    if (SettingDefinition.isOfApplication(name)) {
+      known.add(name.toLowerCase(Locale.ROOT));
+    }
+  }
+
   boolean isKnown(String name) {
     return known.contains(name.toLowerCase(Locale.ROOT));
   }
@@ -444,9 +450,7 @@ final class SessionOptions {
       return;
     }
     settings.set(setting, canonical);
-    if (SettingDefinition.isOfApplication(setting.name())) {
-      known.add(setting.name());
-    }
+    declare(setting.name());
     boolean on = value.equals("on");
     switch (setting.name()) {
       case SettingDefinition.REPLICATION_ROLE ->

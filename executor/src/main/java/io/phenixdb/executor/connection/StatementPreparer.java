@@ -309,9 +309,9 @@ final class StatementPreparer {
   }
 
   /** The context of the statements that a command runs as parts of itself. */
-  PlanningContext internalContext(String schema, Transaction transaction) {
+  PlanningContext partContext(String schema, Transaction transaction, boolean internal) {
     return context(
-        GeneratedKeys.NONE, transaction.catalog(), schema, transaction::newObjectId, true);
+        GeneratedKeys.NONE, transaction.catalog(), schema, transaction::newObjectId, internal);
   }
 
   /** The session's user stays a superuser as long as no role has that name. */

@@ -68,6 +68,9 @@ public interface CommandContext {
     return plan(part, session -> session);
   }
 
+  /** The same for a statement whose rows come from the user, as those of COPY do. */
+  PlannedStatement planAsWritten(Substatement part);
+
   /** The same in a context that is derived from the session's. */
   PlannedStatement plan(Substatement part, UnaryOperator<PlanningContext> scope);
 
@@ -146,6 +149,9 @@ public interface CommandContext {
 
   /** Closes all cursors of the session. */
   void closeCursors();
+
+  /** Makes a custom setting known to the session, without giving it a value. */
+  void declareOption(String name);
 
   /** Resets all settings to their defaults. */
   void resetAll();

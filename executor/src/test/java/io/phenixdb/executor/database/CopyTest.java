@@ -59,6 +59,21 @@ class CopyTest {
   }
 
   @Test
+  void rowsNeedTheirDomainsAndThePrivilegeOfAnOwner() throws IOException {
+    run(session, "CREATE DOMAIN positive AS INT CHECK (VALUE > 0)");
+    run(session, "CREATE TABLE amount (n positive)");
+    String wrong = "COPY amount FROM '" + file("wrong.csv", "1\n-1\n") + "'";
+    assertState(SqlState.CHECK_VIOLATION, () -> run(session, wrong));
+
+    run(session, "CREATE ROLE ann IN ROLE pg_read_server_files");
+    run(session, "ALTER TABLE amount OWNER TO ann");
+    run(session, "REVOKE INSERT ON amount FROM ann");
+    run(session, "SET ROLE ann");
+    String right = "COPY amount FROM '" + file("right.csv", "1\n2\n") + "'";
+    assertState(SqlState.INSUFFICIENT_PRIVILEGE, () -> run(session, right));
+  }
+
+  @Test
   void rowsComeBackAsTheyWere() {
     run(
         session,

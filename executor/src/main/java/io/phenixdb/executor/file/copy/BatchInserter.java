@@ -42,7 +42,8 @@ final class BatchInserter {
       int start) {
     this.triggers = triggers;
     this.start = start;
-    var insert = (PlannedStatement.Modification) context.plan(copy.insert().apply(columns));
+    var insert =
+        (PlannedStatement.Modification) context.planAsWritten(copy.insert().apply(columns));
     this.modification = runner.compile(insert.plan());
     this.types = insert.parameters();
     this.context = context;

@@ -332,11 +332,14 @@ final class RelationRows {
     }
   }
 
-  /** The sequence of an identity has the type of its column, also if it stores none. */
+  /** The sequence of an identity has the type of its column, unless it stores one. */
   private DataType type(SequenceDefinition sequence) {
     return Stream.ofNullable(objects.catalog().table(sequence.ownerTableId()))
         .flatMap(table -> table.columns().stream())
-        .filter(column -> column.sequenceId() == sequence.id() && column.identity().isDeclared())
+        .filter(column ->
+            column.sequenceId() == sequence.id()
+                && column.identity().isDeclared()
+                && sequence.type() == null)
         .map(ColumnDefinition::type)
         .findFirst()
         .orElse(DataType.of(sequence.kind()));

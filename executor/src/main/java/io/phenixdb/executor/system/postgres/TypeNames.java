@@ -66,6 +66,9 @@ final class TypeNames {
     if (PseudoType.of(oid) instanceof PseudoType pseudo) {
       return pseudo.sqlName();
     }
+    if (oid == TypeFunctions.CSTRING_ARRAY) {
+      return PseudoType.CSTRING.sqlName() + "[]";
+    }
     PostgresType element = BY_ARRAY.get(oid);
     if (element != null) {
       return text(element.oid(), modifier) + "[]";

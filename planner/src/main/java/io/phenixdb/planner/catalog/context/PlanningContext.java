@@ -201,7 +201,7 @@ public record PlanningContext(
   }
 
   /** The search path skips the schemas on which the user lacks USAGE. */
-  private boolean mayUse(String name) {
+  public boolean mayUse(String name) {
     return name.equals(temporarySchema)
         || !catalog.hasSchema(name)
         || catalog.access().has(user, Privilege.USAGE, SecuredObject.schema(name));

@@ -9,6 +9,7 @@ import io.phenixdb.storage.catalog.Catalog;
 import io.phenixdb.storage.catalog.FunctionDefinition;
 import io.phenixdb.storage.catalog.QualifiedName;
 import io.phenixdb.storage.catalog.Reference;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.regex.Pattern;
@@ -32,9 +33,9 @@ public final class UserFunctionNames {
   }
 
   /**
-   * The user-defined functions that a node may call, all of one schema and name. The binder decides
-   * by the arguments between them and a built-in function. With an empty search path, and in a
-   * stored definition that is older than they are, a built-in name has none.
+   * The user-defined functions that a node may call, in the order of the search path. The binder
+   * decides by the arguments between them and a built-in function. With an empty search path, and
+   * in a stored definition that is older than they are, a built-in name has none.
    */
   public static List<FunctionDefinition> candidates(SqlNode node, PlanningContext context) {
     if (!(node instanceof SqlCall call) || !(call.getOperator() instanceof SqlFunction function)) {
@@ -52,13 +53,36 @@ public final class UserFunctionNames {
     }
     List<FunctionDefinition> found = named(names, context);
     DefinitionScope definition = context.definition();
-    if (names.size() > 1 || definition == null || found.isEmpty()) {
+    if (names.size() > 1 || found.isEmpty()) {
       return found;
+    }
+    if (definition == null) {
+      return withLaterSchemas(found, context);
     }
     boolean hidesBuiltIn =
         definition.isNewerThan(found.getFirst())
             && definition.schemas().contains(found.getFirst().name().schema());
     return hidesBuiltIn || !BuiltInNames.contains(names.getFirst()) ? found : List.of();
+  }
+
+  /** Adds the overloads of the rest of the path that no earlier one with the same inputs hides. */
+  private static List<FunctionDefinition> withLaterSchemas(
+      List<FunctionDefinition> first, PlanningContext context) {
+    List<FunctionDefinition> all = new ArrayList<>(first);
+    for (String schema : context.laterSchemas()) {
+      for (FunctionDefinition later :
+          context.catalog().overloads(new QualifiedName(schema, first.getFirst().name().name()))) {
+        if (context.mayUse(schema)
+            && all.stream().noneMatch(each -> inputTypes(each).equals(inputTypes(later)))) {
+          all.add(later);
+        }
+      }
+    }
+    return all;
+  }
+
+  private static List<String> inputTypes(FunctionDefinition function) {
+    return function.inputs().stream().map(FunctionDefinition.Parameter::type).toList();
   }
 
   /** Whether a call that has a user's function as a candidate may also mean a built-in one. */

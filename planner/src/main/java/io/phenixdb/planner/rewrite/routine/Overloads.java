@@ -46,7 +46,7 @@ public final class Overloads {
   /**
    * The function that a call means.
    *
-   * @param candidates the functions of its name
+   * @param candidates the functions of its name; of equally good ones, the first schema wins
    * @param typeOf the type of an argument, or null where it has none of its own
    * @throws DatabaseException 42883 when none fits, 42725 when several fit equally well
    */
@@ -71,7 +71,9 @@ public final class Overloads {
       throw StatementErrors.at(
           call, SqlState.UNDEFINED_FUNCTION, "the arguments do not fit " + signatures(candidates));
     }
-    List<FunctionDefinition> best = byCost.firstEntry().getValue();
+    List<FunctionDefinition> equal = byCost.firstEntry().getValue();
+    List<FunctionDefinition> best =
+        equal.stream().filter(each -> each.name().equals(equal.getFirst().name())).toList();
     if (best.size() > 1) {
       throw StatementErrors.at(
           call,

@@ -138,9 +138,8 @@ public final class GrantPlanner {
   private void ofOwner(GrantStatement.Clauses clauses, Privilege privilege, SecuredObject object) {
     AccessList list = remaining.on(object);
     List<Privilege> revoked = new ArrayList<>(list.revoked());
-    // Only the grantor can revoke, and the owner has its privileges from itself.
     boolean changed =
-        access.owns(user, object)
+        actsAsOwner(privilege, object)
             && (clauses.revoke()
                 ? !clauses.option() && revoked.add(privilege)
                 : revoked.remove(privilege));
@@ -149,6 +148,18 @@ public final class GrantPlanner {
       changes.add(new CatalogChange.SetOwner(owner));
       remaining = remaining.withOwner(owner);
     }
+  }
+
+  /** A member of the owner grants and revokes in its own name if it has the grant option. */
+  private boolean actsAsOwner(Privilege privilege, SecuredObject object) {
+    return access.isSuperuser(user)
+        || user.equals(access.owner(object))
+        || (access.owns(user, object)
+            && access.on(object).grants().stream()
+                .noneMatch(each ->
+                    each.grantee().equals(user)
+                        && each.privilege() == privilege
+                        && each.grantable()));
   }
 
   /** Revokes what was granted to some roles, and what they have granted. */
