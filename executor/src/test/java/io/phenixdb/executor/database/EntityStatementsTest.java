@@ -63,6 +63,19 @@ class EntityStatementsTest {
   }
 
   @Test
+  void bothEndsMayShareTheTenant() {
+    rows("CREATE TABLE entity (tenant TEXT, name TEXT, PRIMARY KEY (tenant, name))");
+    rows("CREATE TABLE relation (tenant TEXT, a TEXT, b TEXT, PRIMARY KEY (tenant, a, b))");
+    rows(
+        "CREATE PROPERTY GRAPH g VERTEX TABLES (entity) EDGE TABLES (relation SOURCE KEY (tenant, a) REFERENCES entity (tenant, name) DESTINATION KEY (tenant, b) REFERENCES entity (tenant, name))");
+    rows("INSERT INTO entity VALUES ('north', 'Ann'), ('north', 'Acme'), ('south', 'Bob')");
+    rows("ENTANGLE g KEY ('north', 'Ann') WITH ('north', 'Acme')");
+    rows("ENTANGLE g KEY ('north', 'Ann') WITH ('north', 'Acme')");
+    rows("ENTANGLE g KEY ('north', 'Ann') WITH ('south', 'Bob')");
+    assertEquals(List.of("(north,Ann,Acme)"), rows("SELECT relation::text FROM relation"));
+  }
+
+  @Test
   void privilegesAndRowSecurityApply() {
     assertEquals(3, rows("OBSERVE note KEY ?", 1).size());
     rows("CREATE ROLE ann");

@@ -67,6 +67,20 @@ class WaitingWritersTest {
     return assertInstanceOf(DatabaseException.class, cause);
   }
 
+  @Test
+  void anEdgeThatAnotherSessionEntanglesIsInsertedOnce() {
+    run(first, "CREATE TABLE pays (a INT, b INT, PRIMARY KEY (b, a))");
+    run(
+        first,
+        "CREATE PROPERTY GRAPH g VERTEX TABLES (account) EDGE TABLES (pays SOURCE KEY (a) REFERENCES account DESTINATION KEY (b) REFERENCES account)");
+    run(first, "BEGIN");
+    run(first, "ENTANGLE g KEY 1 WITH 2");
+    CompletableFuture<Long> inserted = waiting(() -> run(second, "ENTANGLE g KEY 1 WITH 2"));
+    run(first, "COMMIT");
+    assertEquals(0, inserted.join());
+    assertEquals(1L, value(first, "SELECT count(*) FROM pays"));
+  }
+
   private int balance(int id) {
     return (Integer) value(first, "SELECT balance FROM account WHERE id = ?", id);
   }

@@ -7,6 +7,7 @@ import static io.phenixdb.planner.syntax.Trees.name;
 import static java.util.Objects.requireNonNull;
 import static org.apache.calcite.sql.parser.SqlParserPos.ZERO;
 
+import io.phenixdb.parser.dml.ConflictClause;
 import io.phenixdb.parser.dml.InsertStatement;
 import io.phenixdb.parser.graph.EdgeDirection;
 import io.phenixdb.parser.graph.EdgePattern;
@@ -37,6 +38,7 @@ import io.phenixdb.storage.error.SqlState;
 import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.apache.calcite.sql.SqlCall;
@@ -44,6 +46,7 @@ import org.apache.calcite.sql.SqlIdentifier;
 import org.apache.calcite.sql.SqlKind;
 import org.apache.calcite.sql.SqlLiteral;
 import org.apache.calcite.sql.SqlNode;
+import org.apache.calcite.sql.SqlNodeList;
 import org.apache.calcite.sql.SqlOrderBy;
 import org.apache.calcite.sql.fun.SqlStdOperatorTable;
 import org.jspecify.annotations.Nullable;
@@ -214,21 +217,35 @@ public final class EntityStatements {
             .from(name(edgeRows.name()), "e")
             .where(equal(columns("e", edgeRows, ends), keys))
             .build();
-    SqlNode rows =
-        select(keys)
+    // Both ends may share a column, such as the tenant. Their keys must then agree in it.
+    List<Integer> assigned = ends.stream().distinct().toList();
+    List<SqlNode> firsts = ends.stream().map(ordinal -> keys.get(ends.indexOf(ordinal))).toList();
+    SelectBuilder rows =
+        select(assigned.stream().map(ordinal -> keys.get(ends.indexOf(ordinal))).toList())
             .from(name(table(from.tableId()).name()), "a")
             .from(name(table(to.tableId()).name()), "b")
             .where(hasKey(key("a", from), statement.key()))
             .where(hasKey(key("b", to), requireNonNull(statement.argument())))
-            .where(Trees.not(Trees.apply(SqlStdOperatorTable.EXISTS, existing)))
-            .build();
+            .where(Trees.not(Trees.apply(SqlStdOperatorTable.EXISTS, existing)));
+    if (assigned.size() < ends.size()) {
+      rows = rows.where(equal(firsts, keys));
+    }
+    SqlNodeList columns =
+        Trees.list(
+            assigned.stream()
+                .map(ordinal -> name(edgeRows.columns().get(ordinal).name()))
+                .toList());
+    // A key over the ends lets one of two concurrent statements insert the edge.
+    ConflictClause conflict =
+        edgeRows.keys().stream().anyMatch(key -> Set.copyOf(key.columns()).equals(Set.copyOf(ends)))
+            ? new ConflictClause(ZERO, columns, null, null, Trees.list(List.of()), null)
+            : null;
     return new InsertStatement(
         statement.getParserPosition(),
         name(edgeRows.name()),
-        Trees.list(
-            ends.stream().map(ordinal -> name(edgeRows.columns().get(ordinal).name())).toList()),
-        rows,
-        new InsertStatement.Clauses(null, false, InsertStatement.Overriding.NONE, null, null));
+        columns,
+        rows.build(),
+        new InsertStatement.Clauses(null, false, InsertStatement.Overriding.NONE, conflict, null));
   }
 
   private SqlNode traverse() {
