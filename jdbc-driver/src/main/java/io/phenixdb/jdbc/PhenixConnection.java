@@ -553,7 +553,7 @@ public final class PhenixConnection extends AvaticaConnection {
 
   @Override
   public <T> T unwrap(Class<T> wanted) throws SQLException {
-    T service = database().service(wanted);
+    T service = database().service(handle, wanted);
     if (service != null) {
       return service;
     }
@@ -564,7 +564,7 @@ public final class PhenixConnection extends AvaticaConnection {
   public boolean isWrapperFor(Class<?> wanted) {
     return wanted.isInstance(this)
         || extensions.offers(wanted)
-        || database().service(wanted) != null;
+        || database().service(handle, wanted) != null;
   }
 
   /** Opens the connection in its database: called once by the driver. */

@@ -73,7 +73,7 @@ public interface DatabaseMeta extends Meta {
   }
 
   /** What a database in this process offers through {@code Connection.unwrap}, or null. */
-  default <T> @Nullable T service(Class<T> wanted) {
+  default <T> @Nullable T service(ConnectionHandle handle, Class<T> wanted) {
     return null;
   }
 

@@ -425,4 +425,18 @@ class ScalarFunctionsTest extends InMemory {
       assertFalse(listed.next());
     }
   }
+
+  @Test
+  void aFunctionBelongsToTheDatabaseOfItsConnection() throws SQLException {
+    try (Client main = Client.of("jdbc:phenix:mem:two-registries")) {
+      main.run("CREATE DATABASE other");
+      try (Client other = Client.of("jdbc:phenix:mem:two-registries;database=other")) {
+        other.register(scalar("slug", VARCHAR, VARCHAR, s -> s.replace(' ', '-')));
+        assertEquals("a-b", other.rows("SELECT slug('a b')"));
+        assertEquals(
+            "42883",
+            assertThrows(SQLException.class, () -> main.rows("SELECT slug('a b')")).getSQLState());
+      }
+    }
+  }
 }

@@ -81,8 +81,11 @@ public final class PhenixMeta extends StandardMeta implements DatabaseMeta {
   }
 
   @Override
-  public <T> @Nullable T service(Class<T> wanted) {
-    return wanted == FunctionRegistry.class ? wanted.cast(database.functions()) : null;
+  public <T> @Nullable T service(ConnectionHandle handle, Class<T> wanted) {
+    return wanted == FunctionRegistry.class
+            && connections.get(handle.id) instanceof MetaConnection connection
+        ? wanted.cast(database.sibling(connection.catalog()).functions())
+        : null;
   }
 
   /** Connections that are open. */
