@@ -4,6 +4,7 @@ import io.phenixdb.server.console.TableName;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
+import java.sql.ResultSetMetaData;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
@@ -77,21 +78,39 @@ final class Tables {
   String search(String table, String words, long limit) throws SQLException {
     TableName name;
     String columns;
+    String shown;
     try (Connection connection = reading.connect()) {
       name = TableName.of(table, connection.getSchema());
       columns = searchable(connection, name);
+      shown = readable(connection, name);
     }
     String match = "MATCH (" + columns + ") AGAINST (?)";
     return reading.answer(
         "SELECT "
             + match
-            + " AS score, * FROM "
+            + " AS score, "
+            + shown
+            + " FROM "
             + name.toSql()
             + " WHERE "
             + match
-            + " ORDER BY score DESC LIMIT "
+            + " ORDER BY 1 DESC LIMIT "
             + Math.clamp(limit, 1, reading.maxRows()),
         List.of(words, words));
+  }
+
+  /** The columns without vectors, which would fill an assistant's context and tell it nothing. */
+  private static String readable(Connection connection, TableName table) throws SQLException {
+    try (PreparedStatement all = connection.prepareStatement("SELECT * FROM " + table.toSql())) {
+      ResultSetMetaData columns = all.getMetaData();
+      List<String> names = new ArrayList<>();
+      for (int i = 1; i <= columns.getColumnCount(); i++) {
+        if (!columns.getColumnTypeName(i).matches("vector|halfvec|sparsevec")) {
+          names.add(TableName.quoted(columns.getColumnLabel(i)));
+        }
+      }
+      return String.join(", ", names);
+    }
   }
 
   /** The columns of the table's first full-text index. */

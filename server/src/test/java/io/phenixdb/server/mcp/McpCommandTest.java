@@ -146,6 +146,14 @@ class McpCommandTest {
   }
 
   @Test
+  void aSearchLeavesOutVectorsAndKeepsAColumnNamedScore() throws Exception {
+    run(
+        "ALTER TABLE city ADD score INT DEFAULT 4711, ADD e VECTOR(1) DEFAULT '[0.125]', ADD h HALFVEC(1) DEFAULT '[0.125]', ADD s SPARSEVEC(1) DEFAULT '{1:0.125}/1'");
+    String found = answer("search", Map.of("table", "city", "words", "hills"));
+    assertTrue(found.contains("\"seven hills\",4711]"), found);
+  }
+
+  @Test
   void aQueryGivesItsFirstRows() throws IOException {
     assertEquals(
         "{\"columns\":[\"id\",\"story\"],\"rows\":[[2,\"seven hills\"],[3,null]]}",
