@@ -7,6 +7,7 @@ import java.sql.Statement;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -175,7 +176,10 @@ public final class DocumentTable {
   private static FoundDocument found(ResultSet row) throws SQLException {
     StoredDocument document =
         new StoredDocument(
-            row.getString(1), row.getObject(4, float[].class), row.getString(2), row.getString(3));
+            row.getString(1),
+            row.getObject(4, float[].class),
+            row.getString(2),
+            Objects.requireNonNullElse(row.getString(3), "{}"));
     return new FoundDocument(document, row.getDouble(5));
   }
 

@@ -74,6 +74,16 @@ class PhenixGraphRetrieverTest {
 
   @ParameterizedTest
   @EnumSource
+  void aRowThatSqlHasStoredWithoutMetadataIsReturned(Placement placement) throws SQLException {
+    try (TestDatabase database = placement.open()) {
+      PhenixEmbeddingStore store = load(database);
+      database.execute("UPDATE chunk SET metadata = NULL");
+      assertEquals(List.of("seed", "doubtful", "linked"), texts(store, options -> options));
+    }
+  }
+
+  @ParameterizedTest
+  @EnumSource
   void connectedSegmentsAreReturnedNearestFirst(Placement placement) throws SQLException {
     try (TestDatabase database = placement.open()) {
       PhenixEmbeddingStore store = load(database);
