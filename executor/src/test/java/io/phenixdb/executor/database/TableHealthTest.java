@@ -176,6 +176,18 @@ class TableHealthTest {
   }
 
   @Test
+  void theAdviceForUnreadRowsNamesNoHiddenTable() {
+    db.execute(
+        "ALTER TABLE event ADD SYSTEM VERSIONING", "UPDATE event SET tenant = 1", "CHECKPOINT");
+    db.query("SELECT * FROM sys.heat_map_segment");
+    db.pass(Duration.ofDays(120));
+    List<List<Object>> advice =
+        db.query("SELECT statement FROM sys.advice WHERE statement LIKE '%TIER POLICY%'");
+    assertEquals(1, advice.size(), advice::toString);
+    db.execute((String) advice.getFirst().getFirst());
+  }
+
+  @Test
   void aMuchFilteredColumnIsClusteredOnceThatHasPaid() {
     String advice = "SELECT filter_column, expected_saving > 0.8, advice FROM sys.table_health";
     scan(10, "tenant = ?");

@@ -103,7 +103,9 @@ public final class Advisor {
     }
     catalog.tierPolicies().forEach(policy -> unreadBytes.remove(policy.tableId()));
     unreadBytes.forEach((tableId, bytes) -> {
-      if (catalog.table(tableId) instanceof TableDefinition table) {
+      // The tables of histories and of learned counts have no name that a statement could use.
+      if (catalog.table(tableId) instanceof TableDefinition table
+          && catalog.tables().containsKey(table.name())) {
         advice.add(
             new Advice(
                 "ALTER TABLE %s ADD TIER POLICY unread MOVE TO COLD AFTER INTERVAL '%s' DAY OF NO ACCESS"
