@@ -1,5 +1,6 @@
 package io.phenixdb.benchmarks.analytics;
 
+import io.phenixdb.benchmarks.engine.SqlEngine;
 import io.phenixdb.benchmarks.engine.SqlEngines;
 import io.phenixdb.benchmarks.measure.Goal;
 import io.phenixdb.benchmarks.measure.Measurement;
@@ -41,7 +42,7 @@ public final class ColumnScanBenchmark implements Benchmark {
       bench.say("filling " + engine.name());
       try (Connection connection = engine.engine().connect();
           TimedQuery timed = new TimedQuery(600)) {
-        Facts.execute(connection, "CREATE TABLE scanned (v BIGINT NOT NULL)");
+        SqlEngine.execute(connection, "CREATE TABLE scanned (v BIGINT NOT NULL)");
         Facts.fill(connection, "scanned", rows, "(i * 7919) % 1000003");
         Answer answer = timed.run(connection, SQL).answer();
         expected = Facts.check(engine, expected, answer);

@@ -1,5 +1,6 @@
 package io.phenixdb.benchmarks.analytics;
 
+import io.phenixdb.benchmarks.engine.SqlEngine;
 import io.phenixdb.benchmarks.measure.Measurement;
 import io.phenixdb.benchmarks.measure.Summary;
 import io.phenixdb.benchmarks.suite.Benchmark;
@@ -35,9 +36,9 @@ public final class CsvCopyBenchmark implements Benchmark {
       try (Connection connection = engine.engine().connect();
           TimedQuery timed = new TimedQuery(600)) {
         for (int round = -2; round < speeds.length; round++) {
-          Facts.execute(connection, CREATE);
+          SqlEngine.execute(connection, CREATE);
           long start = System.nanoTime();
-          Facts.execute(
+          SqlEngine.execute(
               connection, "COPY lineitem FROM '" + file + "' (FORMAT CSV, DELIMITER '|')");
           double seconds = (System.nanoTime() - start) / 1e9;
           if (round >= 0) {
@@ -51,7 +52,7 @@ public final class CsvCopyBenchmark implements Benchmark {
                           + " lineitem")
                   .answer();
           expected = Facts.check(engine, expected, answer);
-          Facts.execute(connection, "DROP TABLE lineitem");
+          SqlEngine.execute(connection, "DROP TABLE lineitem");
         }
       }
       engine.engine().end();

@@ -1,10 +1,10 @@
 package io.phenixdb.benchmarks.analytics;
 
+import io.phenixdb.benchmarks.engine.SqlEngine;
 import io.phenixdb.benchmarks.engine.SqlEngines;
 import io.phenixdb.benchmarks.suite.Workbench;
 import java.sql.Connection;
 import java.sql.SQLException;
-import java.sql.Statement;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -34,7 +34,7 @@ final class Facts {
       throws SQLException {
     for (long first = 1; first <= rows; first += CHUNK_ROWS) {
       long last = Math.min(rows, first + CHUNK_ROWS - 1);
-      execute(
+      SqlEngine.execute(
           connection,
           "INSERT INTO "
               + table
@@ -45,12 +45,6 @@ final class Facts {
               + " AS BIGINT), CAST("
               + last
               + " AS BIGINT)) AS s (i)");
-    }
-  }
-
-  static void execute(Connection connection, String sql) throws SQLException {
-    try (Statement statement = connection.createStatement()) {
-      statement.execute(sql);
     }
   }
 

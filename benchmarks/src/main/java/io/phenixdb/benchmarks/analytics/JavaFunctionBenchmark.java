@@ -5,6 +5,7 @@ import static io.phenixdb.executor.udf.JavaFunction.vectorized;
 import static io.phenixdb.executor.udf.SqlType.BIGINT;
 import static io.phenixdb.executor.udf.SqlType.DOUBLE;
 
+import io.phenixdb.benchmarks.engine.SqlEngine;
 import io.phenixdb.benchmarks.measure.Goal;
 import io.phenixdb.benchmarks.measure.Measurement;
 import io.phenixdb.benchmarks.measure.Summary;
@@ -50,14 +51,14 @@ public final class JavaFunctionBenchmark implements Benchmark {
     List<Measurement> measurements = new ArrayList<>();
     try (Connection connection = DriverManager.getConnection("jdbc:phenix:mem:")) {
       register(FunctionRegistry.of(connection));
-      Facts.execute(
+      SqlEngine.execute(
           connection, "CREATE TABLE numbers (n BIGINT NOT NULL, x DOUBLE NOT NULL, y DOUBLE)");
       Facts.fill(
           connection,
           "numbers",
           rows,
           "(i * 7919) % 1000003 - 500000, i % 1009, CASE WHEN i % 10 > 0 THEN i % 1009 END");
-      Facts.execute(connection, "SET max_parallel_workers = 1");
+      SqlEngine.execute(connection, "SET max_parallel_workers = 1");
       for (Pair pair : PAIRS) {
         measurements.addAll(measure(connection, pair, rows));
       }

@@ -1,5 +1,6 @@
 package io.phenixdb.benchmarks.analytics;
 
+import io.phenixdb.benchmarks.engine.SqlEngine;
 import io.phenixdb.benchmarks.engine.SqlEngines;
 import io.phenixdb.benchmarks.engine.StorageEngines;
 import io.phenixdb.benchmarks.measure.Measurement;
@@ -85,7 +86,7 @@ public final class OperatorBenchmark implements Benchmark {
   }
 
   private static void fill(Connection connection, int rows) throws Exception {
-    Facts.execute(
+    SqlEngine.execute(
         connection,
         "CREATE TABLE fact (few INTEGER NOT NULL, many INTEGER NOT NULL, v BIGINT NOT NULL, word"
             + " VARCHAR(20) NOT NULL)");
@@ -98,7 +99,7 @@ public final class OperatorBenchmark implements Benchmark {
             + tenth
             + " AS INTEGER), (i * 104729) % 1000003, 'word ' || CAST((i * 17) % 100 AS"
             + " VARCHAR(10))");
-    Facts.execute(
+    SqlEngine.execute(
         connection, "CREATE TABLE dimension (id INTEGER NOT NULL PRIMARY KEY, v BIGINT NOT NULL)");
     Facts.fill(connection, "dimension", tenth, "CAST(i - 1 AS INTEGER), (i * 13) % 1009");
   }

@@ -1,5 +1,6 @@
 package io.phenixdb.benchmarks.analytics;
 
+import io.phenixdb.benchmarks.engine.SqlEngine;
 import io.phenixdb.benchmarks.engine.SqlEngines;
 import io.phenixdb.benchmarks.measure.Goal;
 import io.phenixdb.benchmarks.measure.Latencies;
@@ -56,7 +57,7 @@ public final class PlanningBenchmark implements Benchmark {
   }
 
   private static void fill(Connection connection) throws SQLException {
-    Facts.execute(
+    SqlEngine.execute(
         connection,
         "CREATE TABLE item (id INTEGER NOT NULL PRIMARY KEY, name VARCHAR(20), n INTEGER)");
     connection.setAutoCommit(false);

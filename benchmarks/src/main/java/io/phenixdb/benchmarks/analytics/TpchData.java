@@ -1,5 +1,6 @@
 package io.phenixdb.benchmarks.analytics;
 
+import io.phenixdb.benchmarks.engine.SqlEngine;
 import io.phenixdb.benchmarks.engine.SqlEngines;
 import io.phenixdb.benchmarks.engine.StorageEngines;
 import io.phenixdb.sqltests.tpch.TpchTables;
@@ -39,11 +40,11 @@ record TpchData(double scaleFactor, Path directory) {
     long start = System.nanoTime();
     for (String table : TpchTables.names()) {
       String tiering = warm && engine.name().equals(SqlEngines.PHENIX) ? tiering(table) : "";
-      Facts.execute(
+      SqlEngine.execute(
           connection, TpchTables.definition(table, engine.dialect().textType()) + tiering);
       if (copies) {
         boolean duck = engine.name().equals(StorageEngines.DUCKDB);
-        Facts.execute(
+        SqlEngine.execute(
             connection,
             "COPY "
                 + table
@@ -58,16 +59,16 @@ record TpchData(double scaleFactor, Path directory) {
     if (engine.rowStore()) {
       for (String key : FOREIGN_KEYS) {
         String[] parts = key.split(" ");
-        Facts.execute(
+        SqlEngine.execute(
             connection,
             "CREATE INDEX " + parts[1] + "_index ON " + parts[0] + " (" + parts[1] + ")");
       }
     }
     switch (engine.name()) {
-      case "H2", "SQLite" -> Facts.execute(connection, "ANALYZE");
+      case "H2", "SQLite" -> SqlEngine.execute(connection, "ANALYZE");
       case SqlEngines.PHENIX -> {
         if (warm) {
-          Facts.execute(connection, "CHECKPOINT");
+          SqlEngine.execute(connection, "CHECKPOINT");
         }
       }
       default -> {}
@@ -78,7 +79,7 @@ record TpchData(double scaleFactor, Path directory) {
   /** Creates all tables of PhenixDB, empty. */
   static void create(Connection connection) throws SQLException {
     for (String table : TpchTables.names()) {
-      Facts.execute(connection, TpchTables.definition(table, "VARCHAR(200)"));
+      SqlEngine.execute(connection, TpchTables.definition(table, "VARCHAR(200)"));
     }
   }
 

@@ -1,5 +1,6 @@
 package io.phenixdb.benchmarks.branch;
 
+import io.phenixdb.benchmarks.engine.SqlEngine;
 import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.ResultSet;
@@ -20,14 +21,6 @@ import java.util.stream.IntStream;
 record Application(String system, UnaryOperator<String> urls, String options) {
   static final String TEMPLATE = "app";
   private static final int TABLES = 100;
-
-  static void execute(Connection connection, String... statements) throws SQLException {
-    try (Statement statement = connection.createStatement()) {
-      for (String sql : statements) {
-        statement.execute(sql);
-      }
-    }
-  }
 
   /** Throws unless a query returns this many rows. */
   static void requireRows(Connection connection, String sql, int expected) throws SQLException {
@@ -56,15 +49,15 @@ record Application(String system, UnaryOperator<String> urls, String options) {
 
   /** Creates the template. */
   void migrate(Connection main, boolean postgres, boolean vectors) throws SQLException {
-    execute(main, "CREATE DATABASE " + TEMPLATE);
+    SqlEngine.execute(main, "CREATE DATABASE " + TEMPLATE);
     try (Connection template = connect(TEMPLATE)) {
-      execute(
+      SqlEngine.execute(
           template,
           "CREATE TABLE t0 (id SERIAL PRIMARY KEY, parent INT REFERENCES t0, name VARCHAR(80))",
           "INSERT INTO t0 (parent, name) SELECT 1 + i / 2, 'topic' || MOD(i, 50) || ' note ' || i"
               + " FROM generate_series(1, 1000) AS s (i) ORDER BY i");
       for (int table = 1; table < TABLES; table++) {
-        execute(
+        SqlEngine.execute(
             template,
             "CREATE TABLE t%s (id SERIAL PRIMARY KEY, parent INT REFERENCES t%s, name VARCHAR(80), amount NUMERIC(10, 2), created TIMESTAMP)"
                 .formatted(table, table - 1),
@@ -79,9 +72,9 @@ record Application(String system, UnaryOperator<String> urls, String options) {
       throws SQLException {
     if (vectors) {
       if (postgres) {
-        execute(template, "CREATE EXTENSION vector");
+        SqlEngine.execute(template, "CREATE EXTENSION vector");
       }
-      execute(
+      SqlEngine.execute(
           template,
           "ALTER TABLE t0 ADD COLUMN embedding VECTOR(64)",
           "UPDATE t0 SET embedding = " + vector(64).replaceAll("\\bi\\b", "id"),
@@ -90,9 +83,9 @@ record Application(String system, UnaryOperator<String> urls, String options) {
               : "CREATE VECTOR INDEX ON t0 (embedding)");
     }
     if (postgres) {
-      execute(template, "CREATE INDEX ON t0 USING gin (to_tsvector('english', name))");
+      SqlEngine.execute(template, "CREATE INDEX ON t0 USING gin (to_tsvector('english', name))");
     } else {
-      execute(
+      SqlEngine.execute(
           template,
           "CREATE FULLTEXT INDEX ON t0 (name)",
           """
@@ -105,11 +98,11 @@ record Application(String system, UnaryOperator<String> urls, String options) {
 
   /** Creates the database {@code test}. */
   void branch(Connection main) throws SQLException {
-    execute(main, "CREATE DATABASE test TEMPLATE " + TEMPLATE + options);
+    SqlEngine.execute(main, "CREATE DATABASE test TEMPLATE " + TEMPLATE + options);
   }
 
   void drop(Connection main) throws SQLException {
-    execute(main, "DROP DATABASE test WITH (FORCE)");
+    SqlEngine.execute(main, "DROP DATABASE test WITH (FORCE)");
   }
 
   /**
@@ -120,7 +113,8 @@ record Application(String system, UnaryOperator<String> urls, String options) {
     int table = 1 + number % (TABLES - 1);
     branch(main);
     try (Connection connection = connect("test")) {
-      execute(connection, "INSERT INTO t%s (parent, name) VALUES (1, 'own')".formatted(table));
+      SqlEngine.execute(
+          connection, "INSERT INTO t%s (parent, name) VALUES (1, 'own')".formatted(table));
       requireRows(
           connection,
           "SELECT p.name FROM t%s AS c JOIN t%s AS p ON p.id = c.parent WHERE c.name = 'own'"

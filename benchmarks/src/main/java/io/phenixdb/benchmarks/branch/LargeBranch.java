@@ -1,5 +1,6 @@
 package io.phenixdb.benchmarks.branch;
 
+import io.phenixdb.benchmarks.engine.SqlEngine;
 import io.phenixdb.benchmarks.measure.ProcessClock;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -56,7 +57,7 @@ final class LargeBranch {
         long before = usedBytes(directory);
         long start = System.nanoTime();
         long cpuStart = ProcessClock.cpuNanos();
-        Application.execute(main, "CREATE DATABASE b TEMPLATE postgres");
+        SqlEngine.execute(main, "CREATE DATABASE b TEMPLATE postgres");
         long created = System.nanoTime();
         long cpu = ProcessClock.cpuNanos() - cpuStart;
         out.printf(
@@ -80,13 +81,13 @@ final class LargeBranch {
                 .flush();
           }
         }
-        Application.execute(main, "DROP DATABASE b");
+        SqlEngine.execute(main, "DROP DATABASE b");
       }
     }
   }
 
   private static void load(Connection main, long rows) throws SQLException {
-    Application.execute(
+    SqlEngine.execute(
         main,
         "CREATE TABLE doc (id INT PRIMARY KEY, parent INT, title VARCHAR, embedding VECTOR(%s), content BYTEA)"
             .formatted(DIMENSIONS));
@@ -110,7 +111,7 @@ final class LargeBranch {
       }
     }
     main.setAutoCommit(true);
-    Application.execute(
+    SqlEngine.execute(
         main,
         "CHECKPOINT",
         "CREATE VECTOR INDEX ON doc (embedding)",

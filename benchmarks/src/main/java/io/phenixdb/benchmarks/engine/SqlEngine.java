@@ -33,14 +33,21 @@ public record SqlEngine(String name, String url, List<String> settings, Ending e
   /** A new connection with the settings; the caller closes it. */
   public Connection connect() throws SQLException {
     Connection connection = DriverManager.getConnection(url);
-    try (Statement statement = connection.createStatement()) {
-      for (String setting : settings) {
-        statement.execute(setting);
-      }
+    try {
+      execute(connection, settings.toArray(String[]::new));
       return connection;
     } catch (SQLException e) {
       connection.close();
       throw e;
+    }
+  }
+
+  /** Runs statements whose results do not matter. */
+  public static void execute(Connection connection, String... statements) throws SQLException {
+    try (Statement statement = connection.createStatement()) {
+      for (String sql : statements) {
+        statement.execute(sql);
+      }
     }
   }
 

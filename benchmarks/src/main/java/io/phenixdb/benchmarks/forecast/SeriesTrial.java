@@ -1,5 +1,6 @@
 package io.phenixdb.benchmarks.forecast;
 
+import io.phenixdb.benchmarks.engine.SqlEngine;
 import io.phenixdb.benchmarks.forecast.LabelledSeries.Reading;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
@@ -112,9 +113,7 @@ final class SeriesTrial implements AutoCloseable {
   }
 
   private void execute(String sql) throws SQLException {
-    try (Statement statement = connection.createStatement()) {
-      statement.execute(sql);
-    }
+    SqlEngine.execute(connection, sql);
   }
 
   @Override

@@ -1,5 +1,6 @@
 package io.phenixdb.benchmarks.graph;
 
+import io.phenixdb.benchmarks.engine.SqlEngine;
 import io.phenixdb.benchmarks.engine.SqlEngines;
 import io.phenixdb.benchmarks.measure.Goal;
 import io.phenixdb.benchmarks.measure.Measurement;
@@ -11,7 +12,6 @@ import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
-import java.sql.Statement;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SplittableRandom;
@@ -41,9 +41,7 @@ public final class GeneratedGraphQueriesBenchmark implements Benchmark {
     }
 
     private void execute(String sql) throws SQLException {
-      try (Statement statement = connection.createStatement()) {
-        statement.execute(sql);
-      }
+      SqlEngine.execute(connection, sql);
     }
 
     void run(long seed) throws SQLException {

@@ -15,7 +15,6 @@ import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
-import java.sql.Statement;
 import java.util.List;
 import java.util.Random;
 import java.util.concurrent.ExecutorService;
@@ -58,7 +57,7 @@ public final class GraphRagBenchmark implements Benchmark {
         Connection reader = engine.connect()) {
       bench.say("loading");
       load(writer, vectors.draw(chunks, 1));
-      execute(reader, "SET ROLE reader");
+      SqlEngine.execute(reader, "SET ROLE reader");
       bench.say("searching");
       long warmup = quick ? 50 : 20_000;
       long measured = quick ? 200 : 60_000;
@@ -79,7 +78,7 @@ public final class GraphRagBenchmark implements Benchmark {
   }
 
   private static void load(Connection connection, float[][] vectors) throws Exception {
-    execute(
+    SqlEngine.execute(
         connection,
         "CREATE TABLE chunk (id INT PRIMARY KEY, tenant INT, embedding VECTOR(" + DIMENSION + "))",
         "CREATE TABLE link (a INT, b INT, confidence DOUBLE PRECISION)");
@@ -98,7 +97,7 @@ public final class GraphRagBenchmark implements Benchmark {
         "INSERT INTO link VALUES (?, ?, ?)",
         DEGREE * vectors.length,
         (statement, _) -> bindEdge(statement, random, vectors.length));
-    execute(
+    SqlEngine.execute(
         connection,
         "CREATE VECTOR INDEX chunk_embedding ON chunk (embedding) DISTANCE COSINE",
         "CREATE PROPERTY GRAPH knowledge VERTEX TABLES (chunk) EDGE TABLES"
@@ -163,13 +162,5 @@ public final class GraphRagBenchmark implements Benchmark {
       }
     } while (start - end < 0);
     return Latencies.of(List.of(nanos.build().toArray()));
-  }
-
-  private static void execute(Connection connection, String... statements) throws SQLException {
-    try (Statement statement = connection.createStatement()) {
-      for (String sql : statements) {
-        statement.execute(sql);
-      }
-    }
   }
 }

@@ -1,6 +1,7 @@
 package io.phenixdb.benchmarks.graph;
 
 import io.phenixdb.benchmarks.dataset.EdgeList;
+import io.phenixdb.benchmarks.engine.SqlEngine;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.SQLException;
@@ -48,12 +49,11 @@ public final class GraphTables {
     if (!asGraph) {
       return;
     }
-    try (Statement statement = connection.createStatement()) {
-      statement.execute(
-          "CREATE PROPERTY GRAPH social VERTEX TABLES (person KEY (id) LABEL person"
-              + " PROPERTIES (id)) EDGE TABLES (knows KEY (id) SOURCE KEY (a) REFERENCES person"
-              + " (id) DESTINATION KEY (b) REFERENCES person (id) LABEL knows)");
-    }
+    SqlEngine.execute(
+        connection,
+        "CREATE PROPERTY GRAPH social VERTEX TABLES (person KEY (id) LABEL person"
+            + " PROPERTIES (id)) EDGE TABLES (knows KEY (id) SOURCE KEY (a) REFERENCES person"
+            + " (id) DESTINATION KEY (b) REFERENCES person (id) LABEL knows)");
   }
 
   /** Inserts rows in batches, in one transaction. */

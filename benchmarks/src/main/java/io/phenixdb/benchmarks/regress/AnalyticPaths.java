@@ -1,5 +1,6 @@
 package io.phenixdb.benchmarks.regress;
 
+import io.phenixdb.benchmarks.engine.SqlEngine;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -41,9 +42,9 @@ final class AnalyticPaths {
   }
 
   List<HotPath> load() throws IOException, SQLException {
-    HotPath.execute(connection, "CREATE TABLE sale" + COLUMNS);
-    HotPath.execute(connection, "COPY sale FROM " + csvFile("sale.csv", rows));
-    HotPath.execute(
+    SqlEngine.execute(connection, "CREATE TABLE sale" + COLUMNS);
+    SqlEngine.execute(connection, "COPY sale FROM " + csvFile("sale.csv", rows));
+    SqlEngine.execute(
         connection,
         "CREATE TABLE customer AS SELECT id, kind AS region FROM sale WHERE id < " + customers);
     return List.of(
@@ -83,12 +84,12 @@ final class AnalyticPaths {
   }
 
   private HotPath copy() throws IOException, SQLException {
-    HotPath.execute(connection, "CREATE TABLE copied" + COLUMNS);
+    SqlEngine.execute(connection, "CREATE TABLE copied" + COLUMNS);
     PreparedStatement copy =
         connection.prepareStatement("COPY copied FROM " + csvFile("copied.csv", rows / 10));
     return new HotPath(
         "COPY of CSV",
-        () -> HotPath.execute(connection, "TRUNCATE TABLE copied"),
+        () -> SqlEngine.execute(connection, "TRUNCATE TABLE copied"),
         () -> HotPath.expect(copy.executeUpdate(), rows / 10));
   }
 

@@ -1,11 +1,9 @@
 package io.phenixdb.benchmarks.regress;
 
 import io.phenixdb.benchmarks.measure.Operation;
-import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
-import java.sql.Statement;
 
 /**
  * A code path that is checked for performance regressions.
@@ -34,12 +32,6 @@ record HotPath(String name, Operation reset, Operation round) {
   static void expect(long answer, long expected) {
     if (answer != expected) {
       throw new IllegalStateException("the answer is " + answer + " instead of " + expected);
-    }
-  }
-
-  static void execute(Connection connection, String sql) throws SQLException {
-    try (Statement statement = connection.createStatement()) {
-      statement.execute(sql);
     }
   }
 }

@@ -1,5 +1,6 @@
 package io.phenixdb.benchmarks.regress;
 
+import io.phenixdb.benchmarks.engine.SqlEngine;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.SQLException;
@@ -46,7 +47,7 @@ final class RowPaths {
 
   private HotPath update() throws SQLException {
     fill("updated");
-    HotPath.execute(connection, "CREATE INDEX updated_owner ON updated (owner)");
+    SqlEngine.execute(connection, "CREATE INDEX updated_owner ON updated (owner)");
     PreparedStatement update =
         connection.prepareStatement("UPDATE updated SET balance = balance + 1 WHERE id = ?");
     return new HotPath(
@@ -63,7 +64,7 @@ final class RowPaths {
     fill("inserted");
     return new HotPath(
         "insert",
-        () -> HotPath.execute(connection, "TRUNCATE TABLE inserted"),
+        () -> SqlEngine.execute(connection, "TRUNCATE TABLE inserted"),
         () -> insertInto("inserted"));
   }
 
@@ -72,7 +73,7 @@ final class RowPaths {
   }
 
   private void fill(String table) throws SQLException {
-    HotPath.execute(connection, "CREATE TABLE " + table + COLUMNS);
+    SqlEngine.execute(connection, "CREATE TABLE " + table + COLUMNS);
     insertInto(table);
   }
 

@@ -1,5 +1,6 @@
 package io.phenixdb.benchmarks.remote;
 
+import io.phenixdb.benchmarks.engine.SqlEngine;
 import io.phenixdb.benchmarks.measure.Goal;
 import io.phenixdb.benchmarks.suite.Workbench;
 import java.io.IOException;
@@ -216,11 +217,10 @@ SELECT id FROM item WHERE MATCH (words) AGAINST ('w' || :a) ORDER BY MATCH (word
   void startCopyTable() throws SQLException {
     copyTables++;
     copiedRows = 0;
-    try (Statement statement = connection.createStatement()) {
-      statement.execute(
-          "CREATE TABLE %s (id BIGINT PRIMARY KEY, account INT, note TEXT)%s"
-              .formatted(copyTable(), distributed));
-    }
+    SqlEngine.execute(
+        connection,
+        "CREATE TABLE %s (id BIGINT PRIMARY KEY, account INT, note TEXT)%s"
+            .formatted(copyTable(), distributed));
   }
 
   private String copyTable() {

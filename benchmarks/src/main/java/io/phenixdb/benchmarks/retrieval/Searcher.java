@@ -1,5 +1,6 @@
 package io.phenixdb.benchmarks.retrieval;
 
+import io.phenixdb.benchmarks.engine.SqlEngine;
 import io.phenixdb.benchmarks.text.GeneratedTexts;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
@@ -102,9 +103,7 @@ record Searcher(Connection connection, Corpus corpus, Duration budget, AtomicInt
   /** Runs a statement, and returns the seconds that it took. */
   double execute(String sql) throws SQLException {
     long start = System.nanoTime();
-    try (Statement statement = connection.createStatement()) {
-      statement.execute(sql);
-    }
+    SqlEngine.execute(connection, sql);
     return (System.nanoTime() - start) / 1e9;
   }
 

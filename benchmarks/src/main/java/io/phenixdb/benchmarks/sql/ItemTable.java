@@ -1,5 +1,6 @@
 package io.phenixdb.benchmarks.sql;
 
+import io.phenixdb.benchmarks.engine.SqlEngine;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
@@ -21,11 +22,10 @@ public final class ItemTable {
 
   /** Creates the empty table. */
   public static void create(Connection connection) throws SQLException {
-    try (Statement statement = connection.createStatement()) {
-      statement.execute(
-          "CREATE TABLE item (id INTEGER PRIMARY KEY, name VARCHAR(40) NOT NULL,"
-              + " price DOUBLE PRECISION NOT NULL)");
-    }
+    SqlEngine.execute(
+        connection,
+        "CREATE TABLE item (id INTEGER PRIMARY KEY, name VARCHAR(40) NOT NULL,"
+            + " price DOUBLE PRECISION NOT NULL)");
   }
 
   /** Inserts the rows {@code from} to {@code from + count - 1} in one transaction. */

@@ -31,18 +31,15 @@ final class AccountTable {
   }
 
   static void create(Connection connection) throws SQLException {
-    try (Statement statement = connection.createStatement()) {
-      statement.execute(
-          "CREATE TABLE account (id BIGINT PRIMARY KEY, owner VARCHAR(40) NOT NULL,"
-              + " region INTEGER NOT NULL, balance DOUBLE PRECISION NOT NULL,"
-              + " opened BIGINT NOT NULL)");
-    }
+    SqlEngine.execute(
+        connection,
+        "CREATE TABLE account (id BIGINT PRIMARY KEY, owner VARCHAR(40) NOT NULL,"
+            + " region INTEGER NOT NULL, balance DOUBLE PRECISION NOT NULL,"
+            + " opened BIGINT NOT NULL)");
   }
 
   static void drop(Connection connection) throws SQLException {
-    try (Statement statement = connection.createStatement()) {
-      statement.execute("DROP TABLE account");
-    }
+    SqlEngine.execute(connection, "DROP TABLE account");
   }
 
   /** Creates the table and fills it with the rows 0 to {@code rows - 1}. */
@@ -50,14 +47,13 @@ final class AccountTable {
     create(connection);
     if (engine.name().equals(StorageEngines.DUCKDB)) {
       // Row by row it would take minutes; what is loaded is not what is measured.
-      try (Statement statement = connection.createStatement()) {
-        statement.execute(
-            "INSERT INTO account SELECT i, 'account owner ' || i, i % 1000, i * 0.25, "
-                + FIRST_OPENED
-                + " + i FROM range("
-                + rows
-                + ") AS r(i)");
-      }
+      SqlEngine.execute(
+          connection,
+          "INSERT INTO account SELECT i, 'account owner ' || i, i % 1000, i * 0.25, "
+              + FIRST_OPENED
+              + " + i FROM range("
+              + rows
+              + ") AS r(i)");
     } else {
       insert(connection, 0, rows);
     }

@@ -90,9 +90,7 @@ public final class KeyAccessBenchmark implements Benchmark {
   }
 
   private static void createIndex(Connection connection) throws SQLException {
-    try (Statement statement = connection.createStatement()) {
-      statement.execute("CREATE INDEX account_owner ON account (owner)");
-    }
+    SqlEngine.execute(connection, "CREATE INDEX account_owner ON account (owner)");
   }
 
   private static Throughput measure(Workbench bench, Operation operation) throws Exception {

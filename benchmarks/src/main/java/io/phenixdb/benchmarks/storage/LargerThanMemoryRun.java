@@ -118,12 +118,11 @@ final class LargerThanMemoryRun {
   }
 
   private void load(Connection connection) throws SQLException {
-    try (Statement statement = connection.createStatement()) {
-      statement.execute(
-          "CREATE TABLE sample (id INTEGER PRIMARY KEY, embedding VECTOR("
-              + DIMENSION
-              + ") NOT NULL)");
-    }
+    SqlEngine.execute(
+        connection,
+        "CREATE TABLE sample (id INTEGER PRIMARY KEY, embedding VECTOR("
+            + DIMENSION
+            + ") NOT NULL)");
     connection.setAutoCommit(false);
     try (PreparedStatement insert =
         connection.prepareStatement("INSERT INTO sample (id, embedding) VALUES (?, ?)")) {

@@ -1,6 +1,7 @@
 package io.phenixdb.benchmarks.storage;
 
 import io.phenixdb.benchmarks.engine.Folders;
+import io.phenixdb.benchmarks.engine.SqlEngine;
 import io.phenixdb.benchmarks.measure.Goal;
 import io.phenixdb.benchmarks.measure.Measurement;
 import io.phenixdb.benchmarks.suite.Benchmark;
@@ -136,9 +137,7 @@ public final class OldSnapshotBenchmark implements Benchmark {
     }
 
     private void execute(String sql) throws SQLException {
-      try (Statement statement = connection.createStatement()) {
-        statement.execute(sql);
-      }
+      SqlEngine.execute(connection, sql);
     }
 
     private void add() throws SQLException {

@@ -1,5 +1,6 @@
 package io.phenixdb.benchmarks.text;
 
+import io.phenixdb.benchmarks.engine.SqlEngine;
 import io.phenixdb.storage.index.text.TextAnalyzer;
 import io.phenixdb.storage.index.text.TextLanguage;
 import java.io.IOException;
@@ -10,7 +11,6 @@ import java.sql.DriverManager;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
-import java.sql.Statement;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -28,10 +28,9 @@ final class SqliteTexts implements TextSystem {
   SqliteTexts(Path folder) throws SQLException {
     this.file = folder.resolve("texts.db");
     this.connection = DriverManager.getConnection("jdbc:sqlite:" + file);
-    try (Statement statement = connection.createStatement()) {
-      statement.execute(
-          "CREATE VIRTUAL TABLE note USING fts5(text, content='', tokenize='porter unicode61')");
-    }
+    SqlEngine.execute(
+        connection,
+        "CREATE VIRTUAL TABLE note USING fts5(text, content='', tokenize='porter unicode61')");
   }
 
   @Override

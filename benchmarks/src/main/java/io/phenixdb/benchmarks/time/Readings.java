@@ -1,10 +1,10 @@
 package io.phenixdb.benchmarks.time;
 
+import io.phenixdb.benchmarks.engine.SqlEngine;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
-import java.sql.Statement;
 import java.time.LocalDateTime;
 import java.time.format.DateTimeFormatter;
 import java.util.Locale;
@@ -36,11 +36,11 @@ record Readings(long rows) {
 
   /** Creates and fills the table. */
   void load(Connection connection) throws SQLException {
-    run(
+    SqlEngine.execute(
         connection,
         "CREATE TABLE reading (made TIMESTAMP NOT NULL, device INT NOT NULL, v DOUBLE PRECISION)");
     for (long from = 0; from < rows; from += ROWS_A_STATEMENT) {
-      run(
+      SqlEngine.execute(
           connection,
           """
           INSERT INTO reading
@@ -59,12 +59,6 @@ record Readings(long rows) {
                   DEVICES,
                   from,
                   Math.min(rows, from + ROWS_A_STATEMENT) - 1));
-    }
-  }
-
-  static void run(Connection connection, String sql) throws SQLException {
-    try (Statement statement = connection.createStatement()) {
-      statement.execute(sql);
     }
   }
 

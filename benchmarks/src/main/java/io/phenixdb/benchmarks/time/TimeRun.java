@@ -81,7 +81,8 @@ final class TimeRun {
       range(engine, connection, Goal.atMost(14));
       plain(engine.name() + ", plain query", connection);
       long start = System.nanoTime();
-      Readings.run(connection, "CREATE MATERIALIZED VIEW hourly REFRESH CONTINUOUS AS " + HOURLY);
+      SqlEngine.execute(
+          connection, "CREATE MATERIALIZED VIEW hourly REFRESH CONTINUOUS AS " + HOURLY);
       single("creating the aggregate", engine.name(), (System.nanoTime() - start) / 1e9, "s", null);
       for (String question : QUESTIONS.keySet()) {
         query(question, engine.name(), connection, of(question, "hourly"), 20, Goal.atMost(50));
@@ -96,7 +97,7 @@ final class TimeRun {
             Readings.checksum(connection, of(question, "hourly")),
             Readings.checksum(connection, of(question, "(" + HOURLY + ") AS hourly")));
       }
-      Readings.run(connection, "DROP MATERIALIZED VIEW hourly");
+      SqlEngine.execute(connection, "DROP MATERIALIZED VIEW hourly");
       mostEvents(engine.name() + ", no aggregate", writers);
     }
   }
@@ -109,7 +110,7 @@ final class TimeRun {
       load(engine, connection, readings);
       size(engine.name(), Folders.bytes(folder), readings);
       Path parquet = folder.resolve("reading.parquet");
-      Readings.run(connection, "COPY reading TO '" + parquet + "' (COMPRESSION zstd)");
+      SqlEngine.execute(connection, "COPY reading TO '" + parquet + "' (COMPRESSION zstd)");
       size("Parquet with zstd", Files.size(parquet), readings);
       range(engine, connection, null);
       plain(engine.name() + ", plain query", connection);
@@ -123,8 +124,8 @@ final class TimeRun {
     Readings some = new Readings(Math.min(readings.rows(), 2 * RANGE_ROWS));
     try (Connection connection = engine.connect()) {
       load(engine, connection, some);
-      Readings.run(connection, "CREATE INDEX ON reading USING brin (made)");
-      Readings.run(connection, "VACUUM ANALYZE reading");
+      SqlEngine.execute(connection, "CREATE INDEX ON reading USING brin (made)");
+      SqlEngine.execute(connection, "VACUUM ANALYZE reading");
       double bytes = Readings.checksum(connection, "SELECT pg_total_relation_size('reading')");
       size(engine.name(), (long) bytes, some);
       range(engine, connection, null);
@@ -135,7 +136,7 @@ final class TimeRun {
   private void load(SqlEngine engine, Connection connection, Readings rows) throws SQLException {
     progress.accept(String.format(Locale.ROOT, "%s: %,d readings", engine.name(), rows.rows()));
     rows.load(connection);
-    Readings.run(connection, "CHECKPOINT");
+    SqlEngine.execute(connection, "CHECKPOINT");
   }
 
   private void size(String engine, long bytes, Readings of) {

@@ -1,6 +1,7 @@
 package io.phenixdb.benchmarks.vector;
 
 import io.phenixdb.benchmarks.dataset.TopicEmbeddings;
+import io.phenixdb.benchmarks.engine.SqlEngine;
 import io.phenixdb.benchmarks.measure.Latencies;
 import io.phenixdb.storage.index.vector.NearestRows;
 import io.phenixdb.storage.kernel.VectorKernels;
@@ -12,7 +13,6 @@ import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.PreparedStatement;
 import java.sql.SQLException;
-import java.sql.Statement;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -79,9 +79,7 @@ public final class EmbeddingsProcess {
   }
 
   private void execute(String sql) throws SQLException {
-    try (Statement statement = connection.createStatement()) {
-      statement.execute(sql);
-    }
+    SqlEngine.execute(connection, sql);
   }
 
   private void load(int dimensions) throws SQLException, IOException {

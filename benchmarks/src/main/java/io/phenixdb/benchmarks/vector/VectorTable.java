@@ -1,10 +1,10 @@
 package io.phenixdb.benchmarks.vector;
 
+import io.phenixdb.benchmarks.engine.SqlEngine;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
-import java.sql.Statement;
 
 /** The table of vectors that vector benchmarks use, and its index. */
 public final class VectorTable {
@@ -14,12 +14,11 @@ public final class VectorTable {
 
   /** Creates the table and inserts vectors, numbered from zero, in one transaction. */
   public static void create(Connection connection, float[][] vectors) throws SQLException {
-    try (Statement statement = connection.createStatement()) {
-      statement.execute(
-          "CREATE TABLE sample (id INT PRIMARY KEY, embedding VECTOR("
-              + vectors[0].length
-              + ") NOT NULL)");
-    }
+    SqlEngine.execute(
+        connection,
+        "CREATE TABLE sample (id INT PRIMARY KEY, embedding VECTOR("
+            + vectors[0].length
+            + ") NOT NULL)");
     connection.setAutoCommit(false);
     try (PreparedStatement statement =
         connection.prepareStatement("INSERT INTO sample (id, embedding) VALUES (?, ?)")) {
@@ -61,10 +60,9 @@ public final class VectorTable {
 
   /** Creates the index for Euclidean distance. */
   public static void createIndex(Connection connection) throws SQLException {
-    try (Statement statement = connection.createStatement()) {
-      statement.execute(
-          "CREATE VECTOR INDEX sample_embedding ON sample (embedding) USING RPI"
-              + " DISTANCE EUCLIDEAN WITH TARGET ACCURACY 95");
-    }
+    SqlEngine.execute(
+        connection,
+        "CREATE VECTOR INDEX sample_embedding ON sample (embedding) USING RPI"
+            + " DISTANCE EUCLIDEAN WITH TARGET ACCURACY 95");
   }
 }

@@ -1,5 +1,6 @@
 package io.phenixdb.benchmarks.ycsb;
 
+import io.phenixdb.benchmarks.engine.SqlEngine;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
@@ -47,12 +48,11 @@ final class Client implements AutoCloseable {
   }
 
   static void createTable(Connection connection) throws SQLException {
-    try (Statement statement = connection.createStatement()) {
-      statement.execute(
-          "CREATE TABLE usertable (ycsb_key VARCHAR(32) PRIMARY KEY, "
-              + fields(" VARCHAR(100) NOT NULL")
-              + ")");
-    }
+    SqlEngine.execute(
+        connection,
+        "CREATE TABLE usertable (ycsb_key VARCHAR(32) PRIMARY KEY, "
+            + fields(" VARCHAR(100) NOT NULL")
+            + ")");
   }
 
   private static String fields(String suffix) {

@@ -1,5 +1,6 @@
 package io.phenixdb.benchmarks.graph.reads;
 
+import io.phenixdb.benchmarks.engine.SqlEngine;
 import io.phenixdb.benchmarks.graph.reads.Workload.Edge;
 import io.phenixdb.benchmarks.graph.reads.Workload.End;
 import io.phenixdb.benchmarks.graph.reads.Workload.Query;
@@ -13,7 +14,6 @@ import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
-import java.sql.Statement;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.StringJoiner;
@@ -97,9 +97,7 @@ record SqlSystem(String name, Connection connection, boolean patterns) implement
   }
 
   private void execute(String sql) throws SQLException {
-    try (Statement statement = connection.createStatement()) {
-      statement.execute(sql);
-    }
+    SqlEngine.execute(connection, sql);
   }
 
   @Override
