@@ -1,6 +1,5 @@
 package io.phenixdb.benchmarks;
 
-import io.phenixdb.benchmarks.engine.Folders;
 import io.phenixdb.benchmarks.measure.Measurement;
 import io.phenixdb.benchmarks.report.JsonReport;
 import io.phenixdb.benchmarks.report.Machine;
@@ -11,6 +10,7 @@ import io.phenixdb.benchmarks.suite.BenchmarkSuite;
 import io.phenixdb.benchmarks.suite.LargeScale;
 import io.phenixdb.benchmarks.suite.Scale;
 import io.phenixdb.benchmarks.suite.Workbench;
+import io.phenixdb.storage.runtime.file.FileTrees;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Files;
@@ -140,7 +140,7 @@ final class BenchCommand implements Callable<Integer> {
     try {
       return run(chosen, work, err);
     } finally {
-      Folders.delete(work);
+      FileTrees.delete(work);
     }
   }
 

@@ -6,6 +6,7 @@ import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
 import io.phenixdb.storage.log.manifest.DurableFiles;
 import io.phenixdb.storage.log.manifest.ManifestFile;
+import io.phenixdb.storage.runtime.file.FileTrees;
 import io.phenixdb.storage.runtime.file.LocalDisk;
 import io.phenixdb.storage.runtime.file.PrivateFiles;
 import io.phenixdb.storage.shard.replication.ClusterOptions;
@@ -118,7 +119,7 @@ final class DatabaseCopy {
     Node node = source.node();
     String what = site.shard() == 0 ? "the database" : site.group();
     LOGGER.info("copying {} of node {} ({})", what, node.id(), node.address());
-    NodeService.delete(copy);
+    FileTrees.delete(copy);
     PrivateFiles.createFolders(copy);
     Path restored = copy.resolve("database");
     Membership.Joined joined;
@@ -126,7 +127,7 @@ final class DatabaseCopy {
       joined = fetch(source, restored);
     } catch (IOException e) {
       LOGGER.warn("node {} did not send its database: {}", node.id(), e.getMessage());
-      NodeService.delete(copy);
+      FileTrees.delete(copy);
       return null;
     }
     release.run();
@@ -200,7 +201,7 @@ final class DatabaseCopy {
         data.resolve(ManifestFile.NAME),
         StandardCopyOption.ATOMIC_MOVE);
     disk.syncFolder(data);
-    NodeService.delete(copy);
+    FileTrees.delete(copy);
     Files.delete(own.resolve(Membership.STALE));
     disk.syncFolder(own);
     keys.finish(data);

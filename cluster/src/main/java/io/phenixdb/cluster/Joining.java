@@ -5,6 +5,7 @@ import io.phenixdb.storage.catalog.Sharding;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
 import io.phenixdb.storage.log.manifest.ManifestFile;
+import io.phenixdb.storage.runtime.file.FileTrees;
 import io.phenixdb.storage.shard.replication.ClusterOptions;
 import io.phenixdb.storage.shard.replication.ClusterOptions.Node;
 import java.io.IOException;
@@ -136,7 +137,7 @@ final class Joining {
     if (!Files.exists(data.resolve(ManifestFile.NAME))) {
       clearDatabase(data);
     }
-    NodeService.delete(copy);
+    FileTrees.delete(copy);
   }
 
   /** Deletes what there is of a database that is not whole, or no longer wanted. */
@@ -145,7 +146,7 @@ final class Joining {
     for (Path entry : entries(data)) {
       String name = entry.getFileName().toString();
       if (!KEPT.contains(name) && !name.startsWith("settings.")) {
-        NodeService.delete(entry);
+        FileTrees.delete(entry);
       }
     }
   }
@@ -158,7 +159,7 @@ final class Joining {
   static void forgetLog(Path data) throws IOException {
     for (Path entry : entries(data.resolve(Membership.FOLDER))) {
       if (!entry.endsWith(COPY) && Files.isDirectory(entry)) {
-        NodeService.delete(entry);
+        FileTrees.delete(entry);
       }
     }
   }

@@ -4,6 +4,7 @@ import io.phenixdb.cluster.transport.AppendReceiver;
 import io.phenixdb.storage.engine.NodeChannel;
 import io.phenixdb.storage.log.manifest.DatabaseDirectory;
 import io.phenixdb.storage.log.manifest.ManifestFile;
+import io.phenixdb.storage.runtime.file.FileTrees;
 import io.phenixdb.storage.runtime.file.PrivateFiles;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
@@ -13,7 +14,6 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Collection;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
@@ -318,7 +318,7 @@ final class NodeService {
       }
       to.complete();
     } finally {
-      delete(folder);
+      FileTrees.delete(folder);
     }
   }
 
@@ -336,20 +336,6 @@ final class NodeService {
     while (piece.length > 0) {
       to.send(BYTES, piece);
       piece = in.readNBytes(PIECE_BYTES);
-    }
-  }
-
-  /** Deletes a folder with all that is in it. */
-  static void delete(Path folder) throws IOException {
-    if (!Files.exists(folder)) {
-      return;
-    }
-    List<Path> all;
-    try (Stream<Path> found = Files.walk(folder)) {
-      all = found.sorted(Comparator.reverseOrder()).toList();
-    }
-    for (Path each : all) {
-      Files.delete(each);
     }
   }
 }

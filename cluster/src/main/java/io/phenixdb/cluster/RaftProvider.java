@@ -3,6 +3,7 @@ package io.phenixdb.cluster;
 import io.phenixdb.storage.engine.SharedLog;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
+import io.phenixdb.storage.runtime.file.FileTrees;
 import io.phenixdb.storage.runtime.file.PrivateFiles;
 import io.phenixdb.storage.shard.replication.ClusterOptions;
 import io.phenixdb.storage.shard.replication.ClusterProvider;
@@ -16,7 +17,7 @@ public final class RaftProvider implements ClusterProvider {
     try {
       // A node that is too old must be noticed before this release changes any file.
       var _ = DatabaseCopy.ask(options.others(), ReplicaSite.first(options));
-      NodeService.delete(NodeService.outgoing(options.directory())); // Left by a crash.
+      FileTrees.delete(NodeService.outgoing(options.directory())); // Left by a crash.
       return new RaftLog(membership(ReplicaSite.first(options)), new Recovery.Past());
     } catch (IOException e) {
       throw new DatabaseException(

@@ -5,6 +5,7 @@ import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
 import io.phenixdb.storage.log.manifest.ManifestFile;
 import io.phenixdb.storage.runtime.file.DiskFailure;
+import io.phenixdb.storage.runtime.file.FileTrees;
 import io.phenixdb.storage.runtime.file.LocalDisk;
 import io.phenixdb.storage.runtime.file.PrivateFiles;
 import io.phenixdb.storage.runtime.schedule.Scheduler;
@@ -205,7 +206,7 @@ final class ReplicaKeeper {
 
   private void obtain() throws IOException {
     Joining.clearInterrupted(host.folder(shard));
-    NodeService.delete(NodeService.outgoing(host.folder(shard)));
+    FileTrees.delete(NodeService.outgoing(host.folder(shard)));
     Membership own = stored();
     if (own == null) {
       if (host.directory().group(shard) instanceof GroupState group
@@ -312,7 +313,7 @@ final class ReplicaKeeper {
       new LocalDisk().syncFolder(host.folder(shard));
       LOGGER.info("this node no longer holds its replica of shard {}", shard);
     }
-    NodeService.delete(host.folder(shard));
+    FileTrees.delete(host.folder(shard));
   }
 
   private synchronized void closeEngine() {

@@ -2,6 +2,7 @@ package io.phenixdb.cluster;
 
 import io.phenixdb.storage.catalog.Sharding;
 import io.phenixdb.storage.engine.ReplicaEngines;
+import io.phenixdb.storage.runtime.file.FileTrees;
 import io.phenixdb.storage.shard.replication.ClusterOptions;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -64,7 +65,7 @@ record ShardHost(RaftLog first, ReplicaEngines engines, ShardDirectory directory
 
   /** Makes the engine in the folder of a shard a founding member of a new group. */
   void found(int shard, long generation, NodeList voters) throws IOException {
-    NodeService.delete(folder(shard).resolve(Membership.FOLDER));
+    FileTrees.delete(folder(shard).resolve(Membership.FOLDER));
     new Membership.Joined(groupId(shard, generation), TermIndex.valueOf(0, -1), voters)
         .write(folder(shard));
   }

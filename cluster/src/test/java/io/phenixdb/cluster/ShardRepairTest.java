@@ -16,6 +16,7 @@ import io.phenixdb.storage.engine.report.ShardReplica;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
 import io.phenixdb.storage.log.manifest.ManifestFile;
+import io.phenixdb.storage.runtime.file.FileTrees;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -87,7 +88,7 @@ class ShardRepairTest {
     assertTrue(Files.exists(untouched));
 
     nodes.close(ill);
-    NodeService.delete(nodes.data(ill));
+    FileTrees.delete(nodes.data(ill));
     nodes.open(ill, 0, 1, 2);
     insertAndCompare(ill, 2);
     nodes.close();

@@ -1,5 +1,6 @@
 package io.phenixdb.torture;
 
+import io.phenixdb.storage.runtime.file.FileTrees;
 import io.phenixdb.torture.Campaigns.Part;
 import io.phenixdb.torture.campaign.Campaign;
 import io.phenixdb.torture.campaign.Tally;
@@ -12,7 +13,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
@@ -22,7 +22,6 @@ import java.util.concurrent.Callable;
 import java.util.function.BooleanSupplier;
 import java.util.logging.Level;
 import java.util.logging.Logger;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
@@ -163,7 +162,7 @@ final class TortureCommand implements Callable<Integer> {
     try {
       return run(campaigns, work, end);
     } finally {
-      delete(work);
+      FileTrees.delete(work);
     }
   }
 
@@ -179,7 +178,7 @@ final class TortureCommand implements Callable<Integer> {
           ? 0
           : 1;
     } finally {
-      delete(work);
+      FileTrees.delete(work);
     }
   }
 
@@ -202,7 +201,7 @@ final class TortureCommand implements Callable<Integer> {
             work,
             spec.commandLine().getOut());
     if (soak.run().failed() == 0) {
-      delete(work);
+      FileTrees.delete(work);
     } else {
       err.println("phenix: the databases and logs stay in " + work);
     }
@@ -265,7 +264,7 @@ final class TortureCommand implements Callable<Integer> {
       tally.fail("BROKEN", "the case ended with " + e);
       e.printStackTrace(spec.commandLine().getErr());
     } finally {
-      delete(folder);
+      FileTrees.delete(folder);
     }
     if (tally.failed() > before) {
       PrintWriter err = spec.commandLine().getErr();
@@ -309,13 +308,5 @@ final class TortureCommand implements Callable<Integer> {
         base);
     out.flush();
     return failed == 0 ? 0 : 1;
-  }
-
-  private static void delete(Path folder) throws IOException {
-    try (Stream<Path> files = Files.walk(folder)) {
-      for (Path file : files.sorted(Comparator.reverseOrder()).toList()) {
-        Files.delete(file);
-      }
-    }
   }
 }

@@ -1,6 +1,6 @@
 package io.phenixdb.benchmarks.adaptive;
 
-import io.phenixdb.benchmarks.engine.Folders;
+import io.phenixdb.storage.runtime.file.FileTrees;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.Writer;
@@ -126,7 +126,7 @@ public final class AdaptiveCommand implements Callable<Integer> {
       out.flush();
       return change > MOST_CHANGE;
     } finally {
-      Folders.delete(directory);
+      FileTrees.delete(directory);
     }
   }
 }

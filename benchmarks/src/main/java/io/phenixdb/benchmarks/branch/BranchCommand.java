@@ -2,6 +2,7 @@ package io.phenixdb.benchmarks.branch;
 
 import io.phenixdb.benchmarks.measure.ProcessClock;
 import io.phenixdb.integrations.testing.TestPostgres;
+import io.phenixdb.storage.runtime.file.FileTrees;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
 import java.lang.management.MemoryMXBean;
@@ -11,10 +12,8 @@ import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.SQLException;
 import java.util.Arrays;
-import java.util.Comparator;
 import java.util.Locale;
 import java.util.concurrent.Callable;
-import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
@@ -72,11 +71,7 @@ public final class BranchCommand implements Callable<Integer> {
         LargeBranch.run(
             folder.resolve("db"), (long) (gigabytes * 1e9), spec.commandLine().getOut());
       } finally {
-        try (Stream<Path> files = Files.walk(folder)) {
-          for (Path file : files.sorted(Comparator.reverseOrder()).toList()) {
-            Files.delete(file);
-          }
-        }
+        FileTrees.delete(folder);
       }
     }
     return 0;

@@ -1,11 +1,11 @@
 package io.phenixdb.benchmarks.live;
 
-import io.phenixdb.benchmarks.engine.Folders;
 import io.phenixdb.benchmarks.measure.Measurement;
 import io.phenixdb.benchmarks.remote.DatabaseServer;
 import io.phenixdb.benchmarks.remote.PostgresServer;
 import io.phenixdb.benchmarks.remote.ServerProcess;
 import io.phenixdb.benchmarks.report.ResultTable;
+import io.phenixdb.storage.runtime.file.FileTrees;
 import java.io.PrintWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -62,7 +62,7 @@ public final class LiveCommand implements Callable<Integer> {
         ServerProcess.phenixForPostgres(folder, List.of("-Xms1g", "-Xmx1g"))) {
       measurements.addAll(run(own, migrations));
     } finally {
-      Folders.delete(folder);
+      FileTrees.delete(folder);
     }
     try (DatabaseServer postgres = peers ? PostgresServer.start() : null) {
       if (postgres != null) {

@@ -1,9 +1,9 @@
 package io.phenixdb.benchmarks.regress;
 
 import io.phenixdb.benchmarks.engine.ChildJvm;
-import io.phenixdb.benchmarks.engine.Folders;
 import io.phenixdb.benchmarks.measure.Operation;
 import io.phenixdb.benchmarks.startup.JavaLaunch;
+import io.phenixdb.storage.runtime.file.FileTrees;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
 import java.lang.management.ThreadMXBean;
@@ -84,7 +84,7 @@ final class TrialProcess {
       }
       return new BestTimes(nanos);
     } finally {
-      Folders.delete(folder);
+      FileTrees.delete(folder);
     }
   }
 

@@ -1,6 +1,6 @@
 package io.phenixdb.benchmarks.retrieval;
 
-import io.phenixdb.benchmarks.engine.Folders;
+import io.phenixdb.storage.runtime.file.FileTrees;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -75,7 +75,7 @@ record RecallReport(RealEmbeddings data, Consumer<String> out) {
         }
       }
     } finally {
-      Folders.delete(folder);
+      FileTrees.delete(folder);
     }
   }
 

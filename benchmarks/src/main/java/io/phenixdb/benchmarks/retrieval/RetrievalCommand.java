@@ -1,9 +1,9 @@
 package io.phenixdb.benchmarks.retrieval;
 
-import io.phenixdb.benchmarks.engine.Folders;
 import io.phenixdb.benchmarks.remote.DatabaseServer;
 import io.phenixdb.benchmarks.remote.PostgresServer;
 import io.phenixdb.benchmarks.remote.ServerProcess;
+import io.phenixdb.storage.runtime.file.FileTrees;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -127,7 +127,7 @@ public final class RetrievalCommand implements Callable<Integer> {
           searcher.leaves(), searcher.effort(10), searcher.effort(100));
       besideWriter(server, searcher);
     } finally {
-      Folders.delete(folder);
+      FileTrees.delete(folder);
     }
     try (DatabaseServer postgres =
         peers ? PostgresServer.start("shared_buffers=4GB", "jit=off") : null) {

@@ -1,9 +1,9 @@
 package io.phenixdb.benchmarks.selective;
 
-import io.phenixdb.benchmarks.engine.Folders;
 import io.phenixdb.benchmarks.remote.DatabaseServer;
 import io.phenixdb.benchmarks.remote.PostgresServer;
 import io.phenixdb.benchmarks.remote.ServerProcess;
+import io.phenixdb.storage.runtime.file.FileTrees;
 import java.io.PrintWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -64,7 +64,7 @@ public final class SelectiveCommand implements Callable<Integer> {
         ServerProcess.phenixForPostgres(folder, List.of("-Xms2g", "-Xmx2g"))) {
       own = run(server);
     } finally {
-      Folders.delete(folder);
+      FileTrees.delete(folder);
     }
     try (DatabaseServer postgres = peers ? PostgresServer.start() : null) {
       return print(own, postgres == null ? List.of() : run(postgres)) ? 0 : 1;

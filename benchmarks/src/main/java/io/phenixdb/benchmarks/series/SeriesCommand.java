@@ -1,9 +1,9 @@
 package io.phenixdb.benchmarks.series;
 
-import io.phenixdb.benchmarks.engine.Folders;
 import io.phenixdb.benchmarks.engine.SqlEngine;
 import io.phenixdb.benchmarks.engine.SqlEngines;
 import io.phenixdb.benchmarks.engine.StorageEngines;
+import io.phenixdb.storage.runtime.file.FileTrees;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Files;
@@ -120,7 +120,7 @@ public final class SeriesCommand implements Callable<Integer> {
           SeriesTable.bytes(series, SqlEngines.phenixOnDisk(cold), cold, toCold),
           SeriesTable.bytes(series, duck, peer, ""));
     } finally {
-      Folders.delete(directory);
+      FileTrees.delete(directory);
     }
   }
 }

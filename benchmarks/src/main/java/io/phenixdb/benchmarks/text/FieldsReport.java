@@ -1,7 +1,7 @@
 package io.phenixdb.benchmarks.text;
 
-import io.phenixdb.benchmarks.engine.Folders;
 import io.phenixdb.benchmarks.measure.Latencies;
+import io.phenixdb.storage.runtime.file.FileTrees;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Files;
@@ -98,7 +98,7 @@ record FieldsReport(PrintWriter out, boolean peers) {
             figures.of(system));
         out.flush();
       } finally {
-        Folders.delete(folder);
+        FileTrees.delete(folder);
       }
     }
   }

@@ -1,8 +1,8 @@
 package io.phenixdb.benchmarks.text;
 
-import io.phenixdb.benchmarks.engine.Folders;
 import io.phenixdb.benchmarks.measure.Latencies;
 import io.phenixdb.benchmarks.measure.ProcessClock;
+import io.phenixdb.storage.runtime.file.FileTrees;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Files;
@@ -149,7 +149,7 @@ public final class TextCommand implements Callable<Integer> {
           times.micros(0.95) / 1e3);
       out.flush();
     } finally {
-      Folders.delete(folder);
+      FileTrees.delete(folder);
     }
   }
 }

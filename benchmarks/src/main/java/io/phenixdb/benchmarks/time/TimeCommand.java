@@ -1,9 +1,9 @@
 package io.phenixdb.benchmarks.time;
 
-import io.phenixdb.benchmarks.engine.Folders;
 import io.phenixdb.benchmarks.remote.DatabaseServer;
 import io.phenixdb.benchmarks.remote.PostgresServer;
 import io.phenixdb.benchmarks.report.ResultTable;
+import io.phenixdb.storage.runtime.file.FileTrees;
 import java.io.PrintWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -62,7 +62,7 @@ public final class TimeCommand implements Callable<Integer> {
         }
       }
     } finally {
-      Folders.delete(folder);
+      FileTrees.delete(folder);
     }
     PrintWriter out = spec.commandLine().getOut();
     ResultTable.lines(run.measurements()).forEach(out::println);

@@ -1,6 +1,6 @@
 package io.phenixdb.benchmarks.vector;
 
-import io.phenixdb.benchmarks.engine.Folders;
+import io.phenixdb.storage.runtime.file.FileTrees;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -63,7 +63,7 @@ public final class EmbeddingsCommand implements Callable<Integer> {
       }
       return 0;
     } finally {
-      Folders.delete(folder);
+      FileTrees.delete(folder);
     }
   }
 

@@ -54,7 +54,7 @@ final class SubqueryEvaluators {
               SqlState.CARDINALITY_VIOLATION,
               "a subquery used as a value returned more than one row; add LIMIT 1 or an aggregate");
         }
-        return Columns.retype(batch.column(0), type);
+        return batch.column(0).as(type);
       }
     }
 

@@ -84,7 +84,7 @@ final class MergedColumn {
     for (int i = 0; i < count; i++) {
       places[rows[i]] = total + i;
     }
-    parts.add(Batch.of(count, Columns.retype(column, type)));
+    parts.add(Batch.of(count, column.as(type)));
     total += count;
   }
 

@@ -7,6 +7,7 @@ import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
 import io.phenixdb.storage.runtime.file.DiskFailure;
 import java.io.BufferedInputStream;
+import java.io.Closeable;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.PushbackInputStream;
@@ -139,5 +140,14 @@ public record SourceFile(Path path) {
       return interrupted();
     }
     return DiskFailure.of(what + " '" + path + "' failed", cause);
+  }
+
+  /** Closes what reads this file. */
+  public void close(Closeable reader) {
+    try {
+      reader.close();
+    } catch (IOException e) {
+      throw failed("closing", path, e);
+    }
   }
 }

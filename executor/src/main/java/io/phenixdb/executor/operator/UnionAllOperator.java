@@ -139,7 +139,7 @@ public record UnionAllOperator(List<Operator> inputs, List<DataType> types, bool
 
   private static ColumnVector typed(ColumnVector column, DataType type) {
     return column.type().layout() == type.layout()
-        ? Columns.retype(column, type)
+        ? column.as(type)
         : Columns.nulls(type, column.size()); // only an untyped NULL has another layout
   }
 }

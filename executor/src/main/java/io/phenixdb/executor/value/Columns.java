@@ -37,28 +37,6 @@ public final class Columns {
     return size == 1 ? single : single.gather(new int[size], size);
   }
 
-  /** The same values under another type of the same layout; nothing is copied. */
-  public static ColumnVector retype(ColumnVector column, DataType type) {
-    if (column.type().equals(type)) {
-      return column;
-    }
-    return switch (column) {
-      case LongColumn longs -> new LongColumn(type, longs.values(), longs.nulls(), longs.size());
-      case DoubleColumn doubles ->
-          new DoubleColumn(type, doubles.values(), doubles.nulls(), doubles.size());
-      case BytesColumn bytes -> bytes.withType(type);
-      case VectorColumn vectors ->
-          new VectorColumn(type, vectors.values(), vectors.nulls(), vectors.size());
-      case ArrayColumn arrays ->
-          new ArrayColumn(
-              type,
-              retype(arrays.elements(), Objects.requireNonNull(type.component())),
-              arrays.offsets(),
-              arrays.nulls(),
-              arrays.size());
-    };
-  }
-
   /** The same values with other nulls; nothing is copied. */
   public static ColumnVector withNulls(ColumnVector column, long @Nullable [] nulls) {
     return switch (column) {
@@ -82,11 +60,7 @@ public final class Columns {
 
   /** The same rows without those that a selection left out; what a batch must be to be kept. */
   public static Batch dense(Batch batch) {
-    ColumnVector[] columns = new ColumnVector[batch.width()];
-    for (int i = 0; i < columns.length; i++) {
-      columns[i] = batch.column(i);
-    }
-    return Batch.of(batch.size(), columns);
+    return Batch.of(batch.size(), batch.columns());
   }
 
   /** Batches joined end to end; 53200 when a column would exceed two gigabytes of values. */

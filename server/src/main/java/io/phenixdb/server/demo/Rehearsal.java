@@ -1,6 +1,7 @@
 package io.phenixdb.server.demo;
 
 import io.phenixdb.server.console.ConsoleCommand;
+import io.phenixdb.storage.runtime.file.FileTrees;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -15,9 +16,7 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.time.LocalDateTime;
-import java.util.Comparator;
 import java.util.List;
-import java.util.stream.Stream;
 
 /**
  * Runs the tour on a few papers and some queries on a database in files, without output. The
@@ -68,11 +67,7 @@ public final class Rehearsal {
           | console(folder, READING)
           | console(folder, PaperData.text("rehearsal.sql"));
     } finally {
-      try (Stream<Path> files = Files.walk(folder)) {
-        for (Path file : files.sorted(Comparator.reverseOrder()).toList()) {
-          Files.delete(file);
-        }
-      }
+      FileTrees.delete(folder);
     }
   }
 

@@ -30,10 +30,7 @@ record CopiedRows(long[] rowIds, long[] begins, ColumnVector[] columns, @Nullabl
     LocatedRows located = LocatedRows.of(store, rowIds);
     long[] begins = Arrays.stream(rowIds).map(store::begin).toArray();
     Batch rows = located.read(all);
-    ColumnVector[] columns = new ColumnVector[rows.width()];
-    for (int i = 0; i < columns.length; i++) {
-      columns[i] = rows.column(i);
-    }
+    ColumnVector[] columns = rows.columns();
     return new CopiedRows(rowIds, begins, columns, heat(located.blocks(), located.offsets()));
   }
 

@@ -8,9 +8,9 @@ import io.phenixdb.storage.column.batch.DoubleColumn;
 import io.phenixdb.storage.column.batch.LongColumn;
 import io.phenixdb.storage.column.batch.VectorColumn;
 import io.phenixdb.storage.column.codec.ByteWriter;
+import io.phenixdb.storage.runtime.file.Sha256;
 import java.math.BigInteger;
 import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 
 /**
  * A multiset hash of rows: the sum of their SHA-256 digests, which does not depend on their order.
@@ -23,11 +23,7 @@ final class RowsDigest {
 
   /** The digest of no rows. */
   RowsDigest() {
-    try {
-      sha256 = MessageDigest.getInstance("SHA-256");
-    } catch (NoSuchAlgorithmException e) {
-      throw new IllegalStateException("each JDK has SHA-256", e);
-    }
+    sha256 = Sha256.digest();
   }
 
   /** Adds some columns of all rows of a batch. */

@@ -19,12 +19,6 @@ import java.util.stream.IntStream;
 final class Batches {
   private Batches() {}
 
-  static ColumnVector[] columns(Batch rows) {
-    ColumnVector[] columns = new ColumnVector[rows.width()];
-    Arrays.setAll(columns, rows::column);
-    return columns;
-  }
-
   static int[] ordinals(List<Integer> ordinals) {
     return ordinals.stream().mapToInt(Integer::intValue).toArray();
   }
@@ -59,7 +53,7 @@ final class Batches {
     ColumnVector[] columns = null;
     for (int i = 0; shard > 0 && i < requested.length; i++) {
       if (requested[i] == ScanRequest.ROW_ID) {
-        columns = columns == null ? columns(rows) : columns;
+        columns = columns == null ? rows.columns() : columns;
         long[] rowIds = ShardRowIds.global(shard, ((LongColumn) columns[i]).values(), rows.size());
         columns[i] = new LongColumn(columns[i].type(), rowIds, null, rows.size());
       }
@@ -76,7 +70,7 @@ final class Batches {
         order[position] = next++;
       }
     }
-    ColumnVector[] columns = columns(concatenate(parts));
+    ColumnVector[] columns = concatenate(parts).columns();
     Arrays.setAll(columns, i -> columns[i].gather(order, count));
     return Batch.of(count, columns);
   }

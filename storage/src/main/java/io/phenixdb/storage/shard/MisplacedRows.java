@@ -40,7 +40,7 @@ final class MisplacedRows {
         transaction.branches().on(shard).transaction().read(router.table()),
         Batches.withRowId(columns),
         rows -> {
-          int[] targets = router.place(Arrays.copyOf(Batches.columns(rows), width), rows.size());
+          int[] targets = router.place(Arrays.copyOf(rows.columns(), width), rows.size());
           BytesColumn tiers = (BytesColumn) rows.column(width);
           LongColumn rowIds = (LongColumn) rows.column(width + 1);
           for (int row = 0; row < rows.size(); row++) {

@@ -275,7 +275,7 @@ public final class Rebalancer {
     if (rowIds.length > 0) {
       int[] targets =
           router.place(
-              Batches.columns(Batches.peek(reader, rowIds, Batches.ordinals(router.key()))),
+              Batches.peek(reader, rowIds, Batches.ordinals(router.key())).columns(),
               rowIds.length);
       transaction.enforceForeignKeys(false); // No key appears or disappears.
       PartitionedWrites writes = new PartitionedWrites(transaction.branches(), router);

@@ -109,7 +109,7 @@ record ShardedKeyLocks(Branches branches, Router router) {
     List<Integer> ordinals = router.table().key(key).columns();
     int[] shards = new int[values.size()];
     if (router.isDeterminedBy(ordinals)) {
-      ColumnVector[] columns = Batches.columns(values);
+      ColumnVector[] columns = values.columns();
       Arrays.setAll(shards, row -> router.shardOf(ordinals, columns, row));
       return RowGroup.of(shards);
     }

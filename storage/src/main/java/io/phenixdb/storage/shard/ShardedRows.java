@@ -72,7 +72,7 @@ record ShardedRows(ShardedTransaction transaction, int shard) implements Constra
 
     /** The keys that each shard is asked for. A key with a NULL matches no row. */
     private List<RowGroup> route(Batch keys, int[] candidates) {
-      ColumnVector[] values = Batches.columns(keys);
+      ColumnVector[] values = keys.columns();
       IntPredicate complete = row -> Arrays.stream(values).noneMatch(column -> column.isNull(row));
       IntStream rows = IntStream.range(0, keys.size());
       if (router.isDeterminedBy(ordinals) && hasOneSpelling(values)) {

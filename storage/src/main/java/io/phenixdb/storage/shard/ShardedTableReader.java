@@ -99,7 +99,7 @@ final class ShardedTableReader implements TableReader {
     Arrays.fill(rowIds, 0, keys.size(), NO_ROW);
     int[] shards = new int[keys.size()];
     if (router.isDeterminedBy(ordinals)) {
-      ColumnVector[] values = Batches.columns(keys);
+      ColumnVector[] values = keys.columns();
       Arrays.setAll(shards, row -> router.shardOf(ordinals, values, row));
       lookup(key, keys, shards, rowIds);
       return;
@@ -147,14 +147,14 @@ final class ShardedTableReader implements TableReader {
   @Override
   public long[] lookupAll(LookupIndex index, Batch keys, int row) {
     return gather(
-        router.shardsOf(index.columns(), Batches.columns(keys), row),
+        router.shardsOf(index.columns(), keys.columns(), row),
         shard -> on(shard).lookupAll(index, keys, row));
   }
 
   /** Asks each shard once. The result ends at the first key that one of them has left out. */
   @Override
   public List<long[]> lookupMany(LookupIndex index, Batch keys, int from) {
-    ColumnVector[] values = Batches.columns(keys);
+    ColumnVector[] values = keys.columns();
     int end = Math.min(keys.size(), from + MAX_LOOKUPS);
     int[] owners =
         IntStream.range(from, end)

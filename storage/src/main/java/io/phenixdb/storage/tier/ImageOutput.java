@@ -1,15 +1,13 @@
 package io.phenixdb.storage.tier;
 
-import io.phenixdb.storage.error.DatabaseException;
-import io.phenixdb.storage.error.SqlState;
 import io.phenixdb.storage.runtime.file.Disk.DiskFile;
 import io.phenixdb.storage.runtime.file.NewFile;
+import io.phenixdb.storage.runtime.file.Sha256;
 import java.io.BufferedOutputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
 import java.util.Objects;
 import java.util.zip.CRC32C;
@@ -47,11 +45,7 @@ public final class ImageOutput implements AutoCloseable {
       heap = null;
       out = new BufferedOutputStream(stream, 1 << 18);
     }
-    try {
-      digest = MessageDigest.getInstance("SHA-256");
-    } catch (NoSuchAlgorithmException e) {
-      throw new DatabaseException(SqlState.INTERNAL_ERROR, "this JDK has no SHA-256", e);
-    }
+    digest = Sha256.digest();
   }
 
   /** Bytes taken so far. */

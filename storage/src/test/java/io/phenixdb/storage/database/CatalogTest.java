@@ -251,6 +251,25 @@ class CatalogTest {
   }
 
   @Test
+  void aNewIncrementCountsFromTheLastValueAfterARestart() {
+    QualifiedName name = new QualifiedName("main", "steps");
+    try (Transaction transaction = Tables.begin(engine)) {
+      transaction.change(
+          new CatalogChange.CreateSequence(
+              new SequenceDefinition(2, name, 1, 10, 1, 1000, false, 0, null)));
+      assertEquals(1, transaction.nextSequenceValues(2, 1));
+      transaction.commit();
+    }
+    reopen();
+    try (Transaction transaction = Tables.begin(engine)) {
+      transaction.change(
+          new CatalogChange.AlterSequence(
+              new SequenceDefinition(2, name, 1, 1, 1, 1000, false, 0, null)));
+      assertEquals(2, transaction.nextSequenceValues(2, 1));
+    }
+  }
+
+  @Test
   void rowsMoveOutwardsAndAreDeletedAsTheirAgeSays() {
     Instant now = Instant.parse("2026-03-31T12:00:00Z");
     clock = Clock.fixed(now, ZoneOffset.UTC);

@@ -83,10 +83,6 @@ final class JsonRecords implements AutoCloseable {
 
   @Override
   public void close() {
-    try {
-      values.close();
-    } catch (IOException e) {
-      throw SourceFile.failed("closing", file.path(), e);
-    }
+    file.close(values);
   }
 }

@@ -150,10 +150,6 @@ final class VectorRows implements FileRows {
 
   @Override
   public void close() {
-    try {
-      in.close();
-    } catch (IOException e) {
-      throw SourceFile.failed("closing", file.path(), e);
-    }
+    file.close(in);
   }
 }

@@ -148,11 +148,7 @@ public final class WordVectorFormat implements FileFormat {
 
     @Override
     public void close() {
-      try {
-        in.close();
-      } catch (IOException e) {
-        throw SourceFile.failed("closing", file.path(), e);
-      }
+      file.close(in);
     }
   }
 }

@@ -67,7 +67,7 @@ public final class CastEvaluator implements Evaluator {
     }
     ColumnVector column = constant ? operand.single(context) : operand.evaluate(input, context);
     if (retype) {
-      return Columns.retype(column, type);
+      return column.as(type);
     }
     ColumnVector fast = NumericCasts.whole(column, type);
     fast = fast == null ? DatetimeConversions.whole(column, type) : fast;

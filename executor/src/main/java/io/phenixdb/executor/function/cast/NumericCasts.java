@@ -1,6 +1,5 @@
 package io.phenixdb.executor.function.cast;
 
-import io.phenixdb.executor.value.Columns;
 import io.phenixdb.executor.value.Integers;
 import io.phenixdb.executor.value.codec.Decimals;
 import io.phenixdb.storage.column.batch.ColumnVector;
@@ -50,7 +49,7 @@ final class NumericCasts {
       return null;
     }
     if (shift == 0) {
-      return Columns.retype(column, type);
+      return column.as(type);
     }
     long factor = Decimals.power(shift);
     long[] values = column.values();

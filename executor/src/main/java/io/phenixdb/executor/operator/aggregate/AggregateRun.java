@@ -265,8 +265,7 @@ public final class AggregateRun {
       LongColumn theirs = (LongColumn) rows.column(0);
       long[] ours = new long[rows.size()];
       Arrays.setAll(ours, row -> groups[(int) theirs.get(row)]);
-      ColumnVector[] columns = new ColumnVector[rows.width()];
-      Arrays.setAll(columns, rows::column);
+      ColumnVector[] columns = rows.columns();
       columns[0] = new LongColumn(DataType.BIGINT, ours, null, ours.length);
       addNew(distinct.fresh(Batch.of(ours.length, columns)));
     }

@@ -99,10 +99,7 @@ public record RecursiveUnionOperator(
     }
 
     private Batch unseen(Batch batch, KeyIndex index) {
-      ColumnVector[] columns = new ColumnVector[batch.width()];
-      for (int i = 0; i < columns.length; i++) {
-        columns[i] = batch.column(i);
-      }
+      ColumnVector[] columns = batch.columns();
       int known = index.size();
       int[] ids = new int[batch.size()];
       index.assign(columns, batch.size(), ids, true);

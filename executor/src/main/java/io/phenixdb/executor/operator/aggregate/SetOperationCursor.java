@@ -8,7 +8,6 @@ import io.phenixdb.executor.operator.spill.SpillFile;
 import io.phenixdb.executor.value.hash.KeyIndex;
 import io.phenixdb.storage.column.batch.Batch;
 import io.phenixdb.storage.column.batch.BatchCursor;
-import io.phenixdb.storage.column.batch.ColumnVector;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
@@ -79,7 +78,7 @@ final class SetOperationCursor implements BatchCursor {
   /** The number of each row's value; rows of values that are not kept go to the files. */
   private int[] assign(Batch batch, @Nullable SpillPartitions files) {
     int[] ids = new int[batch.size()];
-    index.assign(columns(batch), batch.size(), ids, files == null);
+    index.assign(batch.columns(), batch.size(), ids, files == null);
     numbers = Growth.to(numbers, index.size());
     if (files != null) {
       int[] positions = new int[ids.length];
@@ -91,18 +90,10 @@ final class SetOperationCursor implements BatchCursor {
       }
       if (count > 0) {
         Batch others = batch.select(positions, count);
-        files.add(others, columns(others));
+        files.add(others, others.columns());
       }
     }
     return ids;
-  }
-
-  private static ColumnVector[] columns(Batch batch) {
-    ColumnVector[] columns = new ColumnVector[batch.width()];
-    for (int i = 0; i < columns.length; i++) {
-      columns[i] = batch.column(i);
-    }
-    return columns;
   }
 
   @Override

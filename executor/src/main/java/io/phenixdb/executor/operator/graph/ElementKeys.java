@@ -147,7 +147,7 @@ final class ElementKeys {
             && column.type().layout() == type.layout()
             && (type.kind() != TypeKind.DECIMAL || column.type().scale() == type.scale());
     return same
-        ? Columns.retype(column, type)
+        ? column.as(type)
         : new CastEvaluator(new ColumnEvaluator(0, column.type()), type, false)
             .evaluate(Batch.of(column.size(), column), context);
   }

@@ -42,8 +42,7 @@ final class PathColumns {
       case PathOutput.TotalCost cost -> costs(found);
       case PathOutput.VertexKey key -> vertexKeys(found, key);
       case PathOutput.EdgeRow row -> edgeRows(found, row.hop());
-      case PathOutput.Aggregate aggregate ->
-          Columns.retype(aggregates.column(index, aggregate, found), type);
+      case PathOutput.Aggregate aggregate -> aggregates.column(index, aggregate, found).as(type);
     };
   }
 
@@ -111,7 +110,7 @@ final class PathColumns {
       }
     }
     Batch own = finding.graph().vertexKeys(key.vertexTable(), vertices, present);
-    ColumnVector values = Columns.retype(own.column(key.column()), key.type());
+    ColumnVector values = own.column(key.column()).as(key.type());
     Batch withNull =
         Columns.concat(
             List.of(Batch.of(present, values), Batch.of(1, Columns.nulls(key.type(), 1))),

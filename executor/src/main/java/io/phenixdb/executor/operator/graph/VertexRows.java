@@ -48,7 +48,7 @@ final class VertexRows {
     int keyWidth = columns.size() - results.length;
     if (keyWidth == 0) {
       ColumnVector[] only = new ColumnVector[results.length];
-      Arrays.setAll(only, i -> Columns.retype(results[i], columns.get(i).type()));
+      Arrays.setAll(only, i -> results[i].as(columns.get(i).type()));
       return Batch.of(count, only);
     }
     List<PlanColumn> keyColumns = columns.subList(0, keyWidth);
@@ -76,7 +76,7 @@ final class VertexRows {
       out[i] = parts.size() == 1 ? all.column(i) : all.column(i).gather(places, count);
     }
     for (int i = 0; i < results.length; i++) {
-      out[keyWidth + i] = Columns.retype(results[i], columns.get(keyWidth + i).type());
+      out[keyWidth + i] = results[i].as(columns.get(keyWidth + i).type());
     }
     return Batch.of(count, out);
   }

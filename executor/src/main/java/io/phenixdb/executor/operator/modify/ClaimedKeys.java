@@ -56,8 +56,7 @@ final class ClaimedKeys {
   }
 
   private static int[] numbered(Batch key) {
-    ColumnVector[] columns = new ColumnVector[key.width()];
-    Arrays.setAll(columns, key::column);
+    ColumnVector[] columns = key.columns();
     List<DataType> types = Arrays.stream(columns).map(ColumnVector::type).toList();
     int[] numbers = new int[key.size()];
     KeyIndex.of(types, Collections.nCopies(types.size(), false))

@@ -6,6 +6,7 @@ import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
 import io.phenixdb.storage.log.manifest.ManifestFile;
 import io.phenixdb.storage.runtime.file.DiskFailure;
+import io.phenixdb.storage.runtime.file.FileTrees;
 import io.phenixdb.storage.runtime.file.LocalDisk;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -14,7 +15,6 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
-import java.util.Comparator;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.UUID;
@@ -107,10 +107,8 @@ record DatabaseFolders(Path root) {
    */
   void clear() {
     for (Path folder : entries().stream().filter(DatabaseFolders::isWork).toList()) {
-      try (Stream<Path> all = Files.walk(folder)) {
-        for (Path file : all.sorted(Comparator.reverseOrder()).toList()) {
-          Files.delete(file);
-        }
+      try {
+        FileTrees.delete(folder);
       } catch (IOException | UncheckedIOException e) {
         LOGGER.warn("{} is deleted later: {}", folder, e.toString());
       }

@@ -1,6 +1,7 @@
 package io.phenixdb.storage.column.batch;
 
 import io.phenixdb.storage.runtime.memory.HeapLimit;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
@@ -242,5 +243,12 @@ public final class Batch {
       }
     }
     return false;
+  }
+
+  /** All columns in a new array, each as {@link #column} gives it. */
+  public ColumnVector[] columns() {
+    ColumnVector[] all = new ColumnVector[width()];
+    Arrays.setAll(all, this::column);
+    return all;
   }
 }

@@ -1,6 +1,7 @@
 package io.phenixdb.storage.column.batch;
 
 import io.phenixdb.storage.column.type.DataType;
+import java.util.Objects;
 
 /**
  * The values of one column for the rows of a batch: dense, typed, immutable once it is shared.
@@ -44,4 +45,24 @@ public sealed interface ColumnVector
    * @param count how many of them to take
    */
   ColumnVector gather(int[] positions, int count);
+
+  /** The same values under another type of the same layout. Nothing is copied. */
+  default ColumnVector as(DataType other) {
+    if (type().equals(other)) {
+      return this;
+    }
+    return switch (this) {
+      case LongColumn longs -> new LongColumn(other, longs.values(), nulls(), size());
+      case DoubleColumn doubles -> new DoubleColumn(other, doubles.values(), nulls(), size());
+      case BytesColumn bytes -> bytes.withType(other);
+      case VectorColumn vectors -> new VectorColumn(other, vectors.values(), nulls(), size());
+      case ArrayColumn arrays ->
+          new ArrayColumn(
+              other,
+              arrays.elements().as(Objects.requireNonNull(other.component())),
+              arrays.offsets(),
+              nulls(),
+              size());
+    };
+  }
 }

@@ -5,13 +5,12 @@ import io.phenixdb.storage.error.SqlState;
 import io.phenixdb.storage.log.manifest.DatabaseDirectory;
 import io.phenixdb.storage.log.manifest.DurableFiles;
 import io.phenixdb.storage.runtime.file.Disk;
+import io.phenixdb.storage.runtime.json.JsonEnvelope;
 import io.phenixdb.storage.runtime.json.JsonText;
-import io.phenixdb.storage.runtime.json.RecordJson;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
-import java.util.LinkedHashMap;
 import java.util.Map;
 
 /**
@@ -28,6 +27,8 @@ final class BackupFile {
   private static final long ENCRYPTED_VERSION = 2;
   private static final long SERIES_VERSION = 3;
   private static final long FORMAT_VERSION = 4;
+  private static final JsonEnvelope ENVELOPE =
+      new JsonEnvelope(FORMAT, FORMAT_VERSION, "backup", "use another backup");
 
   private BackupFile() {}
 
@@ -37,15 +38,11 @@ final class BackupFile {
   }
 
   static void write(Disk disk, Path folder, BackupContents contents) throws IOException {
-    Map<String, Object> body = RecordJson.toJson(contents);
-    Map<String, Object> json = new LinkedHashMap<>();
-    json.put("format", FORMAT);
     boolean isEncrypted = disk.exists(folder.resolve(DatabaseDirectory.ENCRYPTION));
     long withoutSeries = isEncrypted ? ENCRYPTED_VERSION : FIRST_VERSION;
     long withoutSettings = contents.hasSeries() ? SERIES_VERSION : withoutSeries;
-    json.put("formatVersion", contents.hasSettings() ? FORMAT_VERSION : withoutSettings);
-    json.put("crc32c", JsonText.checksum(body));
-    json.put("backup", body);
+    Map<String, Object> json =
+        ENVELOPE.wrap(contents.hasSettings() ? FORMAT_VERSION : withoutSettings, contents);
     DurableFiles.replace(
         disk, folder.resolve(NAME), JsonText.write(json).getBytes(StandardCharsets.UTF_8));
   }
@@ -70,40 +67,14 @@ final class BackupFile {
               + NAME
               + ", which a backup writes last; take the backup again or choose another folder");
     }
-    String text;
-    try (InputStream in = disk.stream(file)) {
-      text = new String(in.readAllBytes(), StandardCharsets.UTF_8);
-    } catch (IOException e) {
-      throw new DatabaseException(
-          SqlState.DATA_CORRUPTED, "cannot read " + file + ": " + e.getMessage(), e);
-    }
-    if (!(JsonText.read(text, file.toString()) instanceof Map<?, ?> json)
-        || !FORMAT.equals(json.get("format"))
-        || !(json.get("formatVersion") instanceof Long version)) {
-      throw damaged(file);
-    }
-    if (version > FORMAT_VERSION) {
-      throw new DatabaseException(
-          SqlState.FEATURE_NOT_SUPPORTED,
-          "the backup in "
-              + folder
-              + " has format version "
-              + version
-              + ", this release reads up to "
-              + FORMAT_VERSION
-              + "; use a newer release");
-    }
-    Object body = json.get("backup");
-    if (!(json.get("crc32c") instanceof Long crc)
-        || body == null
-        || JsonText.checksum(body) != crc) {
-      throw damaged(file);
-    }
-    return RecordJson.fromJson(body, BackupContents.class, file.toString());
-  }
-
-  private static DatabaseException damaged(Path file) {
-    return new DatabaseException(
-        SqlState.DATA_CORRUPTED, file + " is damaged at offset 0; use another backup");
+    Map<?, ?> json =
+        ENVELOPE.read(
+            file,
+            () -> {
+              try (InputStream in = disk.stream(file)) {
+                return in.readAllBytes();
+              }
+            });
+    return ENVELOPE.unwrap(file, json, BackupContents.class);
   }
 }

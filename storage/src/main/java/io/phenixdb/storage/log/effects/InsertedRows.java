@@ -183,12 +183,7 @@ public final class InsertedRows {
 
   /** All columns as an array. */
   public ColumnVector[] columns() {
-    Batch all = rows();
-    ColumnVector[] columns = new ColumnVector[all.width()];
-    for (int i = 0; i < columns.length; i++) {
-      columns[i] = all.column(i);
-    }
-    return columns;
+    return rows().columns();
   }
 
   /** Whether the columns' arrays stay as they are for ever. */

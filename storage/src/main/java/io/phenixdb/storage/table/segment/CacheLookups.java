@@ -44,7 +44,7 @@ public final class CacheLookups {
     }
     for (int i = 0; i < columnIds.length; i++) {
       if (columns[i] instanceof ColumnVector column && !column.type().equals(types[i])) {
-        columns[i] = Segment.as(column, types[i]);
+        columns[i] = column.as(types[i]);
       }
     }
     segment.cached().countHits(hits);
@@ -80,7 +80,7 @@ public final class CacheLookups {
         counter = caches[i];
         hits++;
         if (!column.type().equals(type)) {
-          columns[i] = Segment.as(column, type);
+          columns[i] = column.as(type);
         }
       }
     }

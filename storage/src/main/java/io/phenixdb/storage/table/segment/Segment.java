@@ -2,10 +2,8 @@ package io.phenixdb.storage.table.segment;
 
 import io.phenixdb.storage.catalog.Tier;
 import io.phenixdb.storage.catalog.TierPlace;
-import io.phenixdb.storage.column.batch.ArrayColumn;
 import io.phenixdb.storage.column.batch.BytesColumn;
 import io.phenixdb.storage.column.batch.ColumnVector;
-import io.phenixdb.storage.column.batch.DoubleColumn;
 import io.phenixdb.storage.column.batch.LongColumn;
 import io.phenixdb.storage.column.batch.NullColumns;
 import io.phenixdb.storage.column.batch.VectorBlock;
@@ -25,7 +23,6 @@ import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Objects;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.IntUnaryOperator;
@@ -371,7 +368,7 @@ public final class Segment {
       return NullColumns.of(type, blockRows(block));
     }
     ColumnVector column = columnAt(block, position);
-    return column.type().equals(type) ? column : as(column, type);
+    return column.as(type);
   }
 
   /**
@@ -401,7 +398,7 @@ public final class Segment {
         singly
             ? reader.decode(block, position, rows, count)
             : columnFor(block, position, count).gather(rows, count);
-    return column.type().equals(type) ? column : as(column, type);
+    return column.as(type);
   }
 
   /** A COLD block is decoded even for one row, which says little about further reads. */
@@ -454,7 +451,7 @@ public final class Segment {
       return NullColumns.of(type, blockRows(block));
     }
     ColumnVector column = cached.peek(slot(block, position));
-    return column == null || column.type().equals(type) ? column : as(column, type);
+    return column == null ? null : column.as(type);
   }
 
   /** Its part of the block cache. */
@@ -492,23 +489,6 @@ public final class Segment {
       rows += resident ? blockRows(block) : 0;
     }
     return rows;
-  }
-
-  /** The same values with another type of the same layout. */
-  static ColumnVector as(ColumnVector column, DataType type) {
-    return switch (column) {
-      case LongColumn c -> new LongColumn(type, c.values(), c.nulls(), c.size());
-      case DoubleColumn c -> new DoubleColumn(type, c.values(), c.nulls(), c.size());
-      case BytesColumn c -> c.withType(type);
-      case VectorColumn c -> new VectorColumn(type, c.values(), c.nulls(), c.size());
-      case ArrayColumn c ->
-          new ArrayColumn(
-              type,
-              as(c.elements(), Objects.requireNonNull(type.component())),
-              c.offsets(),
-              c.nulls(),
-              c.size());
-    };
   }
 
   private int slot(int block, int position) {

@@ -6,6 +6,7 @@ import io.phenixdb.storage.runtime.file.Disk;
 import io.phenixdb.storage.runtime.file.Disk.DiskFile;
 import io.phenixdb.storage.runtime.file.DiskFailure;
 import io.phenixdb.storage.runtime.file.FileContent;
+import io.phenixdb.storage.runtime.file.Sha256;
 import io.phenixdb.storage.tier.RemoteStore;
 import io.phenixdb.storage.tier.StoredImage;
 import io.phenixdb.storage.tier.encryption.EncryptedLayout.Header;
@@ -15,7 +16,6 @@ import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -75,13 +75,9 @@ final class EncryptedStore implements RemoteStore {
   }
 
   private static Header header(String name, DataKey key) {
-    try {
-      MessageDigest digest = MessageDigest.getInstance("SHA-256");
-      byte[] salt = digest.digest(name.getBytes(StandardCharsets.UTF_8));
-      return new Header(EncryptedLayout.FORMAT_VERSION, key.id(), salt);
-    } catch (NoSuchAlgorithmException e) {
-      throw new DatabaseException(SqlState.INTERNAL_ERROR, "this JDK has no SHA-256", e);
-    }
+    MessageDigest digest = Sha256.digest();
+    byte[] salt = digest.digest(name.getBytes(StandardCharsets.UTF_8));
+    return new Header(EncryptedLayout.FORMAT_VERSION, key.id(), salt);
   }
 
   /** An object as it is stored. */

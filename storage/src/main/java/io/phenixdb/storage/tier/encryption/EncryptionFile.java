@@ -1,18 +1,16 @@
 package io.phenixdb.storage.tier.encryption;
 
 import io.phenixdb.storage.error.DatabaseException;
-import io.phenixdb.storage.error.SqlState;
 import io.phenixdb.storage.log.manifest.DatabaseDirectory;
 import io.phenixdb.storage.log.manifest.DurableFiles;
 import io.phenixdb.storage.runtime.file.Disk;
+import io.phenixdb.storage.runtime.json.JsonEnvelope;
 import io.phenixdb.storage.runtime.json.JsonText;
-import io.phenixdb.storage.runtime.json.RecordJson;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Iterator;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -43,6 +41,10 @@ record EncryptionFile(
 
   /** Of databases whose schemas have keys; 1 without. */
   private static final long FORMAT_VERSION = 2;
+
+  private static final JsonEnvelope ENVELOPE =
+      new JsonEnvelope(
+          FORMAT, FORMAT_VERSION, "encryption", "restore that file from a backup of the database");
 
   /** Destroyed keys whose schemas are still known by name. */
   private static final int MAX_DESTROYED = 1000;
@@ -84,12 +86,7 @@ record EncryptionFile(
 
   /** Replaces the file of a folder; afterwards it survives a power failure. */
   void write(Disk disk, Path folder) throws IOException {
-    Map<String, Object> body = RecordJson.toJson(this);
-    Map<String, Object> json = new LinkedHashMap<>();
-    json.put("format", FORMAT);
-    json.put("formatVersion", schemaKeys.isEmpty() ? 1L : FORMAT_VERSION);
-    json.put("crc32c", JsonText.checksum(body));
-    json.put("encryption", body);
+    Map<String, Object> json = ENVELOPE.wrap(schemaKeys.isEmpty() ? 1 : FORMAT_VERSION, this);
     json.put("about", ABOUT);
     DurableFiles.replace(
         disk, folder.resolve(NAME), JsonText.write(json).getBytes(StandardCharsets.UTF_8));
@@ -102,40 +99,12 @@ record EncryptionFile(
    */
   static EncryptionFile read(Disk disk, Path folder) {
     Path file = folder.resolve(NAME);
-    String text;
-    try {
-      byte[] bytes = disk.read(file, 0, Math.toIntExact(disk.sizeBytes(file)));
-      text = new String(bytes, StandardCharsets.UTF_8);
-    } catch (IOException e) {
-      throw new DatabaseException(
-          SqlState.DATA_CORRUPTED, "cannot read " + file + ": " + e.getMessage(), e);
-    }
-    if (!(JsonText.read(text, file.toString()) instanceof Map<?, ?> json)
-        || !FORMAT.equals(json.get("format"))
-        || !(json.get("formatVersion") instanceof Long version)) {
-      throw damaged(file);
-    }
-    if (version > FORMAT_VERSION) {
-      throw new DatabaseException(
-          SqlState.FEATURE_NOT_SUPPORTED,
-          file + " has format version " + version + "; open the database with a newer release");
-    }
-    Object body = json.get("encryption");
-    if (!(json.get("crc32c") instanceof Long crc)
-        || body == null
-        || JsonText.checksum(body) != crc) {
-      throw damaged(file);
-    }
-    EncryptionFile read = RecordJson.fromJson(body, EncryptionFile.class, file.toString());
+    Map<?, ?> json =
+        ENVELOPE.read(file, () -> disk.read(file, 0, Math.toIntExact(disk.sizeBytes(file))));
+    EncryptionFile read = ENVELOPE.unwrap(file, json, EncryptionFile.class);
     if (read.keys.isEmpty()) {
-      throw damaged(file);
+      throw ENVELOPE.damaged(file);
     }
     return read;
-  }
-
-  private static DatabaseException damaged(Path file) {
-    return new DatabaseException(
-        SqlState.DATA_CORRUPTED,
-        file + " is damaged at offset 0; restore that file from a backup of the database");
   }
 }

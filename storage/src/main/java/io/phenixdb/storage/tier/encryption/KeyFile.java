@@ -3,6 +3,7 @@ package io.phenixdb.storage.tier.encryption;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
 import io.phenixdb.storage.runtime.file.DiskFailure;
+import io.phenixdb.storage.runtime.file.Sha256;
 import io.phenixdb.storage.tier.encryption.Sealing.Piece;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -10,8 +11,6 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.HexFormat;
@@ -99,12 +98,8 @@ final class KeyFile implements MasterKeys {
   }
 
   private static String name(byte[] key) {
-    try {
-      byte[] digest = MessageDigest.getInstance("SHA-256").digest(key);
-      return HexFormat.of().formatHex(digest, 0, NAME_BYTES);
-    } catch (NoSuchAlgorithmException e) {
-      throw new DatabaseException(SqlState.INTERNAL_ERROR, "this JDK has no SHA-256", e);
-    }
+    byte[] digest = Sha256.digest().digest(key);
+    return HexFormat.of().formatHex(digest, 0, NAME_BYTES);
   }
 
   @Override

@@ -4,13 +4,12 @@ import io.phenixdb.storage.column.codec.ByteReader;
 import io.phenixdb.storage.column.codec.ByteWriter;
 import io.phenixdb.storage.engine.EventJournal.AuditEvent;
 import io.phenixdb.storage.error.DatabaseException;
+import io.phenixdb.storage.runtime.file.Sha256;
 import io.phenixdb.storage.tier.encryption.Encryption;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.time.Clock;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -127,11 +126,7 @@ public final class AuditTrail implements AutoCloseable {
   }
 
   private static byte[] hash(byte[] content) {
-    try {
-      return MessageDigest.getInstance("SHA-256").digest(content);
-    } catch (NoSuchAlgorithmException e) {
-      throw new IllegalStateException("each JDK has SHA-256", e);
-    }
+    return Sha256.digest().digest(content);
   }
 
   private static Entry read(ByteReader in) {
