@@ -855,7 +855,7 @@
                 using,
                 new SqlNodeList(list, Span.of(using).end(this)));
         }
-        [ <AS> alias = SimpleIdentifier() { e2 = MergedAlias.INSTANCE.createCall(getPos(), e2, alias); } ]
+        [ LOOKAHEAD({ getToken(1).kind == AS && getToken(2).kind != OF }) <AS> alias = SimpleIdentifier() { e2 = MergedAlias.INSTANCE.createCall(getPos(), e2, alias); } ]
         { return e2; }]]></replacevalue>
     </change-template>
 
