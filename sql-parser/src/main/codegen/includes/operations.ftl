@@ -98,7 +98,7 @@ Statement OperationStatement() :
         SimpleIdentifier() table = CompoundIdentifier()
         { return new AnalyzeCompression(s.end(this), table); }
     |
-        [ MaintenanceOptions() | <VERBOSE> ] { return AnalyzedTables(s); }
+        [ MaintenanceOptions() | <VERBOSE> ] { return AnalyzedTables(s, false); }
     )
 |
     <BACKUP> { s = span(); }

@@ -425,48 +425,54 @@ SqlNode ReindexStatement() :
     { return new Reindex(s.end(this), object, name); }
 }
 
-/** Old row versions are removed in the background, so VACUUM does what ANALYZE does. */
+/** Old row versions are removed in the background, so only VACUUM FULL does more than ANALYZE. */
 SqlNode VacuumStatement() :
 {
     final Span s;
+    boolean full = false;
 }
 {
     SimpleIdentifier() { s = span(); }
     (
-        MaintenanceOptions()
+        full = MaintenanceOptions()
     |
-        [ <FULL> ]
+        [ <FULL> { full = true; } ]
         [ LOOKAHEAD({ wordAhead("FREEZE") }) SimpleIdentifier() ]
         [ LOOKAHEAD(1) <VERBOSE> ]
         [ LOOKAHEAD(1) <ANALYZE> ]
     )
-    { return AnalyzedTables(s); }
+    { return AnalyzedTables(s, full); }
 }
 
-void MaintenanceOptions() :
+/** Returns whether FULL is on. */
+boolean MaintenanceOptions() :
 {
+    boolean full;
 }
 {
-    <LPAREN> MaintenanceOption() ( <COMMA> MaintenanceOption() )* <RPAREN>
+    <LPAREN> full = MaintenanceOption(false) ( <COMMA> full = MaintenanceOption(full) )* <RPAREN>
+    { return full; }
 }
 
-void MaintenanceOption() :
+boolean MaintenanceOption(boolean full) :
 {
     final SqlIdentifier name;
+    SqlNode value = null;
 }
 {
-    ( <FULL> | name = SimpleIdentifier() { AnalyzeTable.requireOption(name); } )
-    [ OptionValue() ]
+    <FULL> [ value = OptionValue() ] { return AnalyzeTable.isOn(value); }
+|
+    name = SimpleIdentifier() { AnalyzeTable.requireOption(name); } [ OptionValue() ] { return full; }
 }
 
-Statement AnalyzedTables(Span s) :
+Statement AnalyzedTables(Span s, boolean full) :
 {
     final List<List<String>> columns = new ArrayList<List<String>>();
     final List<SqlNode> tables = new ArrayList<SqlNode>();
 }
 {
     [ AddAnalyzedTable(tables, columns) ( <COMMA> AddAnalyzedTable(tables, columns) )* ]
-    { return new AnalyzeTable(s.end(this), new SqlNodeList(tables, s.pos()), columns); }
+    { return new AnalyzeTable(s.end(this), new SqlNodeList(tables, s.pos()), columns, full); }
 }
 
 void AddAnalyzedTable(List<SqlNode> tables, List<List<String>> columns) :

@@ -145,12 +145,14 @@ SqlNode DeleteHistoryStatement() :
 {
     final Span s;
     final SqlIdentifier table;
+    SqlNode where = null;
     SqlNode before = null;
 }
 {
     <DELETE> { s = span(); } SimpleIdentifier() <FROM> table = CompoundIdentifier()
     [ <BEFORE> [ LOOKAHEAD(1) <SYSTEM_TIME> ] before = Expression(ExprContext.ACCEPT_SUB_QUERY) ]
-    { return new DeleteHistory(s.end(this), table, before); }
+    [ where = Where() ]
+    { return new DeleteHistory(s.end(this), table, before, where); }
 }
 
 /** REFRESH CONTINUOUS [EVERY interval] [FINAL AFTER interval], or TimescaleDB's words for the first two. */

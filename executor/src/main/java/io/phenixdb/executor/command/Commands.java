@@ -110,7 +110,7 @@ public final class Commands implements CommandRunner {
       case Command.BackupDatabase ignored -> Placement.OUTSIDE;
       case Command.VerifyBackup ignored -> Placement.OUTSIDE;
       case Command.RestoreDatabase ignored -> Placement.OUTSIDE;
-      case Command.Analyze ignored -> Placement.OUTSIDE;
+      case Command.Analyze _, Command.Erase _ -> Placement.OUTSIDE;
       case Command.Cluster ignored -> Placement.OUTSIDE;
       case Command.AnalyzeCompression ignored -> Placement.OUTSIDE;
     };
@@ -223,6 +223,7 @@ public final class Commands implements CommandRunner {
       case Command.VerifyBackup verify -> backups.verify(verify, context);
       case Command.RestoreDatabase restore -> backups.restore(restore, context);
       case Command.Analyze analyze -> maintenance.analyze(analyze, context);
+      case Command.Erase erase -> maintenance.erase(erase, context);
       case Command.AnalyzeCompression analyze -> CompressionRows.of(analyze.table(), context);
       case Command.RunProcedure call -> context.runProcedure(call, parameters);
       case Command.SetConstraints set -> {

@@ -311,7 +311,7 @@ record PreparedPlan(
       case Command.BackupDatabase ignored -> StatementKind.OTHER;
       case Command.VerifyBackup ignored -> StatementKind.OTHER;
       case Command.RestoreDatabase ignored -> StatementKind.OTHER;
-      case Command.Analyze ignored -> StatementKind.OTHER;
+      case Command.Analyze _, Command.Erase _ -> StatementKind.OTHER;
       case Command.AnalyzeCompression ignored -> StatementKind.OTHER;
       case Command.RunProcedure ignored -> StatementKind.OTHER;
       case Command.SetConstraints ignored -> StatementKind.TRANSACTION;

@@ -1,11 +1,10 @@
 package io.phenixdb.parser.statement;
 
 import io.phenixdb.parser.error.ParseError;
-import io.phenixdb.parser.tree.Children;
 import io.phenixdb.parser.tree.Statement;
-import io.phenixdb.parser.tree.SyntaxNode;
 import io.phenixdb.parser.tree.Texts;
 import java.util.List;
+import java.util.Locale;
 import java.util.Set;
 import org.apache.calcite.sql.SqlIdentifier;
 import org.apache.calcite.sql.SqlNode;
@@ -14,7 +13,7 @@ import org.apache.calcite.sql.SqlWriter;
 import org.apache.calcite.sql.parser.SqlParserPos;
 import org.jspecify.annotations.Nullable;
 
-/** {@code ANALYZE [table, ...]}: gathers statistics. */
+/** {@code ANALYZE [table, ...]} or {@code VACUUM [FULL] [table, ...]}. */
 public final class AnalyzeTable extends Statement {
 
   private static final Set<String> OPTIONS =
@@ -35,22 +34,40 @@ public final class AnalyzeTable extends Statement {
 
   private final SqlNodeList tables;
   private final List<List<String>> columns;
+  private final boolean full;
 
   /** Creates the node. */
-  public AnalyzeTable(SqlParserPos position, SqlNodeList tables, List<List<String>> columns) {
+  public AnalyzeTable(
+      SqlParserPos position, SqlNodeList tables, List<List<String>> columns, boolean full) {
     super(position);
     this.columns = List.copyOf(columns);
     this.tables = tables;
+    this.full = full;
   }
 
   /**
-   * Refuses a word that is no option of PostgreSQL's VACUUM or ANALYZE. The options have no effect.
+   * Refuses a word that is no option of PostgreSQL's VACUUM or ANALYZE. These options have no
+   * effect.
    */
   public static void requireOption(SqlIdentifier name) {
     if (!OPTIONS.contains(name.getSimple())) {
       throw ParseError.syntax(
           name.getParserPosition(), "unrecognized option \"" + name.getSimple() + "\"", null);
     }
+  }
+
+  /** Reads the value of a Boolean option, which is on without one. */
+  public static boolean isOn(@Nullable SqlNode value) {
+    String text = value == null ? "on" : value.toString().toLowerCase(Locale.ROOT).replace("'", "");
+    if (value != null && !text.matches("true|on|1|false|off|0")) {
+      throw ParseError.syntax(value.getParserPosition(), "FULL requires a Boolean value", null);
+    }
+    return text.matches("true|on|1");
+  }
+
+  /** Returns whether deleted rows are erased from the files. */
+  public boolean full() {
+    return full;
   }
 
   /** Returns the names of the tables; none means all. */
@@ -65,17 +82,7 @@ public final class AnalyzeTable extends Statement {
 
   @Override
   public String title() {
-    return "ANALYZE";
-  }
-
-  @Override
-  protected List<@Nullable SqlNode> children() {
-    return List.<SqlNode>of(tables);
-  }
-
-  @Override
-  protected SyntaxNode withChildren(SqlParserPos position, Children children) {
-    return new AnalyzeTable(position, children.list(0), columns);
+    return full ? "VACUUM FULL" : "ANALYZE";
   }
 
   @Override

@@ -9,21 +9,23 @@ import org.apache.calcite.sql.SqlWriter;
 import org.apache.calcite.sql.parser.SqlParserPos;
 import org.jspecify.annotations.Nullable;
 
-/** {@code DELETE HISTORY FROM table [BEFORE SYSTEM_TIME moment]}. */
+/** {@code DELETE HISTORY FROM table [BEFORE SYSTEM_TIME moment] [WHERE condition]}. */
 public final class DeleteHistory extends Statement {
 
   private final SqlIdentifier table;
   private final @Nullable SqlNode before;
+  private final @Nullable SqlNode where;
 
-  /**
-   * Creates the node.
-   *
-   * @param before the moment until which versions have ended that go; null for all
-   */
-  public DeleteHistory(SqlParserPos position, SqlIdentifier table, @Nullable SqlNode before) {
+  /** Creates the node. */
+  public DeleteHistory(
+      SqlParserPos position,
+      SqlIdentifier table,
+      @Nullable SqlNode before,
+      @Nullable SqlNode where) {
     super(position);
     this.table = table;
     this.before = before;
+    this.where = where;
   }
 
   /** Returns the name of the table. */
@@ -31,7 +33,12 @@ public final class DeleteHistory extends Statement {
     return table;
   }
 
-  /** Returns the moment until which versions have ended that go; null for all. */
+  /** Returns the condition on the versions, or null. */
+  public @Nullable SqlNode where() {
+    return where;
+  }
+
+  /** Returns the time by which the versions must have ended, or null. */
   public @Nullable SqlNode before() {
     return before;
   }
@@ -51,5 +58,6 @@ public final class DeleteHistory extends Statement {
     writer.keyword("DELETE HISTORY FROM");
     Texts.write(writer, table);
     Texts.clause(writer, "BEFORE SYSTEM_TIME", before);
+    Texts.clause(writer, "WHERE", where);
   }
 }

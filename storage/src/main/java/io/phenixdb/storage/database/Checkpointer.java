@@ -235,6 +235,16 @@ final class Checkpointer {
     retention.requireDeleted();
   }
 
+  /** Whether a reader keeps log files from being deleted. */
+  boolean isLogHeld() {
+    return retention.isHeld();
+  }
+
+  /** As {@link IndexFiles#stopSaving}. */
+  synchronized void stopSaving(long indexId) {
+    indexFiles.stopSaving(indexId);
+  }
+
   EngineMetrics.Checkpoints completed() {
     return completed;
   }

@@ -224,6 +224,11 @@ abstract class ForwardingEngine implements StorageEngine {
   }
 
   @Override
+  public List<String> erase(List<TableDefinition> tables, Runnable check) {
+    return call(engine -> engine.erase(tables, check));
+  }
+
+  @Override
   public CheckReport check() {
     return call(engine -> engine.check());
   }

@@ -17,8 +17,10 @@ import io.phenixdb.storage.tier.StoredImage;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -57,6 +59,8 @@ final class IndexFiles implements IndexFollowers.SavedIndexes {
   private final IndexMappings mappings;
   private final IndexFollowers followers;
   private final Map<Long, Saved> saved = new HashMap<>();
+
+  private final Set<Long> unsaved = new HashSet<>();
 
   /**
    * The last attempt to write a file.
@@ -144,13 +148,23 @@ final class IndexFiles implements IndexFollowers.SavedIndexes {
 
   private boolean due(Owner owner, int share) {
     DerivedIndex index = followers.findLoaded(owner.id());
-    if (index == null || index.unsavedChanges() == 0) {
+    if (index == null || index.unsavedChanges() == 0 || unsaved.contains(owner.id())) {
       return false;
     }
     Saved before = saved.get(owner.id());
     return before == null
         || (before.file() == null && share == CHECKPOINT_SHARE)
         || (index.unsavedChanges() - before.changes()) * share > index.savedEntries();
+  }
+
+  /**
+   * Gives up the file of an index that keeps the keys of deleted rows in memory. The next opening
+   * builds the index from its tables.
+   */
+  void stopSaving(long indexId) {
+    var _ = followers.find(indexId); // A deferred index needs its file.
+    unsaved.add(indexId);
+    saved.remove(indexId);
   }
 
   /** Writes the files that are due. One that cannot be written stays what it was, or absent. */

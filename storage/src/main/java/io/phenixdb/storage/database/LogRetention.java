@@ -74,6 +74,10 @@ final class LogRetention {
     return hold;
   }
 
+  synchronized boolean isHeld() {
+    return !holds.isEmpty();
+  }
+
   /** Releases files that hold no record after the position, as far as they may go. */
   synchronized void truncateBefore(LogPosition position) {
     LogPosition limit = position;

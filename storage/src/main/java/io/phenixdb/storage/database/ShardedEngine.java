@@ -222,6 +222,11 @@ final class ShardedEngine extends ForwardingEngine {
   }
 
   @Override
+  public List<String> erase(List<TableDefinition> tables, Runnable check) {
+    return concatenated(engine -> engine.erase(tables, check)).stream().distinct().toList();
+  }
+
+  @Override
   public CheckReport check() {
     return ShardReports.check(ofAll(StorageDatabase::check));
   }

@@ -528,6 +528,14 @@ final class StorageDatabase implements StorageEngine, ShardEngine {
     storeRemotely();
   }
 
+  @Override
+  public List<String> erase(List<TableDefinition> tables, Runnable check) {
+    checkWritable();
+    List<String> places = new Erasure(parts, check).run(tables);
+    storeRemotely();
+    return places;
+  }
+
   private void storeRemotely() {
     if (remote != null) {
       remote.tryRun();

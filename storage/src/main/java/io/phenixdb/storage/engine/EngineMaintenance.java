@@ -1,11 +1,13 @@
 package io.phenixdb.storage.engine;
 
+import io.phenixdb.storage.catalog.TableDefinition;
 import io.phenixdb.storage.engine.report.BackupProgress;
 import io.phenixdb.storage.engine.report.BackupReport;
 import io.phenixdb.storage.engine.report.CheckReport;
 import io.phenixdb.storage.engine.report.EncryptionState;
 import io.phenixdb.storage.engine.spi.IndexBuildWait;
 import java.nio.file.Path;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** Checkpoints, checks, backups, branches, encryption and index upkeep. Thread-safe. */
@@ -26,6 +28,15 @@ public interface EngineMaintenance {
    * little of the log.
    */
   void checkpoint();
+
+  /**
+   * Removes the deleted rows and dropped columns of some tables from the segments, key files, graph
+   * files, learned counts and log of this node, while others read and write.
+   *
+   * @param check throws when the caller is cancelled
+   * @return the places that still hold such rows, each as a noun phrase
+   */
+  List<String> erase(List<TableDefinition> tables, Runnable check);
 
   /** Verifies every checksum, every key index and every derived index against its table. */
   CheckReport check();

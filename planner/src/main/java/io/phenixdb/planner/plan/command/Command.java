@@ -387,6 +387,9 @@ public sealed interface Command extends PlannedStatement {
   /** ANALYZE; an empty list means all tables. */
   record Analyze(List<TableDefinition> tables) implements Command {}
 
+  /** VACUUM FULL: erases the deleted rows of some tables from the files; of all without any. */
+  record Erase(List<TableDefinition> tables) implements Command {}
+
   /** ANALYZE COMPRESSION: one row a column. */
   record AnalyzeCompression(TableDefinition table) implements Command {}
 

@@ -202,12 +202,8 @@ public final class StatementAuthorization {
       case Command.VerifyBackup ignored -> check.requireExternalAccess("read backups");
       case Command.RestoreDatabase ignored -> check.requireExternalAccess("restore a database");
       case Command.AlterSystem ignored -> check.requireSuperuser("change settings of the system");
-      case Command.Analyze analyze -> {
-        if (analyze.tables().isEmpty()) {
-          check.requireSuperuser("analyze all tables");
-        }
-        analyze.tables().forEach(this::owner);
-      }
+      case Command.Analyze analyze -> ownerOfAll(analyze.tables(), "analyze");
+      case Command.Erase erase -> ownerOfAll(erase.tables(), "vacuum");
       case Command.AnalyzeCompression analyze -> owner(analyze.table());
       case Command.LockTables lock ->
           lock.tables()
@@ -501,5 +497,13 @@ public final class StatementAuthorization {
 
   private void owner(Kind kind, long id) {
     check.requireOwner(SecuredObject.of(kind, id));
+  }
+
+  /** An empty list stands for all tables. */
+  private void ownerOfAll(List<TableDefinition> tables, String action) {
+    if (tables.isEmpty()) {
+      check.requireSuperuser(action + " all tables");
+    }
+    tables.forEach(this::owner);
   }
 }

@@ -26,7 +26,7 @@ record MentionedNames(DdlScope scope) {
         requireColumn(table, column);
       }
     }
-    return new Command.Analyze(tables);
+    return statement.full() ? new Command.Erase(tables) : new Command.Analyze(tables);
   }
 
   Command plan(NoEffect statement) {

@@ -16,6 +16,7 @@ import io.phenixdb.planner.plan.physical.ModifyPlan;
 import io.phenixdb.planner.security.access.AccessCheck;
 import io.phenixdb.planner.statement.query.PastMoments;
 import io.phenixdb.planner.statement.query.StatementScope;
+import io.phenixdb.planner.syntax.Trees;
 import io.phenixdb.planner.syntax.error.StatementErrors;
 import io.phenixdb.storage.catalog.ColumnDefinition;
 import io.phenixdb.storage.catalog.SystemVersioning;
@@ -30,11 +31,10 @@ import org.apache.calcite.sql.SqlNode;
 
 /**
  * Plans DELETE HISTORY, which is for the owner of a table alone. Its input has the id and the end
- * of each version, and one row without an id for the time of BEFORE. Stateless.
+ * of each version, and one row without an id for the time of BEFORE. With WHERE it has no times,
+ * because the history of the other rows stays complete. Stateless.
  */
 final class HistoryDeletion {
-  private static final String ROWS = "v";
-
   private HistoryDeletion() {}
 
   static PlannedStatement.Modification plan(DeleteHistory statement, StatementScope scope) {
@@ -42,18 +42,22 @@ final class HistoryDeletion {
     SystemVersioning versioning = Objects.requireNonNull(table.versioning());
     ColumnDefinition end = table.columns().get(table.ordinalOf(versioning.endColumnId()));
     PastMoments before = new PastMoments(statement.before(), null);
-    SqlNode condition =
+    String alias = table.name().name();
+    SqlNode ended =
         statement.before() == null
             ? truth(true)
-            : atMost(name(ROWS, end.name()), before.earliest(end));
+            : atMost(name(alias, end.name()), before.earliest(end));
+    SqlNode where = statement.where();
     SqlNode versions =
         Selects.of(
-            List.of(name(ROWS, HiddenColumns.ROW_ID), name(ROWS, end.name())),
-            scope.history(table, ROWS),
-            condition);
+            List.of(
+                name(alias, HiddenColumns.ROW_ID),
+                where == null ? name(alias, end.name()) : nullOf(end.type())),
+            scope.history(table, alias),
+            where == null ? ended : Trees.and(ended, where));
     Query rows =
         scope.query(
-            statement.before() == null
+            statement.before() == null || where != null
                 ? versions
                 : unionAll(
                     List.of(

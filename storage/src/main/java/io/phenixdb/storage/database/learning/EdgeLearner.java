@@ -1,17 +1,19 @@
 package io.phenixdb.storage.database.learning;
 
 import io.phenixdb.storage.catalog.Catalog;
+import io.phenixdb.storage.catalog.LearnedTable;
 import io.phenixdb.storage.catalog.PropertyGraphDefinition;
-import io.phenixdb.storage.catalog.PropertyGraphDefinition.EdgeTable;
 import io.phenixdb.storage.catalog.TableDefinition;
 import io.phenixdb.storage.column.batch.Batch;
 import io.phenixdb.storage.column.batch.BatchCursor;
+import io.phenixdb.storage.column.batch.BytesColumn;
 import io.phenixdb.storage.column.batch.LongColumn;
 import io.phenixdb.storage.database.learning.UsedEdges.Edge;
 import io.phenixdb.storage.database.learning.UsedEdges.Use;
 import io.phenixdb.storage.engine.AccessEvent;
 import io.phenixdb.storage.engine.Transaction;
 import io.phenixdb.storage.engine.read.GraphReader;
+import io.phenixdb.storage.engine.read.LearnedEdges;
 import io.phenixdb.storage.engine.read.ScanRequest;
 import io.phenixdb.storage.engine.read.ScanStatistics;
 import io.phenixdb.storage.engine.read.TableReader;
@@ -35,7 +37,8 @@ import org.jspecify.annotations.Nullable;
  *   <li>About every second the reads are taken, and the edges found that led from one to the next.
  *       An open snapshot keeps the row versions that were read until then.
  *   <li>Every 10 seconds their uses are counted, in one small transaction a graph.
- *   <li>Every hour edges that are forgotten are deleted. Readers pass them over before.
+ *   <li>Every hour it deletes the counts that have decayed, which readers skip until then, and
+ *       those of vertices that are gone.
  * </ol>
  *
  * <p>Each step examines a bounded number of events and edges, so a busy database is sampled.
@@ -114,6 +117,17 @@ public final class EdgeLearner implements AutoCloseable {
       learnedGraphs(catalog.get()).forEach(this::forget);
     }
     return strengthened;
+  }
+
+  /** Deletes at once all counts that have decayed or lost a vertex, and releases its snapshot. */
+  public synchronized void sweep() {
+    var _ = learn();
+    for (PropertyGraphDefinition graph : catalog.get().graphs().values()) {
+      while (forget(graph) >= MAX_FORGOTTEN) {
+        close();
+      }
+    }
+    close();
   }
 
   private static List<PropertyGraphDefinition> learnedGraphs(Catalog catalog) {
@@ -198,34 +212,48 @@ public final class EdgeLearner implements AutoCloseable {
     }
   }
 
-  /** Deletes what is forgotten; what is too much for one transaction is left to the next time. */
-  private void forget(PropertyGraphDefinition graph) {
-    for (EdgeTable edges : graph.edgeTables()) {
-      if (edges.isLearned()) {
+  /** Deletes as many useless counts as one transaction takes, and returns their number. */
+  private int forget(PropertyGraphDefinition graph) {
+    int deleted = 0;
+    for (int i = 0; i < graph.edgeTables().size(); i++) {
+      if (graph.edgeTables().get(i).isLearned()) {
         try (Transaction transaction = transactions.begin(false)) {
-          TableDefinition table = transaction.catalog().table(edges.learnedTableId());
-          long[] forgotten = table == null ? new long[0] : forgotten(transaction.read(table));
-          if (table != null && forgotten.length > 0) {
-            transaction.delete(table, forgotten, forgotten.length);
+          if (graph.equals(transaction.catalog().graph(graph.name()))
+              && transaction.catalog().table(graph.edgeTables().get(i).learnedTableId())
+                  instanceof TableDefinition table) {
+            long[] rows =
+                forgotten(
+                    transaction.read(table),
+                    transaction.read(graph).learnedEdges(i, clock.millis()));
+            if (rows.length > 0) {
+              transaction.delete(table, rows, rows.length);
+            }
+            deleted += rows.length;
           }
           transaction.commit();
         }
       }
     }
+    return deleted;
   }
 
-  private long[] forgotten(TableReader table) {
+  private long[] forgotten(TableReader table, LearnedEdges edges) {
     long now = clock.millis();
     long[] rows = new long[16];
     int count = 0;
     int[] columns = LearnedRows.columns();
-    int[] all = Arrays.copyOf(columns, columns.length + 1);
+    int[] all = Arrays.copyOf(columns, columns.length + 3);
     all[columns.length] = ScanRequest.ROW_ID;
+    all[columns.length + 1] = LearnedTable.SOURCE;
+    all[columns.length + 2] = LearnedTable.DESTINATION;
     try (BatchCursor cursor = table.scan(ScanRequest.of(all), new ScanStatistics())) {
       for (Batch batch = cursor.next(); batch != null; batch = cursor.next()) {
         for (int row = 0; row < batch.size() && count < MAX_FORGOTTEN; row++) {
           EdgeUse use = LearnedRows.use(batch, row);
-          if (use.times() > 0 && use.isForgotten(now)) {
+          byte[] source = ((BytesColumn) batch.column(columns.length + 1)).get(row);
+          byte[] destination = ((BytesColumn) batch.column(columns.length + 2)).get(row);
+          if (use.times() > 0
+              && (use.isForgotten(now) || !edges.hasVertices(source, destination))) {
             rows = count == rows.length ? Arrays.copyOf(rows, 2 * count) : rows;
             rows[count++] = ((LongColumn) batch.column(columns.length)).get(row);
           }

@@ -31,6 +31,9 @@ public interface LearnedEdges {
    */
   Batch keys(int[] sources, int[] destinations, int count);
 
+  /** Whether both vertices exist whose keys {@link #keys} gives. */
+  boolean hasVertices(byte[] source, byte[] destination);
+
   /** What is remembered of the uses of edges between pairs of vertices. */
   EdgeUse[] uses(int[] sources, int[] destinations, int count);
 

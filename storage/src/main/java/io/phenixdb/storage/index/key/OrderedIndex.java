@@ -251,6 +251,18 @@ public final class OrderedIndex {
     }
   }
 
+  /** Sorts the keys in files again from the rows that remain. The caller must hold a snapshot. */
+  public void rewriteFiles() {
+    KeyRuns before = state.files;
+    if (!before.all().isEmpty()) {
+      try {
+        adopt(KeyRuns.NONE.with(Objects.requireNonNull(rows.files()), rows, before.below()));
+      } catch (IOException e) {
+        throw DiskFailure.of("cannot write keys to a temporary file", e);
+      }
+    }
+  }
+
   /**
    * Adds the sorted keys of the rows with ids in {@code [first, below)}, which are the newest. It
    * merges nothing, so it is quick after {@link #moveToFiles}.

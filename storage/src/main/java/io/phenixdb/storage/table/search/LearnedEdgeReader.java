@@ -160,6 +160,12 @@ final class LearnedEdgeReader implements LearnedEdges {
     }
   }
 
+  @Override
+  public boolean hasVertices(byte[] source, byte[] destination) {
+    return graph.visibleVertex(definition.sourceVertexTable(), source) >= 0
+        && graph.visibleVertex(definition.destinationVertexTable(), destination) >= 0;
+  }
+
   /** The visible vertices with an edge that was used. */
   private int[] learnedVertices() {
     Set<Integer> vertices = new LinkedHashSet<>();

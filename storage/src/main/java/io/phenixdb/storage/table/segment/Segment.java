@@ -22,6 +22,7 @@ import io.phenixdb.storage.tier.ObjectStore.Span;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Consumer;
@@ -324,6 +325,11 @@ public final class Segment {
   /** Whether the segment has a column; if not, it is older than that. */
   public boolean has(int columnId) {
     return position(columnId) >= 0;
+  }
+
+  /** Whether it stores no other columns than these, besides row ids and timestamps. */
+  public boolean hasOnly(int[] wantedIds) {
+    return Arrays.stream(wantedIds).filter(this::has).count() == columnIds.length - 2;
   }
 
   /** The zone map of a column in a block, or null when the segment is older than the column. */

@@ -1,0 +1,172 @@
+package io.phenixdb.storage.database;
+
+import io.phenixdb.storage.catalog.CatalogVersion;
+import io.phenixdb.storage.catalog.PropertyGraphDefinition;
+import io.phenixdb.storage.catalog.SystemVersioning;
+import io.phenixdb.storage.catalog.TableDefinition;
+import io.phenixdb.storage.database.learning.EdgeLearner;
+import io.phenixdb.storage.table.TableStore;
+import io.phenixdb.storage.table.segment.Segment;
+import io.phenixdb.storage.table.state.DatabaseState;
+import io.phenixdb.storage.table.state.SnapshotRegistry;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.BooleanSupplier;
+
+/**
+ * Removes the bytes of deleted rows from the files of one engine. Each step is one that a
+ * checkpoint or a compaction also takes, so a crash between them loses nothing. Used once.
+ *
+ * <ol>
+ *   <li>Delete the learned counts of vertices that are gone, and wait for older snapshots.
+ *   <li>End the log file, and make a checkpoint that releases it and the files of graphs.
+ *   <li>Rewrite each segment that has deleted rows or dropped columns, and the key files.
+ *   <li>Wait until no statement reads the replaced segments, which deletes their files.
+ * </ol>
+ */
+final class Erasure {
+  /** Each wait lets short transactions end. Longer ones are reported. */
+  private static final long PATIENCE_NANOS = TimeUnit.SECONDS.toNanos(5);
+
+  private static final long POLL_NANOS = TimeUnit.MILLISECONDS.toNanos(5);
+  private static final String SNAPSHOTS =
+      "the snapshots of open transactions; run it again when they have ended";
+
+  private final StorageDatabase.Parts parts;
+  private final DatabaseState state;
+  private final Runnable check;
+  private final Set<String> places = new LinkedHashSet<>();
+  private final List<Segment> replaced = new ArrayList<>();
+
+  Erasure(StorageDatabase.Parts parts, Runnable check) {
+    this.parts = parts;
+    this.state = parts.state();
+    this.check = check;
+  }
+
+  /** Returns the places that still hold deleted rows of the tables. */
+  List<String> run(List<TableDefinition> tables) {
+    if (parts.learner() instanceof EdgeLearner learner && parts.log().isLeading()) {
+      learner.sweep();
+    }
+    long start = state.published().timestamp();
+    CatalogVersion catalog = state.published().catalog();
+    var _ = await(() -> state.snapshots().oldest(start) >= start);
+    Set<Long> ids = new LinkedHashSet<>();
+    for (TableDefinition table : tables) {
+      ids.add(table.id());
+      if (table.versioning() instanceof SystemVersioning versioning) {
+        ids.add(versioning.historyTableId());
+      }
+    }
+    for (PropertyGraphDefinition graph : catalog.graphs().values()) {
+      if (graph.tableIds().stream().anyMatch(ids::contains)) {
+        parts.checkpointer().stopSaving(graph.id());
+        graph.edgeTables().forEach(edges -> ids.add(edges.learnedTableId()));
+      }
+    }
+    parts.log().endFile();
+    parts.checkpointer().checkpointAndDeleteLog();
+    for (long id : ids) {
+      if (state.table(id) instanceof TableStore store) {
+        rewrite(store, start);
+      }
+    }
+    if (parts.keyFiles() instanceof KeyFiles files) {
+      parts.checkpointer().checkpoint(); // Saved keys must not be ahead of the segments.
+      files.save(state.tables(), parts.log()::sync);
+    }
+    if (!await(() -> replaced.stream().allMatch(Segment::isReleased))) {
+      places.add(SNAPSHOTS);
+    }
+    addOtherCopies();
+    return List.copyOf(places);
+  }
+
+  private void rewrite(TableStore store, long start) {
+    Set<Segment> done = new HashSet<>();
+    List<Segment> before = List.copyOf(store.segments());
+    while (rewriteNext(store, start, done)) {
+      check.run();
+    }
+    Set<Segment> after = Set.copyOf(store.segments());
+    before.stream().filter(segment -> !after.contains(segment)).forEach(replaced::add);
+    if (after.stream().anyMatch(segment -> hasRowsDeletedBy(start, store, segment))) {
+      places.add(SNAPSHOTS);
+    }
+    SnapshotRegistry.Pin pin = state.snapshots().pin(() -> state.published().timestamp());
+    try {
+      store.keys().all().forEach(index -> index.index().ordered().rewriteFiles());
+    } finally {
+      state.snapshots().unpin(pin);
+    }
+  }
+
+  /** Rewrites one segment, if any needs it. Checkpoints and compactions run between two calls. */
+  private boolean rewriteNext(TableStore store, long start, Set<Segment> done) {
+    synchronized (parts.checkpointer()) {
+      if (!(state.published().catalog().table(store.tableId()) instanceof TableDefinition table)) {
+        return false;
+      }
+      List<Segment> before = List.copyOf(store.segments());
+      for (Segment segment : before) {
+        if (done.add(segment)
+            && (hasRowsDeletedBy(start, store, segment) || !segment.hasOnly(table.columnIds()))) {
+          if (parts.depot().isRemote(segment)) {
+            places.add("the object store and its cache, until they drop the replaced objects");
+          }
+          parts
+              .checkpointer()
+              .rewrite(
+                  store,
+                  table,
+                  List.of(segment),
+                  (_, all, rows) -> rows.put(Placement.of(segment), List.of(all)));
+          store.segments().stream().filter(each -> !before.contains(each)).forEach(done::add);
+          return true;
+        }
+      }
+      return false;
+    }
+  }
+
+  private boolean hasRowsDeletedBy(long timestamp, TableStore store, Segment segment) {
+    return segment.ends().count() > 0
+        && store.segmentRowIds(segment, timestamp).length < segment.rows();
+  }
+
+  private void addOtherCopies() {
+    if (parts.options().operations().logArchive() != null) {
+      places.add("the log archive");
+    }
+    if (parts.journal() != null) {
+      places.add("the journal, until journal_keep_days have passed");
+    }
+    if (parts.log().isShared()) {
+      places.add("the Raft log and the other nodes");
+    }
+    if (parts.checkpointer().isLogHeld()) {
+      places.add("the log that a running backup or a replica still reads");
+    }
+  }
+
+  /** Whether a condition has come to hold. The engine's own upkeep is awaited without a limit. */
+  private boolean await(BooleanSupplier condition) {
+    long deadline = System.nanoTime() + PATIENCE_NANOS;
+    while (true) {
+      parts.checkpointer().releaseUnused();
+      boolean holds = condition.getAsBoolean();
+      boolean hasSnapshots = state.snapshots().oldest(Long.MAX_VALUE) < Long.MAX_VALUE;
+      if (holds || (hasSnapshots && System.nanoTime() - deadline >= 0)) {
+        return holds;
+      }
+      check.run();
+      LockSupport.parkNanos(POLL_NANOS);
+    }
+  }
+}
