@@ -7,6 +7,7 @@ import io.phenixdb.storage.engine.Transaction;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
+import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -39,16 +40,13 @@ public interface Triggers extends AutoCloseable {
    *
    * @param positions where they stood among all; null when no trigger has run
    * @param rows as they are to be written; the old rows of a DELETE
-   * @param vanished ids of the rows that an UPDATE has deleted from one partition, and that a
-   *     trigger has kept out of the other
+   * @param removed whether an UPDATE has already deleted its one row from the old partition
    */
   @SuppressWarnings("ArrayRecordComponent")
-  record Passed(int @Nullable [] positions, Batch rows, long[] vanished) {
-    private static final long[] NO_ROWS = {};
-
-    /** Rows of which none has vanished. */
+  record Passed(int @Nullable [] positions, Batch rows, boolean removed) {
+    /** Rows whose old versions still exist. */
     public Passed(int @Nullable [] positions, Batch rows) {
-      this(positions, rows, NO_ROWS);
+      this(positions, rows, false);
     }
 
     /** The ids of the rows that passed, of those of all. */
@@ -86,8 +84,10 @@ public interface Triggers extends AutoCloseable {
   /**
    * Fires the BEFORE triggers for rows that are about to be replaced, and queues the AFTER triggers
    * for those that pass.
+   *
+   * @param removal deletes a row that leaves its partition; null if all rows must be replaced
    */
-  default Passed update(Change change, long[] rowIds, Batch rows) {
+  default Passed update(Change change, long[] rowIds, Batch rows, @Nullable LongConsumer removal) {
     return new Passed(null, rows);
   }
 

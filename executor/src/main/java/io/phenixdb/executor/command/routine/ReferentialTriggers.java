@@ -36,7 +36,7 @@ record ReferentialTriggers(RowRules rules, Triggers triggers, AfterTriggers queu
         (from, to) -> {
           long[] some = Arrays.copyOfRange(rowIds, from, to);
           Triggers.Passed passed =
-              triggers.update(update, some, LimitOperator.range(rows, from, to - from));
+              triggers.update(update, some, LimitOperator.range(rows, from, to - from), null);
           requireAll(passed.rows().size(), some, table);
           rules.update(
               transaction,

@@ -30,8 +30,9 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.IntConsumer;
+import java.util.function.LongConsumer;
 import java.util.stream.IntStream;
-import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -119,10 +120,10 @@ final class TriggerQueue implements Triggers {
   }
 
   @Override
-  public Passed update(Change change, long[] rowIds, Batch rows) {
+  public Passed update(Change change, long[] rowIds, Batch rows, @Nullable LongConsumer removal) {
     return rows.size() == 0 || !concern(change)
         ? new Passed(null, rows)
-        : changed(change, rowIds, rows);
+        : changed(change, rowIds, rows, removal);
   }
 
   @Override
@@ -136,7 +137,7 @@ final class TriggerQueue implements Triggers {
         .read(change.table())
         .batches(rowIds, rowIds.length, ordinals, new ScanStatistics())
         .stream()
-        .flatMapToLong(some -> Arrays.stream(changed(change, some, null).of(some)))
+        .flatMapToLong(some -> Arrays.stream(changed(change, some, null, null).of(some)))
         .toArray();
   }
 
@@ -145,7 +146,8 @@ final class TriggerQueue implements Triggers {
     return before(change, old, rows).rows();
   }
 
-  private Passed changed(Change change, long[] rowIds, @Nullable Batch rows) {
+  private Passed changed(
+      Change change, long[] rowIds, @Nullable Batch rows, @Nullable LongConsumer removal) {
     TableDefinition table = change.table();
     // A trigger must see the row that is really replaced, and lock after the row is locked.
     host.transaction().lockForWrite(table, rowIds, rows == null);
@@ -158,7 +160,12 @@ final class TriggerQueue implements Triggers {
         && movement(change).orElse(null) instanceof RowMovement movement
         && movement.find(replaced, passed.rows()) instanceof BitSet moving
         && !moving.isEmpty()) {
-      return move(change, rowIds, replaced, passed, moving);
+      return move(
+          change,
+          replaced,
+          passed,
+          moving,
+          removal == null ? null : position -> removal.accept(rowIds[position]));
     }
     after.add(change, replaced, rows == null ? null : passed.rows());
     return passed;
@@ -184,11 +191,13 @@ final class TriggerQueue implements Triggers {
    * Fires the BEFORE triggers for DELETE and INSERT of the moving rows, and queues all rows.
    *
    * @param old the old values of the rows that have passed the triggers for UPDATE
+   * @param removal deletes the row at a position among all, unless it is null
    */
-  private Passed move(Change update, long[] rowIds, Batch old, Passed passed, BitSet moving) {
+  private Passed move(
+      Change update, Batch old, Passed passed, BitSet moving, @Nullable IntConsumer removal) {
+    boolean early = removal != null && old.size() == 1 && removesFirst(update);
     List<Batch> written = new ArrayList<>(List.of(old.select(new int[0], 0)));
     IntStream.Builder positions = IntStream.builder();
-    LongStream.Builder vanished = LongStream.builder();
     for (int i = 0; i < old.size(); i++) {
       int position = passed.positions() instanceof int[] left ? left[i] : i;
       Batch oldRow = old.select(new int[] {i}, 1);
@@ -198,19 +207,33 @@ final class TriggerQueue implements Triggers {
       } else if (before(update.as(Event.DELETE), oldRow, null).rows().size() == 0) {
         continue;
       } else {
+        if (early) {
+          requireNonNull(removal).accept(position);
+        }
         newRow = before(update.as(Event.INSERT), null, newRow).rows();
         after.addMoved(update, oldRow, newRow.size() == 0 ? null : newRow);
+        if (!early && removal != null && newRow.size() == 0) {
+          removal.accept(position);
+        }
       }
-      if (newRow.size() == 0) {
-        vanished.add(rowIds[position]);
-      } else {
+      if (newRow.size() > 0) {
         positions.add(position);
         written.add(newRow);
       }
     }
     List<DataType> types = update.table().columns().stream().map(ColumnDefinition::type).toList();
-    return new Passed(
-        positions.build().toArray(), Columns.concat(written, types), vanished.build().toArray());
+    return new Passed(positions.build().toArray(), Columns.concat(written, types), early);
+  }
+
+  /**
+   * Whether a moving row is deleted before the triggers for INSERT, which could see it. A row that
+   * foreign keys may refer to stays until it is replaced, so that their actions are for an update.
+   */
+  private boolean removesFirst(Change update) {
+    Catalog catalog = host.transaction().catalog();
+    return catalog.childrenOf(update.table().id()).isEmpty()
+        && enabled.forRows(update.as(Event.INSERT), true).stream()
+            .anyMatch(trigger -> TriggerFunctions.mayAccessTables(trigger, catalog));
   }
 
   /**

@@ -336,7 +336,7 @@ final class ConflictRun {
     Batch returned = output.updated(changed, rowIds);
     if (changed.size() > 0) {
       evaluators.checkConstraints(changed, Rule.UPDATE_POLICY, context);
-      long[] ids = writer.update(table, rowIds, changed, null);
+      long[] ids = writer.replace(table, rowIds, passed, null);
       evaluators.checkOptions(changed, context);
       written.addAll(ids, changed.size());
       writer.touched(table).addAll(rowIds, changed.size());

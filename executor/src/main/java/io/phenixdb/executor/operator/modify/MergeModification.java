@@ -118,7 +118,7 @@ public final class MergeModification extends Modification {
             writer.beforeUpdate(change(TriggerDefinition.Event.UPDATE), rowIds, values(rows));
         evaluators.checkConstraints(passed.rows(), Rule.UPDATE_POLICY, context);
         Batch returned = output.updated(returned(carried(rows), passed), passed.of(rowIds));
-        writer.update(evaluators.table(), passed.of(rowIds), passed.rows(), null);
+        writer.replace(evaluators.table(), passed.of(rowIds), passed, null);
         evaluators.checkOptions(passed.rows(), context);
         output.add(returned);
         count += passed.rows().size();

@@ -24,13 +24,18 @@ interface RowWriter {
   /** Deletes rows. */
   void delete(TableDefinition table, long[] rowIds);
 
-  /** Fires the BEFORE triggers of an update, and deletes the rows that they make vanish. */
+  /** Fires the BEFORE triggers of an update, which may delete rows from their old partitions. */
   default Triggers.Passed beforeUpdate(Triggers.Change change, long[] rowIds, Batch rows) {
-    Triggers.Passed passed = triggers().update(change, rowIds, rows);
-    if (passed.vanished().length > 0) {
-      delete(change.table(), passed.vanished());
-    }
-    return passed;
+    return triggers()
+        .update(change, rowIds, rows, rowId -> delete(change.table(), new long[] {rowId}));
+  }
+
+  /** As {@link #update}, for the rows that have passed {@link #beforeUpdate}. */
+  default long[] replace(
+      TableDefinition table, long[] rowIds, Triggers.Passed passed, @Nullable BitSet changed) {
+    return passed.removed()
+        ? insert(table, passed.rows())
+        : update(table, rowIds, passed.rows(), changed);
   }
 
   /** The triggers of the statement. */

@@ -58,10 +58,10 @@ public final class UpdateModification extends Modification {
                 ? values
                 : output.updated(
                     returned(columns(rows, 1, rows.width() - 1), passed), passed.of(rowIds));
-        writer.update(
+        writer.replace(
             evaluators.table(),
             passed.of(rowIds),
-            values,
+            passed,
             passed.positions() == null ? assigned : null);
         evaluators.checkOptions(values, context);
         output.add(returned);
