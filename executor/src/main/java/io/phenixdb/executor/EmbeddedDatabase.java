@@ -76,6 +76,7 @@ import io.phenixdb.planner.catalog.embedding.TextEmbedder;
 import io.phenixdb.planner.catalog.statistics.TableStatistics;
 import io.phenixdb.planner.plan.command.PlannedStatement;
 import io.phenixdb.planner.plan.command.PlannedStatement.ResultColumn;
+import io.phenixdb.planner.rewrite.routine.DeclaredType;
 import io.phenixdb.planner.statement.ddl.scope.ObjectText;
 import io.phenixdb.storage.catalog.Catalog;
 import io.phenixdb.storage.catalog.ColumnDefinition;
@@ -461,8 +462,13 @@ public final class EmbeddedDatabase implements Database {
           .sorted(Comparator.comparingInt(column -> order.indexOf(column.label())))
           .toList();
     } catch (DatabaseException e) {
-      // A view whose tables were dropped has no columns that could be listed.
-      return List.of();
+      // A view keeps its row type if the owner of a view below it lacks a privilege. One whose
+      // tables were dropped has no columns that could be listed.
+      return e.state() == SqlState.INSUFFICIENT_PRIVILEGE
+              && planner.declaredType(ObjectText.name(view.name()) + "%ROWTYPE", context)
+                  instanceof DeclaredType.Row row
+          ? row.columns()
+          : List.of();
     }
   }
 

@@ -30,6 +30,7 @@ import io.phenixdb.storage.catalog.TierPolicy;
 import io.phenixdb.storage.column.type.DataType;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
+import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
@@ -75,6 +76,7 @@ public final class ColumnReferences {
   private final BiFunction<SqlNode, Scope, RexNode> expressions;
   private final NameRecorder recorder;
   private final VariableReferences variables;
+  private final IdentityHashMap<SqlIdentifier, Column> resolved = new IdentityHashMap<>();
 
   /**
    * Names for a statement.
@@ -97,7 +99,16 @@ public final class ColumnReferences {
 
   /** The value of a name: a column, variable, field, whole row or function without arguments. */
   RexNode resolve(SqlIdentifier name, Scope scope) {
-    return column(name, scope).value();
+    Column column = column(name, scope);
+    if (column.origin() != null || column.domainId() != 0) {
+      resolved.put(name, column);
+    }
+    return column.value();
+  }
+
+  /** The column that a name in an expression was bound to, if it may have a domain; else null. */
+  @Nullable Column resolved(SqlIdentifier name) {
+    return resolved.get(name);
   }
 
   /** The same with its origin. */

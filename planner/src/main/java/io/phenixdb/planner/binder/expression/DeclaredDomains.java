@@ -23,13 +23,14 @@ import org.jspecify.annotations.Nullable;
 
 /** Finds the domain of an expression in its syntax, since a bound value has only the base type. */
 public record DeclaredDomains(ExpressionBinder binder, Scope scope) {
-  /** The id of the domain of a value or of its elements, or 0. */
+  /** The id of the domain of an expression that has been bound, or of its elements, or 0. */
   public long of(SqlNode value) {
     if (!catalog().hasTypes()) {
       return 0;
     }
     return switch (value) {
-      case SqlIdentifier name -> name.isStar() ? 0 : of(binder.columns().column(name, scope));
+      case SqlIdentifier name ->
+          binder.columns().resolved(name) instanceof Column column ? of(column) : 0;
       case SqlCall cast
           when cast.getKind() == SqlKind.CAST && cast.operand(1) instanceof SqlDataTypeSpec type ->
           DomainValue.domainId(type.getTypeNameSpec(), binder.relations().context());

@@ -43,7 +43,9 @@ record DeclaredTypeNames(ExpressionBinder binder, Scope scope) {
                 && stored.declaredType() != null
                 && PostgresType.named(stored.declaredType()) instanceof PostgresType named
             ? named.sqlName() + (type.component() == null ? "" : "[]")
-            : domain(domains.of(argument), type);
+            : domain(
+                argument instanceof SqlIdentifier ? domains.of(column) : domains.of(argument),
+                type);
     if (declared == null) {
       declared =
           type.kind() == TypeKind.CHAR
