@@ -125,6 +125,15 @@ final class RelationReader {
     if (column.domainId() != 0) {
       return Attribute.of(number, column.label(), column.type(), column.domainId(), catalog);
     }
+    TableDefinition table = catalog.table(new QualifiedName(column.schema(), column.table()));
+    int ordinal = table == null ? -1 : table.columnOrdinal(column.column());
+    if (table != null && ordinal >= 0) {
+      // A result has the labels of an enumeration as texts.
+      DataType stored = table.columns().get(ordinal).type();
+      if (stored.enumeration() != null && stored.shown().equals(column.type())) {
+        return Attribute.of(number, column.label(), stored, 0, catalog);
+      }
+    }
     return Attribute.plain(number, column.label(), PostgresType.oid(column.type()), column.type());
   }
 
