@@ -37,3 +37,5 @@ CREATE VIEW v_table AS SELECT id, concat(n, '/', o) AS v FROM rare, JSON_TABLE(j
 CREATE VIEW v_keys AS SELECT id, concat(json_object_agg(ts, 1), jsonb_object_agg(ts::date, 1), JSON_OBJECTAGG(ts: 1), json_object_agg(1e2, 1), json_build_object(min(ts), 1)) AS v FROM rare GROUP BY id;
 CREATE VIEW v_mixed (id, v) AS VALUES (1, 1), (2, 2) UNION ALL VALUES (3, 'a'), (4, 'b');
 CREATE VIEW doubted_faults AS SELECT overlay(b PLACING '\x90'::bytea FROM 1) AS b, sum(id) OVER (ORDER BY ts RANGE INTERVAL '1' DAY PRECEDING) AS n, sum(id) OVER (ORDER BY ts ROWS 1 PRECEDING) AS m, ts AT TIME ZONE zone AS at FROM rare;
+-- The rest ran in the PostgreSQL dialect.
+CREATE VIEW v_named_rows AS SELECT id, concat_ws(' ', to_jsonb(ROW('text'::regtype)), ROW(1, 'text'::regtype), (SELECT concat(x, to_jsonb(x), to_jsonb(x.*), json_build_object('a', x), to_json(ARRAY[x])) FROM (SELECT 'date'::regtype AS kind) AS x), (SELECT concat(jsonb_agg(x ORDER BY kind), json_object_agg('k', x)) FROM (SELECT 'date'::regtype AS kind) AS x), (SELECT to_jsonb(x) FROM (VALUES (1)) AS t (i) LEFT JOIN (SELECT 1 AS n, 'date'::regtype AS kind) AS x ON i = n)) AS v FROM raw WHERE id = 1;

@@ -23,6 +23,9 @@ final class ObjectRules {
   private ObjectRules() {}
 
   static void rewrite(Site site) {
+    if (hadNames(site)) {
+      return;
+    }
     if (site.node instanceof SqlIdentifier name) {
       wholeRow(site, name);
     }
@@ -41,6 +44,13 @@ final class ObjectRules {
         site.cast(operand, DataType.array(DataType.BIGINT));
       }
     }
+  }
+
+  /** The PostgreSQL dialect gave the names of a row that was the argument of a JSON function. */
+  private static boolean hadNames(Site site) {
+    return !site.has(Semantics.STANDARD)
+        && Site.nameOf(site.parent).contains("JSON")
+        && site.type().row() != null;
   }
 
   /** The row of a subquery or a view is replaced by that of a subquery over its columns. */
