@@ -59,9 +59,6 @@ public final class SettingCommands {
   Outcome local(Command.SetLocal set, CommandContext context) {
     Session session = context.session();
     if (!session.inTransaction() && session.autoCommit()) {
-      if (set.change() instanceof Command.SetOption option) {
-        context.declareOption(option.name());
-      }
       return Outcome.warning("SET LOCAL has an effect in a transaction alone; write BEGIN first");
     }
     if (!session.inTransaction()) {

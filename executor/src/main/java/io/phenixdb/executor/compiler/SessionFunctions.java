@@ -49,8 +49,7 @@ final class SessionFunctions {
                   if (!optional || e.state() != SqlState.UNDEFINED_OBJECT) {
                     throw e;
                   }
-                  boolean known = args.context().sessions().knowsSetting(args.string(0, row));
-                  out.appendStringOrNull(known ? "" : null);
+                  out.appendNull();
                 }
               };
       case SET_CONFIG ->

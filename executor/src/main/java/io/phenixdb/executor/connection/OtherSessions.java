@@ -66,11 +66,6 @@ final class OtherSessions implements SessionControl {
   }
 
   @Override
-  public boolean knowsSetting(String name) {
-    return environment.options().isKnown(name);
-  }
-
-  @Override
   public boolean isNarrowed() {
     return identity.limits().isNarrowed();
   }

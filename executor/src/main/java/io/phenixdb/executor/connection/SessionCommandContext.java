@@ -161,11 +161,6 @@ record SessionCommandContext(
   }
 
   @Override
-  public void declareOption(String name) {
-    session.environment().options().declare(name);
-  }
-
-  @Override
   public void setSchema(String schema, boolean local) {
     session
         .environment()

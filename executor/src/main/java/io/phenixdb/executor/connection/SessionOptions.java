@@ -23,7 +23,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
 /** Implements SET, RESET and SHOW for all settings of a session. Confined to the session. */
@@ -51,9 +50,6 @@ final class SessionOptions {
 
   /** What ALTER ROLE had set for the user when the session began. RESET returns to these. */
   private final Map<String, String> ofRole = new LinkedHashMap<>();
-
-  /** The custom settings that the session has ever set or reset. */
-  private final Set<String> known = ConcurrentHashMap.newKeySet();
 
   private boolean ownDurability;
 
@@ -114,16 +110,6 @@ final class SessionOptions {
           role.user(),
           invalid.getMessage());
     }
-  }
-
-  void declare(String name) {
-    if (SettingDefinition.isOfApplication(name)) {
-      known.add(name.toLowerCase(Locale.ROOT));
-    }
-  }
-
-  boolean isKnown(String name) {
-    return known.contains(name.toLowerCase(Locale.ROOT));
   }
 
   /** Whether the user's role has a value for a setting. */
@@ -450,7 +436,6 @@ final class SessionOptions {
       return;
     }
     settings.set(setting, canonical);
-    declare(setting.name());
     boolean on = value.equals("on");
     switch (setting.name()) {
       case SettingDefinition.REPLICATION_ROLE ->

@@ -53,11 +53,6 @@ public interface SessionControl {
    */
   String change(String setting, @Nullable String value, boolean local);
 
-  /** Whether the session has ever set or reset a custom setting. */
-  default boolean knowsSetting(String name) {
-    return false;
-  }
-
   /** Whether a server runs that has a setting. */
   default boolean hasServerSetting(String name) {
     return false;

@@ -150,9 +150,6 @@ public interface CommandContext {
   /** Closes all cursors of the session. */
   void closeCursors();
 
-  /** Makes a custom setting known to the session, without giving it a value. */
-  void declareOption(String name);
-
   /** Resets all settings to their defaults. */
   void resetAll();
 

@@ -29,7 +29,7 @@ import org.postgresql.PGConnection;
  */
 @Tag("long")
 class SessionStateTest {
-  private static final String TENANT = "SELECT nullif(current_setting('app.tenant', true), '')";
+  private static final String TENANT = "SELECT current_setting('app.tenant', true)";
   private static final String HELD = " CURSOR WITH HOLD FOR SELECT * FROM generate_series(1, 3)";
   private static final String PASSWORD = "long-enough-secret";
   private static RunningServer server;

@@ -1,6 +1,7 @@
 package io.phenixdb.planner.binder.expression;
 
 import io.phenixdb.parser.tree.Identifiers;
+import io.phenixdb.parser.type.SearchTypeNameSpec;
 import io.phenixdb.parser.type.TextTypeNameSpec;
 import io.phenixdb.planner.binder.scope.Column;
 import io.phenixdb.planner.binder.scope.Scope;
@@ -26,7 +27,7 @@ import org.apache.calcite.sql.SqlTypeNameSpec;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Binds {@code pg_typeof} . A column or a cast may declare a domain, or another name for its type,
+ * Binds {@code pg_typeof}. A column or a cast may declare a domain, or another name for its type,
  * that the type of a value does not have. Used for one call.
  */
 record DeclaredTypeNames(ExpressionBinder binder, Scope scope) {
@@ -91,7 +92,7 @@ record DeclaredTypeNames(ExpressionBinder binder, Scope scope) {
   static boolean isVarchar(SqlTypeNameSpec type) {
     return type instanceof SqlCollectionTypeNameSpec array
         ? isVarchar(array.getElementTypeName())
-        : !(type instanceof TextTypeNameSpec)
+        : !(type instanceof TextTypeNameSpec || type instanceof SearchTypeNameSpec)
             && type.getTypeName().names.getLast().equalsIgnoreCase("VARCHAR");
   }
 }
