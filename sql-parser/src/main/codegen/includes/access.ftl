@@ -75,7 +75,7 @@ Statement RoleSetting(Span s, SqlIdentifier role) :
     [ <IN> <DATABASE> database = SimpleIdentifier() ]
     ( change = SetStatement() | change = ResetStatement() )
     {
-        if (!(change instanceof ResetAll) && !(change instanceof SetParameter && !((SetParameter) change).local())) {
+        if (!(change instanceof ResetAll) && !(change instanceof SetParameter && !((SetParameter) change).local)) {
             throw ParseError.syntax(change.getParserPosition(), "a role has no such setting", "write SET name = value");
         }
         return new AlterRoleSetting(s.end(this), role, database,

@@ -205,8 +205,8 @@ SqlNode UpdateStatement() :
         final List<SqlNode> columns = new ArrayList<SqlNode>();
         final List<SqlNode> values = new ArrayList<SqlNode>();
         for (SqlNode assignment : assignments) {
-            columns.add(((Assignment) assignment).column());
-            values.add(((Assignment) assignment).value());
+            columns.add(((Assignment) assignment).column);
+            values.add(((Assignment) assignment).value);
         }
         return new UpdateStatement(s.end(this), new UpdateStatement.UpdateTarget(table, alias, from, portion),
             new SqlNodeList(columns, SqlParserPos.sum(columns)),

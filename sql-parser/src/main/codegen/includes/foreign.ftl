@@ -142,19 +142,19 @@ void AddForeignTableElement(List<SqlNode> elements, Map<String, List<OptionChang
         column = ColumnOptionsTail((ColumnDefinition) elements.get(elements.size() - 1), options)
         {
             elements.set(elements.size() - 1, column);
-            columnOptions.put(column.name().getSimple(), options);
+            columnOptions.put(column.name.getSimple(), options);
         }
     ]
 }
 
 ColumnDefinition ColumnOptionsTail(ColumnDefinition column, List<OptionChange> options) :
 {
-    ColumnDefinition.Properties properties = column.properties();
+    ColumnDefinition.Properties properties = column.properties;
 }
 {
     ForeignOptions(options)
-    ( LOOKAHEAD(1) properties = ColumnProperty(column.name(), properties) )*
-    { return new ColumnDefinition(column.getParserPosition(), column.name(), column.type(), properties); }
+    ( LOOKAHEAD(1) properties = ColumnProperty(column.name, properties) )*
+    { return new ColumnDefinition(column.getParserPosition(), column.name, column.type, properties); }
 }
 
 Statement AlterForeignTableTail(Span s) :
@@ -196,7 +196,7 @@ void AddForeignTableAction(List<SqlNode> actions) :
     [
         LOOKAHEAD({ getToken(1).kind == OPTIONS && action instanceof AddColumn })
         ForeignOptions(options)
-        { actions.add(new SetForeignOptions(getPos(), ((AddColumn) action).column().name(), options)); }
+        { actions.add(new SetForeignOptions(getPos(), ((AddColumn) action).column.name, options)); }
     ]
 }
 

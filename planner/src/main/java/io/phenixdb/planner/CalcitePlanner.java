@@ -418,20 +418,20 @@ public final class CalcitePlanner implements StatementPlanner {
   private PlannedStatement planTree(
       SqlNode statement, PlanningContext context, Map<String, DeclaredType.Row> tables) {
     if (statement instanceof ExplainStatement explain) {
-      PlannedStatement explained = plan(explain.statement(), context, tables);
+      PlannedStatement explained = plan(explain.statement, context, tables);
       return explained instanceof Command.ExecuteNamed
           ? explained
           : new PlannedStatement.Explain(
               ShownResults.of(explained),
-              explain.options().analyze(),
-              switch (explain.options().format()) {
+              explain.options.analyze(),
+              switch (explain.options.format()) {
                 case TEXT -> PlannedStatement.Explain.Form.TEXT;
                 case JSON -> PlannedStatement.Explain.Form.POSTGRES_JSON;
                 case NATIVE -> PlannedStatement.Explain.Form.JSON;
                 case XML -> PlannedStatement.Explain.Form.POSTGRES_XML;
                 case YAML -> PlannedStatement.Explain.Form.POSTGRES_YAML;
               },
-              explain.options().verbose());
+              explain.options.verbose());
     }
     if (statement instanceof EntityStatement entity) {
       return planTree(EntityStatements.rewrite(entity, context), context, tables);

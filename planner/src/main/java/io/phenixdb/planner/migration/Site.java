@@ -202,8 +202,8 @@ final class Site {
                           Trees.list(
                               named(((SqlSelect) copy).getSelectList(), select.getSelectList())));
                 } else if (call instanceof GraphTable pattern) {
-                  List<SqlNode> columns = ((GraphTable) copy).columns();
-                  Collections.copy(columns, named(columns, pattern.columns()));
+                  List<SqlNode> columns = ((GraphTable) copy).columns;
+                  Collections.copy(columns, named(columns, pattern.columns));
                 }
                 return replaced(call, copy);
               }

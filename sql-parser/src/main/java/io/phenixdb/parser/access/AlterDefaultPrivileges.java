@@ -10,37 +10,22 @@ import org.apache.calcite.sql.parser.SqlParserPos;
  * {@code ALTER DEFAULT PRIVILEGES [FOR ROLE name, ...] [IN SCHEMA name, ...] {GRANT | REVOKE} ...}.
  */
 public final class AlterDefaultPrivileges extends Statement {
-  private final SqlNodeList owners;
-  private final SqlNodeList schemas;
-  private final GrantStatement change;
+  /** The roles whose objects are meant; none for the current one. */
+  public final SqlNodeList owners;
+
+  /** The schemas; none for all. */
+  public final SqlNodeList schemas;
+
+  /** The GRANT or REVOKE, which has a kind of objects but no names. */
+  public final GrantStatement change;
 
   /** Creates the node. */
   public AlterDefaultPrivileges(
       SqlParserPos position, SqlNodeList owners, SqlNodeList schemas, GrantStatement change) {
-    super(position);
+    super(position, "ALTER DEFAULT PRIVILEGES");
     this.owners = owners;
     this.schemas = schemas;
     this.change = change;
-  }
-
-  /** Returns the roles whose objects are meant; none for the current one. */
-  public SqlNodeList owners() {
-    return owners;
-  }
-
-  /** Returns the schemas; none for all. */
-  public SqlNodeList schemas() {
-    return schemas;
-  }
-
-  /** Returns the GRANT or REVOKE, which has a kind of objects but no names. */
-  public GrantStatement change() {
-    return change;
-  }
-
-  @Override
-  public String title() {
-    return "ALTER DEFAULT PRIVILEGES";
   }
 
   @Override

@@ -8,10 +8,16 @@ import org.apache.calcite.sql.parser.SqlParserPos;
 
 /** {@code ALTER TABLE|VIEW|SEQUENCE|SCHEMA|PROPERTY GRAPH name OWNER TO role}. */
 public final class AlterOwner extends Statement {
-  private final GrantTarget kind;
+  /** What kind of object it is. */
+  public final GrantTarget kind;
+
   private final String words;
-  private final SqlIdentifier name;
-  private final SqlIdentifier role;
+
+  /** The object's name. */
+  public final SqlIdentifier name;
+
+  /** The new owner's simple name. */
+  public final SqlIdentifier role;
 
   /**
    * Creates the node.
@@ -24,31 +30,11 @@ public final class AlterOwner extends Statement {
       String words,
       SqlIdentifier name,
       SqlIdentifier role) {
-    super(position);
+    super(position, "ALTER " + words);
     this.kind = kind;
     this.words = words;
     this.name = name;
     this.role = role;
-  }
-
-  /** Returns what kind of object it is. */
-  public GrantTarget kind() {
-    return kind;
-  }
-
-  /** Returns the object's name. */
-  public SqlIdentifier name() {
-    return name;
-  }
-
-  /** Returns the new owner's simple name. */
-  public SqlIdentifier role() {
-    return role;
-  }
-
-  @Override
-  public String title() {
-    return "ALTER " + words;
   }
 
   @Override

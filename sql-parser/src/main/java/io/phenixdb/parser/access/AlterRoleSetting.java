@@ -10,9 +10,14 @@ import org.jspecify.annotations.Nullable;
 
 /** {@code ALTER ROLE name [IN DATABASE name] {SET name = value | RESET name | RESET ALL}}. */
 public final class AlterRoleSetting extends Statement {
-  private final SqlIdentifier role;
-  private final @Nullable SqlIdentifier database;
-  private final @Nullable SetParameter change;
+  /** The role. */
+  public final SqlIdentifier role;
+
+  /** The database, or null for all. */
+  public final @Nullable SqlIdentifier database;
+
+  /** The change of one setting, or null for RESET ALL. */
+  public final @Nullable SetParameter change;
 
   /** Creates the node. */
   public AlterRoleSetting(
@@ -20,30 +25,10 @@ public final class AlterRoleSetting extends Statement {
       SqlIdentifier role,
       @Nullable SqlIdentifier database,
       @Nullable SetParameter change) {
-    super(position);
+    super(position, "ALTER ROLE");
     this.role = role;
     this.database = database;
     this.change = change;
-  }
-
-  /** Returns the role. */
-  public SqlIdentifier role() {
-    return role;
-  }
-
-  /** Returns the database, or null for all. */
-  public @Nullable SqlIdentifier database() {
-    return database;
-  }
-
-  /** Returns the change of one setting, or null for RESET ALL. */
-  public @Nullable SetParameter change() {
-    return change;
-  }
-
-  @Override
-  public String title() {
-    return "ALTER ROLE";
   }
 
   @Override

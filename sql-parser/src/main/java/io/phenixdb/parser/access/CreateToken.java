@@ -14,7 +14,8 @@ import org.jspecify.annotations.Nullable;
  * value, ...] [RATE number] [EXPIRES IN interval]}.
  */
 public final class CreateToken extends Statement {
-  private final Clauses clauses;
+  /** What the statement says. */
+  public final Clauses clauses;
 
   /**
    * What the statement says; an absent clause is null or empty.
@@ -34,18 +35,8 @@ public final class CreateToken extends Statement {
 
   /** Creates the node. */
   public CreateToken(SqlParserPos position, Clauses clauses) {
-    super(position);
+    super(position, "CREATE TOKEN");
     this.clauses = clauses;
-  }
-
-  /** Returns what the statement says. */
-  public Clauses clauses() {
-    return clauses;
-  }
-
-  @Override
-  public String title() {
-    return "CREATE TOKEN";
   }
 
   @Override

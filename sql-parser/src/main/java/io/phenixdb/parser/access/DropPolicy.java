@@ -8,37 +8,22 @@ import org.apache.calcite.sql.parser.SqlParserPos;
 
 /** {@code DROP POLICY [IF EXISTS] name ON table}. */
 public final class DropPolicy extends Statement {
-  private final SqlIdentifier name;
-  private final SqlIdentifier table;
-  private final boolean ifExists;
+  /** The policy's simple name. */
+  public final SqlIdentifier name;
+
+  /** The table's name. */
+  public final SqlIdentifier table;
+
+  /** Whether an absent policy is no error. */
+  public final boolean ifExists;
 
   /** Creates the node. */
   public DropPolicy(
       SqlParserPos position, SqlIdentifier name, SqlIdentifier table, boolean ifExists) {
-    super(position);
+    super(position, "DROP POLICY");
     this.name = name;
     this.table = table;
     this.ifExists = ifExists;
-  }
-
-  /** Returns the policy's simple name. */
-  public SqlIdentifier name() {
-    return name;
-  }
-
-  /** Returns the table's name. */
-  public SqlIdentifier table() {
-    return table;
-  }
-
-  /** Returns whether an absent policy is no error. */
-  public boolean ifExists() {
-    return ifExists;
-  }
-
-  @Override
-  public String title() {
-    return "DROP POLICY";
   }
 
   @Override

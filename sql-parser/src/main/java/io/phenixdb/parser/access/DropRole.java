@@ -8,29 +8,17 @@ import org.apache.calcite.sql.parser.SqlParserPos;
 
 /** {@code DROP ROLE [IF EXISTS] name, ...}; USER means the same. */
 public final class DropRole extends Statement {
-  private final SqlNodeList names;
-  private final boolean ifExists;
+  /** The roles. */
+  public final SqlNodeList names;
+
+  /** Whether an absent role is no error. */
+  public final boolean ifExists;
 
   /** Creates the node. */
   public DropRole(SqlParserPos position, SqlNodeList names, boolean ifExists) {
-    super(position);
+    super(position, "DROP ROLE");
     this.names = names;
     this.ifExists = ifExists;
-  }
-
-  /** Returns the roles. */
-  public SqlNodeList names() {
-    return names;
-  }
-
-  /** Returns whether an absent role is no error. */
-  public boolean ifExists() {
-    return ifExists;
-  }
-
-  @Override
-  public String title() {
-    return "DROP ROLE";
   }
 
   @Override

@@ -15,7 +15,8 @@ import org.jspecify.annotations.Nullable;
  * ... TO role, ... [WITH ADMIN OPTION]}, and REVOKE of both.
  */
 public final class GrantStatement extends Statement {
-  private final Clauses clauses;
+  /** What the statement says. */
+  public final Clauses clauses;
 
   /**
    * What the statement says.
@@ -45,18 +46,8 @@ public final class GrantStatement extends Statement {
 
   /** Creates the node. */
   public GrantStatement(SqlParserPos position, Clauses clauses) {
-    super(position);
+    super(position, clauses.revoke ? "REVOKE" : "GRANT");
     this.clauses = clauses;
-  }
-
-  /** Returns what the statement says. */
-  public Clauses clauses() {
-    return clauses;
-  }
-
-  @Override
-  public String title() {
-    return clauses.revoke ? "REVOKE" : "GRANT";
   }
 
   @Override

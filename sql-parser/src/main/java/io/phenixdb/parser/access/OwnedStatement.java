@@ -10,36 +10,21 @@ import org.jspecify.annotations.Nullable;
 
 /** {@code REASSIGN OWNED BY role, ... TO role} and {@code DROP OWNED BY role, ... [CASCADE]}. */
 public final class OwnedStatement extends Statement {
-  private final SqlNodeList roles;
-  private final @Nullable SqlIdentifier newOwner;
-  private final boolean cascade;
+  /** The present owners. */
+  public final SqlNodeList roles;
+
+  /** The new owner; null for DROP OWNED. */
+  public final @Nullable SqlIdentifier newOwner;
+
+  /** Whether dependent objects are dropped too. */
+  public final boolean cascade;
 
   OwnedStatement(
       SqlParserPos position, SqlNodeList roles, @Nullable SqlIdentifier newOwner, boolean cascade) {
-    super(position);
+    super(position, newOwner == null ? "DROP OWNED" : "REASSIGN OWNED");
     this.roles = roles;
     this.newOwner = newOwner;
     this.cascade = cascade;
-  }
-
-  /** Returns the present owners. */
-  public SqlNodeList roles() {
-    return roles;
-  }
-
-  /** Returns the new owner; null for DROP OWNED. */
-  public @Nullable SqlIdentifier newOwner() {
-    return newOwner;
-  }
-
-  /** Returns whether dependent objects are dropped too. */
-  public boolean cascade() {
-    return cascade;
-  }
-
-  @Override
-  public String title() {
-    return newOwner == null ? "DROP OWNED" : "REASSIGN OWNED";
   }
 
   @Override

@@ -16,7 +16,8 @@ import org.jspecify.annotations.Nullable;
  * {@code RENAME TO name}.
  */
 public final class PolicyStatement extends Statement {
-  private final Clauses clauses;
+  /** What the statement says. */
+  public final Clauses clauses;
 
   /**
    * What the statement says.
@@ -39,18 +40,8 @@ public final class PolicyStatement extends Statement {
 
   /** Creates the node. */
   public PolicyStatement(SqlParserPos position, Clauses clauses) {
-    super(position);
+    super(position, clauses.create ? "CREATE POLICY" : "ALTER POLICY");
     this.clauses = clauses;
-  }
-
-  /** Returns what the statement says. */
-  public Clauses clauses() {
-    return clauses;
-  }
-
-  @Override
-  public String title() {
-    return clauses.create ? "CREATE POLICY" : "ALTER POLICY";
   }
 
   @Override

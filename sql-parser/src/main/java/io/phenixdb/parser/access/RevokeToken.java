@@ -8,22 +8,13 @@ import org.apache.calcite.sql.parser.SqlParserPos;
 
 /** {@code REVOKE TOKEN name}. */
 public final class RevokeToken extends Statement {
-  private final SqlIdentifier name;
+  /** The name of the token. */
+  public final SqlIdentifier name;
 
   /** Creates the node. */
   public RevokeToken(SqlParserPos position, SqlIdentifier name) {
-    super(position);
+    super(position, "REVOKE TOKEN");
     this.name = name;
-  }
-
-  /** Returns the name of the token. */
-  public SqlIdentifier name() {
-    return name;
-  }
-
-  @Override
-  public String title() {
-    return "REVOKE TOKEN";
   }
 
   @Override

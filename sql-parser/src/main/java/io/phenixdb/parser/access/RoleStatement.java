@@ -20,7 +20,8 @@ import org.jspecify.annotations.Nullable;
  * RoleClause}.
  */
 public final class RoleStatement extends Statement {
-  private final Clauses clauses;
+  /** What the statement says. */
+  public final Clauses clauses;
 
   /**
    * What the statement says.
@@ -43,18 +44,8 @@ public final class RoleStatement extends Statement {
 
   /** Creates the node. */
   public RoleStatement(SqlParserPos position, Clauses clauses) {
-    super(position);
+    super(position, (clauses.create ? "CREATE " : "ALTER ") + (clauses.user ? "USER" : "ROLE"));
     this.clauses = clauses;
-  }
-
-  /** Returns what the statement says. */
-  public Clauses clauses() {
-    return clauses;
-  }
-
-  @Override
-  public String title() {
-    return (clauses.create ? "CREATE " : "ALTER ") + (clauses.user ? "USER" : "ROLE");
   }
 
   @Override

@@ -8,37 +8,22 @@ import org.apache.calcite.sql.parser.SqlParserPos;
 
 /** {@code ALTER SEQUENCE [IF EXISTS] name options}, RESTART among them. */
 public final class AlterSequence extends Statement {
-  private final SqlIdentifier name;
-  private final boolean ifExists;
-  private final SequenceOptions options;
+  /** The name, perhaps with its schema. */
+  public final SqlIdentifier name;
+
+  /** Whether a missing sequence is no error. */
+  public final boolean ifExists;
+
+  /** What changes. */
+  public final SequenceOptions options;
 
   /** Creates the node. */
   public AlterSequence(
       SqlParserPos position, SqlIdentifier name, boolean ifExists, SequenceOptions options) {
-    super(position);
+    super(position, "ALTER SEQUENCE");
     this.name = name;
     this.ifExists = ifExists;
     this.options = options;
-  }
-
-  /** Returns the name, perhaps with its schema. */
-  public SqlIdentifier name() {
-    return name;
-  }
-
-  /** Returns whether a missing sequence is no error. */
-  public boolean ifExists() {
-    return ifExists;
-  }
-
-  /** Returns what changes. */
-  public SequenceOptions options() {
-    return options;
-  }
-
-  @Override
-  public String title() {
-    return "ALTER SEQUENCE";
   }
 
   @Override

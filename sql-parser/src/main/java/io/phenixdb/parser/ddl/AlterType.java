@@ -37,11 +37,20 @@ public final class AlterType extends Statement {
     }
   }
 
-  private final SqlIdentifier name;
-  private final Action action;
-  private final SqlNode subject;
-  private final @Nullable SqlNode other;
-  private final boolean ifNotExists;
+  /** The name, perhaps with its schema. */
+  public final SqlIdentifier name;
+
+  /** What changes. */
+  public final Action action;
+
+  /** A label as a string, or the new name. */
+  public final SqlNode subject;
+
+  /** The second label, or null. */
+  public final @Nullable SqlNode other;
+
+  /** Whether a label that is there already is no error. */
+  public final boolean ifNotExists;
 
   /**
    * Creates the node.
@@ -57,42 +66,12 @@ public final class AlterType extends Statement {
       SqlNode subject,
       @Nullable SqlNode other,
       boolean ifNotExists) {
-    super(position);
+    super(position, "ALTER TYPE");
     this.name = name;
     this.action = action;
     this.subject = subject;
     this.other = other;
     this.ifNotExists = ifNotExists;
-  }
-
-  /** Returns the name, perhaps with its schema. */
-  public SqlIdentifier name() {
-    return name;
-  }
-
-  /** Returns what changes. */
-  public Action action() {
-    return action;
-  }
-
-  /** Returns a label as a string, or the new name. */
-  public SqlNode subject() {
-    return subject;
-  }
-
-  /** Returns the second label, or null. */
-  public @Nullable SqlNode other() {
-    return other;
-  }
-
-  /** Returns whether a label that is there already is no error. */
-  public boolean ifNotExists() {
-    return ifNotExists;
-  }
-
-  @Override
-  public String title() {
-    return "ALTER TYPE";
   }
 
   @Override

@@ -91,14 +91,19 @@ public final class ColumnDefinition extends SyntaxNode {
     }
   }
 
-  private final SqlIdentifier name;
-  private final SqlDataTypeSpec type;
-  private final Properties properties;
+  /** The simple name. */
+  public final SqlIdentifier name;
+
+  /** The type as written. */
+  public final SqlDataTypeSpec type;
+
+  /** What follows the type. */
+  public final Properties properties;
 
   /** Creates a column; the nullability of {@code type} is left open. */
   public ColumnDefinition(
       SqlParserPos position, SqlIdentifier name, SqlDataTypeSpec type, Properties properties) {
-    super(position);
+    super(position, "COLUMN");
     this.name = name;
     this.type = type;
     this.properties = properties;
@@ -119,29 +124,9 @@ public final class ColumnDefinition extends SyntaxNode {
             properties.collation()));
   }
 
-  /** Returns the simple name. */
-  public SqlIdentifier name() {
-    return name;
-  }
-
-  /** Returns the type as written. */
-  public SqlDataTypeSpec type() {
-    return type;
-  }
-
-  /** Returns what follows the type. */
-  public Properties properties() {
-    return properties;
-  }
-
   /** Returns the constraints written behind this column. */
   public List<TableConstraint> constraints() {
     return properties.constraints().stream().map(TableConstraint.class::cast).toList();
-  }
-
-  @Override
-  public String title() {
-    return "COLUMN";
   }
 
   @Override

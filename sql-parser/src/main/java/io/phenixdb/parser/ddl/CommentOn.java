@@ -15,10 +15,17 @@ import org.jspecify.annotations.Nullable;
 /** {@code COMMENT ON object name [ON table] IS {text | NULL}}. */
 public final class CommentOn extends Statement {
 
-  private final SchemaObject object;
-  private final SqlIdentifier name;
-  private final @Nullable SqlIdentifier table;
-  private final @Nullable SqlNode text;
+  /** The kind of object. */
+  public final SchemaObject object;
+
+  /** The name; of a column it ends with the column. */
+  public final SqlIdentifier name;
+
+  /** The table of a constraint, a trigger or a policy; else null. */
+  public final @Nullable SqlIdentifier table;
+
+  /** A string literal, or null where the comment is removed. */
+  public final @Nullable SqlNode text;
 
   /** Creates the node. */
   public CommentOn(
@@ -27,36 +34,11 @@ public final class CommentOn extends Statement {
       SqlIdentifier name,
       @Nullable SqlIdentifier table,
       @Nullable SqlNode text) {
-    super(position);
+    super(position, "COMMENT ON");
     this.object = object;
     this.name = name;
     this.table = table;
     this.text = text;
-  }
-
-  /** Returns the table of a constraint, a trigger or a policy; else null. */
-  public @Nullable SqlIdentifier table() {
-    return table;
-  }
-
-  /** Returns the kind of object. */
-  public SchemaObject object() {
-    return object;
-  }
-
-  /** Returns the name; of a column it ends with the column. */
-  public SqlIdentifier name() {
-    return name;
-  }
-
-  /** Returns a string literal, or null where the comment is removed. */
-  public @Nullable SqlNode text() {
-    return text;
-  }
-
-  @Override
-  public String title() {
-    return "COMMENT ON";
   }
 
   @Override

@@ -30,9 +30,14 @@ public final class ContinuousRefresh extends SyntaxNode {
 
   private static final Set<String> OFF = Set.of("false", "off", "no", "0");
 
-  private final @Nullable SqlNode every;
-  private final @Nullable SqlNode finalAfter;
-  private final @Nullable SqlNode finalBefore;
+  /** The pause between refreshes, or null. */
+  public final @Nullable SqlNode every;
+
+  /** The age from which on a bucket stays as it is, or null. */
+  public final @Nullable SqlNode finalAfter;
+
+  /** The time before which the buckets of a prebuilt table are final, or null. */
+  public final @Nullable SqlNode finalBefore;
 
   /** Creates the node; an interval that is not written is null. */
   public ContinuousRefresh(
@@ -40,7 +45,7 @@ public final class ContinuousRefresh extends SyntaxNode {
       @Nullable SqlNode every,
       @Nullable SqlNode finalAfter,
       @Nullable SqlNode finalBefore) {
-    super(position);
+    super(position, "REFRESH CONTINUOUS");
     this.every = every;
     this.finalAfter = finalAfter;
     this.finalBefore = finalBefore;
@@ -81,26 +86,6 @@ public final class ContinuousRefresh extends SyntaxNode {
     return options.stream().anyMatch(option -> ((SqlLiteral) option).booleanValue())
         ? new ContinuousRefresh(position, null, null, null)
         : null;
-  }
-
-  /** Returns the pause between refreshes, or null. */
-  public @Nullable SqlNode every() {
-    return every;
-  }
-
-  /** Returns the age from which on a bucket stays as it is, or null. */
-  public @Nullable SqlNode finalAfter() {
-    return finalAfter;
-  }
-
-  /** Returns the time before which the buckets of a prebuilt table are final, or null. */
-  public @Nullable SqlNode finalBefore() {
-    return finalBefore;
-  }
-
-  @Override
-  public String title() {
-    return "REFRESH CONTINUOUS";
   }
 
   @Override

@@ -10,37 +10,22 @@ import org.apache.calcite.sql.parser.SqlParserPos;
 
 /** {@code CREATE COLLATION [IF NOT EXISTS] name {(option = value, ...) | FROM other}}. */
 public final class CreateCollation extends Statement {
-  private final SqlIdentifier name;
-  private final boolean ifNotExists;
-  private final SqlNode source;
+  /** The new name. */
+  public final SqlIdentifier name;
+
+  /** Whether an existing collation of the name is no error. */
+  public final boolean ifNotExists;
+
+  /** A list of options, or the name of the collation that is copied. */
+  public final SqlNode source;
 
   /** Creates the node. */
   public CreateCollation(
       SqlParserPos position, SqlIdentifier name, boolean ifNotExists, SqlNode source) {
-    super(position);
+    super(position, "CREATE COLLATION");
     this.name = name;
     this.ifNotExists = ifNotExists;
     this.source = source;
-  }
-
-  /** Returns the new name. */
-  public SqlIdentifier name() {
-    return name;
-  }
-
-  /** Returns whether an existing collation of the name is no error. */
-  public boolean ifNotExists() {
-    return ifNotExists;
-  }
-
-  /** Returns a list of options, or the name of the collation that is copied. */
-  public SqlNode source() {
-    return source;
-  }
-
-  @Override
-  public String title() {
-    return "CREATE COLLATION";
   }
 
   @Override

@@ -10,7 +10,9 @@ import org.apache.calcite.sql.parser.SqlParserPos;
 
 /** {@code CREATE TYPE name AS (field type, ...)}. */
 public final class CreateComposite extends Statement {
-  private final SqlIdentifier name;
+  /** The name, perhaps with its schema. */
+  public final SqlIdentifier name;
+
   private final SqlNodeList fields;
 
   /**
@@ -19,24 +21,14 @@ public final class CreateComposite extends Statement {
    * @param fields {@link ColumnDefinition}s without properties, perhaps none
    */
   public CreateComposite(SqlParserPos position, SqlIdentifier name, SqlNodeList fields) {
-    super(position);
+    super(position, "CREATE TYPE");
     this.name = name;
     this.fields = fields;
-  }
-
-  /** Returns the name, perhaps with its schema. */
-  public SqlIdentifier name() {
-    return name;
   }
 
   /** Returns the fields in their order. */
   public List<ColumnDefinition> fields() {
     return fields.stream().map(ColumnDefinition.class::cast).toList();
-  }
-
-  @Override
-  public String title() {
-    return "CREATE TYPE";
   }
 
   @Override

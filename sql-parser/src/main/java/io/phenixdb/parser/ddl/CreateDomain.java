@@ -9,7 +9,8 @@ import org.apache.calcite.sql.parser.SqlParserPos;
  * {@code CREATE DOMAIN name [AS] type [DEFAULT value] [NOT NULL] [[CONSTRAINT name] CHECK (...)]}.
  */
 public final class CreateDomain extends Statement {
-  private final ColumnDefinition definition;
+  /** The domain as a column would be defined; its name may have a schema. */
+  public final ColumnDefinition definition;
 
   /**
    * Creates the node.
@@ -17,18 +18,8 @@ public final class CreateDomain extends Statement {
    * @param definition a column of the domain's name, perhaps with its schema
    */
   public CreateDomain(SqlParserPos position, ColumnDefinition definition) {
-    super(position);
+    super(position, "CREATE DOMAIN");
     this.definition = definition;
-  }
-
-  /** Returns the domain as a column would be defined; its name may have a schema. */
-  public ColumnDefinition definition() {
-    return definition;
-  }
-
-  @Override
-  public String title() {
-    return "CREATE DOMAIN";
   }
 
   @Override

@@ -9,8 +9,11 @@ import org.apache.calcite.sql.parser.SqlParserPos;
 
 /** {@code CREATE TYPE name AS ENUM ('label', ...)}. */
 public final class CreateEnum extends Statement {
-  private final SqlIdentifier name;
-  private final SqlNodeList labels;
+  /** The name, perhaps with its schema. */
+  public final SqlIdentifier name;
+
+  /** The labels in their order. */
+  public final SqlNodeList labels;
 
   /**
    * Creates the node.
@@ -18,24 +21,9 @@ public final class CreateEnum extends Statement {
    * @param labels strings, perhaps none
    */
   public CreateEnum(SqlParserPos position, SqlIdentifier name, SqlNodeList labels) {
-    super(position);
+    super(position, "CREATE TYPE");
     this.name = name;
     this.labels = labels;
-  }
-
-  /** Returns the name, perhaps with its schema. */
-  public SqlIdentifier name() {
-    return name;
-  }
-
-  /** Returns the labels in their order. */
-  public SqlNodeList labels() {
-    return labels;
-  }
-
-  @Override
-  public String title() {
-    return "CREATE TYPE";
   }
 
   @Override

@@ -44,27 +44,18 @@ public final class CreateIndex extends Statement {
       @Nullable SqlNode where,
       boolean nullsNotDistinct) {}
 
-  private final Clauses clauses;
+  /** The clauses. */
+  public final Clauses clauses;
 
   /** Creates a statement. */
   public CreateIndex(SqlParserPos position, Clauses clauses) {
-    super(position);
+    super(position, "CREATE INDEX");
     this.clauses = clauses;
-  }
-
-  /** Returns the clauses. */
-  public Clauses clauses() {
-    return clauses;
   }
 
   /** Returns the columns in their order. */
   public List<IndexColumn> columns() {
     return clauses.columns().stream().map(IndexColumn.class::cast).toList();
-  }
-
-  @Override
-  public String title() {
-    return "CREATE INDEX";
   }
 
   @Override

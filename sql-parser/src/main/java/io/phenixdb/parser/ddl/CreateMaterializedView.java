@@ -33,11 +33,12 @@ public final class CreateMaterializedView extends Statement {
       boolean withData,
       boolean prebuilt) {}
 
-  private final Clauses clauses;
+  /** The clauses. */
+  public final Clauses clauses;
 
   /** Creates a statement. */
   public CreateMaterializedView(SqlParserPos position, Clauses clauses) {
-    super(position);
+    super(position, "CREATE MATERIALIZED VIEW");
     this.clauses = clauses;
   }
 
@@ -49,16 +50,6 @@ public final class CreateMaterializedView extends Statement {
           "\"" + word.getSimple() + "\" is not expected here",
           "write ON PREBUILT TABLE");
     }
-  }
-
-  /** Returns the clauses. */
-  public Clauses clauses() {
-    return clauses;
-  }
-
-  @Override
-  public String title() {
-    return "CREATE MATERIALIZED VIEW";
   }
 
   @Override

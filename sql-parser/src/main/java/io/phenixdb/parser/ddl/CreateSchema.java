@@ -14,9 +14,15 @@ import org.jspecify.annotations.Nullable;
 public final class CreateSchema extends Statement {
 
   private final @Nullable SqlIdentifier name;
-  private final @Nullable SqlIdentifier owner;
-  private final boolean ifNotExists;
-  private final SqlNodeList elements;
+
+  /** The role of AUTHORIZATION, or null. */
+  public final @Nullable SqlIdentifier owner;
+
+  /** Whether an existing schema is no error. */
+  public final boolean ifNotExists;
+
+  /** The statements that create the first objects of the schema. */
+  public final SqlNodeList elements;
 
   /** Creates the node. */
   public CreateSchema(
@@ -25,26 +31,16 @@ public final class CreateSchema extends Statement {
       @Nullable SqlIdentifier owner,
       boolean ifNotExists,
       SqlNodeList elements) {
-    super(position);
+    super(position, "CREATE SCHEMA");
     this.elements = elements;
     this.name = name;
     this.owner = owner;
     this.ifNotExists = ifNotExists;
   }
 
-  /** Returns the statements that create the first objects of the schema. */
-  public SqlNodeList elements() {
-    return elements;
-  }
-
   /** Returns the simple name, which is the owner's unless one is written. */
   public SqlIdentifier name() {
     return name != null ? name : Objects.requireNonNull(owner);
-  }
-
-  /** Returns the role of AUTHORIZATION, or null. */
-  public @Nullable SqlIdentifier owner() {
-    return owner;
   }
 
   /** Returns the statement with the user's name, if the schema is named after CURRENT_USER. */
@@ -57,16 +53,6 @@ public final class CreateSchema extends Statement {
             ifNotExists,
             elements)
         : this;
-  }
-
-  /** Returns whether an existing schema is no error. */
-  public boolean ifNotExists() {
-    return ifNotExists;
-  }
-
-  @Override
-  public String title() {
-    return "CREATE SCHEMA";
   }
 
   @Override

@@ -9,10 +9,17 @@ import org.apache.calcite.sql.parser.SqlParserPos;
 /** {@code CREATE [TEMPORARY] SEQUENCE [IF NOT EXISTS] name [options]}. */
 public final class CreateSequence extends Statement {
 
-  private final SqlIdentifier name;
-  private final boolean temporary;
-  private final boolean ifNotExists;
-  private final SequenceOptions options;
+  /** The name, perhaps with its schema. */
+  public final SqlIdentifier name;
+
+  /** Whether the sequence ends with its session. */
+  public final boolean temporary;
+
+  /** Whether an existing sequence is no error. */
+  public final boolean ifNotExists;
+
+  /** Start, step and bounds. */
+  public final SequenceOptions options;
 
   /** Creates the node. */
   public CreateSequence(
@@ -21,36 +28,11 @@ public final class CreateSequence extends Statement {
       boolean temporary,
       boolean ifNotExists,
       SequenceOptions options) {
-    super(position);
+    super(position, "CREATE SEQUENCE");
     this.name = name;
     this.temporary = temporary;
     this.ifNotExists = ifNotExists;
     this.options = options;
-  }
-
-  /** Returns the name, perhaps with its schema. */
-  public SqlIdentifier name() {
-    return name;
-  }
-
-  /** Returns whether the sequence ends with its session. */
-  public boolean temporary() {
-    return temporary;
-  }
-
-  /** Returns whether an existing sequence is no error. */
-  public boolean ifNotExists() {
-    return ifNotExists;
-  }
-
-  /** Returns start, step and bounds. */
-  public SequenceOptions options() {
-    return options;
-  }
-
-  @Override
-  public String title() {
-    return "CREATE SEQUENCE";
   }
 
   @Override

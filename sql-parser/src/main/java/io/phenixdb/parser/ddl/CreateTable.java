@@ -56,11 +56,12 @@ public final class CreateTable extends Statement {
     DROP
   }
 
-  private final Clauses clauses;
+  /** The clauses as written. */
+  public final Clauses clauses;
 
   /** Creates a statement. */
   public CreateTable(SqlParserPos position, Clauses clauses) {
-    super(position);
+    super(position, "CREATE TABLE");
     this.clauses = clauses;
   }
 
@@ -80,11 +81,6 @@ public final class CreateTable extends Statement {
             null,
             true,
             CommitAction.PRESERVE_ROWS));
-  }
-
-  /** Returns the clauses as written. */
-  public Clauses clauses() {
-    return clauses;
   }
 
   /** Returns the table's name, perhaps with its schema. */
@@ -169,11 +165,6 @@ public final class CreateTable extends Statement {
   /** Returns the query that gives columns and rows, or null. */
   public @Nullable SqlNode query() {
     return clauses.query();
-  }
-
-  @Override
-  public String title() {
-    return "CREATE TABLE";
   }
 
   @Override

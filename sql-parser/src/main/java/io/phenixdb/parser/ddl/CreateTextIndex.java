@@ -19,12 +19,23 @@ import org.jspecify.annotations.Nullable;
  * 'english')] [WHERE condition]}.
  */
 public final class CreateTextIndex extends Statement {
-  private final @Nullable SqlIdentifier name;
-  private final SqlIdentifier table;
-  private final boolean ifNotExists;
-  private final SqlNodeList columns;
-  private final @Nullable SqlNodeList options;
-  private final @Nullable SqlNode where;
+  /** The name, or null where the database makes one. */
+  public final @Nullable SqlIdentifier name;
+
+  /** The table. */
+  public final SqlIdentifier table;
+
+  /** Whether an index of that name is no error. */
+  public final boolean ifNotExists;
+
+  /** The names of the columns. */
+  public final SqlNodeList columns;
+
+  /** The options, or null. */
+  public final @Nullable SqlNodeList options;
+
+  /** The predicate of a partial index, or null. */
+  public final @Nullable SqlNode where;
 
   /**
    * Creates a statement.
@@ -42,48 +53,13 @@ public final class CreateTextIndex extends Statement {
       SqlNodeList columns,
       @Nullable SqlNodeList options,
       @Nullable SqlNode where) {
-    super(position);
+    super(position, "CREATE FULLTEXT INDEX");
     this.name = name;
     this.table = table;
     this.ifNotExists = ifNotExists;
     this.columns = columns;
     this.options = options;
     this.where = where;
-  }
-
-  /** Returns the name, or null where the database makes one. */
-  public @Nullable SqlIdentifier name() {
-    return name;
-  }
-
-  /** Returns the table. */
-  public SqlIdentifier table() {
-    return table;
-  }
-
-  /** Returns whether an index of that name is no error. */
-  public boolean ifNotExists() {
-    return ifNotExists;
-  }
-
-  /** Returns the names of the columns. */
-  public SqlNodeList columns() {
-    return columns;
-  }
-
-  /** Returns the options, or null. */
-  public @Nullable SqlNodeList options() {
-    return options;
-  }
-
-  /** Returns the predicate of a partial index, or null. */
-  public @Nullable SqlNode where() {
-    return where;
-  }
-
-  @Override
-  public String title() {
-    return "CREATE FULLTEXT INDEX";
   }
 
   @Override

@@ -55,22 +55,13 @@ public final class CreateVectorIndex extends Statement {
       @Nullable SqlNodeList options,
       @Nullable SqlNode where) {}
 
-  private final Clauses clauses;
+  /** The clauses. */
+  public final Clauses clauses;
 
   /** Creates a statement. */
   public CreateVectorIndex(SqlParserPos position, Clauses clauses) {
-    super(position);
+    super(position, "CREATE VECTOR INDEX");
     this.clauses = clauses;
-  }
-
-  /** Returns the clauses. */
-  public Clauses clauses() {
-    return clauses;
-  }
-
-  @Override
-  public String title() {
-    return "CREATE VECTOR INDEX";
   }
 
   @Override

@@ -45,22 +45,13 @@ public final class CreateView extends Statement {
       SqlNode query,
       CheckOption check) {}
 
-  private final Clauses clauses;
+  /** The clauses. */
+  public final Clauses clauses;
 
   /** Creates a statement. */
   public CreateView(SqlParserPos position, Clauses clauses) {
-    super(position);
+    super(position, "CREATE VIEW");
     this.clauses = clauses;
-  }
-
-  /** Returns the clauses. */
-  public Clauses clauses() {
-    return clauses;
-  }
-
-  @Override
-  public String title() {
-    return "CREATE VIEW";
   }
 
   @Override

@@ -26,29 +26,21 @@ public final class DistributionClause extends SyntaxNode {
     }
   }
 
-  private final Form form;
+  /** Which form was written. */
+  public final Form form;
+
   private final SqlNodeList columns;
 
   /** Creates a clause; REPLICATED has no columns. */
   public DistributionClause(SqlParserPos position, Form form, SqlNodeList columns) {
-    super(position);
+    super(position, "DISTRIBUTED");
     this.form = form;
     this.columns = columns;
-  }
-
-  /** Returns which form was written. */
-  public Form form() {
-    return form;
   }
 
   /** Returns the names of the columns of the distribution key. */
   public List<SqlIdentifier> columns() {
     return columns.stream().map(SqlIdentifier.class::cast).toList();
-  }
-
-  @Override
-  public String title() {
-    return "DISTRIBUTED";
   }
 
   @Override

@@ -9,10 +9,17 @@ import org.apache.calcite.sql.parser.SqlParserPos;
 /** {@code DROP object [IF EXISTS] name, ... [CASCADE]}. */
 public final class DropStatement extends Statement {
 
-  private final SchemaObject object;
-  private final SqlNodeList names;
-  private final boolean ifExists;
-  private final boolean cascade;
+  /** The kind of object. */
+  public final SchemaObject object;
+
+  /** The names, each perhaps with its schema. */
+  public final SqlNodeList names;
+
+  /** Whether an absent object is no error. */
+  public final boolean ifExists;
+
+  /** Whether what depends on the object goes too. */
+  public final boolean cascade;
 
   /** Creates the node. */
   public DropStatement(
@@ -21,36 +28,11 @@ public final class DropStatement extends Statement {
       SqlNodeList names,
       boolean ifExists,
       boolean cascade) {
-    super(position);
+    super(position, "DROP " + object.words());
     this.object = object;
     this.names = names;
     this.ifExists = ifExists;
     this.cascade = cascade;
-  }
-
-  /** Returns the kind of object. */
-  public SchemaObject object() {
-    return object;
-  }
-
-  /** Returns the names, each perhaps with its schema. */
-  public SqlNodeList names() {
-    return names;
-  }
-
-  /** Returns whether an absent object is no error. */
-  public boolean ifExists() {
-    return ifExists;
-  }
-
-  /** Returns whether what depends on the object goes too. */
-  public boolean cascade() {
-    return cascade;
-  }
-
-  @Override
-  public String title() {
-    return "DROP " + object.words();
   }
 
   @Override

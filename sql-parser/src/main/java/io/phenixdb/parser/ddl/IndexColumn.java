@@ -14,10 +14,17 @@ import org.jspecify.annotations.Nullable;
 /** A column or expression of an index with its operator class and direction. */
 public final class IndexColumn extends SyntaxNode {
 
-  private final SqlNode expression;
-  private final @Nullable SqlIdentifier operatorClass;
-  private final boolean descending;
-  private final boolean nullsFirst;
+  /** A simple name, or an expression. */
+  public final SqlNode expression;
+
+  /** The operator class, or null. */
+  public final @Nullable SqlIdentifier operatorClass;
+
+  /** Whether the order is descending. */
+  public final boolean descending;
+
+  /** Whether NULL comes before all values. */
+  public final boolean nullsFirst;
 
   /** Creates a column of an index. */
   public IndexColumn(
@@ -26,36 +33,11 @@ public final class IndexColumn extends SyntaxNode {
       @Nullable SqlIdentifier operatorClass,
       boolean descending,
       boolean nullsFirst) {
-    super(position);
+    super(position, "INDEX COLUMN");
     this.expression = expression;
     this.operatorClass = operatorClass;
     this.descending = descending;
     this.nullsFirst = nullsFirst;
-  }
-
-  /** Returns whether NULL comes before all values. */
-  public boolean nullsFirst() {
-    return nullsFirst;
-  }
-
-  /** Returns a simple name, or an expression. */
-  public SqlNode expression() {
-    return expression;
-  }
-
-  /** Returns the operator class, or null. */
-  public @Nullable SqlIdentifier operatorClass() {
-    return operatorClass;
-  }
-
-  /** Returns whether the order is descending. */
-  public boolean descending() {
-    return descending;
-  }
-
-  @Override
-  public String title() {
-    return "INDEX COLUMN";
   }
 
   @Override

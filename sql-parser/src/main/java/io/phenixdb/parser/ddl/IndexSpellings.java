@@ -81,7 +81,7 @@ public final class IndexSpellings {
     Set<String> unused = new HashSet<>(Set.of("siglen"));
     for (SqlNode node : options) {
       OptionEntry option = (OptionEntry) node;
-      if (!unused.remove(option.name()) || !isSignatureLength(option.value())) {
+      if (!unused.remove(option.name()) || !isSignatureLength(option.value)) {
         throw ParseError.unsupported(
             node.getParserPosition(),
             "an operator class takes no option but one siglen from 1 to " + MAX_SIGNATURE_BYTES,
@@ -99,14 +99,14 @@ public final class IndexSpellings {
 
   /** Returns the statement, or the index that its method, expression or class asks for. */
   public static Statement resolve(CreateIndex index) {
-    SqlIdentifier method = index.clauses().method();
+    SqlIdentifier method = index.clauses.method();
     CreateTextIndex words = TextIndexSpelling.of(index);
     if (words != null) {
       return words;
     }
     Optional<CreateVectorIndex.Method> vectorMethod =
         method == null ? Optional.empty() : find(method);
-    SqlIdentifier operatorClass = index.columns().getFirst().operatorClass();
+    SqlIdentifier operatorClass = index.columns().getFirst().operatorClass;
     Optional<DistanceMetric> metric =
         operatorClass == null
             ? Optional.empty()
@@ -119,18 +119,18 @@ public final class IndexSpellings {
 
   private static CreateVectorIndex vectorIndex(
       CreateIndex index, CreateVectorIndex.Method method, Optional<DistanceMetric> metric) {
-    CreateIndex.Clauses clauses = index.clauses();
+    CreateIndex.Clauses clauses = index.clauses;
     IndexColumn column = index.columns().getFirst();
     SqlParserPos position = clauses.columns().getParserPosition();
     if (index.columns().size() != 1) {
       throw ParseError.unsupported(
           position, "a vector index is over one column", "name one column of type VECTOR");
     }
-    if (clauses.unique() || column.descending()) {
+    if (clauses.unique() || column.descending) {
       throw ParseError.unsupported(
           position, "a vector index is neither unique nor ordered", "leave out UNIQUE and DESC");
     }
-    SqlIdentifier operatorClass = column.operatorClass();
+    SqlIdentifier operatorClass = column.operatorClass;
     if (operatorClass != null && metric.isEmpty()) {
       throw ParseError.syntax(
           operatorClass.getParserPosition(),
@@ -143,7 +143,7 @@ public final class IndexSpellings {
         new CreateVectorIndex.Clauses(
             clauses.name(),
             clauses.table(),
-            column.expression(),
+            column.expression,
             clauses.ifNotExists(),
             clauses.include(),
             method,

@@ -56,29 +56,21 @@ public final class LikeTable extends SyntaxNode {
     }
   }
 
-  private final SqlIdentifier table;
+  /** The table whose columns are taken over. */
+  public final SqlIdentifier table;
+
   private final Set<Part> parts;
 
   /** Creates the node. */
   public LikeTable(SqlParserPos position, SqlIdentifier table, Set<Part> parts) {
-    super(position);
+    super(position, "LIKE");
     this.table = table;
     this.parts = Set.copyOf(parts);
-  }
-
-  /** Returns the table whose columns are taken over. */
-  public SqlIdentifier table() {
-    return table;
   }
 
   /** Returns whether a part is taken over too. */
   public boolean includes(Part part) {
     return parts.contains(part);
-  }
-
-  @Override
-  public String title() {
-    return "LIKE";
   }
 
   @Override

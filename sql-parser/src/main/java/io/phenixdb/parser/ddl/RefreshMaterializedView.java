@@ -12,8 +12,11 @@ import org.apache.calcite.sql.parser.SqlParserPos;
  */
 public final class RefreshMaterializedView extends Statement {
 
-  private final SqlIdentifier name;
-  private final boolean withData;
+  /** The view's name, perhaps with its schema. */
+  public final SqlIdentifier name;
+
+  /** Whether the view gets the rows that its query has now. */
+  public final boolean withData;
 
   /**
    * Creates the node.
@@ -21,24 +24,9 @@ public final class RefreshMaterializedView extends Statement {
    * @param withData false when the view is to be emptied
    */
   public RefreshMaterializedView(SqlParserPos position, SqlIdentifier name, boolean withData) {
-    super(position);
+    super(position, "REFRESH MATERIALIZED VIEW");
     this.name = name;
     this.withData = withData;
-  }
-
-  /** Returns the view's name, perhaps with its schema. */
-  public SqlIdentifier name() {
-    return name;
-  }
-
-  /** Returns whether the view gets the rows that its query has now. */
-  public boolean withData() {
-    return withData;
-  }
-
-  @Override
-  public String title() {
-    return "REFRESH MATERIALIZED VIEW";
   }
 
   @Override

@@ -8,29 +8,17 @@ import org.apache.calcite.sql.parser.SqlParserPos;
 
 /** {@code REINDEX {INDEX | TABLE | SCHEMA} name}. */
 public final class Reindex extends Statement {
-  private final SchemaObject object;
-  private final SqlIdentifier name;
+  /** The kind of object. */
+  public final SchemaObject object;
+
+  /** Its name. */
+  public final SqlIdentifier name;
 
   /** Creates the node. */
   public Reindex(SqlParserPos position, SchemaObject object, SqlIdentifier name) {
-    super(position);
+    super(position, "REINDEX");
     this.object = object;
     this.name = name;
-  }
-
-  /** Returns the kind of object. */
-  public SchemaObject object() {
-    return object;
-  }
-
-  /** Returns its name. */
-  public SqlIdentifier name() {
-    return name;
-  }
-
-  @Override
-  public String title() {
-    return "REINDEX";
   }
 
   @Override

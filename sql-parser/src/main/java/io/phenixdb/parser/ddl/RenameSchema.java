@@ -8,29 +8,17 @@ import org.apache.calcite.sql.parser.SqlParserPos;
 
 /** {@code ALTER SCHEMA name RENAME TO name}. */
 public final class RenameSchema extends Statement {
-  private final SqlIdentifier name;
-  private final SqlIdentifier newName;
+  /** The name that the schema has. */
+  public final SqlIdentifier name;
+
+  /** The name that it gets. */
+  public final SqlIdentifier newName;
 
   /** Creates the node. */
   public RenameSchema(SqlParserPos position, SqlIdentifier name, SqlIdentifier newName) {
-    super(position);
+    super(position, "ALTER SCHEMA");
     this.name = name;
     this.newName = newName;
-  }
-
-  /** Returns the name that the schema has. */
-  public SqlIdentifier name() {
-    return name;
-  }
-
-  /** Returns the name that it gets. */
-  public SqlIdentifier newName() {
-    return newName;
-  }
-
-  @Override
-  public String title() {
-    return "ALTER SCHEMA";
   }
 
   @Override

@@ -26,7 +26,7 @@ public final class SetLineage extends SyntaxNode {
 
   /** Creates the node; NOT OF alone has no name. */
   public SetLineage(SqlParserPos position, Kind kind, @Nullable SqlIdentifier name) {
-    super(position);
+    super(position, kind.name().replace('_', ' '));
     this.kind = kind;
     this.name = name;
   }
@@ -39,11 +39,6 @@ public final class SetLineage extends SyntaxNode {
   /** Returns the parent or the type; not for NOT OF. */
   public SqlIdentifier name() {
     return Objects.requireNonNull(name);
-  }
-
-  @Override
-  public String title() {
-    return kind.name().replace('_', ' ');
   }
 
   @Override

@@ -93,13 +93,27 @@ public final class TableConstraint extends SyntaxNode {
   }
 
   private final Kind kind;
-  private final @Nullable SqlIdentifier name;
-  private final SqlNodeList columns;
-  private final @Nullable SqlNode condition;
-  private final @Nullable Reference reference;
-  private final Timing timing;
-  private final @Nullable SqlIdentifier period;
-  private final KeyOptions options;
+
+  /** The constraint's name, or null. */
+  public final @Nullable SqlIdentifier name;
+
+  /** The constrained columns as simple names, or the elements of EXCLUDE; empty for CHECK. */
+  public final SqlNodeList columns;
+
+  /** The condition of CHECK or EXCLUDE, else null. */
+  public final @Nullable SqlNode condition;
+
+  /** The target of FOREIGN KEY, else null. */
+  public final @Nullable Reference reference;
+
+  /** When it is checked. */
+  public final Timing timing;
+
+  /** The period of a key WITHOUT OVERLAPS, else null. */
+  public final @Nullable SqlIdentifier period;
+
+  /** The rarer clauses of a key. */
+  public final KeyOptions options;
 
   private TableConstraint(
       SqlParserPos position,
@@ -111,7 +125,7 @@ public final class TableConstraint extends SyntaxNode {
       Timing timing,
       @Nullable SqlIdentifier period,
       KeyOptions options) {
-    super(position);
+    super(position, kind.words);
     this.kind = kind;
     this.name = name;
     this.columns = columns;
@@ -210,51 +224,9 @@ public final class TableConstraint extends SyntaxNode {
         && options.equals(other.options);
   }
 
-  /** Returns the rarer clauses of a key. */
-  public KeyOptions options() {
-    return options;
-  }
-
-  /** Returns when it is checked. */
-  public Timing timing() {
-    return timing;
-  }
-
   /** Returns the kind of constraint. */
   public Kind constraintKind() {
     return kind;
-  }
-
-  /** Returns the constraint's name, or null. */
-  public @Nullable SqlIdentifier name() {
-    return name;
-  }
-
-  /**
-   * Returns the constrained columns as simple names, or the elements of EXCLUDE; empty for CHECK.
-   */
-  public SqlNodeList columns() {
-    return columns;
-  }
-
-  /** Returns the period of a key WITHOUT OVERLAPS, else null. */
-  public @Nullable SqlIdentifier period() {
-    return period;
-  }
-
-  /** Returns the condition of CHECK or EXCLUDE, else null. */
-  public @Nullable SqlNode condition() {
-    return condition;
-  }
-
-  /** Returns the target of FOREIGN KEY, else null. */
-  public @Nullable Reference reference() {
-    return reference;
-  }
-
-  @Override
-  public String title() {
-    return kind.words;
   }
 
   @Override

@@ -19,9 +19,9 @@ public final class TableElementRules {
     } else if (!table.columns().isEmpty()
         || !table.models().isEmpty()
         || !table.constraints().isEmpty()
-        || table.clauses().elements().stream().anyMatch(SetLineage.class::isInstance)) {
+        || table.clauses.elements().stream().anyMatch(SetLineage.class::isInstance)) {
       throw ParseError.unsupported(
-          table.clauses().elements().getParserPosition(),
+          table.clauses.elements().getParserPosition(),
           "CREATE TABLE ... AS takes names of columns only",
           "leave out types and constraints, or create the table first and INSERT the query");
     }
@@ -37,7 +37,7 @@ public final class TableElementRules {
           "write a type after the name, for example INT");
     }
     // Empty parentheses are a list of their own, and make a table without columns.
-    if (table.clauses().elements() == SqlNodeList.EMPTY) {
+    if (table.clauses.elements() == SqlNodeList.EMPTY) {
       throw ParseError.syntax(
           table.name().getParserPosition(),
           "the table " + table.name() + " has no columns",

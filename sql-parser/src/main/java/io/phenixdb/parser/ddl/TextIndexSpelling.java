@@ -26,12 +26,12 @@ final class TextIndexSpelling {
 
   /** The full-text index that a statement asks for, or null. */
   static @Nullable CreateTextIndex of(CreateIndex index) {
-    CreateIndex.Clauses clauses = index.clauses();
+    CreateIndex.Clauses clauses = index.clauses;
     SqlIdentifier method = clauses.method();
     if (method == null
         || !METHODS.contains(method.getSimple().toLowerCase(Locale.ROOT))
         || index.columns().size() != 1
-        || !(index.columns().getFirst().expression() instanceof SqlCall call)
+        || !(index.columns().getFirst().expression instanceof SqlCall call)
         || !call.getOperator().getName().equalsIgnoreCase("to_tsvector")) {
       return null;
     }

@@ -11,29 +11,17 @@ import org.jspecify.annotations.Nullable;
 /** One step of a {@link TieringClause}: a tier, or DELETE, and the age from which it holds. */
 public final class TierStep extends SyntaxNode {
 
-  private final @Nullable SqlIdentifier tier;
-  private final @Nullable SqlNode after;
+  /** The tier, or null where rows are deleted. */
+  public final @Nullable SqlIdentifier tier;
+
+  /** The age, an interval literal, or null where the step holds from the start. */
+  public final @Nullable SqlNode after;
 
   /** Creates a step; a null tier is DELETE, a null age is "from the start". */
   public TierStep(SqlParserPos position, @Nullable SqlIdentifier tier, @Nullable SqlNode after) {
-    super(position);
+    super(position, "TIER STEP");
     this.tier = tier;
     this.after = after;
-  }
-
-  /** Returns the tier, or null where rows are deleted. */
-  public @Nullable SqlIdentifier tier() {
-    return tier;
-  }
-
-  /** Returns the age, an interval literal, or null where the step holds from the start. */
-  public @Nullable SqlNode after() {
-    return after;
-  }
-
-  @Override
-  public String title() {
-    return "TIER STEP";
   }
 
   @Override

@@ -14,29 +14,21 @@ import org.apache.calcite.sql.parser.SqlParserPos;
  */
 public final class TieringClause extends SyntaxNode {
 
-  private final SqlIdentifier column;
+  /** The column of type date or timestamp whose age decides. */
+  public final SqlIdentifier column;
+
   private final SqlNodeList steps;
 
   /** Creates a clause of at least one {@link TierStep}. */
   public TieringClause(SqlParserPos position, SqlIdentifier column, SqlNodeList steps) {
-    super(position);
+    super(position, "TIERING");
     this.column = column;
     this.steps = steps;
-  }
-
-  /** Returns the column of type date or timestamp whose age decides. */
-  public SqlIdentifier column() {
-    return column;
   }
 
   /** Returns the steps in the order of the text. */
   public List<TierStep> steps() {
     return steps.stream().map(TierStep.class::cast).toList();
-  }
-
-  @Override
-  public String title() {
-    return "TIERING";
   }
 
   @Override

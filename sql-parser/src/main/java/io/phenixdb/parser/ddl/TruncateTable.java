@@ -10,37 +10,22 @@ import org.apache.calcite.sql.parser.SqlParserPos;
 /** {@code TRUNCATE [TABLE] name, ... [RESTART IDENTITY] [CASCADE]}. */
 public final class TruncateTable extends Statement {
 
-  private final SqlNodeList tables;
-  private final boolean restartIdentity;
-  private final boolean cascade;
+  /** The names. */
+  public final SqlNodeList tables;
+
+  /** Whether identity columns restart. */
+  public final boolean restartIdentity;
+
+  /** Whether referring tables are emptied too. */
+  public final boolean cascade;
 
   /** Creates the node. */
   public TruncateTable(
       SqlParserPos position, SqlNodeList tables, boolean restartIdentity, boolean cascade) {
-    super(position);
+    super(position, "TRUNCATE TABLE");
     this.tables = tables;
     this.restartIdentity = restartIdentity;
     this.cascade = cascade;
-  }
-
-  /** Returns the names. */
-  public SqlNodeList tables() {
-    return tables;
-  }
-
-  /** Returns whether identity columns restart. */
-  public boolean restartIdentity() {
-    return restartIdentity;
-  }
-
-  /** Returns whether referring tables are emptied too. */
-  public boolean cascade() {
-    return cascade;
-  }
-
-  @Override
-  public String title() {
-    return "TRUNCATE TABLE";
   }
 
   @Override

@@ -17,18 +17,13 @@ public final class VersioningClause extends SyntaxNode {
 
   /** Creates a clause; {@code ages} are {@link TierStep}s and may be empty. */
   public VersioningClause(SqlParserPos position, SqlNodeList ages) {
-    super(position);
+    super(position, "SYSTEM VERSIONING");
     this.ages = ages;
   }
 
   /** Returns the steps in the order of the text. */
   public List<TierStep> ages() {
     return ages.stream().map(TierStep.class::cast).toList();
-  }
-
-  @Override
-  public String title() {
-    return "SYSTEM VERSIONING";
   }
 
   @Override

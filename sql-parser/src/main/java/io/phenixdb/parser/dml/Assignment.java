@@ -10,29 +10,17 @@ import org.apache.calcite.sql.parser.SqlParserPos;
 /** {@code column = value} of SET. */
 public final class Assignment extends SyntaxNode {
 
-  private final SqlIdentifier column;
-  private final SqlNode value;
+  /** The column. */
+  public final SqlIdentifier column;
+
+  /** An expression, or DEFAULT. */
+  public final SqlNode value;
 
   /** Creates the node. */
   public Assignment(SqlParserPos position, SqlIdentifier column, SqlNode value) {
-    super(position);
+    super(position, "ASSIGNMENT");
     this.column = column;
     this.value = value;
-  }
-
-  /** Returns the column. */
-  public SqlIdentifier column() {
-    return column;
-  }
-
-  /** Returns an expression, or DEFAULT. */
-  public SqlNode value() {
-    return value;
-  }
-
-  @Override
-  public String title() {
-    return "ASSIGNMENT";
   }
 
   @Override

@@ -61,8 +61,8 @@ public record ColumnTarget(SqlIdentifier column, List<SqlNode> path) {
     SqlNode container =
         new SqlIdentifier(List.of(table, column.names.getLast()), column.getParserPosition());
     for (SqlNode earlier : List.copyOf(assignments)) {
-      if (earlier instanceof Assignment other && other.column().names.equals(column.names)) {
-        container = other.value();
+      if (earlier instanceof Assignment other && other.column.names.equals(column.names)) {
+        container = other.value;
         assignments.remove(earlier);
       }
     }

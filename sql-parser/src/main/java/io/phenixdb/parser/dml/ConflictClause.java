@@ -16,11 +16,20 @@ import org.jspecify.annotations.Nullable;
  */
 public final class ConflictClause extends SyntaxNode {
 
-  private final @Nullable SqlNodeList columns;
-  private final @Nullable SqlNode indexCondition;
-  private final @Nullable SqlIdentifier constraint;
-  private final SqlNodeList assignments;
-  private final @Nullable SqlNode where;
+  /** The columns and expressions of the key that conflicts, or null. */
+  public final @Nullable SqlNodeList columns;
+
+  /** The condition of the partial index that conflicts, or null. */
+  public final @Nullable SqlNode indexCondition;
+
+  /** The constraint that conflicts, or null. */
+  public final @Nullable SqlIdentifier constraint;
+
+  /** Returns {@link Assignment}s; none for DO NOTHING. */
+  public final SqlNodeList assignments;
+
+  /** Which conflicting rows are updated, or null for all. */
+  public final @Nullable SqlNode where;
 
   /** Creates the node. */
   public ConflictClause(
@@ -30,7 +39,7 @@ public final class ConflictClause extends SyntaxNode {
       @Nullable SqlIdentifier constraint,
       SqlNodeList assignments,
       @Nullable SqlNode where) {
-    super(position);
+    super(position, "ON CONFLICT");
     this.columns = columns;
     this.indexCondition = indexCondition;
     this.constraint = constraint;
@@ -38,39 +47,9 @@ public final class ConflictClause extends SyntaxNode {
     this.where = where;
   }
 
-  /** Returns the columns and expressions of the key that conflicts, or null. */
-  public @Nullable SqlNodeList columns() {
-    return columns;
-  }
-
-  /** Returns the condition of the partial index that conflicts, or null. */
-  public @Nullable SqlNode indexCondition() {
-    return indexCondition;
-  }
-
-  /** Returns the constraint that conflicts, or null. */
-  public @Nullable SqlIdentifier constraint() {
-    return constraint;
-  }
-
-  /** Returns {@link Assignment}s; none for DO NOTHING. */
-  public SqlNodeList assignments() {
-    return assignments;
-  }
-
-  /** Returns which conflicting rows are updated, or null for all. */
-  public @Nullable SqlNode where() {
-    return where;
-  }
-
   /** Returns whether a conflicting row is left as it is. */
   public boolean isDoNothing() {
     return assignments.isEmpty();
-  }
-
-  @Override
-  public String title() {
-    return "ON CONFLICT";
   }
 
   @Override

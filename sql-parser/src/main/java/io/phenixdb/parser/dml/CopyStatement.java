@@ -20,13 +20,26 @@ import org.jspecify.annotations.Nullable;
  */
 public final class CopyStatement extends Statement {
 
-  private final SqlNode source;
-  private final @Nullable SqlNodeList columns;
-  private final boolean from;
-  private final @Nullable SqlNode file;
-  private final SqlNodeList options;
-  private final @Nullable SqlNode condition;
-  private final @Nullable String data;
+  /** The table name, or the query of COPY (query) TO. */
+  public final SqlNode source;
+
+  /** Simple names, or null for all. */
+  public final @Nullable SqlNodeList columns;
+
+  /** Whether rows are read from the file; else they are written to it. */
+  public final boolean from;
+
+  /** A string literal, a parameter, or null for STDIN and STDOUT. */
+  public final @Nullable SqlNode file;
+
+  /** Returns {@link io.phenixdb.parser.tree.OptionEntry}s, perhaps none. */
+  public final SqlNodeList options;
+
+  /** The condition of WHERE, or null. */
+  public final @Nullable SqlNode condition;
+
+  /** The rows of STDIN as text, or null when none follow. */
+  public final @Nullable String data;
 
   /** Creates the node, without data. */
   public CopyStatement(
@@ -48,7 +61,7 @@ public final class CopyStatement extends Statement {
       SqlNodeList options,
       @Nullable SqlNode condition,
       @Nullable String data) {
-    super(position);
+    super(position, "COPY");
     this.condition = condition;
     this.source = source;
     this.columns = columns;
@@ -70,49 +83,9 @@ public final class CopyStatement extends Statement {
         getParserPosition(), source, columns, from, file, options, where, data);
   }
 
-  /** Returns the condition of WHERE, or null. */
-  public @Nullable SqlNode condition() {
-    return condition;
-  }
-
-  /** Returns the rows of STDIN as text, or null when none follow. */
-  public @Nullable String data() {
-    return data;
-  }
-
-  /** Returns the table name, or the query of COPY (query) TO. */
-  public SqlNode source() {
-    return source;
-  }
-
-  /** Returns simple names, or null for all. */
-  public @Nullable SqlNodeList columns() {
-    return columns;
-  }
-
-  /** Returns whether rows are read from the file; else they are written to it. */
-  public boolean from() {
-    return from;
-  }
-
-  /** Returns a string literal, a parameter, or null for STDIN and STDOUT. */
-  public @Nullable SqlNode file() {
-    return file;
-  }
-
-  /** Returns {@link io.phenixdb.parser.tree.OptionEntry}s, perhaps none. */
-  public SqlNodeList options() {
-    return options;
-  }
-
   /** Returns whether the rows come from a query. */
   public boolean isQuery() {
     return !(source instanceof SqlIdentifier);
-  }
-
-  @Override
-  public String title() {
-    return "COPY";
   }
 
   @Override

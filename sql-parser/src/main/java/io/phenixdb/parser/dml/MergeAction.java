@@ -50,12 +50,24 @@ public final class MergeAction extends SyntaxNode {
     }
   }
 
-  private final Match match;
-  private final @Nullable SqlNode condition;
-  private final Kind kind;
-  private final SqlNodeList assignments;
-  private final @Nullable SqlNodeList columns;
-  private final SqlNodeList values;
+  /** For which rows it is. */
+  public final Match match;
+
+  /** The condition besides the match, or null. */
+  public final @Nullable SqlNode condition;
+
+  /** What is done. */
+  public final Kind kind;
+
+  /** Returns {@link Assignment}s of UPDATE, else none. */
+  public final SqlNodeList assignments;
+
+  /** The columns of INSERT as simple names, or null for all. */
+  public final @Nullable SqlNodeList columns;
+
+  /** The values of INSERT, else none. */
+  public final SqlNodeList values;
+
   private InsertStatement.Overriding overriding = InsertStatement.Overriding.NONE;
 
   /** Creates the node. */
@@ -67,43 +79,13 @@ public final class MergeAction extends SyntaxNode {
       SqlNodeList assignments,
       @Nullable SqlNodeList columns,
       SqlNodeList values) {
-    super(position);
+    super(position, "WHEN");
     this.match = match;
     this.condition = condition;
     this.kind = kind;
     this.assignments = assignments;
     this.columns = columns;
     this.values = values;
-  }
-
-  /** Returns for which rows it is. */
-  public Match match() {
-    return match;
-  }
-
-  /** Returns the condition besides the match, or null. */
-  public @Nullable SqlNode condition() {
-    return condition;
-  }
-
-  /** Returns what is done. */
-  public Kind kind() {
-    return kind;
-  }
-
-  /** Returns {@link Assignment}s of UPDATE, else none. */
-  public SqlNodeList assignments() {
-    return assignments;
-  }
-
-  /** Returns the columns of INSERT as simple names, or null for all. */
-  public @Nullable SqlNodeList columns() {
-    return columns;
-  }
-
-  /** Returns the values of INSERT, else none. */
-  public SqlNodeList values() {
-    return values;
   }
 
   /** Returns what an INSERT does with its values for identity columns. */
@@ -117,11 +99,6 @@ public final class MergeAction extends SyntaxNode {
         new MergeAction(getParserPosition(), match, condition, kind, assignments, columns, values);
     copy.overriding = clause;
     return copy;
-  }
-
-  @Override
-  public String title() {
-    return "WHEN";
   }
 
   @Override

@@ -28,22 +28,13 @@ public final class MergeStatement extends SyntaxNode {
       SqlNodeList actions,
       @Nullable SqlNodeList returning) {}
 
-  private final Clauses clauses;
+  /** The clauses. */
+  public final Clauses clauses;
 
   /** Creates a statement. */
   public MergeStatement(SqlParserPos position, Clauses clauses) {
-    super(position);
+    super(position, "MERGE");
     this.clauses = clauses;
-  }
-
-  /** Returns the clauses. */
-  public Clauses clauses() {
-    return clauses;
-  }
-
-  @Override
-  public String title() {
-    return "MERGE";
   }
 
   @Override

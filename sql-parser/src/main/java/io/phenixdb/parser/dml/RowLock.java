@@ -64,12 +64,16 @@ public final class RowLock extends SyntaxNode {
     }
   }
 
-  private final Mode mode;
-  private final List<String> aliases;
+  /** How it locks. */
+  public final Mode mode;
+
+  /** The items of FROM that it locks; none stands for all. */
+  public final List<String> aliases;
+
   private final boolean inherited;
 
   private RowLock(SqlParserPos position, Mode mode, List<String> aliases, boolean inherited) {
-    super(position);
+    super(position, mode.title());
     this.mode = mode;
     this.aliases = aliases;
     this.inherited = inherited;
@@ -137,7 +141,7 @@ public final class RowLock extends SyntaxNode {
       case SqlSelect select -> select;
       case SqlOrderBy ordered -> selectOf(ordered.query);
       case SqlWith with -> selectOf(with.body);
-      case WithStatement with -> selectOf(with.body());
+      case WithStatement with -> selectOf(with.body);
       default -> null;
     };
   }
@@ -161,7 +165,7 @@ public final class RowLock extends SyntaxNode {
       case SqlWith with -> new SqlWith(position, with.withList, withHints(with.body, change));
       case WithStatement with ->
           new WithStatement(
-              position, new SqlNodeList(with.items(), position), withHints(with.body(), change));
+              position, new SqlNodeList(with.items(), position), withHints(with.body, change));
       default -> query;
     };
   }
@@ -190,24 +194,9 @@ public final class RowLock extends SyntaxNode {
         query.getParserPosition(), before.query, before.orderList, behind.offset, behind.fetch);
   }
 
-  /** Returns how it locks. */
-  public Mode mode() {
-    return mode;
-  }
-
-  /** Returns the items of FROM that it locks; none stands for all. */
-  public List<String> aliases() {
-    return aliases;
-  }
-
   /** Returns whether it was written in a query that reads this one. */
   public boolean isInherited() {
     return inherited;
-  }
-
-  @Override
-  public String title() {
-    return mode.title();
   }
 
   @Override

@@ -18,7 +18,9 @@ import org.apache.calcite.sql.parser.SqlParserPos;
 public final class WithStatement extends Statement {
 
   private final SqlNodeList items;
-  private final SqlNode body;
+
+  /** The statement that may use the names. */
+  public final SqlNode body;
 
   /**
    * Creates a statement.
@@ -27,7 +29,7 @@ public final class WithStatement extends Statement {
    * @param body a query, or a statement that changes rows
    */
   public WithStatement(SqlParserPos position, SqlNodeList items, SqlNode body) {
-    super(position);
+    super(position, "WITH");
     this.items = items;
     this.body = body;
   }
@@ -37,22 +39,12 @@ public final class WithStatement extends Statement {
     return items.stream().map(SqlWithItem.class::cast).toList();
   }
 
-  /** Returns the statement that may use the names. */
-  public SqlNode body() {
-    return body;
-  }
-
   /** Returns whether a statement changes rows. */
   public static boolean isModification(SqlNode statement) {
     return switch (statement.getKind()) {
       case INSERT, UPDATE, DELETE, MERGE -> true;
       default -> false;
     };
-  }
-
-  @Override
-  public String title() {
-    return "WITH";
   }
 
   @Override

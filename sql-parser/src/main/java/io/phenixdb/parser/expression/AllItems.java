@@ -12,12 +12,7 @@ public final class AllItems extends SyntaxNode {
 
   /** Creates the node. */
   public AllItems(SqlParserPos position) {
-    super(position);
-  }
-
-  @Override
-  public String title() {
-    return "ALL";
+    super(position, "ALL");
   }
 
   @Override

@@ -12,22 +12,13 @@ import org.apache.calcite.sql.parser.SqlParserPos;
  */
 public final class TiedFetch extends SyntaxNode {
 
-  private final SqlNode count;
+  /** The number of rows without their ties. */
+  public final SqlNode count;
 
   /** Creates a fetch. */
   public TiedFetch(SqlParserPos position, SqlNode count) {
-    super(position);
+    super(position, "FETCH");
     this.count = count;
-  }
-
-  /** Returns the number of rows without their ties. */
-  public SqlNode count() {
-    return count;
-  }
-
-  @Override
-  public String title() {
-    return "FETCH";
   }
 
   @Override

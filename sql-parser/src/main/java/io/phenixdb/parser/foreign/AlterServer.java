@@ -10,9 +10,14 @@ import org.jspecify.annotations.Nullable;
 
 /** {@code ALTER SERVER name OPTIONS (...)} or {@code ALTER SERVER name RENAME TO other}. */
 public final class AlterServer extends Statement {
-  private final SqlIdentifier name;
-  private final @Nullable SqlIdentifier newName;
-  private final List<OptionChange> options;
+  /** The simple name. */
+  public final SqlIdentifier name;
+
+  /** The name behind RENAME TO, or null. */
+  public final @Nullable SqlIdentifier newName;
+
+  /** The entries of OPTIONS. */
+  public final List<OptionChange> options;
 
   /** Creates the node. */
   public AlterServer(
@@ -20,30 +25,10 @@ public final class AlterServer extends Statement {
       SqlIdentifier name,
       @Nullable SqlIdentifier newName,
       List<OptionChange> options) {
-    super(position);
+    super(position, "ALTER SERVER");
     this.name = name;
     this.newName = newName;
     this.options = List.copyOf(options);
-  }
-
-  /** Returns the simple name. */
-  public SqlIdentifier name() {
-    return name;
-  }
-
-  /** Returns the name behind RENAME TO, or null. */
-  public @Nullable SqlIdentifier newName() {
-    return newName;
-  }
-
-  /** Returns the entries of OPTIONS. */
-  public List<OptionChange> options() {
-    return options;
-  }
-
-  @Override
-  public String title() {
-    return "ALTER SERVER";
   }
 
   @Override

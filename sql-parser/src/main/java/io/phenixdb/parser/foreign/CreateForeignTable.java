@@ -16,10 +16,17 @@ import org.apache.calcite.sql.parser.SqlParserPos;
  * (...)]}.
  */
 public final class CreateForeignTable extends Statement {
-  private final CreateTable table;
-  private final Map<String, List<OptionChange>> columnOptions;
-  private final SqlIdentifier server;
-  private final List<OptionChange> options;
+  /** The name, the columns and the constraints. */
+  public final CreateTable table;
+
+  /** The options of columns, by their names. */
+  public final Map<String, List<OptionChange>> columnOptions;
+
+  /** The name of the server. */
+  public final SqlIdentifier server;
+
+  /** The entries of OPTIONS. */
+  public final List<OptionChange> options;
 
   /** Creates the node. */
   public CreateForeignTable(
@@ -28,36 +35,11 @@ public final class CreateForeignTable extends Statement {
       Map<String, List<OptionChange>> columnOptions,
       SqlIdentifier server,
       List<OptionChange> options) {
-    super(position);
+    super(position, "CREATE FOREIGN TABLE");
     this.table = table;
     this.columnOptions = columnOptions;
     this.server = server;
     this.options = List.copyOf(options);
-  }
-
-  /** Returns the name, the columns and the constraints. */
-  public CreateTable table() {
-    return table;
-  }
-
-  /** Returns the options of columns, by their names. */
-  public Map<String, List<OptionChange>> columnOptions() {
-    return columnOptions;
-  }
-
-  /** Returns the name of the server. */
-  public SqlIdentifier server() {
-    return server;
-  }
-
-  /** Returns the entries of OPTIONS. */
-  public List<OptionChange> options() {
-    return options;
-  }
-
-  @Override
-  public String title() {
-    return "CREATE FOREIGN TABLE";
   }
 
   @Override
@@ -66,12 +48,11 @@ public final class CreateForeignTable extends Statement {
     Texts.wordsIf(table.ifNotExists(), writer, "IF NOT EXISTS");
     Texts.write(writer, table.name());
     SqlWriter.Frame frame = writer.startList("(", ")");
-    for (SqlNode element : table.clauses().elements()) {
+    for (SqlNode element : table.clauses.elements()) {
       writer.sep(",");
       Texts.write(writer, element);
       if (element instanceof ColumnDefinition column) {
-        OptionChange.write(
-            writer, columnOptions.getOrDefault(column.name().getSimple(), List.of()));
+        OptionChange.write(writer, columnOptions.getOrDefault(column.name.getSimple(), List.of()));
       }
     }
     writer.endList(frame);

@@ -9,10 +9,17 @@ import org.apache.calcite.sql.parser.SqlParserPos;
 
 /** {@code CREATE SERVER [IF NOT EXISTS] name FOREIGN DATA WRAPPER wrapper [OPTIONS (...)]}. */
 public final class CreateServer extends Statement {
-  private final SqlIdentifier name;
-  private final boolean ifNotExists;
-  private final SqlIdentifier wrapper;
-  private final List<OptionChange> options;
+  /** The simple name. */
+  public final SqlIdentifier name;
+
+  /** Whether an existing server is no error. */
+  public final boolean ifNotExists;
+
+  /** The name of the foreign-data wrapper. */
+  public final SqlIdentifier wrapper;
+
+  /** The entries of OPTIONS. */
+  public final List<OptionChange> options;
 
   /** Creates the node. */
   public CreateServer(
@@ -21,36 +28,11 @@ public final class CreateServer extends Statement {
       boolean ifNotExists,
       SqlIdentifier wrapper,
       List<OptionChange> options) {
-    super(position);
+    super(position, "CREATE SERVER");
     this.name = name;
     this.ifNotExists = ifNotExists;
     this.wrapper = wrapper;
     this.options = List.copyOf(options);
-  }
-
-  /** Returns the simple name. */
-  public SqlIdentifier name() {
-    return name;
-  }
-
-  /** Returns whether an existing server is no error. */
-  public boolean ifNotExists() {
-    return ifNotExists;
-  }
-
-  /** Returns the name of the foreign-data wrapper. */
-  public SqlIdentifier wrapper() {
-    return wrapper;
-  }
-
-  /** Returns the entries of OPTIONS. */
-  public List<OptionChange> options() {
-    return options;
-  }
-
-  @Override
-  public String title() {
-    return "CREATE SERVER";
   }
 
   @Override

@@ -12,11 +12,20 @@ import org.apache.calcite.sql.parser.SqlParserPos;
  * local}.
  */
 public final class ImportForeignSchema extends Statement {
-  private final SqlIdentifier remoteSchema;
-  private final boolean except;
-  private final SqlNodeList tables;
-  private final SqlIdentifier server;
-  private final SqlIdentifier localSchema;
+  /** The schema of the source. */
+  public final SqlIdentifier remoteSchema;
+
+  /** Whether the listed tables are those to leave out. */
+  public final boolean except;
+
+  /** The listed tables; empty for all. */
+  public final SqlNodeList tables;
+
+  /** The name of the server. */
+  public final SqlIdentifier server;
+
+  /** The schema that gets the foreign tables. */
+  public final SqlIdentifier localSchema;
 
   /** Creates the node. */
   public ImportForeignSchema(
@@ -26,42 +35,12 @@ public final class ImportForeignSchema extends Statement {
       SqlNodeList tables,
       SqlIdentifier server,
       SqlIdentifier localSchema) {
-    super(position);
+    super(position, "IMPORT FOREIGN SCHEMA");
     this.remoteSchema = remoteSchema;
     this.except = except;
     this.tables = tables;
     this.server = server;
     this.localSchema = localSchema;
-  }
-
-  /** Returns the schema of the source. */
-  public SqlIdentifier remoteSchema() {
-    return remoteSchema;
-  }
-
-  /** Returns whether the listed tables are those to leave out. */
-  public boolean except() {
-    return except;
-  }
-
-  /** Returns the listed tables; empty for all. */
-  public SqlNodeList tables() {
-    return tables;
-  }
-
-  /** Returns the name of the server. */
-  public SqlIdentifier server() {
-    return server;
-  }
-
-  /** Returns the schema that gets the foreign tables. */
-  public SqlIdentifier localSchema() {
-    return localSchema;
-  }
-
-  @Override
-  public String title() {
-    return "IMPORT FOREIGN SCHEMA";
   }
 
   @Override

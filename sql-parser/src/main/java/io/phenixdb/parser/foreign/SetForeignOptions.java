@@ -10,30 +10,18 @@ import org.jspecify.annotations.Nullable;
 
 /** The action {@code [ALTER COLUMN column] OPTIONS (...)} of ALTER FOREIGN TABLE. */
 public final class SetForeignOptions extends SyntaxNode {
-  private final @Nullable SqlIdentifier column;
-  private final List<OptionChange> options;
+  /** The column; null for the options of the table. */
+  public final @Nullable SqlIdentifier column;
+
+  /** The entries of OPTIONS. */
+  public final List<OptionChange> options;
 
   /** Creates the node. */
   public SetForeignOptions(
       SqlParserPos position, @Nullable SqlIdentifier column, List<OptionChange> options) {
-    super(position);
+    super(position, "OPTIONS");
     this.column = column;
     this.options = List.copyOf(options);
-  }
-
-  /** Returns the column; null for the options of the table. */
-  public @Nullable SqlIdentifier column() {
-    return column;
-  }
-
-  /** Returns the entries of OPTIONS. */
-  public List<OptionChange> options() {
-    return options;
-  }
-
-  @Override
-  public String title() {
-    return "OPTIONS";
   }
 
   @Override

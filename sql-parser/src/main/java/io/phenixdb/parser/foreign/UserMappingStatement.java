@@ -17,11 +17,20 @@ public final class UserMappingStatement extends Statement {
     DROP
   }
 
-  private final Verb verb;
-  private final boolean conditional;
-  private final @Nullable SqlIdentifier role;
-  private final SqlIdentifier server;
-  private final List<OptionChange> options;
+  /** What the statement does. */
+  public final Verb verb;
+
+  /** Whether it has IF EXISTS or IF NOT EXISTS. */
+  public final boolean conditional;
+
+  /** The role or PUBLIC; null for CURRENT_USER. */
+  public final @Nullable SqlIdentifier role;
+
+  /** The name of the server. */
+  public final SqlIdentifier server;
+
+  /** The entries of OPTIONS. */
+  public final List<OptionChange> options;
 
   /** Creates the node. */
   public UserMappingStatement(
@@ -31,42 +40,12 @@ public final class UserMappingStatement extends Statement {
       @Nullable SqlIdentifier role,
       SqlIdentifier server,
       List<OptionChange> options) {
-    super(position);
+    super(position, verb + " USER MAPPING");
     this.verb = verb;
     this.conditional = conditional;
     this.role = role;
     this.server = server;
     this.options = List.copyOf(options);
-  }
-
-  /** Returns what the statement does. */
-  public Verb verb() {
-    return verb;
-  }
-
-  /** Returns whether it has IF EXISTS or IF NOT EXISTS. */
-  public boolean conditional() {
-    return conditional;
-  }
-
-  /** Returns the role or PUBLIC; null for CURRENT_USER. */
-  public @Nullable SqlIdentifier role() {
-    return role;
-  }
-
-  /** Returns the name of the server. */
-  public SqlIdentifier server() {
-    return server;
-  }
-
-  /** Returns the entries of OPTIONS. */
-  public List<OptionChange> options() {
-    return options;
-  }
-
-  @Override
-  public String title() {
-    return verb + " USER MAPPING";
   }
 
   @Override

@@ -21,13 +21,24 @@ public final class AlterElementTable extends Statement {
     DROP_PROPERTIES
   }
 
-  private final SqlIdentifier graph;
-  private final boolean ifExists;
+  /** The name of the graph, perhaps with its schema. */
+  public final SqlIdentifier graph;
+
+  /** Whether a missing graph is no error. */
+  public final boolean ifExists;
+
   private final boolean edge;
-  private final SqlIdentifier alias;
-  private final Action action;
+
+  /** The name of the element table in the graph. */
+  public final SqlIdentifier alias;
+
+  /** What is altered. */
+  public final Action action;
+
   private final SqlNodeList labels;
-  private final boolean cascade;
+
+  /** Whether what depends on the dropped label or properties is dropped too. */
+  public final boolean cascade;
 
   /** Creates the node. */
   public AlterElementTable(
@@ -39,7 +50,7 @@ public final class AlterElementTable extends Statement {
       Action action,
       SqlNodeList labels,
       boolean cascade) {
-    super(position);
+    super(position, "ALTER PROPERTY GRAPH");
     this.graph = graph;
     this.ifExists = ifExists;
     this.edge = edge;
@@ -49,44 +60,14 @@ public final class AlterElementTable extends Statement {
     this.cascade = cascade;
   }
 
-  /** Returns the name of the graph, perhaps with its schema. */
-  public SqlIdentifier graph() {
-    return graph;
-  }
-
-  /** Returns whether a missing graph is no error. */
-  public boolean ifExists() {
-    return ifExists;
-  }
-
   /** Returns whether an edge table is altered, and not a vertex table. */
   public boolean isEdge() {
     return edge;
   }
 
-  /** Returns the name of the element table in the graph. */
-  public SqlIdentifier alias() {
-    return alias;
-  }
-
-  /** Returns what is altered. */
-  public Action action() {
-    return action;
-  }
-
   /** Returns the labels to add, or the one label to change with the properties to add or drop. */
   public List<LabelClause> labels() {
     return labels.stream().map(LabelClause.class::cast).toList();
-  }
-
-  /** Returns whether what depends on the dropped label or properties is dropped too. */
-  public boolean cascade() {
-    return cascade;
-  }
-
-  @Override
-  public String title() {
-    return "ALTER PROPERTY GRAPH";
   }
 
   @Override
@@ -98,7 +79,7 @@ public final class AlterElementTable extends Statement {
     for (LabelClause label : labels()) {
       switch (action) {
         case ADD_LABELS -> Texts.clause(writer, "ADD", label);
-        case DROP_LABEL -> Texts.clause(writer, "DROP LABEL", label.name());
+        case DROP_LABEL -> Texts.clause(writer, "DROP LABEL", label.name);
         case ADD_PROPERTIES -> writeProperties(writer, label, "ADD PROPERTIES");
         case DROP_PROPERTIES -> writeProperties(writer, label, "DROP PROPERTIES");
       }
@@ -107,7 +88,7 @@ public final class AlterElementTable extends Statement {
   }
 
   private static void writeProperties(SqlWriter writer, LabelClause label, String words) {
-    Texts.clause(writer, "ALTER LABEL", label.name());
-    Texts.listClause(writer, words, label.properties());
+    Texts.clause(writer, "ALTER LABEL", label.name);
+    Texts.listClause(writer, words, label.properties);
   }
 }

@@ -24,13 +24,25 @@ public final class AlterPropertyGraph extends Statement {
     SET_SCHEMA
   }
 
-  private final SqlIdentifier name;
-  private final boolean ifExists;
-  private final Action action;
-  private final SqlNodeList vertices;
-  private final SqlNodeList edges;
+  /** The name, perhaps with its schema. */
+  public final SqlIdentifier name;
+
+  /** Whether a graph that is not there is no error. */
+  public final boolean ifExists;
+
+  /** What is altered. */
+  public final Action action;
+
+  /** The {@link VertexTable}s to add. */
+  public final SqlNodeList vertices;
+
+  /** The {@link EdgeTable}s to add. */
+  public final SqlNodeList edges;
+
   private final SqlNodeList names;
-  private final boolean cascade;
+
+  /** Whether what depends on the dropped element tables is dropped too. */
+  public final boolean cascade;
 
   /**
    * Creates the node.
@@ -48,7 +60,7 @@ public final class AlterPropertyGraph extends Statement {
       SqlNodeList edges,
       SqlNodeList names,
       boolean cascade) {
-    super(position);
+    super(position, "ALTER PROPERTY GRAPH");
     this.name = name;
     this.ifExists = ifExists;
     this.action = action;
@@ -58,44 +70,9 @@ public final class AlterPropertyGraph extends Statement {
     this.cascade = cascade;
   }
 
-  /** Returns the name, perhaps with its schema. */
-  public SqlIdentifier name() {
-    return name;
-  }
-
-  /** Returns whether a graph that is not there is no error. */
-  public boolean ifExists() {
-    return ifExists;
-  }
-
-  /** Returns what is altered. */
-  public Action action() {
-    return action;
-  }
-
-  /** Returns the {@link VertexTable}s to add. */
-  public SqlNodeList vertices() {
-    return vertices;
-  }
-
-  /** Returns the {@link EdgeTable}s to add. */
-  public SqlNodeList edges() {
-    return edges;
-  }
-
   /** Returns the element tables to drop, or the one new name. */
   public List<SqlIdentifier> names() {
     return names.stream().map(SqlIdentifier.class::cast).toList();
-  }
-
-  /** Returns whether what depends on the dropped element tables is dropped too. */
-  public boolean cascade() {
-    return cascade;
-  }
-
-  @Override
-  public String title() {
-    return "ALTER PROPERTY GRAPH";
   }
 
   @Override

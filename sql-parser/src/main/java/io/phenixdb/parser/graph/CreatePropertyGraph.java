@@ -14,10 +14,18 @@ import org.apache.calcite.sql.parser.SqlParserPos;
  */
 public final class CreatePropertyGraph extends Statement {
 
-  private final SqlIdentifier name;
-  private final boolean orReplace;
-  private final boolean temporary;
-  private final boolean ifNotExists;
+  /** The name, perhaps with its schema. */
+  public final SqlIdentifier name;
+
+  /** Whether an existing graph is replaced. */
+  public final boolean orReplace;
+
+  /** Whether the graph lasts only as long as the session. */
+  public final boolean temporary;
+
+  /** Whether an existing graph is no error. */
+  public final boolean ifNotExists;
+
   private final SqlNodeList vertices;
   private final SqlNodeList edges;
 
@@ -30,33 +38,13 @@ public final class CreatePropertyGraph extends Statement {
       boolean ifNotExists,
       SqlNodeList vertices,
       SqlNodeList edges) {
-    super(position);
+    super(position, "CREATE PROPERTY GRAPH");
     this.name = name;
     this.orReplace = orReplace;
     this.temporary = temporary;
     this.ifNotExists = ifNotExists;
     this.vertices = vertices;
     this.edges = edges;
-  }
-
-  /** Returns the name, perhaps with its schema. */
-  public SqlIdentifier name() {
-    return name;
-  }
-
-  /** Returns whether an existing graph is replaced. */
-  public boolean orReplace() {
-    return orReplace;
-  }
-
-  /** Returns whether the graph lasts only as long as the session. */
-  public boolean temporary() {
-    return temporary;
-  }
-
-  /** Returns whether an existing graph is no error. */
-  public boolean ifNotExists() {
-    return ifNotExists;
   }
 
   /** Returns the vertex tables. */
@@ -67,11 +55,6 @@ public final class CreatePropertyGraph extends Statement {
   /** Returns the edge tables. */
   public List<EdgeTable> edgeTables() {
     return edges.stream().map(EdgeTable.class::cast).toList();
-  }
-
-  @Override
-  public String title() {
-    return "CREATE PROPERTY GRAPH";
   }
 
   @Override

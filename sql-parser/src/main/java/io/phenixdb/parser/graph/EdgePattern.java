@@ -17,12 +17,23 @@ import org.jspecify.annotations.Nullable;
  */
 public final class EdgePattern extends SyntaxNode {
 
-  private final EdgeDirection direction;
-  private final @Nullable SqlIdentifier variable;
-  private final @Nullable LabelExpression label;
-  private final @Nullable SqlNode where;
-  private final @Nullable SqlNode cost;
-  private final Quantifier quantifier;
+  /** In which direction edges are followed. */
+  public final EdgeDirection direction;
+
+  /** The simple name, or null. */
+  public final @Nullable SqlIdentifier variable;
+
+  /** The labels that it may bear, or null for any. */
+  public final @Nullable LabelExpression label;
+
+  /** The condition, or null. */
+  public final @Nullable SqlNode where;
+
+  /** What following one edge costs, for CHEAPEST, or null. */
+  public final @Nullable SqlNode cost;
+
+  /** How often it repeats. */
+  public final Quantifier quantifier;
 
   /** Creates the node. */
   public EdgePattern(
@@ -33,48 +44,13 @@ public final class EdgePattern extends SyntaxNode {
       @Nullable SqlNode where,
       @Nullable SqlNode cost,
       Quantifier quantifier) {
-    super(position);
+    super(position, "EDGE PATTERN");
     this.direction = direction;
     this.variable = variable;
     this.label = label;
     this.where = where;
     this.cost = cost;
     this.quantifier = quantifier;
-  }
-
-  /** Returns in which direction edges are followed. */
-  public EdgeDirection direction() {
-    return direction;
-  }
-
-  /** Returns the simple name, or null. */
-  public @Nullable SqlIdentifier variable() {
-    return variable;
-  }
-
-  /** Returns the labels that it may bear, or null for any. */
-  public @Nullable LabelExpression label() {
-    return label;
-  }
-
-  /** Returns the condition, or null. */
-  public @Nullable SqlNode where() {
-    return where;
-  }
-
-  /** Returns what following one edge costs, for CHEAPEST, or null. */
-  public @Nullable SqlNode cost() {
-    return cost;
-  }
-
-  /** Returns how often it repeats. */
-  public Quantifier quantifier() {
-    return quantifier;
-  }
-
-  @Override
-  public String title() {
-    return "EDGE PATTERN";
   }
 
   @Override

@@ -13,10 +13,20 @@ import org.apache.calcite.sql.parser.SqlParserPos;
  */
 public final class EdgeTable extends SyntaxNode {
 
-  private final VertexTable element;
-  private final EndPoint source;
-  private final EndPoint destination;
-  private final SqlNodeList options;
+  /** Table, alias, key and labels. */
+  public final VertexTable element;
+
+  /** Where an edge begins. */
+  public final EndPoint source;
+
+  /** Where it ends. */
+  public final EndPoint destination;
+
+  /**
+   * Returns {@link io.phenixdb.parser.tree.OptionEntry}s, for example {@code probability =
+   * learned}; perhaps none.
+   */
+  public final SqlNodeList options;
 
   /** Creates the node. */
   public EdgeTable(
@@ -25,51 +35,23 @@ public final class EdgeTable extends SyntaxNode {
       EndPoint source,
       EndPoint destination,
       SqlNodeList options) {
-    super(position);
+    super(position, "EDGE TABLE");
     this.element = element;
     this.source = source;
     this.destination = destination;
     this.options = options;
   }
 
-  /** Returns table, alias, key and labels. */
-  public VertexTable element() {
-    return element;
-  }
-
-  /** Returns where an edge begins. */
-  public EndPoint source() {
-    return source;
-  }
-
-  /** Returns where it ends. */
-  public EndPoint destination() {
-    return destination;
-  }
-
-  /**
-   * Returns {@link io.phenixdb.parser.tree.OptionEntry}s, for example {@code probability =
-   * learned}; perhaps none.
-   */
-  public SqlNodeList options() {
-    return options;
-  }
-
-  @Override
-  public String title() {
-    return "EDGE TABLE";
-  }
-
   @Override
   protected void write(SqlWriter writer) {
-    Texts.write(writer, element.table());
-    Texts.clause(writer, "AS", element.alias());
-    Texts.listClause(writer, "KEY", element.key());
+    Texts.write(writer, element.table);
+    Texts.clause(writer, "AS", element.alias);
+    Texts.listClause(writer, "KEY", element.key);
     writer.keyword("SOURCE");
     Texts.write(writer, source);
     writer.keyword("DESTINATION");
     Texts.write(writer, destination);
-    for (SqlNode label : element.labels()) {
+    for (SqlNode label : element.labels) {
       Texts.write(writer, label);
     }
     Texts.listClause(writer, "WITH", options.isEmpty() ? null : options);

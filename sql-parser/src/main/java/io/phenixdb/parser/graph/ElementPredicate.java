@@ -22,11 +22,20 @@ public final class ElementPredicate extends SyntaxNode {
     DIRECTED
   }
 
-  private final SqlNode element;
-  private final Test test;
-  private final boolean negated;
-  private final @Nullable SqlIdentifier edge;
-  private final @Nullable LabelExpression labels;
+  /** The operand, which must name a variable. */
+  public final SqlNode element;
+
+  /** What is asked of it. */
+  public final Test test;
+
+  /** Whether NOT is written. */
+  public final boolean negated;
+
+  /** The edge of SOURCE OF and DESTINATION OF, or null. */
+  public final @Nullable SqlIdentifier edge;
+
+  /** The labels of LABELED, or null. */
+  public final @Nullable LabelExpression labels;
 
   /** Creates the node. */
   public ElementPredicate(
@@ -36,42 +45,12 @@ public final class ElementPredicate extends SyntaxNode {
       boolean negated,
       @Nullable SqlIdentifier edge,
       @Nullable LabelExpression labels) {
-    super(position);
+    super(position, (negated ? "IS NOT " : "IS ") + test + (edge == null ? "" : " OF"));
     this.element = element;
     this.test = test;
     this.negated = negated;
     this.edge = edge;
     this.labels = labels;
-  }
-
-  /** Returns the operand, which must name a variable. */
-  public SqlNode element() {
-    return element;
-  }
-
-  /** Returns what is asked of it. */
-  public Test test() {
-    return test;
-  }
-
-  /** Returns whether NOT is written. */
-  public boolean negated() {
-    return negated;
-  }
-
-  /** Returns the edge of SOURCE OF and DESTINATION OF, or null. */
-  public @Nullable SqlIdentifier edge() {
-    return edge;
-  }
-
-  /** Returns the labels of LABELED, or null. */
-  public @Nullable LabelExpression labels() {
-    return labels;
-  }
-
-  @Override
-  public String title() {
-    return (negated ? "IS NOT " : "IS ") + test + (edge == null ? "" : " OF");
   }
 
   @Override

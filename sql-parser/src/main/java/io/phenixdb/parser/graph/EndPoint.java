@@ -11,9 +11,14 @@ import org.jspecify.annotations.Nullable;
 /** {@code [KEY (columns) REFERENCES] vertexTable [(columns)]}: one end of the edges of a table. */
 public final class EndPoint extends SyntaxNode {
 
-  private final @Nullable SqlNodeList key;
-  private final SqlIdentifier vertexTable;
-  private final @Nullable SqlNodeList referencedColumns;
+  /** The columns of the edge table, or null where a foreign key gives them. */
+  public final @Nullable SqlNodeList key;
+
+  /** The element table of the vertices, a simple name. */
+  public final SqlIdentifier vertexTable;
+
+  /** The columns there, or null for the vertex key. */
+  public final @Nullable SqlNodeList referencedColumns;
 
   /** Creates the node. */
   public EndPoint(
@@ -21,30 +26,10 @@ public final class EndPoint extends SyntaxNode {
       @Nullable SqlNodeList key,
       SqlIdentifier vertexTable,
       @Nullable SqlNodeList referencedColumns) {
-    super(position);
+    super(position, "END POINT");
     this.key = key;
     this.vertexTable = vertexTable;
     this.referencedColumns = referencedColumns;
-  }
-
-  /** Returns the columns of the edge table, or null where a foreign key gives them. */
-  public @Nullable SqlNodeList key() {
-    return key;
-  }
-
-  /** Returns the element table of the vertices, a simple name. */
-  public SqlIdentifier vertexTable() {
-    return vertexTable;
-  }
-
-  /** Returns the columns there, or null for the vertex key. */
-  public @Nullable SqlNodeList referencedColumns() {
-    return referencedColumns;
-  }
-
-  @Override
-  public String title() {
-    return "END POINT";
   }
 
   @Override

@@ -25,11 +25,20 @@ public final class EntityStatement extends Statement {
     TRAVERSE
   }
 
-  private final Verb verb;
-  private final SqlIdentifier target;
-  private final SqlNode key;
-  private final @Nullable SqlNode argument;
-  private final @Nullable SqlIdentifier edges;
+  /** Which statement it is. */
+  public final Verb verb;
+
+  /** The table or graph. */
+  public final SqlIdentifier target;
+
+  /** The key, which is a row for several columns. */
+  public final SqlNode key;
+
+  /** The second key of ENTANGLE or the depth of TRAVERSE; null for OBSERVE. */
+  public final @Nullable SqlNode argument;
+
+  /** The edge table that ENTANGLE names, or null. */
+  public final @Nullable SqlIdentifier edges;
 
   /** Creates the node. */
   public EntityStatement(
@@ -39,42 +48,12 @@ public final class EntityStatement extends Statement {
       SqlNode key,
       @Nullable SqlNode argument,
       @Nullable SqlIdentifier edges) {
-    super(position);
+    super(position, verb.name());
     this.verb = verb;
     this.target = target;
     this.key = key;
     this.argument = argument;
     this.edges = edges;
-  }
-
-  /** Returns which statement it is. */
-  public Verb verb() {
-    return verb;
-  }
-
-  /** Returns the table or graph. */
-  public SqlIdentifier target() {
-    return target;
-  }
-
-  /** Returns the key, which is a row for several columns. */
-  public SqlNode key() {
-    return key;
-  }
-
-  /** Returns the second key of ENTANGLE or the depth of TRAVERSE; null for OBSERVE. */
-  public @Nullable SqlNode argument() {
-    return argument;
-  }
-
-  /** Returns the edge table that ENTANGLE names, or null. */
-  public @Nullable SqlIdentifier edges() {
-    return edges;
-  }
-
-  @Override
-  public String title() {
-    return verb.name();
   }
 
   @Override

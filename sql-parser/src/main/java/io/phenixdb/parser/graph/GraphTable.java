@@ -16,11 +16,20 @@ import org.jspecify.annotations.Nullable;
  */
 public final class GraphTable extends SyntaxNode {
 
-  private final SqlIdentifier graph;
-  private final SqlNodeList patterns;
-  private final @Nullable SqlNode where;
-  private final @Nullable PathRows rows;
-  private final SqlNodeList columns;
+  /** The property graph. */
+  public final SqlIdentifier graph;
+
+  /** Returns {@link PathPattern}s that share their variables. */
+  public final SqlNodeList patterns;
+
+  /** The condition over all patterns, or null. */
+  public final @Nullable SqlNode where;
+
+  /** How a match becomes several rows, or null for one row. */
+  public final @Nullable PathRows rows;
+
+  /** Expressions, with AS where they are named. */
+  public final SqlNodeList columns;
 
   /** Creates the node. */
   public GraphTable(
@@ -30,7 +39,7 @@ public final class GraphTable extends SyntaxNode {
       @Nullable SqlNode where,
       @Nullable PathRows rows,
       SqlNodeList columns) {
-    super(position);
+    super(position, "GRAPH_TABLE");
     this.graph = graph;
     this.patterns = patterns;
     this.where = where;
@@ -38,39 +47,9 @@ public final class GraphTable extends SyntaxNode {
     this.columns = columns;
   }
 
-  /** Returns the property graph. */
-  public SqlIdentifier graph() {
-    return graph;
-  }
-
-  /** Returns {@link PathPattern}s that share their variables. */
-  public SqlNodeList patterns() {
-    return patterns;
-  }
-
-  /** Returns the condition over all patterns, or null. */
-  public @Nullable SqlNode where() {
-    return where;
-  }
-
-  /** Returns how a match becomes several rows, or null for one row. */
-  public @Nullable PathRows rows() {
-    return rows;
-  }
-
-  /** Returns expressions, with AS where they are named. */
-  public SqlNodeList columns() {
-    return columns;
-  }
-
   /** Returns the patterns. */
   public List<PathPattern> pathPatterns() {
     return patterns.stream().map(PathPattern.class::cast).toList();
-  }
-
-  @Override
-  public String title() {
-    return "GRAPH_TABLE";
   }
 
   @Override

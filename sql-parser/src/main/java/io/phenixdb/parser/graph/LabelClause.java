@@ -21,9 +21,17 @@ public final class LabelClause extends SyntaxNode {
     LISTED
   }
 
-  private final @Nullable SqlIdentifier name;
-  private final PropertyMode mode;
-  private final SqlNodeList properties;
+  /** The simple name, or null for the default label, the element table's name. */
+  public final @Nullable SqlIdentifier name;
+
+  /** Which properties the label has. */
+  public final PropertyMode mode;
+
+  /**
+   * For {@link PropertyMode#LISTED} expressions, with AS where they are named; for ALL the columns
+   * that are left out.
+   */
+  public final SqlNodeList properties;
 
   /** Creates the node. */
   public LabelClause(
@@ -31,33 +39,10 @@ public final class LabelClause extends SyntaxNode {
       @Nullable SqlIdentifier name,
       PropertyMode mode,
       SqlNodeList properties) {
-    super(position);
+    super(position, "LABEL");
     this.name = name;
     this.mode = mode;
     this.properties = properties;
-  }
-
-  /** Returns the simple name, or null for the default label, the element table's name. */
-  public @Nullable SqlIdentifier name() {
-    return name;
-  }
-
-  /** Returns which properties the label has. */
-  public PropertyMode mode() {
-    return mode;
-  }
-
-  /**
-   * Returns for {@link PropertyMode#LISTED} expressions, with AS where they are named; for ALL the
-   * columns that are left out.
-   */
-  public SqlNodeList properties() {
-    return properties;
-  }
-
-  @Override
-  public String title() {
-    return "LABEL";
   }
 
   @Override

@@ -13,9 +13,14 @@ import org.jspecify.annotations.Nullable;
 /** {@code ([variable] [IS labels] [WHERE condition])}. */
 public final class NodePattern extends SyntaxNode {
 
-  private final @Nullable SqlIdentifier variable;
-  private final @Nullable LabelExpression label;
-  private final @Nullable SqlNode where;
+  /** The simple name, or null. */
+  public final @Nullable SqlIdentifier variable;
+
+  /** The labels that it may bear, or null for any. */
+  public final @Nullable LabelExpression label;
+
+  /** The condition, or null. */
+  public final @Nullable SqlNode where;
 
   /** Creates the node. */
   public NodePattern(
@@ -23,30 +28,10 @@ public final class NodePattern extends SyntaxNode {
       @Nullable SqlIdentifier variable,
       @Nullable LabelExpression label,
       @Nullable SqlNode where) {
-    super(position);
+    super(position, "NODE PATTERN");
     this.variable = variable;
     this.label = label;
     this.where = where;
-  }
-
-  /** Returns the simple name, or null. */
-  public @Nullable SqlIdentifier variable() {
-    return variable;
-  }
-
-  /** Returns the labels that it may bear, or null for any. */
-  public @Nullable LabelExpression label() {
-    return label;
-  }
-
-  /** Returns the condition, or null. */
-  public @Nullable SqlNode where() {
-    return where;
-  }
-
-  @Override
-  public String title() {
-    return "NODE PATTERN";
   }
 
   @Override

@@ -15,11 +15,20 @@ import org.jspecify.annotations.Nullable;
  */
 public final class PathGroup extends SyntaxNode {
 
-  private final PathPrefix.Mode mode;
-  private final @Nullable SqlIdentifier variable;
-  private final SqlNodeList elements;
-  private final @Nullable SqlNode where;
-  private final Quantifier quantifier;
+  /** Which repetitions a path may have. */
+  public final PathPrefix.Mode mode;
+
+  /** The simple name of the sub-path, or null. */
+  public final @Nullable SqlIdentifier variable;
+
+  /** As in {@link PathPattern}. */
+  public final SqlNodeList elements;
+
+  /** The condition on one repetition, or null. */
+  public final @Nullable SqlNode where;
+
+  /** How often it repeats. */
+  public final Quantifier quantifier;
 
   /** Creates the node. */
   public PathGroup(
@@ -29,42 +38,12 @@ public final class PathGroup extends SyntaxNode {
       SqlNodeList elements,
       @Nullable SqlNode where,
       Quantifier quantifier) {
-    super(position);
+    super(position, "PATH GROUP");
     this.mode = mode;
     this.variable = variable;
     this.elements = elements;
     this.where = where;
     this.quantifier = quantifier;
-  }
-
-  /** Returns which repetitions a path may have. */
-  public PathPrefix.Mode mode() {
-    return mode;
-  }
-
-  /** Returns the simple name of the sub-path, or null. */
-  public @Nullable SqlIdentifier variable() {
-    return variable;
-  }
-
-  /** Returns as in {@link PathPattern}. */
-  public SqlNodeList elements() {
-    return elements;
-  }
-
-  /** Returns the condition on one repetition, or null. */
-  public @Nullable SqlNode where() {
-    return where;
-  }
-
-  /** Returns how often it repeats. */
-  public Quantifier quantifier() {
-    return quantifier;
-  }
-
-  @Override
-  public String title() {
-    return "PATH GROUP";
   }
 
   @Override

@@ -18,9 +18,14 @@ import org.jspecify.annotations.Nullable;
  */
 public final class PathPattern extends SyntaxNode {
 
-  private final @Nullable SqlIdentifier variable;
-  private final PathPrefix prefix;
-  private final SqlNodeList elements;
+  /** The path variable, or null. */
+  public final @Nullable SqlIdentifier variable;
+
+  /** How many paths, of which kind. */
+  public final PathPrefix prefix;
+
+  /** Returns {@link NodePattern}s, {@link EdgePattern}s and {@link PathGroup}s. */
+  public final SqlNodeList elements;
 
   /** Creates the node. */
   public PathPattern(
@@ -28,30 +33,10 @@ public final class PathPattern extends SyntaxNode {
       @Nullable SqlIdentifier variable,
       PathPrefix prefix,
       SqlNodeList elements) {
-    super(position);
+    super(position, "PATH PATTERN");
     this.variable = variable;
     this.prefix = prefix;
     this.elements = elements;
-  }
-
-  /** Returns the path variable, or null. */
-  public @Nullable SqlIdentifier variable() {
-    return variable;
-  }
-
-  /** Returns how many paths, of which kind. */
-  public PathPrefix prefix() {
-    return prefix;
-  }
-
-  /** Returns {@link NodePattern}s, {@link EdgePattern}s and {@link PathGroup}s. */
-  public SqlNodeList elements() {
-    return elements;
-  }
-
-  @Override
-  public String title() {
-    return "PATH PATTERN";
   }
 
   @Override

@@ -18,7 +18,7 @@ public final class PathRows extends SyntaxNode {
 
   /** Creates the node. */
   public PathRows(SqlParserPos position, SqlNodeList variables, @Nullable SqlNodeList paths) {
-    super(position);
+    super(position, variables.size() == 1 ? "ONE ROW PER VERTEX" : "ONE ROW PER STEP");
     this.variables = variables;
     this.paths = paths;
   }
@@ -31,11 +31,6 @@ public final class PathRows extends SyntaxNode {
   /** Returns the path variables after IN; none without that clause. */
   public List<SqlIdentifier> paths() {
     return paths == null ? List.of() : paths.stream().map(SqlIdentifier.class::cast).toList();
-  }
-
-  @Override
-  public String title() {
-    return variables.size() == 1 ? "ONE ROW PER VERTEX" : "ONE ROW PER STEP";
   }
 
   @Override

@@ -13,10 +13,20 @@ import org.jspecify.annotations.Nullable;
 /** {@code table [AS alias] [KEY (columns)] [labels and properties]}. */
 public final class VertexTable extends SyntaxNode {
 
-  private final SqlIdentifier table;
-  private final @Nullable SqlIdentifier alias;
-  private final @Nullable SqlNodeList key;
-  private final SqlNodeList labels;
+  /** The table. */
+  public final SqlIdentifier table;
+
+  /** The simple name of the element table in the graph, or null for the table's own. */
+  public final @Nullable SqlIdentifier alias;
+
+  /** The key columns, or null for the primary key. */
+  public final @Nullable SqlNodeList key;
+
+  /**
+   * Returns {@link LabelClause}s; none means one label with the element table's name and all
+   * columns.
+   */
+  public final SqlNodeList labels;
 
   /** Creates the node. */
   public VertexTable(
@@ -25,44 +35,16 @@ public final class VertexTable extends SyntaxNode {
       @Nullable SqlIdentifier alias,
       @Nullable SqlNodeList key,
       SqlNodeList labels) {
-    super(position);
+    super(position, "VERTEX TABLE");
     this.table = table;
     this.alias = alias;
     this.key = key;
     this.labels = labels;
   }
 
-  /** Returns the table. */
-  public SqlIdentifier table() {
-    return table;
-  }
-
-  /** Returns the simple name of the element table in the graph, or null for the table's own. */
-  public @Nullable SqlIdentifier alias() {
-    return alias;
-  }
-
-  /** Returns the key columns, or null for the primary key. */
-  public @Nullable SqlNodeList key() {
-    return key;
-  }
-
-  /**
-   * Returns {@link LabelClause}s; none means one label with the element table's name and all
-   * columns.
-   */
-  public SqlNodeList labels() {
-    return labels;
-  }
-
   /** Returns the labels as written. */
   public List<LabelClause> labelClauses() {
     return labels.stream().map(LabelClause.class::cast).toList();
-  }
-
-  @Override
-  public String title() {
-    return "VERTEX TABLE";
   }
 
   @Override

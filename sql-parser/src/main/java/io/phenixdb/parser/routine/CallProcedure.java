@@ -7,22 +7,13 @@ import org.apache.calcite.sql.parser.SqlParserPos;
 
 /** {@code CALL procedure(arguments)}. */
 public final class CallProcedure extends Statement {
-  private final SqlCall call;
+  /** The procedure with its arguments. */
+  public final SqlCall call;
 
   /** Creates the node. */
   public CallProcedure(SqlParserPos position, SqlCall call) {
-    super(position);
+    super(position, "CALL");
     this.call = call;
-  }
-
-  /** Returns the procedure with its arguments. */
-  public SqlCall call() {
-    return call;
-  }
-
-  @Override
-  public String title() {
-    return "CALL";
   }
 
   @Override

@@ -29,7 +29,8 @@ public final class CreateAggregate extends VerbatimStatement {
           "sortop",
           "parallel");
 
-  private final Clauses clauses;
+  /** What the statement says. */
+  public final Clauses clauses;
 
   /**
    * What the statement says.
@@ -114,10 +115,5 @@ public final class CreateAggregate extends VerbatimStatement {
 
   private static String value(TokenCursor reader) {
     return reader.text() instanceof String literal ? literal : reader.until(",", ")");
-  }
-
-  /** Returns what the statement says. */
-  public Clauses clauses() {
-    return clauses;
   }
 }

@@ -9,7 +9,8 @@ import org.jspecify.annotations.Nullable;
 
 /** {@code CREATE [OR REPLACE] FUNCTION} and {@code PROCEDURE}. */
 public final class CreateFunction extends VerbatimStatement {
-  private final Clauses clauses;
+  /** What the statement says. */
+  public final Clauses clauses;
 
   /**
    * A parameter, or a column of the result.
@@ -66,10 +67,5 @@ public final class CreateFunction extends VerbatimStatement {
   CreateFunction(SqlParserPos position, Clauses clauses, String text) {
     super(position, clauses.procedure() ? "CREATE PROCEDURE" : "CREATE FUNCTION", text);
     this.clauses = clauses;
-  }
-
-  /** Returns what the statement says. */
-  public Clauses clauses() {
-    return clauses;
   }
 }

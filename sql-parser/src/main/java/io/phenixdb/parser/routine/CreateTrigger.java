@@ -7,7 +7,8 @@ import org.jspecify.annotations.Nullable;
 
 /** {@code CREATE [OR REPLACE] TRIGGER}. */
 public final class CreateTrigger extends VerbatimStatement {
-  private final Clauses clauses;
+  /** What the statement says. */
+  public final Clauses clauses;
 
   /**
    * What the statement says.
@@ -55,10 +56,5 @@ public final class CreateTrigger extends VerbatimStatement {
   CreateTrigger(SqlParserPos position, Clauses clauses, String text) {
     super(position, "CREATE TRIGGER", text);
     this.clauses = clauses;
-  }
-
-  /** Returns what the statement says. */
-  public Clauses clauses() {
-    return clauses;
   }
 }

@@ -7,7 +7,8 @@ import org.jspecify.annotations.Nullable;
 
 /** A statement about functions, procedures or triggers other than CREATE, or DO. */
 public final class RoutineStatement extends VerbatimStatement {
-  private final Action action;
+  /** What the statement does. */
+  public final Action action;
 
   /** What the statement does. */
   public sealed interface Action {}
@@ -41,10 +42,5 @@ public final class RoutineStatement extends VerbatimStatement {
   RoutineStatement(SqlParserPos position, String title, Action action, String text) {
     super(position, title, text);
     this.action = action;
-  }
-
-  /** Returns what the statement does. */
-  public Action action() {
-    return action;
   }
 }

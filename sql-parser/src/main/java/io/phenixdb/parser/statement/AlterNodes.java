@@ -12,10 +12,17 @@ import org.jspecify.annotations.Nullable;
  * | DRAIN NODE id}}: changes which machines keep the database, or which one leads.
  */
 public final class AlterNodes extends Statement {
-  private final @Nullable SqlNode dropped;
-  private final @Nullable SqlNode added;
-  private final @Nullable SqlNode address;
-  private final @Nullable SqlNode drained;
+  /** A string literal, or null. */
+  public final @Nullable SqlNode dropped;
+
+  /** A string literal, or null. */
+  public final @Nullable SqlNode added;
+
+  /** A string literal, or null without a node that is added. */
+  public final @Nullable SqlNode address;
+
+  /** A string literal, or null; with one there is nothing else. */
+  public final @Nullable SqlNode drained;
 
   /** Creates the node; the address belongs to the node that is added. */
   public AlterNodes(
@@ -24,36 +31,11 @@ public final class AlterNodes extends Statement {
       @Nullable SqlNode added,
       @Nullable SqlNode address,
       @Nullable SqlNode drained) {
-    super(position);
+    super(position, "ALTER DATABASE");
     this.dropped = dropped;
     this.added = added;
     this.address = address;
     this.drained = drained;
-  }
-
-  /** Returns a string literal, or null. */
-  public @Nullable SqlNode dropped() {
-    return dropped;
-  }
-
-  /** Returns a string literal, or null. */
-  public @Nullable SqlNode added() {
-    return added;
-  }
-
-  /** Returns a string literal, or null without a node that is added. */
-  public @Nullable SqlNode address() {
-    return address;
-  }
-
-  /** Returns a string literal, or null; with one there is nothing else. */
-  public @Nullable SqlNode drained() {
-    return drained;
-  }
-
-  @Override
-  public String title() {
-    return "ALTER DATABASE";
   }
 
   @Override

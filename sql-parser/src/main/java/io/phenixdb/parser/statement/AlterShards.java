@@ -26,29 +26,17 @@ public final class AlterShards extends Statement {
     }
   }
 
-  private final Action action;
-  private final List<Integer> numbers;
+  /** What is done. */
+  public final Action action;
+
+  /** How many shards are added, or which are split or merged. */
+  public final List<Integer> numbers;
 
   /** Creates the node. */
   public AlterShards(SqlParserPos position, Action action, List<Integer> numbers) {
-    super(position);
+    super(position, "ALTER DATABASE");
     this.action = action;
     this.numbers = List.copyOf(numbers);
-  }
-
-  /** Returns what is done. */
-  public Action action() {
-    return action;
-  }
-
-  /** Returns how many shards are added, or which are split or merged. */
-  public List<Integer> numbers() {
-    return numbers;
-  }
-
-  @Override
-  public String title() {
-    return "ALTER DATABASE";
   }
 
   @Override

@@ -18,9 +18,14 @@ import org.jspecify.annotations.Nullable;
  */
 public final class AlterSystem extends Statement {
 
-  private final @Nullable SqlIdentifier database;
-  private final @Nullable SqlIdentifier name;
-  private final @Nullable SqlNode value;
+  /** The database, or null for ALTER SYSTEM. */
+  public final @Nullable SqlIdentifier database;
+
+  /** The setting, or null for all. */
+  public final @Nullable SqlIdentifier name;
+
+  /** A literal or a name, or null when the setting is reset. */
+  public final @Nullable SqlNode value;
 
   /** Creates the node. */
   public AlterSystem(
@@ -28,30 +33,10 @@ public final class AlterSystem extends Statement {
       @Nullable SqlIdentifier name,
       @Nullable SqlNode value,
       @Nullable SqlIdentifier database) {
-    super(position);
+    super(position, database == null ? "ALTER SYSTEM" : "ALTER DATABASE");
     this.database = database;
     this.name = name;
     this.value = value;
-  }
-
-  /** Returns the database, or null for ALTER SYSTEM. */
-  public @Nullable SqlIdentifier database() {
-    return database;
-  }
-
-  /** Returns the setting, or null for all. */
-  public @Nullable SqlIdentifier name() {
-    return name;
-  }
-
-  /** Returns a literal or a name, or null when the setting is reset. */
-  public @Nullable SqlNode value() {
-    return value;
-  }
-
-  @Override
-  public String title() {
-    return database == null ? "ALTER SYSTEM" : "ALTER DATABASE";
   }
 
   @Override

@@ -9,22 +9,13 @@ import org.apache.calcite.sql.parser.SqlParserPos;
 /** {@code ANALYZE COMPRESSION table}: how the table's columns are encoded. */
 public final class AnalyzeCompression extends Statement {
 
-  private final SqlIdentifier table;
+  /** The table. */
+  public final SqlIdentifier table;
 
   /** Creates the node. */
   public AnalyzeCompression(SqlParserPos position, SqlIdentifier table) {
-    super(position);
+    super(position, "ANALYZE COMPRESSION");
     this.table = table;
-  }
-
-  /** Returns the table. */
-  public SqlIdentifier table() {
-    return table;
-  }
-
-  @Override
-  public String title() {
-    return "ANALYZE COMPRESSION";
   }
 
   @Override

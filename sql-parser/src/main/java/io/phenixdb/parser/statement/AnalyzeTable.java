@@ -32,14 +32,19 @@ public final class AnalyzeTable extends Statement {
           "truncate",
           "verbose");
 
-  private final SqlNodeList tables;
-  private final List<List<String>> columns;
-  private final boolean full;
+  /** The names of the tables; none means all. */
+  public final SqlNodeList tables;
+
+  /** The columns that are listed for each table. All columns are analyzed in any case. */
+  public final List<List<String>> columns;
+
+  /** Whether deleted rows are erased from the files. */
+  public final boolean full;
 
   /** Creates the node. */
   public AnalyzeTable(
       SqlParserPos position, SqlNodeList tables, List<List<String>> columns, boolean full) {
-    super(position);
+    super(position, full ? "VACUUM FULL" : "ANALYZE");
     this.columns = List.copyOf(columns);
     this.tables = tables;
     this.full = full;
@@ -63,26 +68,6 @@ public final class AnalyzeTable extends Statement {
       throw ParseError.syntax(value.getParserPosition(), "FULL requires a Boolean value", null);
     }
     return text.matches("true|on|1");
-  }
-
-  /** Returns whether deleted rows are erased from the files. */
-  public boolean full() {
-    return full;
-  }
-
-  /** Returns the names of the tables; none means all. */
-  public SqlNodeList tables() {
-    return tables;
-  }
-
-  /** Returns the columns that are listed for each table. All columns are analyzed in any case. */
-  public List<List<String>> columns() {
-    return columns;
-  }
-
-  @Override
-  public String title() {
-    return full ? "VACUUM FULL" : "ANALYZE";
   }
 
   @Override

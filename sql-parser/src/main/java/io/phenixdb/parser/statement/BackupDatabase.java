@@ -9,22 +9,13 @@ import org.apache.calcite.sql.parser.SqlParserPos;
 /** {@code BACKUP DATABASE TO uri}. */
 public final class BackupDatabase extends Statement {
 
-  private final SqlNode uri;
+  /** A string literal. */
+  public final SqlNode uri;
 
   /** Creates the node. */
   public BackupDatabase(SqlParserPos position, SqlNode uri) {
-    super(position);
+    super(position, "BACKUP DATABASE");
     this.uri = uri;
-  }
-
-  /** Returns a string literal. */
-  public SqlNode uri() {
-    return uri;
-  }
-
-  @Override
-  public String title() {
-    return "BACKUP DATABASE";
   }
 
   @Override

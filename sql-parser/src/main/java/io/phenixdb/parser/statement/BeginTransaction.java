@@ -7,22 +7,13 @@ import org.apache.calcite.sql.parser.SqlParserPos;
 /** {@code BEGIN} or {@code START TRANSACTION}, with isolation level and access mode. */
 public final class BeginTransaction extends Statement {
 
-  private final TransactionMode mode;
+  /** What the text says of isolation and access. */
+  public final TransactionMode mode;
 
   /** Creates the node. */
   public BeginTransaction(SqlParserPos position, TransactionMode mode) {
-    super(position);
+    super(position, "BEGIN");
     this.mode = mode;
-  }
-
-  /** Returns what the text says of isolation and access. */
-  public TransactionMode mode() {
-    return mode;
-  }
-
-  @Override
-  public String title() {
-    return "BEGIN";
   }
 
   @Override

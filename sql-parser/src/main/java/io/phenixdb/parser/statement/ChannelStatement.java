@@ -10,9 +10,14 @@ import org.jspecify.annotations.Nullable;
 
 /** {@code LISTEN channel}, {@code UNLISTEN {channel | *}}, {@code NOTIFY channel [, 'payload']}. */
 public final class ChannelStatement extends Statement {
-  private final Kind kind;
-  private final @Nullable SqlIdentifier channel;
-  private final @Nullable SqlNode payload;
+  /** What is done. */
+  public final Kind kind;
+
+  /** The channel, or null for all of them. */
+  public final @Nullable SqlIdentifier channel;
+
+  /** The text that is sent, or null. */
+  public final @Nullable SqlNode payload;
 
   /** What is done. */
   public enum Kind {
@@ -35,30 +40,10 @@ public final class ChannelStatement extends Statement {
       Kind kind,
       @Nullable SqlIdentifier channel,
       @Nullable SqlNode payload) {
-    super(position);
+    super(position, kind.name());
     this.kind = kind;
     this.channel = channel;
     this.payload = payload;
-  }
-
-  /** Returns what is done. */
-  public Kind kind() {
-    return kind;
-  }
-
-  /** Returns the channel, or null for all of them. */
-  public @Nullable SqlIdentifier channel() {
-    return channel;
-  }
-
-  /** Returns the text that is sent, or null. */
-  public @Nullable SqlNode payload() {
-    return payload;
-  }
-
-  @Override
-  public String title() {
-    return kind.name();
   }
 
   @Override

@@ -9,12 +9,7 @@ public final class CheckDatabase extends Statement {
 
   /** Creates the node. */
   public CheckDatabase(SqlParserPos position) {
-    super(position);
-  }
-
-  @Override
-  public String title() {
-    return "CHECK DATABASE";
+    super(position, "CHECK DATABASE");
   }
 
   @Override

@@ -9,12 +9,7 @@ public final class Checkpoint extends Statement {
 
   /** Creates the node. */
   public Checkpoint(SqlParserPos position) {
-    super(position);
-  }
-
-  @Override
-  public String title() {
-    return "CHECKPOINT";
+    super(position, "CHECKPOINT");
   }
 
   @Override

@@ -7,22 +7,13 @@ import org.apache.calcite.sql.parser.SqlParserPos;
 
 /** {@code COMMIT [WORK | TRANSACTION] [AND [NO] CHAIN]}, {@code END}. */
 public final class CommitTransaction extends Statement {
-  private final boolean chain;
+  /** Whether a transaction with the same properties follows at once. */
+  public final boolean chain;
 
   /** Creates the node. */
   public CommitTransaction(SqlParserPos position, boolean chain) {
-    super(position);
+    super(position, "COMMIT");
     this.chain = chain;
-  }
-
-  /** Returns whether a transaction with the same properties follows at once. */
-  public boolean chain() {
-    return chain;
-  }
-
-  @Override
-  public String title() {
-    return "COMMIT";
   }
 
   @Override

@@ -10,9 +10,15 @@ import org.apache.calcite.sql.parser.SqlParserPos;
 /** {@code CREATE DATABASE} and {@code DROP DATABASE}. */
 public final class DatabaseStatement extends Statement {
   private final boolean create;
-  private final boolean conditional;
-  private final SqlIdentifier name;
-  private final SqlNodeList options;
+
+  /** Whether finding nothing to do is no error. */
+  public final boolean conditional;
+
+  /** The simple name. */
+  public final SqlIdentifier name;
+
+  /** The options, each an {@link OptionEntry}. */
+  public final SqlNodeList options;
 
   /**
    * Creates the node.
@@ -25,7 +31,7 @@ public final class DatabaseStatement extends Statement {
       boolean conditional,
       SqlIdentifier name,
       SqlNodeList options) {
-    super(position);
+    super(position, create ? "CREATE DATABASE" : "DROP DATABASE");
     this.create = create;
     this.conditional = conditional;
     this.name = name;
@@ -35,26 +41,6 @@ public final class DatabaseStatement extends Statement {
   /** Returns whether it is CREATE. */
   public boolean creates() {
     return create;
-  }
-
-  /** Returns whether finding nothing to do is no error. */
-  public boolean conditional() {
-    return conditional;
-  }
-
-  /** Returns the simple name. */
-  public SqlIdentifier name() {
-    return name;
-  }
-
-  /** Returns the options, each an {@link OptionEntry}. */
-  public SqlNodeList options() {
-    return options;
-  }
-
-  @Override
-  public String title() {
-    return create ? "CREATE DATABASE" : "DROP DATABASE";
   }
 
   @Override

@@ -10,22 +10,13 @@ import org.jspecify.annotations.Nullable;
 /** {@code DEALLOCATE [PREPARE] {name | ALL}}: forgets statements of {@link PrepareNamed}. */
 public final class DeallocateNamed extends Statement {
 
-  private final @Nullable SqlIdentifier name;
+  /** The simple name, or null for all. */
+  public final @Nullable SqlIdentifier name;
 
   /** Creates the node; null for all. */
   public DeallocateNamed(SqlParserPos position, @Nullable SqlIdentifier name) {
-    super(position);
+    super(position, "DEALLOCATE");
     this.name = name;
-  }
-
-  /** Returns the simple name, or null for all. */
-  public @Nullable SqlIdentifier name() {
-    return name;
-  }
-
-  @Override
-  public String title() {
-    return "DEALLOCATE";
   }
 
   @Override

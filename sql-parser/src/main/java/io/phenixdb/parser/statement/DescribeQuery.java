@@ -9,22 +9,13 @@ import org.apache.calcite.sql.parser.SqlParserPos;
 /** {@code DESCRIBE query}: the columns that a query, or a file, has. */
 public final class DescribeQuery extends Statement {
 
-  private final SqlNode query;
+  /** The query. */
+  public final SqlNode query;
 
   /** Creates the node. */
   public DescribeQuery(SqlParserPos position, SqlNode query) {
-    super(position);
+    super(position, "DESCRIBE");
     this.query = query;
-  }
-
-  /** Returns the query. */
-  public SqlNode query() {
-    return query;
-  }
-
-  @Override
-  public String title() {
-    return "DESCRIBE";
   }
 
   @Override

@@ -11,29 +11,17 @@ import org.jspecify.annotations.Nullable;
 /** {@code DESCRIBE [TABLE] name [column]}. */
 public final class DescribeTable extends Statement {
 
-  private final SqlIdentifier table;
-  private final @Nullable SqlIdentifier column;
+  /** The table or view. */
+  public final SqlIdentifier table;
+
+  /** The simple name of one column, or null for all. */
+  public final @Nullable SqlIdentifier column;
 
   /** Creates the node. */
   public DescribeTable(SqlParserPos position, SqlIdentifier table, @Nullable SqlIdentifier column) {
-    super(position);
+    super(position, "DESCRIBE");
     this.table = table;
     this.column = column;
-  }
-
-  /** Returns the table or view. */
-  public SqlIdentifier table() {
-    return table;
-  }
-
-  /** Returns the simple name of one column, or null for all. */
-  public @Nullable SqlIdentifier column() {
-    return column;
-  }
-
-  @Override
-  public String title() {
-    return "DESCRIBE";
   }
 
   @Override

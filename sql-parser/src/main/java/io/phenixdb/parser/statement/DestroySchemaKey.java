@@ -8,22 +8,13 @@ import org.apache.calcite.sql.parser.SqlParserPos;
 
 /** {@code ALTER DATABASE DESTROY ENCRYPTION KEY FOR SCHEMA name}. */
 public final class DestroySchemaKey extends Statement {
-  private final SqlIdentifier schema;
+  /** The name of the dropped schema. */
+  public final SqlIdentifier schema;
 
   /** Creates the node. */
   public DestroySchemaKey(SqlParserPos position, SqlIdentifier schema) {
-    super(position);
+    super(position, "ALTER DATABASE");
     this.schema = schema;
-  }
-
-  /** Returns the name of the dropped schema. */
-  public SqlIdentifier schema() {
-    return schema;
-  }
-
-  @Override
-  public String title() {
-    return "ALTER DATABASE";
   }
 
   @Override

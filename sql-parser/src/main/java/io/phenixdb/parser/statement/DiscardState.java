@@ -6,7 +6,8 @@ import org.apache.calcite.sql.parser.SqlParserPos;
 
 /** {@code DISCARD {ALL | PLANS | SEQUENCES | TEMPORARY}}: the session forgets what it holds. */
 public final class DiscardState extends Statement {
-  private final Part part;
+  /** What is forgotten. */
+  public final Part part;
 
   /** What is forgotten. */
   public enum Part {
@@ -22,18 +23,8 @@ public final class DiscardState extends Statement {
 
   /** Creates the node. */
   public DiscardState(SqlParserPos position, Part part) {
-    super(position);
+    super(position, "DISCARD");
     this.part = part;
-  }
-
-  /** Returns what is forgotten. */
-  public Part part() {
-    return part;
-  }
-
-  @Override
-  public String title() {
-    return "DISCARD";
   }
 
   @Override

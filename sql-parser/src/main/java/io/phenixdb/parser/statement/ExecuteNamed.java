@@ -10,29 +10,17 @@ import org.apache.calcite.sql.parser.SqlParserPos;
 /** {@code EXECUTE name [(value, ...)]}: runs a statement of {@link PrepareNamed}. */
 public final class ExecuteNamed extends Statement {
 
-  private final SqlIdentifier name;
-  private final SqlNodeList arguments;
+  /** The simple name. */
+  public final SqlIdentifier name;
+
+  /** An expression for each parameter. */
+  public final SqlNodeList arguments;
 
   /** Creates the node. */
   public ExecuteNamed(SqlParserPos position, SqlIdentifier name, SqlNodeList arguments) {
-    super(position);
+    super(position, "EXECUTE");
     this.name = name;
     this.arguments = arguments;
-  }
-
-  /** Returns the simple name. */
-  public SqlIdentifier name() {
-    return name;
-  }
-
-  /** Returns an expression for each parameter. */
-  public SqlNodeList arguments() {
-    return arguments;
-  }
-
-  @Override
-  public String title() {
-    return "EXECUTE";
   }
 
   @Override

@@ -12,29 +12,17 @@ import org.apache.calcite.sql.parser.SqlParserPos;
  */
 public final class ExplainStatement extends Statement {
 
-  private final SqlNode statement;
-  private final ExplainOptions options;
+  /** A query or a statement that changes rows. */
+  public final SqlNode statement;
+
+  /** What is shown and how. */
+  public final ExplainOptions options;
 
   /** Creates the node. */
   public ExplainStatement(SqlParserPos position, SqlNode statement, ExplainOptions options) {
-    super(position);
+    super(position, "EXPLAIN");
     this.statement = statement;
     this.options = options;
-  }
-
-  /** Returns a query or a statement that changes rows. */
-  public SqlNode statement() {
-    return statement;
-  }
-
-  /** Returns what is shown and how. */
-  public ExplainOptions options() {
-    return options;
-  }
-
-  @Override
-  public String title() {
-    return "EXPLAIN";
   }
 
   @Override

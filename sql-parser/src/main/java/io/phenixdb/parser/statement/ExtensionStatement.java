@@ -6,9 +6,14 @@ import org.apache.calcite.sql.parser.SqlParserPos;
 
 /** CREATE, DROP or COMMENT ON for extensions that are built in. */
 public final class ExtensionStatement extends VerbatimStatement {
-  private final Action action;
-  private final List<String> names;
-  private final String comment;
+  /** What it does. */
+  public final Action action;
+
+  /** The extensions. Only DROP has more than one. */
+  public final List<String> names;
+
+  /** The new comment, which is empty for none. */
+  public final String comment;
 
   /** What the statement does. */
   public enum Action {
@@ -28,20 +33,5 @@ public final class ExtensionStatement extends VerbatimStatement {
     this.action = action;
     this.names = List.copyOf(names);
     this.comment = comment;
-  }
-
-  /** Returns what it does. */
-  public Action action() {
-    return action;
-  }
-
-  /** Returns the extensions. Only DROP has more than one. */
-  public List<String> names() {
-    return names;
-  }
-
-  /** Returns the new comment, which is empty for none. */
-  public String comment() {
-    return comment;
   }
 }

@@ -8,9 +8,14 @@ import org.apache.calcite.sql.parser.SqlParserPos;
 
 /** {@code LOCK [TABLE] [ONLY] name, ... [IN mode MODE] [NOWAIT]}. */
 public final class LockTables extends Statement {
-  private final SqlNodeList tables;
-  private final Mode mode;
-  private final boolean atOnce;
+  /** The names, perhaps with their schemas. */
+  public final SqlNodeList tables;
+
+  /** The mode; ACCESS EXCLUSIVE where the text names none. */
+  public final Mode mode;
+
+  /** Whether it fails when another transaction has the lock. */
+  public final boolean atOnce;
 
   /** PostgreSQL's modes, the weakest first. */
   public enum Mode {
@@ -35,30 +40,10 @@ public final class LockTables extends Statement {
    * @param atOnce NOWAIT: fails when another transaction has the lock
    */
   public LockTables(SqlParserPos position, SqlNodeList tables, Mode mode, boolean atOnce) {
-    super(position);
+    super(position, "LOCK TABLE");
     this.tables = tables;
     this.mode = mode;
     this.atOnce = atOnce;
-  }
-
-  /** Returns the names, perhaps with their schemas. */
-  public SqlNodeList tables() {
-    return tables;
-  }
-
-  /** Returns the mode; ACCESS EXCLUSIVE where the text names none. */
-  public Mode mode() {
-    return mode;
-  }
-
-  /** Returns whether it fails when another transaction has the lock. */
-  public boolean atOnce() {
-    return atOnce;
-  }
-
-  @Override
-  public String title() {
-    return "LOCK TABLE";
   }
 
   @Override

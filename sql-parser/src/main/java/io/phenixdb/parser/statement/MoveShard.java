@@ -9,36 +9,21 @@ import org.jspecify.annotations.Nullable;
 
 /** {@code ALTER DATABASE MOVE SHARD number {FROM 'node' | LEADER} TO 'node'}. */
 public final class MoveShard extends Statement {
-  private final int shard;
-  private final @Nullable SqlNode from;
-  private final SqlNode to;
+  /** The number of the shard. */
+  public final int shard;
+
+  /** A string literal, or null if the leadership moves. */
+  public final @Nullable SqlNode from;
+
+  /** A string literal. */
+  public final SqlNode to;
 
   /** Creates the node. */
   public MoveShard(SqlParserPos position, int shard, @Nullable SqlNode from, SqlNode to) {
-    super(position);
+    super(position, "ALTER DATABASE");
     this.shard = shard;
     this.from = from;
     this.to = to;
-  }
-
-  /** Returns the number of the shard. */
-  public int shard() {
-    return shard;
-  }
-
-  /** Returns a string literal, or null if the leadership moves. */
-  public @Nullable SqlNode from() {
-    return from;
-  }
-
-  /** Returns a string literal. */
-  public SqlNode to() {
-    return to;
-  }
-
-  @Override
-  public String title() {
-    return "ALTER DATABASE";
   }
 
   @Override

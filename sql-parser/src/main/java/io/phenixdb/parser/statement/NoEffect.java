@@ -6,8 +6,11 @@ import org.apache.calcite.sql.parser.SqlParserPos;
 
 /** A statement of PostgreSQL that asks for what is so already, such as {@code CREATE LANGUAGE}. */
 public final class NoEffect extends VerbatimStatement {
-  private final String reason;
-  private final List<Mention> mentions;
+  /** Why there is nothing to do. */
+  public final String reason;
+
+  /** The parts of objects that it names. */
+  public final List<Mention> mentions;
 
   /** A part of an object that the statement names. */
   public record Mention(Kind kind, List<String> owner, String name) {
@@ -31,15 +34,5 @@ public final class NoEffect extends VerbatimStatement {
     super(position, title, text);
     this.mentions = List.copyOf(mentions);
     this.reason = reason;
-  }
-
-  /** Returns why there is nothing to do. */
-  public String reason() {
-    return reason;
-  }
-
-  /** Returns the parts of objects that it names. */
-  public List<Mention> mentions() {
-    return mentions;
   }
 }

@@ -14,9 +14,14 @@ import org.apache.calcite.sql.parser.SqlParserPos;
  */
 public final class PrepareNamed extends Statement {
 
-  private final SqlIdentifier name;
-  private final SqlNodeList types;
-  private final SqlNode statement;
+  /** The simple name. */
+  public final SqlIdentifier name;
+
+  /** The declared types of the first parameters. */
+  public final SqlNodeList types;
+
+  /** The statement to run. */
+  public final SqlNode statement;
 
   /**
    * Creates the node.
@@ -25,30 +30,10 @@ public final class PrepareNamed extends Statement {
    */
   public PrepareNamed(
       SqlParserPos position, SqlIdentifier name, SqlNodeList types, SqlNode statement) {
-    super(position);
+    super(position, "PREPARE");
     this.name = name;
     this.types = types;
     this.statement = statement;
-  }
-
-  /** Returns the simple name. */
-  public SqlIdentifier name() {
-    return name;
-  }
-
-  /** Returns the declared types of the first parameters. */
-  public SqlNodeList types() {
-    return types;
-  }
-
-  /** Returns the statement to run. */
-  public SqlNode statement() {
-    return statement;
-  }
-
-  @Override
-  public String title() {
-    return "PREPARE";
   }
 
   @Override

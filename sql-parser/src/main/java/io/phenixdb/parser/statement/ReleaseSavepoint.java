@@ -9,22 +9,13 @@ import org.apache.calcite.sql.parser.SqlParserPos;
 /** {@code RELEASE [SAVEPOINT] name}. */
 public final class ReleaseSavepoint extends Statement {
 
-  private final SqlIdentifier name;
+  /** The simple name. */
+  public final SqlIdentifier name;
 
   /** Creates the node. */
   public ReleaseSavepoint(SqlParserPos position, SqlIdentifier name) {
-    super(position);
+    super(position, "RELEASE SAVEPOINT");
     this.name = name;
-  }
-
-  /** Returns the simple name. */
-  public SqlIdentifier name() {
-    return name;
-  }
-
-  @Override
-  public String title() {
-    return "RELEASE SAVEPOINT";
   }
 
   @Override

@@ -9,12 +9,7 @@ public final class ResetAll extends Statement {
 
   /** Creates the node. */
   public ResetAll(SqlParserPos position) {
-    super(position);
-  }
-
-  @Override
-  public String title() {
-    return "RESET ALL";
+    super(position, "RESET ALL");
   }
 
   @Override

@@ -11,10 +11,17 @@ import org.jspecify.annotations.Nullable;
 /** {@code RESTORE DATABASE FROM uri [TO directory] [UNTIL timestamp] [WITH (options)]}. */
 public final class RestoreDatabase extends Statement {
 
-  private final SqlNode uri;
-  private final @Nullable SqlNode directory;
-  private final @Nullable SqlNode until;
-  private final SqlNodeList options;
+  /** A string literal. */
+  public final SqlNode uri;
+
+  /** A string literal, or null for the database that is open. */
+  public final @Nullable SqlNode directory;
+
+  /** A timestamp, or null for the end of the backup. */
+  public final @Nullable SqlNode until;
+
+  /** Returns {@link io.phenixdb.parser.tree.OptionEntry}s, perhaps none. */
+  public final SqlNodeList options;
 
   /** Creates the node. */
   public RestoreDatabase(
@@ -23,36 +30,11 @@ public final class RestoreDatabase extends Statement {
       @Nullable SqlNode directory,
       @Nullable SqlNode until,
       SqlNodeList options) {
-    super(position);
+    super(position, "RESTORE DATABASE");
     this.uri = uri;
     this.directory = directory;
     this.until = until;
     this.options = options;
-  }
-
-  /** Returns a string literal. */
-  public SqlNode uri() {
-    return uri;
-  }
-
-  /** Returns a string literal, or null for the database that is open. */
-  public @Nullable SqlNode directory() {
-    return directory;
-  }
-
-  /** Returns {@link io.phenixdb.parser.tree.OptionEntry}s, perhaps none. */
-  public SqlNodeList options() {
-    return options;
-  }
-
-  /** Returns a timestamp, or null for the end of the backup. */
-  public @Nullable SqlNode until() {
-    return until;
-  }
-
-  @Override
-  public String title() {
-    return "RESTORE DATABASE";
   }
 
   @Override

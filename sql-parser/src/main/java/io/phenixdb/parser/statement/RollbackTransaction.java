@@ -15,30 +15,18 @@ import org.jspecify.annotations.Nullable;
 /** {@code ROLLBACK [WORK] [TO [SAVEPOINT] name | AND [NO] CHAIN]}, {@code ABORT}. */
 public final class RollbackTransaction extends Statement {
 
-  private final @Nullable SqlIdentifier savepoint;
-  private final boolean chain;
+  /** The savepoint to return to, or null where the whole transaction ends. */
+  public final @Nullable SqlIdentifier savepoint;
+
+  /** Whether a transaction with the same properties follows at once. */
+  public final boolean chain;
 
   /** Creates the node. */
   public RollbackTransaction(
       SqlParserPos position, @Nullable SqlIdentifier savepoint, boolean chain) {
-    super(position);
+    super(position, "ROLLBACK");
     this.savepoint = savepoint;
     this.chain = chain;
-  }
-
-  /** Returns whether a transaction with the same properties follows at once. */
-  public boolean chain() {
-    return chain;
-  }
-
-  /** Returns the savepoint to return to, or null where the whole transaction ends. */
-  public @Nullable SqlIdentifier savepoint() {
-    return savepoint;
-  }
-
-  @Override
-  public String title() {
-    return "ROLLBACK";
   }
 
   @Override

@@ -9,12 +9,7 @@ public final class RotateEncryptionKey extends Statement {
 
   /** Creates the node. */
   public RotateEncryptionKey(SqlParserPos position) {
-    super(position);
-  }
-
-  @Override
-  public String title() {
-    return "ALTER DATABASE";
+    super(position, "ALTER DATABASE");
   }
 
   @Override

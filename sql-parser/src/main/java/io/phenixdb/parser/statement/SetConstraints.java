@@ -8,29 +8,17 @@ import org.apache.calcite.sql.parser.SqlParserPos;
 
 /** {@code SET CONSTRAINTS {ALL | name, ...} {DEFERRED | IMMEDIATE}}. */
 public final class SetConstraints extends Statement {
-  private final SqlNodeList names;
-  private final boolean deferred;
+  /** The names; none for ALL. */
+  public final SqlNodeList names;
+
+  /** Whether they wait for the commit. */
+  public final boolean deferred;
 
   /** Creates the node. */
   public SetConstraints(SqlParserPos position, SqlNodeList names, boolean deferred) {
-    super(position);
+    super(position, "SET CONSTRAINTS");
     this.names = names;
     this.deferred = deferred;
-  }
-
-  /** Returns the names; none for ALL. */
-  public SqlNodeList names() {
-    return names;
-  }
-
-  /** Returns whether they wait for the commit. */
-  public boolean deferred() {
-    return deferred;
-  }
-
-  @Override
-  public String title() {
-    return "SET CONSTRAINTS";
   }
 
   @Override

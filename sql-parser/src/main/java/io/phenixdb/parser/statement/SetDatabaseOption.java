@@ -10,29 +10,17 @@ import org.jspecify.annotations.Nullable;
 
 /** {@code ALTER DATABASE SET name = {value | DEFAULT}}. */
 public final class SetDatabaseOption extends Statement {
-  private final SqlIdentifier name;
-  private final @Nullable SqlNode value;
+  /** The name of the setting. */
+  public final SqlIdentifier name;
+
+  /** A literal, or null for the default. */
+  public final @Nullable SqlNode value;
 
   /** Creates the node. */
   public SetDatabaseOption(SqlParserPos position, SqlIdentifier name, @Nullable SqlNode value) {
-    super(position);
+    super(position, "ALTER DATABASE");
     this.name = name;
     this.value = value;
-  }
-
-  /** Returns the name of the setting. */
-  public SqlIdentifier name() {
-    return name;
-  }
-
-  /** Returns a literal, or null for the default. */
-  public @Nullable SqlNode value() {
-    return value;
-  }
-
-  @Override
-  public String title() {
-    return "ALTER DATABASE";
   }
 
   @Override

@@ -13,27 +13,22 @@ import org.jspecify.annotations.Nullable;
 /** {@code SET [SESSION | LOCAL] name {= | TO} {value | DEFAULT}}, {@code RESET name}. */
 public final class SetParameter extends Statement {
 
-  private final SqlIdentifier name;
-  private final @Nullable SqlNode value;
-  private final boolean local;
+  /** The parameter. */
+  public final SqlIdentifier name;
+
+  /** A literal or a name, or null for the default. */
+  public final @Nullable SqlNode value;
+
+  /** Whether it holds until the end of the transaction only. */
+  public final boolean local;
 
   /** Creates the node. */
   public SetParameter(
       SqlParserPos position, SqlIdentifier name, @Nullable SqlNode value, boolean local) {
-    super(position);
+    super(position, "SET");
     this.name = name;
     this.value = value;
     this.local = local;
-  }
-
-  /** Returns the parameter. */
-  public SqlIdentifier name() {
-    return name;
-  }
-
-  /** Returns a literal or a name, or null for the default. */
-  public @Nullable SqlNode value() {
-    return value;
   }
 
   /** Returns whether the value is the word ON, which is parsed as TRUE and is only shorter. */
@@ -43,16 +38,6 @@ public final class SetParameter extends Statement {
         && literal.getParserPosition().getEndColumnNum()
                 - literal.getParserPosition().getColumnNum()
             == "ON".length() - 1;
-  }
-
-  /** Returns whether it holds until the end of the transaction only. */
-  public boolean local() {
-    return local;
-  }
-
-  @Override
-  public String title() {
-    return "SET";
   }
 
   @Override

@@ -7,22 +7,13 @@ import org.apache.calcite.sql.parser.SqlParserPos;
 
 /** {@code SET TRANSACTION SNAPSHOT 'identifier'}. */
 public final class SetSnapshot extends Statement {
-  private final String id;
+  /** The identifier of the exported snapshot. */
+  public final String id;
 
   /** Creates the node. */
   public SetSnapshot(SqlParserPos position, String id) {
-    super(position);
+    super(position, "SET TRANSACTION SNAPSHOT");
     this.id = id;
-  }
-
-  /** Returns the identifier of the exported snapshot. */
-  public String id() {
-    return id;
-  }
-
-  @Override
-  public String title() {
-    return "SET TRANSACTION SNAPSHOT";
   }
 
   @Override

@@ -7,29 +7,17 @@ import org.apache.calcite.sql.parser.SqlParserPos;
 /** {@code SET [SESSION CHARACTERISTICS AS] TRANSACTION mode}. */
 public final class SetTransaction extends Statement {
 
-  private final TransactionMode mode;
-  private final boolean session;
+  /** What the text says of isolation and access. */
+  public final TransactionMode mode;
+
+  /** Whether it holds for later transactions of the session too. */
+  public final boolean session;
 
   /** Creates the node. */
   public SetTransaction(SqlParserPos position, TransactionMode mode, boolean session) {
-    super(position);
+    super(position, "SET TRANSACTION");
     this.mode = mode;
     this.session = session;
-  }
-
-  /** Returns what the text says of isolation and access. */
-  public TransactionMode mode() {
-    return mode;
-  }
-
-  /** Returns whether it holds for later transactions of the session too. */
-  public boolean session() {
-    return session;
-  }
-
-  @Override
-  public String title() {
-    return "SET TRANSACTION";
   }
 
   @Override

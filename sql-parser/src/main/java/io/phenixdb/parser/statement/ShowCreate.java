@@ -10,29 +10,17 @@ import org.apache.calcite.sql.parser.SqlParserPos;
 /** {@code SHOW CREATE {TABLE | VIEW | INDEX | PROPERTY GRAPH} name}. */
 public final class ShowCreate extends Statement {
 
-  private final SchemaObject object;
-  private final SqlIdentifier name;
+  /** The kind of object. */
+  public final SchemaObject object;
+
+  /** Its name. */
+  public final SqlIdentifier name;
 
   /** Creates the node. */
   public ShowCreate(SqlParserPos position, SchemaObject object, SqlIdentifier name) {
-    super(position);
+    super(position, "SHOW CREATE");
     this.object = object;
     this.name = name;
-  }
-
-  /** Returns the kind of object. */
-  public SchemaObject object() {
-    return object;
-  }
-
-  /** Returns its name. */
-  public SqlIdentifier name() {
-    return name;
-  }
-
-  @Override
-  public String title() {
-    return "SHOW CREATE";
   }
 
   @Override

@@ -11,9 +11,14 @@ import org.jspecify.annotations.Nullable;
 /** {@code SHOW ALL}, {@code SHOW TABLES}, {@code SHOW SCHEMAS} ...: a listing. */
 public final class ShowObjects extends Statement {
 
-  private final Listing listing;
-  private final @Nullable SqlIdentifier scope;
-  private final @Nullable SqlNode pattern;
+  /** What is listed. */
+  public final Listing listing;
+
+  /** The schema, for COLUMNS and INDEXES the table, or null. */
+  public final @Nullable SqlIdentifier scope;
+
+  /** The LIKE pattern of the names, or null. */
+  public final @Nullable SqlNode pattern;
 
   /** Creates the node. */
   public ShowObjects(
@@ -21,30 +26,10 @@ public final class ShowObjects extends Statement {
       Listing listing,
       @Nullable SqlIdentifier scope,
       @Nullable SqlNode pattern) {
-    super(position);
+    super(position, "SHOW " + listing.words());
     this.listing = listing;
     this.scope = scope;
     this.pattern = pattern;
-  }
-
-  /** Returns what is listed. */
-  public Listing listing() {
-    return listing;
-  }
-
-  /** Returns the schema, for COLUMNS and INDEXES the table, or null. */
-  public @Nullable SqlIdentifier scope() {
-    return scope;
-  }
-
-  /** Returns the LIKE pattern of the names, or null. */
-  public @Nullable SqlNode pattern() {
-    return pattern;
-  }
-
-  @Override
-  public String title() {
-    return "SHOW " + listing.words();
   }
 
   @Override

@@ -9,22 +9,13 @@ import org.apache.calcite.sql.parser.SqlParserPos;
 /** {@code SHOW name}: one parameter. */
 public final class ShowParameter extends Statement {
 
-  private final SqlIdentifier name;
+  /** The parameter. */
+  public final SqlIdentifier name;
 
   /** Creates the node. */
   public ShowParameter(SqlParserPos position, SqlIdentifier name) {
-    super(position);
+    super(position, "SHOW");
     this.name = name;
-  }
-
-  /** Returns the parameter. */
-  public SqlIdentifier name() {
-    return name;
-  }
-
-  @Override
-  public String title() {
-    return "SHOW";
   }
 
   @Override

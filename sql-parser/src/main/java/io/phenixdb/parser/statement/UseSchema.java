@@ -9,22 +9,13 @@ import org.apache.calcite.sql.parser.SqlParserPos;
 /** {@code SET SCHEMA name}, {@code USE name}. */
 public final class UseSchema extends Statement {
 
-  private final SqlIdentifier schema;
+  /** The simple name. */
+  public final SqlIdentifier schema;
 
   /** Creates the node. */
   public UseSchema(SqlParserPos position, SqlIdentifier schema) {
-    super(position);
+    super(position, "SET SCHEMA");
     this.schema = schema;
-  }
-
-  /** Returns the simple name. */
-  public SqlIdentifier schema() {
-    return schema;
-  }
-
-  @Override
-  public String title() {
-    return "SET SCHEMA";
   }
 
   @Override

@@ -9,22 +9,13 @@ import org.apache.calcite.sql.parser.SqlParserPos;
 /** {@code BACKUP VERIFY uri}. */
 public final class VerifyBackup extends Statement {
 
-  private final SqlNode uri;
+  /** A string literal. */
+  public final SqlNode uri;
 
   /** Creates the node. */
   public VerifyBackup(SqlParserPos position, SqlNode uri) {
-    super(position);
+    super(position, "BACKUP VERIFY");
     this.uri = uri;
-  }
-
-  /** Returns a string literal. */
-  public SqlNode uri() {
-    return uri;
-  }
-
-  @Override
-  public String title() {
-    return "BACKUP VERIFY";
   }
 
   @Override

@@ -10,36 +10,21 @@ import org.apache.calcite.sql.parser.SqlParserPos;
 /** {@code ALTER TIER name SET (option = value, ...)} and {@code RESET (option, ...)}. */
 public final class AlterTier extends Statement {
 
-  private final SqlIdentifier name;
-  private final boolean reset;
-  private final SqlNodeList options;
+  /** The simple name. */
+  public final SqlIdentifier name;
+
+  /** Whether the options lose their values. */
+  public final boolean reset;
+
+  /** Returns {@link io.phenixdb.parser.tree.OptionEntry}s. */
+  public final SqlNodeList options;
 
   /** Creates the node. */
   public AlterTier(SqlParserPos position, SqlIdentifier name, boolean reset, SqlNodeList options) {
-    super(position);
+    super(position, "ALTER TIER");
     this.name = name;
     this.reset = reset;
     this.options = options;
-  }
-
-  /** Returns the simple name. */
-  public SqlIdentifier name() {
-    return name;
-  }
-
-  /** Returns whether the options lose their values. */
-  public boolean reset() {
-    return reset;
-  }
-
-  /** Returns {@link io.phenixdb.parser.tree.OptionEntry}s. */
-  public SqlNodeList options() {
-    return options;
-  }
-
-  @Override
-  public String title() {
-    return "ALTER TIER";
   }
 
   @Override

@@ -11,9 +11,14 @@ import org.jspecify.annotations.Nullable;
 /** {@code CLUSTER table [USING index | BY (column)]}. */
 public final class ClusterTable extends Statement {
 
-  private final SqlIdentifier table;
-  private final @Nullable SqlIdentifier index;
-  private final @Nullable SqlIdentifier column;
+  /** The table. */
+  public final SqlIdentifier table;
+
+  /** The index after USING, or null. */
+  public final @Nullable SqlIdentifier index;
+
+  /** The column after BY, or null. */
+  public final @Nullable SqlIdentifier column;
 
   /** Creates the node. */
   public ClusterTable(
@@ -21,30 +26,10 @@ public final class ClusterTable extends Statement {
       SqlIdentifier table,
       @Nullable SqlIdentifier index,
       @Nullable SqlIdentifier column) {
-    super(position);
+    super(position, "CLUSTER");
     this.table = table;
     this.index = index;
     this.column = column;
-  }
-
-  /** Returns the table. */
-  public SqlIdentifier table() {
-    return table;
-  }
-
-  /** Returns the index after USING, or null. */
-  public @Nullable SqlIdentifier index() {
-    return index;
-  }
-
-  /** Returns the column after BY, or null. */
-  public @Nullable SqlIdentifier column() {
-    return column;
-  }
-
-  @Override
-  public String title() {
-    return "CLUSTER";
   }
 
   @Override

@@ -10,37 +10,22 @@ import org.apache.calcite.sql.parser.SqlParserPos;
 /** {@code CREATE TIER [IF NOT EXISTS] name WITH (location = ..., codec = ...)}. */
 public final class CreateTier extends Statement {
 
-  private final SqlIdentifier name;
-  private final boolean ifNotExists;
-  private final SqlNodeList options;
+  /** The simple name. */
+  public final SqlIdentifier name;
+
+  /** Whether an existing tier is no error. */
+  public final boolean ifNotExists;
+
+  /** Returns {@link io.phenixdb.parser.tree.OptionEntry}s. */
+  public final SqlNodeList options;
 
   /** Creates the node. */
   public CreateTier(
       SqlParserPos position, SqlIdentifier name, boolean ifNotExists, SqlNodeList options) {
-    super(position);
+    super(position, "CREATE TIER");
     this.name = name;
     this.ifNotExists = ifNotExists;
     this.options = options;
-  }
-
-  /** Returns the simple name. */
-  public SqlIdentifier name() {
-    return name;
-  }
-
-  /** Returns whether an existing tier is no error. */
-  public boolean ifNotExists() {
-    return ifNotExists;
-  }
-
-  /** Returns {@link io.phenixdb.parser.tree.OptionEntry}s. */
-  public SqlNodeList options() {
-    return options;
-  }
-
-  @Override
-  public String title() {
-    return "CREATE TIER";
   }
 
   @Override

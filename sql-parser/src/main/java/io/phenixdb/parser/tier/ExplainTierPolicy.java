@@ -10,22 +10,13 @@ import org.jspecify.annotations.Nullable;
 /** {@code EXPLAIN TIER POLICY [name]}: the dry run of a policy, or of placement by cost. */
 public final class ExplainTierPolicy extends Statement {
 
-  private final @Nullable SqlIdentifier name;
+  /** The policy, or null. */
+  public final @Nullable SqlIdentifier name;
 
   /** Creates the node. */
   public ExplainTierPolicy(SqlParserPos position, @Nullable SqlIdentifier name) {
-    super(position);
+    super(position, "EXPLAIN TIER POLICY");
     this.name = name;
-  }
-
-  /** Returns the policy, or null. */
-  public @Nullable SqlIdentifier name() {
-    return name;
-  }
-
-  @Override
-  public String title() {
-    return "EXPLAIN TIER POLICY";
   }
 
   @Override

@@ -9,37 +9,22 @@ import org.apache.calcite.sql.parser.SqlParserPos;
 
 /** {@code ADVANCE CONSUMER 'name' ON table TO commit}. */
 public final class AdvanceConsumer extends Statement {
-  private final SqlNode consumer;
-  private final SqlIdentifier table;
-  private final SqlNode commit;
+  /** The consumer's name: a text or a parameter. */
+  public final SqlNode consumer;
+
+  /** The name of the table that it follows. */
+  public final SqlIdentifier table;
+
+  /** The last commit that it is done with. */
+  public final SqlNode commit;
 
   /** Creates a statement. */
   public AdvanceConsumer(
       SqlParserPos position, SqlNode consumer, SqlIdentifier table, SqlNode commit) {
-    super(position);
+    super(position, "ADVANCE CONSUMER");
     this.consumer = consumer;
     this.table = table;
     this.commit = commit;
-  }
-
-  /** Returns the consumer's name: a text or a parameter. */
-  public SqlNode consumer() {
-    return consumer;
-  }
-
-  /** Returns the name of the table that it follows. */
-  public SqlIdentifier table() {
-    return table;
-  }
-
-  /** Returns the last commit that it is done with. */
-  public SqlNode commit() {
-    return commit;
-  }
-
-  @Override
-  public String title() {
-    return "ADVANCE CONSUMER";
   }
 
   @Override

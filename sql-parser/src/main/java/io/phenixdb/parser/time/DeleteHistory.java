@@ -12,9 +12,14 @@ import org.jspecify.annotations.Nullable;
 /** {@code DELETE HISTORY FROM table [BEFORE SYSTEM_TIME moment] [WHERE condition]}. */
 public final class DeleteHistory extends Statement {
 
-  private final SqlIdentifier table;
-  private final @Nullable SqlNode before;
-  private final @Nullable SqlNode where;
+  /** The name of the table. */
+  public final SqlIdentifier table;
+
+  /** The time by which the versions must have ended, or null. */
+  public final @Nullable SqlNode before;
+
+  /** The condition on the versions, or null. */
+  public final @Nullable SqlNode where;
 
   /** Creates the node. */
   public DeleteHistory(
@@ -22,30 +27,10 @@ public final class DeleteHistory extends Statement {
       SqlIdentifier table,
       @Nullable SqlNode before,
       @Nullable SqlNode where) {
-    super(position);
+    super(position, "DELETE HISTORY");
     this.table = table;
     this.before = before;
     this.where = where;
-  }
-
-  /** Returns the name of the table. */
-  public SqlIdentifier table() {
-    return table;
-  }
-
-  /** Returns the condition on the versions, or null. */
-  public @Nullable SqlNode where() {
-    return where;
-  }
-
-  /** Returns the time by which the versions must have ended, or null. */
-  public @Nullable SqlNode before() {
-    return before;
-  }
-
-  @Override
-  public String title() {
-    return "DELETE HISTORY";
   }
 
   @Override

@@ -10,29 +10,17 @@ import org.apache.calcite.sql.parser.SqlParserPos;
 
 /** {@code INSERT HISTORY INTO table query}. */
 public final class InsertHistory extends Statement {
-  private final SqlIdentifier table;
-  private final SqlNode query;
+  /** The name of the table. */
+  public final SqlIdentifier table;
+
+  /** The query for the versions. */
+  public final SqlNode query;
 
   /** Creates the node. */
   public InsertHistory(SqlParserPos position, SqlIdentifier table, SqlNode query) {
-    super(position);
+    super(position, "INSERT HISTORY");
     this.table = table;
     this.query = query;
-  }
-
-  /** Returns the name of the table. */
-  public SqlIdentifier table() {
-    return table;
-  }
-
-  /** Returns the query for the versions. */
-  public SqlNode query() {
-    return query;
-  }
-
-  @Override
-  public String title() {
-    return "INSERT HISTORY";
   }
 
   @Override

@@ -16,9 +16,14 @@ import org.jspecify.annotations.Nullable;
  * (MODULUS m, REMAINDER r)} or {@code DEFAULT}.
  */
 public final class PartitionBound extends SyntaxNode {
-  private final @Nullable SqlNodeList values;
-  private final @Nullable SqlNodeList to;
-  private final @Nullable Remainder remainder;
+  /** What follows FROM or IN; null for other bounds. */
+  public final @Nullable SqlNodeList values;
+
+  /** What follows TO; null where it is no range. */
+  public final @Nullable SqlNodeList to;
+
+  /** What follows WITH; null for other bounds. */
+  public final @Nullable Remainder remainder;
 
   /** The bound of a hash partition. */
   public record Remainder(int modulus, int value) {}
@@ -26,7 +31,7 @@ public final class PartitionBound extends SyntaxNode {
   /** Creates the node. */
   public PartitionBound(
       SqlParserPos position, @Nullable SqlNodeList values, @Nullable SqlNodeList to) {
-    super(position);
+    super(position, "FOR VALUES");
     this.values = values;
     this.to = to;
     this.remainder = null;
@@ -34,35 +39,15 @@ public final class PartitionBound extends SyntaxNode {
 
   /** Creates the bound of a hash partition. */
   public PartitionBound(SqlParserPos position, Remainder remainder) {
-    super(position);
+    super(position, "FOR VALUES");
     this.values = null;
     this.to = null;
     this.remainder = remainder;
   }
 
-  /** Returns what follows WITH; null for other bounds. */
-  public @Nullable Remainder remainder() {
-    return remainder;
-  }
-
   @Override
   protected List<Object> attributes() {
     return remainder == null ? List.of() : List.of(remainder);
-  }
-
-  /** Returns what follows FROM or IN; null for other bounds. */
-  public @Nullable SqlNodeList values() {
-    return values;
-  }
-
-  /** Returns what follows TO; null where it is no range. */
-  public @Nullable SqlNodeList to() {
-    return to;
-  }
-
-  @Override
-  public String title() {
-    return "FOR VALUES";
   }
 
   @Override

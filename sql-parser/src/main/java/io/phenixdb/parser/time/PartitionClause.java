@@ -19,13 +19,18 @@ public final class PartitionClause extends SyntaxNode {
     HASH
   }
 
-  private final Method method;
-  private final SqlNodeList columns;
-  private final @Nullable SqlNode width;
+  /** What bounds are. */
+  public final Method method;
+
+  /** The key's columns and expressions. */
+  public final SqlNodeList columns;
+
+  /** The interval of a table that takes rows without a partition for them, or null. */
+  public final @Nullable SqlNode width;
 
   private PartitionClause(
       SqlParserPos position, Method method, SqlNodeList columns, @Nullable SqlNode width) {
-    super(position);
+    super(position, "PARTITION BY");
     this.method = method;
     this.columns = columns;
     this.width = width;
@@ -47,26 +52,6 @@ public final class PartitionClause extends SyntaxNode {
         method.getParserPosition(),
         "there is no partitioning by " + method.getSimple(),
         "write RANGE, LIST or HASH");
-  }
-
-  /** Returns what bounds are. */
-  public Method method() {
-    return method;
-  }
-
-  /** Returns the key's columns and expressions. */
-  public SqlNodeList columns() {
-    return columns;
-  }
-
-  /** Returns the interval of a table that takes rows without a partition for them, or null. */
-  public @Nullable SqlNode width() {
-    return width;
-  }
-
-  @Override
-  public String title() {
-    return "PARTITION BY";
   }
 
   @Override

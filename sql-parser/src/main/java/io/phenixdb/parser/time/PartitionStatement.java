@@ -26,11 +26,20 @@ public final class PartitionStatement extends Statement {
     DETACH
   }
 
-  private final Action action;
-  private final SqlIdentifier table;
-  private final SqlIdentifier name;
-  private final @Nullable PartitionBound bound;
-  private final Creation creation;
+  /** What happens. */
+  public final Action action;
+
+  /** The name of the partitioned table. */
+  public final SqlIdentifier table;
+
+  /** The name of the partition. */
+  public final SqlIdentifier name;
+
+  /** Which rows are the partition's; null for DETACH. */
+  public final @Nullable PartitionBound bound;
+
+  /** The further clauses of CREATE TABLE. */
+  public final Creation creation;
 
   /**
    * The further clauses of CREATE TABLE.
@@ -52,7 +61,11 @@ public final class PartitionStatement extends Statement {
       SqlIdentifier name,
       @Nullable PartitionBound bound,
       Creation creation) {
-    super(position);
+    super(
+        position,
+        action == Action.CREATE || action == Action.CREATE_IF_ABSENT
+            ? "CREATE TABLE"
+            : "ALTER TABLE");
     this.creation = creation;
     this.action = action;
     this.table = table;
@@ -60,38 +73,8 @@ public final class PartitionStatement extends Statement {
     this.bound = bound;
   }
 
-  /** Returns what happens. */
-  public Action action() {
-    return action;
-  }
-
-  /** Returns the name of the partitioned table. */
-  public SqlIdentifier table() {
-    return table;
-  }
-
-  /** Returns the name of the partition. */
-  public SqlIdentifier name() {
-    return name;
-  }
-
-  /** Returns which rows are the partition's; null for DETACH. */
-  public @Nullable PartitionBound bound() {
-    return bound;
-  }
-
-  /** Returns the further clauses of CREATE TABLE. */
-  public Creation creation() {
-    return creation;
-  }
-
   private boolean creates() {
     return action == Action.CREATE || action == Action.CREATE_IF_ABSENT;
-  }
-
-  @Override
-  public String title() {
-    return creates() ? "CREATE TABLE" : "ALTER TABLE";
   }
 
   @Override

@@ -14,18 +14,15 @@ import org.jspecify.annotations.Nullable;
 
 /** {@code GRAPH_TABLE (...) FOR SYSTEM_TIME AS OF moment}: a pattern in a graph as it was. */
 public final class PastGraph extends SyntaxNode {
-  private final GraphTable pattern;
+  /** The GRAPH_TABLE. */
+  public final GraphTable pattern;
+
   private final PastTable graph;
 
   PastGraph(GraphTable pattern, PastTable graph) {
-    super(graph.getParserPosition());
+    super(graph.getParserPosition(), graph.title());
     this.pattern = pattern;
     this.graph = graph;
-  }
-
-  /** Returns the GRAPH_TABLE. */
-  public GraphTable pattern() {
-    return pattern;
   }
 
   /** Returns the same moment of a table. */
@@ -34,20 +31,15 @@ public final class PastGraph extends SyntaxNode {
   }
 
   @Override
-  public String title() {
-    return graph.title();
-  }
-
-  @Override
   protected List<@Nullable SqlNode> children() {
-    return Arrays.asList(pattern, graph.first());
+    return Arrays.asList(pattern, graph.first);
   }
 
   @Override
   protected SyntaxNode withChildren(SqlParserPos position, Children children) {
     GraphTable other = children.get(0, GraphTable.class);
     return new PastGraph(
-        other, new PastTable(position, other.graph(), graph.range(), children.node(1), null));
+        other, new PastTable(position, other.graph, graph.range, children.node(1), null));
   }
 
   @Override

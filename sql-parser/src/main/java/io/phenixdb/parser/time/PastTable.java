@@ -31,10 +31,17 @@ public final class PastTable extends SyntaxNode {
     }
   }
 
-  private final SqlIdentifier table;
-  private final Range range;
-  private final @Nullable SqlNode first;
-  private final @Nullable SqlNode last;
+  /** The name of the table. */
+  public final SqlIdentifier table;
+
+  /** Which versions are meant. */
+  public final Range range;
+
+  /** The moment, or the first of two; null for ALL. */
+  public final @Nullable SqlNode first;
+
+  /** The second moment, or null. */
+  public final @Nullable SqlNode last;
 
   /**
    * Creates a reference.
@@ -48,41 +55,16 @@ public final class PastTable extends SyntaxNode {
       Range range,
       @Nullable SqlNode first,
       @Nullable SqlNode last) {
-    super(position);
+    super(position, "FOR SYSTEM_TIME");
     this.table = table;
     this.range = range;
     this.first = first;
     this.last = last;
   }
 
-  /** Returns the name of the table. */
-  public SqlIdentifier table() {
-    return table;
-  }
-
-  /** Returns which versions are meant. */
-  public Range range() {
-    return range;
-  }
-
-  /** Returns the moment, or the first of two; null for ALL. */
-  public @Nullable SqlNode first() {
-    return first;
-  }
-
-  /** Returns the second moment, or null. */
-  public @Nullable SqlNode last() {
-    return last;
-  }
-
   /** Returns the same range of another table. */
   public PastTable of(SqlIdentifier other) {
     return new PastTable(getParserPosition(), other, range, first, last);
-  }
-
-  @Override
-  public String title() {
-    return "FOR SYSTEM_TIME";
   }
 
   @Override

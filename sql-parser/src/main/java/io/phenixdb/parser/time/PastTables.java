@@ -45,7 +45,7 @@ public final class PastTables {
             "a graph is read as of one moment: its vertices and edges of several do not fit together",
             "write FOR SYSTEM_TIME AS OF moment");
       }
-      return new PastGraph(pattern, new PastTable(position, pattern.graph(), range, first, null));
+      return new PastGraph(pattern, new PastTable(position, pattern.graph, range, first, null));
     }
     throw ParseError.unsupported(
         position,

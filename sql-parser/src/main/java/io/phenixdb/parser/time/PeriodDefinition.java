@@ -13,42 +13,27 @@ public final class PeriodDefinition extends SyntaxNode {
   /** The name of the period that the database keeps. */
   public static final String SYSTEM_TIME = "system_time";
 
-  private final SqlIdentifier name;
-  private final SqlIdentifier start;
-  private final SqlIdentifier end;
+  /** The period's name. */
+  public final SqlIdentifier name;
+
+  /** The column that a row is valid from. */
+  public final SqlIdentifier start;
+
+  /** The column that a row is valid until. */
+  public final SqlIdentifier end;
 
   /** Creates the node; all names are simple. */
   public PeriodDefinition(
       SqlParserPos position, SqlIdentifier name, SqlIdentifier start, SqlIdentifier end) {
-    super(position);
+    super(position, "PERIOD");
     this.name = name;
     this.start = start;
     this.end = end;
   }
 
-  /** Returns the period's name. */
-  public SqlIdentifier name() {
-    return name;
-  }
-
   /** Returns whether it is the period that the database keeps. */
   public boolean isSystemTime() {
     return name.getSimple().equalsIgnoreCase(SYSTEM_TIME);
-  }
-
-  /** Returns the column that a row is valid from. */
-  public SqlIdentifier start() {
-    return start;
-  }
-
-  /** Returns the column that a row is valid until. */
-  public SqlIdentifier end() {
-    return end;
-  }
-
-  @Override
-  public String title() {
-    return "PERIOD";
   }
 
   @Override

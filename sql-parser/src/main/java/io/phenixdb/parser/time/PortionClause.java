@@ -10,36 +10,21 @@ import org.apache.calcite.sql.parser.SqlParserPos;
 /** {@code FOR PORTION OF period FROM a TO b}: the time for which a statement changes rows. */
 public final class PortionClause extends SyntaxNode {
 
-  private final SqlIdentifier period;
-  private final SqlNode from;
-  private final SqlNode to;
+  /** The name of the period. */
+  public final SqlIdentifier period;
+
+  /** The first moment of the portion. */
+  public final SqlNode from;
+
+  /** The first moment behind the portion. */
+  public final SqlNode to;
 
   /** Creates a clause. */
   public PortionClause(SqlParserPos position, SqlIdentifier period, SqlNode from, SqlNode to) {
-    super(position);
+    super(position, "FOR PORTION OF");
     this.period = period;
     this.from = from;
     this.to = to;
-  }
-
-  /** Returns the name of the period. */
-  public SqlIdentifier period() {
-    return period;
-  }
-
-  /** Returns the first moment of the portion. */
-  public SqlNode from() {
-    return from;
-  }
-
-  /** Returns the first moment behind the portion. */
-  public SqlNode to() {
-    return to;
-  }
-
-  @Override
-  public String title() {
-    return "FOR PORTION OF";
   }
 
   @Override

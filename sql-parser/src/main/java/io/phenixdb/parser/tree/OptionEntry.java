@@ -13,11 +13,13 @@ import org.jspecify.annotations.Nullable;
 public final class OptionEntry extends SyntaxNode {
 
   private final SqlIdentifier name;
-  private final @Nullable SqlNode value;
+
+  /** The value, or null for a bare name. */
+  public final @Nullable SqlNode value;
 
   /** Creates an entry. */
   public OptionEntry(SqlParserPos position, SqlIdentifier name, @Nullable SqlNode value) {
-    super(position);
+    super(position, "OPTION");
     this.name = name;
     this.value = value;
   }
@@ -25,16 +27,6 @@ public final class OptionEntry extends SyntaxNode {
   /** Returns the option's name, in lower case unless it was quoted. */
   public String name() {
     return name.getSimple();
-  }
-
-  /** Returns the value, or null for a bare name. */
-  public @Nullable SqlNode value() {
-    return value;
-  }
-
-  @Override
-  public String title() {
-    return "OPTION";
   }
 
   @Override

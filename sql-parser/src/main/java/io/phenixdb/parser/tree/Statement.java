@@ -8,8 +8,8 @@ import org.apache.calcite.sql.parser.SqlParserPos;
 public abstract class Statement extends SyntaxNode {
 
   /** Creates a statement at a position of the text. */
-  protected Statement(SqlParserPos position) {
-    super(position);
+  protected Statement(SqlParserPos position, String title) {
+    super(position, title);
   }
 
   /** Writes the title; a statement with clauses overrides this. */

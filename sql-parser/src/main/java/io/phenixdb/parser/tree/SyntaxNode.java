@@ -19,19 +19,23 @@ import org.jspecify.annotations.Nullable;
  * only constructor then takes the position and all fields, in the order of their declaration. A
  * node of another shape overrides {@link #children}, {@link #withChildren} and {@link #attributes}.
  *
- * <p>Nodes are immutable; {@link #setOperand} throws. A visitor that rebuilds calls, such as
- * Calcite's {@code SqlShuttle}, works on them: the operator of each node makes a copy with new
- * operands.
+ * <p>Nodes are immutable, and their fields are public as in Calcite's statements; {@link
+ * #setOperand} throws. A visitor that rebuilds calls, such as Calcite's {@code SqlShuttle}, works
+ * on them: the operator of each node makes a copy with new operands.
  */
 public abstract class SyntaxNode extends SqlCall {
+  private final String title;
 
-  /** Creates a node at a position of the statement's text. */
-  protected SyntaxNode(SqlParserPos position) {
+  /** Creates a node at a position of the statement's text, with its {@link #title}. */
+  protected SyntaxNode(SqlParserPos position, String title) {
     super(position);
+    this.title = title;
   }
 
   /** Returns the words that name this kind of node, for example {@code CREATE TABLE}. */
-  public abstract String title();
+  public final String title() {
+    return title;
+  }
 
   /** Returns the child nodes; an absent optional child is null. */
   protected List<@Nullable SqlNode> children() {

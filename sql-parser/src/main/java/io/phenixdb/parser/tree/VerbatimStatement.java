@@ -6,19 +6,12 @@ import org.apache.calcite.sql.parser.SqlParserPos;
 
 /** A statement without child nodes, which is printed and compared as it was written. */
 public abstract class VerbatimStatement extends Statement {
-  private final String title;
   private final String text;
 
   /** Creates a statement from its first words and its whole text. */
   protected VerbatimStatement(SqlParserPos position, String title, String text) {
-    super(position);
-    this.title = title;
+    super(position, title);
     this.text = text;
-  }
-
-  @Override
-  public final String title() {
-    return title;
   }
 
   @Override

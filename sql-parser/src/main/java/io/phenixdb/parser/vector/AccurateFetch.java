@@ -23,37 +23,22 @@ public final class AccurateFetch extends SyntaxNode {
     UNSPECIFIED
   }
 
-  private final SqlNode count;
-  private final Accuracy accuracy;
-  private final @Nullable SqlNode targetPercent;
+  /** The number of rows. */
+  public final SqlNode count;
+
+  /** What the text demands. */
+  public final Accuracy accuracy;
+
+  /** The recall to aim at in percent, or null. */
+  public final @Nullable SqlNode targetPercent;
 
   /** Creates a fetch; {@code count} and {@code targetPercent} are literals or parameters. */
   public AccurateFetch(
       SqlParserPos position, SqlNode count, Accuracy accuracy, @Nullable SqlNode targetPercent) {
-    super(position);
+    super(position, "FETCH");
     this.count = count;
     this.accuracy = accuracy;
     this.targetPercent = targetPercent;
-  }
-
-  /** Returns the number of rows. */
-  public SqlNode count() {
-    return count;
-  }
-
-  /** Returns what the text demands. */
-  public Accuracy accuracy() {
-    return accuracy;
-  }
-
-  /** Returns the recall to aim at in percent, or null. */
-  public @Nullable SqlNode targetPercent() {
-    return targetPercent;
-  }
-
-  @Override
-  public String title() {
-    return "FETCH";
   }
 
   @Override

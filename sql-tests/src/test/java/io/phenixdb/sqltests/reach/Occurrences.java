@@ -70,9 +70,8 @@ final class Occurrences {
       case Iterable<?> parts -> parts.forEach(this::visit);
       case Map<?, ?> parts -> List.of(parts.keySet(), parts.values()).forEach(this::visit);
       case RoutineStatement.Do block -> visit(Body.ofPlpgsql(block.body()));
-      case CreateFunction routine when routine.clauses().procedural() ->
-          routines.put(
-              routine.clauses().name().getLast(), Body.ofPlpgsql(routine.clauses().body()));
+      case CreateFunction routine when routine.clauses.procedural() ->
+          routines.put(routine.clauses.name().getLast(), Body.ofPlpgsql(routine.clauses.body()));
       case SqlDataTypeSpec type -> visit(type.getTypeNameSpec());
       case SqlLiteral literal -> visit(literal.getValue());
       case SqlIdentifier name when name.isSimple() && isNiladic(name.getSimple()) ->

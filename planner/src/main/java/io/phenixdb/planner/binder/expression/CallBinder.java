@@ -72,7 +72,7 @@ final class CallBinder {
           call,
           SqlState.UNDEFINED_COLUMN,
           "%s needs a variable of a graph pattern; %s is none"
-              .formatted(predicate.title(), predicate.element()));
+              .formatted(predicate.title(), predicate.element));
     }
     if (scope.level().gaps() instanceof Gaps gaps
         && gaps.call(call, scope) instanceof RexNode filled) {

@@ -20,7 +20,7 @@ record OuterNames(Set<String> variables, Scope outer) {
     Set<String> variables = new HashSet<>();
     written
         .pathPatterns()
-        .forEach(path -> variables.addAll(PatternGroups.variables(path.elements())));
+        .forEach(path -> variables.addAll(PatternGroups.variables(path.elements)));
     return new OuterNames(variables, outer);
   }
 

@@ -66,7 +66,7 @@ final class PathShapeReader {
       } else {
         EdgePattern edge = (EdgePattern) inner.get(i);
         parts.add(
-            new PathShape.Part(edge.quantifier(), List.of(hop(edge, single(edge), null, null))));
+            new PathShape.Part(edge.quantifier, List.of(hop(edge, single(edge), null, null))));
       }
     }
     conditions.add(around);
@@ -74,7 +74,7 @@ final class PathShapeReader {
   }
 
   private static boolean single(SqlNode part) {
-    return part instanceof EdgePattern edge && edge.quantifier().isOnce();
+    return part instanceof EdgePattern edge && edge.quantifier.isOnce();
   }
 
   private ElementVariable vertexBetween(NodePattern node, SqlNode before, SqlNode after) {
@@ -92,7 +92,7 @@ final class PathShapeReader {
   private ElementVariable vertex(NodePattern node, boolean group) {
     return element(
         new PatternReader.Written(
-            ElementKind.VERTEX, group, node.variable(), node.label(), node.where(), node));
+            ElementKind.VERTEX, group, node.variable, node.label, node.where, node));
   }
 
   /** An element of the path; one that is named again is another that must be the same. */
@@ -132,17 +132,17 @@ final class PathShapeReader {
     ElementVariable variable =
         element(
             new PatternReader.Written(
-                ElementKind.EDGE, !single, edge.variable(), edge.label(), edge.where(), edge));
+                ElementKind.EDGE, !single, edge.variable, edge.label, edge.where, edge));
     variable.member = new PathMember(path, Place.EDGE, hops);
     return new PathShape.Hop(
-        hops++, variable, PatternReader.direction(edge), before, after, edge.cost());
+        hops++, variable, PatternReader.direction(edge), before, after, edge.cost);
   }
 
   private PathShape.Part group(PathGroup group) {
-    repeated = !group.quantifier().isOnce();
+    repeated = !group.quantifier.isOnce();
     Set<ElementVariable> outside = inSight;
     inSight = repeated ? new HashSet<>() : outside;
-    List<SqlNode> nodes = PatternGroups.flatten(group.elements());
+    List<SqlNode> nodes = PatternGroups.flatten(group.elements);
     List<ElementVariable> vertices = new ArrayList<>();
     for (int i = 0; i < nodes.size(); i += 2) {
       ElementVariable vertex = vertex((NodePattern) nodes.get(i), repeated);
@@ -162,14 +162,14 @@ final class PathShapeReader {
     }
     repeated = false;
     inSight = outside;
-    conditions.restrict(group.mode(), vertices, own.stream().map(PathShape.Hop::edge).toList());
-    PathShape.Part part = new PathShape.Part(group.quantifier(), own);
-    if (group.variable() != null) {
+    conditions.restrict(group.mode, vertices, own.stream().map(PathShape.Hop::edge).toList());
+    PathShape.Part part = new PathShape.Part(group.quantifier, own);
+    if (group.variable != null) {
       List<ElementVariable> edges = own.stream().map(PathShape.Hop::edge).toList();
-      reader.name(group.variable(), new PathVariable(vertices, edges, List.of()));
+      reader.name(group.variable, new PathVariable(vertices, edges, List.of()));
     }
-    if (group.where() != null) {
-      conditions.add(group.where(), part);
+    if (group.where != null) {
+      conditions.add(group.where, part);
     }
     return part;
   }

@@ -36,7 +36,7 @@ public final class PatternBinder {
   private PatternBinder(GraphTable written, PatternContext context) {
     this.written = written;
     this.context = context;
-    List<SqlNode> expressions = new ArrayList<>(written.columns());
+    List<SqlNode> expressions = new ArrayList<>(written.columns);
     expressions.addAll(conditions());
     this.match = PatternScope.ofMatch(context, expressions);
   }
@@ -57,16 +57,16 @@ public final class PatternBinder {
   public static BoundQuery bind(
       SqlNode item, Scope outer, ExpressionBinder binder, SelectLists selects) {
     PastGraph past = item instanceof PastGraph moment ? moment : null;
-    GraphTable written = past == null ? (GraphTable) item : past.pattern();
+    GraphTable written = past == null ? (GraphTable) item : past.pattern;
     PlanningContext planning = binder.relations().context();
-    PropertyGraphDefinition graph = new CatalogNames(planning).graph(written.graph());
+    PropertyGraphDefinition graph = new CatalogNames(planning).graph(written.graph);
     new AccessCheck(planning).requireGraph(graph);
     GraphSource source = new GraphSource(graph, past, item, binder.relations());
     Predicate<String> properties = UsedProperties.of(written);
     ElementTables tables = source.forJoins(properties);
     GraphPattern pattern = new PatternReader(tables, OuterNames.of(written, outer)).read(written);
     boolean searchesEdges =
-        SearchedEdges.areBetter(pattern, tables, written.where(), source.isIndexed());
+        SearchedEdges.areBetter(pattern, tables, written.where, source.isIndexed());
     if (!source.isIndexed()
         && !graph.vertexTables().isEmpty()
         && (searchesEdges || pattern.links().stream().anyMatch(link -> link.path() != null))) {
@@ -79,7 +79,7 @@ public final class PatternBinder {
   }
 
   private BoundQuery bind() {
-    List<SqlNode> items = written.columns().stream().map(PatternBinder::named).toList();
+    List<SqlNode> items = written.columns.stream().map(PatternBinder::named).toList();
     return context.selects().bind(items, context.outer(), match, this::rows);
   }
 
@@ -89,7 +89,7 @@ public final class PatternBinder {
     context.pattern().elements().values().stream()
         .filter(ElementVariable::isJoined)
         .forEach(element -> conditions.addAll(element.conditions));
-    if (written.where() instanceof SqlNode where) {
+    if (written.where instanceof SqlNode where) {
       conditions.add(where);
     }
     return conditions;

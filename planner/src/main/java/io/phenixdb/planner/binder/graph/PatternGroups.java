@@ -62,7 +62,7 @@ final class PatternGroups {
     for (int i = 1; i < nodes.size(); i += 2) {
       SqlNode part = nodes.get(i);
       Set<String> near = variables(nodes.subList(i - 1, i + 1));
-      boolean single = part instanceof EdgePattern edge && edge.quantifier().isOnce();
+      boolean single = part instanceof EdgePattern edge && edge.quantifier.isOnce();
       if (!single
           && names(part).stream().anyMatch(name -> !near.contains(name) && all.contains(name))) {
         return true;
@@ -77,15 +77,15 @@ final class PatternGroups {
     for (SqlNode node : nodes) {
       SqlIdentifier variable =
           switch (node) {
-            case NodePattern vertex -> vertex.variable();
-            case EdgePattern edge -> edge.variable();
+            case NodePattern vertex -> vertex.variable;
+            case EdgePattern edge -> edge.variable;
             default -> null;
           };
       if (variable != null) {
         variables.add(CatalogNames.last(variable));
       }
       if (node instanceof PathGroup group) {
-        variables.addAll(variables(group.elements()));
+        variables.addAll(variables(group.elements));
       }
     }
     return variables;
@@ -102,7 +102,7 @@ final class PatternGroups {
     List<SqlIdentifier> names = new ArrayList<>(Calls.find(tree, SqlIdentifier.class, notNested));
     for (GraphTable nested : Calls.find(tree, GraphTable.class, notNested)) {
       Set<String> declared = new HashSet<>();
-      nested.pathPatterns().forEach(path -> declared.addAll(variables(path.elements())));
+      nested.pathPatterns().forEach(path -> declared.addAll(variables(path.elements)));
       nested.getOperandList().stream()
           .filter(Objects::nonNull)
           .flatMap(operand -> freeNames(operand).stream())
@@ -114,31 +114,31 @@ final class PatternGroups {
 
   /** A group of one edge between plain vertices is that edge, quantified. */
   private static SqlNode simplified(PathGroup group) {
-    List<SqlNode> inner = group.elements();
+    List<SqlNode> inner = group.elements;
     if (inner.size() != 3
         || !isPlain(inner.get(0))
         || !isPlain(inner.get(2))
         || !(inner.get(1) instanceof EdgePattern edge)
-        || !edge.quantifier().isOnce()
-        || group.mode() != PathPrefix.Mode.WALK
-        || group.variable() != null) {
+        || !edge.quantifier.isOnce()
+        || group.mode != PathPrefix.Mode.WALK
+        || group.variable != null) {
       return group;
     }
     return new EdgePattern(
         group.getParserPosition(),
-        edge.direction(),
-        edge.variable(),
-        edge.label(),
-        and(edge.where(), group.where()),
-        edge.cost(),
-        group.quantifier());
+        edge.direction,
+        edge.variable,
+        edge.label,
+        and(edge.where, group.where),
+        edge.cost,
+        group.quantifier);
   }
 
   private static boolean isPlain(SqlNode node) {
     return node instanceof NodePattern vertex
-        && vertex.variable() == null
-        && vertex.label() == null
-        && vertex.where() == null;
+        && vertex.variable == null
+        && vertex.label == null
+        && vertex.where == null;
   }
 
   private static @Nullable SqlNode and(@Nullable SqlNode left, @Nullable SqlNode right) {

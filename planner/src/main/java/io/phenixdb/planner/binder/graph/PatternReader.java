@@ -62,7 +62,7 @@ final class PatternReader {
     }
     GraphPattern pattern = new GraphPattern(elements, links, paths, null);
     TablePruning.prune(pattern, tables);
-    return graphTable.rows() instanceof PathRows rows
+    return graphTable.rows instanceof PathRows rows
         ? new Iterators(pattern, tables).declare(rows, written)
         : pattern;
   }
@@ -131,12 +131,12 @@ final class PatternReader {
    * stands for itself, and a quantified one whose condition reads anything else.
    */
   private boolean isPattern(EdgePattern edge, PathPrefix prefix) {
-    if (edge.quantifier().isOnce()) {
+    if (edge.quantifier.isOnce()) {
       return !prefix.isNone();
     }
-    SqlNode where = edge.where();
+    SqlNode where = edge.where;
     return where != null
-        && (outer.areIn(where, name(edge.variable())::equals) || PreviousEdges.areIn(where));
+        && (outer.areIn(where, name(edge.variable)::equals) || PreviousEdges.areIn(where));
   }
 
   /** Whether a condition may read an outer query, or an element that has not been read yet. */
@@ -150,7 +150,7 @@ final class PatternReader {
 
   /** An end of a path, without those of its conditions that are asked inside the path. */
   private ElementVariable end(NodePattern node, List<SqlNode> inside) {
-    SqlNode where = node.where();
+    SqlNode where = node.where;
     if (where == null || inside.isEmpty()) {
       return vertex(node);
     }
@@ -161,32 +161,32 @@ final class PatternReader {
     return vertex(
         new NodePattern(
             node.getParserPosition(),
-            node.variable(),
-            node.label(),
+            node.variable,
+            node.label,
             own.isEmpty() ? null : new Names(where.getParserPosition()).and(own)));
   }
 
   private ElementVariable vertex(NodePattern node) {
     return element(
-        new Written(ElementKind.VERTEX, false, node.variable(), node.label(), node.where(), node));
+        new Written(ElementKind.VERTEX, false, node.variable, node.label, node.where, node));
   }
 
   private PatternLink link(
       EdgePattern edge, ElementVariable left, ElementVariable right, PathPrefix prefix) {
     PathSearching path =
-        prefix.isNone() && edge.quantifier().isOnce()
+        prefix.isNone() && edge.quantifier.isOnce()
             ? null
-            : searching(prefix, edge.quantifier(), edge, null, edge.cost());
-    if (path == null && edge.cost() != null) {
+            : searching(prefix, edge.quantifier, edge, null, edge.cost);
+    if (path == null && edge.cost != null) {
       throw StatementErrors.unsupported(
-          edge.cost(),
+          edge.cost,
           "the COST of an edge outside a path search is not supported",
           "write ANY CHEAPEST before the pattern, or read the edge's property");
     }
     ElementVariable variable =
         element(
             new Written(
-                ElementKind.EDGE, path != null, edge.variable(), edge.label(), edge.where(), edge));
+                ElementKind.EDGE, path != null, edge.variable, edge.label, edge.where, edge));
     PatternLink link =
         new PatternLink(variable, left, right, direction(edge), path, edge, links.size());
     links.add(link);
@@ -282,7 +282,7 @@ final class PatternReader {
 
   /** Edges of a table have a direction; an undirected pattern leaves it out of account. */
   static EdgeFilter.Direction direction(EdgePattern edge) {
-    return switch (edge.direction()) {
+    return switch (edge.direction) {
       case RIGHT, UNDIRECTED_OR_RIGHT -> EdgeFilter.Direction.OUT;
       case LEFT, LEFT_OR_UNDIRECTED -> EdgeFilter.Direction.IN;
       case ANY, LEFT_OR_RIGHT, UNDIRECTED -> EdgeFilter.Direction.ANY;

@@ -43,23 +43,23 @@ final class SingleRepetitions extends SqlShuttle {
   @Override
   public @Nullable SqlNode visit(SqlCall call) {
     return switch (call) {
-      case EdgePattern edge when isNeedless(edge.quantifier(), edge) ->
+      case EdgePattern edge when isNeedless(edge.quantifier, edge) ->
           new EdgePattern(
               edge.getParserPosition(),
-              edge.direction(),
-              edge.variable(),
-              edge.label(),
-              edge.where(),
-              edge.cost(),
+              edge.direction,
+              edge.variable,
+              edge.label,
+              edge.where,
+              edge.cost,
               Quantifier.ONCE);
-      case PathGroup group when isNeedless(group.quantifier(), group) ->
+      case PathGroup group when isNeedless(group.quantifier, group) ->
           super.visit(
               new PathGroup(
                   group.getParserPosition(),
-                  group.mode(),
-                  group.variable(),
-                  group.elements(),
-                  group.where(),
+                  group.mode,
+                  group.variable,
+                  group.elements,
+                  group.where,
                   Quantifier.ONCE));
       case PathPattern _, PathGroup _ -> super.visit(call);
       default -> call;

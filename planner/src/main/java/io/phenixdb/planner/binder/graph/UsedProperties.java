@@ -56,7 +56,7 @@ final class UsedProperties {
   /** The operands that are values, without the names that a pattern declares. */
   private static Stream<SqlNode> arguments(SqlCall call) {
     if (call instanceof GraphTable pattern) {
-      return pattern.columns().stream();
+      return pattern.columns.stream();
     }
     if (call.getClass().getPackageName().equals(GraphTable.class.getPackageName())
         || WITHOUT_PROPERTIES.contains(call.getOperator().getName().toUpperCase(Locale.ROOT))) {

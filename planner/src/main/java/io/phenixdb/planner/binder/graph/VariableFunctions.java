@@ -38,7 +38,7 @@ record VariableFunctions(PatternContext context, PatternScope variables) {
     }
     if (call instanceof ElementPredicate predicate) {
       RexNode holds = holds(predicate);
-      return predicate.negated() ? context.binder().make().not(holds) : holds;
+      return predicate.negated ? context.binder().make().not(holds) : holds;
     }
     PathFunctions paths = new PathFunctions(context, variables, call);
     return switch (name(call)) {
@@ -111,19 +111,19 @@ record VariableFunctions(PatternContext context, PatternScope variables) {
 
   private RexNode holds(ElementPredicate call) {
     ElementPredicates predicates = predicates(call);
-    return switch (call.test()) {
+    return switch (call.test) {
       case LABELED -> {
-        ElementVariable element = element(call, call.element(), null);
-        yield predicates.isOf(element, context.tables().matching(element.kind, call.labels()));
+        ElementVariable element = element(call, call.element, null);
+        yield predicates.isOf(element, context.tables().matching(element.kind, call.labels));
       }
       case SOURCE, DESTINATION ->
           predicates.isEnd(
-              element(call, call.element(), ElementKind.VERTEX),
-              element(call, requireNonNull(call.edge()), ElementKind.EDGE),
-              call.test() == ElementPredicate.Test.SOURCE);
+              element(call, call.element, ElementKind.VERTEX),
+              element(call, requireNonNull(call.edge), ElementKind.EDGE),
+              call.test == ElementPredicate.Test.SOURCE);
       case DIRECTED ->
           predicates.ifPresent(
-              element(call, call.element(), ElementKind.EDGE), context.binder().make().truth(true));
+              element(call, call.element, ElementKind.EDGE), context.binder().make().truth(true));
     };
   }
 

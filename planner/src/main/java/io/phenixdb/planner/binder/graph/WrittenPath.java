@@ -29,29 +29,29 @@ record WrittenPath(
 
   static WrittenPath of(PathPattern pattern) {
     List<SqlIdentifier> names = new ArrayList<>();
-    if (pattern.variable() != null) {
-      names.add(pattern.variable());
+    if (pattern.variable != null) {
+      names.add(pattern.variable);
     }
-    PathPrefix prefix = pattern.prefix();
-    List<SqlNode> elements = pattern.elements();
+    PathPrefix prefix = pattern.prefix;
+    List<SqlNode> elements = pattern.elements;
     List<SqlNode> conditions = new ArrayList<>();
     while (elements.size() == 1
         && elements.getFirst() instanceof PathGroup group
-        && group.quantifier().isOnce()) {
-      if (group.variable() != null) {
-        names.add(group.variable());
+        && group.quantifier.isOnce()) {
+      if (group.variable != null) {
+        names.add(group.variable);
       }
-      if (group.where() != null) {
-        conditions.addAll(PathConditions.conjuncts(group.where()));
+      if (group.where != null) {
+        conditions.addAll(PathConditions.conjuncts(group.where));
       }
       prefix = new PathPrefix(prefix.search(), prefix.count(), mode(prefix.mode(), group));
-      elements = group.elements();
+      elements = group.elements;
     }
     return new WrittenPath(names, prefix, PatternGroups.flatten(elements), conditions);
   }
 
   private static PathPrefix.Mode mode(PathPrefix.Mode outer, PathGroup group) {
-    PathPrefix.Mode inner = group.mode();
+    PathPrefix.Mode inner = group.mode;
     if (outer == inner || inner == PathPrefix.Mode.WALK) {
       return outer;
     }
@@ -76,8 +76,8 @@ record WrittenPath(
     between.removeAll(PatternGroups.variables(List.of(first(), last())));
     List<SqlNode> all = new ArrayList<>(conditions);
     for (NodePattern end : List.of(first(), last())) {
-      if (end.where() != null) {
-        all.addAll(PathConditions.conjuncts(end.where()));
+      if (end.where != null) {
+        all.addAll(PathConditions.conjuncts(end.where));
       }
     }
     return all.stream()

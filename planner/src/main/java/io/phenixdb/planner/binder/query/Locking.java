@@ -57,8 +57,8 @@ final class Locking {
   /** How an item of FROM is locked; null if it is not. */
   RowLock.@Nullable Mode modeOf(String alias) {
     return clauses.stream()
-        .filter(clause -> clause.aliases().isEmpty() || clause.aliases().contains(alias))
-        .map(RowLock::mode)
+        .filter(clause -> clause.aliases.isEmpty() || clause.aliases.contains(alias))
+        .map(node -> node.mode)
         .reduce(RowLock.Mode::and)
         .orElse(null);
   }
@@ -66,7 +66,7 @@ final class Locking {
   /** Refuses OF with a function or a WITH query, which a clause without OF leaves alone. */
   void requireUnnamed(String alias) {
     for (RowLock clause : clauses) {
-      if (clause.aliases().contains(alias)) {
+      if (clause.aliases.contains(alias)) {
         throw StatementErrors.unsupported(
             clause,
             clause.title() + " cannot be applied to " + alias + ", which is no table",
@@ -124,7 +124,7 @@ final class Locking {
 
   /** Whether it may leave out rows. */
   boolean skips() {
-    return clauses.stream().anyMatch(clause -> clause.mode().waiting() == RowLock.Wait.SKIP_LOCKED);
+    return clauses.stream().anyMatch(clause -> clause.mode.waiting() == RowLock.Wait.SKIP_LOCKED);
   }
 
   /** Locks some rows, whose ids begin at a field. There is one operator for each mode. */

@@ -134,7 +134,7 @@ public final class ModificationBinder {
     List<MergeAction> written = merge.actions().stream().map(MergeAction.class::cast).toList();
     boolean full =
         written.stream()
-            .anyMatch(action -> action.match() == MergeAction.Match.NOT_MATCHED_BY_SOURCE);
+            .anyMatch(action -> action.match == MergeAction.Match.NOT_MATCHED_BY_SOURCE);
     FromBinder.Bound source = item(merge.source(), Namespace.EMPTY);
     FromBinder.Bound own = item(rows, Namespace.EMPTY);
     RexInputRef marker = algebra.newColumn(make.type(DataType.BOOLEAN, true));
@@ -156,12 +156,12 @@ public final class ModificationBinder {
     List<Action> actions = new ArrayList<>();
     for (MergeAction action : written) {
       RexNode allowed =
-          permitted.apply(action.kind()) instanceof SqlNode column
+          permitted.apply(action.kind) instanceof SqlNode column
               ? of(ownNames, column)
               : make.truth(true);
       // An action for a row without a match sees one side, so its names are not ambiguous.
       actions.add(
-          switch (action.match()) {
+          switch (action.match) {
             case MATCHED ->
                 action(action, make.and(List.of(inTarget, inSource)), allowed, all.names());
             case NOT_MATCHED -> action(action, make.not(inTarget), allowed, others);
@@ -174,12 +174,12 @@ public final class ModificationBinder {
   private Action action(MergeAction action, RexNode matches, RexNode permitted, Namespace names) {
     Scope scope = outer.child(names, Clause.ROW);
     return new Action(
-        action.kind(),
-        make.and(List.of(matches, condition(action.condition(), scope, "WHEN"))),
+        action.kind,
+        make.and(List.of(matches, condition(action.condition, scope, "WHEN"))),
         permitted,
-        switch (action.kind()) {
+        switch (action.kind) {
           case UPDATE ->
-              set(action.assignments().stream().map(Assignment.class::cast).toList(), scope);
+              set(action.assignments.stream().map(Assignment.class::cast).toList(), scope);
           case INSERT, REMAINDER -> inserted(action, scope);
           case DELETE, NOTHING -> Assignments.empty();
         });
@@ -195,8 +195,8 @@ public final class ModificationBinder {
     Scope scope =
         outer.child(Namespace.of(existing.source()).and(Namespace.of(excluded)), Clause.ROW);
     Assignments assignments =
-        set(clause.assignments().stream().map(Assignment.class::cast).toList(), scope);
-    RexNode where = clause.where() == null ? null : condition(clause.where(), scope, "WHERE");
+        set(clause.assignments.stream().map(Assignment.class::cast).toList(), scope);
+    RexNode where = clause.where == null ? null : condition(clause.where, scope, "WHERE");
     List<RexNode> all = new ArrayList<>(assignments.shared().keySet());
     all.addAll(assignments.values().values());
     Stream.ofNullable(where).forEach(all::add);
@@ -209,11 +209,11 @@ public final class ModificationBinder {
 
   private Assignments set(List<Assignment> written, Scope scope) {
     Assignments bound = Assignments.empty();
-    List<SqlNode> values = written.stream().map(Assignment::value).toList();
-    List<Integer> ordinals = written.stream().map(each -> target.ordinal(each.column())).toList();
+    List<SqlNode> values = written.stream().map(node -> node.value).toList();
+    List<Integer> ordinals = written.stream().map(each -> target.ordinal(each.column)).toList();
     List<RexNode> fields = List.of();
     for (int i = 0; i < written.size(); i++) {
-      SqlIdentifier name = written.get(i).column();
+      SqlIdentifier name = written.get(i).column;
       if (ordinals.indexOf(ordinals.get(i)) < i) {
         throw StatementErrors.at(
             name, SqlState.DUPLICATE_COLUMN, "column " + name + " is set twice");
@@ -259,12 +259,12 @@ public final class ModificationBinder {
 
   private Assignments inserted(MergeAction action, Scope scope) {
     Assignments bound = Assignments.empty();
-    List<SqlNode> values = spread(action.values(), binder.relations().context());
-    List<Integer> ordinals = target.ordinals(action.columns(), values.size(), action);
+    List<SqlNode> values = spread(action.values, binder.relations().context());
+    List<Integer> ordinals = target.ordinals(action.columns, values.size(), action);
     for (int i = 0; i < ordinals.size(); i++) {
       SqlNode value = values.get(i);
       // What is left of a row keeps its values, whatever an INSERT may give.
-      if (action.kind() == MergeAction.Kind.REMAINDER
+      if (action.kind == MergeAction.Kind.REMAINDER
           || (value.getKind() != SqlKind.DEFAULT
               && target.takes(ordinals.get(i), action.overriding(), value))) {
         bound.values().put(ordinals.get(i), assigned(ordinals.get(i), value, scope));
@@ -272,7 +272,7 @@ public final class ModificationBinder {
     }
     IntStream.range(0, target.definition().columns().size())
         .filter(ordinal ->
-            action.kind() == MergeAction.Kind.INSERT && !bound.values().containsKey(ordinal))
+            action.kind == MergeAction.Kind.INSERT && !bound.values().containsKey(ordinal))
         .forEach(bound.defaults()::add);
     return bound;
   }

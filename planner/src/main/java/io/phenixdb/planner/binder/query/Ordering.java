@@ -198,7 +198,7 @@ final class Ordering {
       throw StatementErrors.at(
           fetch, SqlState.SYNTAX_ERROR, "WITH TIES needs ORDER BY, which says what a tie is");
     }
-    RexNode count = count(fetch.count(), scope);
+    RexNode count = count(fetch.count, scope);
     if (count == null) {
       throw StatementErrors.at(
           fetch, SqlState.INVALID_ARGUMENT, "the row count of WITH TIES cannot be NULL");
@@ -216,7 +216,7 @@ final class Ordering {
 
   /** Records the accuracy that a FETCH asks for; returns its count. */
   private SqlNode noted(AccurateFetch fetch) {
-    SqlNode target = fetch.targetPercent();
+    SqlNode target = fetch.targetPercent;
     if (target instanceof SqlDynamicParam) {
       throw StatementErrors.unsupported(
           target, "TARGET ACCURACY must be a number, a parameter is not supported", null);
@@ -229,9 +229,8 @@ final class Ordering {
           "TARGET ACCURACY " + percent + " is not between 1 and 100");
     }
     accuracyPercent =
-        Math.max(
-            accuracyPercent, fetch.accuracy() == AccurateFetch.Accuracy.EXACT ? EXACT : percent);
-    return fetch.count();
+        Math.max(accuracyPercent, fetch.accuracy == AccurateFetch.Accuracy.EXACT ? EXACT : percent);
+    return fetch.count;
   }
 
   private RexNode ranking(WindowFunction function, Relation rows, List<RelFieldCollation> keys) {

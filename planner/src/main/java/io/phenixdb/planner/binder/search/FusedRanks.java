@@ -149,8 +149,8 @@ final class FusedRanks {
 
   private static @Nullable SqlNode countOf(@Nullable SqlNode fetch) {
     return switch (fetch) {
-      case TiedFetch tied -> countOf(tied.count());
-      case AccurateFetch accurate -> countOf(accurate.count());
+      case TiedFetch tied -> countOf(tied.count);
+      case AccurateFetch accurate -> countOf(accurate.count);
       case null, default -> fetch;
     };
   }

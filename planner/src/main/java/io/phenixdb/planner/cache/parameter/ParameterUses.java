@@ -66,7 +66,7 @@ public final class ParameterUses {
         visit(delete.using(), ParameterUse.OPERAND);
         visit(delete.returning(), ParameterUse.OPERAND);
       }
-      case ExecuteNamed execute -> visit(execute.arguments(), ParameterUse.OPERAND);
+      case ExecuteNamed execute -> visit(execute.arguments, ParameterUse.OPERAND);
       case SqlCase choice -> {
         visit(choice.getValueOperand(), ParameterUse.COMPARED);
         visit(choice.getWhenOperands(), ParameterUse.COMPARED);

@@ -45,7 +45,7 @@ public final class RelationNames {
         .flatMap(call ->
             switch (call) {
               case SqlSelect select -> inFrom(select.getFrom());
-              case GraphTable graph -> Stream.of(graph.graph());
+              case GraphTable graph -> Stream.of(graph.graph);
               default -> Stream.empty();
             })
         .toList();
@@ -56,7 +56,7 @@ public final class RelationNames {
     return switch (item) {
       case SqlIdentifier name -> Stream.of(name);
       case SqlJoin join -> Stream.concat(inFrom(join.getLeft()), inFrom(join.getRight()));
-      case PastTable past -> Stream.of(past.table());
+      case PastTable past -> Stream.of(past.table);
       case SqlCall call
           when call.isA(TableNameShuttle.FROM_WRAPPERS) || call.getKind() == SqlKind.TABLESAMPLE ->
           inFrom(call.operand(0));

@@ -65,11 +65,11 @@ public class TableNameShuttle extends SqlShuttle {
             ? null
             : new GraphTable(
                 inner.getParserPosition(),
-                renaming.apply(inner.graph()),
-                inner.patterns(),
-                inner.where(),
-                inner.rows(),
-                inner.columns());
+                renaming.apply(inner.graph),
+                inner.patterns,
+                inner.where,
+                inner.rows,
+                inner.columns);
       }
       default -> super.visit(call);
     };
@@ -110,8 +110,8 @@ public class TableNameShuttle extends SqlShuttle {
       }
       case PastTable past -> {
         SqlNode moments = Objects.requireNonNull(super.visit(past));
-        PastTable copy = ((PastTable) moments).of(renaming.apply(past.table()));
-        yield aliased ? copy : withoutAlias(copy, past.table());
+        PastTable copy = ((PastTable) moments).of(renaming.apply(past.table));
+        yield aliased ? copy : withoutAlias(copy, past.table);
       }
       case SqlCall call when FROM_WRAPPERS.contains(call.getKind()) -> {
         List<SqlNode> operands = new ArrayList<>(call.getOperandList());

@@ -90,8 +90,8 @@ public final class Consumers {
   /** A query for a statement's consumer and commit, unless that is NULL. */
   public SqlNode given(AdvanceConsumer advance) {
     SqlNode given =
-        select(as(cast(advance.consumer(), DataType.VARCHAR), "consumer"))
-            .item(cast(advance.commit(), DataType.BIGINT), "commit_id")
+        select(as(cast(advance.consumer, DataType.VARCHAR), "consumer"))
+            .item(cast(advance.commit, DataType.BIGINT), "commit_id")
             .build();
     return select(star()).from(given, "given").where(isNotNull(name("commit_id"))).build();
   }

@@ -71,7 +71,7 @@ public final class EntityStatements {
   /** The ordinary statement that a short one stands for. */
   public static SqlNode rewrite(EntityStatement statement, PlanningContext context) {
     EntityStatements rewriter = new EntityStatements(statement, context);
-    return switch (statement.verb()) {
+    return switch (statement.verb) {
       case OBSERVE -> rewriter.observe();
       case ENTANGLE -> rewriter.entangle();
       case TRAVERSE -> rewriter.traverse();
@@ -79,10 +79,10 @@ public final class EntityStatements {
   }
 
   private SqlNode observe() {
-    TableDefinition table = names.table(statement.target());
+    TableDefinition table = names.table(statement.target);
     if (table.primaryKey() == null) {
       throw StatementErrors.at(
-          statement.target(),
+          statement.target,
           SqlState.OBJECT_NOT_IN_PREREQUISITE_STATE,
           "OBSERVE needs a table with a primary key");
     }
@@ -167,7 +167,7 @@ public final class EntityStatements {
       TableDefinition returned,
       String alias,
       @Nullable SqlNode probability) {
-    TableDefinition table = names.table(statement.target());
+    TableDefinition table = names.table(statement.target);
     List<SqlNode> members = new ArrayList<>();
     returned
         .visibleColumns()
@@ -183,24 +183,23 @@ public final class EntityStatements {
         .from(name(table.name()), "o")
         .where(
             hasKey(
-                columns("o", table, requireNonNull(table.primaryKey()).columns()),
-                statement.key()));
+                columns("o", table, requireNonNull(table.primaryKey()).columns()), statement.key));
   }
 
   private SqlNode entangle() {
-    PropertyGraphDefinition graph = names.graph(statement.target());
+    PropertyGraphDefinition graph = names.graph(statement.target);
     if (graph.unindexed()) {
       throw StatementErrors.unsupported(
-          statement.target(), "ENTANGLE needs an indexed graph", "insert the edge into its table");
+          statement.target, "ENTANGLE needs an indexed graph", "insert the edge into its table");
     }
-    SqlIdentifier named = statement.edges();
+    SqlIdentifier named = statement.edges;
     List<EdgeTable> candidates =
         graph.edgeTables().stream()
             .filter(edges -> named == null || edges.alias().equals(named.getSimple()))
             .toList();
     if (candidates.size() != 1) {
       throw StatementErrors.at(
-          statement.target(),
+          statement.target,
           SqlState.UNDEFINED_OBJECT,
           "name an edge table of the graph after USING: one of "
               + graph.edgeTables().stream().map(EdgeTable::alias).toList());
@@ -224,8 +223,8 @@ public final class EntityStatements {
         select(assigned.stream().map(ordinal -> keys.get(ends.indexOf(ordinal))).toList())
             .from(name(table(from.tableId()).name()), "a")
             .from(name(table(to.tableId()).name()), "b")
-            .where(hasKey(key("a", from), statement.key()))
-            .where(hasKey(key("b", to), requireNonNull(statement.argument())))
+            .where(hasKey(key("a", from), statement.key))
+            .where(hasKey(key("b", to), requireNonNull(statement.argument)))
             .where(Trees.not(Trees.apply(SqlStdOperatorTable.EXISTS, existing)));
     if (assigned.size() < ends.size()) {
       rows = rows.where(equal(firsts, keys));
@@ -249,12 +248,12 @@ public final class EntityStatements {
   }
 
   private SqlNode traverse() {
-    PropertyGraphDefinition graph = names.graph(statement.target());
+    PropertyGraphDefinition graph = names.graph(statement.target);
     if (graph.vertexTables().size() != 1) {
       throw StatementErrors.unsupported(
-          statement.target(), "TRAVERSE needs a graph with one vertex table", "use GRAPH_TABLE");
+          statement.target, "TRAVERSE needs a graph with one vertex table", "use GRAPH_TABLE");
     }
-    SqlLiteral depth = (SqlLiteral) requireNonNull(statement.argument());
+    SqlLiteral depth = (SqlLiteral) requireNonNull(statement.argument);
     BigDecimal hops = depth.getValueAs(BigDecimal.class);
     if (hops.signum() <= 0 || hops.compareTo(BigDecimal.valueOf(MAX_DEPTH)) > 0) {
       throw StatementErrors.at(
@@ -277,7 +276,7 @@ public final class EntityStatements {
             Trees.list(
                 List.of(
                     new NodePattern(
-                        ZERO, name("a"), null, hasKey(Trees.columns("a", key), statement.key())),
+                        ZERO, name("a"), null, hasKey(Trees.columns("a", key), statement.key)),
                     new EdgePattern(
                         ZERO,
                         EdgeDirection.RIGHT,
@@ -300,7 +299,7 @@ public final class EntityStatements {
     GraphTable search =
         new GraphTable(
             ZERO,
-            statement.target(),
+            statement.target,
             Trees.list(List.of(path)),
             elsewhere,
             null,
@@ -320,7 +319,7 @@ public final class EntityStatements {
                 .findFirst()
                 .orElseThrow(() ->
                     StatementErrors.unsupported(
-                        statement.target(),
+                        statement.target,
                         "TRAVERSE needs the key of the vertices among their properties",
                         "add it to PROPERTIES"))
                 .name())

@@ -195,19 +195,19 @@ public final class CommandPlanner {
           InheritedIndexes.plan(
               scope,
               create,
-              create.clauses().table(),
-              create.clauses().name(),
+              create.clauses.table(),
+              create.clauses.name(),
               new IndexPlanner(scope)::plan);
       case CreateVectorIndex create ->
           InheritedIndexes.plan(
               scope,
               create,
-              create.clauses().table(),
-              create.clauses().name(),
+              create.clauses.table(),
+              create.clauses.name(),
               new VectorIndexPlanner(scope)::plan);
       case CreateTextIndex create ->
           InheritedIndexes.plan(
-              scope, create, create.table(), create.name(), new TextIndexPlanner(scope)::plan);
+              scope, create, create.table, create.name, new TextIndexPlanner(scope)::plan);
       case CreateView create -> new ViewPlanner(scope).plan(create);
       case CreateMaterializedView create -> new MaterializedViewPlanner(scope).create(create);
       case RefreshMaterializedView refresh -> new MaterializedViewPlanner(scope).refresh(refresh);
@@ -237,7 +237,7 @@ public final class CommandPlanner {
 
       case CreateServer create -> new ServerPlanner(scope).create(create);
       case AlterServer alter -> new ServerPlanner(scope).alter(alter);
-      case DropStatement drop when drop.object() == SchemaObject.SERVER ->
+      case DropStatement drop when drop.object == SchemaObject.SERVER ->
           new ServerPlanner(scope).drop(drop);
       case UserMappingStatement mapping -> new ServerPlanner(scope).mapping(mapping);
       case CreateForeignTable create -> new ForeignTablePlanner(scope).create(create);
@@ -247,7 +247,7 @@ public final class CommandPlanner {
       case AlterRoleSetting setting -> new RolePlanner(scope).plan(setting);
       case AlterDefaultPrivileges defaults -> new DefaultPrivilegesPlanner(scope).plan(defaults);
       case CreateToken create -> TokenPlanner.plan(create, scope);
-      case RevokeToken revoke -> new Command.RevokeToken(CatalogNames.last(revoke.name()));
+      case RevokeToken revoke -> new Command.RevokeToken(CatalogNames.last(revoke.name));
       case DropRole drop -> new RolePlanner(scope).drop(drop);
       case GrantStatement grant -> new GrantPlanner(scope).plan(grant);
       case RenameSchema rename -> new RenameSchemaPlanner(scope, rename).plan();
@@ -259,23 +259,23 @@ public final class CommandPlanner {
       case CommentOn comment -> new CommentPlanner(scope, comment).plan();
       case CopyStatement copy -> new CopyPlanner(scope).plan(copy);
       case BeginTransaction begin -> SessionPlanner.begin(begin);
-      case CommitTransaction commit -> new Command.Commit(commit.chain());
+      case CommitTransaction commit -> new Command.Commit(commit.chain);
       case RollbackTransaction rollback -> SessionPlanner.rollback(rollback);
       case LockTables lock -> SessionPlanner.lock(lock, scope);
       case ChannelStatement channel -> SessionPlanner.channel(channel);
       case DiscardState discard -> SessionPlanner.discard(discard);
-      case CreateSavepoint savepoint -> new Command.Savepoint(CatalogNames.last(savepoint.name()));
+      case CreateSavepoint savepoint -> new Command.Savepoint(CatalogNames.last(savepoint.name));
       case ReleaseSavepoint release ->
-          new Command.ReleaseSavepoint(CatalogNames.last(release.name()));
+          new Command.ReleaseSavepoint(CatalogNames.last(release.name));
       case SetConstraints set -> new SessionPlanner(scope).constraints(set);
-      case SetSnapshot set -> new Command.SetSnapshot(set.id());
+      case SetSnapshot set -> new Command.SetSnapshot(set.id);
       case SetTransaction set -> SessionPlanner.transaction(set);
       case SetParameter set -> new SessionPlanner(scope).set(set);
       case ResetAll reset -> new Command.SetOption("all", null);
       case AlterSystem alter -> SessionPlanner.system(alter);
       case UseSchema use -> new SessionPlanner(scope).use(use);
       case ShowParameter show ->
-          new Command.ShowOption(SettingNames.ofPostgres(SessionPlanner.optionName(show.name())));
+          new Command.ShowOption(SettingNames.ofPostgres(SessionPlanner.optionName(show.name)));
       case ShowObjects show -> new ShowPlanner(scope).show(show);
       case ShowCreate show -> new ShowPlanner(scope).showCreate(show);
       case DescribeTable describe -> new ShowPlanner(scope).describe(describe);
@@ -283,7 +283,7 @@ public final class CommandPlanner {
       case PrepareNamed prepare -> NamedStatementPlanner.prepare(prepare);
       case ExecuteNamed execute -> NamedStatementPlanner.execute(execute);
       case DeallocateNamed deallocate -> {
-        SqlIdentifier name = deallocate.name();
+        SqlIdentifier name = deallocate.name;
         yield new Command.DeallocateNamed(name == null ? null : CatalogNames.last(name));
       }
       case NoEffect none -> new MentionedNames(scope).plan(none);
@@ -291,13 +291,13 @@ public final class CommandPlanner {
       case CheckDatabase check -> new Command.CheckDatabase();
       case RotateEncryptionKey rotate -> new Command.RotateEncryptionKey();
       case DestroySchemaKey destroy -> SchemaPlanner.destroyKey(destroy, scope);
-      case AlterShards alter -> new Command.ChangeShards(alter.action(), alter.numbers());
+      case AlterShards alter -> new Command.ChangeShards(alter.action, alter.numbers);
       case MoveShard move -> SessionPlanner.moveShard(move);
       case SetDatabaseOption set -> SessionPlanner.databaseOption(set);
       case AlterNodes alter -> SessionPlanner.nodes(alter);
       case AnalyzeTable analyze -> new MentionedNames(scope).plan(analyze);
       case AnalyzeCompression analyze ->
-          new Command.AnalyzeCompression(scope.names().table(analyze.table()));
+          new Command.AnalyzeCompression(scope.names().table(analyze.table));
       case CreateTier create -> new TierPlanner(scope).plan(create);
       case AlterTier alter -> new TierPlanner(scope).plan(alter);
       case ExplainTierPolicy policy -> new TierPolicyPlanner(scope).explain(policy);
@@ -322,8 +322,8 @@ public final class CommandPlanner {
     SqlIdentifier owner =
         scope.catalog().hasSchema(scope.context().schemaNamed(statement.name().getSimple()))
             ? null
-            : statement.owner();
-    if (statement.elements().isEmpty() && owner == null) {
+            : statement.owner;
+    if (statement.elements.isEmpty() && owner == null) {
       return create;
     }
     List<Function<DdlScope, Command>> stages = new ArrayList<>();
@@ -344,7 +344,7 @@ public final class CommandPlanner {
 
   /** ADVANCE CONSUMER in a schema that has no table for consumers yet. */
   private static Command firstConsumer(AdvanceConsumer advance, DdlScope scope) {
-    Consumers consumers = Consumers.of(advance.table(), scope.context());
+    Consumers consumers = Consumers.of(advance.table, scope.context());
     CreateTable create = consumers.create();
     var unused = scope.queries().columns(consumers.given(advance));
     return new Command.CreateTableAs(
@@ -357,10 +357,9 @@ public final class CommandPlanner {
   private static Command truncate(TruncateTable statement, DdlScope scope) {
     Map<Long, TableDefinition> tables = new LinkedHashMap<>();
     List<Command.SomeRows> partitions = new ArrayList<>();
-    for (SqlNode node : statement.tables()) {
+    for (SqlNode node : statement.tables) {
       Partitions.refuseOnly((SqlIdentifier) node, scope);
-      Command.SomeRows partition =
-          Partitions.rows((SqlIdentifier) node, statement.cascade(), scope);
+      Command.SomeRows partition = Partitions.rows((SqlIdentifier) node, statement.cascade, scope);
       if (partition != null) {
         partitions.add(partition);
       } else {
@@ -372,7 +371,7 @@ public final class CommandPlanner {
     }
 
     List<TableDefinition> open = new ArrayList<>(tables.values());
-    if (statement.cascade()) {
+    if (statement.cascade) {
       for (Command.SomeRows partition : partitions) {
         for (TableDefinition other : scope.referring(partition.table().id())) {
           if (tables.putIfAbsent(other.id(), other) == null) {
@@ -386,7 +385,7 @@ public final class CommandPlanner {
         if (tables.containsKey(other.id())) {
           continue;
         }
-        if (!statement.cascade()) {
+        if (!statement.cascade) {
           throw StatementErrors.at(
               statement,
               SqlState.DEPENDENT_OBJECTS_STILL_EXIST,
@@ -399,7 +398,7 @@ public final class CommandPlanner {
     }
     return new Command.Truncate(
         List.copyOf(tables.values()),
-        statement.restartIdentity()
+        statement.restartIdentity
             ? SequencePlanner.restartOwned(scope.catalog(), tables.keySet())
             : List.of(),
         partitions);

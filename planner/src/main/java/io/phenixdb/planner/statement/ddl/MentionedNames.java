@@ -19,19 +19,19 @@ import org.apache.calcite.sql.SqlIdentifier;
 /** Plans the statements that name parts of objects without using them. These must exist. */
 record MentionedNames(DdlScope scope) {
   Command plan(AnalyzeTable statement) {
-    List<TableDefinition> tables = scope.names().wholeTables(statement.tables());
+    List<TableDefinition> tables = scope.names().wholeTables(statement.tables);
     for (int i = 0; i < tables.size(); i++) {
       TableDefinition table = tables.get(i);
-      for (String column : statement.columns().get(i)) {
+      for (String column : statement.columns.get(i)) {
         requireColumn(table, column);
       }
     }
-    return statement.full() ? new Command.Erase(tables) : new Command.Analyze(tables);
+    return statement.full ? new Command.Erase(tables) : new Command.Analyze(tables);
   }
 
   Command plan(NoEffect statement) {
-    statement.mentions().forEach(this::require);
-    return DdlScope.ignored(statement.title(), statement.reason());
+    statement.mentions.forEach(this::require);
+    return DdlScope.ignored(statement.title(), statement.reason);
   }
 
   private void require(NoEffect.Mention mention) {

@@ -119,9 +119,9 @@ final class ExplicitText extends NameWriter {
     } else if (isBuiltInWithUserSchema(call)) {
       return UserFunctionNames.renamed(copy, List.of(call.getOperator().getName()));
     } else if (namesColumns && copy instanceof GraphTable pattern) {
-      List<SqlNode> columns = pattern.columns().stream().flatMap(this::expanded).toList();
-      pattern.columns().clear();
-      pattern.columns().addAll(columns);
+      List<SqlNode> columns = pattern.columns.stream().flatMap(this::expanded).toList();
+      pattern.columns.clear();
+      pattern.columns.addAll(columns);
     } else if (namesColumns && copy instanceof SqlSelect select) {
       select.setSelectList(
           Trees.list(select.getSelectList().stream().flatMap(this::expanded).toList()));

@@ -147,7 +147,7 @@ final class RenamedText extends NameWriter {
       case SqlIdentifier name ->
           names.objects.get(name) instanceof SchemaMember relation ? relation : null;
       case TieredTable tiered -> relation(tiered.table());
-      case PastTable past -> relation(past.table());
+      case PastTable past -> relation(past.table);
       case SqlCall call
           when call.isA(Set.of(SqlKind.TABLE_REF, SqlKind.LATERAL, SqlKind.COLLECTION_TABLE)) ->
           relation(call.operand(0));
@@ -227,7 +227,7 @@ final class RenamedText extends NameWriter {
     Set<String> outer = variables;
     if (call instanceof GraphTable graph) {
       variables = new HashSet<>(outer);
-      Calls.within(graph.patterns(), SqlIdentifier.class).stream()
+      Calls.within(graph.patterns, SqlIdentifier.class).stream()
           .filter(SqlIdentifier::isSimple)
           .forEach(name -> variables.add(name.getSimple()));
     } else if (AlgorithmBinder.namesGraph(call)) {

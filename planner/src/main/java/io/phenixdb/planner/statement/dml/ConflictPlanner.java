@@ -174,7 +174,7 @@ record ConflictPlanner(StatementScope scope, TargetTable target) {
 
   private int key(ConflictClause clause) {
     List<KeyDefinition> keys = target.definition().keys();
-    SqlIdentifier constraint = clause.constraint();
+    SqlIdentifier constraint = clause.constraint;
     if (constraint != null) {
       for (int i = 0; i < keys.size(); i++) {
         if (keys.get(i).name().equals(constraint.getSimple())
@@ -188,34 +188,32 @@ record ConflictPlanner(StatementScope scope, TargetTable target) {
           "table %s has no unique constraint %s"
               .formatted(target.definition().name().name(), constraint.getSimple()));
     }
-    if (clause.columns() == null) {
+    if (clause.columns == null) {
       return -1;
     }
     List<SqlNode> conditions =
-        clause.indexCondition() instanceof SqlNode condition
+        clause.indexCondition instanceof SqlNode condition
             ? implied(condition).toList()
             : target.partition() instanceof ViewDefinition partition
                 ? List.of(new PartitionConditions(target.definition()).syntax(partition.id()))
                 : List.of();
     if (scope.context().resolution().variables() != null) {
       // As in PostgreSQL these are expressions, in which a variable of a routine is ambiguous.
-      var unused = scope.columns(Selects.of(clause.columns(), target.shown(), null));
+      var unused = scope.columns(Selects.of(clause.columns, target.shown(), null));
     }
     // An unknown column is reported even if the table has no key.
-    clause
-        .columns()
-        .forEach(column -> {
-          if (column instanceof SqlIdentifier name) {
-            var unused = target.ordinal(name);
-          }
-        });
+    clause.columns.forEach(column -> {
+      if (column instanceof SqlIdentifier name) {
+        var unused = target.ordinal(name);
+      }
+    });
     for (int i = 0; i < keys.size(); i++) {
-      if (isInferred(keys.get(i), clause.columns(), conditions)) {
+      if (isInferred(keys.get(i), clause.columns, conditions)) {
         return i;
       }
     }
     throw StatementErrors.at(
-        clause.columns(),
+        clause.columns,
         SqlState.INVALID_COLUMN_REFERENCE,
         "there is no primary key or unique constraint on exactly the columns of ON CONFLICT");
   }

@@ -38,16 +38,16 @@ final class HistoryDeletion {
   private HistoryDeletion() {}
 
   static PlannedStatement.Modification plan(DeleteHistory statement, StatementScope scope) {
-    TableDefinition table = ownedVersionedTable(statement.table(), scope);
+    TableDefinition table = ownedVersionedTable(statement.table, scope);
     SystemVersioning versioning = Objects.requireNonNull(table.versioning());
     ColumnDefinition end = table.columns().get(table.ordinalOf(versioning.endColumnId()));
-    PastMoments before = new PastMoments(statement.before(), null);
+    PastMoments before = new PastMoments(statement.before, null);
     String alias = table.name().name();
     SqlNode ended =
-        statement.before() == null
+        statement.before == null
             ? truth(true)
             : atMost(name(alias, end.name()), before.earliest(end));
-    SqlNode where = statement.where();
+    SqlNode where = statement.where;
     SqlNode versions =
         Selects.of(
             List.of(
@@ -57,7 +57,7 @@ final class HistoryDeletion {
             where == null ? ended : Trees.and(ended, where));
     Query rows =
         scope.query(
-            statement.before() == null || where != null
+            statement.before == null || where != null
                 ? versions
                 : unionAll(
                     List.of(

@@ -25,10 +25,10 @@ final class HistoryInsertion {
   private HistoryInsertion() {}
 
   static PlannedStatement.Modification plan(InsertHistory statement, StatementScope scope) {
-    TableDefinition table = HistoryDeletion.ownedVersionedTable(statement.table(), scope);
+    TableDefinition table = HistoryDeletion.ownedVersionedTable(statement.table, scope);
     if (scope.policies(table) != null) {
       throw StatementErrors.at(
-          statement.table(),
+          statement.table,
           SqlState.INSUFFICIENT_PRIVILEGE,
           "permission denied: INSERT HISTORY would bypass the row level security of "
               + table.name());
@@ -43,9 +43,9 @@ final class HistoryInsertion {
     InsertStatement insert =
         new InsertStatement(
             statement.getParserPosition(),
-            statement.table(),
+            statement.table,
             Trees.list(columns),
-            statement.query(),
+            statement.query,
             new InsertStatement.Clauses(null, false, InsertStatement.Overriding.NONE, null, null));
     PhysicalPlan versions =
         new InsertPlanner(insert, new TargetTable(history, table.name().name(), null, null), scope)

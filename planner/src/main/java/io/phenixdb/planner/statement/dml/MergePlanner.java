@@ -37,25 +37,25 @@ record MergePlanner(StatementScope scope) {
 
   /** Plans a statement. The tables that inherit its target take the actions for their own rows. */
   PlannedStatement.Modification plan(MergeStatement statement) {
-    MergeStatement.Clauses all = statement.clauses();
+    MergeStatement.Clauses all = statement.clauses;
     TargetTable parent = target(all);
     List<TargetTable> heirs = parent.heirs(all.table(), scope);
     boolean onlyInserts =
-        actions(all).allMatch(action -> action.match() == MergeAction.Match.NOT_MATCHED);
+        actions(all).allMatch(action -> action.match == MergeAction.Match.NOT_MATCHED);
     return new InheritedChanges(scope)
         .plan(
             statement,
             parent,
             onlyInserts ? List.of() : heirs,
             (same, target) -> {
-              MergeStatement.Clauses clauses = ((MergeStatement) same).clauses();
+              MergeStatement.Clauses clauses = ((MergeStatement) same).clauses;
               return plan(heirs.isEmpty() ? clauses : ofOneTable(clauses, target), target);
             });
   }
 
   /** Plans the statement that stands for an UPDATE or DELETE with FOR PORTION OF. */
   PlannedStatement.Modification planPortion(MergeStatement statement) {
-    MergeStatement.Clauses clauses = statement.clauses();
+    MergeStatement.Clauses clauses = statement.clauses;
     return plan(clauses, TargetTable.of(clauses.table(), clauses.alias(), scope));
   }
 
@@ -86,7 +86,7 @@ record MergePlanner(StatementScope scope) {
     List<SqlNode> actions = new ArrayList<>(List.of(skip));
     actions(all)
         .filter(
-            action -> target.inherited() == null || action.match() != MergeAction.Match.NOT_MATCHED)
+            action -> target.inherited() == null || action.match != MergeAction.Match.NOT_MATCHED)
         .forEach(actions::add);
     return new MergeStatement.Clauses(
         all.table(),
@@ -161,7 +161,7 @@ record MergePlanner(StatementScope scope) {
   private static Set<TriggerDefinition.Event> events(MergeStatement.Clauses clauses) {
     Set<TriggerDefinition.Event> events = EnumSet.noneOf(TriggerDefinition.Event.class);
     for (MergeAction action : actions(clauses).toList()) {
-      switch (action.kind()) {
+      switch (action.kind) {
         case INSERT -> events.add(TriggerDefinition.Event.INSERT);
         case UPDATE -> events.add(TriggerDefinition.Event.UPDATE);
         case DELETE -> events.add(TriggerDefinition.Event.DELETE);

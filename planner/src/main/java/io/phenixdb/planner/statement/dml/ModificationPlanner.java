@@ -61,7 +61,7 @@ public final class ModificationPlanner {
       case DeleteHistory delete -> HistoryDeletion.plan(delete, scope);
       case InsertHistory insert -> HistoryInsertion.plan(insert, scope);
       case AdvanceConsumer advance -> {
-        Consumers consumers = Consumers.of(advance.table(), scope.context());
+        Consumers consumers = Consumers.of(advance.table, scope.context());
         yield consumers.areKept()
             ? plan(consumers.advance(advance), scope)
             : null; // a command, which makes their table first

@@ -90,11 +90,11 @@ final class PortionChanges {
           "a statement FOR PORTION OF a period reads no other tables in this place",
           "read them in subqueries");
     }
-    ValidTime time = Periods.find(portion.period(), table.name().name(), table.validTime());
+    ValidTime time = Periods.find(portion.period, table.name().name(), table.validTime());
     this.start = table.columns().get(table.ordinalOf(time.startColumnId()));
     this.end = table.columns().get(table.ordinalOf(time.endColumnId()));
-    this.from = cast(portion.from(), start.type());
-    this.to = cast(portion.to(), start.type());
+    this.from = cast(portion.from, start.type());
+    this.to = cast(portion.to, start.type());
     this.condition = condition;
   }
 

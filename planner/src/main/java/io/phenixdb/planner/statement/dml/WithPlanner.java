@@ -58,7 +58,7 @@ final class WithPlanner {
       waiting.remove(next);
       scope.addNamed(named(next));
     }
-    SqlNode body = statement.body();
+    SqlNode body = statement.body;
     Modification last = ModificationPlanner.plan(body, scope);
     if (last != null && parts.isEmpty()) {
       return last;
@@ -141,7 +141,7 @@ final class WithPlanner {
       case InsertStatement insert -> insert.returning();
       case UpdateStatement update -> update.returning();
       case DeleteStatement delete -> delete.returning();
-      case MergeStatement merge -> merge.clauses().returning();
+      case MergeStatement merge -> merge.clauses.returning();
       default -> null;
     };
   }

@@ -67,12 +67,12 @@ public final class ExecuteArguments {
     this.whole = whole;
     this.execute = Calls.within(whole, ExecuteNamed.class).getFirst();
     this.named = named;
-    List<SqlNode> given = execute.arguments();
+    List<SqlNode> given = execute.arguments;
     if (given.size() != named.parameters()) {
       throw new DatabaseException(
           SqlState.SYNTAX_ERROR,
           "statement \"%s\" takes %s values and EXECUTE gives %s"
-              .formatted(execute.name(), named.parameters(), given.size()));
+              .formatted(execute.name, named.parameters(), given.size()));
     }
     for (SqlNode value : given) {
       values.add(values.size() < named.types().size() ? cast(value, values.size()) : value);
@@ -157,7 +157,7 @@ public final class ExecuteArguments {
             });
     if (fillsTable() && !body.isA(SqlKind.QUERY)) {
       throw StatementErrors.at(
-          execute, SqlState.WRONG_OBJECT_TYPE, "statement \"" + execute.name() + "\" is no query");
+          execute, SqlState.WRONG_OBJECT_TYPE, "statement \"" + execute.name + "\" is no query");
     }
     return inWhole(fillsTable() && !computed.isEmpty() ? withValues(body) : body);
   }

@@ -76,7 +76,7 @@ final class PastRows extends SqlShuttle {
       return SqlStdOperatorTable.AS.createCall(
           past.getParserPosition(),
           rows(past),
-          new SqlIdentifier(past.table().names.getLast(), past.getParserPosition()));
+          new SqlIdentifier(past.table.names.getLast(), past.getParserPosition()));
     }
     if (call.getKind() == SqlKind.AS && call.operand(0) instanceof PastTable past) {
       List<SqlNode> operands = new ArrayList<>(call.getOperandList());
@@ -88,10 +88,10 @@ final class PastRows extends SqlShuttle {
 
   private SqlIdentifier rows(PastTable written) {
     PastTable past =
-        namesVariable(written.first()) || namesVariable(written.last())
+        namesVariable(written.first) || namesVariable(written.last)
             ? withOwnMoments(written)
             : written;
-    SqlIdentifier name = past.table();
+    SqlIdentifier name = past.table;
     if (name.isSimple() && defined.contains(name.getSimple())) {
       throw StatementErrors.unsupported(
           past,
@@ -108,7 +108,7 @@ final class PastRows extends SqlShuttle {
    * @param text the context of the statement or view that has the name
    */
   private SqlIdentifier rows(PastTable past, boolean delegated, PlanningContext text) {
-    SqlIdentifier name = past.table();
+    SqlIdentifier name = past.table;
     ViewDefinition view =
         names.findTable(name) == null ? names.find(name, context.catalog()::view) : null;
     TableDefinition whole = view == null ? null : context.catalog().partitioned(view.id());
@@ -137,8 +137,8 @@ final class PastRows extends SqlShuttle {
 
   /** Where possible the check also runs before the query, which may never read an old version. */
   private void requireHistory(TableDefinition table, PastTable past) {
-    if (past.range() != PastTable.Range.ALL
-        && new PastMoments(past.first(), past.last()).checked(table) instanceof SqlNode check) {
+    if (past.range != PastTable.Range.ALL
+        && new PastMoments(past.first, past.last).checked(table) instanceof SqlNode check) {
       SqlNode query = Selects.of(List.of(CopyingShuttle.copy(check)), null, null);
       var _ = relations.computeOnce("history", relations.bind(query).rel());
     }
@@ -147,7 +147,7 @@ final class PastRows extends SqlShuttle {
   /** A moment is the reader's text, so its subqueries and functions get no rights from a view. */
   private PastTable withOwnMoments(PastTable past) {
     return new PastTable(
-        past.getParserPosition(), past.table(), past.range(), own(past.first()), own(past.last()));
+        past.getParserPosition(), past.table, past.range, own(past.first), own(past.last));
   }
 
   /** A variable in a moment must meet no column of the table. */
@@ -222,14 +222,14 @@ final class PastRows extends SqlShuttle {
     SystemVersioning versioning = Objects.requireNonNull(table.versioning());
     ColumnDefinition start = table.columns().get(table.ordinalOf(versioning.startColumnId()));
     ColumnDefinition end = table.columns().get(table.ordinalOf(versioning.endColumnId()));
-    PastMoments moments = new PastMoments(past.first(), past.last());
+    PastMoments moments = new PastMoments(past.first, past.last);
     SqlNode present = truth(true);
     SqlNode old = present;
-    if (past.range() != PastTable.Range.ALL) {
+    if (past.range != PastTable.Range.ALL) {
       BinaryOperator<SqlNode> before =
-          past.range() == PastTable.Range.FROM_TO ? Trees::less : Trees::atMost;
+          past.range == PastTable.Range.FROM_TO ? Trees::less : Trees::atMost;
       present = before.apply(name(ROWS, start.name()), moments.latest(start));
-      if (past.last() != null) {
+      if (past.last != null) {
         present = and(present, before.apply(moments.earliest(start), moments.latest(start)));
       }
       old =

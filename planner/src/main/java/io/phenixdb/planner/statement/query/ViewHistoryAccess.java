@@ -110,8 +110,7 @@ final class ViewHistoryAccess {
     boolean joins = Calls.anyIn(query, SqlJoin.class::isInstance);
     boolean combines = sources > 1 && (joins || sources > 1 + unions);
     if (combines
-        && (past.range() != PastTable.Range.AS_OF
-            || dependsOnReader(query, ownerOf(view, reader)))) {
+        && (past.range != PastTable.Range.AS_OF || dependsOnReader(query, ownerOf(view, reader)))) {
       throw StatementErrors.at(
           past,
           SqlState.INSUFFICIENT_PRIVILEGE,

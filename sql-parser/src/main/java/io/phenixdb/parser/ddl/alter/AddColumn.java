@@ -9,29 +9,17 @@ import org.apache.calcite.sql.parser.SqlParserPos;
 /** {@code ADD [COLUMN] [IF NOT EXISTS] definition}. */
 public final class AddColumn extends SyntaxNode {
 
-  private final ColumnDefinition column;
-  private final boolean ifNotExists;
+  /** The new column. */
+  public final ColumnDefinition column;
+
+  /** Whether an existing column is no error. */
+  public final boolean ifNotExists;
 
   /** Creates the node. */
   public AddColumn(SqlParserPos position, ColumnDefinition column, boolean ifNotExists) {
-    super(position);
+    super(position, "ADD COLUMN");
     this.column = column;
     this.ifNotExists = ifNotExists;
-  }
-
-  /** Returns the new column. */
-  public ColumnDefinition column() {
-    return column;
-  }
-
-  /** Returns whether an existing column is no error. */
-  public boolean ifNotExists() {
-    return ifNotExists;
-  }
-
-  @Override
-  public String title() {
-    return "ADD COLUMN";
   }
 
   @Override

@@ -9,22 +9,13 @@ import org.apache.calcite.sql.parser.SqlParserPos;
 /** {@code ADD [CONSTRAINT name] constraint}. */
 public final class AddConstraint extends SyntaxNode {
 
-  private final TableConstraint constraint;
+  /** The constraint, with its name where it has one. */
+  public final TableConstraint constraint;
 
   /** Creates the node. */
   public AddConstraint(SqlParserPos position, TableConstraint constraint) {
-    super(position);
+    super(position, "ADD CONSTRAINT");
     this.constraint = constraint;
-  }
-
-  /** Returns the constraint, with its name where it has one. */
-  public TableConstraint constraint() {
-    return constraint;
-  }
-
-  @Override
-  public String title() {
-    return "ADD CONSTRAINT";
   }
 
   @Override

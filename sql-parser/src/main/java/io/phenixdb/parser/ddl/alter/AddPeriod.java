@@ -8,22 +8,13 @@ import org.apache.calcite.sql.parser.SqlParserPos;
 
 /** {@code ADD PERIOD FOR name (start, end)}. */
 public final class AddPeriod extends SyntaxNode {
-  private final PeriodDefinition period;
+  /** The period. */
+  public final PeriodDefinition period;
 
   /** Creates the node. */
   public AddPeriod(SqlParserPos position, PeriodDefinition period) {
-    super(position);
+    super(position, "ADD PERIOD");
     this.period = period;
-  }
-
-  /** Returns the period. */
-  public PeriodDefinition period() {
-    return period;
-  }
-
-  @Override
-  public String title() {
-    return "ADD PERIOD";
   }
 
   @Override

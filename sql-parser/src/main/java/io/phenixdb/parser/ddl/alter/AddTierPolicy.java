@@ -11,11 +11,20 @@ import org.jspecify.annotations.Nullable;
 /** {@code ADD TIER POLICY name MOVE TO tier AFTER interval [OF NO ACCESS] [WHERE condition]}. */
 public final class AddTierPolicy extends SyntaxNode {
 
-  private final SqlIdentifier name;
-  private final SqlIdentifier tier;
-  private final SqlNode after;
-  private final boolean ofNoAccess;
-  private final @Nullable SqlNode where;
+  /** The simple name of the policy. */
+  public final SqlIdentifier name;
+
+  /** The target tier. */
+  public final SqlIdentifier tier;
+
+  /** The interval. */
+  public final SqlNode after;
+
+  /** Whether the interval counts from the last access instead of the age. */
+  public final boolean ofNoAccess;
+
+  /** Which rows it concerns, or null for all. */
+  public final @Nullable SqlNode where;
 
   /** Creates the node. */
   public AddTierPolicy(
@@ -25,42 +34,12 @@ public final class AddTierPolicy extends SyntaxNode {
       SqlNode after,
       boolean ofNoAccess,
       @Nullable SqlNode where) {
-    super(position);
+    super(position, "ADD TIER POLICY");
     this.name = name;
     this.tier = tier;
     this.after = after;
     this.ofNoAccess = ofNoAccess;
     this.where = where;
-  }
-
-  /** Returns the simple name of the policy. */
-  public SqlIdentifier name() {
-    return name;
-  }
-
-  /** Returns the target tier. */
-  public SqlIdentifier tier() {
-    return tier;
-  }
-
-  /** Returns the interval. */
-  public SqlNode after() {
-    return after;
-  }
-
-  /** Returns whether the interval counts from the last access instead of the age. */
-  public boolean ofNoAccess() {
-    return ofNoAccess;
-  }
-
-  /** Returns which rows it concerns, or null for all. */
-  public @Nullable SqlNode where() {
-    return where;
-  }
-
-  @Override
-  public String title() {
-    return "ADD TIER POLICY";
   }
 
   @Override

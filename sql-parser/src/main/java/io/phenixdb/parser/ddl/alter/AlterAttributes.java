@@ -10,9 +10,14 @@ import org.apache.calcite.sql.parser.SqlParserPos;
 
 /** {@code ALTER TYPE name {ADD | DROP | ALTER | RENAME} ATTRIBUTE ... [CASCADE], ...}. */
 public final class AlterAttributes extends Statement {
-  private final SqlIdentifier name;
-  private final SqlNodeList actions;
-  private final boolean cascade;
+  /** The name, perhaps with its schema. */
+  public final SqlIdentifier name;
+
+  /** The actions in their order. */
+  public final SqlNodeList actions;
+
+  /** Whether the tables of the type change too. */
+  public final boolean cascade;
 
   /**
    * Creates the node.
@@ -21,30 +26,10 @@ public final class AlterAttributes extends Statement {
    */
   public AlterAttributes(
       SqlParserPos position, SqlIdentifier name, SqlNodeList actions, boolean cascade) {
-    super(position);
+    super(position, "ALTER TYPE");
     this.name = name;
     this.actions = actions;
     this.cascade = cascade;
-  }
-
-  /** Returns the name, perhaps with its schema. */
-  public SqlIdentifier name() {
-    return name;
-  }
-
-  /** Returns the actions in their order. */
-  public SqlNodeList actions() {
-    return actions;
-  }
-
-  /** Returns whether the tables of the type change too. */
-  public boolean cascade() {
-    return cascade;
-  }
-
-  @Override
-  public String title() {
-    return "ALTER TYPE";
   }
 
   @Override
@@ -54,19 +39,17 @@ public final class AlterAttributes extends Statement {
     for (SqlNode action : actions) {
       writer.sep(",");
       switch (action) {
-        case AddColumn add -> Texts.clause(writer, "ADD ATTRIBUTE", add.column());
+        case AddColumn add -> Texts.clause(writer, "ADD ATTRIBUTE", add.column);
         case DropColumn drop ->
             Texts.clause(
-                writer,
-                drop.ifExists() ? "DROP ATTRIBUTE IF EXISTS" : "DROP ATTRIBUTE",
-                drop.column());
+                writer, drop.ifExists ? "DROP ATTRIBUTE IF EXISTS" : "DROP ATTRIBUTE", drop.column);
         case SetColumnType set -> {
-          Texts.clause(writer, "ALTER ATTRIBUTE", set.column());
-          Texts.clause(writer, "TYPE", set.type());
+          Texts.clause(writer, "ALTER ATTRIBUTE", set.column);
+          Texts.clause(writer, "TYPE", set.type);
         }
         case RenameColumn rename -> {
-          Texts.clause(writer, "RENAME ATTRIBUTE", rename.column());
-          Texts.clause(writer, "TO", rename.newName());
+          Texts.clause(writer, "RENAME ATTRIBUTE", rename.column);
+          Texts.clause(writer, "TO", rename.newName);
         }
         default -> throw new IllegalStateException("no action on an attribute: " + action);
       }

@@ -9,8 +9,11 @@ import org.apache.calcite.sql.parser.SqlParserPos;
 
 /** {@code ALTER DOMAIN name action}. */
 public final class AlterDomain extends Statement {
-  private final SqlIdentifier name;
-  private final SqlNode action;
+  /** The name, perhaps with its schema. */
+  public final SqlIdentifier name;
+
+  /** What changes, as for a column. */
+  public final SqlNode action;
 
   /**
    * Creates the node.
@@ -19,24 +22,9 @@ public final class AlterDomain extends Statement {
    *     domain
    */
   public AlterDomain(SqlParserPos position, SqlIdentifier name, SqlNode action) {
-    super(position);
+    super(position, "ALTER DOMAIN");
     this.name = name;
     this.action = action;
-  }
-
-  /** Returns the name, perhaps with its schema. */
-  public SqlIdentifier name() {
-    return name;
-  }
-
-  /** Returns what changes, as for a column. */
-  public SqlNode action() {
-    return action;
-  }
-
-  @Override
-  public String title() {
-    return "ALTER DOMAIN";
   }
 
   @Override
@@ -45,11 +33,11 @@ public final class AlterDomain extends Statement {
     Texts.write(writer, name);
     switch (action) {
       case SetColumnDefault set -> {
-        SqlNode value = set.value();
+        SqlNode value = set.value;
         Texts.wordsIf(value == null, writer, "DROP DEFAULT");
         Texts.clause(writer, "SET DEFAULT", value);
       }
-      case SetColumnNotNull set -> writer.keyword(set.notNull() ? "SET NOT NULL" : "DROP NOT NULL");
+      case SetColumnNotNull set -> writer.keyword(set.notNull ? "SET NOT NULL" : "DROP NOT NULL");
       default -> Texts.write(writer, action);
     }
   }

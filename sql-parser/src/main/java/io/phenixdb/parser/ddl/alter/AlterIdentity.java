@@ -13,10 +13,17 @@ import org.apache.calcite.sql.parser.SqlParserPos;
  * or {@code DROP IDENTITY [IF EXISTS]}.
  */
 public final class AlterIdentity extends SyntaxNode {
-  private final SqlIdentifier column;
-  private final Action action;
-  private final Generated generated;
-  private final SequenceOptions options;
+  /** The simple name. */
+  public final SqlIdentifier column;
+
+  /** What happens. */
+  public final Action action;
+
+  /** When the column takes a value of its sequence. */
+  public final Generated generated;
+
+  /** The options of the sequence that the text gives. */
+  public final SequenceOptions options;
 
   /** What happens to the identity. */
   public enum Action {
@@ -41,36 +48,11 @@ public final class AlterIdentity extends SyntaxNode {
       Action action,
       Generated generated,
       SequenceOptions options) {
-    super(position);
+    super(position, "ALTER COLUMN");
     this.column = column;
     this.action = action;
     this.generated = generated;
     this.options = options;
-  }
-
-  /** Returns the simple name. */
-  public SqlIdentifier column() {
-    return column;
-  }
-
-  /** Returns what happens. */
-  public Action action() {
-    return action;
-  }
-
-  /** Returns when the column takes a value of its sequence. */
-  public Generated generated() {
-    return generated;
-  }
-
-  /** Returns the options of the sequence that the text gives. */
-  public SequenceOptions options() {
-    return options;
-  }
-
-  @Override
-  public String title() {
-    return "ALTER COLUMN";
   }
 
   @Override

@@ -18,10 +18,17 @@ import org.jspecify.annotations.Nullable;
 /** {@code ALTER TABLE [IF EXISTS] name action, ...}: each action is a node of this package. */
 public final class AlterTable extends Statement {
 
-  private final SchemaObject object;
-  private final SqlIdentifier table;
-  private final boolean ifExists;
-  private final SqlNodeList actions;
+  /** The kind of relation that the statement names. */
+  public final SchemaObject object;
+
+  /** The table. */
+  public final SqlIdentifier table;
+
+  /** Whether an absent table is no error. */
+  public final boolean ifExists;
+
+  /** The actions in their order. */
+  public final SqlNodeList actions;
 
   /** Creates the node. */
   public AlterTable(
@@ -39,36 +46,11 @@ public final class AlterTable extends Statement {
       SqlIdentifier table,
       boolean ifExists,
       SqlNodeList actions) {
-    super(position);
+    super(position, "ALTER " + object.words());
     this.object = object;
     this.table = table;
     this.ifExists = ifExists;
     this.actions = actions;
-  }
-
-  /** Returns the kind of relation that the statement names. */
-  public SchemaObject object() {
-    return object;
-  }
-
-  /** Returns the table. */
-  public SqlIdentifier table() {
-    return table;
-  }
-
-  /** Returns whether an absent table is no error. */
-  public boolean ifExists() {
-    return ifExists;
-  }
-
-  /** Returns the actions in their order. */
-  public SqlNodeList actions() {
-    return actions;
-  }
-
-  @Override
-  public String title() {
-    return "ALTER " + object.words();
   }
 
   @Override

@@ -19,29 +19,17 @@ public final class AlterVersioning extends SyntaxNode {
     DROP
   }
 
-  private final Action action;
-  private final VersioningClause clause;
+  /** What happens. */
+  public final Action action;
+
+  /** Where history goes from now on. */
+  public final VersioningClause clause;
 
   /** Creates the node; the clause of DROP is empty. */
   public AlterVersioning(SqlParserPos position, Action action, VersioningClause clause) {
-    super(position);
+    super(position, action + " SYSTEM VERSIONING");
     this.action = action;
     this.clause = clause;
-  }
-
-  /** Returns what happens. */
-  public Action action() {
-    return action;
-  }
-
-  /** Returns where history goes from now on. */
-  public VersioningClause clause() {
-    return clause;
-  }
-
-  @Override
-  public String title() {
-    return action + " SYSTEM VERSIONING";
   }
 
   @Override

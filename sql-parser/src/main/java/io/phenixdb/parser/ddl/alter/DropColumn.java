@@ -9,37 +9,22 @@ import org.apache.calcite.sql.parser.SqlParserPos;
 /** {@code DROP [COLUMN] [IF EXISTS] name [CASCADE]}. */
 public final class DropColumn extends SyntaxNode {
 
-  private final SqlIdentifier column;
-  private final boolean ifExists;
-  private final boolean cascade;
+  /** The simple name. */
+  public final SqlIdentifier column;
+
+  /** Whether an absent column is no error. */
+  public final boolean ifExists;
+
+  /** Whether what depends on the column goes too. */
+  public final boolean cascade;
 
   /** Creates the node. */
   public DropColumn(
       SqlParserPos position, SqlIdentifier column, boolean ifExists, boolean cascade) {
-    super(position);
+    super(position, "DROP COLUMN");
     this.column = column;
     this.ifExists = ifExists;
     this.cascade = cascade;
-  }
-
-  /** Returns the simple name. */
-  public SqlIdentifier column() {
-    return column;
-  }
-
-  /** Returns whether an absent column is no error. */
-  public boolean ifExists() {
-    return ifExists;
-  }
-
-  /** Returns whether what depends on the column goes too. */
-  public boolean cascade() {
-    return cascade;
-  }
-
-  @Override
-  public String title() {
-    return "DROP COLUMN";
   }
 
   @Override

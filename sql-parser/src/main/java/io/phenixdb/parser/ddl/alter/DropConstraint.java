@@ -9,37 +9,22 @@ import org.apache.calcite.sql.parser.SqlParserPos;
 /** {@code DROP CONSTRAINT [IF EXISTS] name [CASCADE]}. */
 public final class DropConstraint extends SyntaxNode {
 
-  private final SqlIdentifier constraint;
-  private final boolean ifExists;
-  private final boolean cascade;
+  /** The simple name. */
+  public final SqlIdentifier constraint;
+
+  /** Whether an absent constraint is no error. */
+  public final boolean ifExists;
+
+  /** Whether what depends on it goes too. */
+  public final boolean cascade;
 
   /** Creates the node. */
   public DropConstraint(
       SqlParserPos position, SqlIdentifier constraint, boolean ifExists, boolean cascade) {
-    super(position);
+    super(position, "DROP CONSTRAINT");
     this.constraint = constraint;
     this.ifExists = ifExists;
     this.cascade = cascade;
-  }
-
-  /** Returns the simple name. */
-  public SqlIdentifier constraint() {
-    return constraint;
-  }
-
-  /** Returns whether an absent constraint is no error. */
-  public boolean ifExists() {
-    return ifExists;
-  }
-
-  /** Returns whether what depends on it goes too. */
-  public boolean cascade() {
-    return cascade;
-  }
-
-  @Override
-  public String title() {
-    return "DROP CONSTRAINT";
   }
 
   @Override

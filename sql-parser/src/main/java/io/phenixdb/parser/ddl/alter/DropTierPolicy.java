@@ -9,29 +9,17 @@ import org.apache.calcite.sql.parser.SqlParserPos;
 /** {@code DROP TIER POLICY [IF EXISTS] name}. */
 public final class DropTierPolicy extends SyntaxNode {
 
-  private final SqlIdentifier name;
-  private final boolean ifExists;
+  /** The simple name of the policy. */
+  public final SqlIdentifier name;
+
+  /** Whether an absent policy is no error. */
+  public final boolean ifExists;
 
   /** Creates the node. */
   public DropTierPolicy(SqlParserPos position, SqlIdentifier name, boolean ifExists) {
-    super(position);
+    super(position, "DROP TIER POLICY");
     this.name = name;
     this.ifExists = ifExists;
-  }
-
-  /** Returns the simple name of the policy. */
-  public SqlIdentifier name() {
-    return name;
-  }
-
-  /** Returns whether an absent policy is no error. */
-  public boolean ifExists() {
-    return ifExists;
-  }
-
-  @Override
-  public String title() {
-    return "DROP TIER POLICY";
   }
 
   @Override

@@ -43,11 +43,13 @@ public final class NamedAction extends SyntaxNode {
   }
 
   private final Kind kind;
-  private final SqlIdentifier name;
+
+  /** The simple name. */
+  public final SqlIdentifier name;
 
   /** Creates the node. */
   public NamedAction(SqlParserPos position, Kind kind, SqlIdentifier name) {
-    super(position);
+    super(position, kind.before);
     this.kind = kind;
     this.name = name;
   }
@@ -55,16 +57,6 @@ public final class NamedAction extends SyntaxNode {
   /** Returns what is done. */
   public Kind action() {
     return kind;
-  }
-
-  /** Returns the simple name. */
-  public SqlIdentifier name() {
-    return name;
-  }
-
-  @Override
-  public String title() {
-    return kind.before;
   }
 
   @Override

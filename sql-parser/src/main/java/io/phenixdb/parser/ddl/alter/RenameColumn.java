@@ -9,29 +9,17 @@ import org.apache.calcite.sql.parser.SqlParserPos;
 /** {@code RENAME [COLUMN] name TO name}. */
 public final class RenameColumn extends SyntaxNode {
 
-  private final SqlIdentifier column;
-  private final SqlIdentifier newName;
+  /** The simple name. */
+  public final SqlIdentifier column;
+
+  /** The new simple name. */
+  public final SqlIdentifier newName;
 
   /** Creates the node. */
   public RenameColumn(SqlParserPos position, SqlIdentifier column, SqlIdentifier newName) {
-    super(position);
+    super(position, "RENAME COLUMN");
     this.column = column;
     this.newName = newName;
-  }
-
-  /** Returns the simple name. */
-  public SqlIdentifier column() {
-    return column;
-  }
-
-  /** Returns the new simple name. */
-  public SqlIdentifier newName() {
-    return newName;
-  }
-
-  @Override
-  public String title() {
-    return "RENAME COLUMN";
   }
 
   @Override

@@ -9,29 +9,17 @@ import org.apache.calcite.sql.parser.SqlParserPos;
 /** {@code RENAME CONSTRAINT name TO name}. */
 public final class RenameConstraint extends SyntaxNode {
 
-  private final SqlIdentifier constraint;
-  private final SqlIdentifier newName;
+  /** The simple name. */
+  public final SqlIdentifier constraint;
+
+  /** The new simple name. */
+  public final SqlIdentifier newName;
 
   /** Creates the node. */
   public RenameConstraint(SqlParserPos position, SqlIdentifier constraint, SqlIdentifier newName) {
-    super(position);
+    super(position, "RENAME CONSTRAINT");
     this.constraint = constraint;
     this.newName = newName;
-  }
-
-  /** Returns the simple name. */
-  public SqlIdentifier constraint() {
-    return constraint;
-  }
-
-  /** Returns the new simple name. */
-  public SqlIdentifier newName() {
-    return newName;
-  }
-
-  @Override
-  public String title() {
-    return "RENAME CONSTRAINT";
   }
 
   @Override

@@ -9,22 +9,13 @@ import org.apache.calcite.sql.parser.SqlParserPos;
 /** {@code RENAME TO name}. */
 public final class RenameTable extends SyntaxNode {
 
-  private final SqlIdentifier newName;
+  /** The new simple name. */
+  public final SqlIdentifier newName;
 
   /** Creates the node. */
   public RenameTable(SqlParserPos position, SqlIdentifier newName) {
-    super(position);
+    super(position, "RENAME TO");
     this.newName = newName;
-  }
-
-  /** Returns the new simple name. */
-  public SqlIdentifier newName() {
-    return newName;
-  }
-
-  @Override
-  public String title() {
-    return "RENAME TO";
   }
 
   @Override

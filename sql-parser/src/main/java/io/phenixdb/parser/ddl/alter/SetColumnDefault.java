@@ -11,29 +11,17 @@ import org.jspecify.annotations.Nullable;
 /** {@code ALTER [COLUMN] name {SET DEFAULT value | DROP DEFAULT}}. */
 public final class SetColumnDefault extends SyntaxNode {
 
-  private final SqlIdentifier column;
-  private final @Nullable SqlNode value;
+  /** The simple name. */
+  public final SqlIdentifier column;
+
+  /** The new default, or null where it is dropped. */
+  public final @Nullable SqlNode value;
 
   /** Creates the node. */
   public SetColumnDefault(SqlParserPos position, SqlIdentifier column, @Nullable SqlNode value) {
-    super(position);
+    super(position, "ALTER COLUMN");
     this.column = column;
     this.value = value;
-  }
-
-  /** Returns the simple name. */
-  public SqlIdentifier column() {
-    return column;
-  }
-
-  /** Returns the new default, or null where it is dropped. */
-  public @Nullable SqlNode value() {
-    return value;
-  }
-
-  @Override
-  public String title() {
-    return "ALTER COLUMN";
   }
 
   @Override

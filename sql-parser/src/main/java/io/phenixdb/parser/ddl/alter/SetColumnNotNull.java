@@ -9,29 +9,17 @@ import org.apache.calcite.sql.parser.SqlParserPos;
 /** {@code ALTER [COLUMN] name {SET | DROP} NOT NULL}. */
 public final class SetColumnNotNull extends SyntaxNode {
 
-  private final SqlIdentifier column;
-  private final boolean notNull;
+  /** The simple name. */
+  public final SqlIdentifier column;
+
+  /** Whether nulls are refused from now on. */
+  public final boolean notNull;
 
   /** Creates the node. */
   public SetColumnNotNull(SqlParserPos position, SqlIdentifier column, boolean notNull) {
-    super(position);
+    super(position, "ALTER COLUMN");
     this.column = column;
     this.notNull = notNull;
-  }
-
-  /** Returns the simple name. */
-  public SqlIdentifier column() {
-    return column;
-  }
-
-  /** Returns whether nulls are refused from now on. */
-  public boolean notNull() {
-    return notNull;
-  }
-
-  @Override
-  public String title() {
-    return "ALTER COLUMN";
   }
 
   @Override

@@ -15,10 +15,17 @@ import org.jspecify.annotations.Nullable;
 /** {@code ALTER [COLUMN] name [SET DATA] TYPE type [COLLATE name] [USING expression]}. */
 public final class SetColumnType extends SyntaxNode {
 
-  private final SqlIdentifier column;
-  private final SqlDataTypeSpec type;
-  private final @Nullable SqlNode using;
-  private final @Nullable SqlIdentifier collation;
+  /** The simple name. */
+  public final SqlIdentifier column;
+
+  /** The new type. */
+  public final SqlDataTypeSpec type;
+
+  /** What the new values are made of, or null for the old ones. */
+  public final @Nullable SqlNode using;
+
+  /** The new collation, or null for the default. */
+  public final @Nullable SqlIdentifier collation;
 
   /** Creates the node. */
   public SetColumnType(
@@ -27,36 +34,11 @@ public final class SetColumnType extends SyntaxNode {
       SqlDataTypeSpec type,
       @Nullable SqlIdentifier collation,
       @Nullable SqlNode using) {
-    super(position);
+    super(position, "ALTER COLUMN");
     this.column = column;
     this.type = type;
     this.using = using;
     this.collation = collation;
-  }
-
-  /** Returns the new collation, or null for the default. */
-  public @Nullable SqlIdentifier collation() {
-    return collation;
-  }
-
-  /** Returns the simple name. */
-  public SqlIdentifier column() {
-    return column;
-  }
-
-  /** Returns the new type. */
-  public SqlDataTypeSpec type() {
-    return type;
-  }
-
-  /** Returns what the new values are made of, or null for the old ones. */
-  public @Nullable SqlNode using() {
-    return using;
-  }
-
-  @Override
-  public String title() {
-    return "ALTER COLUMN";
   }
 
   @Override

@@ -8,22 +8,13 @@ import org.apache.calcite.sql.parser.SqlParserPos;
 
 /** {@code SET DISTRIBUTED ...} of ALTER TABLE. */
 public final class SetDistribution extends SyntaxNode {
-  private final DistributionClause clause;
+  /** The new clause of the table. */
+  public final DistributionClause clause;
 
   /** Creates the node. */
   public SetDistribution(SqlParserPos position, DistributionClause clause) {
-    super(position);
+    super(position, "SET DISTRIBUTED");
     this.clause = clause;
-  }
-
-  /** Returns the new clause of the table. */
-  public DistributionClause clause() {
-    return clause;
-  }
-
-  @Override
-  public String title() {
-    return "SET DISTRIBUTED";
   }
 
   @Override

@@ -6,8 +6,11 @@ import org.apache.calcite.sql.parser.SqlParserPos;
 
 /** {@code ENABLE | DISABLE | FORCE | NO FORCE ROW LEVEL SECURITY}. */
 public final class SetRowSecurity extends SyntaxNode {
-  private final boolean force;
-  private final boolean on;
+  /** Whether it is about the owner, rather than about everybody else. */
+  public final boolean force;
+
+  /** Whether policies come into force. */
+  public final boolean on;
 
   /**
    * Creates the node.
@@ -16,25 +19,12 @@ public final class SetRowSecurity extends SyntaxNode {
    * @param on not DISABLE and not NO FORCE
    */
   public SetRowSecurity(SqlParserPos position, boolean force, boolean on) {
-    super(position);
+    super(
+        position,
+        (force ? (on ? "FORCE" : "NO FORCE") : (on ? "ENABLE" : "DISABLE"))
+            + " ROW LEVEL SECURITY");
     this.force = force;
     this.on = on;
-  }
-
-  /** Returns whether it is about the owner, rather than about everybody else. */
-  public boolean force() {
-    return force;
-  }
-
-  /** Returns whether policies come into force. */
-  public boolean on() {
-    return on;
-  }
-
-  @Override
-  public String title() {
-    String word = force ? (on ? "FORCE" : "NO FORCE") : (on ? "ENABLE" : "DISABLE");
-    return word + " ROW LEVEL SECURITY";
   }
 
   @Override

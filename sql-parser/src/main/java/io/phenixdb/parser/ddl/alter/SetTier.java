@@ -11,29 +11,17 @@ import org.jspecify.annotations.Nullable;
 /** {@code SET TIER tier [WHERE condition]}: moves rows now. */
 public final class SetTier extends SyntaxNode {
 
-  private final SqlIdentifier tier;
-  private final @Nullable SqlNode where;
+  /** The target tier, a simple name in lower case. */
+  public final SqlIdentifier tier;
+
+  /** Which rows move, or null for all. */
+  public final @Nullable SqlNode where;
 
   /** Creates the node. */
   public SetTier(SqlParserPos position, SqlIdentifier tier, @Nullable SqlNode where) {
-    super(position);
+    super(position, "SET TIER");
     this.tier = tier;
     this.where = where;
-  }
-
-  /** Returns the target tier, a simple name in lower case. */
-  public SqlIdentifier tier() {
-    return tier;
-  }
-
-  /** Returns which rows move, or null for all. */
-  public @Nullable SqlNode where() {
-    return where;
-  }
-
-  @Override
-  public String title() {
-    return "SET TIER";
   }
 
   @Override

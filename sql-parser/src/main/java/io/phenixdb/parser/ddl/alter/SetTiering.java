@@ -9,22 +9,13 @@ import org.jspecify.annotations.Nullable;
 
 /** {@code SET TIERING ON (column) (steps)} or {@code SET TIERING NONE}. */
 public final class SetTiering extends SyntaxNode {
-  private final @Nullable TieringClause clause;
+  /** The new clause of the table, or null for none. */
+  public final @Nullable TieringClause clause;
 
   /** Creates the node; the clause of NONE is null. */
   public SetTiering(SqlParserPos position, @Nullable TieringClause clause) {
-    super(position);
+    super(position, "SET TIERING");
     this.clause = clause;
-  }
-
-  /** Returns the new clause of the table, or null for none. */
-  public @Nullable TieringClause clause() {
-    return clause;
-  }
-
-  @Override
-  public String title() {
-    return "SET TIERING";
   }
 
   @Override

@@ -8,29 +8,17 @@ import org.apache.calcite.sql.parser.SqlParserPos;
 
 /** {@code SET (name = value, ...)} and {@code RESET (name, ...)} of a view. */
 public final class SetViewOptions extends SyntaxNode {
-  private final boolean reset;
-  private final SqlNodeList options;
+  /** Whether the options get their defaults. */
+  public final boolean reset;
+
+  /** The options, each an {@link io.phenixdb.parser.tree.OptionEntry}. */
+  public final SqlNodeList options;
 
   /** Creates the node. */
   public SetViewOptions(SqlParserPos position, boolean reset, SqlNodeList options) {
-    super(position);
+    super(position, reset ? "RESET" : "SET");
     this.reset = reset;
     this.options = options;
-  }
-
-  /** Returns whether the options get their defaults. */
-  public boolean reset() {
-    return reset;
-  }
-
-  /** Returns the options, each an {@link io.phenixdb.parser.tree.OptionEntry}. */
-  public SqlNodeList options() {
-    return options;
-  }
-
-  @Override
-  public String title() {
-    return reset ? "RESET" : "SET";
   }
 
   @Override

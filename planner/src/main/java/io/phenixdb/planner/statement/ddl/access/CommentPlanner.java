@@ -42,8 +42,8 @@ public final class CommentPlanner {
     this.scope = scope;
     this.catalog = scope.catalog();
     this.statement = statement;
-    this.name = statement.name();
-    SqlNode node = statement.text();
+    this.name = statement.name;
+    SqlNode node = statement.text;
     String written = node == null ? "" : Options.text(node, node);
     this.text = written.isEmpty() ? null : written;
   }
@@ -51,7 +51,7 @@ public final class CommentPlanner {
   /** The command. */
   public Command plan() {
     CatalogChange change =
-        switch (statement.object()) {
+        switch (statement.object) {
           case TABLE ->
               scope.names().find(name, catalog::view) instanceof ViewDefinition view
                       && catalog.partitioned(view.id()) != null
@@ -74,8 +74,8 @@ public final class CommentPlanner {
               new CatalogChange.PutType(
                   find(catalog::type, SqlState.UNDEFINED_OBJECT).withComment(text));
           case SCHEMA -> of(GrantTarget.SCHEMA);
-          case TRIGGER -> ofTrigger(requireNonNull(statement.table()));
-          case CONSTRAINT, POLICY -> ofPart(scope.names().table(requireNonNull(statement.table())));
+          case TRIGGER -> ofTrigger(requireNonNull(statement.table));
+          case CONSTRAINT, POLICY -> ofPart(scope.names().table(requireNonNull(statement.table)));
           case TIER -> null;
         };
     return change == null
@@ -100,8 +100,7 @@ public final class CommentPlanner {
         name,
         state,
         "%s \"%s\" does not exist"
-            .formatted(
-                statement.object().words().toLowerCase(Locale.ROOT), CatalogNames.text(name)));
+            .formatted(statement.object.words().toLowerCase(Locale.ROOT), CatalogNames.text(name)));
   }
 
   private CatalogChange ofTable() {
@@ -135,7 +134,7 @@ public final class CommentPlanner {
   private CatalogChange ofPart(TableDefinition table) {
     String part = CatalogNames.last(name);
     Optional<CatalogChange> change =
-        switch (statement.object()) {
+        switch (statement.object) {
           case POLICY ->
               catalog.rowPolicies().of(table.id()).stream()
                   .filter(policy -> policy.name().equals(part))

@@ -31,7 +31,7 @@ import org.apache.calcite.sql.SqlNode;
  */
 record DatabaseGrantPlanner(DdlScope scope) {
   Command plan(GrantStatement statement) {
-    GrantStatement.Clauses clauses = statement.clauses();
+    GrantStatement.Clauses clauses = statement.clauses;
     if (clauses.option()) {
       throw StatementErrors.unsupported(
           clauses.items(), "the grant option on a database is not supported", null);

@@ -26,22 +26,22 @@ import org.apache.calcite.sql.SqlNode;
 public record DefaultPrivilegesPlanner(DdlScope scope) {
   /** The command. */
   public Command plan(AlterDefaultPrivileges statement) {
-    GrantStatement.Clauses clauses = statement.change().clauses();
+    GrantStatement.Clauses clauses = statement.change.clauses;
     Kind kind =
         clauses.target() == GrantTarget.RELATION
             ? Kind.TABLE
             : Kind.valueOf(requireNonNull(clauses.target()).name());
-    if (kind == Kind.SCHEMA && !statement.schemas().isEmpty()) {
+    if (kind == Kind.SCHEMA && !statement.schemas.isEmpty()) {
       throw StatementErrors.at(
-              statement.schemas(),
+              statement.schemas,
               SqlState.INVALID_ARGUMENT,
               "IN SCHEMA does not apply to the privileges on schemas")
           .raised("0LP01", null);
     }
     List<String> schemas =
-        statement.schemas().isEmpty()
+        statement.schemas.isEmpty()
             ? List.of("")
-            : statement.schemas().stream()
+            : statement.schemas.stream()
                 .map(name ->
                     new SecuredNames(scope)
                         .resolve(GrantTarget.SCHEMA, (SqlIdentifier) name)
@@ -50,9 +50,9 @@ public record DefaultPrivilegesPlanner(DdlScope scope) {
                 .toList();
     List<CatalogChange> changes = new ArrayList<>();
     for (SqlNode name :
-        statement.owners().isEmpty()
+        statement.owners.isEmpty()
             ? List.<SqlNode>of(new SqlIdentifier("current_user", statement.getParserPosition()))
-            : statement.owners()) {
+            : statement.owners) {
       String owner = owner(name);
       schemas.forEach(schema ->
           changes.add(

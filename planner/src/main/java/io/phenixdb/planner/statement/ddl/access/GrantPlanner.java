@@ -61,7 +61,7 @@ public final class GrantPlanner {
 
   /** Plans GRANT and REVOKE. */
   public Command plan(GrantStatement statement) {
-    GrantStatement.Clauses clauses = statement.clauses();
+    GrantStatement.Clauses clauses = statement.clauses;
     GrantTarget target = clauses.target();
     if (target == null) {
       changes.addAll(new MembershipPlanner(scope).plan(clauses));

@@ -51,8 +51,8 @@ public final class OwnerPlanner {
   /** Plans ALTER ... OWNER TO. */
   public Command plan(AlterOwner statement) {
     SecuredObject object =
-        new SecuredNames(scope).resolve(statement.kind(), statement.name()).getFirst();
-    String owner = newOwner(statement.role());
+        new SecuredNames(scope).resolve(statement.kind, statement.name).getFirst();
+    String owner = newOwner(statement.role);
     new AccessCheck(scope.context()).requireOwner(object);
     give(object, owner);
     catalog
@@ -86,13 +86,13 @@ public final class OwnerPlanner {
 
   /** Plans REASSIGN OWNED and DROP OWNED. */
   public Command plan(OwnedStatement statement) {
-    List<String> roles = statement.roles().stream().map(this::ownRole).toList();
+    List<String> roles = statement.roles.stream().map(this::ownRole).toList();
     List<SecuredObject> objects =
         access.objectsOf(roles).stream()
             .filter(each -> roles.contains(access.owner(each)))
             .toList();
-    if (statement.newOwner() != null) {
-      String owner = newOwner(statement.newOwner());
+    if (statement.newOwner != null) {
+      String owner = newOwner(statement.newOwner);
       objects.forEach(object -> give(object, owner));
       return DdlScope.changed(statement.title(), changes);
     }
@@ -151,14 +151,14 @@ public final class OwnerPlanner {
   }
 
   private Command drop(List<SecuredObject> objects, OwnedStatement statement) {
-    DropSet drops = new DropSet(scope, statement.cascade());
+    DropSet drops = new DropSet(scope, statement.cascade);
     for (SecuredObject object : objects) {
       long id = object.id();
       QualifiedName name = new SecuredObjects(catalog).name(object);
       if (object.equals(AccessControl.DEFAULT_USAGE.object())) {
         continue;
       }
-      if (statement.cascade()
+      if (statement.cascade
           && !name.schema().equals(Catalog.DEFAULT_SCHEMA)
           && objects.contains(SecuredObject.schema(name.schema()))) {
         drops.addSchema(name.schema());

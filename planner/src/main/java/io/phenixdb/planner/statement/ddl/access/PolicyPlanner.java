@@ -42,7 +42,7 @@ public final class PolicyPlanner {
 
   /** Plans CREATE and ALTER POLICY. */
   public Command plan(PolicyStatement statement) {
-    PolicyStatement.Clauses clauses = statement.clauses();
+    PolicyStatement.Clauses clauses = statement.clauses;
     TableDefinition table = scope.names().table(clauses.table());
     RowPolicy known = policies.policy(table.id(), CatalogNames.last(clauses.name()));
     if (clauses.create()) {
@@ -61,13 +61,13 @@ public final class PolicyPlanner {
 
   /** Plans DROP POLICY. */
   public Command drop(DropPolicy statement) {
-    TableDefinition table = scope.names().table(statement.table());
-    String name = CatalogNames.last(statement.name());
+    TableDefinition table = scope.names().table(statement.table);
+    String name = CatalogNames.last(statement.name);
     if (policies.policy(table.id(), name) == null) {
-      if (statement.ifExists()) {
+      if (statement.ifExists) {
         return DdlScope.skipped(statement.title(), "policy \"" + name + "\" does not exist");
       }
-      throw missing(statement.name(), table);
+      throw missing(statement.name, table);
     }
     return DdlScope.changed(
         statement.title(), List.of(new CatalogChange.DropPolicy(table.id(), name)));

@@ -50,7 +50,7 @@ public final class RolePlanner {
 
   /** Plans CREATE and ALTER ROLE. */
   public Command plan(RoleStatement statement) {
-    RoleStatement.Clauses clauses = statement.clauses();
+    RoleStatement.Clauses clauses = statement.clauses;
     if (!clauses.create()) {
       return put(statement.title(), changed(new RoleNames(scope).stored(clauses.name()), clauses));
     }
@@ -74,19 +74,19 @@ public final class RolePlanner {
 
   /** Plans ALTER ROLE ... SET and RESET. Every role may change its own settings. */
   public Command plan(AlterRoleSetting statement) {
-    RoleDefinition role = new RoleNames(scope).stored(statement.role());
+    RoleDefinition role = new RoleNames(scope).stored(statement.role);
     if (!role.name().equals(scope.context().user())) {
       requireRoleRight(role);
     }
     SessionFacts session = scope.context().session();
     String database =
-        statement.database() instanceof SqlIdentifier name
+        statement.database instanceof SqlIdentifier name
             ? session.databaseNamed(name.getSimple())
             : "";
     List<RoleOptions.Setting> settings = new ArrayList<>(role.traits().settings());
-    if (statement.change() instanceof SetParameter change) {
+    if (statement.change instanceof SetParameter change) {
       String value = new SessionPlanner(scope).value(change);
-      String name = session.setting(SessionPlanner.optionName(change.name()), value);
+      String name = session.setting(SessionPlanner.optionName(change.name), value);
       settings.removeIf(each -> each.database().equals(database) && each.name().equals(name));
       if (value != null) {
         settings.add(new RoleOptions.Setting(database, name, value));
@@ -211,10 +211,10 @@ public final class RolePlanner {
   public Command drop(DropRole statement) {
     List<CatalogChange> changes = new ArrayList<>();
     List<String> skipped = new ArrayList<>();
-    for (SqlNode node : statement.names()) {
+    for (SqlNode node : statement.names) {
       SqlIdentifier name = (SqlIdentifier) node;
       String text = CatalogNames.last(name);
-      if (statement.ifExists() && access.role(text) == null) {
+      if (statement.ifExists && access.role(text) == null) {
         skipped.add("role \"" + text + "\" does not exist");
         continue;
       }

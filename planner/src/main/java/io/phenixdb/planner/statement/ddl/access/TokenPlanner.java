@@ -30,7 +30,7 @@ public final class TokenPlanner {
 
   /** Resolves the names of the statement; its values are computed when it runs. */
   public static Command plan(CreateToken statement, DdlScope scope) {
-    CreateToken.Clauses clauses = statement.clauses();
+    CreateToken.Clauses clauses = statement.clauses;
     SqlNode lifetime = Objects.requireNonNullElse(clauses.lifetime(), text(DEFAULT_LIFETIME));
     SqlNodeList values =
         SqlNodeList.of(

@@ -58,8 +58,8 @@ final class AlterPartitionPlanner {
 
   /** The command for a statement with one action. */
   Command plan() {
-    return switch (statement.actions().getFirst()) {
-      case AddConstraint add -> add(add.constraint());
+    return switch (statement.actions.getFirst()) {
+      case AddConstraint add -> add(add.constraint);
       case DropConstraint drop -> drop(drop);
       case SetColumnNotNull set -> setNotNull(set);
       case NamedAction named
@@ -74,7 +74,7 @@ final class AlterPartitionPlanner {
 
   private DatabaseException unsupported() {
     return StatementErrors.unsupported(
-        statement.table(),
+        statement.table,
         "a partition has no columns, defaults or foreign keys of its own",
         "alter " + relation.table().name());
   }
@@ -109,7 +109,7 @@ final class AlterPartitionPlanner {
   }
 
   private Command addCheck(TableConstraint constraint, CheckDefinition check) {
-    boolean notValid = constraint.timing().notValid();
+    boolean notValid = constraint.timing.notValid();
     if (!notValid) {
       alteration.verify(constraint, check, relation.view());
     }
@@ -123,7 +123,7 @@ final class AlterPartitionPlanner {
 
   /** A unique index of the partition, unless the table has the same key. */
   private Command addKey(TableConstraint constraint, TableDraft own) {
-    if (constraint.timing().deferrable()) {
+    if (constraint.timing.deferrable()) {
       throw StatementErrors.unsupported(
           constraint, "a key of a partition cannot be deferrable", null);
     }
@@ -131,12 +131,12 @@ final class AlterPartitionPlanner {
     SqlParserPos position = constraint.getParserPosition();
     List<Function<DdlScope, Command>> stages = new ArrayList<>();
     List<SqlNode> columns = new ArrayList<>();
-    for (SqlNode column : constraint.columns()) {
+    for (SqlNode column : constraint.columns) {
       columns.add(new IndexColumn(position, column, null, false, false));
       if (constraint.constraintKind() == TableConstraint.Kind.PRIMARY_KEY) {
         stages.add(
             AlterTablePlanner.stage(
-                statement.table(), new SetColumnNotNull(position, (SqlIdentifier) column, true)));
+                statement.table, new SetColumnNotNull(position, (SqlIdentifier) column, true)));
       }
     }
     if (relation.table().keys().stream()
@@ -146,7 +146,7 @@ final class AlterPartitionPlanner {
               position,
               new CreateIndex.Clauses(
                   new SqlIdentifier(key.name(), position),
-                  statement.table(),
+                  statement.table,
                   true,
                   false,
                   null,
@@ -157,13 +157,13 @@ final class AlterPartitionPlanner {
                   false));
       stages.add(now ->
           InheritedIndexes.plan(
-              now, index, statement.table(), index.clauses().name(), new IndexPlanner(now)::plan));
+              now, index, statement.table, index.clauses.name(), new IndexPlanner(now)::plan));
     }
     return scope.inStages(statement.title(), stages);
   }
 
   private Command drop(DropConstraint drop) {
-    String name = CatalogNames.last(drop.constraint());
+    String name = CatalogNames.last(drop.constraint);
     List<CheckDefinition> rest =
         partition.checks().stream().filter(check -> !check.name().equals(name)).toList();
     if (rest.size() < partition.checks().size()) {
@@ -175,7 +175,7 @@ final class AlterPartitionPlanner {
         && index.unique()
         && index.tableId() == relation.table().id()
         && new PartitionConditions(relation.table()).isOf(index, partition.viewId())) {
-      DropSet drops = new DropSet(scope, drop.cascade());
+      DropSet drops = new DropSet(scope, drop.cascade);
       drops.add(index);
       return DdlScope.changed(statement.title(), drops.changes(drop));
     }
@@ -188,23 +188,23 @@ final class AlterPartitionPlanner {
     }
     String missing =
         "constraint \"" + name + "\" of partition " + relation.name() + " does not exist";
-    if (!drop.ifExists()) {
+    if (!drop.ifExists) {
       throw StatementErrors.at(drop, SqlState.UNDEFINED_OBJECT, missing);
     }
     return DdlScope.skipped(statement.title(), missing);
   }
 
   private Command setNotNull(SetColumnNotNull set) {
-    int ordinal = CatalogNames.column(relation.table(), set.column());
+    int ordinal = CatalogNames.column(relation.table(), set.column);
     ColumnDefinition column = relation.table().columns().get(ordinal);
     Set<Integer> notNull = new TreeSet<>(partition.notNull());
-    if (!set.notNull() && !notNull.remove(column.id()) && !relation.isNullable(column)) {
+    if (!set.notNull && !notNull.remove(column.id()) && !relation.isNullable(column)) {
       throw StatementErrors.at(
           set,
           SqlState.INVALID_TABLE_DEFINITION,
           "column \"" + column.name() + "\" is NOT NULL in the parent table");
     }
-    if (set.notNull() && relation.isNullable(column)) {
+    if (set.notNull && relation.isNullable(column)) {
       notNull.add(column.id());
       alteration.touch(
           set,

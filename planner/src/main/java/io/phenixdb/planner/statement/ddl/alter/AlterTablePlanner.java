@@ -90,61 +90,56 @@ public record AlterTablePlanner(DdlScope scope) {
 
   /** Plans ALTER TABLE. */
   public Command plan(AlterTable statement) {
-    TableDefinition table = scope.names().findTable(statement.table());
-    if (statement.object() == SchemaObject.FOREIGN_TABLE
-        && (table != null || !statement.ifExists())) {
-      var _ = scope.names().foreignTable(statement.table());
+    TableDefinition table = scope.names().findTable(statement.table);
+    if (statement.object == SchemaObject.FOREIGN_TABLE && (table != null || !statement.ifExists)) {
+      var _ = scope.names().foreignTable(statement.table);
     }
     ViewDefinition view =
-        table == null ? scope.names().find(statement.table(), scope.catalog()::view) : null;
+        table == null ? scope.names().find(statement.table, scope.catalog()::view) : null;
     if (view != null) {
       return ofView(statement, view);
     }
     if (table == null && ofOtherRelation(statement) instanceof Command other) {
       return other;
     }
-    if (table == null && statement.ifExists()) {
+    if (table == null && statement.ifExists) {
       return DdlScope.skipped(
-          statement.title(),
-          "table \"" + CatalogNames.text(statement.table()) + "\" does not exist");
+          statement.title(), "table \"" + CatalogNames.text(statement.table) + "\" does not exist");
     }
-    TableDefinition found = scope.names().table(statement.table());
+    TableDefinition found = scope.names().table(statement.table);
     scope.requireOwner(found);
     checkOnly(statement, found);
-    for (SqlNode action : statement.actions()) {
+    for (SqlNode action : statement.actions) {
       if (action instanceof SetTier setTier) {
-        if (statement.actions().size() > 1) {
+        if (statement.actions.size() > 1) {
           throw StatementErrors.unsupported(
               action, "SET TIER must be the only action", "write a statement of its own");
         }
         CatalogNames.requireLocal(found, action, "have tiers");
-        return setTier(found, setTier, statement.table() instanceof OnlyName);
+        return setTier(found, setTier, statement.table instanceof OnlyName);
       }
     }
     if (found.lineage() != null
         || (found.query() == null
-            && statement.actions().stream().anyMatch(SetLineage.class::isInstance))
+            && statement.actions.stream().anyMatch(SetLineage.class::isInstance))
         || !new Inheritance(scope.catalog()).children(found).isEmpty()) {
-      return statement.actions().size() > 1
+      return statement.actions.size() > 1
           ? oneByOne(statement)
           : new InheritedAlteration(
-                  scope,
-                  found,
-                  statement.actions().getFirst(),
-                  statement.table() instanceof OnlyName)
+                  scope, found, statement.actions.getFirst(), statement.table instanceof OnlyName)
               .plan();
     }
-    if (statement.actions().size() > 1
-        && statement.actions().stream().noneMatch(AlterTablePlanner::needsOthers)
-        && !statement.actions().stream().allMatch(AddColumn.class::isInstance)) {
+    if (statement.actions.size() > 1
+        && statement.actions.stream().noneMatch(AlterTablePlanner::needsOthers)
+        && !statement.actions.stream().allMatch(AddColumn.class::isInstance)) {
       return oneByOne(statement);
     }
     if (found.query() == null
-        || !statement.actions().stream()
+        || !statement.actions.stream()
             .allMatch(action ->
                 action instanceof SetRowSecurity
                     || (RenamePlanner.renames(action) && found.continuous() == null))) {
-      var unused = scope.names().filledByUsers(statement.table());
+      var unused = scope.names().filledByUsers(statement.table);
     }
     return alone(found, statement);
   }
@@ -153,24 +148,24 @@ public record AlterTablePlanner(DdlScope scope) {
    * Refuses ONLY where the partitions would change too. pg_dump writes it for keys and defaults.
    */
   private void checkOnly(AlterTable statement, TableDefinition table) {
-    if (!(statement.table() instanceof OnlyName)
+    if (!(statement.table instanceof OnlyName)
         || table.partitioning() == null
         || table.partitioning().partitions().isEmpty()) {
       return;
     }
-    for (SqlNode action : statement.actions()) {
+    for (SqlNode action : statement.actions) {
       boolean inherited =
           switch (action) {
             case AddColumn _, DropColumn _, RenameColumn _, SetColumnType _ -> true;
             case SetColumnNotNull set ->
-                set.notNull()
-                    == table.columns().get(CatalogNames.column(table, set.column())).nullable();
+                set.notNull
+                    == table.columns().get(CatalogNames.column(table, set.column)).nullable();
             case AddConstraint add ->
-                add.constraint().constraintKind() == TableConstraint.Kind.CHECK
-                    || add.constraint().reference() != null;
+                add.constraint.constraintKind() == TableConstraint.Kind.CHECK
+                    || add.constraint.reference != null;
             case DropConstraint drop ->
                 table.checks().stream()
-                    .anyMatch(check -> check.name().equals(CatalogNames.last(drop.constraint())));
+                    .anyMatch(check -> check.name().equals(CatalogNames.last(drop.constraint)));
             case NamedAction named when named.action().name().matches("(EN|DIS)ABLE_.*") ->
                 scope.catalog().triggersOf(table.id()).stream()
                     .anyMatch(TriggerDefinition::eachRow);
@@ -195,12 +190,12 @@ public record AlterTablePlanner(DdlScope scope) {
   }
 
   private Command alone(TableDefinition table, AlterTable statement) {
-    if (statement.actions().getFirst() instanceof DropColumn drop && drop.cascade()) {
+    if (statement.actions.getFirst() instanceof DropColumn drop && drop.cascade) {
       for (ColumnDefinition generated : table.visibleColumns()) {
         if (SystemVersioning.words(table, generated) == null
             && scope
                 .definitions()
-                .reads(table.id(), generated.generationSql(), CatalogNames.last(drop.column()))) {
+                .reads(table.id(), generated.generationSql(), CatalogNames.last(drop.column))) {
           return scope.inStages(
               statement.title(),
               List.of(
@@ -221,12 +216,12 @@ public record AlterTablePlanner(DdlScope scope) {
 
   private Command applied(TableDefinition table, AlterTable statement) {
     Alteration alteration = new Alteration(scope, table);
-    for (SqlNode action : statement.actions()) {
+    for (SqlNode action : statement.actions) {
       apply(alteration, action);
     }
     alteration.after.addAll(new RowTypeUsers(scope, alteration.draft.definition()).changes());
     alteration.onlyRenames =
-        statement.actions().stream()
+        statement.actions.stream()
             .allMatch(action -> action instanceof RenameColumn || RenamePlanner.renames(action));
     if (!alteration.onlyRenames) {
       new GenerationPlanner(scope).check(statement, alteration.draft.definition());
@@ -245,7 +240,7 @@ public record AlterTablePlanner(DdlScope scope) {
   /** Each action as a statement of its own. Constraints are dropped first, as in PostgreSQL. */
   private Command oneByOne(AlterTable statement) {
     if (readsRetypedColumn(statement)) {
-      if (scope.names().findTable(statement.table()) instanceof TableDefinition table
+      if (scope.names().findTable(statement.table) instanceof TableDefinition table
           && table.lineage() == null
           && new Inheritance(scope.catalog()).children(table).isEmpty()) {
         return withTypesTogether(statement);
@@ -257,19 +252,19 @@ public record AlterTablePlanner(DdlScope scope) {
     }
     return scope.inStages(
         statement.title(),
-        statement.actions().stream()
+        statement.actions.stream()
             .sorted(Comparator.comparing(action -> !(action instanceof DropConstraint)))
-            .map(action -> stage(statement.table(), action))
+            .map(action -> stage(statement.table, action))
             .toList());
   }
 
   /** Whether a USING reads another column whose type an earlier action changes. */
   private static boolean readsRetypedColumn(AlterTable statement) {
     Set<String> retyped = new HashSet<>();
-    for (SqlNode action : statement.actions()) {
+    for (SqlNode action : statement.actions) {
       if (action instanceof SetColumnType set) {
-        String own = CatalogNames.last(set.column());
-        if (set.using() instanceof SqlNode using
+        String own = CatalogNames.last(set.column);
+        if (set.using instanceof SqlNode using
             && Calls.names(using).stream()
                 .map(CatalogNames::last)
                 .anyMatch(name -> !name.equals(own) && retyped.contains(name))) {
@@ -286,15 +281,15 @@ public record AlterTablePlanner(DdlScope scope) {
    * constraints and defaults are dropped before that.
    */
   private Command withTypesTogether(AlterTable statement) {
-    SqlIdentifier name = statement.table();
+    SqlIdentifier name = statement.table;
     List<Function<DdlScope, Command>> stages = new ArrayList<>();
     List<Function<DdlScope, Command>> later = new ArrayList<>();
     List<SqlNode> types = new ArrayList<>();
-    for (SqlNode action : statement.actions()) {
+    for (SqlNode action : statement.actions) {
       switch (action) {
         case SetColumnType _ -> types.add(action);
         case DropConstraint _ -> stages.add(stage(name, action));
-        case SetColumnDefault set when set.value() == null -> stages.add(stage(name, action));
+        case SetColumnDefault set when set.value == null -> stages.add(stage(name, action));
         default -> later.add(stage(name, action));
       }
     }
@@ -314,29 +309,28 @@ public record AlterTablePlanner(DdlScope scope) {
 
   /** The renaming of a sequence or an index; null for anything else. */
   private @Nullable Command ofOtherRelation(AlterTable statement) {
-    SqlNode action = statement.actions().getFirst();
-    if (statement.actions().size() > 1 || !RenamePlanner.renames(action)) {
+    SqlNode action = statement.actions.getFirst();
+    if (statement.actions.size() > 1 || !RenamePlanner.renames(action)) {
       return null;
     }
-    if (scope.names().find(statement.table(), scope.catalog()::sequence)
+    if (scope.names().find(statement.table, scope.catalog()::sequence)
         instanceof SequenceDefinition sequence) {
       return new RenamePlanner(scope).sequence(statement, sequence, action);
     }
     IndexRenewal indexes = new IndexRenewal(scope);
-    if (!(indexes.tableOf(statement.table()) instanceof TableDefinition table)
+    if (!(indexes.tableOf(statement.table) instanceof TableDefinition table)
         || !(action instanceof RenameTable rename)) {
       return null;
     }
-    String old = CatalogNames.last(statement.table());
+    String old = CatalogNames.last(statement.table);
     QualifiedName name =
-        new QualifiedName(table.name().schema(), CatalogNames.last(rename.newName()));
+        new QualifiedName(table.name().schema(), CatalogNames.last(rename.newName));
     scope.requireUnused(rename, name);
     Alteration alteration = new Alteration(scope, table);
     if (table.keys().stream().anyMatch(key -> key.name().equals(old))) {
       new ConstraintAlterations(scope, alteration)
           .rename(
-              new RenameConstraint(
-                  rename.getParserPosition(), statement.table(), rename.newName()));
+              new RenameConstraint(rename.getParserPosition(), statement.table, rename.newName));
     } else {
       indexes.rename(alteration, index -> index.name().equals(old) ? name : index);
     }
@@ -358,9 +352,9 @@ public record AlterTablePlanner(DdlScope scope) {
 
   private static void dropExpression(Alteration alteration, NamedAction action) {
     TableDraft draft = alteration.draft;
-    int ordinal = CatalogNames.column(draft.definition(), action.name());
+    int ordinal = CatalogNames.column(draft.definition(), action.name);
     ColumnDefinition column = draft.columns.get(ordinal);
-    HistoryPlanner.requireFree(draft, action.name(), column);
+    HistoryPlanner.requireFree(draft, action.name, column);
     if (!column.isGenerated() && action.action() == NamedAction.Kind.DROP_EXPRESSION) {
       throw StatementErrors.at(
           action,
@@ -371,24 +365,24 @@ public record AlterTablePlanner(DdlScope scope) {
   }
 
   private Command ofView(AlterTable statement, ViewDefinition view) {
-    if (statement.actions().size() == 1 && RenamePlanner.renames(statement.actions().getFirst())) {
-      return new RenamePlanner(scope).view(statement, view, statement.actions().getFirst());
+    if (statement.actions.size() == 1 && RenamePlanner.renames(statement.actions.getFirst())) {
+      return new RenamePlanner(scope).view(statement, view, statement.actions.getFirst());
     }
-    if (PartitionedRelation.partition(statement.table(), scope)
+    if (PartitionedRelation.partition(statement.table, scope)
         instanceof PartitionedRelation partition) {
-      return statement.actions().size() > 1
+      return statement.actions.size() > 1
           ? oneByOne(statement)
           : new AlterPartitionPlanner(scope, partition, statement).plan();
     }
-    if (statement.actions().size() > 1) {
+    if (statement.actions.size() > 1) {
       return oneByOne(statement);
     }
-    return switch (statement.actions().getFirst()) {
+    return switch (statement.actions.getFirst()) {
       case SetViewOptions options -> ViewOptions.alter(statement, view, options);
       case RenameColumn rename -> new RenamePlanner(scope).column(statement, view, rename);
       default ->
           throw StatementErrors.at(
-              statement.table(),
+              statement.table,
               SqlState.WRONG_OBJECT_TYPE,
               view.name() + " is a view: only its names and its options can be altered");
     };
@@ -402,7 +396,7 @@ public record AlterTablePlanner(DdlScope scope) {
       case RenameTable rename -> new RenamePlanner(scope).table(alteration, rename);
       case RenameConstraint rename -> new ConstraintAlterations(scope, alteration).rename(rename);
       case NamedAction named -> apply(alteration, named);
-      case AddConstraint add -> new ConstraintAlterations(scope, alteration).add(add.constraint());
+      case AddConstraint add -> new ConstraintAlterations(scope, alteration).add(add.constraint);
       case DropConstraint drop -> new DropConstraintPlanner(scope).drop(alteration, drop);
       case SetColumnDefault set -> setDefault(alteration, set);
       case SetColumnNotNull set -> setNotNull(alteration, set);
@@ -414,8 +408,8 @@ public record AlterTablePlanner(DdlScope scope) {
       case SetTiering set -> setTiering(alteration.draft, set);
       case SetDistribution set ->
           alteration.after.add(
-              DistributionPlanner.ofExisting(alteration.draft.definition(), set.clause()));
-      case AddPeriod add -> addPeriod(alteration, add.period());
+              DistributionPlanner.ofExisting(alteration.draft.definition(), set.clause));
+      case AddPeriod add -> addPeriod(alteration, add.period);
       case AlterVersioning alter -> new HistoryPlanner(scope).alter(alteration, alter);
       case AlterIdentity alter -> new IdentityPlanner(scope).alter(alteration, alter);
       case SetRowSecurity set -> setRowSecurity(alteration, set);
@@ -429,12 +423,11 @@ public record AlterTablePlanner(DdlScope scope) {
 
   private void addColumn(Alteration alteration, AddColumn add) {
     TableDraft draft = alteration.draft;
-    if (add.ifNotExists()
-        && CatalogNames.findColumn(draft.definition(), add.column().name()) >= 0) {
-      alteration.notice("column \"" + CatalogNames.last(add.column().name()) + "\" exists");
+    if (add.ifNotExists && CatalogNames.findColumn(draft.definition(), add.column.name) >= 0) {
+      alteration.notice("column \"" + CatalogNames.last(add.column.name) + "\" exists");
       return;
     }
-    if (add.column().rowTime() != null) {
+    if (add.column.rowTime() != null) {
       throw StatementErrors.unsupported(
           add,
           "columns for the times of rows are declared by CREATE TABLE alone",
@@ -443,15 +436,15 @@ public record AlterTablePlanner(DdlScope scope) {
 
     // Ids of added columns lie above those of CREATE TABLE and are never given twice.
     int columnId = Math.toIntExact(ColumnPlanner.MAX_COLUMNS + scope.newId());
-    new ColumnPlanner(scope).append(draft, add.column(), columnId, alteration.before);
+    new ColumnPlanner(scope).append(draft, add.column, columnId, alteration.before);
     ColumnDefinition column = draft.columns.getLast();
     ConstraintPlanner constraints = new ConstraintPlanner(scope);
-    List<TableConstraint> added = add.column().constraints();
+    List<TableConstraint> added = add.column.constraints();
     constraints.addKeys(draft, added);
     constraints.addConditions(draft, added, column.name());
     boolean checked =
         added.stream().anyMatch(c -> c.constraintKind() == TableConstraint.Kind.CHECK);
-    SqlNode value = add.column().properties().defaultValue();
+    SqlNode value = add.column.properties.defaultValue();
     TypeDefinition domain = scope.catalog().type(column.domainId());
 
     boolean restricted = !added.isEmpty() || domain != null || column.type().row() != null;
@@ -468,7 +461,7 @@ public record AlterTablePlanner(DdlScope scope) {
   }
 
   private void setTiering(TableDraft draft, SetTiering set) {
-    TieringClause clause = set.clause();
+    TieringClause clause = set.clause;
     draft.tiering = clause == null ? null : TieringPlanner.plan(draft, clause, scope);
     AggregateRetention.requireKept(draft.definition(), scope.catalog());
   }
@@ -476,44 +469,44 @@ public record AlterTablePlanner(DdlScope scope) {
   private static void addPeriod(Alteration alteration, PeriodDefinition period) {
     ValidTimePlanner.add(alteration.draft, period);
     alteration.touch(
-        period, List.of(CatalogNames.column(alteration.draft.definition(), period.start())), null);
+        period, List.of(CatalogNames.column(alteration.draft.definition(), period.start)), null);
   }
 
   private void setNotNull(Alteration alteration, SetColumnNotNull set) {
     TableDraft draft = alteration.draft;
-    int ordinal = CatalogNames.column(draft.definition(), set.column());
+    int ordinal = CatalogNames.column(draft.definition(), set.column);
     ColumnDefinition column = draft.columns.get(ordinal);
-    if (!set.notNull()) {
+    if (!set.notNull) {
       boolean inKey = draft.primaryKey != null && draft.primaryKey.columns().contains(ordinal);
       inKey |=
           scope.catalog().indexesOf(draft.id).stream()
               .anyMatch(index -> index.isPrimaryKey() && index.columns().contains(ordinal));
       if (inKey || column.identity().isDeclared()) {
         throw StatementErrors.at(
-            set.column(),
+            set.column,
             column.identity().isDeclared()
                 ? SqlState.SYNTAX_ERROR
                 : SqlState.INVALID_TABLE_DEFINITION,
             "column \"" + column.name() + "\" is part of the primary key or an identity");
       }
     }
-    draft.columns.set(ordinal, column.withNullable(!set.notNull()));
+    draft.columns.set(ordinal, column.withNullable(!set.notNull));
   }
 
   private void setDefault(Alteration alteration, SetColumnDefault set) {
     TableDraft draft = alteration.draft;
-    int ordinal = CatalogNames.column(draft.definition(), set.column());
+    int ordinal = CatalogNames.column(draft.definition(), set.column);
     ColumnDefinition column = draft.columns.get(ordinal);
     if (column.identity().isDeclared() || column.isGenerated()) {
       throw StatementErrors.at(
-          set.column(),
+          set.column,
           SqlState.SYNTAX_ERROR,
           "column \"" + column.name() + "\" is an identity or generated: it cannot have a default");
     }
-    String text = new ColumnPlanner(scope).defaultText(set.value(), column.type());
+    String text = new ColumnPlanner(scope).defaultText(set.value, column.type());
 
     SequenceDefinition sequence =
-        new IdentityPlanner(scope).ownSequence(alteration, column, set.value());
+        new IdentityPlanner(scope).ownSequence(alteration, column, set.value);
     draft.columns.set(
         ordinal,
         sequence == null
@@ -530,12 +523,12 @@ public record AlterTablePlanner(DdlScope scope) {
         new CatalogChange.SetRowSecurity(
             new RowSecurity(
                 alteration.table.id(),
-                set.force() ? known.enabled() : set.on(),
-                set.force() ? set.on() : known.forced())));
+                set.force ? known.enabled() : set.on,
+                set.force ? set.on : known.forced())));
   }
 
   private Command setTier(TableDefinition table, SetTier node, boolean only) {
-    TierPlace target = TieringPlanner.place(node.tier(), scope.catalog());
+    TierPlace target = TieringPlanner.place(node.tier, scope.catalog());
     List<TableDefinition> tables =
         only ? List.of(table) : new Inheritance(scope.catalog()).family(table);
     return new Command.SetTier(
@@ -570,7 +563,7 @@ public record AlterTablePlanner(DdlScope scope) {
             position,
             new SqlNodeList(List.of(rowId), position),
             SqlStdOperatorTable.AS.createCall(position, others, alias),
-            node.where());
+            node.where);
     PlannedStatement.Query query = scope.queries().query(rows);
     return new Command.SetTier.Rows(table, query);
   }

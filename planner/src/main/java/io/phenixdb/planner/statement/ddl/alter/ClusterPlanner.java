@@ -20,8 +20,8 @@ public final class ClusterPlanner {
 
   /** The command. An index stands for its first column. */
   public static Command plan(ClusterTable statement, DdlScope scope) {
-    TableDefinition table = scope.names().table(statement.table());
-    CatalogNames.requireLocal(table, statement.table(), "be clustered");
+    TableDefinition table = scope.names().table(statement.table);
+    CatalogNames.requireLocal(table, statement.table, "be clustered");
     ColumnDefinition column = table.columns().get(ordinal(statement, table, scope));
     Layout layout = column.type().layout();
     if (layout == Layout.VECTOR || layout == Layout.ARRAY) {
@@ -34,10 +34,10 @@ public final class ClusterPlanner {
   }
 
   private static int ordinal(ClusterTable statement, TableDefinition table, DdlScope scope) {
-    if (statement.column() instanceof SqlIdentifier column) {
+    if (statement.column instanceof SqlIdentifier column) {
       return CatalogNames.column(table, column);
     }
-    if (!(statement.index() instanceof SqlIdentifier index)) {
+    if (!(statement.index instanceof SqlIdentifier index)) {
       throw StatementErrors.unsupported(
           statement,
           "CLUSTER does not remember the key of table " + table.name(),

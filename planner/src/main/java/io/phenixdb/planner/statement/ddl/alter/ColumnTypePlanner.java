@@ -48,10 +48,10 @@ record ColumnTypePlanner(DdlScope scope) {
   /** A change that keeps every stored value as it is, or one that computes all again. */
   void change(Alteration alteration, SetColumnType set) {
     TableDraft draft = alteration.draft;
-    int ordinal = CatalogNames.column(draft.definition(), set.column());
+    int ordinal = CatalogNames.column(draft.definition(), set.column);
     ColumnDefinition column = draft.columns.get(ordinal);
     // The collation changes last, because it converts no value.
-    DataType type = Collation.apply(column.collation(), scope.storedType(set.type()));
+    DataType type = Collation.apply(column.collation(), scope.storedType(set.type));
 
     if (draft.tiering != null
         && draft.tiering.column() == ordinal
@@ -67,7 +67,7 @@ record ColumnTypePlanner(DdlScope scope) {
     SqlNode using =
         isPlainCast(set, column, type) && ColumnChanges.widens(column.type(), type)
             ? null
-            : set.using();
+            : set.using;
     if (!type.equals(column.type()) || using != null) {
       refuseFollowed(alteration.table, set, column);
       new AutomaticIndexes(scope, alteration).dropExpressionsOver(column);
@@ -82,11 +82,11 @@ record ColumnTypePlanner(DdlScope scope) {
         widenGenerated(draft, set, column);
       }
     }
-    long domainId = scope.domainId(set.type());
+    long domainId = scope.domainId(set.type);
     draft.columns.set(
         ordinal,
         new ColumnPlanner(scope)
-            .spelled(draft.columns.get(ordinal).withDomain(domainId), set.type()));
+            .spelled(draft.columns.get(ordinal).withDomain(domainId), set.type));
     if (domainId != 0 && draft.columns.get(ordinal).id() == column.id()) {
       alteration.touch(set, List.of(ordinal), null);
     }
@@ -111,7 +111,7 @@ record ColumnTypePlanner(DdlScope scope) {
       Alteration alteration, SetColumnType set, int ordinal, ColumnDefinition old) {
     TableDraft draft = alteration.draft;
     ColumnDefinition column = draft.columns.get(ordinal);
-    Collation collation = scope.names().collation(set.collation(), column.type());
+    Collation collation = scope.names().collation(set.collation, column.type());
     draft.columns.set(ordinal, column.withCollation(collation));
     if (Objects.equals(collation, old.collation())) {
       return;
@@ -146,7 +146,7 @@ record ColumnTypePlanner(DdlScope scope) {
 
   /** Whether USING does no more than cast the column to its new type. */
   private boolean isPlainCast(SetColumnType set, ColumnDefinition column, DataType type) {
-    return set.using() instanceof SqlCall cast
+    return set.using instanceof SqlCall cast
         && cast.getKind() == SqlKind.CAST
         && cast.operand(0) instanceof SqlIdentifier name
         && name.names.equals(List.of(column.name()))
@@ -168,7 +168,7 @@ record ColumnTypePlanner(DdlScope scope) {
     boolean integer =
         Set.of(TypeKind.SMALLINT, TypeKind.INTEGER, TypeKind.BIGINT).contains(type.kind());
     if ((column.identity() != IdentityKind.NONE && !integer)
-        || (column.isGenerated() && set.using() != null)) {
+        || (column.isGenerated() && set.using != null)) {
       throw StatementErrors.unsupported(
           set,
           "column \"%s\" is an identity or generated: its values cannot be converted"
@@ -190,7 +190,7 @@ record ColumnTypePlanner(DdlScope scope) {
     }
     alteration.converted.add(ordinal, column);
     SqlNode value = column.isGenerated() ? Trees.defaultValue() : Trees.name(column.name());
-    SqlNode using = set.using();
+    SqlNode using = set.using;
     if (using != null) {
       value = Calls.unqualified(using, draft.name.name());
     } else if (!column.isGenerated() && isParsed(column.type(), type)) {
@@ -289,7 +289,7 @@ record ColumnTypePlanner(DdlScope scope) {
           set,
           SqlState.DEPENDENT_OBJECTS_STILL_EXIST,
           "the values of column \"%s\" cannot be converted: %s needs them"
-              .formatted(CatalogNames.last(set.column()), users.getFirst()),
+              .formatted(CatalogNames.last(set.column), users.getFirst()),
           "drop that first and create it again afterwards");
     }
   }

@@ -36,12 +36,12 @@ public record CompositePlanner(DdlScope scope) {
 
   /** Plans CREATE TYPE ... AS (...). */
   public Command create(CreateComposite statement) {
-    QualifiedName name = scope.names().created(statement.name());
-    new TypePlanner(scope).requireFree(statement.name(), name);
-    scope.requireFree(statement.name(), name);
+    QualifiedName name = scope.names().created(statement.name);
+    new TypePlanner(scope).requireFree(statement.name, name);
+    scope.requireFree(statement.name, name);
     List<RowType.Field> fields = new ArrayList<>();
     for (ColumnDefinition field : statement.fields()) {
-      fields.add(field(requireNew(fields, field.name()), field.type()));
+      fields.add(field(requireNew(fields, field.name), field.type));
     }
     TypeDefinition type = definition(scope.newId(), name, fields);
     return DdlScope.changed(statement.title(), List.of(new CatalogChange.PutType(type)));
@@ -80,31 +80,31 @@ public record CompositePlanner(DdlScope scope) {
    * own type.
    */
   public Command alter(AlterAttributes statement) {
-    TypeDefinition type = new TypePlanner(scope).find(statement.name());
+    TypeDefinition type = new TypePlanner(scope).find(statement.name);
     if (type.isDomain() || !(type.type().row() instanceof RowType row)) {
       throw StatementErrors.at(
-          statement.name(),
+          statement.name,
           SqlState.WRONG_OBJECT_TYPE,
           "\"" + type.name().name() + "\" is not a composite type");
     }
-    if (statement.actions().size() > 1) {
+    if (statement.actions.size() > 1) {
       // One by one, a dropped and an added attribute cannot be taken for a renamed one.
       return scope.inStages(
           statement.title(),
-          statement.actions().stream()
+          statement.actions.stream()
               .<Function<DdlScope, Command>>map(action ->
                   now ->
                       new CompositePlanner(now)
                           .alter(
                               new AlterAttributes(
                                   statement.getParserPosition(),
-                                  statement.name(),
+                                  statement.name,
                                   SqlNodeList.of(action),
-                                  statement.cascade())))
+                                  statement.cascade)))
               .toList());
     }
     List<RowType.Field> fields = new ArrayList<>(row.fields());
-    statement.actions().forEach(action -> apply(fields, action));
+    statement.actions.forEach(action -> apply(fields, action));
     if (RowType.of(fields).types().stream().anyMatch(field -> field.uses(type.id()))) {
       throw StatementErrors.at(
           statement,
@@ -113,14 +113,14 @@ public record CompositePlanner(DdlScope scope) {
     }
     StoredRowValues stored = new StoredRowValues(scope, statement, type, dropped(statement));
     if (!fields.equals(row.fields())
-        && statement.actions().stream().anyMatch(SetColumnType.class::isInstance)) {
+        && statement.actions.stream().anyMatch(SetColumnType.class::isInstance)) {
       stored.requireNone();
     }
     List<CatalogChange> changes =
         List.of(
             new CatalogChange.PutType(
                 definition(type.id(), type.name(), fields).withComment(type.comment())));
-    DropSet readers = new DropSet(scope, statement.cascade());
+    DropSet readers = new DropSet(scope, statement.cascade);
     dropped(statement)
         .forEach(field ->
             readers.addDependents(
@@ -135,7 +135,7 @@ public record CompositePlanner(DdlScope scope) {
     }
     List<Function<DdlScope, Command>> stages = new ArrayList<>();
     boolean rewrites =
-        statement.actions().stream()
+        statement.actions.stream()
             .anyMatch(action -> action instanceof AddColumn || action instanceof DropColumn);
     List<CatalogChange> detached = rewrites ? stored.detached() : List.of();
     stages.add(_ ->
@@ -145,14 +145,14 @@ public record CompositePlanner(DdlScope scope) {
       stages.addAll(stored.conversions());
     }
     for (TableDefinition table : scope.catalog().tablesOfType(type.id())) {
-      if (!statement.cascade()) {
+      if (!statement.cascade) {
         throw StatementErrors.at(
             statement,
             SqlState.DEPENDENT_OBJECTS_STILL_EXIST,
             "table " + table.name() + " is of type " + type.name(),
             "write CASCADE to change it too");
       }
-      for (SqlNode action : statement.actions()) {
+      for (SqlNode action : statement.actions) {
         stages.add(now ->
             new InheritedAlteration(
                     now, Objects.requireNonNull(now.catalog().table(table.id())), action, false)
@@ -164,33 +164,30 @@ public record CompositePlanner(DdlScope scope) {
 
   private void apply(List<RowType.Field> fields, SqlNode action) {
     switch (action) {
-      case AddColumn add ->
-          fields.add(field(requireNew(fields, add.column().name()), add.column().type()));
+      case AddColumn add -> fields.add(field(requireNew(fields, add.column.name), add.column.type));
       case DropColumn drop -> {
-        if (!drop.ifExists()
-            || RowType.of(fields).position(CatalogNames.last(drop.column())) >= 0) {
-          fields.remove(position(fields, drop.column()));
+        if (!drop.ifExists || RowType.of(fields).position(CatalogNames.last(drop.column)) >= 0) {
+          fields.remove(position(fields, drop.column));
         }
       }
       case SetColumnType set ->
-          fields.set(
-              position(fields, set.column()), field(CatalogNames.last(set.column()), set.type()));
+          fields.set(position(fields, set.column), field(CatalogNames.last(set.column), set.type));
       case RenameColumn rename -> {
-        int position = position(fields, rename.column());
+        int position = position(fields, rename.column);
         RowType.Field old = fields.get(position);
         fields.set(
             position,
-            new RowType.Field(requireNew(fields, rename.newName()), old.type(), old.domainId()));
+            new RowType.Field(requireNew(fields, rename.newName), old.type(), old.domainId()));
       }
       default -> throw new IllegalArgumentException("no action on an attribute: " + action);
     }
   }
 
   private static Set<String> dropped(AlterAttributes statement) {
-    return statement.actions().stream()
+    return statement.actions.stream()
         .flatMap(action ->
             action instanceof DropColumn drop
-                ? Stream.of(CatalogNames.last(drop.column()))
+                ? Stream.of(CatalogNames.last(drop.column))
                 : Stream.empty())
         .collect(Collectors.toSet());
   }

@@ -36,20 +36,20 @@ final class ConstraintAlterations {
 
   /** Adds a constraint, and has the existing rows checked where storage does not do that. */
   void add(TableConstraint constraint) {
-    if (constraint.name() != null
-        && scope.catalog().hasConstraint(alteration.table, CatalogNames.last(constraint.name()))) {
+    if (constraint.name != null
+        && scope.catalog().hasConstraint(alteration.table, CatalogNames.last(constraint.name))) {
       throw StatementErrors.at(
-          constraint.name(),
+          constraint.name,
           SqlState.DUPLICATE_OBJECT,
           "constraint \"%s\" of table \"%s\" already exists"
-              .formatted(CatalogNames.last(constraint.name()), draft.name.name()));
+              .formatted(CatalogNames.last(constraint.name), draft.name.name()));
     }
-    if (constraint.options().index() instanceof String index) {
+    if (constraint.options.index() instanceof String index) {
       adopt(constraint, index);
       return;
     }
     new ConstraintPlanner(scope).add(draft, constraint, null);
-    boolean notValid = constraint.timing().notValid();
+    boolean notValid = constraint.timing.notValid();
     switch (constraint.constraintKind()) {
       case UNIQUE, PRIMARY_KEY, EXCLUDE, FOREIGN_KEY -> {}
       case CHECK -> {
@@ -105,7 +105,7 @@ final class ConstraintAlterations {
     SqlParserPos position = constraint.getParserPosition();
     SqlIdentifier name =
         Objects.requireNonNullElseGet(
-            constraint.name(), () -> new SqlIdentifier(indexName, position));
+            constraint.name, () -> new SqlIdentifier(indexName, position));
     alteration.renamed.put(indexName, CatalogNames.last(name));
     List<SqlIdentifier> columns =
         key.columns().stream()
@@ -117,14 +117,14 @@ final class ConstraintAlterations {
             TableConstraint.key(
                     position, constraint.constraintKind(), name, new SqlNodeList(columns, position))
                 .with(key.nullsNotDistinct() ? KeyOptions.NULLS_NOT_DISTINCT : KeyOptions.NONE)
-                .with(constraint.timing()),
+                .with(constraint.timing),
             null);
   }
 
   /** Renames a constraint, and the index that stands for it. */
   void rename(RenameConstraint rename) {
-    String old = CatalogNames.last(rename.constraint());
-    String name = CatalogNames.last(rename.newName());
+    String old = CatalogNames.last(rename.constraint);
+    String name = CatalogNames.last(rename.newName);
     boolean indexed = scope.catalog().hasIndex(alteration.table, old);
     if (indexed) {
       scope.requireUnused(rename, new QualifiedName(draft.name.schema(), name));

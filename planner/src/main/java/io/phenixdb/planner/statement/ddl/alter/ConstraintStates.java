@@ -17,7 +17,7 @@ final class ConstraintStates {
   ConstraintStates(Alteration alteration, NamedAction action) {
     this.alteration = alteration;
     this.action = action;
-    this.name = CatalogNames.last(action.name());
+    this.name = CatalogNames.last(action.name);
     if (!alteration.draft.isConstraint(name)) {
       throw StatementErrors.at(
           action,

@@ -35,20 +35,20 @@ public record DropColumnPlanner(DdlScope scope) {
   /** Adds the loss of a column, and of what it takes along, to an alteration. */
   public void drop(Alteration alteration, DropColumn drop) {
     TableDraft draft = alteration.draft;
-    int ordinal = CatalogNames.findColumn(draft.definition(), drop.column());
-    if (ordinal < 0 && drop.ifExists()) {
-      alteration.notice("column \"" + CatalogNames.last(drop.column()) + "\" does not exist");
+    int ordinal = CatalogNames.findColumn(draft.definition(), drop.column);
+    if (ordinal < 0 && drop.ifExists) {
+      alteration.notice("column \"" + CatalogNames.last(drop.column) + "\" does not exist");
       return;
     }
-    ordinal = CatalogNames.column(draft.definition(), drop.column());
+    ordinal = CatalogNames.column(draft.definition(), drop.column);
 
     if (alteration.table.columns().size() != draft.columns.size()) {
       throw StatementErrors.unsupported(
           drop, "DROP COLUMN must be the only action", "write a statement of its own");
     }
     ColumnDefinition column = draft.columns.get(ordinal);
-    HistoryPlanner.requireFree(draft, drop.column(), column);
-    ValidTimePlanner.requireFree(draft, drop.column(), column);
+    HistoryPlanner.requireFree(draft, drop.column, column);
+    ValidTimePlanner.requireFree(draft, drop.column, column);
     Set<Integer> kept = keptExpressions(draft, drop, column);
     OrdinalShift shift = new OrdinalShift(ordinal);
     freeDependents(alteration, drop, column.name(), shift);
@@ -76,7 +76,7 @@ public record DropColumnPlanner(DdlScope scope) {
       }
       if (!other.isHidden()) {
         throw StatementErrors.at(
-            drop.column(),
+            drop.column,
             SqlState.DEPENDENT_OBJECTS_STILL_EXIST,
             "column %s cannot be dropped: %s is generated from it"
                 .formatted(column.name(), other.name()),
@@ -90,7 +90,7 @@ public record DropColumnPlanner(DdlScope scope) {
   private void freeDependents(
       Alteration alteration, DropColumn drop, String column, OrdinalShift shift) {
     long id = alteration.table.id();
-    DropSet drops = new DropSet(scope, drop.cascade());
+    DropSet drops = new DropSet(scope, drop.cascade);
     Set<StoredText.Kind> own =
         Set.of(StoredText.Kind.CHECK, StoredText.Kind.INDEX, StoredText.Kind.PARTITION_KEY);
     drops.addDependents(
@@ -114,7 +114,7 @@ public record DropColumnPlanner(DdlScope scope) {
         drops.add(trigger);
       }
     }
-    alteration.before.addAll(drops.changes(drop.column()));
+    alteration.before.addAll(drops.changes(drop.column));
   }
 
   /** A graph whose columns move is another object: its adjacency reads rows by their ordinals. */
@@ -238,9 +238,8 @@ public record DropColumnPlanner(DdlScope scope) {
   }
 
   private static void requireCascade(DropColumn drop, String by) {
-    if (!drop.cascade()) {
-      throw DropSet.needed(
-          drop.column(), "column \"" + CatalogNames.last(drop.column()) + "\"", by);
+    if (!drop.cascade) {
+      throw DropSet.needed(drop.column, "column \"" + CatalogNames.last(drop.column) + "\"", by);
     }
   }
 }

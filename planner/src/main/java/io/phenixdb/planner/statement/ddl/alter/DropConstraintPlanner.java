@@ -24,7 +24,7 @@ record DropConstraintPlanner(DdlScope scope) {
 
   void drop(Alteration alteration, DropConstraint drop) {
     TableDraft draft = alteration.draft;
-    String name = CatalogNames.last(drop.constraint());
+    String name = CatalogNames.last(drop.constraint);
     if (draft.checks.removeIf(check -> check.name().equals(name))
         || draft.foreignKeys.removeIf(key -> key.name().equals(name))) {
       return;
@@ -45,7 +45,7 @@ record DropConstraintPlanner(DdlScope scope) {
       return;
     }
     ValidTimePlanner.drop(draft, name);
-    DropSet drops = new DropSet(scope, drop.cascade());
+    DropSet drops = new DropSet(scope, drop.cascade);
     KeyDefinition primaryKey = draft.primaryKey;
     if (primaryKey != null && primaryKey.name().equals(name)) {
       draft.primaryKey = null;
@@ -65,8 +65,8 @@ record DropConstraintPlanner(DdlScope scope) {
     }
     String sentence =
         "constraint \"" + name + "\" of table \"" + draft.name.name() + "\" does not exist";
-    if (!drop.ifExists()) {
-      throw StatementErrors.at(drop.constraint(), SqlState.UNDEFINED_OBJECT, sentence);
+    if (!drop.ifExists) {
+      throw StatementErrors.at(drop.constraint, SqlState.UNDEFINED_OBJECT, sentence);
     }
     alteration.notice(sentence);
   }
@@ -74,7 +74,7 @@ record DropConstraintPlanner(DdlScope scope) {
   private void refuseIndexKey(TableDraft draft, DropConstraint drop, String name) {
     if (scope.catalog().index(new QualifiedName(draft.name.schema(), name)) != null) {
       throw StatementErrors.at(
-          drop.constraint(),
+          drop.constraint,
           SqlState.UNDEFINED_OBJECT,
           "\"" + name + "\" is a unique index, not a constraint",
           "write DROP INDEX " + name);
@@ -124,8 +124,8 @@ record DropConstraintPlanner(DdlScope scope) {
   }
 
   private static void requireCascade(DropConstraint drop, String by) {
-    if (!drop.cascade()) {
-      throw DropSet.needed(drop.constraint(), "the constraint", by);
+    if (!drop.cascade) {
+      throw DropSet.needed(drop.constraint, "the constraint", by);
     }
   }
 }

@@ -24,18 +24,18 @@ final class ForeignAlterations {
   static void setOptions(Alteration alteration, SetForeignOptions action) {
     TableDraft draft = alteration.draft;
     ForeignTable foreign = requireNonNull(draft.foreign);
-    if (action.column() instanceof SqlIdentifier name) {
+    if (action.column instanceof SqlIdentifier name) {
       ColumnDefinition column = draft.columns.get(CatalogNames.column(draft.definition(), name));
       draft.foreign =
           foreign.withOptions(
               column,
               ForeignOptions.changed(
-                  foreign.optionsOf(column), action.options(), ForeignOption.Owner.COLUMN, action));
+                  foreign.optionsOf(column), action.options, ForeignOption.Owner.COLUMN, action));
     } else {
       draft.foreign =
           foreign.withOptions(
               ForeignOptions.changed(
-                  foreign.options(), action.options(), ForeignOption.Owner.TABLE, action));
+                  foreign.options(), action.options, ForeignOption.Owner.TABLE, action));
     }
   }
 
@@ -44,21 +44,21 @@ final class ForeignAlterations {
    * layout.
    */
   static void setType(DdlScope scope, Alteration alteration, SetColumnType action) {
-    if (action.using() != null || action.collation() != null) {
+    if (action.using != null || action.collation != null) {
       throw StatementErrors.unsupported(
           action, "USING and COLLATE are not supported for a foreign table", null);
     }
     TableDraft draft = alteration.draft;
-    int ordinal = CatalogNames.column(draft.definition(), action.column());
+    int ordinal = CatalogNames.column(draft.definition(), action.column);
     ColumnDefinition old = draft.columns.get(ordinal);
     int id = 1 + draft.columns.stream().mapToInt(ColumnDefinition::id).max().orElseThrow();
     ColumnDefinition column =
         new ColumnPlanner(scope)
             .spelled(
-                ColumnChanges.typed(old, scope.storedType(action.type()))
+                ColumnChanges.typed(old, scope.storedType(action.type))
                     .withId(id)
-                    .withDomain(scope.domainId(action.type())),
-                action.type());
+                    .withDomain(scope.domainId(action.type)),
+                action.type);
     draft.columns.set(ordinal, column);
     ForeignTable foreign = requireNonNull(draft.foreign);
     draft.foreign = foreign.withOptions(column, foreign.optionsOf(old));

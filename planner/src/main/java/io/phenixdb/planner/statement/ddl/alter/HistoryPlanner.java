@@ -25,7 +25,7 @@ record HistoryPlanner(DdlScope scope) {
     TableDraft draft = alteration.draft;
     SystemVersioning versioning = draft.versioning;
     boolean exists = versioning != null;
-    if (exists == (alter.action() == AlterVersioning.Action.ADD)) {
+    if (exists == (alter.action == AlterVersioning.Action.ADD)) {
       throw StatementErrors.at(
           alter,
           SqlState.WRONG_OBJECT_TYPE,
@@ -33,7 +33,7 @@ record HistoryPlanner(DdlScope scope) {
     }
     if (versioning == null) {
       add(alteration, alter);
-    } else if (alter.action() == AlterVersioning.Action.DROP) {
+    } else if (alter.action == AlterVersioning.Action.DROP) {
       drop(draft, versioning);
     } else {
       draft.versioning =
@@ -41,7 +41,7 @@ record HistoryPlanner(DdlScope scope) {
               versioning.historyTableId(),
               versioning.startColumnId(),
               versioning.endColumnId(),
-              TieringPlanner.steps(alter.clause().ages()),
+              TieringPlanner.steps(alter.clause.ages()),
               versioning.unrecordedRetention() == null
                   ? versioning.recordedStart()
                   : versioning.completeSince());
@@ -66,7 +66,7 @@ record HistoryPlanner(DdlScope scope) {
             alter,
             SystemVersioning.END,
             StoredExpression.of(draft.id, SystemVersioning.initialSql(DataType.TIMESTAMP_TZ)));
-    new VersioningPlanner(scope).enable(draft, alter.clause(), start, end);
+    new VersioningPlanner(scope).enable(draft, alter.clause, start, end);
   }
 
   private int append(Alteration alteration, SqlNode place, String name, SqlNode value) {

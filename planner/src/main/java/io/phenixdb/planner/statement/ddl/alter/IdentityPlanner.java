@@ -25,20 +25,20 @@ import org.jspecify.annotations.Nullable;
 record IdentityPlanner(DdlScope scope) {
 
   void alter(Alteration alteration, AlterIdentity action) {
-    int ordinal = CatalogNames.column(alteration.draft.definition(), action.column());
+    int ordinal = CatalogNames.column(alteration.draft.definition(), action.column);
     ColumnDefinition column = alteration.draft.columns.get(ordinal);
-    if (action.action() == AlterIdentity.Action.ADD) {
+    if (action.action == AlterIdentity.Action.ADD) {
       alteration.draft.columns.set(ordinal, added(alteration, action, column));
       return;
     }
     SequenceDefinition sequence =
         column.identity().isDeclared() ? scope.catalog().sequence(column.sequenceId()) : null;
     if (sequence == null) {
-      if (action.action() != AlterIdentity.Action.DROP_IF_EXISTS) {
+      if (action.action != AlterIdentity.Action.DROP_IF_EXISTS) {
         throw wrongState(action, column, "is not an identity column");
       }
       alteration.notice("column \"" + column.name() + "\" is not an identity column");
-    } else if (action.action() == AlterIdentity.Action.CHANGE) {
+    } else if (action.action == AlterIdentity.Action.CHANGE) {
       alteration.draft.columns.set(ordinal, changed(alteration, action, column, sequence));
     } else {
       alteration.after.add(new CatalogChange.DropSequence(sequence.id()));
@@ -90,7 +90,7 @@ record IdentityPlanner(DdlScope scope) {
     SequenceDefinition sequence =
         new ColumnPlanner(scope)
             .identitySequence(
-                alteration.draft, action.column(), column.name(), column.type(), action.options());
+                alteration.draft, action.column, column.name(), column.type(), action.options);
     alteration.before.add(new CatalogChange.CreateSequence(sequence));
     return column.withIdentity(kind(action, IdentityKind.NONE), sequence.id());
   }
@@ -101,17 +101,17 @@ record IdentityPlanner(DdlScope scope) {
       ColumnDefinition column,
       SequenceDefinition sequence) {
     SequenceDefinition altered =
-        SequencePlanner.altered(action, sequence, action.options(), sequence.ownerTableId());
+        SequencePlanner.altered(action, sequence, action.options, sequence.ownerTableId());
     if (!altered.equals(sequence)) {
       alteration.after.add(new CatalogChange.AlterSequence(altered));
     }
-    alteration.restarts.addAll(SequencePlanner.restarts(action, altered, action.options()));
+    alteration.restarts.addAll(SequencePlanner.restarts(action, altered, action.options));
     return column.withIdentity(
         kind(action, Objects.requireNonNull(column.identity())), sequence.id());
   }
 
   private static IdentityKind kind(AlterIdentity action, IdentityKind before) {
-    return switch (action.generated()) {
+    return switch (action.generated) {
       case UNCHANGED -> before;
       case ALWAYS -> IdentityKind.ALWAYS;
       case BY_DEFAULT -> IdentityKind.BY_DEFAULT;
@@ -121,7 +121,7 @@ record IdentityPlanner(DdlScope scope) {
   private static DatabaseException wrongState(
       AlterIdentity action, ColumnDefinition column, String what) {
     return StatementErrors.at(
-        action.column(),
+        action.column,
         SqlState.OBJECT_NOT_IN_PREREQUISITE_STATE,
         "column \"" + column.name() + "\" " + what);
   }

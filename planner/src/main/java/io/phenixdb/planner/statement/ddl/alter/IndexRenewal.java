@@ -43,9 +43,9 @@ public record IndexRenewal(DdlScope scope) {
    * partition has the indexes of its table.
    */
   public Command plan(Reindex statement) {
-    SqlIdentifier name = statement.name();
+    SqlIdentifier name = statement.name;
     List<Index> indexes =
-        switch (statement.object()) {
+        switch (statement.object) {
           case TABLE ->
               of(
                   scope.names().findTable(name) == null

@@ -96,32 +96,30 @@ public final class InheritedAlteration {
   public Command passedOn() {
     switch (action) {
       case AddColumn add -> addColumn(add);
-      case AddConstraint add when add.constraint().constraintKind() == TableConstraint.Kind.CHECK ->
-          addCheck(add.constraint());
+      case AddConstraint add when add.constraint.constraintKind() == TableConstraint.Kind.CHECK ->
+          addCheck(add.constraint);
       case AddConstraint add
-          when add.constraint().constraintKind() == TableConstraint.Kind.PRIMARY_KEY && !only -> {
+          when add.constraint.constraintKind() == TableConstraint.Kind.PRIMARY_KEY && !only -> {
         own(table);
-        add.constraint()
-            .columns()
-            .forEach(column ->
-                stages.add(
-                    AlterTablePlanner.stage(
-                        Trees.name(table.name()),
-                        new SetColumnNotNull(
-                            column.getParserPosition(), (SqlIdentifier) column, true))));
+        add.constraint.columns.forEach(column ->
+            stages.add(
+                AlterTablePlanner.stage(
+                    Trees.name(table.name()),
+                    new SetColumnNotNull(
+                        column.getParserPosition(), (SqlIdentifier) column, true))));
       }
-      case DropColumn drop -> dropColumn(CatalogNames.last(drop.column()));
-      case DropConstraint drop -> dropCheck(CatalogNames.last(drop.constraint()));
+      case DropColumn drop -> dropColumn(CatalogNames.last(drop.column));
+      case DropConstraint drop -> dropCheck(CatalogNames.last(drop.constraint));
       case RenameColumn rename ->
-          renameColumn(CatalogNames.last(rename.column()), CatalogNames.last(rename.newName()));
+          renameColumn(CatalogNames.last(rename.column), CatalogNames.last(rename.newName));
       case SetColumnType set ->
-          family(each -> inheritance.givingColumn(each, CatalogNames.last(set.column())))
+          family(each -> inheritance.givingColumn(each, CatalogNames.last(set.column)))
               .forEach(this::own);
-      case RenameConstraint rename when isInheritable(rename.constraint()) ->
-          renameCheck(CatalogNames.last(rename.constraint()), CatalogNames.last(rename.newName()));
+      case RenameConstraint rename when isInheritable(rename.constraint) ->
+          renameCheck(CatalogNames.last(rename.constraint), CatalogNames.last(rename.newName));
       case NamedAction named
           when named.action() == NamedAction.Kind.VALIDATE
-              ? isInheritable(named.name())
+              ? isInheritable(named.name)
               : dropsExpression(named) ->
           family(_ -> List.of()).forEach(this::own);
       case SetLineage set when set.action() == SetLineage.Kind.INHERIT -> {
@@ -130,8 +128,8 @@ public final class InheritedAlteration {
             .family(table)
             .forEach(each -> stages.add(now -> withTierRules(now, each, set.name())));
       }
-      case AddTierPolicy add -> tierPolicy(add.name(), false);
-      case DropTierPolicy drop -> tierPolicy(drop.name(), true);
+      case AddTierPolicy add -> tierPolicy(add.name, false);
+      case DropTierPolicy drop -> tierPolicy(drop.name, true);
       case SetColumnDefault _, SetColumnNotNull _, SetTiering _ ->
           (only ? List.of(table) : inheritance.family(table)).forEach(this::own);
       default -> own(table);
@@ -150,19 +148,19 @@ public final class InheritedAlteration {
 
   private @Nullable String changedColumn() {
     return switch (action) {
-      case DropColumn drop -> CatalogNames.last(drop.column());
-      case RenameColumn rename -> CatalogNames.last(rename.column());
-      case SetColumnType set -> CatalogNames.last(set.column());
+      case DropColumn drop -> CatalogNames.last(drop.column);
+      case RenameColumn rename -> CatalogNames.last(rename.column);
+      case SetColumnType set -> CatalogNames.last(set.column);
       case NamedAction named when dropsExpression(named) && Lineage.of(table).typeId() == 0 ->
-          CatalogNames.last(named.name());
+          CatalogNames.last(named.name);
       default -> null;
     };
   }
 
   private @Nullable String changedCheck() {
     return switch (action) {
-      case DropConstraint drop -> CatalogNames.last(drop.constraint());
-      case RenameConstraint rename -> CatalogNames.last(rename.constraint());
+      case DropConstraint drop -> CatalogNames.last(drop.constraint);
+      case RenameConstraint rename -> CatalogNames.last(rename.constraint);
       default -> null;
     };
   }
@@ -239,13 +237,13 @@ public final class InheritedAlteration {
 
   private void addColumn(AddColumn add) {
     requireHeirsIncluded();
-    var declared = add.column();
-    String name = CatalogNames.last(declared.name());
+    var declared = add.column;
+    String name = CatalogNames.last(declared.name);
     own(table);
     if (table.columnOrdinal(name) >= 0) {
       return;
     }
-    if (declared.properties().identity() != null && !inheritance.children(table).isEmpty()) {
+    if (declared.properties.identity() != null && !inheritance.children(table).isEmpty()) {
       throw invalid("an identity or serial column cannot be added to a table that others inherit");
     }
     AddColumn bare = new AddColumn(add.getParserPosition(), declared.withoutConstraints(), false);
@@ -298,7 +296,7 @@ public final class InheritedAlteration {
   }
 
   private void addCheck(TableConstraint constraint) {
-    if (constraint.name() instanceof SqlIdentifier written
+    if (constraint.name instanceof SqlIdentifier written
         && Lineage.of(table).inheritedChecks().contains(CatalogNames.last(written))) {
       // The same check as an inherited one becomes the table's own.
       TableDraft draft = new TableDraft(table);
@@ -309,7 +307,7 @@ public final class InheritedAlteration {
       return;
     }
     own(table);
-    if (!constraint.timing().noInherit()) {
+    if (!constraint.timing.noInherit()) {
       requireHeirsIncluded();
       passOnChecks();
     }

@@ -28,10 +28,10 @@ record RenamePlanner(DdlScope scope) {
 
   void column(Alteration alteration, RenameColumn rename) {
     TableDraft draft = alteration.draft;
-    int ordinal = CatalogNames.column(draft.definition(), rename.column());
+    int ordinal = CatalogNames.column(draft.definition(), rename.column);
     String oldName = draft.columns.get(ordinal).name();
-    String newName = CatalogNames.last(rename.newName());
-    ColumnPlanner.requireNewName(draft, rename.newName(), newName);
+    String newName = CatalogNames.last(rename.newName);
+    ColumnPlanner.requireNewName(draft, rename.newName, newName);
 
     draft.columns.set(ordinal, draft.columns.get(ordinal).withName(newName));
     Set<Long> functions = new HashSet<>();
@@ -55,15 +55,15 @@ record RenamePlanner(DdlScope scope) {
 
   /** RENAME COLUMN of a view. */
   Command column(AlterTable statement, ViewDefinition view, RenameColumn rename) {
-    String oldName = CatalogNames.last(rename.column());
-    String newName = CatalogNames.last(rename.newName());
+    String oldName = CatalogNames.last(rename.column);
+    String newName = CatalogNames.last(rename.newName);
     if (!view.columnNames().contains(oldName)) {
       throw StatementErrors.at(
-          rename.column(), SqlState.UNDEFINED_COLUMN, "column \"" + oldName + "\" does not exist");
+          rename.column, SqlState.UNDEFINED_COLUMN, "column \"" + oldName + "\" does not exist");
     }
     if (view.columnNames().contains(newName)) {
       throw StatementErrors.at(
-          rename.newName(), SqlState.DUPLICATE_COLUMN, "column \"" + newName + "\" already exists");
+          rename.newName, SqlState.DUPLICATE_COLUMN, "column \"" + newName + "\" already exists");
     }
     List<CatalogChange> changes =
         List.of(
@@ -93,9 +93,9 @@ record RenamePlanner(DdlScope scope) {
   private QualifiedName newName(QualifiedName old, SqlNode action) {
     QualifiedName name;
     if (action instanceof RenameTable rename) {
-      name = new QualifiedName(old.schema(), CatalogNames.last(rename.newName()));
+      name = new QualifiedName(old.schema(), CatalogNames.last(rename.newName));
     } else {
-      name = scope.movedTo(((NamedAction) action).name(), old);
+      name = scope.movedTo(((NamedAction) action).name, old);
     }
     if (action instanceof RenameTable || !name.equals(old)) {
       scope.requireUnused(action, name);

@@ -43,14 +43,14 @@ public record RowTypeUsers(DdlScope scope, TableDefinition table) {
     Set<String> dropped = new HashSet<>();
     boolean rewrites = false;
     boolean computes = false;
-    for (SqlNode action : statement.actions()) {
+    for (SqlNode action : statement.actions) {
       switch (action) {
         case DropColumn drop -> {
-          dropped.add(CatalogNames.last(drop.column()));
+          dropped.add(CatalogNames.last(drop.column));
           rewrites = true;
         }
         case AddColumn add -> {
-          var properties = add.column().properties();
+          var properties = add.column.properties;
           computes |=
               (properties.defaultValue() != null
                       && !SqlUtil.isNullLiteral(properties.defaultValue(), true))
@@ -121,11 +121,11 @@ public record RowTypeUsers(DdlScope scope, TableDefinition table) {
 
   /** Raises 42P16 if an action gives the table a column that contains its own rows. */
   void requireNoCycle(AlterTable statement) {
-    for (SqlNode action : statement.actions()) {
+    for (SqlNode action : statement.actions) {
       SqlDataTypeSpec type =
           switch (action) {
-            case AddColumn add -> add.column().type();
-            case SetColumnType set -> set.type();
+            case AddColumn add -> add.column.type;
+            case SetColumnType set -> set.type;
             default -> null;
           };
       if (type != null && scope.queries().type(type).uses(table.id())) {

@@ -89,31 +89,29 @@ public record TierPolicyPlanner(DdlScope scope) {
   }
 
   void add(Alteration alteration, AddTierPolicy node) {
-    String name = CatalogNames.last(node.name());
+    String name = CatalogNames.last(node.name);
     if (isInherited(alteration.table, name)) {
       alteration.after.add(new CatalogChange.DropTierPolicy(alteration.table.id(), name));
     }
     if (known(alteration).anyMatch(policy -> policy.name().equals(name))) {
       throw StatementErrors.at(
-          node.name(),
+          node.name,
           SqlState.DUPLICATE_OBJECT,
           "tier policy \"" + name + "\" of table " + alteration.table.name() + " already exists");
     }
-    TierPlace target = TieringPlanner.place(node.tier(), scope.catalog());
+    TierPlace target = TieringPlanner.place(node.tier, scope.catalog());
     if (target.tier() == Tier.HOT) {
       throw StatementErrors.at(
-          node.tier(),
+          node.tier,
           SqlState.INVALID_ARGUMENT,
           "a tier policy moves rows away from HOT, where they are written",
           "write MOVE TO WARM or MOVE TO COLD; SET TIER HOT brings rows back");
     }
     TieringDefinition.Step step =
-        TieringPlanner.step(new TierStep(node.getParserPosition(), null, node.after()));
+        TieringPlanner.step(new TierStep(node.getParserPosition(), null, node.after));
     if (step.afterMonths() < 0 || step.afterMicros() < 0) {
       throw StatementErrors.at(
-          node.after(),
-          SqlState.INVALID_ARGUMENT,
-          "the time of a tier policy must not be negative");
+          node.after, SqlState.INVALID_ARGUMENT, "the time of a tier policy must not be negative");
     }
     alteration.after.add(
         new CatalogChange.PutTierPolicy(
@@ -123,8 +121,8 @@ public record TierPolicyPlanner(DdlScope scope) {
                 target,
                 step.afterMonths(),
                 step.afterMicros(),
-                node.ofNoAccess(),
-                condition(node.where(), alteration.draft.definition()))));
+                node.ofNoAccess,
+                condition(node.where, alteration.draft.definition()))));
   }
 
   private @Nullable String condition(@Nullable SqlNode node, TableDefinition table) {
@@ -145,13 +143,13 @@ public record TierPolicyPlanner(DdlScope scope) {
   }
 
   void drop(Alteration alteration, DropTierPolicy node) {
-    String name = CatalogNames.last(node.name());
+    String name = CatalogNames.last(node.name);
     if (known(alteration).anyMatch(policy -> policy.name().equals(name))) {
       alteration.after.add(new CatalogChange.DropTierPolicy(alteration.table.id(), name));
-    } else if (node.ifExists()) {
+    } else if (node.ifExists) {
       alteration.notice("tier policy \"" + name + "\" does not exist");
     } else {
-      throw undefined(node.name());
+      throw undefined(node.name);
     }
   }
 
@@ -167,7 +165,7 @@ public record TierPolicyPlanner(DdlScope scope) {
    * Without a name it shows the placements by cost.
    */
   public PlannedStatement explain(ExplainTierPolicy statement) {
-    SqlIdentifier written = statement.name();
+    SqlIdentifier written = statement.name;
     if (written == null) {
       return scope.queries().query(select(star()).from(name("sys", "placement")).build());
     }

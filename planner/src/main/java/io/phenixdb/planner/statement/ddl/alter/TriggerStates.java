@@ -35,7 +35,7 @@ record TriggerStates(DdlScope scope, Alteration alteration, NamedAction action) 
     TableDefinition table = alteration.table;
     AccessCheck check = new AccessCheck(scope.context());
     check.requireOwner(SecuredObject.of(SecuredObject.Kind.TABLE, table.id()), table.name());
-    String name = CatalogNames.last(action.name());
+    String name = CatalogNames.last(action.name);
     boolean every = name.equals("user") || name.equals("all");
     List<TriggerDefinition> triggers =
         scope.catalog().triggersOf(table.id()).stream()

@@ -28,10 +28,10 @@ public record TypePlanner(DdlScope scope) {
 
   /** Plans CREATE TYPE ... AS ENUM. */
   public Command create(CreateEnum statement) {
-    QualifiedName name = scope.names().created(statement.name());
-    requireFree(statement.name(), name);
+    QualifiedName name = scope.names().created(statement.name);
+    requireFree(statement.name, name);
     List<String> labels = new ArrayList<>();
-    for (SqlNode node : statement.labels()) {
+    for (SqlNode node : statement.labels) {
       String label = label(node);
       if (labels.contains(label)) {
         throw StatementErrors.at(
@@ -84,52 +84,51 @@ public record TypePlanner(DdlScope scope) {
 
   /** Plans ALTER TYPE. */
   public Command alter(AlterType statement) {
-    TypeDefinition type = find(statement.name());
+    TypeDefinition type = find(statement.name);
     EnumType enumeration = type.type().enumeration();
-    if (statement.action() == AlterType.Action.RENAME
-        || statement.action() == AlterType.Action.SET_SCHEMA) {
+    if (statement.action == AlterType.Action.RENAME
+        || statement.action == AlterType.Action.SET_SCHEMA) {
       return rename(statement, type);
     }
     if (enumeration == null || type.isDomain()) {
       throw StatementErrors.at(
-          statement.name(),
+          statement.name,
           SqlState.WRONG_OBJECT_TYPE,
           "\"" + type.name().name() + "\" is no enumeration");
     }
-    String label = Options.text(statement.subject(), statement.subject());
-    SqlNode other = statement.other();
-    boolean renames = statement.action() == AlterType.Action.RENAME_LABEL;
-    String added = renames && other != null ? label(other) : label(statement.subject());
+    String label = Options.text(statement.subject, statement.subject);
+    SqlNode other = statement.other;
+    boolean renames = statement.action == AlterType.Action.RENAME_LABEL;
+    String added = renames && other != null ? label(other) : label(statement.subject);
     if (enumeration.position(added) >= 0) {
       String message = "enum label \"" + added + "\" already exists";
-      if (statement.ifNotExists()) {
+      if (statement.ifNotExists) {
         return DdlScope.skipped(statement.title(), message);
       }
-      throw StatementErrors.at(statement.subject(), SqlState.DUPLICATE_OBJECT, message);
+      throw StatementErrors.at(statement.subject, SqlState.DUPLICATE_OBJECT, message);
     }
     if (!renames) {
       EnumType more = enumeration.with(added, place(statement, enumeration, other));
       return put(
           statement.title(), TypeDefinition.of(type.name(), more).withComment(type.comment()));
     }
-    EnumType renamed =
-        enumeration.renamed(position(enumeration, statement.subject(), label), added);
+    EnumType renamed = enumeration.renamed(position(enumeration, statement.subject, label), added);
     return renamed(
         statement, TypeDefinition.of(type.name(), renamed).withComment(type.comment()), label);
   }
 
   private Command rename(AlterType statement, TypeDefinition type) {
-    String word = CatalogNames.last((SqlIdentifier) statement.subject());
+    String word = CatalogNames.last((SqlIdentifier) statement.subject);
     QualifiedName name =
-        statement.action() == AlterType.Action.RENAME
+        statement.action == AlterType.Action.RENAME
             ? new QualifiedName(type.name().schema(), word)
             : new QualifiedName(scope.context().schemaNamed(word), type.name().name());
-    if (statement.action() == AlterType.Action.SET_SCHEMA && name.equals(type.name())) {
+    if (statement.action == AlterType.Action.SET_SCHEMA && name.equals(type.name())) {
       return DdlScope.changed(statement.title(), List.of());
     }
-    scope.names().requireOwnSchema(statement.subject(), name.schema());
+    scope.names().requireOwnSchema(statement.subject, name.schema());
     new AccessCheck(scope.context()).requireCreate(name.schema());
-    requireFree(statement.subject(), name);
+    requireFree(statement.subject, name);
     return renamed(statement, named(type, name), type.name().name());
   }
 
@@ -160,7 +159,7 @@ public record TypePlanner(DdlScope scope) {
       return enumeration.labels().size();
     }
     int position = position(enumeration, neighbour, Options.text(neighbour, neighbour));
-    return statement.action() == AlterType.Action.ADD_AFTER ? position + 1 : position;
+    return statement.action == AlterType.Action.ADD_AFTER ? position + 1 : position;
   }
 
   private static int position(EnumType enumeration, SqlNode place, String label) {

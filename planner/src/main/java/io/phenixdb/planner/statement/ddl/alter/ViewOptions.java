@@ -47,9 +47,9 @@ public final class ViewOptions {
   /** Plans SET and RESET of ALTER VIEW. */
   static Command alter(AlterTable statement, ViewDefinition view, SetViewOptions action) {
     ViewDefinition changed =
-        action.reset()
-            ? changed(view, action.options(), true)
-            : set(view, action.options(), statement.table());
+        action.reset
+            ? changed(view, action.options, true)
+            : set(view, action.options, statement.table);
     return DdlScope.changed(
         statement.title(), List.of(new CatalogChange.CreateView(changed, true)));
   }

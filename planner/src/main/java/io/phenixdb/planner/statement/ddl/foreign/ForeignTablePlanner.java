@@ -35,9 +35,9 @@ public record ForeignTablePlanner(DdlScope scope) {
 
   /** Plans CREATE FOREIGN TABLE. The source is not asked. */
   public Command create(CreateForeignTable statement) {
-    ForeignServer server = usable(statement.server());
+    ForeignServer server = usable(statement.server);
     Command.ChangeCatalog local =
-        (Command.ChangeCatalog) new CreateTablePlanner(scope).plan(statement.table());
+        (Command.ChangeCatalog) new CreateTablePlanner(scope).plan(statement.table);
     List<CatalogChange> changes = new ArrayList<>(local.changes());
     changes.replaceAll(change ->
         change instanceof CatalogChange.CreateTable(TableDefinition table)
@@ -53,10 +53,10 @@ public record ForeignTablePlanner(DdlScope scope) {
         new ForeignTable(
             server.id(),
             ForeignOptions.changed(
-                Map.of(), statement.options(), ForeignOption.Owner.TABLE, statement),
+                Map.of(), statement.options, ForeignOption.Owner.TABLE, statement),
             List.of());
     for (ColumnDefinition column : table.columns()) {
-      List<OptionChange> options = statement.columnOptions().getOrDefault(column.name(), List.of());
+      List<OptionChange> options = statement.columnOptions.getOrDefault(column.name(), List.of());
       foreign =
           foreign.withOptions(
               column,
@@ -77,18 +77,18 @@ public record ForeignTablePlanner(DdlScope scope) {
   }
 
   private Command imported(ImportForeignSchema statement) {
-    ForeignServer server = usable(statement.server());
-    String schema = scope.context().schemaNamed(statement.localSchema().getSimple());
-    scope.names().requireOwnSchema(statement.localSchema(), schema);
+    ForeignServer server = usable(statement.server);
+    String schema = scope.context().schemaNamed(statement.localSchema.getSimple());
+    scope.names().requireOwnSchema(statement.localSchema, schema);
     ForeignLogin login = ForeignRelation.login(server, scope.context());
     Set<String> listed =
-        statement.tables().stream()
+        statement.tables.stream()
             .map(name -> ((SqlIdentifier) name).getSimple())
             .collect(Collectors.toSet());
     Predicate<String> wanted =
         name ->
             listed.isEmpty()
-                || statement.except()
+                || statement.except
                     != (listed.contains(name) || listed.contains(localName(login, name)));
     List<CatalogChange> changes = new ArrayList<>();
     for (SourceTable source :
@@ -96,7 +96,7 @@ public record ForeignTablePlanner(DdlScope scope) {
             .context()
             .statistics()
             .foreignSources()
-            .tables(login, statement.remoteSchema().getSimple(), wanted)) {
+            .tables(login, statement.remoteSchema.getSimple(), wanted)) {
       QualifiedName name = new QualifiedName(schema, localName(login, source.name().getLast()));
       scope.requireFree(statement, name);
       changes.add(new CatalogChange.CreateTable(table(name, source, login)));

@@ -46,38 +46,38 @@ public final class ServerPlanner {
 
   /** Plans CREATE SERVER. */
   public Command create(CreateServer statement) {
-    String name = statement.name().getSimple();
+    String name = statement.name.getSimple();
     if (scope.catalog().server(name) != null) {
       return skipOrRefuse(
           statement,
-          statement.ifNotExists(),
+          statement.ifNotExists,
           SqlState.DUPLICATE_OBJECT,
           "server \"" + name + "\" already exists");
     }
-    if (!statement.wrapper().getSimple().equals(ForeignServer.WRAPPER)) {
+    if (!statement.wrapper.getSimple().equals(ForeignServer.WRAPPER)) {
       throw StatementErrors.at(
-          statement.wrapper(),
+          statement.wrapper,
           SqlState.UNDEFINED_OBJECT,
-          "foreign-data wrapper \"" + statement.wrapper().getSimple() + "\" does not exist",
+          "foreign-data wrapper \"" + statement.wrapper.getSimple() + "\" does not exist",
           "the only one is " + ForeignServer.WRAPPER);
     }
     return put(
         statement,
         new ForeignServer(
-            scope.newId(), name, options(Map.of(), statement.options(), statement), List.of()));
+            scope.newId(), name, options(Map.of(), statement.options, statement), List.of()));
   }
 
   /** Plans ALTER SERVER. */
   public Command alter(AlterServer statement) {
-    ForeignServer server = ForeignOptions.server(scope, statement.name());
+    ForeignServer server = ForeignOptions.server(scope, statement.name);
     String name =
-        statement.newName() instanceof SqlIdentifier other ? other.getSimple() : server.name();
+        statement.newName instanceof SqlIdentifier other ? other.getSimple() : server.name();
     return put(
         statement,
         new ForeignServer(
             server.id(),
             name,
-            options(server.options(), statement.options(), statement),
+            options(server.options(), statement.options, statement),
             server.mappings()));
   }
 
@@ -99,12 +99,12 @@ public final class ServerPlanner {
    * Plans DROP SERVER. CASCADE drops its user mappings, its foreign tables and what needs those.
    */
   public Command drop(DropStatement statement) {
-    DropSet tables = new DropSet(scope, statement.cascade());
+    DropSet tables = new DropSet(scope, statement.cascade);
     Set<CatalogChange> servers = new LinkedHashSet<>();
     List<String> skipped = new ArrayList<>();
-    for (SqlNode node : statement.names()) {
+    for (SqlNode node : statement.names) {
       SqlIdentifier name = (SqlIdentifier) node;
-      if (statement.ifExists() && scope.catalog().server(CatalogNames.text(name)) == null) {
+      if (statement.ifExists && scope.catalog().server(CatalogNames.text(name)) == null) {
         skipped.add("server \"" + CatalogNames.text(name) + "\" does not exist");
         continue;
       }
@@ -115,7 +115,7 @@ public final class ServerPlanner {
                   table.foreign() instanceof ForeignTable foreign
                       && foreign.serverId() == server.id())
               .toList();
-      if (!statement.cascade() && !(own.isEmpty() && server.mappings().isEmpty())) {
+      if (!statement.cascade && !(own.isEmpty() && server.mappings().isEmpty())) {
         String user =
             own.isEmpty()
                 ? server.mappings().getFirst().toString()
@@ -138,17 +138,17 @@ public final class ServerPlanner {
 
   /** Plans CREATE, ALTER and DROP USER MAPPING. */
   public Command mapping(UserMappingStatement statement) {
-    boolean creates = statement.verb() == UserMappingStatement.Verb.CREATE;
-    boolean lenient = !creates && statement.conditional();
-    if (lenient && scope.catalog().server(statement.server().getSimple()) == null) {
+    boolean creates = statement.verb == UserMappingStatement.Verb.CREATE;
+    boolean lenient = !creates && statement.conditional;
+    if (lenient && scope.catalog().server(statement.server.getSimple()) == null) {
       return DdlScope.skipped(
-          statement.title(), "server \"" + statement.server().getSimple() + "\" does not exist");
+          statement.title(), "server \"" + statement.server.getSimple() + "\" does not exist");
     }
-    ForeignServer server = ForeignOptions.server(scope, statement.server());
+    ForeignServer server = ForeignOptions.server(scope, statement.server);
     AccessControl access = scope.catalog().access();
     String founder = access.founderFor(scope.context().session().user());
     String named =
-        statement.role() instanceof SqlIdentifier name ? name.getSimple() : scope.context().user();
+        statement.role instanceof SqlIdentifier name ? name.getSimple() : scope.context().user();
     String role = named.equals(AccessControl.NO_USER) ? founder : named;
     boolean isFounder = role.equals(founder) && access.isSuperuser(scope.context().user());
     if (!role.equals(AccessControl.PUBLIC) && access.role(role) == null && !isFounder) {
@@ -159,18 +159,18 @@ public final class ServerPlanner {
     if (creates == (old != null)) {
       return skipOrRefuse(
           statement,
-          statement.conditional(),
+          statement.conditional,
           creates ? SqlState.DUPLICATE_OBJECT : SqlState.UNDEFINED_OBJECT,
           "user mapping for \"%s\" %s for server \"%s\""
               .formatted(role, creates ? "already exists" : "does not exist", server.name()));
     }
-    if (statement.verb() == UserMappingStatement.Verb.DROP) {
+    if (statement.verb == UserMappingStatement.Verb.DROP) {
       return put(statement, server.withMapping(role, null));
     }
     Map<String, String> options =
         ForeignOptions.changed(
             old == null ? Map.of() : old.options(),
-            statement.options(),
+            statement.options,
             ForeignOption.Owner.USER_MAPPING,
             statement);
     return put(

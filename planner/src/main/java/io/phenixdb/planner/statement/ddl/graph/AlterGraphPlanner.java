@@ -38,21 +38,21 @@ public record AlterGraphPlanner(DdlScope scope) {
 
   /** Plans a change to the element tables or the name of a graph. */
   public Command plan(AlterPropertyGraph statement) {
-    if (!(scope.names().find(statement.name(), scope.catalog()::graph)
+    if (!(scope.names().find(statement.name, scope.catalog()::graph)
         instanceof PropertyGraphDefinition graph)) {
-      return missing(statement.name(), statement.ifExists());
+      return missing(statement.name, statement.ifExists);
     }
     GraphSyntax now = new GraphSyntax(graph, scope.catalog());
     List<VertexTable> vertices = new ArrayList<>(now.vertexTables());
     List<EdgeTable> edges = new ArrayList<>(now.edgeTables());
-    switch (statement.action()) {
+    switch (statement.action) {
       case ADD -> {
-        statement.vertices().forEach(node -> vertices.add((VertexTable) node));
-        statement.edges().forEach(node -> edges.add((EdgeTable) node));
+        statement.vertices.forEach(node -> vertices.add((VertexTable) node));
+        statement.edges.forEach(node -> edges.add((EdgeTable) node));
       }
       case DROP_EDGE_TABLES -> {
         Set<String> dropped = aliases(statement, graph.edgeTables(), "edge table");
-        edges.removeIf(edge -> dropped.contains(alias(edge.element())));
+        edges.removeIf(edge -> dropped.contains(alias(edge.element)));
       }
       case DROP_VERTEX_TABLES -> {
         Set<String> dropped = aliases(statement, graph.vertexTables(), "vertex table");
@@ -75,27 +75,27 @@ public record AlterGraphPlanner(DdlScope scope) {
 
   /** Plans a change to the labels of an element table. */
   public Command plan(AlterElementTable statement) {
-    if (!(scope.names().find(statement.graph(), scope.catalog()::graph)
+    if (!(scope.names().find(statement.graph, scope.catalog()::graph)
         instanceof PropertyGraphDefinition graph)) {
-      return missing(statement.graph(), statement.ifExists());
+      return missing(statement.graph, statement.ifExists);
     }
     GraphSyntax now = new GraphSyntax(graph, scope.catalog());
     List<VertexTable> vertices = new ArrayList<>(now.vertexTables());
     List<EdgeTable> edges = new ArrayList<>(now.edgeTables());
     LabelEdit edit = new LabelEdit(statement);
     if (statement.isEdge()) {
-      int position = position(statement.alias(), graph.edgeTables(), "edge table");
+      int position = position(statement.alias, graph.edgeTables(), "edge table");
       EdgeTable old = edges.get(position);
       edges.set(
           position,
           new EdgeTable(
               old.getParserPosition(),
-              edit.of(old.element()),
-              old.source(),
-              old.destination(),
-              old.options()));
+              edit.of(old.element),
+              old.source,
+              old.destination,
+              old.options));
     } else {
-      int position = position(statement.alias(), graph.vertexTables(), "vertex table");
+      int position = position(statement.alias, graph.vertexTables(), "vertex table");
       vertices.set(position, edit.of(vertices.get(position)));
     }
     return replaced(statement, graph, new Elements(vertices, edges));
@@ -146,8 +146,8 @@ public record AlterGraphPlanner(DdlScope scope) {
         new DropSet(
             scope,
             statement instanceof AlterElementTable alter
-                ? alter.cascade()
-                : ((AlterPropertyGraph) statement).cascade());
+                ? alter.cascade
+                : ((AlterPropertyGraph) statement).cascade);
     drops.addDependents(
         Reference.to(old.id()), "a part of property graph " + old.name(), broken::contains);
     changes.addAll(drops.changes(statement));
@@ -162,13 +162,13 @@ public record AlterGraphPlanner(DdlScope scope) {
   private static boolean cascadesTo(
       EdgeTable edge, Set<String> dropped, AlterPropertyGraph statement) {
     boolean refers =
-        dropped.contains(CatalogNames.last(edge.source().vertexTable()))
-            || dropped.contains(CatalogNames.last(edge.destination().vertexTable()));
-    if (refers && !statement.cascade()) {
+        dropped.contains(CatalogNames.last(edge.source.vertexTable))
+            || dropped.contains(CatalogNames.last(edge.destination.vertexTable));
+    if (refers && !statement.cascade) {
       throw StatementErrors.at(
           statement.names().getFirst(),
           SqlState.DEPENDENT_OBJECTS_STILL_EXIST,
-          "edge table \"" + alias(edge.element()) + "\" begins or ends there",
+          "edge table \"" + alias(edge.element) + "\" begins or ends there",
           "drop it first, or add CASCADE");
     }
     return refers;
@@ -198,13 +198,13 @@ public record AlterGraphPlanner(DdlScope scope) {
   }
 
   private static String alias(VertexTable element) {
-    return CatalogNames.last(Objects.requireNonNull(element.alias()));
+    return CatalogNames.last(Objects.requireNonNull(element.alias));
   }
 
   /** The graph keeps its id, so its privileges stay and the definitions that use it follow. */
   private Command rename(AlterPropertyGraph statement, PropertyGraphDefinition graph) {
     SqlIdentifier written = statement.names().getFirst();
-    boolean moves = statement.action() == AlterPropertyGraph.Action.SET_SCHEMA;
+    boolean moves = statement.action == AlterPropertyGraph.Action.SET_SCHEMA;
     QualifiedName name =
         moves
             ? scope.movedTo(written, graph.name())

@@ -47,7 +47,7 @@ final class GraphLabels {
       return List.of(label);
     }
     for (LabelClause clause : node.labelClauses()) {
-      SqlIdentifier written = clause.name();
+      SqlIdentifier written = clause.name;
       String name = written == null ? alias : CatalogNames.last(written);
       if (!names.add(name)) {
         throw StatementErrors.at(
@@ -63,13 +63,12 @@ final class GraphLabels {
   private Label label(LabelClause clause, String name, TableDefinition table) {
     Map<String, DataType> types = new HashMap<>();
     List<Property> properties =
-        switch (clause.mode()) {
+        switch (clause.mode) {
           case NONE -> List.of();
-          case ALL ->
-              allColumns(table, Set.copyOf(CatalogNames.columns(table, clause.properties())));
+          case ALL -> allColumns(table, Set.copyOf(CatalogNames.columns(table, clause.properties)));
           case LISTED -> {
             List<Property> listed = new ArrayList<>();
-            for (SqlNode node : clause.properties()) {
+            for (SqlNode node : clause.properties) {
               listed.add(property(node, table, types));
             }
             yield listed;

@@ -59,21 +59,21 @@ public final class GraphPlanner {
   /** Plans CREATE PROPERTY GRAPH. A graph over a temporary table is temporary. */
   public Command plan(CreatePropertyGraph statement) {
     boolean temporary =
-        statement.temporary()
+        statement.temporary
             || Stream.concat(
                     statement.vertexTables().stream(),
-                    statement.edgeTables().stream().map(EdgeTable::element))
+                    statement.edgeTables().stream().map(node -> node.element))
                 .anyMatch(node -> isTemporary(relation(node).name()));
     QualifiedName name =
         temporary
-            ? scope.names().createdTemporary(statement.name())
-            : scope.names().created(statement.name());
-    PropertyGraphDefinition old = statement.orReplace() ? scope.catalog().graph(name) : null;
-    if (statement.ifNotExists() && scope.isRelation(name)) {
+            ? scope.names().createdTemporary(statement.name)
+            : scope.names().created(statement.name);
+    PropertyGraphDefinition old = statement.orReplace ? scope.catalog().graph(name) : null;
+    if (statement.ifNotExists && scope.isRelation(name)) {
       return DdlScope.skipped(statement.title(), "relation \"" + name.name() + "\" already exists");
     }
     if (old == null) {
-      scope.requireFree(statement.name(), name);
+      scope.requireFree(statement.name, name);
     }
     List<CatalogChange> changes = new ArrayList<>();
     if (temporary && !scope.names().hasTemporarySchema()) {
@@ -94,7 +94,7 @@ public final class GraphPlanner {
     replaced = old;
     vertexTables.forEach(node -> addVertexTable(node, table(node, name)));
     List<PropertyGraphDefinition.EdgeTable> edges =
-        edgeTables.stream().map(node -> edgeTable(node, table(node.element(), name))).toList();
+        edgeTables.stream().map(node -> edgeTable(node, table(node.element, name))).toList();
     if (!obstacles.isEmpty()
         && edges.stream().anyMatch(PropertyGraphDefinition.EdgeTable::isLearned)) {
       throw StatementErrors.unsupported(
@@ -128,12 +128,11 @@ public final class GraphPlanner {
   }
 
   private SchemaMember relation(VertexTable node) {
-    return scope.names().findTable(node.table()) == null
-            && scope.names().find(node.table(), scope.catalog()::view)
-                instanceof ViewDefinition view
+    return scope.names().findTable(node.table) == null
+            && scope.names().find(node.table, scope.catalog()::view) instanceof ViewDefinition view
             && scope.catalog().partitioned(view.id()) == null
         ? view
-        : scope.names().allStored(node.table(), "be part of a graph");
+        : scope.names().allStored(node.table, "be part of a graph");
   }
 
   private TableDefinition table(VertexTable node, QualifiedName graph) {
@@ -184,8 +183,8 @@ public final class GraphPlanner {
   }
 
   private String alias(VertexTable node) {
-    SqlIdentifier written = node.alias();
-    SqlIdentifier place = written == null ? node.table() : written;
+    SqlIdentifier written = node.alias;
+    SqlIdentifier place = written == null ? node.table : written;
     String alias = CatalogNames.last(place);
     if (!aliases.add(alias)) {
       throw StatementErrors.at(
@@ -199,7 +198,7 @@ public final class GraphPlanner {
 
   /** The declared key, in the order of an enforced key with its columns; or the primary key. */
   private List<Integer> vertexKey(VertexTable node, TableDefinition table) {
-    SqlNodeList written = node.key();
+    SqlNodeList written = node.key;
     if (written == null) {
       return primaryKey(node, table);
     }
@@ -226,10 +225,10 @@ public final class GraphPlanner {
   }
 
   private PropertyGraphDefinition.EdgeTable edgeTable(EdgeTable node, TableDefinition table) {
-    VertexTable element = node.element();
+    VertexTable element = node.element;
     String alias = alias(element);
-    End source = end(node.source(), table, "SOURCE");
-    End destination = end(node.destination(), table, "DESTINATION");
+    End source = end(node.source, table, "SOURCE");
+    End destination = end(node.destination, table, "DESTINATION");
     return new PropertyGraphDefinition.EdgeTable(
         alias,
         table.id(),
@@ -247,7 +246,7 @@ public final class GraphPlanner {
   /** Reads the options: PROBABILITY LEARNED is the only one. */
   private static boolean isLearned(EdgeTable node) {
     boolean learned = false;
-    for (SqlNode entry : node.options()) {
+    for (SqlNode entry : node.options) {
       OptionEntry option = (OptionEntry) entry;
       if (!Options.name(option).equals("probability")
           || !Options.text(option).equalsIgnoreCase("learned")) {
@@ -296,7 +295,7 @@ public final class GraphPlanner {
 
   /** The declared key, or the primary key. A plain table may have none. */
   private List<Integer> edgeKey(VertexTable node, TableDefinition table) {
-    SqlNodeList written = node.key();
+    SqlNodeList written = node.key;
     if (written != null) {
       return CatalogNames.columns(table, written);
     }
@@ -312,10 +311,10 @@ public final class GraphPlanner {
   private record End(int vertexTable, List<Integer> columns, @Nullable List<Integer> targets) {}
 
   private End end(EndPoint node, TableDefinition edge, String words) {
-    int position = vertexTable(node.vertexTable());
+    int position = vertexTable(node.vertexTable);
     PropertyGraphDefinition.VertexTable vertex = vertices.get(position);
     End end =
-        node.key() instanceof SqlNodeList written
+        node.key instanceof SqlNodeList written
             ? declared(node, CatalogNames.columns(edge, written), position)
             : new End(position, foreignKey(node, edge, vertex, words), null);
     List<Integer> targets = Objects.requireNonNullElse(end.targets(), vertex.keyColumns());
@@ -348,7 +347,7 @@ public final class GraphPlanner {
   private End declared(EndPoint node, List<Integer> columns, int vertexTable) {
     PropertyGraphDefinition.VertexTable vertex = vertices.get(vertexTable);
     List<Integer> targets =
-        node.referencedColumns() instanceof SqlNodeList referenced
+        node.referencedColumns instanceof SqlNodeList referenced
             ? CatalogNames.columns(vertexRows.get(vertexTable), referenced)
             : vertex.keyColumns();
     if (columns.size() != targets.size()) {

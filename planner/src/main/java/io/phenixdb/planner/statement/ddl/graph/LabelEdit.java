@@ -24,15 +24,15 @@ record LabelEdit(AlterElementTable statement) {
   /** The element table after the statement. */
   VertexTable of(VertexTable table) {
     List<LabelClause> labels = new ArrayList<>(table.labelClauses());
-    switch (statement.action()) {
+    switch (statement.action) {
       case ADD_LABELS -> labels.addAll(statement.labels());
       case DROP_LABEL -> labels.remove(position(labels));
-      case ADD_PROPERTIES -> edit(labels, properties -> properties.addAll(written().properties()));
+      case ADD_PROPERTIES -> edit(labels, properties -> properties.addAll(written().properties));
       case DROP_PROPERTIES ->
           edit(
               labels,
               properties ->
-                  written().properties().forEach(name -> drop(properties, (SqlIdentifier) name)));
+                  written().properties.forEach(name -> drop(properties, (SqlIdentifier) name)));
     }
     if (labels.isEmpty()) {
       throw StatementErrors.at(
@@ -42,7 +42,7 @@ record LabelEdit(AlterElementTable statement) {
           "add another label first, or drop the element table");
     }
     return new VertexTable(
-        table.getParserPosition(), table.table(), table.alias(), table.key(), Trees.list(labels));
+        table.getParserPosition(), table.table, table.alias, table.key, Trees.list(labels));
   }
 
   /** Refuses a new property whose name has another value under another label of the table. */
@@ -57,14 +57,14 @@ record LabelEdit(AlterElementTable statement) {
             written(),
             SqlState.INVALID_OBJECT_DEFINITION,
             "property \"%s\" has different expressions under the labels of element table \"%s\""
-                .formatted(added.name(), CatalogNames.last(statement.alias())));
+                .formatted(added.name(), CatalogNames.last(statement.alias)));
       }
     }
   }
 
   private List<Property> properties(PropertyGraphDefinition graph) {
     return graph.elementTables().stream()
-        .filter(table -> table.alias().equals(CatalogNames.last(statement.alias())))
+        .filter(table -> table.alias().equals(CatalogNames.last(statement.alias)))
         .flatMap(table -> table.labels().stream())
         .flatMap(label -> label.properties().stream())
         .toList();
@@ -75,7 +75,7 @@ record LabelEdit(AlterElementTable statement) {
   }
 
   private static String name(LabelClause label) {
-    return CatalogNames.last(Objects.requireNonNull(label.name()));
+    return CatalogNames.last(Objects.requireNonNull(label.name));
   }
 
   private int position(List<LabelClause> labels) {
@@ -85,14 +85,14 @@ record LabelEdit(AlterElementTable statement) {
           written(),
           SqlState.UNDEFINED_OBJECT,
           "element table \"%s\" has no label \"%s\""
-              .formatted(CatalogNames.last(statement.alias()), name(written())));
+              .formatted(CatalogNames.last(statement.alias), name(written())));
     }
     return position;
   }
 
   private void edit(List<LabelClause> labels, Consumer<List<SqlNode>> change) {
     int position = position(labels);
-    List<SqlNode> properties = new ArrayList<>(labels.get(position).properties());
+    List<SqlNode> properties = new ArrayList<>(labels.get(position).properties);
     change.accept(properties);
     labels.set(position, GraphSyntax.label(name(written()), properties));
   }

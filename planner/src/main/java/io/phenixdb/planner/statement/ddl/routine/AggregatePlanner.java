@@ -39,7 +39,7 @@ public final class AggregatePlanner {
     this.scope = scope;
     this.types = new RoutineTypes(scope.context(), scope.queries());
     this.statement = statement;
-    this.clauses = statement.clauses();
+    this.clauses = statement.clauses;
   }
 
   /** The statement's command. */

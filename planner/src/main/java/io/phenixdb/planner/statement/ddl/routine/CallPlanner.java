@@ -33,7 +33,7 @@ public final class CallPlanner {
 
   /** Plans CALL. */
   public static Command plan(CallProcedure statement, DdlScope scope) {
-    SqlCall call = statement.call();
+    SqlCall call = statement.call;
     InterpretedCalls calls = new InterpretedCalls(scope.context(), scope.queries());
     List<FunctionDefinition> candidates = UserFunctionNames.candidates(call, scope.context());
     String name = call.getOperator().getName();

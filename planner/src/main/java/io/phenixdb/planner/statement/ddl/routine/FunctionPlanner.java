@@ -66,7 +66,7 @@ public final class FunctionPlanner {
 
   /** Plans CREATE FUNCTION and CREATE PROCEDURE. */
   public Command create(CreateFunction statement) {
-    CreateFunction.Clauses clauses = statement.clauses();
+    CreateFunction.Clauses clauses = statement.clauses;
     SqlIdentifier written = new SqlIdentifier(clauses.name(), statement.getParserPosition());
     boolean temporary =
         !written.isSimple()
@@ -324,7 +324,7 @@ public final class FunctionPlanner {
           "overloads of " + known.name().name() + " cannot differ only in a domain or a text type",
           "give it another name, or drop the other one first");
     }
-    if (!statement.clauses().replace()) {
+    if (!statement.clauses.replace()) {
       throw StatementErrors.at(
           statement,
           SqlState.DUPLICATE_FUNCTION,
@@ -342,7 +342,7 @@ public final class FunctionPlanner {
 
   /** Plans the other statements about routines and triggers. */
   public Command plan(RoutineStatement statement) {
-    return switch (statement.action()) {
+    return switch (statement.action) {
       case RoutineStatement.Drop drop -> drop(statement, drop);
       case RoutineStatement.Alter alter ->
           put(statement, changed(names.required(alter.name()), alter.traits()));

@@ -30,7 +30,7 @@ public record TriggerPlanner(DdlScope scope) {
 
   /** Plans CREATE TRIGGER. */
   public Command create(CreateTrigger statement) {
-    CreateTrigger.Clauses clauses = statement.clauses();
+    CreateTrigger.Clauses clauses = statement.clauses;
     SqlIdentifier written = new SqlIdentifier(clauses.table(), statement.getParserPosition());
     Subject subject = subject(written);
     TriggerDefinition known = find(subject, clauses.name());
@@ -145,7 +145,7 @@ public record TriggerPlanner(DdlScope scope) {
 
   /** The rows of a view have INSTEAD OF triggers, and nothing else has. */
   private static void checkTiming(CreateTrigger statement, Subject subject) {
-    CreateTrigger.Clauses clauses = statement.clauses();
+    CreateTrigger.Clauses clauses = statement.clauses;
     if (subject.table() != null) {
       if (clauses.instead()) {
         throw StatementErrors.at(
@@ -231,7 +231,7 @@ public record TriggerPlanner(DdlScope scope) {
   /** The built-in function that the statement names, unless a user has defined one of that name. */
   private TriggerDefinition.@Nullable BuiltIn builtIn(
       CreateTrigger statement, @Nullable TableDefinition table) {
-    CreateTrigger.Clauses clauses = statement.clauses();
+    CreateTrigger.Clauses clauses = statement.clauses;
     TriggerDefinition.BuiltIn function = TriggerFunctions.named(clauses.function());
     if (function == null
         || !UserFunctionNames.named(clauses.function(), scope.context()).isEmpty()) {
@@ -258,7 +258,7 @@ public record TriggerPlanner(DdlScope scope) {
   }
 
   private FunctionDefinition function(CreateTrigger statement) {
-    List<String> name = statement.clauses().function();
+    List<String> name = statement.clauses.function();
     FunctionDefinition function =
         UserFunctionNames.named(name, scope.context()).stream()
             .filter(each -> each.inputs().isEmpty())

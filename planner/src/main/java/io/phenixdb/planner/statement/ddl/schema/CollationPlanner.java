@@ -27,18 +27,18 @@ public record CollationPlanner(DdlScope scope) {
 
   /** Plans CREATE COLLATION. */
   public Command create(CreateCollation statement) {
-    QualifiedName name = scope.names().created(statement.name());
+    QualifiedName name = scope.names().created(statement.name);
     if (scope.catalog().collations().containsKey(name)) {
       String message = "collation \"" + name.name() + "\" already exists";
-      if (statement.ifNotExists()) {
+      if (statement.ifNotExists) {
         return DdlScope.skipped(statement.title(), message);
       }
-      throw StatementErrors.at(statement.name(), SqlState.DUPLICATE_OBJECT, message);
+      throw StatementErrors.at(statement.name, SqlState.DUPLICATE_OBJECT, message);
     }
     Collation model =
-        statement.source() instanceof SqlNodeList options
+        statement.source instanceof SqlNodeList options
             ? of(name, options)
-            : scope.names().collation((SqlIdentifier) statement.source());
+            : scope.names().collation((SqlIdentifier) statement.source);
     return DdlScope.changed(
         statement.title(),
         List.of(

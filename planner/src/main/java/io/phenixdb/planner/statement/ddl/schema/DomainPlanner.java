@@ -42,17 +42,17 @@ public record DomainPlanner(DdlScope scope) {
 
   /** Plans CREATE DOMAIN. */
   public Command create(CreateDomain statement) {
-    var definition = statement.definition();
-    QualifiedName name = scope.names().created(definition.name());
-    new TypePlanner(scope).requireFree(definition.name(), name);
+    var definition = statement.definition;
+    QualifiedName name = scope.names().created(definition.name);
+    new TypePlanner(scope).requireFree(definition.name, name);
 
-    var properties = definition.properties();
+    var properties = definition.properties;
     if (properties.identity() != null || properties.generation() != null) {
       throw StatementErrors.at(
           statement, SqlState.SYNTAX_ERROR, "a domain has no identity and no generated values");
     }
-    DataType type = scope.storedType(definition.type());
-    long baseId = scope.domainId(definition.type());
+    DataType type = scope.storedType(definition.type);
+    long baseId = scope.domainId(definition.type);
     String defaultSql =
         properties.defaultValue() == null
                 && scope.catalog().type(baseId) instanceof TypeDefinition base
@@ -100,7 +100,7 @@ public record DomainPlanner(DdlScope scope) {
     draft.checks.addAll(domain.checks());
     new ConstraintPlanner(scope).add(draft, constraint, null);
     CheckDefinition planned = draft.checks.removeLast();
-    return constraint.name() != null
+    return constraint.name != null
         ? planned
         : new CheckDefinition(
             Naming.free(
@@ -110,36 +110,36 @@ public record DomainPlanner(DdlScope scope) {
 
   /** Plans ALTER DOMAIN. */
   public Command alter(AlterDomain statement) {
-    TypeDefinition domain = new TypePlanner(scope).find(statement.name());
+    TypeDefinition domain = new TypePlanner(scope).find(statement.name);
     if (!domain.isDomain()) {
       throw StatementErrors.at(
-          statement.name(),
+          statement.name,
           SqlState.WRONG_OBJECT_TYPE,
           "\"" + domain.name().name() + "\" is not a domain");
     }
     String title = statement.title();
-    return switch (statement.action()) {
+    return switch (statement.action) {
       case SetColumnDefault set -> {
-        String text = new ColumnPlanner(scope).defaultText(set.value(), domain.type());
+        String text = new ColumnPlanner(scope).defaultText(set.value, domain.type());
         yield changed(title, domain.with(domain.nullable(), text, domain.checks()));
       }
       case SetColumnNotNull set -> {
-        TypeDefinition after = domain.with(!set.notNull(), domain.defaultSql(), domain.checks());
-        yield set.notNull() ? verified(title, after) : changed(title, after);
+        TypeDefinition after = domain.with(!set.notNull, domain.defaultSql(), domain.checks());
+        yield set.notNull ? verified(title, after) : changed(title, after);
       }
-      case AddConstraint add when add.constraint().timing().notValid() ->
-          changed(title, with(domain, check(domain, add.constraint()).withNotValid(true)));
+      case AddConstraint add when add.constraint.timing.notValid() ->
+          changed(title, with(domain, check(domain, add.constraint).withNotValid(true)));
       case NamedAction validate ->
-          verified(title, replaced(domain, validate.name(), check -> check.withNotValid(false)));
+          verified(title, replaced(domain, validate.name, check -> check.withNotValid(false)));
       case RenameConstraint rename -> {
-        String name = CatalogNames.last(rename.newName());
+        String name = CatalogNames.last(rename.newName);
         if (domain.checks().stream().anyMatch(check -> check.name().equals(name))) {
           throw StatementErrors.at(
               rename, SqlState.DUPLICATE_OBJECT, "constraint \"" + name + "\" already exists");
         }
-        yield changed(title, replaced(domain, rename.constraint(), check -> check.named(name)));
+        yield changed(title, replaced(domain, rename.constraint, check -> check.named(name)));
       }
-      case AddConstraint add -> verified(title, with(domain, check(domain, add.constraint())));
+      case AddConstraint add -> verified(title, with(domain, check(domain, add.constraint)));
       case DropConstraint drop -> without(title, domain, drop);
       default -> throw new IllegalStateException("no action of a domain: " + statement);
     };
@@ -176,17 +176,17 @@ public record DomainPlanner(DdlScope scope) {
   }
 
   private Command without(String title, TypeDefinition domain, DropConstraint drop) {
-    String name = CatalogNames.last(drop.constraint());
+    String name = CatalogNames.last(drop.constraint);
     List<CheckDefinition> rest =
         domain.checks().stream().filter(check -> !check.name().equals(name)).toList();
     if (rest.size() < domain.checks().size()) {
       return changed(title, with(domain, rest));
     }
     String message = missing(name, domain);
-    if (drop.ifExists()) {
+    if (drop.ifExists) {
       return DdlScope.skipped(title, message);
     }
-    throw StatementErrors.at(drop.constraint(), SqlState.UNDEFINED_OBJECT, message);
+    throw StatementErrors.at(drop.constraint, SqlState.UNDEFINED_OBJECT, message);
   }
 
   /** The change, and an UPDATE of each column of the domain to what it is, which checks it. */

@@ -49,10 +49,10 @@ public final class DropPlanner {
 
   /** Plans DROP. */
   public Command plan(DropStatement statement) {
-    DropSet drops = new DropSet(scope, statement.cascade());
-    for (SqlNode node : statement.names()) {
+    DropSet drops = new DropSet(scope, statement.cascade);
+    for (SqlNode node : statement.names) {
       SqlIdentifier name = (SqlIdentifier) node;
-      switch (statement.object()) {
+      switch (statement.object) {
         case TABLE -> table(drops, statement, name);
         case VIEW -> view(drops, statement, name);
         case MATERIALIZED_VIEW -> materializedView(drops, statement, name);
@@ -64,7 +64,7 @@ public final class DropPlanner {
         case TYPE, DOMAIN -> type(drops, statement, name);
         case COLLATION -> collation(drops, statement, name);
         case SERVER, CONSTRAINT, TRIGGER, POLICY ->
-            throw new IllegalStateException("another planner drops " + statement.object());
+            throw new IllegalStateException("another planner drops " + statement.object);
         case TIER -> tier(statement, name);
         case COLUMN ->
             throw StatementErrors.at(
@@ -89,7 +89,7 @@ public final class DropPlanner {
     TypeDefinition type = scope.names().findType(name);
     if (type == null) {
       absent(statement, name, SqlState.UNDEFINED_OBJECT);
-    } else if (statement.object() == SchemaObject.DOMAIN && !type.isDomain()) {
+    } else if (statement.object == SchemaObject.DOMAIN && !type.isDomain()) {
       throw StatementErrors.at(
           name,
           SqlState.WRONG_OBJECT_TYPE,
@@ -212,7 +212,7 @@ public final class DropPlanner {
       drops.add(textIndex);
     } else if (vectorIndex != null) {
       drops.add(vectorIndex);
-    } else if (!statement.ifExists()
+    } else if (!statement.ifExists
         && scope.names().find(name, this::indexShortenedTo) instanceof IndexDefinition longer) {
       drops.add(longer);
     } else {
@@ -272,11 +272,11 @@ public final class DropPlanner {
 
   private void absent(DropStatement statement, SqlIdentifier name, SqlState state) {
     String sentence =
-        statement.object().words().toLowerCase(java.util.Locale.ROOT)
+        statement.object.words().toLowerCase(java.util.Locale.ROOT)
             + " \""
             + CatalogNames.text(name)
             + "\" does not exist";
-    if (!statement.ifExists()) {
+    if (!statement.ifExists) {
       throw StatementErrors.at(name, state, sentence);
     }
     skipped.add(sentence);

@@ -18,22 +18,20 @@ import org.jspecify.annotations.Nullable;
 public record ExtensionPlanner(DdlScope scope) {
   /** Plans CREATE, DROP or COMMENT ON. */
   public Command plan(ExtensionStatement statement) {
-    String name = statement.names().getFirst();
+    String name = statement.names.getFirst();
     if (!new AccessCheck(scope.context()).mayCreateSchemas()) {
       return DdlScope.skipped(statement.title(), name + " is built in");
     }
     Map<String, InstalledExtension> installed = scope.catalog().extensions();
     List<CatalogChange> changes =
-        switch (statement.action()) {
+        switch (statement.action) {
           case CREATE -> installed.containsKey(name) ? List.of() : put(name, null);
           case COMMENT_ON ->
               put(
                   name,
-                  statement.comment().equals(ExtensionComments.of(name))
-                      ? null
-                      : statement.comment());
+                  statement.comment.equals(ExtensionComments.of(name)) ? null : statement.comment);
           case DROP ->
-              statement.names().stream()
+              statement.names.stream()
                   .filter(installed::containsKey)
                   .<CatalogChange>map(CatalogChange.DropExtension::new)
                   .toList();

@@ -33,11 +33,11 @@ public record MaterializedViewPlanner(DdlScope scope) {
 
   /** Plans CREATE MATERIALIZED VIEW. */
   public Command create(CreateMaterializedView statement) {
-    CreateMaterializedView.Clauses clauses = statement.clauses();
+    CreateMaterializedView.Clauses clauses = statement.clauses;
     if (clauses.prebuilt()) {
       return new PrebuiltViewPlanner(scope).plan(statement);
     }
-    if (clauses.refresh() != null && clauses.refresh().finalBefore() instanceof SqlNode time) {
+    if (clauses.refresh() != null && clauses.refresh().finalBefore instanceof SqlNode time) {
       throw StatementErrors.at(
           time, SqlState.SYNTAX_ERROR, "FINAL BEFORE needs ON PREBUILT TABLE, whose rows it keeps");
     }
@@ -74,15 +74,15 @@ public record MaterializedViewPlanner(DdlScope scope) {
 
   /** Plans REFRESH MATERIALIZED VIEW. */
   public Command refresh(RefreshMaterializedView statement) {
-    TableDefinition table = find(scope, statement.name());
+    TableDefinition table = find(scope, statement.name);
     if (table == null) {
-      throw undefined(scope, statement.name());
+      throw undefined(scope, statement.name);
     }
     if (table.continuous() != null) {
       return new AggregateQueries(table, scope.context(), scope.queries())
-          .refresh(statement.withData());
+          .refresh(statement.withData);
     }
-    return new Command.RefreshView(table, statement.withData() ? filling(table) : null);
+    return new Command.RefreshView(table, statement.withData ? filling(table) : null);
   }
 
   private static Substatement filling(TableDefinition view) {

@@ -55,8 +55,8 @@ final class PartitionBounds {
     this.viewId = scope.newId();
     DdlScope.requireNoParameters(bound, "the bound of a partition");
     requireFit();
-    SqlNodeList values = bound.values();
-    SqlNodeList to = bound.to();
+    SqlNodeList values = bound.values;
+    SqlNodeList to = bound.to;
     List<DataType> key = PartitionKeys.types(partitioning, parent.table(), scope);
     for (int i = 0; i < size(values) + size(to); i++) {
       SqlNode value =
@@ -70,17 +70,17 @@ final class PartitionBounds {
 
   private void requireFit() {
     int columns = partitioning.columnIds().size();
-    PartitionBound.Remainder remainder = bound.remainder();
+    PartitionBound.Remainder remainder = bound.remainder;
     boolean fits =
         remainder != null
             ? partitioning.byHash() && remainder.value() < remainder.modulus()
-            : bound.values() == null
+            : bound.values == null
                 ? !partitioning.byHash()
-                : bound.to() == null
+                : bound.to == null
                     ? partitioning.byList()
                     : partitioning.byRange()
-                        && size(bound.to()) == columns
-                        && size(bound.values()) == columns;
+                        && size(bound.to) == columns
+                        && size(bound.values) == columns;
     if (!fits) {
       throw StatementErrors.at(
           bound,
@@ -109,7 +109,7 @@ final class PartitionBounds {
   }
 
   private boolean isWord(String text) {
-    return bound.to() == null
+    return bound.to == null
         ? text.equals(PartitionConditions.NULL)
         : text.equals(PartitionConditions.MIN) || text.equals(PartitionConditions.MAX);
   }
@@ -130,13 +130,13 @@ final class PartitionBounds {
   }
 
   private Partition partition(List<String> all) {
-    if (bound.remainder() instanceof PartitionBound.Remainder remainder) {
+    if (bound.remainder instanceof PartitionBound.Remainder remainder) {
       return new Partition(
           viewId,
           List.of(Integer.toString(remainder.modulus()), Integer.toString(remainder.value())),
           List.of());
     }
-    int first = size(bound.values());
+    int first = size(bound.values);
     return new Partition(viewId, all.subList(0, first), all.subList(first, all.size()));
   }
 

@@ -52,12 +52,12 @@ public final class PartitionPlanner {
   public PartitionPlanner(DdlScope scope, PartitionStatement statement) {
     this.scope = scope;
     this.statement = statement;
-    this.parent = PartitionedRelation.of(statement.table(), scope);
+    this.parent = PartitionedRelation.of(statement.table, scope);
     this.table = parent.table();
     Partitioning partitioning = parent.partitioning();
     if (partitioning == null) {
       throw StatementErrors.at(
-          statement.table(),
+          statement.table,
           SqlState.WRONG_OBJECT_TYPE,
           "table " + parent.name() + " is not partitioned",
           "create it with PARTITION BY RANGE (column)");
@@ -67,7 +67,7 @@ public final class PartitionPlanner {
 
   /** The statement's command. */
   public Command plan() {
-    return switch (statement.action()) {
+    return switch (statement.action) {
       case CREATE, CREATE_IF_ABSENT -> create();
       case ATTACH -> attach();
       case DETACH -> detach();
@@ -76,19 +76,18 @@ public final class PartitionPlanner {
 
   private Command create() {
     QualifiedName name =
-        statement.creation().temporary()
-            ? scope.names().createdTemporary(statement.name())
-            : scope.names().created(statement.name());
-    if (statement.action() == PartitionStatement.Action.CREATE_IF_ABSENT
-        && scope.isRelation(name)) {
+        statement.creation.temporary()
+            ? scope.names().createdTemporary(statement.name)
+            : scope.names().created(statement.name);
+    if (statement.action == PartitionStatement.Action.CREATE_IF_ABSENT && scope.isRelation(name)) {
       return DdlScope.skipped(statement.title(), "relation \"" + name.name() + "\" already exists");
     }
-    scope.requireFree(statement.name(), name);
+    scope.requireFree(statement.name, name);
     requireSameLifetime(name);
     Command created = created(name);
     List<Function<DdlScope, Command>> stages = new ArrayList<>();
     stages.add(_ -> created);
-    for (SqlNode constraint : statement.creation().constraints()) {
+    for (SqlNode constraint : statement.creation.constraints()) {
       stages.add(
           AlterTablePlanner.stage(
               Trees.name(name),
@@ -102,7 +101,7 @@ public final class PartitionPlanner {
 
   private Command created(QualifiedName name) {
     PartitionBounds bounds = bounds();
-    PartitionClause clause = statement.creation().partitioning();
+    PartitionClause clause = statement.creation.partitioning();
     Partitioning own = clause == null ? null : PartitionKeys.plan(clause, table, scope);
     requireRoom(own);
     List<Integer> order = parent.view() == null ? List.of() : parent.path().getLast().columnOrder();
@@ -122,7 +121,7 @@ public final class PartitionPlanner {
     String temporary = scope.context().temporarySchema();
     if (name.schema().equals(temporary) != table.name().schema().equals(temporary)) {
       throw StatementErrors.at(
-          statement.name(),
+          statement.name,
           SqlState.WRONG_OBJECT_TYPE,
           "a table and its partitions are all temporary or all permanent");
     }
@@ -137,7 +136,7 @@ public final class PartitionPlanner {
   }
 
   private PartitionBounds bounds() {
-    return new PartitionBounds(Objects.requireNonNull(statement.bound()), parent, scope);
+    return new PartitionBounds(Objects.requireNonNull(statement.bound), parent, scope);
   }
 
   /** What is true for the rows of a new partition alone. */
@@ -167,11 +166,11 @@ public final class PartitionPlanner {
 
   /** The rows move into the table, and a view takes the place of the one that they were in. */
   private Command attach() {
-    TableDefinition other = scope.names().filledByUsers(statement.name());
+    TableDefinition other = scope.names().filledByUsers(statement.name);
     CatalogNames.requireLocal(other, statement, "be a partition");
     requireSameLifetime(other.name());
     AttachedTable attached = new AttachedTable(scope, other, parent);
-    attached.requireFit(statement.name());
+    attached.requireFit(statement.name);
     requireRoom(other.partitioning());
     PartitionBounds bounds = bounds();
     DropSet drops = new DropSet(scope, false);
@@ -224,12 +223,12 @@ public final class PartitionPlanner {
 
   /** The rows move into a table that takes the place of the view. */
   private Command detach() {
-    PartitionedRelation partition = PartitionedRelation.partition(statement.name(), scope);
+    PartitionedRelation partition = PartitionedRelation.partition(statement.name, scope);
     if (partition == null || level.path(partition.id()).size() != 1) {
       throw StatementErrors.at(
-          statement.name(),
+          statement.name,
           SqlState.UNDEFINED_TABLE,
-          "\"" + CatalogNames.text(statement.name()) + "\" is no partition of " + parent.name());
+          "\"" + CatalogNames.text(statement.name) + "\" is no partition of " + parent.name());
     }
     DetachedTable detached = new DetachedTable(scope, partition);
     DropSet indexes = new DropSet(scope, false);

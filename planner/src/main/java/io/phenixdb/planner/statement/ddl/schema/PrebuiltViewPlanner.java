@@ -34,7 +34,7 @@ import org.apache.calcite.sql.SqlNode;
 record PrebuiltViewPlanner(DdlScope scope) {
 
   Command plan(CreateMaterializedView statement) {
-    CreateMaterializedView.Clauses clauses = statement.clauses();
+    CreateMaterializedView.Clauses clauses = statement.clauses;
     if (clauses.ifNotExists() || clauses.columns() != null || !clauses.withData()) {
       throw StatementErrors.unsupported(
           statement,
@@ -56,7 +56,7 @@ record PrebuiltViewPlanner(DdlScope scope) {
     TableDefinition view = draft.definition();
     List<Command> steps = new ArrayList<>();
     steps.add(DdlScope.changed(statement.title(), List.of(new CatalogChange.AlterTable(view))));
-    if (refresh != null && refresh.finalBefore() instanceof SqlNode time) {
+    if (refresh != null && refresh.finalBefore instanceof SqlNode time) {
       DataType type =
           view.columns()
               .get(view.ordinalOf(requireNonNull(view.continuous()).bucketColumnId()))

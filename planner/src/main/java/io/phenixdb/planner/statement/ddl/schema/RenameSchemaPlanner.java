@@ -43,15 +43,15 @@ public final class RenameSchemaPlanner {
     this.scope = scope;
     this.catalog = scope.catalog();
     this.statement = statement;
-    this.oldName = scope.context().schemaNamed(CatalogNames.last(statement.name()));
-    this.newName = CatalogNames.last(statement.newName());
+    this.oldName = scope.context().schemaNamed(CatalogNames.last(statement.name));
+    this.newName = CatalogNames.last(statement.newName);
   }
 
   /** The command. */
   public Command plan() {
     requireMovable();
     if (!SchemaPlanner.isDropped(newName, scope)) {
-      SchemaPlanner.requireFree(statement.newName(), scope);
+      SchemaPlanner.requireFree(statement.newName, scope);
     }
 
     changes.add(new CatalogChange.CreateSchema(newName));
@@ -78,11 +78,11 @@ public final class RenameSchemaPlanner {
   }
 
   private void requireMovable() {
-    scope.names().requireOwnSchema(statement.name(), oldName);
+    scope.names().requireOwnSchema(statement.name, oldName);
     if (oldName.equals(Catalog.DEFAULT_SCHEMA)
         || oldName.startsWith(Catalog.TEMPORARY_SCHEMA_PREFIX)) {
       throw StatementErrors.unsupported(
-          statement.name(),
+          statement.name,
           "the default schema and temporary schemas cannot be renamed",
           "move the objects with SET SCHEMA");
     }
@@ -96,7 +96,7 @@ public final class RenameSchemaPlanner {
             .findFirst();
     if (fixed.isPresent()) {
       throw StatementErrors.unsupported(
-          statement.name(),
+          statement.name,
           "a schema with a property graph, a collation or a continuous aggregate cannot be renamed",
           "drop " + fixed.get() + " first and create it again afterwards");
     }

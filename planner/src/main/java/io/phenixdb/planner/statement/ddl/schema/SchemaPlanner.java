@@ -38,7 +38,7 @@ public final class SchemaPlanner {
   public static Command create(CreateSchema statement, DdlScope scope) {
     String name = CatalogNames.last(statement.name());
 
-    if (exists(name, scope) && statement.ifNotExists()) {
+    if (exists(name, scope) && statement.ifNotExists) {
       return DdlScope.skipped(statement.title(), "schema \"" + name + "\" already exists");
     }
     if (isDropped(name, scope)) {
@@ -53,10 +53,10 @@ public final class SchemaPlanner {
    * its key, which locks the name and reaches all nodes of a cluster.
    */
   public static Command destroyKey(DestroySchemaKey statement, DdlScope scope) {
-    String name = CatalogNames.last(statement.schema());
+    String name = CatalogNames.last(statement.schema);
     if (exists(name, scope)) {
       throw StatementErrors.at(
-          statement.schema(),
+          statement.schema,
           SqlState.DEPENDENT_OBJECTS_STILL_EXIST,
           "schema \"" + name + "\" exists and needs its key",
           "drop the schema first");
@@ -97,13 +97,13 @@ public final class SchemaPlanner {
    * The elements in the order in which they are created; 42P15 for one that names another schema.
    */
   public static List<SqlNode> elements(CreateSchema statement) {
-    for (SqlNode element : statement.elements()) {
+    for (SqlNode element : statement.elements) {
       SqlIdentifier name =
           switch (element) {
-            case CreateSequence sequence -> sequence.name();
+            case CreateSequence sequence -> sequence.name;
             case CreateTable table -> table.name();
-            case PartitionStatement partition -> partition.name();
-            case CreateView view -> view.clauses().name();
+            case PartitionStatement partition -> partition.name;
+            case CreateView view -> view.clauses.name();
             default -> statement.name();
           };
       if (!name.isSimple()
@@ -114,7 +114,7 @@ public final class SchemaPlanner {
             CatalogNames.text(name) + " is not in the schema that is being created");
       }
     }
-    return statement.elements().stream()
+    return statement.elements.stream()
         .sorted(
             Comparator.comparingInt(element ->
                 switch (element) {

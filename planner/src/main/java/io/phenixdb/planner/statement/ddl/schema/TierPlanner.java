@@ -27,24 +27,24 @@ public record TierPlanner(DdlScope scope) {
 
   /** Plans CREATE TIER. */
   public Command plan(CreateTier statement) {
-    String name = CatalogNames.last(statement.name());
+    String name = CatalogNames.last(statement.name);
     if (exists(name)) {
-      if (statement.ifNotExists()) {
+      if (statement.ifNotExists) {
         return DdlScope.skipped(statement.title(), "tier \"" + name + "\" already exists");
       }
       throw StatementErrors.at(
-          statement.name(), SqlState.DUPLICATE_OBJECT, "tier \"" + name + "\" already exists");
+          statement.name, SqlState.DUPLICATE_OBJECT, "tier \"" + name + "\" already exists");
     }
     if (!name.matches("[a-z][a-z0-9_]{0,62}")) {
       throw StatementErrors.at(
-          statement.name(),
+          statement.name,
           SqlState.INVALID_NAME,
           "\"" + name + "\" cannot name a tier",
           "use small letters, digits and underscores");
     }
     String location = null;
     TierMirror mirror = null;
-    for (SqlNode node : statement.options()) {
+    for (SqlNode node : statement.options) {
       OptionEntry option = (OptionEntry) node;
       switch (Options.name(option)) {
         case "location" -> location = place(option, Options.text(option));
@@ -60,7 +60,7 @@ public record TierPlanner(DdlScope scope) {
     }
     if (location == null) {
       throw StatementErrors.at(
-          statement.name(),
+          statement.name,
           SqlState.INVALID_ARGUMENT,
           "a tier needs a place",
           "write WITH (location = '/path/of/a/folder') or (location = 's3://bucket/prefix')");
@@ -74,18 +74,18 @@ public record TierPlanner(DdlScope scope) {
 
   /** Plans ALTER TIER, which begins or ends a mirror. */
   public Command plan(AlterTier statement) {
-    String name = CatalogNames.last(statement.name());
+    String name = CatalogNames.last(statement.name);
     TierDefinition tier =
         scope.catalog().tiers().stream()
             .filter(each -> each.name().equals(name))
             .findFirst()
             .orElseThrow(() ->
                 StatementErrors.at(
-                    statement.name(),
+                    statement.name,
                     SqlState.UNDEFINED_OBJECT,
                     "there is no tier \"" + name + "\" of your own"));
     TierMirror mirror = tier.mirror();
-    for (SqlNode node : statement.options()) {
+    for (SqlNode node : statement.options) {
       OptionEntry option = (OptionEntry) node;
       if (!Options.name(option).equals("mirror")) {
         throw StatementErrors.at(
@@ -93,7 +93,7 @@ public record TierPlanner(DdlScope scope) {
             SqlState.INVALID_ARGUMENT,
             "a tier's " + Options.name(option) + " cannot be changed; its mirror can");
       }
-      mirror = statement.reset() ? null : mirror(option, Options.text(option));
+      mirror = statement.reset ? null : mirror(option, Options.text(option));
     }
     return DdlScope.changed(
         statement.title(),

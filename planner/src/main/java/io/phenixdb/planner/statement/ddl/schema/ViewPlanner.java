@@ -23,7 +23,7 @@ public record ViewPlanner(DdlScope scope) {
 
   /** Plans CREATE VIEW. */
   public Command plan(CreateView statement) {
-    CreateView.Clauses clauses = statement.clauses();
+    CreateView.Clauses clauses = statement.clauses;
     if (clauses.ifNotExists()
         && !clauses.temporary()
         && scope.isRelation(scope.names().created(clauses.name()))) {

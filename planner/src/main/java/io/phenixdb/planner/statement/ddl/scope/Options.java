@@ -26,7 +26,7 @@ public final class Options {
 
   /** The value as text; an option without a value is {@code true}. */
   public static String text(OptionEntry option) {
-    return option.value() == null ? "true" : text(option, option.value());
+    return option.value == null ? "true" : text(option, option.value);
   }
 
   /** The text of a literal, without quotes, or of a bare word; 22023 for anything else. */

@@ -27,17 +27,17 @@ public final class BackupPlanner {
 
   /** Plans BACKUP. */
   public static Command backup(BackupDatabase statement) {
-    return new Command.BackupDatabase(place(statement.uri()));
+    return new Command.BackupDatabase(place(statement.uri));
   }
 
   /** Plans VERIFY BACKUP. */
   public static Command verify(VerifyBackup statement) {
-    return new Command.VerifyBackup(place(statement.uri()));
+    return new Command.VerifyBackup(place(statement.uri));
   }
 
   /** Plans RESTORE. */
   public static Command restore(RestoreDatabase statement) {
-    SqlNode directory = statement.directory();
+    SqlNode directory = statement.directory;
     if (directory == null) {
       throw StatementErrors.unsupported(
           statement,
@@ -46,7 +46,7 @@ public final class BackupPlanner {
     }
     List<String> logFolders = new ArrayList<>();
     boolean skipsDestroyed = false;
-    for (SqlNode node : statement.options()) {
+    for (SqlNode node : statement.options) {
       OptionEntry option = (OptionEntry) node;
       String name = Options.name(option);
       if (name.equals("log") || name.equals("log_archive")) {
@@ -61,9 +61,9 @@ public final class BackupPlanner {
             "the options are log and log_archive, which name folders with more of the log, and destroyed_schemas = 'empty'");
       }
     }
-    SqlNode until = statement.until();
+    SqlNode until = statement.until;
     return new Command.RestoreDatabase(
-        place(statement.uri()),
+        place(statement.uri),
         folder(directory),
         logFolders,
         until == null ? null : millis(until),

@@ -48,22 +48,22 @@ public record CopyPlanner(DdlScope scope) {
 
   /** Plans COPY. */
   public PlannedStatement plan(CopyStatement statement) {
-    SqlNode file = statement.file();
-    Map<FileOption, List<String>> options = options(statement.options());
+    SqlNode file = statement.file;
+    Map<FileOption, List<String>> options = options(statement.options);
     List<String> formats = options.remove(FileOption.FORMAT);
     String format = formats == null ? "" : formats.getFirst();
-    DdlScope.requireNoParameters(statement.condition(), "the WHERE of COPY");
-    if (statement.from()) {
+    DdlScope.requireNoParameters(statement.condition, "the WHERE of COPY");
+    if (statement.from) {
       return from(statement, format, new FileOptions(options));
     }
-    if (statement.condition() != null) {
+    if (statement.condition != null) {
       throw StatementErrors.at(
-          statement.condition(),
+          statement.condition,
           SqlState.SYNTAX_ERROR,
           "COPY TO has no WHERE",
           "write COPY (SELECT ... WHERE ...) TO");
     }
-    SqlNode source = statement.isQuery() ? statement.source() : tableQuery(statement);
+    SqlNode source = statement.isQuery() ? statement.source : tableQuery(statement);
     if (scope.queries() instanceof StatementScope statementScope
         && ModificationPlanner.plan(source, statementScope)
             instanceof PlannedStatement.Modification change) {
@@ -120,22 +120,22 @@ public record CopyPlanner(DdlScope scope) {
   private Command from(CopyStatement statement, String format, FileOptions options) {
     if (statement.isQuery()) {
       throw StatementErrors.at(
-          statement.source(), SqlState.SYNTAX_ERROR, "COPY FROM needs a table, not a query");
+          statement.source, SqlState.SYNTAX_ERROR, "COPY FROM needs a table, not a query");
     }
-    SqlNode file = statement.file();
-    SqlIdentifier name = (SqlIdentifier) statement.source();
+    SqlNode file = statement.file;
+    SqlIdentifier name = (SqlIdentifier) statement.source;
     PartitionedRelation relation = target(name);
     TableDefinition table = relation.table();
     return new Command.CopyFrom(
         table,
         relation.view() instanceof ViewDefinition partition ? partition.id() : 0,
         columns(relation, statement),
-        statement.columns() != null,
+        statement.columns != null,
         file == null ? null : file(file),
-        statement.data(),
+        statement.data,
         format,
         options,
-        ordinals -> StatementTree.of(insert(relation, ordinals, statement.condition())));
+        ordinals -> StatementTree.of(insert(relation, ordinals, statement.condition)));
   }
 
   /** A table, a partition, or a view whose INSTEAD OF trigger takes the rows. */
@@ -185,7 +185,7 @@ public record CopyPlanner(DdlScope scope) {
   /** The columns of a file: those listed, or all but generated columns. */
   private static List<Integer> columns(PartitionedRelation relation, CopyStatement statement) {
     TableDefinition table = relation.table();
-    SqlNodeList listed = statement.columns();
+    SqlNodeList listed = statement.columns;
     if (listed != null) {
       return CatalogNames.columns(table, listed);
     }
@@ -196,9 +196,9 @@ public record CopyPlanner(DdlScope scope) {
   }
 
   private SqlNode tableQuery(CopyStatement statement) {
-    SqlIdentifier name = (SqlIdentifier) statement.source();
+    SqlIdentifier name = (SqlIdentifier) statement.source;
     TableDefinition table = scope.names().findTable(name);
-    SqlNodeList listed = statement.columns();
+    SqlNodeList listed = statement.columns;
     List<String> columns = new ArrayList<>();
     if (table != null) {
       List<Integer> ordinals = columns(new PartitionedRelation(table, null), statement);
@@ -234,7 +234,7 @@ public record CopyPlanner(DdlScope scope) {
             "COPY has no option " + name,
             "the options are " + FileOption.list(Arrays.asList(FileOption.values())));
       }
-      if (options.put(option, OptionTexts.of(entry.value())) != null) {
+      if (options.put(option, OptionTexts.of(entry.value)) != null) {
         throw StatementErrors.at(entry, SqlState.SYNTAX_ERROR, "option " + name + " appears twice");
       }
     }

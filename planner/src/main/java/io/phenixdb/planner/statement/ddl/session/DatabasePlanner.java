@@ -29,21 +29,21 @@ public final class DatabasePlanner {
 
   /** Plans either statement. */
   public static Command plan(DatabaseStatement statement, DdlScope scope) {
-    String name = CatalogNames.last(statement.name());
+    String name = CatalogNames.last(statement.name);
     return statement.creates() ? create(statement, name, scope) : drop(statement, name);
   }
 
   private static Command create(DatabaseStatement statement, String name, DdlScope scope) {
     if (name.getBytes(StandardCharsets.UTF_8).length > MAX_NAME_BYTES) {
       throw StatementErrors.at(
-          statement.name(),
+          statement.name,
           SqlState.INVALID_NAME,
           "the name of a database has at most " + MAX_NAME_BYTES + " bytes");
     }
     String template = null;
     AccessControl access = scope.catalog().access();
     String owner = access.isSuperuser(scope.context().user()) ? null : scope.context().user();
-    for (SqlNode node : statement.options()) {
+    for (SqlNode node : statement.options) {
       OptionEntry option = (OptionEntry) node;
       String value = Options.text(option);
       String folded = value.toLowerCase(Locale.ROOT);
@@ -72,7 +72,7 @@ public final class DatabasePlanner {
         default -> throw unknown(option);
       }
     }
-    return new Command.CreateDatabase(name, template, owner, statement.conditional());
+    return new Command.CreateDatabase(name, template, owner, statement.conditional);
   }
 
   /** The role that owns a new database; null for the bootstrap superuser. */
@@ -83,12 +83,12 @@ public final class DatabasePlanner {
   }
 
   private static Command drop(DatabaseStatement statement, String name) {
-    for (SqlNode option : statement.options()) {
+    for (SqlNode option : statement.options) {
       if (!Options.name((OptionEntry) option).equals("force")) {
         throw unknown((OptionEntry) option);
       }
     }
-    return new Command.DropDatabase(name, statement.conditional(), !statement.options().isEmpty());
+    return new Command.DropDatabase(name, statement.conditional, !statement.options.isEmpty());
   }
 
   private static void require(SqlNode place, boolean holds, String rule) {

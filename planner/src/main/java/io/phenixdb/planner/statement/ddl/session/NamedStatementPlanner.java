@@ -20,21 +20,21 @@ public final class NamedStatementPlanner {
   /** Plans PREPARE. PostgreSQL ignores the lengths and precisions of the types. */
   public static Command prepare(PrepareNamed prepare) {
     int parameters =
-        Calls.within(prepare.statement(), SqlIdentifier.class).stream()
+        Calls.within(prepare.statement, SqlIdentifier.class).stream()
             .mapToInt(ExecuteArguments::parameterNumber)
-            .reduce(prepare.types().size(), Math::max);
+            .reduce(prepare.types.size(), Math::max);
     List<String> types =
-        prepare.types().stream()
+        prepare.types.stream()
             .map(CanonicalText::of)
             .map(FunctionPlanner::withoutModifier)
             .toList();
-    String sql = CanonicalText.of(BuiltInCalls.qualified(prepare.statement()));
+    String sql = CanonicalText.of(BuiltInCalls.qualified(prepare.statement));
     return new Command.PrepareNamed(
-        CatalogNames.last(prepare.name()), new NamedStatement(sql, types, parameters));
+        CatalogNames.last(prepare.name), new NamedStatement(sql, types, parameters));
   }
 
   /** Asks the session for the statement of a name; see {@link ExecuteArguments}. */
   public static Command execute(ExecuteNamed execute) {
-    return new Command.ExecuteNamed(CatalogNames.last(execute.name()));
+    return new Command.ExecuteNamed(CatalogNames.last(execute.name));
   }
 }

@@ -45,36 +45,36 @@ public record SessionPlanner(DdlScope scope) {
 
   /** Plans BEGIN. */
   public static Command begin(BeginTransaction statement) {
-    TransactionMode mode = statement.mode();
+    TransactionMode mode = statement.mode;
     return new Command.Begin(isolation(mode.isolation()), mode.readOnly(), mode.deferrable());
   }
 
   /** Plans ROLLBACK. */
   public static Command rollback(RollbackTransaction statement) {
-    SqlIdentifier savepoint = statement.savepoint();
+    SqlIdentifier savepoint = statement.savepoint;
     return savepoint == null
-        ? new Command.Rollback(statement.chain())
+        ? new Command.Rollback(statement.chain)
         : new Command.RollbackToSavepoint(CatalogNames.last(savepoint));
   }
 
   /** Plans LOCK TABLE. */
   public static Command lock(LockTables statement, DdlScope scope) {
     return new Command.LockTables(
-        scope.names().wholeTables(statement.tables()),
-        LockMode.valueOf(statement.mode().name()),
-        statement.atOnce(),
+        scope.names().wholeTables(statement.tables),
+        LockMode.valueOf(statement.mode.name()),
+        statement.atOnce,
         true);
   }
 
   /** Plans LISTEN, UNLISTEN and NOTIFY. */
   public static Command channel(ChannelStatement statement) {
-    SqlIdentifier name = statement.channel();
-    SqlNode payload = statement.payload();
+    SqlIdentifier name = statement.channel;
+    SqlNode payload = statement.payload;
     if (name == null) {
       return new Command.Unlisten(null);
     }
     String channel = CatalogNames.last(name);
-    return switch (statement.kind()) {
+    return switch (statement.kind) {
       case LISTEN -> new Command.Listen(channel);
       case UNLISTEN -> new Command.Unlisten(channel);
       case NOTIFY ->
@@ -84,7 +84,7 @@ public record SessionPlanner(DdlScope scope) {
 
   /** Plans DISCARD. */
   public static Command discard(DiscardState statement) {
-    DiscardState.Part part = statement.part();
+    DiscardState.Part part = statement.part;
     boolean all = part == DiscardState.Part.ALL;
     return new Command.Discard(
         all || part == DiscardState.Part.PLANS,
@@ -96,7 +96,7 @@ public record SessionPlanner(DdlScope scope) {
   /** Plans SET CONSTRAINTS. */
   public Command constraints(SetConstraints statement) {
     List<QualifiedName> names = new ArrayList<>();
-    for (SqlNode written : statement.names()) {
+    for (SqlNode written : statement.names) {
       SqlIdentifier name = (SqlIdentifier) written;
       QualifiedName found =
           scope.context().find(name.names, each -> isDeferrable(each) == null ? null : each);
@@ -106,7 +106,7 @@ public record SessionPlanner(DdlScope scope) {
             SqlState.UNDEFINED_OBJECT,
             "constraint \"" + CatalogNames.text(name) + "\" does not exist");
       }
-      if (statement.deferred() && Boolean.FALSE.equals(isDeferrable(found))) {
+      if (statement.deferred && Boolean.FALSE.equals(isDeferrable(found))) {
         throw StatementErrors.at(
             name,
             SqlState.WRONG_OBJECT_TYPE,
@@ -114,7 +114,7 @@ public record SessionPlanner(DdlScope scope) {
       }
       names.add(found);
     }
-    return new Command.SetConstraints(names, statement.deferred());
+    return new Command.SetConstraints(names, statement.deferred);
   }
 
   /** Whether a constraint of a schema is deferrable; null for an unknown name. */
@@ -142,9 +142,9 @@ public record SessionPlanner(DdlScope scope) {
 
   /** Plans SET TRANSACTION. */
   public static Command transaction(SetTransaction statement) {
-    TransactionMode mode = statement.mode();
+    TransactionMode mode = statement.mode;
     return new Command.SetTransaction(
-        isolation(mode.isolation()), mode.readOnly(), statement.session());
+        isolation(mode.isolation()), mode.readOnly(), statement.session);
   }
 
   /** REPEATABLE READ is served by snapshot isolation. */
@@ -160,15 +160,15 @@ public record SessionPlanner(DdlScope scope) {
 
   /** Plans SET. */
   public Command set(SetParameter statement) {
-    String name = optionName(statement.name());
+    String name = optionName(statement.name);
     Command change = change(statement, name);
-    return statement.local() ? new Command.SetLocal(change) : change;
+    return statement.local ? new Command.SetLocal(change) : change;
   }
 
   /** The text that SET gives a setting; null for its default. A schema need not exist. */
   public @Nullable String value(SetParameter statement) {
-    SqlNode value = statement.value();
-    String name = optionName(statement.name());
+    SqlNode value = statement.value;
+    String name = optionName(statement.name);
     if (value == null) {
       return null;
     }
@@ -193,7 +193,7 @@ public record SessionPlanner(DdlScope scope) {
   }
 
   private Command change(SetParameter statement, String name) {
-    SqlNode value = statement.value();
+    SqlNode value = statement.value;
     if (value != null && (name.equals("schema") || name.equals("search_path"))) {
       String text = Options.text(value, value);
 
@@ -211,20 +211,20 @@ public record SessionPlanner(DdlScope scope) {
 
   /** ALTER SYSTEM. */
   public static Command system(AlterSystem statement) {
-    SqlIdentifier name = statement.name();
-    SqlNode value = statement.value();
+    SqlIdentifier name = statement.name;
+    SqlNode value = statement.value;
     return new Command.AlterSystem(
         name == null ? null : optionName(name),
         value == null ? null : Options.text(value, value),
-        statement.database() instanceof SqlIdentifier database ? database.getSimple() : null);
+        statement.database instanceof SqlIdentifier database ? database.getSimple() : null);
   }
 
   /** ALTER DATABASE {ADD | DRAIN | DROP | REPLACE} NODE. */
   public static Command nodes(AlterNodes statement) {
-    SqlNode dropped = statement.dropped();
-    SqlNode added = statement.added();
-    SqlNode address = statement.address();
-    SqlNode drained = statement.drained();
+    SqlNode dropped = statement.dropped;
+    SqlNode added = statement.added;
+    SqlNode address = statement.address;
+    SqlNode drained = statement.drained;
     return new Command.ChangeNodes(
         new NodeChange(
             dropped == null ? null : Options.text(dropped, dropped),
@@ -235,20 +235,18 @@ public record SessionPlanner(DdlScope scope) {
 
   /** ALTER DATABASE MOVE SHARD. */
   public static Command moveShard(MoveShard statement) {
-    SqlNode from = statement.from();
-    SqlNode to = statement.to();
+    SqlNode from = statement.from;
+    SqlNode to = statement.to;
     return new Command.PlaceShards(
         new PlacementChange.Move(
-            statement.shard(),
-            from == null ? null : Options.text(from, from),
-            Options.text(to, to)));
+            statement.shard, from == null ? null : Options.text(from, from), Options.text(to, to)));
   }
 
   /** ALTER DATABASE SET. */
   public static Command databaseOption(SetDatabaseOption statement) {
-    ShardSetting setting = ShardSetting.named(optionName(statement.name()));
+    ShardSetting setting = ShardSetting.named(optionName(statement.name));
     int value =
-        switch (statement.value()) {
+        switch (statement.value) {
           case null -> setting.in(Map.of());
           case SqlLiteral literal -> setting.parse(String.valueOf(literal.toValue()));
           case SqlNode other -> setting.parse(other.toString());
@@ -263,7 +261,7 @@ public record SessionPlanner(DdlScope scope) {
 
   /** Plans USE. */
   public Command use(UseSchema statement) {
-    return schema(statement.schema(), CatalogNames.last(statement.schema()));
+    return schema(statement.schema, CatalogNames.last(statement.schema));
   }
 
   private Command schema(SqlNode place, String written) {

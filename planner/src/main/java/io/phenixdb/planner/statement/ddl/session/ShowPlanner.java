@@ -68,8 +68,8 @@ public record ShowPlanner(DdlScope scope) {
 
   /** Plans SHOW of a listing, as a query. */
   public PlannedStatement show(ShowObjects statement) {
-    SqlIdentifier within = statement.scope();
-    return switch (statement.listing()) {
+    SqlIdentifier within = statement.scope;
+    return switch (statement.listing) {
       case ALL -> new Command.ShowOption(null);
       case TABLES ->
           listing(
@@ -140,7 +140,7 @@ public record ShowPlanner(DdlScope scope) {
   }
 
   private static @Nullable SqlNode matches(String column, ShowObjects statement) {
-    SqlNode pattern = statement.pattern();
+    SqlNode pattern = statement.pattern;
     return pattern == null
         ? null
         : apply(SqlStdOperatorTable.LIKE, name(column), text(Options.text(pattern, pattern)));
@@ -148,16 +148,16 @@ public record ShowPlanner(DdlScope scope) {
 
   /** Plans DESCRIBE, as a query. */
   public PlannedStatement describe(DescribeTable statement) {
-    SqlIdentifier column = statement.column();
+    SqlIdentifier column = statement.column;
     if (column == null) {
-      return describe(statement.table(), null);
+      return describe(statement.table, null);
     }
-    TableDefinition table = scope.names().findTable(statement.table());
+    TableDefinition table = scope.names().findTable(statement.table);
     String name =
         table == null
             ? CatalogNames.last(column)
             : table.columns().get(CatalogNames.column(table, column)).name();
-    return describe(statement.table(), equal(name("column_name"), text(name)));
+    return describe(statement.table, equal(name("column_name"), text(name)));
   }
 
   /** The columns of a table, view or system table; 42P01 by planning a query on it. */
@@ -168,7 +168,7 @@ public record ShowPlanner(DdlScope scope) {
 
   /** The columns of a query. */
   public PlannedStatement describe(DescribeQuery statement) {
-    return described(DescribedColumns.rows(scope.queries().columns(statement.query())), null);
+    return described(DescribedColumns.rows(scope.queries().columns(statement.query)), null);
   }
 
   private PlannedStatement described(SqlNode rows, @Nullable SqlNode where) {
@@ -194,10 +194,10 @@ public record ShowPlanner(DdlScope scope) {
   /** Plans SHOW CREATE, as a query. */
   public PlannedStatement showCreate(ShowCreate statement) {
     Catalog catalog = scope.catalog();
-    SqlIdentifier name = statement.name();
+    SqlIdentifier name = statement.name;
     DdlText text = new DdlText(catalog);
     String ddl =
-        switch (statement.object()) {
+        switch (statement.object) {
           case TABLE, FOREIGN_TABLE ->
               Partitions.tableOf(name, scope) == null
                   ? table(text, scope.names().table(name))
@@ -228,7 +228,7 @@ public record ShowPlanner(DdlScope scope) {
           case SCHEMA, TIER, COLLATION, CONSTRAINT, SERVER, TRIGGER, POLICY, COLUMN ->
               throw StatementErrors.unsupported(
                   statement,
-                  "SHOW CREATE " + statement.object().words() + " is not supported",
+                  "SHOW CREATE " + statement.object.words() + " is not supported",
                   "use TABLE, VIEW, INDEX, SEQUENCE or PROPERTY GRAPH");
         };
     return query(select(as(text(ddl), "create_statement")).build());
@@ -246,27 +246,27 @@ public record ShowPlanner(DdlScope scope) {
 
   private String index(DdlText text, ShowCreate statement) {
     Catalog catalog = scope.catalog();
-    VectorIndexDefinition vectorIndex = scope.names().find(statement.name(), catalog::vectorIndex);
+    VectorIndexDefinition vectorIndex = scope.names().find(statement.name, catalog::vectorIndex);
     if (vectorIndex != null) {
       return text.of(vectorIndex);
     }
-    TextIndexDefinition textIndex = scope.names().find(statement.name(), catalog::textIndex);
+    TextIndexDefinition textIndex = scope.names().find(statement.name, catalog::textIndex);
     if (textIndex != null) {
       return text.of(textIndex);
     }
-    IndexDefinition index = scope.names().find(statement.name(), catalog::index);
+    IndexDefinition index = scope.names().find(statement.name, catalog::index);
     return text.of(required(index, statement));
   }
 
   private static <T> T required(@Nullable T object, ShowCreate statement) {
     if (object == null) {
       throw StatementErrors.at(
-          statement.name(),
+          statement.name,
           SqlState.UNDEFINED_OBJECT,
           "%s \"%s\" does not exist"
               .formatted(
-                  statement.object().words().toLowerCase(java.util.Locale.ROOT),
-                  CatalogNames.text(statement.name())));
+                  statement.object.words().toLowerCase(java.util.Locale.ROOT),
+                  CatalogNames.text(statement.name)));
     }
     return object;
   }

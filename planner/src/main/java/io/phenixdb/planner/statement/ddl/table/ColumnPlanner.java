@@ -56,8 +56,8 @@ public record ColumnPlanner(DdlScope scope) {
     appendPlain(draft, node, columnId, changes);
     ColumnDefinition column = draft.columns.removeLast();
     draft.columns.add(
-        spelled(column, node.type())
-            .withCollation(scope.names().collation(node.properties().collation(), column.type())));
+        spelled(column, node.type)
+            .withCollation(scope.names().collation(node.properties.collation(), column.type())));
   }
 
   /** The column with what its type, as a statement spells it, tells PostgreSQL's catalog. */
@@ -90,18 +90,18 @@ public record ColumnPlanner(DdlScope scope) {
       io.phenixdb.parser.ddl.ColumnDefinition node,
       int columnId,
       List<CatalogChange> changes) {
-    String name = CatalogNames.last(node.name());
-    requireNewName(draft, node.name(), name);
+    String name = CatalogNames.last(node.name);
+    requireNewName(draft, node.name, name);
     if (draft.columns.size() == MAX_COLUMNS) {
       throw StatementErrors.at(
           node, SqlState.PROGRAM_LIMIT_EXCEEDED, "a table has at most 1600 columns");
     }
-    var properties = node.properties();
-    DataType type = scope.storedType(node.type());
+    var properties = node.properties;
+    DataType type = scope.storedType(node.type);
     IdentityColumn identity = properties.identity();
     SqlNode defaultValue = properties.defaultValue();
     SqlNode generation = properties.generation();
-    long domainId = scope.domainId(node.type());
+    long domainId = scope.domainId(node.type);
     if (generation != null) {
       if (identity != null || defaultValue != null) {
         throw StatementErrors.at(
@@ -135,7 +135,7 @@ public record ColumnPlanner(DdlScope scope) {
           "column \"" + name + "\" has both a default and an identity; keep one");
     }
     SequenceDefinition sequence =
-        identitySequence(draft, node.type(), name, type, identity.options());
+        identitySequence(draft, node.type, name, type, identity.options());
     changes.add(new CatalogChange.CreateSequence(sequence));
     IdentityKind kind =
         identity.serial()

@@ -46,7 +46,7 @@ public final class ConstraintPlanner {
     for (int i = keys.size() - 1; i >= 0; i--) {
       TableConstraint key = keys.get(i);
       if (key.constraintKind() == TableConstraint.Kind.UNIQUE
-          && key.name() == null
+          && key.name == null
           && keys.stream().filter(key::isSameKey).count() > 1) {
         keys.remove(i);
       }
@@ -80,12 +80,12 @@ public final class ConstraintPlanner {
    * @param column the column behind which a CHECK stands, or null
    */
   public void add(TableDraft draft, TableConstraint constraint, @Nullable String column) {
-    if (constraint.timing().deferrable()
+    if (constraint.timing.deferrable()
         && constraint.constraintKind() == TableConstraint.Kind.CHECK) {
       throw StatementErrors.unsupported(
           constraint, "a CHECK constraint cannot be DEFERRABLE", null);
     }
-    if (constraint.options().index() != null) {
+    if (constraint.options.index() != null) {
       throw StatementErrors.unsupported(constraint, "USING INDEX is for ALTER TABLE", null);
     }
     switch (constraint.constraintKind()) {
@@ -112,29 +112,29 @@ public final class ConstraintPlanner {
 
   private void addPrimaryKey(TableDraft draft, TableConstraint constraint) {
     requireNoPrimaryKey(draft, constraint);
-    if (constraint.timing().deferrable()) {
+    if (constraint.timing.deferrable()) {
       new IndexConstraintPlanner(scope, draft, constraint).addKey();
       return;
     }
     List<Integer> columns =
-        ValidTimePlanner.withStart(draft, constraint, keyColumns(draft, constraint.columns()));
+        ValidTimePlanner.withStart(draft, constraint, keyColumns(draft, constraint.columns));
     draft.primaryKey = new KeyDefinition(name(draft, constraint, List.of(), "pkey"), columns);
     draft.requireValues(columns);
     ValidTimePlanner.forbidOverlaps(draft, constraint, draft.primaryKey);
   }
 
   private void addUniqueKey(TableDraft draft, TableConstraint constraint) {
-    if (constraint.timing().deferrable()) {
+    if (constraint.timing.deferrable()) {
       new IndexConstraintPlanner(scope, draft, constraint).addKey();
       return;
     }
     List<Integer> columns =
-        ValidTimePlanner.withStart(draft, constraint, keyColumns(draft, constraint.columns()));
+        ValidTimePlanner.withStart(draft, constraint, keyColumns(draft, constraint.columns));
     draft.uniqueKeys.add(
         new KeyDefinition(
             name(draft, constraint, draft.names(columns), "key"),
             columns,
-            constraint.options().nullsNotDistinct(),
+            constraint.options.nullsNotDistinct(),
             false));
     ValidTimePlanner.forbidOverlaps(draft, constraint, draft.uniqueKeys.getLast());
   }
@@ -164,7 +164,7 @@ public final class ConstraintPlanner {
   }
 
   private void addCheck(TableDraft draft, TableConstraint constraint, @Nullable String column) {
-    SqlNode condition = requireNonNull(constraint.condition());
+    SqlNode condition = requireNonNull(constraint.condition);
     List<String> columns =
         Calls.names(condition).stream().map(CatalogNames::last).distinct().toList();
     TableDefinition table = draft.definition();
@@ -180,7 +180,7 @@ public final class ConstraintPlanner {
           SqlState.DATATYPE_MISMATCH,
           "a CHECK condition must be BOOLEAN, this one is " + type);
     }
-    if (constraint.timing().noInherit() && draft.partitioning != null) {
+    if (constraint.timing.noInherit() && draft.partitioning != null) {
       throw StatementErrors.at(
           condition,
           SqlState.INVALID_TABLE_DEFINITION,
@@ -190,13 +190,13 @@ public final class ConstraintPlanner {
         column != null ? List.of(column) : columns.size() == 1 ? columns : List.of();
     draft.checks.add(
         new CheckDefinition(
-            name(draft, constraint, named, "check"), text, false, constraint.timing().noInherit()));
+            name(draft, constraint, named, "check"), text, false, constraint.timing.noInherit()));
   }
 
   /** The constraint's own name, refused when taken (42710), or one made for it. */
   static String name(
       TableDraft draft, TableConstraint constraint, List<String> parts, String suffix) {
-    SqlIdentifier own = constraint.name();
+    SqlIdentifier own = constraint.name;
     if (own == null) {
       return Naming.free(Naming.joined(draft.name.name(), parts, suffix), draft::isConstraint);
     }

@@ -50,10 +50,10 @@ public final class ContinuousAggregatePlanner {
               type,
               true));
     }
-    ContinuousAggregate.Age every = length(refresh.every());
+    ContinuousAggregate.Age every = length(refresh.every);
     if (every != null && (every.months() != 0 || every.micros() == 0)) {
       throw StatementErrors.at(
-          refresh.every(),
+          refresh.every,
           SqlState.INVALID_ARGUMENT,
           "EVERY takes an interval of days, hours, minutes or seconds that is longer than 0");
     }
@@ -64,8 +64,8 @@ public final class ContinuousAggregatePlanner {
             query.sources(),
             additive,
             every == null ? 0 : every.micros(),
-            length(refresh.finalAfter()),
-            refresh.finalAfter() == null && refresh.finalBefore() != null);
+            length(refresh.finalAfter),
+            refresh.finalAfter == null && refresh.finalBefore != null);
     draft.continuous = continuous;
     draft.unpopulated = false;
     for (ContinuousAggregate.Source read : continuous.sources()) {

@@ -61,7 +61,7 @@ public final class CreateTablePlanner {
     List<LikePlanner> models = new ArrayList<>();
     LineagePlanner lineage = new LineagePlanner(scope, draft);
     lineage.addColumns(statement);
-    for (SqlNode element : statement.clauses().elements()) {
+    for (SqlNode element : statement.clauses.elements()) {
       switch (element) {
         case ColumnDefinition column -> lineage.declare(column, changes);
         case LikeTable like -> {
@@ -75,7 +75,7 @@ public final class CreateTablePlanner {
     ValidTimePlanner.addPeriod(draft, statement);
     constraints.addKeys(draft, statement.constraints());
     for (ColumnDefinition column : statement.columns()) {
-      constraints.addConditions(draft, column.constraints(), CatalogNames.last(column.name()));
+      constraints.addConditions(draft, column.constraints(), CatalogNames.last(column.name));
     }
     constraints.addConditions(draft, ofTable(statement), null);
     List<CatalogChange> after = new ArrayList<>();
@@ -91,15 +91,14 @@ public final class CreateTablePlanner {
     CompanionKeys.reconcile(scope, draft);
     new GenerationPlanner(scope).check(statement, draft.definition());
     changes.add(new CatalogChange.CreateTable(draft.definition()));
-    changes.addAll(
-        DistributionPlanner.ofNew(draft.definition(), statement.clauses().distribution()));
+    changes.addAll(DistributionPlanner.ofNew(draft.definition(), statement.clauses.distribution()));
     changes.addAll(after);
     draft.newIndexes.forEach(index -> changes.add(new CatalogChange.CreateIndex(index)));
     return DdlScope.changed(statement.title(), changes);
   }
 
   private static @Nullable OnCommit onCommit(CreateTable statement) {
-    return switch (statement.clauses().onCommit()) {
+    return switch (statement.clauses.onCommit()) {
       case PRESERVE_ROWS -> null;
       case DELETE_ROWS -> OnCommit.DELETE_ROWS;
       case DROP -> OnCommit.DROP;
@@ -116,14 +115,14 @@ public final class CreateTablePlanner {
   }
 
   private static List<TableConstraint> ofTable(CreateTable statement) {
-    return statement.clauses().elements().stream()
+    return statement.clauses.elements().stream()
         .filter(TableConstraint.class::isInstance)
         .map(TableConstraint.class::cast)
         .toList();
   }
 
   private void addPartitioning(TableDraft draft, CreateTable statement) {
-    PartitionClause clause = statement.clauses().partitioning();
+    PartitionClause clause = statement.clauses.partitioning();
     if (clause == null) {
       return;
     }
@@ -170,9 +169,8 @@ public final class CreateTablePlanner {
     draft.onCommit = onCommit(statement);
     List<CatalogChange> changes = schema(statement);
     changes.add(new CatalogChange.CreateTable(draft.definition()));
-    changes.addAll(
-        DistributionPlanner.ofNew(draft.definition(), statement.clauses().distribution()));
-    if (!statement.clauses().withData()) {
+    changes.addAll(DistributionPlanner.ofNew(draft.definition(), statement.clauses.distribution()));
+    if (!statement.clauses.withData()) {
       return DdlScope.changed(statement.title(), changes);
     }
     Substatement insert =

@@ -33,7 +33,7 @@ public final class DistributionPlanner {
 
   private static Distribution plan(TableDefinition table, DistributionClause clause) {
     Distribution.Kind kind =
-        switch (clause.form()) {
+        switch (clause.form) {
           case HASH -> Distribution.Kind.HASH;
           case SIMILARITY -> Distribution.Kind.SIMILARITY;
           case REPLICATED -> Distribution.Kind.REPLICATED;

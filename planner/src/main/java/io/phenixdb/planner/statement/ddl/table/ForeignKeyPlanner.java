@@ -27,8 +27,8 @@ public record ForeignKeyPlanner(DdlScope scope) {
 
   /** Adds a foreign key to a draft; a reference to the draft's own name refers to the draft. */
   void add(TableDraft draft, TableConstraint constraint) {
-    TableConstraint.Reference reference = requireNonNull(constraint.reference());
-    List<Integer> columns = CatalogNames.columns(draft.definition(), constraint.columns());
+    TableConstraint.Reference reference = requireNonNull(constraint.reference);
+    List<Integer> columns = CatalogNames.columns(draft.definition(), constraint.columns);
     TableDefinition referenced = referenced(draft, reference);
     List<Integer> targets = targets(constraint, reference.columns(), referenced);
     if (targets.size() != columns.size()) {
@@ -60,9 +60,9 @@ public record ForeignKeyPlanner(DdlScope scope) {
             key.columns(),
             action(reference.onDelete()),
             action(reference.onUpdate()),
-            constraint.timing().deferred(),
-            constraint.timing().deferrable(),
-            constraint.timing().notValid(),
+            constraint.timing.deferred(),
+            constraint.timing.deferrable(),
+            constraint.timing.notValid(),
             reference.matchFull(),
             setOnDelete(draft, constraint, ordered));
     requireSameTypes(draft, constraint, declared, referenced);
@@ -72,7 +72,7 @@ public record ForeignKeyPlanner(DdlScope scope) {
   /** A generated column keeps its value, so an action that sets it fails with 23503. */
   private void requireNoGeneratedColumns(
       TableDraft draft, TableConstraint constraint, List<Integer> columns) {
-    TableConstraint.Reference reference = requireNonNull(constraint.reference());
+    TableConstraint.Reference reference = requireNonNull(constraint.reference);
     Set<TableConstraint.ReferentialAction> setting =
         Set.of(
             TableConstraint.ReferentialAction.SET_NULL,
@@ -92,7 +92,7 @@ public record ForeignKeyPlanner(DdlScope scope) {
 
   private static @Nullable List<Integer> setOnDelete(
       TableDraft draft, TableConstraint constraint, List<Integer> columns) {
-    List<String> names = requireNonNull(constraint.reference()).setOnDelete();
+    List<String> names = requireNonNull(constraint.reference).setOnDelete();
     List<Integer> positions = new ArrayList<>();
     for (String name : names) {
       int position =

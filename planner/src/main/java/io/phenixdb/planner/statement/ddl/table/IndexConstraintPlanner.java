@@ -28,13 +28,13 @@ record IndexConstraintPlanner(DdlScope scope, TableDraft draft, TableConstraint 
 
   /** Adds a deferrable PRIMARY KEY or UNIQUE. */
   void addKey() {
-    if (constraint.period() != null || constraint.options().nullsNotDistinct()) {
+    if (constraint.period != null || constraint.options.nullsNotDistinct()) {
       throw StatementErrors.unsupported(
           constraint,
           "a key with WITHOUT OVERLAPS or NULLS NOT DISTINCT cannot be DEFERRABLE",
           null);
     }
-    List<Integer> columns = ConstraintPlanner.keyColumns(draft, constraint.columns());
+    List<Integer> columns = ConstraintPlanner.keyColumns(draft, constraint.columns);
     boolean primary = constraint.constraintKind() == TableConstraint.Kind.PRIMARY_KEY;
     if (primary) {
       draft.requireValues(columns);
@@ -49,17 +49,16 @@ record IndexConstraintPlanner(DdlScope scope, TableDraft draft, TableConstraint 
 
   /** Adds EXCLUDE. Storage finds rows by the columns that must be equal, whatever the method is. */
   void addExclusion() {
-    IndexedColumns columns = new IndexedColumns(scope, draft, constraint.condition());
+    IndexedColumns columns = new IndexedColumns(scope, draft, constraint.condition);
     List<Operator> operators = new ArrayList<>();
-    for (SqlNode element : constraint.columns()) {
+    for (SqlNode element : constraint.columns) {
       columns.add((IndexColumn) element);
       DataType type = draft.columns.get(columns.ordinals().getLast()).type();
       ConstraintPlanner.requireEquality(element, type);
-      operators.add(
-          operator(element, constraint.options().operators().get(operators.size()), type));
+      operators.add(operator(element, constraint.options.operators().get(operators.size()), type));
     }
     columns.addCondition();
-    String method = constraint.options().method();
+    String method = constraint.options.method();
     boolean ordered = method == null || method.equals("btree");
     add(
         name(columns.words(), "excl"),
@@ -89,7 +88,7 @@ record IndexConstraintPlanner(DdlScope scope, TableDraft draft, TableConstraint 
     Predicate<String> taken =
         name -> draft.isConstraint(name) || scope.isIndex(new QualifiedName(schema, name));
     String wanted = ConstraintPlanner.name(draft, constraint, parts, suffix);
-    if (constraint.name() != null && taken.test(wanted)) {
+    if (constraint.name != null && taken.test(wanted)) {
       throw StatementErrors.at(
           constraint, SqlState.DUPLICATE_TABLE, "index \"" + wanted + "\" already exists");
     }
@@ -108,7 +107,7 @@ record IndexConstraintPlanner(DdlScope scope, TableDraft draft, TableConstraint 
       throw StatementErrors.unsupported(
           constraint, "this constraint does not support nondeterministic collations", null);
     }
-    TableConstraint.Timing timing = constraint.timing();
+    TableConstraint.Timing timing = constraint.timing;
     draft.newIndexes.add(
         new IndexDefinition(
             scope.newId(),

@@ -56,11 +56,11 @@ public record IndexPlanner(DdlScope scope) {
 
   /** Plans CREATE INDEX. */
   public Command plan(CreateIndex statement) {
-    if (PartitionedRelation.partition(statement.clauses().table(), scope)
+    if (PartitionedRelation.partition(statement.clauses.table(), scope)
         instanceof PartitionedRelation partition) {
       return plan(partial(statement, partition));
     }
-    CreateIndex.Clauses clauses = statement.clauses();
+    CreateIndex.Clauses clauses = statement.clauses;
     TableDefinition table = scope.names().table(clauses.table());
     scope.requireOwner(table);
     String method = clauses.method() == null ? "" : CatalogNames.last(clauses.method());
@@ -145,14 +145,12 @@ public record IndexPlanner(DdlScope scope) {
 
   /** The index of a partition is a partial one of its table. */
   private CreateIndex partial(CreateIndex statement, PartitionedRelation partition) {
-    CreateIndex.Clauses clauses = statement.clauses();
+    CreateIndex.Clauses clauses = statement.clauses;
     requireIndexable(statement, partition, clauses.where());
     List<String> words =
         statement.columns().stream()
             .map(column ->
-                column.expression() instanceof SqlIdentifier name
-                    ? CatalogNames.last(name)
-                    : "expr")
+                column.expression instanceof SqlIdentifier name ? CatalogNames.last(name) : "expr")
             .toList();
     String free =
         Naming.free(
@@ -196,35 +194,35 @@ public record IndexPlanner(DdlScope scope) {
   private boolean isInverted(CreateIndex statement, String method, TableDefinition table) {
     IndexColumn column = statement.columns().getFirst();
     if (statement.columns().size() > 1
-        || statement.clauses().unique()
+        || statement.clauses.unique()
         || table.continuous() != null) {
       return false;
     }
     IndexedColumns columns = new IndexedColumns(scope, new TableDraft(table));
     String operatorClass =
-        column.operatorClass() == null ? null : CatalogNames.last(column.operatorClass());
+        column.operatorClass == null ? null : CatalogNames.last(column.operatorClass);
     if (OF_WORDS.matcher(method).matches() && (method + "_trgm_ops").equals(operatorClass)) {
-      return columns.hasTrigrams(column.expression());
+      return columns.hasTrigrams(column.expression);
     }
     return method.equals("gin")
         && (operatorClass == null || OF_TERMS.contains(operatorClass))
-        && columns.hasTerms(column.expression());
+        && columns.hasTerms(column.expression);
   }
 
   /** Whether an index has one key that may be of the type tsvector. */
   private boolean isOfWordLists(CreateIndex statement, TableDefinition table) {
     IndexColumn column = statement.columns().getFirst();
-    SqlIdentifier operatorClass = column.operatorClass();
+    SqlIdentifier operatorClass = column.operatorClass;
     if (statement.columns().size() > 1
-        || statement.clauses().unique()
+        || statement.clauses.unique()
         || (operatorClass != null && !CatalogNames.last(operatorClass).equals("tsvector_ops"))) {
       return false;
     }
-    if (!(column.expression() instanceof SqlIdentifier name)) {
+    if (!(column.expression instanceof SqlIdentifier name)) {
       // The expression of a partial index is computed for the other rows too.
-      return (statement.clauses().where() == null || onlyJoinsTexts(column.expression()))
+      return (statement.clauses.where() == null || onlyJoinsTexts(column.expression))
           && table.continuous() == null
-          && new IndexedColumns(scope, new TableDraft(table)).isWordList(column.expression());
+          && new IndexedColumns(scope, new TableDraft(table)).isWordList(column.expression);
     }
     int ordinal = table.columnOrdinal(CatalogNames.last(name));
     return ordinal >= 0
@@ -270,13 +268,13 @@ public record IndexPlanner(DdlScope scope) {
 
   private IndexedColumns columns(
       CreateIndex statement, TableDraft draft, boolean inverted, boolean unbuilt) {
-    IndexedColumns columns = new IndexedColumns(scope, draft, statement.clauses().where());
+    IndexedColumns columns = new IndexedColumns(scope, draft, statement.clauses.where());
     for (IndexColumn column : statement.columns()) {
       if (inverted) {
         columns.addTerms(column);
         continue;
       }
-      SqlIdentifier operatorClass = column.operatorClass();
+      SqlIdentifier operatorClass = column.operatorClass;
       if (!unbuilt
           && operatorClass != null
           && !IndexSpellings.isDefaultOrder(CatalogNames.last(operatorClass))) {

@@ -87,7 +87,7 @@ public final class IndexedColumns {
 
   /** Adds a key column. */
   void add(IndexColumn column) {
-    SqlNode expression = column.expression();
+    SqlNode expression = column.expression;
     SqlIdentifier collationName = CollateOperator.nameOf(expression);
     Collation collation = collationName == null ? null : scope.names().collation(collationName);
     String collationText = null;
@@ -123,12 +123,12 @@ public final class IndexedColumns {
   }
 
   private static IndexClauses.Key key(IndexColumn column, @Nullable String collation) {
-    SqlIdentifier operatorClass = column.operatorClass();
+    SqlIdentifier operatorClass = column.operatorClass;
     return new IndexClauses.Key(
         collation,
         operatorClass == null ? null : CatalogNames.last(operatorClass),
-        column.descending(),
-        column.nullsFirst());
+        column.descending,
+        column.nullsFirst);
   }
 
   /** Whether an inverted index can be made over an expression: JSON, or an array of scalars. */
@@ -152,7 +152,7 @@ public final class IndexedColumns {
 
   /** Adds the terms of an expression that {@link #hasTerms} or {@link #hasTrigrams}. */
   void addTerms(IndexColumn column) {
-    SqlNode expression = column.expression();
+    SqlNode expression = column.expression;
     keys.add(key(column, null));
     ordinals.add(kept(guarded(expression), ColumnDefinition.INDEX_TERMS));
     words.add(

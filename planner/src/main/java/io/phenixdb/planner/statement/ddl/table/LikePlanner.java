@@ -50,7 +50,7 @@ final class LikePlanner {
     this.scope = scope;
     this.draft = draft;
     this.like = like;
-    this.source = source(like.table(), scope);
+    this.source = source(like.table, scope);
     this.model = source.table();
   }
 

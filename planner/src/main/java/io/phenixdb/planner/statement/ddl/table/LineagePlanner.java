@@ -71,8 +71,8 @@ public record LineagePlanner(DdlScope scope, TableDraft draft) {
     boolean overridden =
         statement.columns().stream()
             .anyMatch(own ->
-                CatalogNames.last(own.name()).equals(column.name())
-                    && own.properties().defaultValue() != null);
+                CatalogNames.last(own.name).equals(column.name())
+                    && own.properties.defaultValue() != null);
     if (!Objects.equals(known.generationSql(), column.generationSql())
         || (!overridden
             && known.defaultSql() != null
@@ -94,7 +94,7 @@ public record LineagePlanner(DdlScope scope, TableDraft draft) {
    * @param changes receives the creation of an identity column's sequence
    */
   void declare(io.phenixdb.parser.ddl.ColumnDefinition node, List<CatalogChange> changes) {
-    String name = CatalogNames.last(node.name());
+    String name = CatalogNames.last(node.name);
     ColumnPlanner columns = new ColumnPlanner(scope);
     if (!draft.lineage.inheritedColumns().contains(name)) {
       columns.append(draft, node, draft.columns.size(), changes);

@@ -47,10 +47,10 @@ public final class PartitionKeys {
 
   /** The partitioning of a table, or of a partition of it, that has no partitions yet. */
   public static Partitioning plan(PartitionClause clause, TableDefinition table, DdlScope scope) {
-    boolean byList = clause.method() == PartitionClause.Method.LIST;
-    boolean byHash = clause.method() == PartitionClause.Method.HASH;
-    SqlNode width = clause.width();
-    if ((byList && clause.columns().size() > 1) || ((byList || byHash) && width != null)) {
+    boolean byList = clause.method == PartitionClause.Method.LIST;
+    boolean byHash = clause.method == PartitionClause.Method.HASH;
+    SqlNode width = clause.width;
+    if ((byList && clause.columns.size() > 1) || ((byList || byHash) && width != null)) {
       throw StatementErrors.at(
           clause,
           SqlState.INVALID_OBJECT_DEFINITION,
@@ -58,7 +58,7 @@ public final class PartitionKeys {
     }
     List<Integer> ids = new ArrayList<>();
     List<String> expressions = new ArrayList<>();
-    for (SqlNode part : clause.columns()) {
+    for (SqlNode part : clause.columns) {
       if (part instanceof SqlIdentifier name) {
         ids.add(table.columns().get(CatalogNames.column(table, name)).id());
       } else {

@@ -30,14 +30,14 @@ public record SequencePlanner(DdlScope scope) {
   /** Plans CREATE SEQUENCE. */
   public Command plan(CreateSequence statement) {
     QualifiedName name =
-        statement.temporary()
-            ? scope.names().createdTemporary(statement.name())
-            : scope.names().created(statement.name());
-    if (statement.ifNotExists() && scope.isRelation(name)) {
+        statement.temporary
+            ? scope.names().createdTemporary(statement.name)
+            : scope.names().created(statement.name);
+    if (statement.ifNotExists && scope.isRelation(name)) {
       return DdlScope.skipped(statement.title(), "relation \"" + name.name() + "\" already exists");
     }
-    scope.requireFree(statement.name(), name);
-    SequenceOptions options = statement.options();
+    scope.requireFree(statement.name, name);
+    SequenceOptions options = statement.options;
     String type = options.type();
     SequenceDefinition sequence =
         define(
@@ -46,9 +46,9 @@ public record SequencePlanner(DdlScope scope) {
             name,
             options,
             type == null ? TypeKind.BIGINT : TypeKind.valueOf(type),
-            owner(statement.name(), options, 0));
+            owner(statement.name, options, 0));
     List<CatalogChange> changes = new ArrayList<>();
-    if (statement.temporary() && !scope.names().hasTemporarySchema()) {
+    if (statement.temporary && !scope.names().hasTemporarySchema()) {
       changes.add(new CatalogChange.CreateSchema(name.schema()));
     }
     changes.add(new CatalogChange.CreateSequence(sequence));
@@ -58,29 +58,29 @@ public record SequencePlanner(DdlScope scope) {
   /** Plans ALTER SEQUENCE. */
   public Command alter(AlterSequence statement) {
     Catalog catalog = scope.catalog();
-    SequenceDefinition sequence = scope.names().find(statement.name(), catalog::sequence);
+    SequenceDefinition sequence = scope.names().find(statement.name, catalog::sequence);
     if (sequence == null) {
-      String message = "sequence \"" + CatalogNames.last(statement.name()) + "\" does not exist";
-      if (statement.ifExists()) {
+      String message = "sequence \"" + CatalogNames.last(statement.name) + "\" does not exist";
+      if (statement.ifExists) {
         return DdlScope.skipped(statement.title(), message);
       }
-      throw StatementErrors.at(statement.name(), SqlState.UNDEFINED_OBJECT, message);
+      throw StatementErrors.at(statement.name, SqlState.UNDEFINED_OBJECT, message);
     }
-    SequenceOptions options = statement.options();
+    SequenceOptions options = statement.options;
     if (options.owner() != null
         && catalog.table(sequence.ownerTableId()) instanceof TableDefinition table
         && table.columns().stream()
             .anyMatch(each -> each.sequenceId() == sequence.id() && each.identity().isDeclared())) {
       throw StatementErrors.unsupported(
-          statement.name(), "the sequence of an identity column cannot change its owner", null);
+          statement.name, "the sequence of an identity column cannot change its owner", null);
     }
     SequenceDefinition changed =
         altered(
-            statement.name(),
+            statement.name,
             sequence,
             options,
-            owner(statement.name(), options, sequence.ownerTableId()));
-    List<Command.RestartSequence> restarts = restarts(statement.name(), changed, options);
+            owner(statement.name, options, sequence.ownerTableId()));
+    List<Command.RestartSequence> restarts = restarts(statement.name, changed, options);
     return changed.equals(sequence) && !restarts.isEmpty()
         ? restarts.getFirst()
         : new Command.ChangeCatalog(

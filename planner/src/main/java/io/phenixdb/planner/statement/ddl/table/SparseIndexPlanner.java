@@ -19,7 +19,7 @@ import org.apache.calcite.sql.SqlNode;
 /** Plans a vector index over sparse vectors, which is an inverted index of their components. */
 record SparseIndexPlanner(DdlScope scope, CreateVectorIndex statement, IndexTarget rows) {
   Command plan(Distance distance, List<Integer> included, Map<String, String> options) {
-    CreateVectorIndex.Clauses clauses = statement.clauses();
+    CreateVectorIndex.Clauses clauses = statement.clauses;
     TableDraft draft = new TableDraft(rows.table());
     IndexedColumns columns = new IndexedColumns(scope, draft, rows.condition());
     SqlNode vector = clauses.column();

@@ -22,7 +22,7 @@ public record TextIndexPlanner(DdlScope scope) {
 
   /** Plans CREATE INDEX ... USING gin over a column or an expression with lists of words. */
   Command plan(CreateIndex statement) {
-    CreateIndex.Clauses clauses = statement.clauses();
+    CreateIndex.Clauses clauses = statement.clauses;
     IndexTarget rows = IndexTarget.of(scope, clauses.table(), clauses.where());
     TableDraft draft = new TableDraft(rows.table());
     IndexedColumns columns = new IndexedColumns(scope, draft);
@@ -45,14 +45,14 @@ public record TextIndexPlanner(DdlScope scope) {
 
   /** Plans CREATE FULLTEXT INDEX. */
   public Command plan(CreateTextIndex statement) {
-    TextIndexOptions options = TextIndexOptions.of(statement.options());
-    IndexTarget rows = IndexTarget.of(scope, statement.table(), statement.where());
+    TextIndexOptions options = TextIndexOptions.of(statement.options);
+    IndexTarget rows = IndexTarget.of(scope, statement.table, statement.where);
     TableDefinition table = rows.table();
-    List<Integer> columns = columns(table, statement.columns());
+    List<Integer> columns = columns(table, statement.columns);
     List<String> names =
         columns.stream().map(column -> table.columns().get(column).name()).toList();
-    QualifiedName name = rows.name(statement.name(), names);
-    if (rows.ifExists(statement, name, statement.ifNotExists()) instanceof Command skipped) {
+    QualifiedName name = rows.name(statement.name, names);
+    if (rows.ifExists(statement, name, statement.ifNotExists) instanceof Command skipped) {
       return skipped;
     }
     TableDraft draft = new TableDraft(table);

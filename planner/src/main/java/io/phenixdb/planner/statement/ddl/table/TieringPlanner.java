@@ -35,13 +35,13 @@ public final class TieringPlanner {
 
   /** The clause over the columns of a draft. */
   public static TieringDefinition plan(TableDraft draft, TieringClause clause, DdlScope scope) {
-    int column = CatalogNames.column(draft.definition(), clause.column());
+    int column = CatalogNames.column(draft.definition(), clause.column);
     DataType type = draft.columns.get(column).type();
     switch (type.kind()) {
       case DATE, TIMESTAMP, TIMESTAMP_TZ -> {}
       default ->
           throw StatementErrors.at(
-              clause.column(),
+              clause.column,
               SqlState.DATATYPE_MISMATCH,
               "rows are tiered by a DATE or TIMESTAMP column; \"%s\" is %s"
                   .formatted(draft.columns.get(column).name(), type));
@@ -87,9 +87,9 @@ public final class TieringPlanner {
 
   /** A step with its age as the catalog has it. */
   public static TieringDefinition.Step step(TierStep node) {
-    SqlIdentifier name = node.tier();
+    SqlIdentifier name = node.tier;
     Tier tier = name == null ? null : tier(name);
-    SqlNode after = node.after();
+    SqlNode after = node.after;
     if (after == null) {
       return new TieringDefinition.Step(tier, 0, 0);
     }

@@ -44,28 +44,28 @@ public final class ValidTimePlanner {
       throw StatementErrors.at(
           period, SqlState.INVALID_OBJECT_DEFINITION, "a table has one period besides SYSTEM_TIME");
     }
-    int start = CatalogNames.column(draft.definition(), period.start());
-    int end = CatalogNames.column(draft.definition(), period.end());
+    int start = CatalogNames.column(draft.definition(), period.start);
+    int end = CatalogNames.column(draft.definition(), period.end);
     DataType type = draft.columns.get(start).type();
     switch (type.kind()) {
       case DATE, TIMESTAMP, TIMESTAMP_TZ -> {}
       default ->
           throw StatementErrors.at(
-              period.start(),
+              period.start,
               SqlState.DATATYPE_MISMATCH,
               "a period is made of DATE or TIMESTAMP columns; \"%s\" is %s"
                   .formatted(draft.columns.get(start).name(), type));
     }
     if (start == end || !type.equals(draft.columns.get(end).type())) {
       throw StatementErrors.at(
-          period.end(),
+          period.end,
           SqlState.DATATYPE_MISMATCH,
           "the start and the end of a period are two columns of one type");
     }
     draft.requireValues(List.of(start, end));
     ColumnDefinition from = draft.columns.get(start);
     ColumnDefinition to = draft.columns.get(end);
-    String name = CatalogNames.last(period.name());
+    String name = CatalogNames.last(period.name);
     String ordered = orderedSql(from, to);
     // A dump has the check already.
     if (draft.checks.stream().noneMatch(check -> check.sql().equals(ordered))) {
@@ -83,7 +83,7 @@ public final class ValidTimePlanner {
    */
   static List<Integer> withStart(
       TableDraft draft, TableConstraint constraint, List<Integer> columns) {
-    SqlIdentifier period = constraint.period();
+    SqlIdentifier period = constraint.period;
     if (period == null) {
       return columns;
     }
@@ -96,7 +96,7 @@ public final class ValidTimePlanner {
   /** Notes that rows with a key, which {@link #withStart} is over, do not overlap. */
   static void forbidOverlaps(TableDraft draft, TableConstraint constraint, KeyDefinition key) {
     ValidTime time = draft.validTime;
-    if (constraint.period() == null || time == null) {
+    if (constraint.period == null || time == null) {
       return;
     }
     List<Integer> ids =

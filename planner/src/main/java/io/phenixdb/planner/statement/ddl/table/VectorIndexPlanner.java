@@ -33,7 +33,7 @@ public record VectorIndexPlanner(DdlScope scope) {
 
   /** Plans CREATE VECTOR INDEX. */
   public Command plan(CreateVectorIndex statement) {
-    CreateVectorIndex.Clauses clauses = statement.clauses();
+    CreateVectorIndex.Clauses clauses = statement.clauses;
     IndexTarget rows = IndexTarget.of(scope, clauses.table(), clauses.where());
     TableDefinition table = rows.table();
     TableDraft draft = new TableDraft(table);

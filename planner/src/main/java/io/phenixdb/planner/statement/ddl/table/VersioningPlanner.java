@@ -56,8 +56,8 @@ public record VersioningPlanner(DdlScope scope) {
     enable(
         draft,
         clause,
-        column(draft, times, period.start(), RowTime.START),
-        column(draft, times, period.end(), RowTime.END));
+        column(draft, times, period.start, RowTime.START),
+        column(draft, times, period.end, RowTime.END));
   }
 
   private static int column(
@@ -70,7 +70,7 @@ public record VersioningPlanner(DdlScope scope) {
     boolean fits =
         times.stream()
             .anyMatch(time ->
-                time.rowTime() == wanted && CatalogNames.last(time.name()).equals(column.name()));
+                time.rowTime() == wanted && CatalogNames.last(time.name).equals(column.name()));
     if (!fits) {
       throw invalid(
           name,
