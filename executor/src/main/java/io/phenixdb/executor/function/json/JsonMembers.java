@@ -27,6 +27,7 @@ public final class JsonMembers {
           JsonFunction.JSON_PATH_MATCHED,
           JsonFunction.JSON_PATH_EXISTS,
           JsonFunction.JSON_VALUE,
+          JsonFunction.JSON_PATH_OUTPUT,
           JsonFunction.JSON_QUERY,
           JsonFunction.JSON_EXISTS);
 

@@ -25,9 +25,6 @@ import org.jspecify.annotations.Nullable;
 public record DeclaredDomains(ExpressionBinder binder, Scope scope) {
   /** The id of the domain of an expression that has been bound, or of its elements, or 0. */
   public long of(SqlNode value) {
-    if (!catalog().hasTypes()) {
-      return 0;
-    }
     return switch (value) {
       case SqlIdentifier name ->
           binder.columns().resolved(name) instanceof Column column ? of(column) : 0;
@@ -50,7 +47,7 @@ public record DeclaredDomains(ExpressionBinder binder, Scope scope) {
 
   /** The same for a column. */
   public long of(Column column) {
-    return catalog().hasTypes() && definition(column.origin()) instanceof ColumnDefinition stored
+    return definition(column.origin()) instanceof ColumnDefinition stored
         ? stored.domainId()
         : column.domainId();
   }
