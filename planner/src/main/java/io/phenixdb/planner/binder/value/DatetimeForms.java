@@ -86,7 +86,8 @@ final class DatetimeForms {
     DataType type =
         call.name().equals("DATE_PART")
             ? DataType.DOUBLE
-            : (field.scale() == 0 || call.type(1).kind() == TypeKind.DATE)
+            : (field.scale() == 0
+                        || (call.type(1).kind() == TypeKind.DATE && field != DatetimeField.EPOCH))
                     && !mentionsInfinity(call.get(1))
                 ? DataType.decimal(DataType.MAX_LONG_DECIMAL_PRECISION, 0)
                 : DataType.NUMERIC;
