@@ -136,7 +136,7 @@ class DumpClientTest {
         "CREATE FUNCTION upper(x TEXT) RETURNS TEXT RETURN 'own'",
         "CREATE FUNCTION bitor(a INT, b INT) RETURNS INT RETURN 0",
         "CREATE AGGREGATE loud(TEXT) (SFUNC = concat, STYPE = TEXT, FINALFUNC = pg_catalog.upper)",
-        "CREATE VIEW both_kinds AS SELECT pg_catalog.upper('a') AS a, upper('a') AS b,"
+        "CREATE VIEW both_kinds AS SELECT upper('a') AS a, public.upper('a') AS b,"
             + " 1 | 2 AS c, bitor(1, 2) AS d");
     assertEquals("", psql(target, dump(source)));
     String query = "SELECT *, (SELECT loud('e')) FROM both_kinds";
@@ -266,7 +266,7 @@ class DumpClientTest {
         "CREATE FUNCTION int4(t TEXT) RETURNS INT RETURN 0",
         "CREATE TYPE name AS ENUM ('mine')",
         "CREATE TABLE pg_am (n INT)",
-        "CREATE VIEW later AS SELECT CAST(reverse('x') AS name) AS m");
+        "CREATE VIEW later AS SELECT CAST(public.reverse('x') AS name) AS m");
     String questions =
         """
         INSERT INTO exam (x) VALUES (10), (30) RETURNING g, d;
