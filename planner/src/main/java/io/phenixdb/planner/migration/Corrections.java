@@ -1,7 +1,10 @@
 package io.phenixdb.planner.migration;
 
 import io.phenixdb.parser.expression.GroupsWindow;
+import io.phenixdb.planner.catalog.builtin.Parameters;
 import io.phenixdb.planner.logical.type.Casts;
+import io.phenixdb.storage.column.type.DataType;
+import io.phenixdb.storage.column.type.RowType;
 import io.phenixdb.storage.column.type.TypeKind;
 import java.util.stream.Stream;
 import org.apache.calcite.sql.SqlCall;
@@ -25,6 +28,11 @@ final class Corrections {
     if (site.node instanceof SqlWindow window && !window.isRows() && hasOffset(window)) {
       return "a RANGE frame, whose offset was rounded or taken as hours";
     }
+    if (PatternRules.takesPattern(site)
+        && site.text(1) instanceof String pattern
+        && pattern.matches("(?s).*\\{0\\d.*")) {
+      return "a regular expression, in which a bound with a leading zero was text";
+    }
     return switch (site.name) {
       case "TIME_BUCKET_GAPFILL" -> "gap filling, which could take the wrong range";
       case "SIMILAR_ROWS" -> "SIMILAR_ROWS, which missed pairs";
@@ -39,6 +47,39 @@ final class Corrections {
       case "TIMEZONE" ->
           site.text(0) == null && Casts.isText(site.type(0))
               ? "a computed time zone, which could be one of Java's three-letter names"
+              : null;
+      case "AVG" ->
+          Parameters.isAnyInterval(site.type(0))
+              ? "an average of intervals, which was rounded down"
+              : null;
+      case "FORMAT_TYPE" -> "FORMAT_TYPE, which gave ??? for the OID 0";
+      case "_PG_EXPANDARRAY" -> "_pg_expandarray, which gave 0 for NULL";
+      case "SUBSTRING_SIMILAR" -> "SUBSTRING with SIMILAR, which took the first of several matches";
+      case "TO_DATE", "TO_TIMESTAMP" ->
+          site.operands.size() == 2 && site.text(1) == null
+              ? "a computed date format, which gave the year 1 if it had none"
+              : null;
+      case "JSON_VALUE" ->
+          site.type().kind() == TypeKind.JSON
+              ? "JSON_VALUE, which gave a JSON string without its quotes"
+              : null;
+      case "JSON_QUERY" ->
+          site.type().component() != null ? "JSON_QUERY, which took an object for an array" : null;
+      case "JSON_POPULATE_RECORD",
+          "JSONB_POPULATE_RECORD",
+          "JSON_POPULATE_RECORDSET",
+          "JSONB_POPULATE_RECORDSET" ->
+          site.type(0).row() instanceof RowType row
+                  && row.fields().stream().anyMatch(field -> field.type().dimensions() > 1)
+              ? "a record from JSON, whose arrays could have elements of unequal lengths"
+              : null;
+      case "PG_GET_SERIAL_SEQUENCE" ->
+          site.has(Semantics.STANDARD)
+              ? "PG_GET_SERIAL_SEQUENCE, which named the schema main"
+              : null;
+      case "PG_TYPEOF" ->
+          site.type(0).component() instanceof DataType element && element.kind() == TypeKind.VARCHAR
+              ? "PG_TYPEOF, which could give text[] for an array of VARCHAR"
               : null;
       default -> null;
     };

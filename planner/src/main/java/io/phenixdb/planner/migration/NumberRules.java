@@ -73,6 +73,9 @@ final class NumberRules {
       case "AVG" -> {
         if (Casts.isInteger(first)) {
           site.cast(site.operands.getFirst(), DataType.DOUBLE);
+          if (first.kind() == TypeKind.BIGINT) {
+            site.doubt("an average of BIGINT values, whose sum was exact beyond 2^53");
+          }
         } else if (first.kind() == TypeKind.DECIMAL && becameNumeric) {
           divide(site, average(first));
         }

@@ -29,7 +29,7 @@ final class PatternRules {
 
   private PatternRules() {}
 
-  private static boolean takesPattern(Site site) {
+  static boolean takesPattern(Site site) {
     return site.operands.size() >= 2
         && (MATCHING.contains(site.node.getKind())
             || site.name.startsWith("REGEXP_")
