@@ -38,6 +38,16 @@ CREATE VIEW v_keys AS SELECT id, concat(json_object_agg(ts, 1), jsonb_object_agg
 CREATE VIEW v_mixed (id, v) AS VALUES (1, 1), (2, 2) UNION ALL VALUES (3, 'a'), (4, 'b');
 CREATE VIEW doubted_faults AS SELECT overlay(b PLACING '\x90'::bytea FROM 1) AS b, sum(id) OVER (ORDER BY ts RANGE INTERVAL '1' DAY PRECEDING) AS n, sum(id) OVER (ORDER BY ts ROWS 1 PRECEDING) AS m, ts AT TIME ZONE zone AS at FROM rare;
 CREATE TYPE grid AS (m INT[][]);
-CREATE VIEW doubted_forms AS SELECT format_type(id, NULL) AS a, _pg_expandarray(ARRAY[id]) AS b, substring(body SIMILAR '(ab|a)#"%#"d' ESCAPE '#') AS c, to_date(body, language) AS d, JSON_VALUE(doc, '$.by' RETURNING jsonb) AS e, JSON_QUERY(doc, '$' RETURNING text[]) AS f, (SELECT avg(id * INTERVAL '1' SECOND) FROM raw) AS g, (SELECT avg(id::bigint) FROM raw) AS h, (SELECT count(*) FROM json_populate_record(NULL::grid, '{}')) AS i, pg_get_serial_sequence('page', 'id') AS j, pg_typeof(ARRAY[body::varchar(4)])::text AS k, regexp_replace(body, 'a{02}', 'x') AS l FROM page;
+CREATE VIEW doubted_forms AS SELECT format_type(id, NULL) AS a, _pg_expandarray(ARRAY[id]) AS b, substring(body SIMILAR '(ab|a)#"%#"d' ESCAPE '#') AS c, JSON_VALUE(doc, '$.by' RETURNING jsonb) AS e, JSON_QUERY(doc, '$' RETURNING text[]) AS f, (SELECT avg(id * INTERVAL '1' SECOND) FROM raw) AS g, (SELECT count(*) FROM json_populate_record(NULL::grid, '{}')) AS i, pg_typeof(ARRAY[body::varchar(4)])::text AS k, regexp_replace(body, 'a{02}', 'x') AS l FROM page;
+CREATE TABLE tally (id SERIAL, n BIGINT, day DATE, form TEXT, at TIMESTAMP);
+INSERT INTO tally (n, day, form, at) VALUES (9007199254740993, '2026-03-01', 'MM-DD', '2026-03-01 10:00'), (-9007199254740992, '2026-03-02', 'yy-mm', '2026-03-01 11:00'), (-2, NULL, 'MM-DD"Y"', '2026-03-01 12:00'), (-2, NULL, NULL, '2026-03-01 13:00'), (NULL, NULL, 'DD-MM', '2026-03-02 10:00');
+CREATE VIEW v_average AS SELECT 1 AS id, concat_ws(' ', avg(n), avg(DISTINCT n), avg(n) FILTER (WHERE id < 3), avg(n) FILTER (WHERE id > 4), -avg(n + 1) / 2) AS v FROM tally HAVING avg(n) < 0 ORDER BY avg(n);
+CREATE VIEW v_moving AS SELECT id, concat_ws(' ', avg(n) OVER w, avg(n) FILTER (WHERE id <> 3) OVER (ORDER BY id), avg(n) OVER (PARTITION BY id)) AS v FROM tally WINDOW w AS (ORDER BY id ROWS 1 PRECEDING);
+CREATE VIEW v_unnamed AS SELECT 1 AS id, avg AS v FROM (SELECT avg(n) FROM tally) AS t;
+CREATE MATERIALIZED VIEW daily_tally WITH (CONTINUOUS) AS SELECT time_bucket(INTERVAL '1' DAY, at) AS day, avg(n) AS mean FROM tally GROUP BY 1;
+CREATE VIEW v_daily AS SELECT day AS id, mean AS v FROM daily_tally;
+CREATE VIEW v_formats AS SELECT id, concat_ws(' ', to_date('03-04', form), to_timestamp('03-04', form)::date, pg_get_serial_sequence('tally', 'id')) AS v FROM tally;
+CREATE VIEW doubted_user AS SELECT id FROM tally WHERE form = current_user;
 -- The rest ran in the PostgreSQL dialect.
 CREATE VIEW v_named_rows AS SELECT id, concat_ws(' ', to_jsonb(ROW('text'::regtype)), ROW(1, 'text'::regtype), (SELECT concat(x, to_jsonb(x), to_jsonb(x.*), json_build_object('a', x), to_json(ARRAY[x])) FROM (SELECT 'date'::regtype AS kind) AS x), (SELECT concat(jsonb_agg(x ORDER BY kind), json_object_agg('k', x)) FROM (SELECT 'date'::regtype AS kind) AS x), (SELECT to_jsonb(x) FROM (VALUES (1)) AS t (i) LEFT JOIN (SELECT 1 AS n, 'date'::regtype AS kind) AS x ON i = n)) AS v FROM raw WHERE id = 1;
+CREATE INDEX tally_epoch ON tally ((EXTRACT(EPOCH FROM day)));

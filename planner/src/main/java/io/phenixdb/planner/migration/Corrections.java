@@ -1,6 +1,7 @@
 package io.phenixdb.planner.migration;
 
 import io.phenixdb.parser.expression.GroupsWindow;
+import io.phenixdb.planner.binder.expression.ColumnReferences;
 import io.phenixdb.planner.catalog.builtin.Parameters;
 import io.phenixdb.planner.logical.type.Casts;
 import io.phenixdb.storage.column.type.DataType;
@@ -8,6 +9,7 @@ import io.phenixdb.storage.column.type.RowType;
 import io.phenixdb.storage.column.type.TypeKind;
 import java.util.stream.Stream;
 import org.apache.calcite.sql.SqlCall;
+import org.apache.calcite.sql.SqlIdentifier;
 import org.apache.calcite.sql.SqlWindow;
 import org.jspecify.annotations.Nullable;
 
@@ -33,6 +35,11 @@ final class Corrections {
         && pattern.matches("(?s).*\\{0\\d.*")) {
       return "a regular expression, in which a bound with a leading zero was text";
     }
+    if (site.node instanceof SqlIdentifier name
+        && isUser(name)
+        && !site.trace.context.catalog().access().needsLogin()) {
+      return "the name of the user, which was empty in a session without one";
+    }
     return switch (site.name) {
       case "TIME_BUCKET_GAPFILL" -> "gap filling, which could take the wrong range";
       case "SIMILAR_ROWS" -> "SIMILAR_ROWS, which missed pairs";
@@ -55,10 +62,6 @@ final class Corrections {
       case "FORMAT_TYPE" -> "FORMAT_TYPE, which gave ??? for the OID 0";
       case "_PG_EXPANDARRAY" -> "_pg_expandarray, which gave 0 for NULL";
       case "SUBSTRING_SIMILAR" -> "SUBSTRING with SIMILAR, which took the first of several matches";
-      case "TO_DATE", "TO_TIMESTAMP" ->
-          site.operands.size() == 2 && site.text(1) == null
-              ? "a computed date format, which gave the year 1 if it had none"
-              : null;
       case "JSON_VALUE" ->
           site.type().kind() == TypeKind.JSON
               ? "JSON_VALUE, which gave a JSON string without its quotes"
@@ -73,16 +76,18 @@ final class Corrections {
                   && row.fields().stream().anyMatch(field -> field.type().dimensions() > 1)
               ? "a record from JSON, whose arrays could have elements of unequal lengths"
               : null;
-      case "PG_GET_SERIAL_SEQUENCE" ->
-          site.has(Semantics.STANDARD)
-              ? "PG_GET_SERIAL_SEQUENCE, which named the schema main"
-              : null;
       case "PG_TYPEOF" ->
           site.type(0).component() instanceof DataType element && element.kind() == TypeKind.VARCHAR
               ? "PG_TYPEOF, which could give text[] for an array of VARCHAR"
               : null;
       default -> null;
     };
+  }
+
+  private static boolean isUser(SqlIdentifier name) {
+    return name.isSimple()
+        && ColumnReferences.isFunction(name)
+        && name.getSimple().matches("(?i)(\\w+_)?user|current_role");
   }
 
   private static boolean hasOffset(SqlWindow window) {

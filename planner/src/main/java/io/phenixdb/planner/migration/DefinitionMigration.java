@@ -144,7 +144,9 @@ final class DefinitionMigration {
     }
     if (result.binding() instanceof Binding now
         && catalog().table(text.ownerId()) instanceof TableDefinition table
-        && (changed || now.references().stream().anyMatch(this::isFunction))
+        && (changed
+            || !result.doubts().isEmpty()
+            || now.references().stream().anyMatch(this::isFunction))
         && mismatch(text.with(result.sql()), table) instanceof String condition) {
       upgrade.checks.add(new Check(title, CanonicalText.of(Trees.name(table.name())), condition));
     }

@@ -1,5 +1,7 @@
 package io.phenixdb.planner.migration;
 
+import io.phenixdb.planner.binder.expression.AggregateSyntax;
+import io.phenixdb.planner.logical.lookup.UserFunctionNames;
 import io.phenixdb.planner.logical.type.Casts;
 import io.phenixdb.planner.logical.type.PhenixTypeSystem;
 import io.phenixdb.planner.logical.type.TypeMapping;
@@ -7,9 +9,14 @@ import io.phenixdb.planner.logical.type.WiderTypes;
 import io.phenixdb.planner.syntax.Trees;
 import io.phenixdb.storage.column.type.DataType;
 import io.phenixdb.storage.column.type.TypeKind;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Objects;
 import org.apache.calcite.rel.type.RelDataType;
 import org.apache.calcite.rel.type.RelDataTypeFactory;
+import org.apache.calcite.rex.RexUtil;
+import org.apache.calcite.sql.SqlCall;
+import org.apache.calcite.sql.SqlNode;
 import org.apache.calcite.sql.SqlNumericLiteral;
 import org.apache.calcite.sql.type.SqlTypeFactoryImpl;
 import org.apache.calcite.sql.type.SqlTypeName;
@@ -72,10 +79,7 @@ final class NumberRules {
       }
       case "AVG" -> {
         if (Casts.isInteger(first)) {
-          site.cast(site.operands.getFirst(), DataType.DOUBLE);
-          if (first.kind() == TypeKind.BIGINT) {
-            site.doubt("an average of BIGINT values, whose sum was exact beyond 2^53");
-          }
+          averageOfIntegers(site);
         } else if (first.kind() == TypeKind.DECIMAL && becameNumeric) {
           divide(site, average(first));
         }
@@ -117,6 +121,36 @@ final class NumberRules {
       }
       default -> {}
     }
+  }
+
+  /**
+   * The average was the exact sum as a DOUBLE, divided by the count. The quotient reads its
+   * argument twice, so it is used only where a sum of DOUBLE values could lose digits of ordinary
+   * values.
+   */
+  private static void averageOfIntegers(Site site) {
+    SqlNode argument = site.operands.getFirst();
+    if (site.type(0).kind() == TypeKind.BIGINT
+        && RexUtil.isDeterministic(Objects.requireNonNull(site.trace.value(argument)))) {
+      site.edit(
+          site.node,
+          each ->
+              Trees.divided(
+                  Trees.cast(aggregate("sum", each), DataType.DOUBLE), aggregate("count", each)));
+    } else {
+      site.cast(argument, DataType.DOUBLE);
+    }
+  }
+
+  /** Another aggregate function with the arguments and clauses of a call. */
+  private static SqlNode aggregate(String function, SqlNode node) {
+    SqlCall call = (SqlCall) node;
+    if (!AggregateSyntax.isClause(call)) {
+      return UserFunctionNames.renamed(call, List.of(function));
+    }
+    List<SqlNode> operands = new ArrayList<>(call.getOperandList());
+    operands.set(0, aggregate(function, operands.getFirst()));
+    return call.getOperator().createCall(call.getParserPosition(), operands);
   }
 
   /** A product or quotient of exact numbers was a DECIMAL, rounded to the scale of its type. */

@@ -20,15 +20,17 @@ import org.apache.calcite.sql.fun.SqlLibraryOperators;
 import org.apache.calcite.sql.fun.SqlStdOperatorTable;
 
 /**
- * Keeps values that were the same in both dialects. A user's function hid the built-in one, the
- * SQL/JSON functions returned the text of their document, SYSTEM_USER was the session's user, and a
- * date without a year was in the year 1. Stateless.
+ * Keeps the values of single functions. A user's function hid the built-in one, the SQL/JSON
+ * functions returned the text of their document, SYSTEM_USER was the session's user, a date without
+ * a year was in the year 1, and the name of a sequence had the schema main. Stateless.
  */
 final class ReleasedValues {
   private static final List<String> QUERY_DEFAULTS = List.of("WITHOUT_ARRAY", "NULL", "NULL");
 
   /** The fields of a format that give a year, or that cannot follow a Gregorian one. */
   private static final Pattern YEAR = Pattern.compile("(?<!D|DA)Y|J|CC|IW|ID|^FX");
+
+  private static final String QUOTED = "\"[^\"]*\"";
 
   private ReleasedValues() {}
 
@@ -59,14 +61,37 @@ final class ReleasedValues {
                   "coalesce",
                   safeCast(path("json_path_scalar", site, each), Trees.type(site.type())),
                   each));
-    } else if ((site.name.equals("TO_DATE") || site.name.equals("TO_TIMESTAMP"))
-        && site.text(1) instanceof String format
-        && !YEAR.matcher(format.replaceAll("\"[^\"]*\"", "").toUpperCase(Locale.ROOT)).find()) {
-      site.edit(
-          site.operands.get(0),
-          each -> Trees.apply(SqlStdOperatorTable.CONCAT, Trees.text("0001 "), each));
+    } else if (site.name.matches("TO_DATE|TO_TIMESTAMP") && site.operands.size() == 2) {
+      firstYear(site);
+    } else if (site.name.equals("PG_GET_SERIAL_SEQUENCE") && site.has(Semantics.STANDARD)) {
+      site.wrap(site.node, "regexp_replace", Trees.text("^public[.]"), Trees.text("main."));
+    }
+  }
+
+  /** Gives the year 1 to a text whose format has no year. */
+  private static void firstYear(Site site) {
+    SqlNode input = site.operands.get(0);
+    if (!(site.text(1) instanceof String format)) {
+      site.edit(site.node, each -> firstYearIfMissing((SqlCall) each));
+    } else if (!YEAR.matcher(format.replaceAll(QUOTED, "").toUpperCase(Locale.ROOT)).find()) {
+      site.edit(input, each -> prefixed("0001 ", each));
       site.edit(site.operands.get(1), _ -> Trees.text("YYYY " + format));
     }
+  }
+
+  private static SqlNode firstYearIfMissing(SqlCall call) {
+    SqlNode format = call.operand(1);
+    SqlNode fields =
+        Trees.call("regexp_replace", format, Trees.text(QUOTED), Trees.text(""), Trees.text("g"));
+    return Trees.when(
+        Trees.call("regexp_like", fields, Trees.text(YEAR.pattern()), Trees.text("i")),
+        call,
+        Trees.apply(
+            call.getOperator(), prefixed("0001 ", call.operand(0)), prefixed("YYYY ", format)));
+  }
+
+  private static SqlNode prefixed(String prefix, SqlNode text) {
+    return Trees.apply(SqlStdOperatorTable.CONCAT, Trees.text(prefix), text);
   }
 
   /** JSON_QUERY as the text that the document has, or that the wrapper makes of it. */

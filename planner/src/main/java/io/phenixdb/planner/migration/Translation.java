@@ -176,9 +176,13 @@ final class Translation {
       }
     }
     Site root = new Site(tree, null, trace, semantics, doubts);
-    if (text.target(definitions.context().catalog()) instanceof DataType target
-        && Casts.isText(target)) {
+    DataType target = text.target(definitions.context().catalog());
+    if (target != null && Casts.isText(target)) {
       TextRules.asText(root, tree);
+    } else if (text.kind() == Kind.INDEX
+        && root.type().equals(DataType.NUMERIC)
+        && !DataType.NUMERIC.equals(target)) {
+      doubts.add("serves no query, because its expression now has the type NUMERIC");
     }
     return root.hasEdits() ? root : null;
   }

@@ -251,6 +251,8 @@ class MigrationTest {
             INDEX_WARNING.formatted("page", "length(to_tsvector('simple_whole_words', body))"),
             INDEX_WARNING.formatted(
                 "page", "setweight(to_tsvector('simple_whole_words', body), 'A')"),
+            "warning: an index over an expression of table main.tally serves no query, because its"
+                + " expression now has the type NUMERIC",
             DOUBT.formatted("faults", "OVERLAY, which replaced bytes above 127"),
             DOUBT.formatted("faults", "a RANGE frame, whose offset was rounded or taken as hours"),
             DOUBT.formatted(
@@ -258,22 +260,19 @@ class MigrationTest {
             DOUBT.formatted("forms", "FORMAT_TYPE, which gave ??? for the OID 0"),
             DOUBT.formatted("forms", "JSON_QUERY, which took an object for an array"),
             DOUBT.formatted("forms", "JSON_VALUE, which gave a JSON string without its quotes"),
-            DOUBT.formatted("forms", "PG_GET_SERIAL_SEQUENCE, which named the schema main"),
             DOUBT.formatted("forms", "PG_TYPEOF, which could give text[] for an array of VARCHAR"),
             DOUBT.formatted(
                 "forms", "SUBSTRING with SIMILAR, which took the first of several matches"),
             DOUBT.formatted("forms", "_pg_expandarray, which gave 0 for NULL"),
             DOUBT.formatted(
-                "forms", "a computed date format, which gave the year 1 if it had none"),
-            DOUBT.formatted(
                 "forms", "a record from JSON, whose arrays could have elements of unequal lengths"),
             DOUBT.formatted(
                 "forms", "a regular expression, in which a bound with a leading zero was text"),
-            DOUBT.formatted(
-                "forms", "an average of BIGINT values, whose sum was exact beyond 2^53"),
             DOUBT.formatted("forms", "an average of intervals, which was rounded down"),
             DOUBT.formatted(
-                "match", "MATCH, which now also finds the parts of a word with an apostrophe")),
+                "match", "MATCH, which now also finds the parts of a word with an apostrophe"),
+            DOUBT.formatted(
+                "user", "the name of the user, which was empty in a session without one")),
         warnings(fixes).stream().sorted().toList());
     assertAnswers(fixes, answers("fixes"));
     assertAnswers(fixes, List.of("CHECK DATABASE => "));
