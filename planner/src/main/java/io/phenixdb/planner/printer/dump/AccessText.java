@@ -247,6 +247,7 @@ final class AccessText {
       for (PrivilegeGrant grant : next) {
         statements.addAll(
             access.role(grant.grantor()) == null
+                    || grant.grantor().equals(access.owner(grant.object()))
                 ? List.of(grant(grant))
                 : List.of(
                     "SET ROLE " + Identifiers.text(grant.grantor()), grant(grant), "RESET ROLE"));

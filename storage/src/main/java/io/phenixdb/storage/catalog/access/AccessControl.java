@@ -7,6 +7,7 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.HashSet;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -273,7 +274,7 @@ public final class AccessControl {
     return reached(name, _ -> true);
   }
 
-  /** Those of them whose privileges it has. */
+  /** Those of them whose privileges it has, the nearest first. */
   public Set<String> withInherited(String name) {
     return reached(name, membership -> !membership.noInherit());
   }
@@ -284,14 +285,14 @@ public final class AccessControl {
   }
 
   private Set<String> reached(String name, Predicate<RoleDefinition.Membership> followed) {
-    Set<String> found = new HashSet<>();
+    Set<String> found = new LinkedHashSet<>();
     Deque<String> open = new ArrayDeque<>(List.of(name));
     while (!open.isEmpty()) {
       RoleDefinition role = role(open.pop());
       if (role != null && found.add(role.name())) {
         role.memberOf().stream()
             .filter(followed)
-            .forEach(membership -> open.push(membership.role()));
+            .forEach(membership -> open.add(membership.role()));
       }
     }
     String ownerRole = PredefinedRole.DATABASE_OWNER.roleName();
@@ -365,6 +366,21 @@ public final class AccessControl {
   /** Whether a user may grant a privilege to others. */
   public boolean mayGrant(String user, Privilege privilege, SecuredObject object) {
     return has(user, privilege, object, true);
+  }
+
+  /**
+   * The role in whose name a user grants and revokes a privilege: the nearest of its roles that has
+   * the grant option, or else the owner. A superuser always acts as the owner.
+   */
+  public String grantor(String user, Privilege privilege, SecuredObject object) {
+    AccessList list = on(object);
+    Set<String> holders = new HashSet<>(Set.of(list.owner()));
+    list.grants().stream()
+        .filter(grant -> grant.privilege() == privilege && grant.grantable())
+        .forEach(grant -> holders.add(grant.grantee()));
+    return isSuperuser(user)
+        ? list.owner()
+        : withInherited(user).stream().filter(holders::contains).findFirst().orElse(list.owner());
   }
 
   private boolean has(
@@ -501,7 +517,7 @@ public final class AccessControl {
     return with(grant.object(), on(grant.object()).with(grant));
   }
 
-  /** Without a privilege, or with {@code grantable} without the right to grant it alone. */
+  /** Without a privilege, whoever granted it; with {@code grantable}, without its grant option. */
   public AccessControl withoutGrant(PrivilegeGrant revoked) {
     return with(revoked.object(), on(revoked.object()).without(revoked));
   }

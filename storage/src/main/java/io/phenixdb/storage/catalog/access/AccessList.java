@@ -4,12 +4,13 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Predicate;
 
 /**
  * The owner of an object and the privileges on it.
  *
  * @param owner {@link AccessControl#NO_USER} if it belongs to the superusers
- * @param grants each grantee and privilege once
+ * @param grants each grantee, privilege and grantor once
  * @param restricted whether its {@link SecuredObject#publicPrivilege} was revoked
  * @param revoked the privileges that the owner lacks. It can still grant them, also to itself.
  */
@@ -25,13 +26,15 @@ public record AccessList(
 
   /** With a privilege granted; a grant option that was there stays. */
   AccessList with(PrivilegeGrant grant) {
-    for (PrivilegeGrant known : grants) {
-      if (known.isSameRight(grant) && (known.grantable() || !grant.grantable())) {
-        return this;
-      }
+    Predicate<PrivilegeGrant> repeated =
+        known -> known.isSameRight(grant) && known.grantor().equals(grant.grantor());
+    if (grants.stream()
+        .filter(repeated)
+        .anyMatch(known -> known.grantable() || !grant.grantable())) {
+      return this;
     }
     List<PrivilegeGrant> changed = new ArrayList<>(grants);
-    changed.removeIf(grant::isSameRight);
+    changed.removeIf(repeated);
     changed.add(grant);
     return new AccessList(owner, changed, restricted && !isDefault(grant), revoked);
   }
@@ -42,9 +45,7 @@ public record AccessList(
       if (!known.isSameRight(taken)) {
         changed.add(known);
       } else if (taken.grantable()) {
-        changed.add(
-            new PrivilegeGrant(
-                known.grantee(), known.privilege(), known.object(), false, known.grantor()));
+        changed.add(known.withoutOption());
       }
     }
     return new AccessList(

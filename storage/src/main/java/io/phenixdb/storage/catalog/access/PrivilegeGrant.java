@@ -10,8 +10,13 @@ package io.phenixdb.storage.catalog.access;
 public record PrivilegeGrant(
     String grantee, Privilege privilege, SecuredObject object, boolean grantable, String grantor) {
 
+  /** This grant without the grant option. */
+  public PrivilegeGrant withoutOption() {
+    return new PrivilegeGrant(grantee, privilege, object, false, grantor);
+  }
+
   /** Whether this is about the same privilege of the same grantee. */
-  boolean isSameRight(PrivilegeGrant other) {
+  public boolean isSameRight(PrivilegeGrant other) {
     return grantee.equals(other.grantee)
         && privilege == other.privilege
         && object.equals(other.object);

@@ -105,15 +105,22 @@ public final class GrantPlanner {
         new AccessCheck(scope.context())
             .requireOwner(object, name + " or grant " + privilege + " on it");
       }
+      String grantor = access.grantor(user, privilege, object);
+      boolean asOwner = grantor.equals(access.owner(object));
       for (SqlNode node : clauses.roles()) {
         String grantee = new RoleNames(scope).grantee(node);
-        if (grantee.equals(access.owner(object))) {
+        if (asOwner && grantee.equals(grantor)) {
           ofOwner(clauses, privilege, object);
         }
         if (grantee.equals(AccessControl.NO_USER)) {
           continue; // It has all privileges.
         }
-        if (grantee.equals(AccessControl.PUBLIC) && object.kind() == Kind.FUNCTION) {
+        PrivilegeGrant grant =
+            new PrivilegeGrant(grantee, privilege, object, clauses.option(), grantor);
+        if (asOwner
+            && grantee.equals(AccessControl.PUBLIC)
+            && object.kind() == Kind.FUNCTION
+            && !clauses.option()) {
           // PUBLIC may call a function until that is revoked, so the function itself keeps this
           // privilege.
           FunctionDefinition function = requireNonNull(catalog.function(object.id()));
@@ -121,14 +128,16 @@ public final class GrantPlanner {
               new CatalogChange.PutFunction(
                   function.with(
                       function.strict(), function.traits().restricted(clauses.revoke()))));
-          continue;
+          if (grantsLike(grant).isEmpty()) {
+            continue;
+          }
         }
-        PrivilegeGrant grant =
-            new PrivilegeGrant(grantee, privilege, object, clauses.option(), user);
-        if (clauses.revoke()) {
+        if (!clauses.revoke()) {
+          requireNoCycle(grant, node);
+          keepDefault(grant);
+          grant(grant);
+        } else if (asOwner || grantsLike(grant).stream().anyMatch(each -> isBy(each, grantor))) {
           revoke(grant, clauses.cascade(), node);
-        } else {
-          changes.add(new CatalogChange.GrantPrivilege(grant));
         }
       }
     }
@@ -138,28 +147,63 @@ public final class GrantPlanner {
   private void ofOwner(GrantStatement.Clauses clauses, Privilege privilege, SecuredObject object) {
     AccessList list = remaining.on(object);
     List<Privilege> revoked = new ArrayList<>(list.revoked());
-    boolean changed =
-        actsAsOwner(privilege, object)
-            && (clauses.revoke()
-                ? !clauses.option() && revoked.add(privilege)
-                : revoked.remove(privilege));
-    if (changed) {
+    if (clauses.revoke()
+        ? !clauses.option() && revoked.add(privilege)
+        : revoked.remove(privilege)) {
       ObjectOwner owner = new ObjectOwner(object, list.owner(), revoked);
       changes.add(new CatalogChange.SetOwner(owner));
       remaining = remaining.withOwner(owner);
     }
   }
 
-  /** A member of the owner grants and revokes in its own name if it has the grant option. */
-  private boolean actsAsOwner(Privilege privilege, SecuredObject object) {
-    return access.isSuperuser(user)
-        || user.equals(access.owner(object))
-        || (access.owns(user, object)
-            && access.on(object).grants().stream()
-                .noneMatch(each ->
-                    each.grantee().equals(user)
-                        && each.privilege() == privilege
-                        && each.grantable()));
+  /** The grants of the same privilege to the same grantee, by any grantor. */
+  private List<PrivilegeGrant> grantsLike(PrivilegeGrant grant) {
+    return remaining.on(grant.object()).grants().stream().filter(grant::isSameRight).toList();
+  }
+
+  /**
+   * Whether a role can revoke a grant. Besides its own, it can revoke those whose stored grantor
+   * acts in its name, so that no grant is beyond the reach of every role.
+   */
+  private boolean isBy(PrivilegeGrant grant, String grantor) {
+    return grant.grantor().equals(grantor)
+        || access.grantor(grant.grantor(), grant.privilege(), grant.object()).equals(grantor);
+  }
+
+  /** Grant options in a cycle would keep each other after the owner has revoked the first. */
+  private void requireNoCycle(PrivilegeGrant grant, SqlNode place) {
+    if (!grant.grantable() || access.owns(grant.grantor(), grant.object())) {
+      return;
+    }
+    GrantPlanner trial = new GrantPlanner(scope);
+    grantsLike(grant).forEach(each -> trial.revoke(each.withoutOption(), true, place));
+    if (!trial.remaining.mayGrant(grant.grantor(), grant.privilege(), grant.object())) {
+      throw StatementErrors.at(
+          place,
+          SqlState.INVALID_GRANT_OPERATION,
+          "the grant option cannot be granted back to " + grant.grantee(),
+          "leave out WITH GRANT OPTION");
+    }
+  }
+
+  /**
+   * Lists what PUBLIC has by default as the owner's grant, so that it outlasts another grantor's.
+   */
+  private void keepDefault(PrivilegeGrant grant) {
+    SecuredObject object = grant.object();
+    if (grant.grantee().equals(AccessControl.PUBLIC)
+        && grant.privilege() == object.publicPrivilege()
+        && !remaining.on(object).restricted()
+        && grantsLike(grant).isEmpty()) {
+      grant(
+          new PrivilegeGrant(
+              grant.grantee(), grant.privilege(), object, false, access.owner(object)));
+    }
+  }
+
+  private void grant(PrivilegeGrant grant) {
+    changes.add(new CatalogChange.GrantPrivilege(grant));
+    remaining = remaining.withGrant(grant);
   }
 
   /** Revokes what was granted to some roles, and what they have granted. */
@@ -169,20 +213,21 @@ public final class GrantPlanner {
             .flatMap(each -> access.on(each).grants().stream())
             .toList()) {
       if (roles.contains(grant.grantee()) || roles.contains(grant.grantor())) {
-        revoke(
-            new PrivilegeGrant(
-                grant.grantee(), grant.privilege(), grant.object(), false, grant.grantor()),
-            true,
-            place);
+        revoke(grant.withoutOption(), true, place);
       }
     }
     return changes;
   }
 
-  /** Takes a grant away; those that its grantee could make by it go with CASCADE only. */
+  /**
+   * Takes one grantor's grant away; those that its grantee could make by it go with CASCADE only.
+   */
   private void revoke(PrivilegeGrant grant, boolean cascade, SqlNode place) {
+    // The change takes the privilege from all grantors, so the others grant it again.
+    List<PrivilegeGrant> before = grantsLike(grant);
     changes.add(new CatalogChange.RevokePrivilege(grant));
     remaining = remaining.withoutGrant(grant);
+    before.stream().filter(each -> !isBy(each, grant.grantor())).forEach(this::grant);
     for (PrivilegeGrant other : remaining.on(grant.object()).grants()) {
       boolean depends =
           other.grantor().equals(grant.grantee())
@@ -196,10 +241,7 @@ public final class GrantPlanner {
             grant.grantee() + " has granted " + grant.privilege() + " to " + other.grantee(),
             "write CASCADE to revoke that too");
       } else if (depends) {
-        PrivilegeGrant whole =
-            new PrivilegeGrant(
-                other.grantee(), other.privilege(), other.object(), false, other.grantor());
-        revoke(whole, true, place);
+        revoke(other.withoutOption(), true, place);
       }
     }
   }

@@ -132,20 +132,16 @@ public final class OwnerPlanner {
   private void give(SecuredObject object, String owner) {
     changes.add(
         new CatalogChange.SetOwner(new ObjectOwner(object, owner, access.on(object).revoked())));
-    for (PrivilegeGrant grant : access.on(object).grants()) {
-      boolean toOwner = grant.grantee().equals(access.owner(object));
-      if (toOwner || grant.grantor().equals(access.owner(object))) {
-        changes.add(
-            new CatalogChange.RevokePrivilege(
-                new PrivilegeGrant(
-                    grant.grantee(), grant.privilege(), object, false, grant.grantor())));
-        if (toOwner) {
-          continue;
-        }
+    String old = access.owner(object);
+    List<PrivilegeGrant> grants = access.on(object).grants();
+    grants.forEach(grant -> changes.add(new CatalogChange.RevokePrivilege(grant.withoutOption())));
+    for (PrivilegeGrant grant : grants) {
+      String grantor = grant.grantor().equals(old) ? owner : grant.grantor();
+      if (!grant.grantee().equals(old)) {
         changes.add(
             new CatalogChange.GrantPrivilege(
                 new PrivilegeGrant(
-                    grant.grantee(), grant.privilege(), object, grant.grantable(), owner)));
+                    grant.grantee(), grant.privilege(), object, grant.grantable(), grantor)));
       }
     }
   }
