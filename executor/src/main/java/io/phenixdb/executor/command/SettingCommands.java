@@ -80,7 +80,9 @@ public final class SettingCommands {
     String name = alter.name();
     String value = alter.value();
     List<String> notices;
-    if (name == null || value == null) {
+    if (name != null && alter.database() != null) {
+      notices = context.systemSettings().setForNewSessions(name, value);
+    } else if (name == null || value == null) {
       notices = context.systemSettings().reset(name);
     } else {
       notices = context.systemSettings().set(name, value);

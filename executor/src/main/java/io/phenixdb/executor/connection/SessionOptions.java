@@ -155,7 +155,7 @@ final class SessionOptions {
     styleDates(get(SettingDefinition.DATE_STYLE));
     chooseExactSearch();
     if (!ownDurability) {
-      setDurability(defaultOf(SettingDefinition.of(SettingDefinition.SYNCHRONOUS_COMMIT)));
+      setDurability(settings.defaultOf(SettingDefinition.of(SettingDefinition.SYNCHRONOUS_COMMIT)));
     }
     onChange.run();
   }
@@ -334,15 +334,13 @@ final class SessionOptions {
                 true;
             default -> false;
           };
-      if (!stays && (isOfRole(setting.name()) || !get(setting.name()).equals(defaultOf(setting)))) {
+      if (!stays
+          && (isOfRole(setting.name())
+              || !get(setting.name()).equals(settings.defaultOf(setting)))) {
         names.add(setting.name());
       }
     }
     return names;
-  }
-
-  private String defaultOf(SettingDefinition setting) {
-    return services.defaults().get(setting);
   }
 
   private boolean mayReadAllSettings() {
@@ -374,7 +372,7 @@ final class SessionOptions {
    * @param canonical null for the default
    */
   private void apply(SettingDefinition setting, @Nullable String canonical) {
-    String value = canonical == null ? defaultOf(setting) : canonical;
+    String value = canonical == null ? settings.defaultOf(setting) : canonical;
     boolean on = value.equals("on");
     switch (setting.name()) {
       case SettingDefinition.SEARCH_PATH -> setSearchPath(SearchPath.parse(value));
@@ -429,7 +427,7 @@ final class SessionOptions {
 
   /** Stores a value, or null for the default, and passes it to the part that acts on it. */
   private void store(SettingDefinition setting, @Nullable String canonical) {
-    String value = canonical == null ? defaultOf(setting) : canonical;
+    String value = canonical == null ? settings.defaultOf(setting) : canonical;
     if (setting.name().equals(SettingDefinition.SYNCHRONOUS_COMMIT)) {
       ownDurability = canonical != null;
       setDurability(value);

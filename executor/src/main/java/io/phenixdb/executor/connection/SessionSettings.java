@@ -13,6 +13,7 @@ import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
 import java.time.Clock;
 import java.time.ZoneId;
+import java.util.HashMap;
 import java.util.Map;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
@@ -29,8 +30,11 @@ final class SessionSettings {
 
   private final TreeMap<String, String> own = new TreeMap<>();
 
-  /** The changes of the defaults that the values below follow. */
-  private Map<String, String> followed = Map.of();
+  /** The changed defaults as the session found them, and as ALTER SYSTEM has set them since. */
+  private final Map<String, String> inherited;
+
+  /** The announcements of defaults that the session has taken up. */
+  private Map<String, Long> followed;
 
   private ZoneId zone = ZoneId.systemDefault();
   private DateOrder dateOrder = DateStyle.DEFAULT.order();
@@ -48,13 +52,21 @@ final class SessionSettings {
     this.pinned = pinned;
     own.putAll(pinned);
     this.defaults = defaults;
+    followed = defaults.announcements();
+    inherited = new HashMap<>(defaults.changed());
     readAll();
   }
 
   /** The value as SHOW prints it. */
   String get(SettingDefinition setting) {
     String value = own.get(setting.name());
-    return value == null ? defaults.get(setting) : value;
+    return value == null ? defaultOf(setting) : value;
+  }
+
+  /** The value that holds where the session has none of its own. */
+  String defaultOf(SettingDefinition setting) {
+    String value = inherited.get(setting.name());
+    return value == null ? defaults.standard(setting) : value;
   }
 
   /** A copy of all that the session has SET. */
@@ -89,15 +101,21 @@ final class SessionSettings {
 
   /** Takes up what has changed for all sessions; whether anything has. */
   boolean follow() {
-    if (defaults.changed() == followed) {
+    Map<String, Long> announced = defaults.announcements();
+    if (announced == followed) {
       return false;
     }
+    announced.forEach((name, count) -> {
+      if (!count.equals(followed.get(name))) {
+        inherited.compute(name, (_, _) -> defaults.changed().get(name));
+      }
+    });
+    followed = announced;
     readAll();
     return true;
   }
 
   private void readAll() {
-    followed = defaults.changed();
     SettingDefinition.all().values().forEach(this::read);
   }
 

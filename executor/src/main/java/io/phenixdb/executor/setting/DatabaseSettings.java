@@ -12,7 +12,7 @@ public final class DatabaseSettings {
 
   /** Makes them; what was kept for them is in force then. */
   public static SystemSettings of(EngineSettings engine, SessionDefaults sessions) {
-    SystemSettings settings = new SystemSettings(engine);
+    SystemSettings settings = new SystemSettings(engine, sessions::announce);
     for (OperationSetting setting : OperationSetting.values()) {
       settings.add(ofEngine(setting, engine));
     }

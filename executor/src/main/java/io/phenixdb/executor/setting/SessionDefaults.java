@@ -11,6 +11,7 @@ public final class SessionDefaults {
 
   private final Map<String, String> opened;
   private volatile Map<String, String> changed = Map.of();
+  private volatile Map<String, Long> announcements = Map.of();
 
   /** Defaults of a database that acknowledges commits as it was opened to. */
   public SessionDefaults(Durability durability, boolean exactSearch) {
@@ -32,19 +33,30 @@ public final class SessionDefaults {
     return setting.canonical().apply(System.getProperty(property, setting.defaultValue()));
   }
 
-  /** What ALTER SYSTEM has changed; another map after each change. */
+  /** What ALTER SYSTEM and ALTER DATABASE have changed. */
   public Map<String, String> changed() {
     return changed;
   }
 
-  /** The value of a setting. */
-  public String get(SettingDefinition setting) {
+  /** How often each default was changed for the open sessions too; another map after each time. */
+  public Map<String, Long> announcements() {
+    return announcements;
+  }
+
+  synchronized void announce(String name) {
+    Map<String, Long> counts = new HashMap<>(announcements);
+    counts.merge(name, 1L, Long::sum);
+    announcements = Map.copyOf(counts);
+  }
+
+  /** The value of a setting in a new session. */
+  String get(SettingDefinition setting) {
     String value = changed.get(setting.name());
     return value == null ? standard(setting) : value;
   }
 
   /** The default value. */
-  String standard(SettingDefinition setting) {
+  public String standard(SettingDefinition setting) {
     return opened.getOrDefault(setting.name(), setting.defaultValue());
   }
 

@@ -10,8 +10,10 @@ import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -22,6 +24,10 @@ import org.jspecify.annotations.Nullable;
  */
 public final class SystemSettings {
   private final EngineSettings engine;
+
+  /** Makes the open sessions take up the default of a setting. */
+  private final Consumer<String> announce;
+
   private final Map<String, SystemSetting> settings = new ConcurrentSkipListMap<>();
 
   /** By the name of their setting. Guarded by this. */
@@ -29,7 +35,12 @@ public final class SystemSettings {
 
   /** Settings over the values that an engine keeps. */
   public SystemSettings(EngineSettings engine) {
+    this(engine, _ -> {});
+  }
+
+  SystemSettings(EngineSettings engine, Consumer<String> announce) {
     this.engine = engine;
+    this.announce = announce;
   }
 
   /**
@@ -102,6 +113,19 @@ public final class SystemSettings {
    *     change it, 22023 when the value is no good; nothing is changed then
    */
   public synchronized List<String> set(String name, String value) {
+    List<String> notices = keep(name, value);
+    announce.accept(SettingDefinition.nameOf(name));
+    return notices;
+  }
+
+  /**
+   * Changes the default of a session setting, or resets it with null. Open sessions keep theirs.
+   */
+  public synchronized List<String> setForNewSessions(String name, @Nullable String value) {
+    return value == null ? forget(name) : keep(name, value);
+  }
+
+  private List<String> keep(String name, String value) {
     SystemSetting setting = find(name);
     if (setting == null) {
       throw unknown(name);
@@ -126,6 +150,14 @@ public final class SystemSettings {
    * @throws DatabaseException 42704 when there is no such setting
    */
   public synchronized List<String> reset(@Nullable String name) {
+    Set<String> names =
+        name == null ? Set.copyOf(engine.kept().keySet()) : Set.of(SettingDefinition.nameOf(name));
+    List<String> notices = forget(name);
+    names.forEach(announce);
+    return notices;
+  }
+
+  private List<String> forget(@Nullable String name) {
     Map<String, String> kept = new TreeMap<>(engine.kept());
     List<String> gone =
         name == null ? List.copyOf(kept.keySet()) : List.of(SettingDefinition.nameOf(name));

@@ -369,6 +369,17 @@ class PostgresHabitsTest extends BothUrls {
       try (Connection later = compatible(url)) {
         assertEquals(Connection.TRANSACTION_READ_COMMITTED, later.getTransactionIsolation());
       }
+      run(connection, alter + "SET lock_timeout = '9min'");
+      assertEquals("0", first(connection, "SHOW lock_timeout").getString(1));
+      try (Connection later = compatible(url)) {
+        run(connection, alter + "RESET lock_timeout");
+        run(later, "RESET ALL");
+        assertEquals("9min", first(later, "SHOW lock_timeout").getString(1));
+        run(connection, "ALTER SYSTEM SET lock_timeout = '2min'");
+        assertEquals("2min", first(later, "SHOW lock_timeout").getString(1));
+        run(connection, "ALTER SYSTEM RESET lock_timeout");
+        assertEquals("0", first(later, "SHOW lock_timeout").getString(1));
+      }
       assertState("0A000", () -> run(connection, alter + "SET search_path = other"));
       assertState("0A000", () -> run(connection, "ALTER DATABASE elsewhere SET work_mem = '1MB'"));
     }
