@@ -8,8 +8,10 @@ import java.util.Set;
 /**
  * A format of dates and times as PostgreSQL's to_char and to_timestamp take it: fields, each with
  * its modifiers, and text between them. Immutable.
+ *
+ * @param exact whether FX makes each character between fields stand for exactly one
  */
-record TimestampFormat(List<Part> parts) {
+record TimestampFormat(List<Part> parts, boolean exact) {
   /** Longest first, so that a field is not taken for a shorter one. */
   private static final List<String> FIELDS =
       List.of(
@@ -40,6 +42,7 @@ record TimestampFormat(List<Part> parts) {
   static TimestampFormat of(String format) {
     List<Part> parts = new ArrayList<>();
     boolean padded = true;
+    boolean exact = false;
     int at = 0;
     while (at < format.length()) {
       char c = format.charAt(at);
@@ -48,6 +51,7 @@ record TimestampFormat(List<Part> parts) {
       String field = fieldAt(format, at);
       if (prefix.equals("FM") || prefix.equals("TM") || prefix.equals("FX")) {
         padded &= prefix.equals("FX");
+        exact |= prefix.equals("FX");
         at += 2;
       } else if (c == '"') {
         StringBuilder quoted = new StringBuilder();
@@ -71,7 +75,7 @@ record TimestampFormat(List<Part> parts) {
         at += escaped ? 2 : 1;
       }
     }
-    return new TimestampFormat(List.copyOf(parts));
+    return new TimestampFormat(List.copyOf(parts), exact);
   }
 
   private static String fieldAt(String format, int at) {

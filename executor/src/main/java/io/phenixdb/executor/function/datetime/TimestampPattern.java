@@ -4,19 +4,20 @@ import io.phenixdb.executor.value.Errors;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
 import java.time.DateTimeException;
+import java.time.DayOfWeek;
 import java.time.LocalDate;
 import java.time.LocalDateTime;
 import java.time.LocalTime;
 import java.time.Month;
 import java.time.ZoneOffset;
-import java.time.format.TextStyle;
-import java.time.temporal.IsoFields;
+import java.time.temporal.ChronoField;
 import java.time.temporal.JulianFields;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -27,10 +28,22 @@ final class TimestampPattern {
   private static final List<String> ROMAN_MONTHS =
       List.of("I", "II", "III", "IV", "V", "VI", "VII", "VIII", "IX", "X", "XI", "XII");
 
+  private static final List<String> MONTHS = names(Month.values());
+  private static final List<String> DAYS = names(DayOfWeek.values());
+
+  /** The fields of the two calendars, which a format cannot mix. */
+  private static final Pattern ISO_FIELDS = Pattern.compile("I.*");
+
+  private static final Pattern GREGORIAN_FIELDS = Pattern.compile("Y.*|D+|W+|MM|MON.*|RM");
+
+  private static final Pattern WORD_FIELDS = Pattern.compile("MON.*|DA?Y|RM|[ABP].*|TZH?|OF");
+  private static final Pattern INTEGER = Pattern.compile("[-+]?[0-9]+");
+  private static final int MAX_DIGITS = 9;
+
   /** Years of fewer digits are those next to this one. */
   private static final int NEAR_YEAR = 2020;
 
-  private static final int MAX_YEAR_DIGITS = 9;
+  private static final int MAX_OFFSET_HOURS = 15;
 
   private final String text;
   private final String format;
@@ -39,17 +52,34 @@ final class TimestampPattern {
   /** The numbers that were read, by their fields; those of one meaning share a name. */
   private final Map<String, Integer> numbers = new HashMap<>();
 
-  /** Whether a separator ends the current field, so that a year may have any number of digits. */
+  /** Whether no number follows the current field at once, so that it has any number of digits. */
   private boolean delimited;
 
+  /** Whether the format ends with the current field. */
+  private boolean last;
+
+  /** The characters skipped since the last field, less those that the format has there. */
+  private int surplus;
+
+  /** The digits of the latest number. */
+  private int length;
+
+  private boolean iso;
+  private boolean gregorian;
+  private boolean shortYear;
   private boolean twelveHours;
-  private boolean afternoon;
-  private boolean beforeChrist;
   private int zoneSign = 1;
+
+  /** The precision to which FF1 to FF5 round the fraction. */
+  private int unitMicros = 1;
 
   private TimestampPattern(String text, String format) {
     this.text = text;
     this.format = format;
+  }
+
+  private static List<String> names(Enum<?>[] constants) {
+    return Arrays.stream(constants).map(Enum::name).toList();
   }
 
   /** A local time, with its offset from UTC if the text has one. */
@@ -61,262 +91,289 @@ final class TimestampPattern {
   }
 
   private Moment parse() {
-    List<TimestampFormat.Part> parts = TimestampFormat.of(format).parts();
+    TimestampFormat whole = TimestampFormat.of(format);
+    List<TimestampFormat.Part> parts = whole.parts();
     // Fields after the end of the text keep their defaults.
-    for (int i = 0; i < parts.size() && (i == 0 || at < text.length()); i++) {
+    for (int i = 0; i < parts.size() && at < text.length(); i++) {
+      if (!whole.exact() && (i == 0 || parts.get(i) instanceof TimestampFormat.Field)) {
+        surplus += skipBlanks();
+      }
       switch (parts.get(i)) {
         case TimestampFormat.Field field -> {
-          skipBlanks();
+          last = i + 1 == parts.size();
           delimited =
-              !field.padded()
-                  || !field.suffix().isEmpty()
-                  || (i + 1 < parts.size() && isSeparator(parts.get(i + 1)));
+              !field.padded() || !field.suffix().isEmpty() || last || !isNumber(parts.get(i + 1));
           read(field);
           at = Math.min(text.length(), at + field.suffix().length());
+          surplus = whole.exact() ? 0 : skipBlanks();
         }
-        case TimestampFormat.Literal literal when literal.quoted() ->
-            at = Math.min(text.length(), at + literal.text().length());
-        case TimestampFormat.Literal literal -> skipSeparator(literal.text().charAt(0));
+        case TimestampFormat.Literal literal ->
+            literal
+                .text()
+                .chars()
+                .forEach(c -> skip(!literal.quoted() && !whole.exact() && isSeparator(c)));
       }
     }
+    if (iso && gregorian) {
+      throw invalid("the format '" + format + "' mixes Gregorian and ISO week dates");
+    }
     try {
-      return new Moment(
-          date().atTime(time()).plusNanos((number("MS", 0) * 1_000L + number("US", 0)) * 1_000L),
-          offset());
+      LocalTime time = time();
+      long micros = (time.getNano() / 1_000 + unitMicros / 2) / unitMicros * (long) unitMicros;
+      return new Moment(date().atTime(time.withNano(0)).plusNanos(micros * 1_000), offset());
     } catch (DateTimeException e) {
       throw new DatabaseException(
           SqlState.DATETIME_FIELD_OVERFLOW, "'" + text + "' is no moment: " + e.getMessage(), e);
     }
   }
 
-  private static boolean isSeparator(TimestampFormat.Part part) {
-    return part instanceof TimestampFormat.Literal literal
-        && !literal.text().isEmpty()
-        && !Character.isDigit(literal.text().charAt(0));
+  private static boolean isNumber(TimestampFormat.Part part) {
+    return switch (part) {
+      case TimestampFormat.Field field -> !WORD_FIELDS.matcher(field.name()).matches();
+      case TimestampFormat.Literal(String text, _) ->
+          !text.isEmpty() && Character.isDigit(text.charAt(0));
+    };
+  }
+
+  private static boolean isSeparator(int c) {
+    return c < 0x7F && !Character.isLetterOrDigit(c);
   }
 
   private void set(String field, int value) {
-    if (numbers.put(field, value) instanceof Integer earlier && earlier != value) {
-      throw new DatabaseException(
-          SqlState.INVALID_DATETIME_FORMAT,
+    if (numbers.put(field, value) instanceof Integer earlier && earlier != 0 && earlier != value) {
+      throw invalid(
           "'%s' has conflicting values for the field %s: %s and %s"
               .formatted(text, field, earlier, value));
     }
   }
 
+  /** A field that is zero counts as missing. */
   private int number(String field, int otherwise) {
-    return numbers.getOrDefault(field, otherwise);
+    int value = numbers.getOrDefault(field, 0);
+    return value == 0 ? otherwise : value;
+  }
+
+  /** The year 0 is 1 BC, also in a text without a year. */
+  private int year() {
+    int era = number("BC", 0) == 0 ? 1 : -1;
+    int year = number("YYYY", 0);
+    int century = number("CC", 0);
+    if (century != 0 && (year == 0 || shortYear)) {
+      int first = Math.abs(century) * 100 - 100;
+      era *= Integer.signum(century);
+      year = first + (year == 0 ? (era > 0 ? 1 : 100) : Math.floorMod(year - 1, 100) + 1);
+    }
+    return year * era < 0 ? year * era + 1 : year * era;
   }
 
   private LocalDate date() {
-    if (numbers.containsKey("J")) {
-      return LocalDate.MIN.with(JulianFields.JULIAN_DAY, number("J", 0));
+    int julian = number("J", 0);
+    LocalDate date =
+        julian == 0
+            ? LocalDate.of(year(), 1, 1)
+            : LocalDate.MIN.with(JulianFields.JULIAN_DAY, julian);
+    LocalDate firstMonday = date.withDayOfYear(4).with(DayOfWeek.MONDAY);
+    int week = number("WW", 0);
+    int dayOfYear = week == 0 || iso ? number("DDD", 0) : week * 7 - 6;
+    if (iso && week != 0) {
+      date = firstMonday.plusWeeks(week - 1L).plusDays(number("D", 1) - 1L);
     }
-    if (numbers.containsKey("IYYY")) {
-      LocalDate first =
-          LocalDate.of(number("IYYY", 1), 1, 4)
-              .with(IsoFields.WEEK_OF_WEEK_BASED_YEAR, 1)
-              .with(java.time.DayOfWeek.MONDAY);
-      return numbers.containsKey("IDDD")
-          ? first.plusDays(number("IDDD", 1) - 1L)
-          : first.plusWeeks(number("IW", 1) - 1L).plusDays(number("ID", 1) - 1L);
+    int month = number("MM", date.getMonthValue());
+    int day = number("W", 0) == 0 ? number("DD", date.getDayOfMonth()) : number("W", 0) * 7 - 6;
+    if (dayOfYear != 0 && (month <= 1 || day <= 1)) {
+      if (date.getYear() == 0 && number("BC", 0) == 0) {
+        throw invalid("the format '" + format + "' needs a year for the day of the year");
+      }
+      if (iso) {
+        return firstMonday.plusDays(dayOfYear - 1L);
+      }
+      LocalDate counted = date.withDayOfYear(dayOfYear);
+      month = month <= 1 ? counted.getMonthValue() : month;
+      day = day <= 1 ? counted.getDayOfMonth() : day;
     }
-    if (numbers.containsKey("YYYY")
-        && !numbers.containsKey("DD")
-        && !numbers.containsKey("DDD")
-        && (numbers.containsKey("IW") || numbers.containsKey("IDDD"))) {
-      throw new DatabaseException(
-          SqlState.INVALID_DATETIME_FORMAT,
-          "the format '" + format + "' mixes Gregorian and ISO week dates; use IYYY for the year");
-    }
-    int year = number("YYYY", numbers.containsKey("CC") ? number("CC", 1) * 100 - 99 : 0);
-    // The year 0 is 1 BC, also in a text without a year.
-    year = beforeChrist && year != 0 ? 1 - year : year;
-    if (numbers.containsKey("DDD")) {
-      return LocalDate.ofYearDay(year, number("DDD", 1));
-    }
-    if (numbers.containsKey("WW")) {
-      return LocalDate.ofYearDay(year, number("WW", 1) * 7 - 6);
-    }
-    int day = number("DD", numbers.containsKey("W") ? number("W", 1) * 7 - 6 : 1);
-    return LocalDate.of(year, number("MM", 1), day);
+    return LocalDate.of(date.getYear(), month, day);
   }
 
   private LocalTime time() {
-
-    if (numbers.containsKey("SSSS")) {
-      return LocalTime.ofSecondOfDay(number("SSSS", 0));
+    int seconds = number("SSSS", 0);
+    int hour = number("HH", number("HH24", seconds / 3600));
+    if (twelveHours) {
+      if (hour < 1 || hour > 12) {
+        throw invalid("'" + text + "' has the hour " + hour + " on a clock of twelve hours");
+      }
+      hour = hour % 12 + 12 * number("PM", 0);
     }
-    int hour = number("HH", number("HH24", twelveHours ? 12 : 0));
-    if (twelveHours && (hour < 1 || hour > 12)) {
-      throw new DateTimeException("hour " + hour + " of a clock of twelve hours");
-    }
-    int ofDay = twelveHours ? hour % 12 + (afternoon ? 12 : 0) : hour;
     if (numbers.containsKey("HH")) {
-      set("HH24", ofDay); // A format may have both clocks, if they agree.
+      set("HH24", hour); // A format may have both clocks, if they agree.
     }
-    return LocalTime.of(ofDay, number("MI", 0), number("SS", 0));
+    long micros = number("MS", 0) * 1_000L + number("US", 0);
+    return LocalTime.of(hour, number("MI", seconds / 60 % 60), number("SS", seconds % 60))
+        .with(ChronoField.MICRO_OF_SECOND, micros);
   }
 
   private @Nullable ZoneOffset offset() {
+    int hours = number("TZH", 0);
+    int minutes = number("TZM", 0);
+    if (hours < 0 || hours > MAX_OFFSET_HOURS || minutes < 0 || minutes > 59) {
+      throw new DatabaseException(
+          SqlState.INVALID_TIME_ZONE_DISPLACEMENT, "the offset of '" + text + "' is out of range");
+    }
     return numbers.containsKey("TZH") || numbers.containsKey("TZM")
-        ? ZoneOffset.ofHoursMinutes(zoneSign * number("TZH", 0), zoneSign * number("TZM", 0))
+        ? ZoneOffset.ofHoursMinutes(zoneSign * hours, zoneSign * minutes)
         : null;
   }
 
-  private void skipBlanks() {
-    while (at < text.length() && text.charAt(at) == ' ') {
+  private int skipBlanks() {
+    int start = at;
+    while (at < text.length() && Character.isWhitespace(text.charAt(at))) {
       at++;
     }
+    return at - start;
   }
 
-  /** A letter in the format stands for any character, a separator for any separator. */
-  private void skipSeparator(char wanted) {
-    if (!Character.isLetterOrDigit(wanted)
-        && at > 0
-        && Character.isLetterOrDigit(text.charAt(at - 1))) {
-      // Blanks after a field do not count as its separator.
-      skipBlanks();
-    }
-    if (at < text.length()
-        && (Character.isLetterOrDigit(wanted) || !Character.isLetterOrDigit(text.charAt(at)))) {
+  /**
+   * A separator in the format stands for any separator, or for none. Another character stands for
+   * any character, which may be a blank that was skipped already.
+   */
+  private void skip(boolean separator) {
+    if (at < text.length() && (separator ? isSeparator(text.charAt(at)) : surplus <= 0)) {
       at++;
+    } else {
+      surplus--;
     }
   }
 
   private void read(TimestampFormat.Field field) {
     String name = field.name();
+    iso |= ISO_FIELDS.matcher(name).matches();
+    gregorian |= GREGORIAN_FIELDS.matcher(name).matches();
     switch (name) {
-      case "YYYY" -> {
-        boolean negative = at == 0 && text.startsWith("-");
-        at += negative ? 1 : 0;
-        beforeChrist ^= negative;
-        set("YYYY", digits(delimited ? MAX_YEAR_DIGITS : 4, name));
+      case "YYYY", "IYYY", "YYY", "IYY", "YY", "IY", "Y", "I" -> {
+        int year = integer(name.length(), name);
+        shortYear = name.length() <= 2;
+        set("YYYY", name.length() == 4 || length >= 4 ? year : near(year));
       }
       case "Y,YYY" -> {
-        int thousands = digits(1, name);
-        skipSeparator(',');
-        set("YYYY", thousands * 1000 + digits(3, name));
+        delimited = true;
+        int thousands = integer(1, name);
+        skip(true);
+        delimited = false;
+        set("YYYY", thousands * 1000 + integer(3, name));
       }
-      case "YYY", "YY", "Y" -> set("YYYY", near(digits(name.length(), name)));
-      case "IYYY" -> set("IYYY", digits(4, name));
-      case "IYY", "IY", "I" -> set("IYYY", near(digits(name.length(), name)));
-      case "MON", "MONTH" -> set("MM", monthName(name.equals("MON")));
-      case "RM" -> {
-        int month = ROMAN_MONTHS.indexOf(word().toUpperCase(Locale.ROOT)) + 1;
-        if (month == 0) {
-          throw misfit("a month in Roman digits");
-        }
-        set("MM", month);
-      }
-      case "DAY", "DY" -> word();
-      case "DDD", "IDDD" -> set(name, digits(3, name));
-      case "J" -> set(name, digits(7, name));
-      case "D", "ID", "W", "Q" -> set(name, digits(1, name));
-      case "MM", "DD", "WW", "IW", "CC", "MI", "SS" -> set(name, digits(2, name));
-      case "HH24" -> set(name, digits(2, name));
+      case "MONTH" -> set("MM", oneOf(MONTHS, Integer.MAX_VALUE) + 1);
+      case "MON" -> set("MM", oneOf(MONTHS, 3) + 1);
+      case "RM" -> set("MM", oneOf(ROMAN_MONTHS, Integer.MAX_VALUE) + 1);
+      case "DAY" -> set("D", oneOf(DAYS, Integer.MAX_VALUE) + 1);
+      case "DY" -> set("D", oneOf(DAYS, 3) + 1);
+      case "DDD", "IDDD" -> set("DDD", bounded(3, name));
+      case "ID" -> set("D", bounded(1, name));
+      case "D", "Q" -> integer(1, name);
+      case "J" -> set(name, integer(7, name));
+      case "W" -> set(name, bounded(1, name));
+      case "WW", "IW" -> set("WW", bounded(2, name));
+      case "CC" -> set(name, integer(2, name));
+      case "MM", "DD", "MI", "SS", "HH24", "TZM" -> set(name, bounded(2, name));
       case "HH", "HH12" -> {
-        set("HH", digits(2, name));
+        set("HH", bounded(2, name));
         twelveHours = true;
       }
-      case "SSSS", "SSSSS" -> set("SSSS", digits(5, name));
+      case "SSSS", "SSSSS" -> set("SSSS", bounded(5, name));
       case "MS" -> set(name, fraction(3));
       case "US" -> set("US", fraction(6));
       case "FF1", "FF2", "FF3", "FF4", "FF5", "FF6" -> {
-        int width = name.charAt(2) - '0';
-        int unit = (int) Math.pow(10, 6 - width);
-        set("US", (fraction(6) + unit / 2) / unit * unit);
+        unitMicros = (int) Math.pow(10, '6' - name.charAt(2));
+        set("US", delimited ? fraction(6) : fraction(name.charAt(2) - '0') * unitMicros);
       }
       case "AM", "PM", "A.M.", "P.M." -> {
-        afternoon = oneOf("AM", "PM") == 1;
+        set("PM", oneOf(List.of("AM", "PM", "A.M.", "P.M."), 4) % 2);
         twelveHours = true;
       }
-      case "AD", "BC", "A.D.", "B.C." -> beforeChrist ^= oneOf("AD", "BC") == 1;
-      case "TZH" -> {
-        char sign = at < text.length() ? text.charAt(at) : ' ';
-        // A separator of the format may have taken the sign.
-        boolean taken = sign != '+' && at > 0 && text.charAt(at - 1) == '-';
-        zoneSign = sign == '-' || taken ? -1 : 1;
-        at += sign == '-' || sign == '+' ? 1 : 0;
-        set(name, digits(2, name));
+      case "AD", "BC", "A.D.", "B.C." ->
+          set("BC", oneOf(List.of("AD", "BC", "A.D.", "B.C."), 4) % 2);
+      case "TZH", "OF" -> {
+        // A minus is the sign unless the format has a separator for it.
+        boolean signed = text.startsWith("+", at) || text.startsWith("-", at);
+        zoneSign = text.startsWith("-", signed ? at++ : surplus > 0 ? at - 1 : at) ? -1 : 1;
+        set("TZH", bounded(2, name));
+        if (name.equals("OF") && text.startsWith(":", at)) {
+          at++;
+          set("TZM", bounded(2, name));
+        }
       }
-      case "TZM" -> set(name, digits(2, name));
       default ->
           throw Errors.notSupported(
-              "the field " + field.written() + " is for TO_CHAR alone; use TZH and TZM for zones");
+              "the field " + field.written() + " is for TO_CHAR alone; use OF, or TZH and TZM");
     }
   }
 
-  private int digits(int width, String field) {
+  /** A number with an optional sign, of {@code width} characters unless the field is delimited. */
+  private int integer(int width, String field) {
+    skipBlanks();
     int start = at;
-    while (at < text.length() && at < start + width && Character.isDigit(text.charAt(at))) {
-      at++;
+    int end = delimited ? text.length() : Math.min(text.length(), at + width);
+    Matcher number = INTEGER.matcher(text).region(at, end);
+    if (!number.lookingAt() || (!delimited && number.end() < at + width)) {
+      throw misfit((delimited ? "" : width + " ") + "digits of " + field);
     }
-    if (at == start) {
-      throw misfit("digits of " + field);
+    at = number.end();
+    length = at - start;
+    if (length > MAX_DIGITS) {
+      throw new DatabaseException(
+          SqlState.DATETIME_FIELD_OVERFLOW, field + " of '" + text + "' is out of range");
     }
-    return Integer.parseInt(text.substring(start, at));
+    return Integer.parseInt(number.group());
+  }
+
+  /**
+   * A field that never needs more than its width. At the end of the format, the rest is ignored.
+   */
+  private int bounded(int width, String field) {
+    int digits = at;
+    while (digits < text.length() && Character.isDigit(text.charAt(digits))) {
+      digits++;
+    }
+    delimited &=
+        !last || digits - at <= width || text.startsWith("0".repeat(digits - at - width), at);
+    return integer(width, field);
   }
 
   private static int near(int year) {
     int unit = year < 100 ? 100 : 1000;
     int candidate = NEAR_YEAR / unit * unit + year;
-    return year >= 1000 ? year : candidate >= NEAR_YEAR + unit / 2 ? candidate - unit : candidate;
+    return candidate >= NEAR_YEAR + unit / 2 ? candidate - unit : candidate;
   }
 
   /** Digits behind the point, as if there were {@code width} of them. */
   private int fraction(int width) {
-    int start = at;
-    int value = digits(width, "the fraction");
-    for (int i = at - start; i < width; i++) {
-      value *= 10;
-    }
-    return value;
+    int value = bounded(width, "the fraction");
+    return value * (int) Math.pow(10, Math.max(0, width - length));
   }
 
-  private String word() {
-    int start = at;
-    while (at < text.length() && Character.isLetter(text.charAt(at))) {
-      at++;
-    }
-    return text.substring(start, at);
-  }
-
-  /** Which of the words, perhaps with points in it, comes next. */
-  private int oneOf(String... words) {
-    int start = at;
-    while (at < text.length() && (Character.isLetter(text.charAt(at)) || text.charAt(at) == '.')) {
-      at++;
-    }
-    String found = text.substring(start, at).replace(".", "").toUpperCase(Locale.ROOT);
-    int index = Arrays.asList(words).indexOf(found);
-    if (index < 0) {
-      throw misfit(String.join(" or ", words));
-    }
-    return index;
-  }
-
-  private int monthName(boolean shortened) {
-    String name = word();
-    for (Month candidate : Month.values()) {
-      TextStyle style = shortened ? TextStyle.SHORT : TextStyle.FULL;
-      if (candidate.getDisplayName(style, Locale.ENGLISH).equalsIgnoreCase(name)) {
-        return candidate.getValue();
+  /** Which of the words comes next, each cut to a length; the longest if several do. */
+  private int oneOf(List<String> words, int maxLength) {
+    int found = -1;
+    int foundLength = 0;
+    for (int i = 0; i < words.size(); i++) {
+      int wordLength = Math.min(maxLength, words.get(i).length());
+      if (wordLength > foundLength && text.regionMatches(true, at, words.get(i), 0, wordLength)) {
+        found = i;
+        foundLength = wordLength;
       }
     }
-    throw misfit("the name of a month");
+    if (found < 0) {
+      throw misfit("a word such as " + words.getFirst());
+    }
+    at += foundLength;
+    return found;
+  }
+
+  private static DatabaseException invalid(String message) {
+    return new DatabaseException(SqlState.INVALID_DATETIME_FORMAT, message);
   }
 
   private DatabaseException misfit(String wanted) {
-    return new DatabaseException(
-        SqlState.INVALID_DATETIME_FORMAT,
-        "'"
-            + text
-            + "' does not fit the format '"
-            + format
-            + "': "
-            + wanted
-            + " expected at character "
-            + (at + 1));
+    return invalid(
+        "'%s' does not fit the format '%s': %s expected at character %s"
+            .formatted(text, format, wanted, at + 1));
   }
 }
