@@ -112,8 +112,8 @@ final class Campaign {
             actual.failed() ? "failed with " + actual.state() : "succeeded", 1, Integer::sum);
         if (ruling.verdict() == Judge.Verdict.WRONG) {
           return new Finding(program.without(i + 1, statements.size()), actual, ruling.expected());
-        } else if (ruling.verdict() == Judge.Verdict.DEPENDS_ON_THE_ORDER
-            || ruling.verdict() == Judge.Verdict.RIGHT_IN_THE_ORDER_OF_SHARDS) {
+        } else if (ruling.verdict() != Judge.Verdict.RIGHT
+            && ruling.verdict() != Judge.Verdict.RIGHT_IN_ANOTHER_ORDER) {
           break;
         } else if (!actual.failed()) {
           judged.add(sql);

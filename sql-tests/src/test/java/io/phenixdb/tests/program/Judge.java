@@ -40,6 +40,14 @@ final class Judge {
         FOR EACH ROW EXECUTE FUNCTION next_round()
       """;
 
+  /** The default partition is visited last. Each row stays in its partition. */
+  private static final String REVERSED_PARTITIONS =
+      """
+      ALTER TABLE t3 DETACH PARTITION low; ALTER TABLE t3 DETACH PARTITION high;
+      ALTER TABLE t3 ATTACH PARTITION high FOR VALUES FROM (3) TO (MAXVALUE);
+      ALTER TABLE t3 ATTACH PARTITION low DEFAULT;
+      """;
+
   /** Each round adds a note, and triggers stop writing at 30 notes. */
   private static final int ROUNDS = 31;
 
@@ -55,6 +63,8 @@ final class Judge {
     RIGHT_IN_ANOTHER_ORDER,
     /** The program ends, because the statement is undone together with its {@link ShardOrder}. */
     RIGHT_IN_THE_ORDER_OF_SHARDS,
+    /** A referential action has visited the partitions in reverse. The program ends likewise. */
+    RIGHT_IN_ANOTHER_ORDER_OF_PARTITIONS,
     /** The answers of PostgreSQL differ among themselves, and none is the given one. */
     DEPENDS_ON_THE_ORDER,
     WRONG
@@ -119,6 +129,13 @@ final class Judge {
       Answer other = attempt(sql, _ -> false, reordering(before, tables, i) + shardOrder, tables);
       if (other.agreesWith(actual)) {
         return new Ruling(Verdict.RIGHT_IN_THE_ORDER_OF_SHARDS, other);
+      }
+    }
+    if (wrong && tables.containsAll(List.of("low", "high"))) {
+      String reversed = reordering(before, tables, 0) + REVERSED_PARTITIONS + shardOrder;
+      Answer other = attempt(sql, _ -> false, reversed, tables);
+      if (other.agreesWith(actual)) {
+        return new Ruling(Verdict.RIGHT_IN_ANOTHER_ORDER_OF_PARTITIONS, other);
       }
     }
     return new Ruling(wrong ? Verdict.WRONG : Verdict.DEPENDS_ON_THE_ORDER, first);

@@ -221,12 +221,15 @@ record Terms(Draw draw, World world) {
               sometimes(50, () -> " WHERE " + value(scope, 1) + " < " + alias + ".i + 3"));
     }
     Source from = draw.chance(70) ? named(draw.of(world.relations(outer)), outer) : source(outer);
+    List<String> items = draw.times(width, width, () -> item(from.scope()));
+    // A subquery runs before a sort and a call after it. PostgreSQL omits a sort by a fixed column.
+    boolean needsSort = width > 1 && items.stream().anyMatch(item -> item.startsWith("(SELECT f"));
     return "SELECT %s FROM %s%s ORDER BY %s%s"
         .formatted(
-            String.join(", ", draw.times(width, width, () -> item(from.scope()))),
+            String.join(", ", items),
             from.text(),
             where(from.scope().atMost(Calls.STABLE), 1),
-            from.key() + draw.of("", " DESC"),
+            from.key() + (needsSort ? " + 0" : "") + draw.of("", " DESC"),
             sometimes(25, () -> " LIMIT " + draw.number(1, 3)));
   }
 

@@ -193,8 +193,8 @@ record Writes(Draw draw, World world, Terms terms) {
   }
 
   /**
-   * Whether a change must stay in one partition. PostgreSQL visits the partitions in one order, so
-   * the judge cannot try the others, which triggers and functions would record.
+   * Whether a change must stay in one partition. PostgreSQL visits one partition after the other,
+   * so the judge cannot try mixed orders, which triggers and functions would record.
    */
   private boolean recordsOrderOfPartitions(Relation table) {
     return world.partitioned.contains(table.name())
