@@ -138,14 +138,17 @@ public final class DependencyGraph {
               .collect(Collectors.toSet());
       Map<String, Binding> own = new TreeMap<>();
       for (Binding binding : grouped.getOrDefault(ownerId, List.of())) {
-        if (texts.contains(binding.sql())
+        // The statements of BEGIN ATOMIC are no stored text, but have dependencies.
+        if ((texts.contains(binding.sql())
+                || (catalog.function(ownerId) instanceof FunctionDefinition routine
+                    && routine.body().equals(binding.sql())))
             && binding.references().stream()
                 .allMatch(each ->
                     each.objectId() <= 0 || SchemaMember.of(catalog, each.objectId()) != null)) {
           own.put(binding.sql(), binding);
         }
       }
-      graph = graph.withOwner(ownerId, own, own.size() == texts.size());
+      graph = graph.withOwner(ownerId, own, own.keySet().containsAll(texts));
     }
     return graph;
   }

@@ -192,6 +192,7 @@ public final class ModificationBinder {
     Source excluded =
         new Source(
             "excluded", null, proposed.source().columns(), proposed.source().table(), false, false);
+    binder.columns().recorder().noteUse(excluded.columns());
     Scope scope =
         outer.child(Namespace.of(existing.source()).and(Namespace.of(excluded)), Clause.ROW);
     Assignments assignments =
@@ -211,6 +212,7 @@ public final class ModificationBinder {
     Assignments bound = Assignments.empty();
     List<SqlNode> values = written.stream().map(node -> node.value).toList();
     List<Integer> ordinals = written.stream().map(each -> target.ordinal(each.column)).toList();
+    target.noteAssigned(ordinals, binder.relations().context());
     List<RexNode> fields = List.of();
     for (int i = 0; i < written.size(); i++) {
       SqlIdentifier name = written.get(i).column;
@@ -261,6 +263,7 @@ public final class ModificationBinder {
     Assignments bound = Assignments.empty();
     List<SqlNode> values = spread(action.values, binder.relations().context());
     List<Integer> ordinals = target.ordinals(action.columns, values.size(), action);
+    target.noteAssigned(ordinals, binder.relations().context());
     for (int i = 0; i < ordinals.size(); i++) {
       SqlNode value = values.get(i);
       // What is left of a row keeps its values, whatever an INSERT may give.

@@ -1,6 +1,8 @@
 package io.phenixdb.planner.binder.query;
 
 import io.phenixdb.parser.dml.InsertStatement;
+import io.phenixdb.planner.catalog.context.PlanningContext;
+import io.phenixdb.storage.catalog.Reference;
 import io.phenixdb.storage.catalog.TableDefinition;
 import java.util.List;
 import org.apache.calcite.sql.SqlIdentifier;
@@ -41,4 +43,12 @@ public interface ModifiedRelation {
 
   /** Whether a value that an INSERT gives a column counts; 428C9 if it must not give one. */
   boolean takes(int ordinal, InsertStatement.Overriding overriding, SqlNode value);
+
+  /** Notes that a routine's body depends on the columns that it assigns. */
+  default void noteAssigned(List<Integer> ordinals, PlanningContext context) {
+    context.note(names ->
+        ordinals.forEach(ordinal ->
+            names.use(
+                new Reference(definition().id(), definition().columns().get(ordinal).name()))));
+  }
 }

@@ -90,6 +90,17 @@ public final class NameRecorder {
         });
   }
 
+  /** Notes that a definition depends on columns which it need not name. */
+  public void noteUse(List<Column> columns) {
+    for (Column column : columns) {
+      if (!column.isHidden()
+          && column.value() instanceof RexInputRef id
+          && stored.get(id.getIndex()) instanceof Reference used) {
+        context.get().note(resolved -> resolved.use(used));
+      }
+    }
+  }
+
   /** Notes the field of a row type that a part of a name stands for. */
   public void noteField(SqlIdentifier name, int part, DataType row) {
     if (row.definedId() != 0) {

@@ -78,6 +78,7 @@ final class InsertPlanner {
     }
     this.columns =
         statement.isDefaultValues() ? List.of() : target.ordinals(statement.getTargetColumnList());
+    target.noteAssigned(columns, scope.context());
   }
 
   PlannedStatement.Modification plan() {

@@ -15,6 +15,7 @@ import io.phenixdb.planner.statement.ddl.table.PartitionedRelation;
 import io.phenixdb.planner.statement.ddl.table.TableDraft;
 import io.phenixdb.planner.syntax.Trees;
 import io.phenixdb.planner.syntax.error.StatementErrors;
+import io.phenixdb.storage.catalog.Binding;
 import io.phenixdb.storage.catalog.Catalog;
 import io.phenixdb.storage.catalog.CatalogChange;
 import io.phenixdb.storage.catalog.CheckDefinition;
@@ -149,7 +150,15 @@ public final class DropSet {
   /** Drops some of the definitions that use an object or a column. */
   public void addDependents(Reference used, String what, Predicate<StoredText> wanted) {
     open.add(() -> {
-      for (StoredText text : scope.definitions().dependents(used)) {
+      List<StoredText> texts = new ArrayList<>(scope.definitions().dependents(used));
+      for (long id : catalog.dependencies().dependentsOf(used.objectId())) {
+        if (catalog.function(id) instanceof FunctionDefinition routine
+            && catalog.binding(id, routine.body()) instanceof Binding atomic
+            && atomic.uses(used)) {
+          texts.add(new StoredText(StoredText.Kind.BODY, id, 0, "", routine.body()));
+        }
+      }
+      for (StoredText text : texts) {
         if (wanted.test(text)
             && !objects.containsKey(text.ownerId())
             && !(text.kind() == StoredText.Kind.PROPERTY && objects.containsKey(text.partId()))) {

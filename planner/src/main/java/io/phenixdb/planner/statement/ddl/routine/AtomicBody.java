@@ -18,11 +18,13 @@ import io.phenixdb.planner.statement.dml.ModificationPlanner;
 import io.phenixdb.planner.statement.query.StatementScope;
 import io.phenixdb.planner.syntax.Trees;
 import io.phenixdb.storage.catalog.FunctionDefinition;
+import io.phenixdb.storage.catalog.Reference;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.stream.IntStream;
 import org.apache.calcite.sql.SqlCall;
 import org.apache.calcite.sql.SqlIdentifier;
@@ -38,8 +40,11 @@ import org.jspecify.annotations.Nullable;
  * <pre>{@code
  * UPDATE task SET done = true WHERE id = nr   ->   UPDATE task SET done = TRUE WHERE id = $1
  * }</pre>
+ *
+ * @param used takes the objects and columns that the statements name
  */
-record AtomicBody(FunctionDefinition function, DdlScope scope) implements Variables {
+record AtomicBody(FunctionDefinition function, DdlScope scope, Set<Reference> used)
+    implements Variables {
   /** The body as it is stored. One that defines objects cannot be bound before it runs. */
   String text(List<SqlNode> statements) {
     try {
@@ -110,6 +115,7 @@ record AtomicBody(FunctionDefinition function, DdlScope scope) implements Variab
     if (ModificationPlanner.plan(statement, planning) == null) {
       var _ = planning.columns(statement);
     }
+    used.addAll(names.references);
     return names;
   }
 

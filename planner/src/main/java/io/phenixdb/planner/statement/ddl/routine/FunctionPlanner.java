@@ -22,16 +22,20 @@ import io.phenixdb.planner.statement.ddl.scope.DdlScope;
 import io.phenixdb.planner.syntax.error.StatementErrors;
 import io.phenixdb.planner.syntax.stored.StoredSql;
 import io.phenixdb.planner.syntax.stored.WrittenSql;
+import io.phenixdb.storage.catalog.Binding;
 import io.phenixdb.storage.catalog.CatalogChange;
 import io.phenixdb.storage.catalog.FunctionDefinition;
 import io.phenixdb.storage.catalog.FunctionDefinition.Parameter;
 import io.phenixdb.storage.catalog.QualifiedName;
+import io.phenixdb.storage.catalog.Reference;
 import io.phenixdb.storage.error.SqlState;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -84,17 +88,20 @@ public final class FunctionPlanner {
     if (temporary && !scope.names().hasTemporarySchema()) {
       changes.add(new CatalogChange.CreateSchema(name.schema()));
     }
+    Set<Reference> used = new HashSet<>();
     String body =
         isAtomic(clauses) && !isBoundOnce(clauses)
-            ? new AtomicBody(fresh, scope)
+            ? new AtomicBody(fresh, scope, used)
                 .text(
                     Body.split(clauses.body()).stream()
                         .map(sql -> StoredSql.statement(sql.text()))
                         .toList())
             : clauses.body();
-    changes.add(
-        new CatalogChange.PutFunction(
-            definition(known == null ? scope.newId() : known.id(), name, clauses, body, known)));
+    long id = known == null ? scope.newId() : known.id();
+    changes.add(new CatalogChange.PutFunction(definition(id, name, clauses, body, known)));
+    if (!used.isEmpty()) {
+      changes.add(new CatalogChange.Bind(List.of(new Binding(id, body, List.copyOf(used)))));
+    }
     return DdlScope.changed(statement.title(), changes);
   }
 
