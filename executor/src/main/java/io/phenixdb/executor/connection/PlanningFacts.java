@@ -78,6 +78,11 @@ final class PlanningFacts implements SessionFacts {
   }
 
   @Override
+  public boolean checksFunctionBodies() {
+    return environment.options().get(SettingDefinition.CHECK_FUNCTION_BODIES).equals("on");
+  }
+
+  @Override
   public ZoneId zone() {
     return environment.zone();
   }

@@ -1,7 +1,8 @@
 package io.phenixdb.server.console;
 
 import io.phenixdb.server.console.ScriptReader.Statement;
-import org.jspecify.annotations.Nullable;
+import java.util.List;
+import java.util.stream.Stream;
 
 /**
  * Gives the statements of a dump without a format number the meaning that they had in release
@@ -15,18 +16,18 @@ final class FirstFormatDump {
 
   private boolean open;
 
-  /** The statement that a comment line of a script stands for, or null. */
-  @Nullable Statement of(String line) {
+  /** The statements that a comment line of a script stands for. */
+  List<Statement> of(String line) {
     boolean begins = line.startsWith("-- PhenixDB dump. Load it");
     if (!begins && !(open && line.startsWith("-- End of the dump."))) {
-      return null;
+      return List.of();
     }
     open = begins;
     // A leading minus applies to all fields of the intervals in its rows.
-    return new Statement(
-        begins ? "SET intervalstyle = sql_standard" : "RESET intervalstyle",
-        1,
-        ScriptReader.Kind.SQL);
+    return Stream.of("intervalstyle = sql_standard", "check_function_bodies = off")
+        .map(setting -> begins ? "SET " + setting : "RESET " + setting.replaceFirst(" .*", ""))
+        .map(sql -> new Statement(sql, 1, ScriptReader.Kind.SQL))
+        .toList();
   }
 
   /** A statement of the script, with the mark if it may store a definition of such a dump. */

@@ -23,22 +23,24 @@ import org.jspecify.annotations.Nullable;
  *
  * @param schemas searched in this order
  * @param objectId the id of the definition; for a policy or a constraint, that of its table
+ * @param restricted whether a body must name the schemas of the users' functions that it calls
  */
-public record DefinitionScope(List<String> schemas, long objectId) {
+public record DefinitionScope(List<String> schemas, long objectId, boolean restricted) {
   public DefinitionScope {
     schemas = schemas.stream().distinct().toList();
   }
 
   /** The scope of a view, or of the policies and constraints of a table. */
   public static DefinitionScope of(QualifiedName name, long objectId) {
-    return new DefinitionScope(List.of(name.schema(), Catalog.DEFAULT_SCHEMA), objectId);
+    return new DefinitionScope(List.of(name.schema(), Catalog.DEFAULT_SCHEMA), objectId, false);
   }
 
   /** The scope of the body of a function that this definition calls. */
   public DefinitionScope calling(FunctionDefinition function) {
     return new DefinitionScope(
         Stream.concat(Stream.of(function.name().schema()), schemas.stream()).toList(),
-        function.id());
+        function.id(),
+        restricted);
   }
 
   /** Whether a catalog object existed when the definition was written. */

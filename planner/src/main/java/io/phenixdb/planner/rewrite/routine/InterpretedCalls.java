@@ -198,7 +198,9 @@ public final class InterpretedCalls {
     return new InterpretedFunction(
         function,
         shape,
-        scope == null ? null : new InterpretedFunction.Site(context.user(), scope.schemas()));
+        scope == null
+            ? null
+            : new InterpretedFunction.Site(context.user(), scope.schemas(), scope.restricted()));
   }
 
   /** The arguments of a call, in the order and the types of the function's inputs. */

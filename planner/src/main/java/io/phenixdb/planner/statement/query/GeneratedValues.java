@@ -28,10 +28,8 @@ import java.util.ArrayList;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.TreeMap;
 import java.util.function.Supplier;
-import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.apache.calcite.sql.SqlNode;
 import org.jspecify.annotations.Nullable;
@@ -61,16 +59,13 @@ final class GeneratedValues {
    */
   Map<Integer, Expression> current(TableDefinition table) {
     Map<Integer, Expression> current = new TreeMap<>(of(table));
-    current.keySet().removeIf(ordinal -> callsRoutine(table, table.columns().get(ordinal)));
+    current
+        .keySet()
+        .removeIf(ordinal -> {
+          ColumnDefinition column = table.columns().get(ordinal);
+          return !column.isHidden() && catalog.get().callsFunction(table, column);
+        });
     return current;
-  }
-
-  private boolean callsRoutine(TableDefinition table, ColumnDefinition column) {
-    return !column.isHidden()
-        && catalog.get().binding(table.id(), Objects.requireNonNull(column.generationSql()))
-            instanceof Binding binding
-        && binding.references().stream()
-            .anyMatch(used -> catalog.get().function(used.objectId()) != null);
   }
 
   private Map<Integer, Expression> planned(TableDefinition table) {
@@ -115,14 +110,18 @@ final class GeneratedValues {
   }
 
   private Expression value(TableDefinition table, ColumnDefinition column, String sql) {
-    UnaryOperator<SqlNode> held = column.isHidden() ? IndexKey::of : tree -> tree;
-    return column.isIndexTerms()
-        ? terms(
-            planning.storedExpression(StoredExpression.of(table.id(), sql, held), table), column)
-        : planning.storedExpression(
-            StoredExpression.of(
-                table.id(), sql, tree -> Assigned.to(column.type(), held.apply(tree))),
-            table);
+    SqlNode text =
+        StoredExpression.of(
+            table.id(),
+            sql,
+            tree -> {
+              SqlNode held = column.isHidden() ? IndexKey.of(tree) : tree;
+              return column.isIndexTerms() ? held : Assigned.to(column.type(), held);
+            });
+    Expression value =
+        planning.storedExpression(
+            column.isHidden() ? StoredExpression.ofIndex(table, text, false) : text, table);
+    return column.isIndexTerms() ? terms(value, column) : value;
   }
 
   private static @Nullable RegisteredFunction mutableCall(Expression value) {

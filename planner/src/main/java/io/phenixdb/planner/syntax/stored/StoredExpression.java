@@ -1,9 +1,11 @@
 package io.phenixdb.planner.syntax.stored;
 
+import io.phenixdb.planner.catalog.context.DefinitionScope;
 import io.phenixdb.planner.catalog.context.PlanningContext;
 import io.phenixdb.storage.catalog.Binding;
 import io.phenixdb.storage.catalog.FunctionDefinition;
 import io.phenixdb.storage.catalog.TableDefinition;
+import java.util.List;
 import java.util.function.UnaryOperator;
 import org.apache.calcite.sql.SqlCall;
 import org.apache.calcite.sql.SqlKind;
@@ -43,6 +45,16 @@ public final class StoredExpression extends SqlSpecialOperator {
     return in(
         context -> context.inside(table.name(), table.id()).bound(binding),
         StoredSql.expression(sql));
+  }
+
+  /**
+   * The tree of an index's text. No function that it calls follows the session's search path, not
+   * even for a temporary table. See {@link DefinitionScope#restricted}.
+   */
+  public static SqlNode ofIndex(TableDefinition table, SqlNode text, boolean restricted) {
+    List<String> schemas = DefinitionScope.of(table.name(), table.id()).schemas();
+    return in(
+        context -> context.inside(new DefinitionScope(schemas, table.id(), restricted)), text);
   }
 
   /** The default of a function's parameter. */
