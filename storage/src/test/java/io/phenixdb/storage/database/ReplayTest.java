@@ -11,6 +11,7 @@ import io.phenixdb.storage.catalog.TableDefinition;
 import io.phenixdb.storage.column.type.DataType;
 import io.phenixdb.storage.delta.HotBudget;
 import io.phenixdb.storage.engine.Durability;
+import io.phenixdb.storage.engine.SequencePlace;
 import io.phenixdb.storage.engine.StorageEngine;
 import io.phenixdb.storage.engine.StorageOptions;
 import io.phenixdb.storage.engine.Transaction;
@@ -125,7 +126,34 @@ class ReplayTest {
     }
     try (StorageEngine engine = open(copy);
         Transaction transaction = Tables.begin(engine)) {
+      assertEquals(new SequencePlace(500, false), transaction.sequencePlace(2));
       assertEquals(500, transaction.nextSequenceValues(2, 1));
+    }
+  }
+
+  @Test
+  void aSequenceStandsWhereItWasSetAfterACrash() throws Exception {
+    Path path = folder.resolve("db");
+    List<SequencePlace> places =
+        List.of(
+            new SequencePlace(50, false), new SequencePlace(50, true), new SequencePlace(1, true));
+    try (StorageEngine engine = open(path)) {
+      try (Transaction transaction = Tables.begin(engine)) {
+        transaction.change(new CatalogChange.CreateSequence(SEQUENCE));
+        transaction.commit();
+      }
+      for (SequencePlace place : places) {
+        try (Transaction transaction = Tables.begin(engine)) {
+          transaction.setSequence(2, place.value(), place.taken());
+        }
+        copy(path, folder.resolve("copy" + places.indexOf(place)));
+      }
+    }
+    for (SequencePlace place : places) {
+      try (StorageEngine engine = open(folder.resolve("copy" + places.indexOf(place)));
+          Transaction transaction = Tables.begin(engine)) {
+        assertEquals(place, transaction.sequencePlace(2));
+      }
     }
   }
 

@@ -55,7 +55,7 @@ public record CommitEffects(
    * A sequence continues at {@code next} or beyond.
    *
    * @param exhausted whether it has no value left
-   * @param origin how it came to that value; null if that is unknown, as in the log
+   * @param origin how it came to that value; null if that is unknown
    */
   public record SequenceAdvance(
       long sequenceId, long next, boolean exhausted, @Nullable Origin origin) {
@@ -70,6 +70,10 @@ public record CommitEffects(
     /** A position of unknown origin. */
     public SequenceAdvance(long sequenceId, long next, boolean exhausted) {
       this(sequenceId, next, exhausted, null);
+    }
+
+    SequenceAdvance with(Origin known) {
+      return new SequenceAdvance(sequenceId, next, exhausted, known);
     }
   }
 }

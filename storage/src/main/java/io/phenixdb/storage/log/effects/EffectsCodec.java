@@ -10,6 +10,7 @@ import io.phenixdb.storage.engine.read.RowIdSet;
 import io.phenixdb.storage.log.LogRecord;
 import io.phenixdb.storage.log.LogRecordType;
 import io.phenixdb.storage.log.effects.CommitEffects.SequenceAdvance;
+import io.phenixdb.storage.log.effects.CommitEffects.SequenceAdvance.Origin;
 import io.phenixdb.storage.runtime.json.JsonText;
 import io.phenixdb.storage.runtime.json.RecordJson;
 import java.lang.foreign.MemorySegment;
@@ -111,8 +112,11 @@ public final class EffectsCodec {
         out.putString(JsonText.write(json));
       }
       for (SequenceAdvance advance : effects.sequences()) {
-        out.putByte(SEQUENCE);
-        writeSequence(advance, out);
+        // Readers of every release accept a repeated item, unlike a longer one.
+        for (int i = advance.origin() == Origin.SET ? 2 : 1; i > 0; i--) {
+          out.putByte(SEQUENCE);
+          writeSequence(advance, out);
+        }
       }
       for (ColumnPatch patch : effects.patches()) {
         out.putByte(PATCH);
@@ -206,12 +210,19 @@ public final class EffectsCodec {
   public static LogRecord encodeSequence(SequenceAdvance advance, long catalogVersion) {
     ByteWriter out = new ByteWriter(32);
     writeSequence(advance, out);
+    if (advance.origin() != null) {
+      out.putByte(advance.origin() == Origin.SET ? 1 : 0);
+    }
     return new LogRecord(LogRecordType.SEQUENCE, 0, 0, catalogVersion, out.toByteArray());
   }
 
   /** The content of a SEQUENCE record. */
   public static SequenceAdvance decodeSequence(LogRecord content) {
-    return readSequence(new ByteReader(content.payload(), "a SEQUENCE record of the log"));
+    ByteReader in = new ByteReader(content.payload(), "a SEQUENCE record of the log");
+    SequenceAdvance advance = readSequence(in);
+    return in.remaining() == 0
+        ? advance
+        : advance.with(in.getByte() == 1 ? Origin.SET : Origin.STEP);
   }
 
   /**
@@ -359,7 +370,13 @@ public final class EffectsCodec {
           catalog = apply(change, in);
           changes.add(change);
         }
-        case SEQUENCE -> sequences.add(readSequence(in));
+        case SEQUENCE -> {
+          SequenceAdvance advance = readSequence(in);
+          if (!sequences.isEmpty() && sequences.getLast().equals(advance)) {
+            advance = sequences.removeLast().with(Origin.SET);
+          }
+          sequences.add(advance);
+        }
         case ENDED -> {
           long tableId = in.getVarLong();
           ended.put(tableId, EndedRows.of(readRuns(in)));

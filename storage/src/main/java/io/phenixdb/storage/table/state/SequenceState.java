@@ -194,7 +194,7 @@ public final class SequenceState {
     Place place = new Place(value, false);
     next = taken ? forward(place, 1) : place;
     origin = taken ? Origin.STEP : Origin.SET;
-    ceiling = forward(next, (int) Math.min(RESERVE, remaining(next)));
+    ceiling = next;
     return log.write(ceiling());
   }
 
