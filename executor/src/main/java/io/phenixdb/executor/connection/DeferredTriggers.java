@@ -5,13 +5,12 @@ import io.phenixdb.executor.command.routine.TriggerCall;
 import io.phenixdb.executor.session.PreparedStatement;
 import io.phenixdb.executor.session.Session;
 import io.phenixdb.storage.engine.Transaction;
+import io.phenixdb.storage.engine.Transaction.Due;
 import io.phenixdb.storage.error.DatabaseException;
 import java.util.List;
 import java.util.NavigableMap;
 import java.util.TreeMap;
 import java.util.function.Consumer;
-import java.util.function.Predicate;
-import org.jspecify.annotations.Nullable;
 
 /** The triggers that wait for the end of the session's transaction. Confined to the session. */
 final class DeferredTriggers {
@@ -40,40 +39,29 @@ final class DeferredTriggers {
     atEnd.accept(() -> waiting.remove(number));
   }
 
-  /**
-   * Checks the constraints and fires the triggers that SET CONSTRAINTS has made immediate.
-   *
-   * @param all whether it has named ALL, so that every deferred key can be checked in its turn
-   */
-  void fireImmediate(Transaction transaction, boolean all, RoutineRunner routines) {
-    Predicate<TriggerCall> due = call -> !call.isDeferred(transaction);
-    if (all) {
-      fire(due, transaction, routines);
-    }
+  /** Checks the constraints and fires the triggers that SET CONSTRAINTS has made immediate. */
+  void fireImmediate(Transaction transaction, RoutineRunner routines) {
+    fire(Due.SET_CONSTRAINTS, transaction, routines);
     transaction.checkImmediateConstraints();
-    fire(due, null, routines);
   }
 
   /** Fires all of them for a commit. */
   void fireAll(Transaction transaction, RoutineRunner routines) {
-    fire(_ -> true, transaction, routines);
+    fire(Due.COMMIT, transaction, routines);
   }
 
   /**
-   * Fires those that pass a test, and those that they set off in turn. Undoing that lets them wait
-   * again.
-   *
-   * @param keys checks the deferred foreign keys of each row before its triggers, unless it is null
+   * Fires those that are due, and those that they set off in turn, each after the foreign keys of
+   * the rows up to its own. Undoing that lets them wait again.
    */
-  private void fire(
-      Predicate<TriggerCall> due, @Nullable Transaction keys, RoutineRunner routines) {
+  private void fire(Due due, Transaction transaction, RoutineRunner routines) {
     int checked = 0;
     for (var next = waiting.firstEntry(); next != null; next = waiting.higherEntry(next.getKey())) {
       long number = next.getKey();
       Waiting trigger = next.getValue();
-      if (due.test(trigger.call())) {
-        if (keys != null && trigger.written() > checked) {
-          keys.checkForeignKeys(checked, trigger.written(), true);
+      if (due == Due.COMMIT || !trigger.call().isDeferred(transaction)) {
+        if (trigger.written() > checked) {
+          transaction.checkForeignKeys(checked, trigger.written(), due);
           checked = trigger.written();
         }
         waiting.remove(number);

@@ -205,7 +205,7 @@ record SessionCommandContext(
     transaction.setConstraintModes(before.with(set.names(), set.deferred()));
     transactions.onEnd(() -> transaction.setConstraintModes(before));
     if (!set.deferred()) {
-      triggers.fireImmediate(transaction, set.names().isEmpty(), statement.routines());
+      triggers.fireImmediate(transaction, statement.routines());
     }
   }
 

@@ -541,12 +541,20 @@ public interface Transaction extends AutoCloseable {
   /**
    * Checks the foreign keys of the writes between two positions (23503), so that a trigger of a
    * later write comes after them. The end of the statement or the commit checks them again.
-   *
-   * @param deferred whether to check the keys that wait for the commit, instead of the others
    */
   @MethodId(2604)
   @Since(6)
-  default void checkForeignKeys(int from, int to, boolean deferred) {}
+  default void checkForeignKeys(int from, int to, Due due) {}
+
+  /** When foreign keys are checked. */
+  enum Due {
+    /** At the end of the statement. */
+    STATEMENT,
+    /** By SET CONSTRAINTS, which has made them immediate. */
+    SET_CONSTRAINTS,
+    /** At the commit. */
+    COMMIT
+  }
 
   /**
    * Checks at a statement's end what only then can be checked: foreign keys of what was written

@@ -468,8 +468,8 @@ final class ShardedTransaction implements Transaction {
   }
 
   @Override
-  public void checkForeignKeys(int from, int to, boolean deferred) {
-    branches.checkForeignKeys(from, to, deferred);
+  public void checkForeignKeys(int from, int to, Due due) {
+    branches.checkForeignKeys(from, to, due);
   }
 
   @Override

@@ -640,8 +640,8 @@ public final class Branches {
   }
 
   /** As {@link Transaction#checkForeignKeys}. */
-  public void checkForeignKeys(int from, int to, boolean deferred) {
-    check(checks -> checks.checkForeignKeys(positionsAt(from), positionsAt(to), deferred));
+  public void checkForeignKeys(int from, int to, Transaction.Due due) {
+    check(checks -> checks.checkForeignKeys(positionsAt(from), positionsAt(to), due));
   }
 
   private void check(Consumer<StatementChecks> work) {

@@ -2,6 +2,7 @@ package io.phenixdb.storage.transaction;
 
 import io.phenixdb.storage.catalog.ConstraintModes;
 import io.phenixdb.storage.engine.Transaction;
+import io.phenixdb.storage.engine.Transaction.Due;
 
 /**
  * Decides when one transaction checks the constraints that span rows: at the end of a statement, or
@@ -47,9 +48,9 @@ final class ConstraintChecks {
   }
 
   /** As {@link Transaction#checkForeignKeys}. */
-  void checkForeignKeys(int from, int to, boolean deferred) {
+  void checkForeignKeys(int from, int to, Due due) {
     if (foreignKeys) {
-      new ForeignKeys(transaction).check(from, to, deferred);
+      new ForeignKeys(transaction).check(from, to, due);
     }
   }
 
@@ -61,22 +62,20 @@ final class ConstraintChecks {
 
   /** As {@link BranchOperations#checkRows}. */
   void checkRows(int position) {
-    checkForeignKeys(position, Transaction.LATEST, false);
+    checkForeignKeys(position, Transaction.LATEST, Due.STATEMENT);
     PeriodKeys.complete(transaction, position);
     Exclusions.completeStatement(transaction, position);
   }
 
   /** As {@link Transaction#checkImmediateConstraints}. */
   void checkImmediate() {
-    if (foreignKeys) {
-      new ForeignKeys(transaction).completeImmediate();
-    }
+    checkForeignKeys(0, Transaction.LATEST, Due.SET_CONSTRAINTS);
     Exclusions.completeStatement(transaction, 0);
   }
 
   /** Checks what has waited for the commit. */
   void checkDeferred() {
-    checkForeignKeys(0, Transaction.LATEST, true);
+    checkForeignKeys(0, Transaction.LATEST, Due.COMMIT);
     Exclusions.completeTransaction(transaction);
   }
 }

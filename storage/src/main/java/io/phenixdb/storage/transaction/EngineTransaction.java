@@ -761,9 +761,9 @@ final class EngineTransaction implements Transaction, LockingTransaction {
   }
 
   @Override
-  public void checkForeignKeys(int from, int to, boolean deferred) {
+  public void checkForeignKeys(int from, int to, Due due) {
     checkActive();
-    snapshot.atNewest(() -> checks.checkForeignKeys(from, to, deferred));
+    snapshot.atNewest(() -> checks.checkForeignKeys(from, to, due));
   }
 
   @Override

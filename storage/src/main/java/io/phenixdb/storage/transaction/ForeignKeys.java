@@ -35,20 +35,17 @@ final class ForeignKeys {
   }
 
   /** As {@link Transaction#checkForeignKeys}. */
-  void check(int from, int to, boolean deferred) {
+  void check(int from, int to, Transaction.Due due) {
     boolean changed = transaction.checks().modesChanged();
-    if (!deferred) {
+    if (due == Transaction.Due.STATEMENT) {
       requireParents(from, to);
+    } else if (due == Transaction.Due.SET_CONSTRAINTS) {
+      rechecked = reference -> reference.key().deferrable() && !isDeferred(reference);
+      complete(from, to);
     } else if (changed || transaction.writeSet().catalog().defersForeignKeys()) {
       rechecked = reference -> changed ? reference.key().deferrable() : reference.key().deferred();
       complete(from, to);
     }
-  }
-
-  /** Checks the foreign keys that may have been deferred and are not (23503). */
-  void completeImmediate() {
-    rechecked = reference -> reference.key().deferrable() && !isDeferred(reference);
-    complete(0, Transaction.LATEST);
   }
 
   private boolean isDeferred(KeyReference reference) {

@@ -22,11 +22,11 @@ record StatementChecks(Branches branches) {
     }
   }
 
-  void checkForeignKeys(int[] from, int[] to, boolean deferred) {
+  void checkForeignKeys(int[] from, int[] to, Transaction.Due due) {
     for (Branch branch : branches.begun()) {
       int shard = branch.shard();
       if (branch.status().constrained() && from[shard] < to[shard]) {
-        branches.on(shard).transaction().checkForeignKeys(from[shard], to[shard], deferred);
+        branches.on(shard).transaction().checkForeignKeys(from[shard], to[shard], due);
       }
     }
   }

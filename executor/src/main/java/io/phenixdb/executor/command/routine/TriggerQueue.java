@@ -369,7 +369,7 @@ final class TriggerQueue implements Triggers {
    */
   private void requireParents(Transaction transaction, int position) {
     try {
-      transaction.checkForeignKeys(position, transaction.position(), false);
+      transaction.checkForeignKeys(position, transaction.position(), Transaction.Due.STATEMENT);
     } catch (DatabaseException failure) {
       if (failure.state() != SqlState.FOREIGN_KEY_VIOLATION) {
         throw failure;
@@ -378,7 +378,7 @@ final class TriggerQueue implements Triggers {
       after.fire(
           _ -> {},
           written -> {
-            transaction.checkForeignKeys(acted, written, false);
+            transaction.checkForeignKeys(acted, written, Transaction.Due.STATEMENT);
             acted = written;
           });
     }
