@@ -1,5 +1,6 @@
 package io.phenixdb.parser.access;
 
+import io.phenixdb.parser.tree.NodePart;
 import io.phenixdb.parser.tree.Statement;
 import io.phenixdb.parser.tree.Texts;
 import org.apache.calcite.sql.SqlIdentifier;
@@ -31,7 +32,8 @@ public final class CreateToken extends Statement {
       SqlNodeList settings,
       SqlNodeList values,
       @Nullable SqlNode rate,
-      @Nullable SqlNode lifetime) {}
+      @Nullable SqlNode lifetime)
+      implements NodePart {}
 
   /** Creates the node. */
   public CreateToken(SqlParserPos position, Clauses clauses) {

@@ -1,5 +1,6 @@
 package io.phenixdb.parser.access;
 
+import io.phenixdb.parser.tree.NodePart;
 import io.phenixdb.parser.tree.Statement;
 import io.phenixdb.parser.tree.Texts;
 import java.util.Map;
@@ -38,7 +39,8 @@ public final class GrantStatement extends Statement {
       SqlNodeList items,
       SqlNodeList objects,
       SqlNodeList roles,
-      boolean cascade) {
+      boolean cascade)
+      implements NodePart {
     public Clauses {
       memberOptions = Map.copyOf(memberOptions);
     }

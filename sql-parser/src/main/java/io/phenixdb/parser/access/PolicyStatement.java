@@ -1,5 +1,6 @@
 package io.phenixdb.parser.access;
 
+import io.phenixdb.parser.tree.NodePart;
 import io.phenixdb.parser.tree.Statement;
 import io.phenixdb.parser.tree.Texts;
 import java.util.Locale;
@@ -36,7 +37,8 @@ public final class PolicyStatement extends Statement {
       @Nullable SqlNodeList roles,
       @Nullable SqlNode using,
       @Nullable SqlNode check,
-      @Nullable SqlIdentifier newName) {}
+      @Nullable SqlIdentifier newName)
+      implements NodePart {}
 
   /** Creates the node. */
   public PolicyStatement(SqlParserPos position, Clauses clauses) {

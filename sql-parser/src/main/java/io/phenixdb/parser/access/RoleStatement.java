@@ -1,6 +1,5 @@
 package io.phenixdb.parser.access;
 
-import io.phenixdb.parser.tree.Children;
 import io.phenixdb.parser.tree.Statement;
 import io.phenixdb.parser.tree.SyntaxNode;
 import io.phenixdb.parser.tree.Texts;
@@ -8,6 +7,7 @@ import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import org.apache.calcite.sql.SqlIdentifier;
 import org.apache.calcite.sql.SqlNode;
 import org.apache.calcite.sql.SqlNodeList;
@@ -58,11 +58,11 @@ public final class RoleStatement extends Statement {
   }
 
   @Override
-  protected SyntaxNode withChildren(SqlParserPos position, Children children) {
+  protected SyntaxNode withChildren(SqlParserPos position, List<@Nullable SqlNode> children) {
     Map<RoleClause, SqlNode> values = new EnumMap<>(RoleClause.class);
     int index = 0;
     for (RoleClause clause : RoleClause.values()) {
-      if (children.findNode(++index) instanceof SqlNode value) {
+      if (children.get(++index) instanceof SqlNode value) {
         values.put(clause, value);
       }
     }
@@ -72,7 +72,7 @@ public final class RoleStatement extends Statement {
             clauses.create,
             clauses.user,
             clauses.ifNotExists,
-            children.name(0),
+            (SqlIdentifier) Objects.requireNonNull(children.getFirst()),
             values,
             clauses.options));
   }

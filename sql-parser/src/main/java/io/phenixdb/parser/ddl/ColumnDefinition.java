@@ -5,11 +5,10 @@ import static io.phenixdb.parser.tree.Texts.wordsIf;
 
 import io.phenixdb.parser.expression.CollateOperator;
 import io.phenixdb.parser.time.RowTime;
-import io.phenixdb.parser.tree.Children;
+import io.phenixdb.parser.tree.NodePart;
 import io.phenixdb.parser.tree.SyntaxNode;
 import io.phenixdb.parser.tree.Texts;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import org.apache.calcite.sql.SqlCall;
 import org.apache.calcite.sql.SqlDataTypeSpec;
@@ -42,7 +41,8 @@ public final class ColumnDefinition extends SyntaxNode {
       @Nullable IdentityColumn identity,
       @Nullable SqlNode generation,
       SqlNodeList constraints,
-      @Nullable SqlIdentifier collation) {
+      @Nullable SqlIdentifier collation)
+      implements NodePart {
 
     /** No property. */
     public static final Properties NONE =
@@ -132,40 +132,6 @@ public final class ColumnDefinition extends SyntaxNode {
   @Override
   protected SqlKind operatorKind() {
     return SqlKind.COLUMN_DECL;
-  }
-
-  @Override
-  protected List<@Nullable SqlNode> children() {
-    return Arrays.asList(
-        name,
-        type,
-        properties.defaultValue(),
-        properties.generation(),
-        properties.constraints(),
-        properties.collation());
-  }
-
-  @Override
-  protected SyntaxNode withChildren(SqlParserPos position, Children children) {
-    return new ColumnDefinition(
-        position,
-        children.name(0),
-        children.get(1, SqlDataTypeSpec.class),
-        new Properties(
-            properties.notNull(),
-            children.findNode(2),
-            properties.identity(),
-            children.findNode(3),
-            children.list(4),
-            children.findName(5)));
-  }
-
-  @Override
-  protected List<Object> attributes() {
-    IdentityColumn identity = properties.identity();
-    return identity == null
-        ? List.of(properties.notNull())
-        : List.of(properties.notNull(), identity);
   }
 
   /** Returns the time of GENERATED ALWAYS AS ROW START or ROW END; null for other columns. */

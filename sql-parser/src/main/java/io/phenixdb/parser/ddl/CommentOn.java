@@ -1,11 +1,7 @@
 package io.phenixdb.parser.ddl;
 
-import io.phenixdb.parser.tree.Children;
 import io.phenixdb.parser.tree.Statement;
-import io.phenixdb.parser.tree.SyntaxNode;
 import io.phenixdb.parser.tree.Texts;
-import java.util.Arrays;
-import java.util.List;
 import org.apache.calcite.sql.SqlIdentifier;
 import org.apache.calcite.sql.SqlNode;
 import org.apache.calcite.sql.SqlWriter;
@@ -39,22 +35,6 @@ public final class CommentOn extends Statement {
     this.name = name;
     this.table = table;
     this.text = text;
-  }
-
-  @Override
-  protected List<@Nullable SqlNode> children() {
-    return Arrays.asList(name, text, table);
-  }
-
-  @Override
-  protected SyntaxNode withChildren(SqlParserPos position, Children children) {
-    return new CommentOn(
-        position, object, children.name(0), children.findName(2), children.findNode(1));
-  }
-
-  @Override
-  protected List<Object> attributes() {
-    return List.of(object);
   }
 
   @Override

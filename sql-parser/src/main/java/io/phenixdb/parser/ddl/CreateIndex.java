@@ -4,6 +4,7 @@ import static io.phenixdb.parser.tree.Texts.clause;
 import static io.phenixdb.parser.tree.Texts.listClause;
 import static io.phenixdb.parser.tree.Texts.wordsIf;
 
+import io.phenixdb.parser.tree.NodePart;
 import io.phenixdb.parser.tree.Statement;
 import io.phenixdb.parser.tree.Texts;
 import java.util.List;
@@ -42,7 +43,8 @@ public final class CreateIndex extends Statement {
       @Nullable SqlNodeList include,
       @Nullable SqlNodeList options,
       @Nullable SqlNode where,
-      boolean nullsNotDistinct) {}
+      boolean nullsNotDistinct)
+      implements NodePart {}
 
   /** The clauses. */
   public final Clauses clauses;

@@ -1,6 +1,7 @@
 package io.phenixdb.parser.ddl;
 
 import io.phenixdb.parser.error.ParseError;
+import io.phenixdb.parser.tree.NodePart;
 import io.phenixdb.parser.tree.Statement;
 import io.phenixdb.parser.tree.Texts;
 import org.apache.calcite.sql.SqlIdentifier;
@@ -31,7 +32,8 @@ public final class CreateMaterializedView extends Statement {
       @Nullable ContinuousRefresh refresh,
       SqlNode query,
       boolean withData,
-      boolean prebuilt) {}
+      boolean prebuilt)
+      implements NodePart {}
 
   /** The clauses. */
   public final Clauses clauses;

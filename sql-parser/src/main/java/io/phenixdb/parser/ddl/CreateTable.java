@@ -6,6 +6,7 @@ import static io.phenixdb.parser.tree.Texts.wordsIf;
 
 import io.phenixdb.parser.time.PartitionClause;
 import io.phenixdb.parser.time.PeriodDefinition;
+import io.phenixdb.parser.tree.NodePart;
 import io.phenixdb.parser.tree.Statement;
 import io.phenixdb.parser.tree.Texts;
 import java.util.ArrayList;
@@ -47,7 +48,8 @@ public final class CreateTable extends Statement {
       @Nullable DistributionClause distribution,
       @Nullable SqlNode query,
       boolean withData,
-      CommitAction onCommit) {}
+      CommitAction onCommit)
+      implements NodePart {}
 
   /** What happens to a temporary table when a transaction commits. */
   public enum CommitAction {

@@ -4,6 +4,7 @@ import static io.phenixdb.parser.tree.Texts.clause;
 import static io.phenixdb.parser.tree.Texts.listClause;
 import static io.phenixdb.parser.tree.Texts.wordsIf;
 
+import io.phenixdb.parser.tree.NodePart;
 import io.phenixdb.parser.tree.Statement;
 import io.phenixdb.parser.tree.Texts;
 import io.phenixdb.parser.vector.DistanceMetric;
@@ -53,7 +54,8 @@ public final class CreateVectorIndex extends Statement {
       @Nullable DistanceMetric metric,
       @Nullable SqlNode targetAccuracyPercent,
       @Nullable SqlNodeList options,
-      @Nullable SqlNode where) {}
+      @Nullable SqlNode where)
+      implements NodePart {}
 
   /** The clauses. */
   public final Clauses clauses;

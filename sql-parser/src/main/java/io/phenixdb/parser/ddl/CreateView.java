@@ -3,6 +3,7 @@ package io.phenixdb.parser.ddl;
 import static io.phenixdb.parser.tree.Texts.listClause;
 import static io.phenixdb.parser.tree.Texts.wordsIf;
 
+import io.phenixdb.parser.tree.NodePart;
 import io.phenixdb.parser.tree.Statement;
 import io.phenixdb.parser.tree.Texts;
 import org.apache.calcite.sql.SqlIdentifier;
@@ -43,7 +44,8 @@ public final class CreateView extends Statement {
       @Nullable SqlNodeList columns,
       SqlNodeList options,
       SqlNode query,
-      CheckOption check) {}
+      CheckOption check)
+      implements NodePart {}
 
   /** The clauses. */
   public final Clauses clauses;

@@ -5,10 +5,9 @@ import static io.phenixdb.parser.tree.Texts.enclosed;
 import static io.phenixdb.parser.tree.Texts.listClause;
 import static io.phenixdb.parser.tree.Texts.parenthesized;
 
-import io.phenixdb.parser.tree.Children;
+import io.phenixdb.parser.tree.NodePart;
 import io.phenixdb.parser.tree.SyntaxNode;
 import io.phenixdb.parser.tree.Texts;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
 import org.apache.calcite.sql.SqlIdentifier;
@@ -77,7 +76,8 @@ public final class TableConstraint extends SyntaxNode {
       ReferentialAction onDelete,
       ReferentialAction onUpdate,
       boolean matchFull,
-      List<String> setOnDelete) {}
+      List<String> setOnDelete)
+      implements NodePart {}
 
   /**
    * When a constraint is checked.
@@ -227,54 +227,6 @@ public final class TableConstraint extends SyntaxNode {
   /** Returns the kind of constraint. */
   public Kind constraintKind() {
     return kind;
-  }
-
-  @Override
-  protected List<@Nullable SqlNode> children() {
-    return Arrays.asList(
-        name,
-        columns,
-        condition,
-        reference == null ? null : reference.table(),
-        reference == null ? null : reference.columns(),
-        period);
-  }
-
-  @Override
-  protected SyntaxNode withChildren(SqlParserPos position, Children children) {
-    Reference target =
-        reference == null
-            ? null
-            : new Reference(
-                children.name(3),
-                children.findList(4),
-                reference.onDelete(),
-                reference.onUpdate(),
-                reference.matchFull(),
-                reference.setOnDelete());
-    return new TableConstraint(
-        position,
-        kind,
-        children.findName(0),
-        children.list(1),
-        children.findNode(2),
-        target,
-        timing,
-        children.findName(5),
-        options);
-  }
-
-  @Override
-  protected List<Object> attributes() {
-    return reference == null
-        ? List.of(kind, timing, options)
-        : List.of(
-            kind,
-            timing,
-            reference.onDelete(),
-            reference.onUpdate(),
-            reference.matchFull(),
-            reference.setOnDelete());
   }
 
   @Override

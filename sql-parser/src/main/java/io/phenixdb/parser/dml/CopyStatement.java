@@ -1,11 +1,7 @@
 package io.phenixdb.parser.dml;
 
-import io.phenixdb.parser.tree.Children;
 import io.phenixdb.parser.tree.Statement;
-import io.phenixdb.parser.tree.SyntaxNode;
 import io.phenixdb.parser.tree.Texts;
-import java.util.Arrays;
-import java.util.List;
 import org.apache.calcite.sql.SqlIdentifier;
 import org.apache.calcite.sql.SqlNode;
 import org.apache.calcite.sql.SqlNodeList;
@@ -86,29 +82,6 @@ public final class CopyStatement extends Statement {
   /** Returns whether the rows come from a query. */
   public boolean isQuery() {
     return !(source instanceof SqlIdentifier);
-  }
-
-  @Override
-  protected List<@Nullable SqlNode> children() {
-    return Arrays.asList(source, columns, file, options, condition);
-  }
-
-  @Override
-  protected SyntaxNode withChildren(SqlParserPos position, Children children) {
-    return new CopyStatement(
-        position,
-        children.node(0),
-        children.findList(1),
-        from,
-        children.findNode(2),
-        children.list(3),
-        children.findNode(4),
-        data);
-  }
-
-  @Override
-  protected List<Object> attributes() {
-    return List.of(from);
   }
 
   @Override

@@ -2,6 +2,7 @@ package io.phenixdb.parser.dml;
 
 import static java.util.Objects.requireNonNull;
 
+import io.phenixdb.parser.tree.NodePart;
 import io.phenixdb.parser.tree.Texts;
 import org.apache.calcite.sql.SqlIdentifier;
 import org.apache.calcite.sql.SqlInsert;
@@ -51,7 +52,8 @@ public final class InsertStatement extends SqlInsert {
       boolean defaultValues,
       Overriding overriding,
       @Nullable ConflictClause conflict,
-      @Nullable SqlNodeList returning) {}
+      @Nullable SqlNodeList returning)
+      implements NodePart {}
 
   private final Clauses clauses;
 

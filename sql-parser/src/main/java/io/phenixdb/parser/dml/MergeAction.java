@@ -1,10 +1,7 @@
 package io.phenixdb.parser.dml;
 
-import io.phenixdb.parser.tree.Children;
 import io.phenixdb.parser.tree.SyntaxNode;
 import io.phenixdb.parser.tree.Texts;
-import java.util.Arrays;
-import java.util.List;
 import org.apache.calcite.sql.SqlNode;
 import org.apache.calcite.sql.SqlNodeList;
 import org.apache.calcite.sql.SqlWriter;
@@ -68,7 +65,7 @@ public final class MergeAction extends SyntaxNode {
   /** The values of INSERT, else none. */
   public final SqlNodeList values;
 
-  private InsertStatement.Overriding overriding = InsertStatement.Overriding.NONE;
+  private final InsertStatement.Overriding overriding;
 
   /** Creates the node. */
   public MergeAction(
@@ -79,7 +76,28 @@ public final class MergeAction extends SyntaxNode {
       SqlNodeList assignments,
       @Nullable SqlNodeList columns,
       SqlNodeList values) {
+    this(
+        position,
+        match,
+        condition,
+        kind,
+        assignments,
+        columns,
+        values,
+        InsertStatement.Overriding.NONE);
+  }
+
+  private MergeAction(
+      SqlParserPos position,
+      Match match,
+      @Nullable SqlNode condition,
+      Kind kind,
+      SqlNodeList assignments,
+      @Nullable SqlNodeList columns,
+      SqlNodeList values,
+      InsertStatement.Overriding overriding) {
     super(position, "WHEN");
+    this.overriding = overriding;
     this.match = match;
     this.condition = condition;
     this.kind = kind;
@@ -95,33 +113,8 @@ public final class MergeAction extends SyntaxNode {
 
   /** Returns a copy with an OVERRIDING clause. */
   public MergeAction with(InsertStatement.Overriding clause) {
-    MergeAction copy =
-        new MergeAction(getParserPosition(), match, condition, kind, assignments, columns, values);
-    copy.overriding = clause;
-    return copy;
-  }
-
-  @Override
-  protected List<@Nullable SqlNode> children() {
-    return Arrays.asList(condition, assignments, columns, values);
-  }
-
-  @Override
-  protected SyntaxNode withChildren(SqlParserPos position, Children children) {
     return new MergeAction(
-            position,
-            match,
-            children.findNode(0),
-            kind,
-            children.list(1),
-            children.findList(2),
-            children.list(3))
-        .with(overriding);
-  }
-
-  @Override
-  protected List<Object> attributes() {
-    return List.of(match, kind, overriding);
+        getParserPosition(), match, condition, kind, assignments, columns, values, clause);
   }
 
   @Override

@@ -1,5 +1,6 @@
 package io.phenixdb.parser.dml;
 
+import io.phenixdb.parser.tree.NodePart;
 import io.phenixdb.parser.tree.SyntaxNode;
 import io.phenixdb.parser.tree.Texts;
 import org.apache.calcite.sql.SqlIdentifier;
@@ -26,7 +27,8 @@ public final class MergeStatement extends SyntaxNode {
       SqlNode source,
       SqlNode condition,
       SqlNodeList actions,
-      @Nullable SqlNodeList returning) {}
+      @Nullable SqlNodeList returning)
+      implements NodePart {}
 
   /** The clauses. */
   public final Clauses clauses;

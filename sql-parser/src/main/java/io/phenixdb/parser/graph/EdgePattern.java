@@ -1,9 +1,7 @@
 package io.phenixdb.parser.graph;
 
-import io.phenixdb.parser.tree.Children;
 import io.phenixdb.parser.tree.SyntaxNode;
 import io.phenixdb.parser.tree.Texts;
-import java.util.Arrays;
 import java.util.List;
 import org.apache.calcite.sql.SqlIdentifier;
 import org.apache.calcite.sql.SqlNode;
@@ -51,23 +49,6 @@ public final class EdgePattern extends SyntaxNode {
     this.where = where;
     this.cost = cost;
     this.quantifier = quantifier;
-  }
-
-  @Override
-  protected List<@Nullable SqlNode> children() {
-    return Arrays.asList(variable, where, cost);
-  }
-
-  @Override
-  protected SyntaxNode withChildren(SqlParserPos position, Children children) {
-    return new EdgePattern(
-        position,
-        direction,
-        children.findName(0),
-        label,
-        children.findNode(1),
-        children.findNode(2),
-        quantifier);
   }
 
   @Override

@@ -1,11 +1,7 @@
 package io.phenixdb.parser.graph;
 
-import io.phenixdb.parser.tree.Children;
 import io.phenixdb.parser.tree.Statement;
-import io.phenixdb.parser.tree.SyntaxNode;
 import io.phenixdb.parser.tree.Texts;
-import java.util.Arrays;
-import java.util.List;
 import org.apache.calcite.sql.SqlIdentifier;
 import org.apache.calcite.sql.SqlKind;
 import org.apache.calcite.sql.SqlNode;
@@ -59,22 +55,6 @@ public final class EntityStatement extends Statement {
   @Override
   protected SqlKind operatorKind() {
     return SqlKind.OTHER;
-  }
-
-  @Override
-  protected List<@Nullable SqlNode> children() {
-    return Arrays.asList(target, key, argument, edges);
-  }
-
-  @Override
-  protected SyntaxNode withChildren(SqlParserPos position, Children children) {
-    return new EntityStatement(
-        position,
-        verb,
-        children.name(0),
-        children.node(1),
-        children.findNode(2),
-        children.findName(3));
   }
 
   @Override

@@ -1,8 +1,6 @@
 package io.phenixdb.parser.graph;
 
-import io.phenixdb.parser.tree.Children;
 import io.phenixdb.parser.tree.SyntaxNode;
-import java.util.Arrays;
 import java.util.List;
 import org.apache.calcite.sql.SqlIdentifier;
 import org.apache.calcite.sql.SqlNode;
@@ -32,16 +30,6 @@ public final class NodePattern extends SyntaxNode {
     this.variable = variable;
     this.label = label;
     this.where = where;
-  }
-
-  @Override
-  protected List<@Nullable SqlNode> children() {
-    return Arrays.asList(variable, where);
-  }
-
-  @Override
-  protected SyntaxNode withChildren(SqlParserPos position, Children children) {
-    return new NodePattern(position, children.findName(0), label, children.findNode(1));
   }
 
   @Override

@@ -1,10 +1,7 @@
 package io.phenixdb.parser.graph;
 
-import io.phenixdb.parser.tree.Children;
 import io.phenixdb.parser.tree.SyntaxNode;
 import io.phenixdb.parser.tree.Texts;
-import java.util.Arrays;
-import java.util.List;
 import org.apache.calcite.sql.SqlIdentifier;
 import org.apache.calcite.sql.SqlNode;
 import org.apache.calcite.sql.SqlNodeList;
@@ -37,22 +34,6 @@ public final class PathPattern extends SyntaxNode {
     this.variable = variable;
     this.prefix = prefix;
     this.elements = elements;
-  }
-
-  @Override
-  protected List<@Nullable SqlNode> children() {
-    return Arrays.asList(variable, prefix.count(), elements);
-  }
-
-  @Override
-  protected SyntaxNode withChildren(SqlParserPos position, Children children) {
-    PathPrefix newPrefix = new PathPrefix(prefix.search(), children.findNode(1), prefix.mode());
-    return new PathPattern(position, children.findName(0), newPrefix, children.list(2));
-  }
-
-  @Override
-  protected List<Object> attributes() {
-    return List.of(prefix.search(), prefix.mode());
   }
 
   @Override

@@ -1,5 +1,6 @@
 package io.phenixdb.parser.graph;
 
+import io.phenixdb.parser.tree.NodePart;
 import org.apache.calcite.sql.SqlNode;
 import org.apache.calcite.sql.SqlWriter;
 import org.jspecify.annotations.Nullable;
@@ -11,7 +12,7 @@ import org.jspecify.annotations.Nullable;
  * @param count the number of {@code ANY k}, {@code SHORTEST k} and {@code CHEAPEST k}, a literal or
  *     parameter, or null
  */
-public record PathPrefix(Search search, @Nullable SqlNode count, Mode mode) {
+public record PathPrefix(Search search, @Nullable SqlNode count, Mode mode) implements NodePart {
 
   /** No prefix: every path, a walk. */
   public static final PathPrefix NONE = new PathPrefix(Search.ALL, null, Mode.WALK);

@@ -2,6 +2,7 @@ package io.phenixdb.parser.routine;
 
 import io.phenixdb.parser.error.ParseError;
 import io.phenixdb.parser.text.TokenCursor;
+import io.phenixdb.parser.tree.NodePart;
 import io.phenixdb.parser.tree.VerbatimStatement;
 import java.util.List;
 import java.util.Set;
@@ -46,7 +47,8 @@ public final class CreateAggregate extends VerbatimStatement {
       List<String> transition,
       String stateType,
       @Nullable List<String> finish,
-      @Nullable String initial) {}
+      @Nullable String initial)
+      implements NodePart {}
 
   private CreateAggregate(SqlParserPos position, Clauses clauses, String text) {
     super(position, "CREATE AGGREGATE", text);

@@ -1,5 +1,6 @@
 package io.phenixdb.parser.routine;
 
+import io.phenixdb.parser.tree.NodePart;
 import io.phenixdb.parser.tree.VerbatimStatement;
 import java.util.List;
 import java.util.Map;
@@ -55,7 +56,8 @@ public final class CreateFunction extends VerbatimStatement {
       boolean procedural,
       String body,
       boolean standardBody,
-      Traits traits) {
+      Traits traits)
+      implements NodePart {
     public Clauses {
       name = List.copyOf(name);
       parameters = List.copyOf(parameters);

@@ -1,5 +1,6 @@
 package io.phenixdb.parser.routine;
 
+import io.phenixdb.parser.tree.NodePart;
 import io.phenixdb.parser.tree.VerbatimStatement;
 import java.util.List;
 import org.apache.calcite.sql.parser.SqlParserPos;
@@ -30,7 +31,8 @@ public final class CreateTrigger extends VerbatimStatement {
       @Nullable String condition,
       List<String> function,
       List<String> arguments,
-      Options options) {
+      Options options)
+      implements NodePart {
     public Clauses {
       events = List.copyOf(events);
       columns = List.copyOf(columns);

@@ -1,11 +1,7 @@
 package io.phenixdb.parser.statement;
 
-import io.phenixdb.parser.tree.Children;
 import io.phenixdb.parser.tree.Statement;
-import io.phenixdb.parser.tree.SyntaxNode;
 import io.phenixdb.parser.tree.Texts;
-import java.util.Arrays;
-import java.util.List;
 import org.apache.calcite.sql.SqlIdentifier;
 import org.apache.calcite.sql.SqlNode;
 import org.apache.calcite.sql.SqlWriter;
@@ -18,14 +14,14 @@ import org.jspecify.annotations.Nullable;
  */
 public final class AlterSystem extends Statement {
 
-  /** The database, or null for ALTER SYSTEM. */
-  public final @Nullable SqlIdentifier database;
-
   /** The setting, or null for all. */
   public final @Nullable SqlIdentifier name;
 
   /** A literal or a name, or null when the setting is reset. */
   public final @Nullable SqlNode value;
+
+  /** The database, or null for ALTER SYSTEM. */
+  public final @Nullable SqlIdentifier database;
 
   /** Creates the node. */
   public AlterSystem(
@@ -37,17 +33,6 @@ public final class AlterSystem extends Statement {
     this.database = database;
     this.name = name;
     this.value = value;
-  }
-
-  @Override
-  protected List<@Nullable SqlNode> children() {
-    return Arrays.asList(name, value, database);
-  }
-
-  @Override
-  protected SyntaxNode withChildren(SqlParserPos position, Children children) {
-    return new AlterSystem(
-        position, children.findName(0), children.findNode(1), children.findName(2));
   }
 
   @Override

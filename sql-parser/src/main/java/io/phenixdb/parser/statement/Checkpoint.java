@@ -1,7 +1,6 @@
 package io.phenixdb.parser.statement;
 
 import io.phenixdb.parser.tree.Statement;
-import org.apache.calcite.sql.SqlWriter;
 import org.apache.calcite.sql.parser.SqlParserPos;
 
 /** {@code CHECKPOINT}. */
@@ -10,10 +9,5 @@ public final class Checkpoint extends Statement {
   /** Creates the node. */
   public Checkpoint(SqlParserPos position) {
     super(position, "CHECKPOINT");
-  }
-
-  @Override
-  protected void write(SqlWriter writer) {
-    writer.keyword(title());
   }
 }

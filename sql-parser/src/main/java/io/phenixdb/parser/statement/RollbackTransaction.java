@@ -1,13 +1,8 @@
 package io.phenixdb.parser.statement;
 
-import io.phenixdb.parser.tree.Children;
 import io.phenixdb.parser.tree.Statement;
-import io.phenixdb.parser.tree.SyntaxNode;
 import io.phenixdb.parser.tree.Texts;
-import java.util.Arrays;
-import java.util.List;
 import org.apache.calcite.sql.SqlIdentifier;
-import org.apache.calcite.sql.SqlNode;
 import org.apache.calcite.sql.SqlWriter;
 import org.apache.calcite.sql.parser.SqlParserPos;
 import org.jspecify.annotations.Nullable;
@@ -27,21 +22,6 @@ public final class RollbackTransaction extends Statement {
     super(position, "ROLLBACK");
     this.savepoint = savepoint;
     this.chain = chain;
-  }
-
-  @Override
-  protected List<@Nullable SqlNode> children() {
-    return Arrays.asList((@Nullable SqlNode) savepoint);
-  }
-
-  @Override
-  protected SyntaxNode withChildren(SqlParserPos position, Children children) {
-    return new RollbackTransaction(position, children.findName(0), chain);
-  }
-
-  @Override
-  protected List<Object> attributes() {
-    return List.of(chain);
   }
 
   @Override

@@ -3,7 +3,6 @@ package io.phenixdb.parser.time;
 import io.phenixdb.parser.tree.Statement;
 import io.phenixdb.parser.tree.Texts;
 import org.apache.calcite.sql.SqlIdentifier;
-import org.apache.calcite.sql.SqlKind;
 import org.apache.calcite.sql.SqlNode;
 import org.apache.calcite.sql.SqlWriter;
 import org.apache.calcite.sql.parser.SqlParserPos;
@@ -31,11 +30,6 @@ public final class DeleteHistory extends Statement {
     this.table = table;
     this.before = before;
     this.where = where;
-  }
-
-  @Override
-  protected SqlKind operatorKind() {
-    return SqlKind.OTHER_DDL;
   }
 
   @Override

@@ -3,7 +3,6 @@ package io.phenixdb.parser.time;
 import io.phenixdb.parser.tree.Statement;
 import io.phenixdb.parser.tree.Texts;
 import org.apache.calcite.sql.SqlIdentifier;
-import org.apache.calcite.sql.SqlKind;
 import org.apache.calcite.sql.SqlNode;
 import org.apache.calcite.sql.SqlWriter;
 import org.apache.calcite.sql.parser.SqlParserPos;
@@ -21,11 +20,6 @@ public final class InsertHistory extends Statement {
     super(position, "INSERT HISTORY");
     this.table = table;
     this.query = query;
-  }
-
-  @Override
-  protected SqlKind operatorKind() {
-    return SqlKind.OTHER_DDL;
   }
 
   @Override

@@ -1,11 +1,7 @@
 package io.phenixdb.parser.time;
 
-import io.phenixdb.parser.tree.Children;
 import io.phenixdb.parser.tree.SyntaxNode;
 import io.phenixdb.parser.tree.Texts;
-import java.util.Arrays;
-import java.util.List;
-import org.apache.calcite.sql.SqlNode;
 import org.apache.calcite.sql.SqlNodeList;
 import org.apache.calcite.sql.SqlWriter;
 import org.apache.calcite.sql.parser.SqlParserPos;
@@ -31,35 +27,23 @@ public final class PartitionBound extends SyntaxNode {
   /** Creates the node. */
   public PartitionBound(
       SqlParserPos position, @Nullable SqlNodeList values, @Nullable SqlNodeList to) {
-    super(position, "FOR VALUES");
-    this.values = values;
-    this.to = to;
-    this.remainder = null;
+    this(position, values, to, null);
   }
 
   /** Creates the bound of a hash partition. */
   public PartitionBound(SqlParserPos position, Remainder remainder) {
+    this(position, null, null, remainder);
+  }
+
+  private PartitionBound(
+      SqlParserPos position,
+      @Nullable SqlNodeList values,
+      @Nullable SqlNodeList to,
+      @Nullable Remainder remainder) {
     super(position, "FOR VALUES");
-    this.values = null;
-    this.to = null;
+    this.values = values;
+    this.to = to;
     this.remainder = remainder;
-  }
-
-  @Override
-  protected List<Object> attributes() {
-    return remainder == null ? List.of() : List.of(remainder);
-  }
-
-  @Override
-  protected List<@Nullable SqlNode> children() {
-    return Arrays.asList(values, to);
-  }
-
-  @Override
-  protected SyntaxNode withChildren(SqlParserPos position, Children children) {
-    return remainder != null
-        ? new PartitionBound(position, remainder)
-        : new PartitionBound(position, children.findList(0), children.findList(1));
   }
 
   @Override

@@ -1,11 +1,8 @@
 package io.phenixdb.parser.time;
 
-import io.phenixdb.parser.tree.Children;
+import io.phenixdb.parser.tree.NodePart;
 import io.phenixdb.parser.tree.Statement;
-import io.phenixdb.parser.tree.SyntaxNode;
 import io.phenixdb.parser.tree.Texts;
-import java.util.Arrays;
-import java.util.List;
 import org.apache.calcite.sql.SqlIdentifier;
 import org.apache.calcite.sql.SqlNode;
 import org.apache.calcite.sql.SqlNodeList;
@@ -48,7 +45,8 @@ public final class PartitionStatement extends Statement {
    * @param partitioning what the partition's own partitions go by, or null
    */
   public record Creation(
-      boolean temporary, SqlNodeList constraints, @Nullable PartitionClause partitioning) {
+      boolean temporary, SqlNodeList constraints, @Nullable PartitionClause partitioning)
+      implements NodePart {
     /** None of them. */
     public static final Creation NONE = new Creation(false, SqlNodeList.EMPTY, null);
   }
@@ -75,28 +73,6 @@ public final class PartitionStatement extends Statement {
 
   private boolean creates() {
     return action == Action.CREATE || action == Action.CREATE_IF_ABSENT;
-  }
-
-  @Override
-  protected List<@Nullable SqlNode> children() {
-    return Arrays.asList(table, name, bound, creation.constraints(), creation.partitioning());
-  }
-
-  @Override
-  protected SyntaxNode withChildren(SqlParserPos position, Children children) {
-    return new PartitionStatement(
-        position,
-        action,
-        children.name(0),
-        children.name(1),
-        children.find(2, PartitionBound.class),
-        new Creation(
-            creation.temporary(), children.list(3), children.find(4, PartitionClause.class)));
-  }
-
-  @Override
-  protected List<Object> attributes() {
-    return List.of(action, creation.temporary());
   }
 
   @Override

@@ -1,11 +1,11 @@
 package io.phenixdb.parser.time;
 
 import io.phenixdb.parser.graph.GraphTable;
-import io.phenixdb.parser.tree.Children;
 import io.phenixdb.parser.tree.SyntaxNode;
 import io.phenixdb.parser.tree.Texts;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Objects;
 import org.apache.calcite.sql.SqlIdentifier;
 import org.apache.calcite.sql.SqlNode;
 import org.apache.calcite.sql.SqlWriter;
@@ -36,10 +36,12 @@ public final class PastGraph extends SyntaxNode {
   }
 
   @Override
-  protected SyntaxNode withChildren(SqlParserPos position, Children children) {
-    GraphTable other = children.get(0, GraphTable.class);
+  protected SyntaxNode withChildren(SqlParserPos position, List<@Nullable SqlNode> children) {
+    GraphTable other = (GraphTable) Objects.requireNonNull(children.getFirst());
     return new PastGraph(
-        other, new PastTable(position, other.graph, graph.range, children.node(1), null));
+        other,
+        new PastTable(
+            position, other.graph, graph.range, Objects.requireNonNull(children.getLast()), null));
   }
 
   @Override

@@ -6,13 +6,14 @@ import java.lang.reflect.Modifier;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
+import java.util.stream.Stream;
 import org.apache.calcite.sql.SqlNode;
 import org.apache.calcite.sql.parser.SqlParserPos;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Reads and copies a {@link SyntaxNode} by its fields, in the order of their declaration. The
- * components of its record {@code Clauses} count as its fields. Stateless.
+ * components of a {@link NodePart} count as its fields. Stateless.
  */
 final class NodeFields {
   private static final ClassValue<List<Field>> FIELDS =
@@ -33,7 +34,7 @@ final class NodeFields {
     List<@Nullable T> values = new ArrayList<>();
     for (Field field : FIELDS.get(owner.getClass())) {
       Object value = value(field, owner);
-      if (value != null && isClauses(field)) {
+      if (value instanceof NodePart) {
         values.addAll(values(value, type));
       } else if (isChild(field) == (type == SqlNode.class)) {
         values.add(type.cast(value));
@@ -42,7 +43,7 @@ final class NodeFields {
     return values;
   }
 
-  /** Calls the only constructor with a position, unless that is null, and then all fields. */
+  /** Calls the constructor that takes a position, unless that is null, and then all fields. */
   static Object copy(
       Object owner, @Nullable SqlParserPos position, Iterator<@Nullable SqlNode> children) {
     List<@Nullable Object> arguments = new ArrayList<>();
@@ -51,10 +52,14 @@ final class NodeFields {
     }
     for (Field field : FIELDS.get(owner.getClass())) {
       Object value = isChild(field) ? children.next() : value(field, owner);
-      arguments.add(value != null && isClauses(field) ? copy(value, null, children) : value);
+      arguments.add(value instanceof NodePart ? copy(value, null, children) : value);
     }
     try {
-      Constructor<?> constructor = owner.getClass().getDeclaredConstructors()[0];
+      Constructor<?> constructor =
+          Stream.of(owner.getClass().getDeclaredConstructors())
+              .filter(each -> each.getParameterCount() == arguments.size())
+              .findFirst()
+              .orElseThrow();
       constructor.setAccessible(true);
       return constructor.newInstance(arguments.toArray());
     } catch (ReflectiveOperationException e) {
@@ -66,10 +71,6 @@ final class NodeFields {
 
   private static boolean isChild(Field field) {
     return SqlNode.class.isAssignableFrom(field.getType());
-  }
-
-  private static boolean isClauses(Field field) {
-    return field.getName().equals("clauses") && field.getType().isRecord();
   }
 
   private static @Nullable Object value(Field field, Object owner) {

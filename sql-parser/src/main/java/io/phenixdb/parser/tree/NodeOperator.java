@@ -1,5 +1,6 @@
 package io.phenixdb.parser.tree;
 
+import java.util.Arrays;
 import org.apache.calcite.sql.SqlCall;
 import org.apache.calcite.sql.SqlLiteral;
 import org.apache.calcite.sql.SqlNode;
@@ -27,6 +28,6 @@ final class NodeOperator extends SqlSpecialOperator {
       @Nullable SqlLiteral functionQualifier,
       SqlParserPos position,
       @Nullable SqlNode... operands) {
-    return node.withChildren(position, new Children(operands));
+    return node.withChildren(position, Arrays.asList(operands));
   }
 }

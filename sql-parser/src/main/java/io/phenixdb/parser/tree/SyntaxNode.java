@@ -15,9 +15,9 @@ import org.jspecify.annotations.Nullable;
  * A node of our own in the syntax tree: a call whose operands are its child nodes and whose other
  * properties (flags, names of enums) are attributes.
  *
- * <p>By default, the fields that hold nodes are the children and the others are the attributes. The
- * only constructor then takes the position and all fields, in the order of their declaration. A
- * node of another shape overrides {@link #children}, {@link #withChildren} and {@link #attributes}.
+ * <p>By default, the fields that hold nodes are the children and the others are the attributes. One
+ * constructor then takes the position and all fields, in the order of their declaration. A node of
+ * another shape overrides {@link #children}, {@link #withChildren} and {@link #attributes}.
  *
  * <p>Nodes are immutable, and their fields are public as in Calcite's statements; {@link
  * #setOperand} throws. A visitor that rebuilds calls, such as Calcite's {@code SqlShuttle}, works
@@ -43,7 +43,7 @@ public abstract class SyntaxNode extends SqlCall {
   }
 
   /** Returns a copy of this node with other children, given in the order of {@link #children()}. */
-  protected SyntaxNode withChildren(SqlParserPos position, Children children) {
+  protected SyntaxNode withChildren(SqlParserPos position, List<@Nullable SqlNode> children) {
     return children().isEmpty()
         ? this
         : (SyntaxNode) NodeFields.copy(this, position, children.iterator());

@@ -18,9 +18,7 @@ public final class DistanceOperator extends SqlBinaryOperator {
   /** Between the comparisons (30), LIKE (32) and the sums (40) of Calcite's table. */
   private static final int PRECEDENCE = 36;
 
-  private final DistanceMetric metric;
-
-  DistanceOperator(String symbol, DistanceMetric metric) {
+  DistanceOperator(String symbol) {
     super(
         symbol,
         SqlKind.OTHER,
@@ -29,11 +27,5 @@ public final class DistanceOperator extends SqlBinaryOperator {
         ReturnTypes.DOUBLE_NULLABLE,
         InferTypes.FIRST_KNOWN,
         OperandTypes.family(SqlTypeFamily.ANY, SqlTypeFamily.ANY));
-    this.metric = metric;
-  }
-
-  /** Returns the metric. */
-  public DistanceMetric metric() {
-    return metric;
   }
 }

@@ -8,22 +8,22 @@ import java.util.Objects;
 public final class VectorOperators {
 
   /** {@code a <-> b}. */
-  public static final DistanceOperator EUCLIDEAN = infix("<->", DistanceMetric.EUCLIDEAN);
+  public static final DistanceOperator EUCLIDEAN = new DistanceOperator("<->");
 
   /** {@code a <=> b}: cosine distance of vectors; NULL-safe {@code =} of other operands. */
-  public static final DistanceOperator COSINE = infix("<=>", DistanceMetric.COSINE);
+  public static final DistanceOperator COSINE = new DistanceOperator("<=>");
 
   /** {@code a <#> b}, the negative inner product. */
-  public static final DistanceOperator NEGATIVE_INNER_PRODUCT = infix("<#>", DistanceMetric.DOT);
+  public static final DistanceOperator NEGATIVE_INNER_PRODUCT = new DistanceOperator("<#>");
 
   /** {@code a <+> b}. */
-  public static final DistanceOperator MANHATTAN = infix("<+>", DistanceMetric.MANHATTAN);
+  public static final DistanceOperator MANHATTAN = new DistanceOperator("<+>");
 
   /** {@code a <~> b}. */
-  public static final DistanceOperator HAMMING = infix("<~>", DistanceMetric.HAMMING);
+  public static final DistanceOperator HAMMING = new DistanceOperator("<~>");
 
   /** {@code a <%> b}. */
-  public static final DistanceOperator JACCARD = infix("<%>", DistanceMetric.JACCARD);
+  public static final DistanceOperator JACCARD = new DistanceOperator("<%>");
 
   private static final Map<DistanceMetric, DistanceFunction> DISTANCES = distances();
 
@@ -35,10 +35,6 @@ public final class VectorOperators {
    */
   public static DistanceFunction distance(DistanceMetric metric) {
     return Objects.requireNonNull(DISTANCES.get(metric));
-  }
-
-  private static DistanceOperator infix(String symbol, DistanceMetric metric) {
-    return new DistanceOperator(symbol, metric);
   }
 
   private static Map<DistanceMetric, DistanceFunction> distances() {

@@ -1,19 +1,13 @@
 package io.phenixdb.parser.ddl.alter;
 
 import io.phenixdb.parser.ddl.SchemaObject;
-import io.phenixdb.parser.tree.Children;
 import io.phenixdb.parser.tree.Statement;
-import io.phenixdb.parser.tree.SyntaxNode;
 import io.phenixdb.parser.tree.Texts;
-import java.util.Arrays;
-import java.util.List;
 import org.apache.calcite.sql.SqlIdentifier;
 import org.apache.calcite.sql.SqlKind;
-import org.apache.calcite.sql.SqlNode;
 import org.apache.calcite.sql.SqlNodeList;
 import org.apache.calcite.sql.SqlWriter;
 import org.apache.calcite.sql.parser.SqlParserPos;
-import org.jspecify.annotations.Nullable;
 
 /** {@code ALTER TABLE [IF EXISTS] name action, ...}: each action is a node of this package. */
 public final class AlterTable extends Statement {
@@ -56,21 +50,6 @@ public final class AlterTable extends Statement {
   @Override
   protected SqlKind operatorKind() {
     return SqlKind.ALTER_TABLE;
-  }
-
-  @Override
-  protected List<@Nullable SqlNode> children() {
-    return Arrays.asList(table, actions);
-  }
-
-  @Override
-  protected SyntaxNode withChildren(SqlParserPos position, Children children) {
-    return new AlterTable(position, object, children.name(0), ifExists, children.list(1));
-  }
-
-  @Override
-  protected List<Object> attributes() {
-    return List.of(object, ifExists);
   }
 
   @Override

@@ -1,10 +1,7 @@
 package io.phenixdb.parser.ddl.alter;
 
-import io.phenixdb.parser.tree.Children;
 import io.phenixdb.parser.tree.SyntaxNode;
 import io.phenixdb.parser.tree.Texts;
-import java.util.Arrays;
-import java.util.List;
 import org.apache.calcite.sql.SqlDataTypeSpec;
 import org.apache.calcite.sql.SqlIdentifier;
 import org.apache.calcite.sql.SqlNode;
@@ -21,11 +18,11 @@ public final class SetColumnType extends SyntaxNode {
   /** The new type. */
   public final SqlDataTypeSpec type;
 
-  /** What the new values are made of, or null for the old ones. */
-  public final @Nullable SqlNode using;
-
   /** The new collation, or null for the default. */
   public final @Nullable SqlIdentifier collation;
+
+  /** What the new values are made of, or null for the old ones. */
+  public final @Nullable SqlNode using;
 
   /** Creates the node. */
   public SetColumnType(
@@ -39,21 +36,6 @@ public final class SetColumnType extends SyntaxNode {
     this.type = type;
     this.using = using;
     this.collation = collation;
-  }
-
-  @Override
-  protected List<@Nullable SqlNode> children() {
-    return Arrays.asList(column, type, using, collation);
-  }
-
-  @Override
-  protected SyntaxNode withChildren(SqlParserPos position, Children children) {
-    return new SetColumnType(
-        position,
-        children.name(0),
-        children.get(1, SqlDataTypeSpec.class),
-        children.findName(3),
-        children.findNode(2));
   }
 
   @Override
