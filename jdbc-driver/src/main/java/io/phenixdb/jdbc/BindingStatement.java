@@ -13,6 +13,7 @@ import java.sql.Blob;
 import java.sql.Clob;
 import java.sql.Date;
 import java.sql.NClob;
+import java.sql.PreparedStatement;
 import java.sql.Ref;
 import java.sql.RowId;
 import java.sql.SQLException;
@@ -23,40 +24,20 @@ import java.sql.Timestamp;
 import java.sql.Types;
 import java.time.OffsetTime;
 import java.util.Calendar;
-import org.apache.calcite.avatica.AvaticaParameter;
-import org.apache.calcite.avatica.AvaticaPreparedStatement;
-import org.apache.calcite.avatica.Meta;
 import org.jspecify.annotations.Nullable;
 
 /**
  * The setters of a prepared statement. Every value is kept as the engine takes it, so that nothing
  * of it is lost in Avatica's typed values. Long because JDBC's interface is.
  */
-abstract class BindingStatement extends AvaticaPreparedStatement {
-  final PhenixConnection owner;
+abstract class BindingStatement extends ExecutingStatement implements PreparedStatement {
   final ParameterValues values;
 
   BindingStatement(
-      PhenixConnection connection,
-      Prepared prepared,
-      Meta.Signature signature,
-      int type,
-      int concurrency,
-      int holdability)
+      PhenixConnection connection, Prepared prepared, int type, int concurrency, int holdability)
       throws SQLException {
-    super(connection, prepared.handle(), signature, type, concurrency, holdability);
-    this.owner = connection;
+    super(connection, prepared.handle(), type, concurrency, holdability);
     this.values = new ParameterValues(prepared.parameters());
-  }
-
-  @Override
-  protected AvaticaParameter getParameter(int index) throws SQLException {
-    if (index < 1 || index > values.size()) {
-      throw SqlErrors.of(
-          SqlErrors.INVALID_INDEX,
-          "parameter " + index + " of a statement that has " + values.size());
-    }
-    return super.getParameter(index);
   }
 
   private void bind(int index, @Nullable Object value) throws SQLException {

@@ -6,7 +6,6 @@ import io.phenixdb.jdbc.spi.Execution;
 import io.phenixdb.jdbc.spi.ExecutionOptions;
 import io.phenixdb.jdbc.spi.ExecutionOptions.Expected;
 import io.phenixdb.jdbc.spi.Prepared;
-import io.phenixdb.jdbc.spi.RowProgress;
 import io.phenixdb.jdbc.spi.SingleRowQuery;
 import io.phenixdb.jdbc.value.BufferedRows;
 import io.phenixdb.jdbc.value.ResultColumns;
@@ -15,7 +14,6 @@ import java.sql.ParameterMetaData;
 import java.sql.ResultSet;
 import java.sql.ResultSetMetaData;
 import java.sql.SQLException;
-import java.sql.SQLWarning;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -23,20 +21,16 @@ import org.apache.calcite.avatica.Meta;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A prepared statement. Confined to one thread at a time, but for {@link #cancel}.
+ * A prepared statement. Confined to one thread at a time, except for {@link #cancel}.
  *
  * <p>Its execution does not go through Avatica's frames of objects: values reach the engine as they
  * were bound, and the result set reads the engine's columns.
  */
-final class PhenixPreparedStatement extends BindingStatement
-    implements PhenixResultSet.ResultOwner, WatchedStatement {
-  private final StatementCall call = new StatementCall();
-  private final StatementOutcome outcome;
+final class PhenixPreparedStatement extends BindingStatement {
   private final Meta.Signature prepared;
   private final boolean keysWanted;
   private final List<List<@Nullable Object>> batch = new ArrayList<>();
   private @Nullable SingleRowQuery singleRow;
-  private boolean poolable = true;
   private @Nullable Program program;
 
   PhenixPreparedStatement(
@@ -48,12 +42,10 @@ final class PhenixPreparedStatement extends BindingStatement
       int concurrency,
       int holdability)
       throws SQLException {
-    super(connection, prepared, signature, type, concurrency, holdability);
-    this.outcome = new StatementOutcome(connection, this);
+    super(connection, prepared, type, concurrency, holdability);
     this.prepared = signature;
     this.keysWanted = keysWanted;
     this.singleRow = prepared.singleRow();
-    connection.statements().add(this);
   }
 
   /**
@@ -101,6 +93,11 @@ final class PhenixPreparedStatement extends BindingStatement
   public ResultSet executeQuery() throws SQLException {
     run(Expected.ROWS);
     return outcome.requiredResultSet();
+  }
+
+  @Override
+  public int executeUpdate() throws SQLException {
+    return saturated(executeLargeUpdate());
   }
 
   @Override
@@ -194,13 +191,15 @@ final class PhenixPreparedStatement extends BindingStatement
   @Override
   public @Nullable ResultSetMetaData getMetaData() throws SQLException {
     checkOpen();
-    return prepared.columns.isEmpty() ? null : super.getMetaData();
+    return prepared.columns.isEmpty()
+        ? null
+        : new PhenixResultSetMetaData(this, prepared, owner.reportedTypes());
   }
 
   @Override
   public ParameterMetaData getParameterMetaData() throws SQLException {
     checkOpen();
-    return this;
+    return new PhenixParameterMetaData(prepared.parameters);
   }
 
   private static SQLException textNotAllowed() {
@@ -228,192 +227,20 @@ final class PhenixPreparedStatement extends BindingStatement
   }
 
   @Override
-  protected void checkOpen() throws SQLException {
-    if (closed) {
-      throw SqlErrors.of("55000", "the statement is closed");
-    }
-  }
-
-  /** Forgets the last execution; that closes a result set is no completion. */
-  private void begin() throws SQLException {
-    checkOpen();
-    boolean completing = closeOnCompletion;
-    closeOnCompletion = false;
-    try {
-      outcome.reset();
-    } catch (RuntimeException e) {
-      throw Failures.translate(e);
-    } finally {
-      closeOnCompletion = completing;
-    }
-  }
-
-  @Override
-  public void resultClosed() {
-    if (closeOnCompletion && !outcome.hasLaterResults()) {
-      close_();
-    }
-  }
-
-  @Override
-  protected void close_() {
-    if (!closed) {
-      owner.statements().remove(this);
-      outcome.reset();
-      super.close_();
-    }
-  }
-
-  @Override
-  public synchronized void close() throws SQLException {
-    try {
-      close_();
-    } catch (RuntimeException e) {
-      throw Failures.translate(e);
-    }
-  }
-
-  @Override
-  public void cancel() throws SQLException {
-    checkOpen();
-    call.cancel(() -> outcome.cancel(handle));
-  }
-
-  @Override
-  public RowProgress progress() throws SQLException {
-    return owner.database().progress(handle);
-  }
-
-  @Override
-  public @Nullable ResultSet getResultSet() throws SQLException {
-    checkOpen();
-    return outcome.resultSet();
-  }
-
-  @Override
-  public int getUpdateCount() throws SQLException {
-    return (int) Math.min(Integer.MAX_VALUE, getLargeUpdateCount());
-  }
-
-  @Override
-  public long getLargeUpdateCount() throws SQLException {
-    checkOpen();
-    return outcome.updateCount();
-  }
-
-  @Override
   public boolean getMoreResults(int what) throws SQLException {
-    checkOpen();
     if (what == KEEP_CURRENT_RESULT) {
-      // Rows of the short way share one cursor, which the kept result set now has for itself.
+      // The results of a single-row query share one cursor, which the kept result set now needs.
       singleRow = null;
     }
-    return outcome.moreResults(what);
-  }
-
-  @Override
-  public ResultSet getGeneratedKeys() throws SQLException {
-    checkOpen();
-    return outcome.generatedKeys();
-  }
-
-  @Override
-  public @Nullable SQLWarning getWarnings() throws SQLException {
-    checkOpen();
-    return outcome.warnings();
-  }
-
-  @Override
-  public void clearWarnings() throws SQLException {
-    checkOpen();
-    outcome.clearWarnings();
-  }
-
-  @Override
-  public int getQueryTimeout() throws SQLException {
-    checkOpen();
-    return outcome.timeoutSeconds();
-  }
-
-  @Override
-  public void setQueryTimeout(int seconds) throws SQLException {
-    checkOpen();
-    outcome.setTimeoutSeconds(seconds);
-  }
-
-  @Override
-  public void setFetchSize(int rows) throws SQLException {
-    super.setFetchSize(StatementOutcome.checkedFetchSize(rows));
-  }
-
-  @Override
-  public void setLargeMaxRows(long rows) throws SQLException {
-    checkOpen();
-    if (rows < 0) {
-      throw SqlErrors.of("22023", "a maximum of " + rows + " rows is negative");
-    }
-    maxRowCount = rows;
+    return super.getMoreResults(what);
   }
 
   @Override
   public void setMaxFieldSize(int bytes) throws SQLException {
-    checkOpen();
-    outcome.setMaxFieldBytes(bytes);
+    super.setMaxFieldSize(bytes);
     if (bytes > 0) {
-      // Rows of the short way share one cursor, whose columns are whole.
+      // The results of a single-row query share one cursor, which does not shorten values.
       singleRow = null;
     }
-  }
-
-  @Override
-  public int getMaxFieldSize() throws SQLException {
-    checkOpen();
-    return outcome.maxFieldBytes();
-  }
-
-  @Override
-  public int maxFieldBytes() {
-    return outcome.maxFieldBytes();
-  }
-
-  @Override
-  public void setFetchDirection(int direction) throws SQLException {
-    checkOpen();
-    outcome.setFetchDirection(direction);
-  }
-
-  @Override
-  public int getFetchDirection() throws SQLException {
-    checkOpen();
-    return outcome.fetchDirection();
-  }
-
-  /** Escapes are always processed: {@code enable} makes no difference. */
-  @Override
-  public void setEscapeProcessing(boolean enable) throws SQLException {
-    checkOpen();
-  }
-
-  /** Cursors have no names: there are no positioned updates. */
-  @Override
-  public void setCursorName(String name) throws SQLException {
-    checkOpen();
-  }
-
-  @Override
-  public void setPoolable(boolean poolable) throws SQLException {
-    checkOpen();
-    this.poolable = poolable;
-  }
-
-  @Override
-  public boolean isPoolable() throws SQLException {
-    checkOpen();
-    return poolable;
-  }
-
-  @Override
-  public <T> T unwrap(Class<T> wanted) throws SQLException {
-    return Wrapping.unwrap(this, wanted);
   }
 }
