@@ -19,7 +19,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
 import java.util.function.Function;
-import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
@@ -39,7 +38,6 @@ import org.jspecify.annotations.Nullable;
  */
 final class ParameterBinder {
   private static final int KEPT_VARIANTS = 16;
-  private static final Pattern INTEGER = Pattern.compile("\\s*[-+]?\\d+\\s*");
 
   private final SessionEnvironment environment;
   private final StatementPreparer preparer;

@@ -23,14 +23,12 @@ final class Engine implements AutoCloseable {
   /** Closes the database and opens it again. */
   static final Sql REOPEN = Sql.of("/* Reopen the database. */").inPostgres(null);
 
-  private final Setup setup;
   private final Map<Sql, Sql> replacements;
   private final @Nullable Folder folder;
   private Database database;
   private Session session;
 
   Engine(Setup setup, Map<Sql, Sql> replacements) {
-    this.setup = setup;
     this.replacements = replacements;
     this.folder = setup.onDisk() ? new Folder() : null;
     open();

@@ -360,11 +360,6 @@ public final class CatalogVersion implements Catalog {
     return graphs.has(Link.Kind.LEARNED_FROM);
   }
 
-  /** All ordered indexes. */
-  public SortedMap<QualifiedName, IndexDefinition> indexes() {
-    return indexes.byName();
-  }
-
   /** All vector indexes. */
   public SortedMap<QualifiedName, VectorIndexDefinition> vectorIndexes() {
     return vectorIndexes.byName();

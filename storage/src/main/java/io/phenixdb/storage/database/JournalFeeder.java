@@ -444,18 +444,8 @@ final class JournalFeeder implements EventJournal, AutoCloseable {
   }
 
   @Override
-  public boolean auditing() {
-    return options.audit();
-  }
-
-  @Override
   public boolean feeding() {
     return options.changes();
-  }
-
-  @Override
-  public boolean recordingAccesses() {
-    return options.accesses();
   }
 
   @Override

@@ -15,17 +15,7 @@ import java.util.function.Consumer;
  */
 record NoJournal(String reason) implements EventJournal {
   @Override
-  public boolean auditing() {
-    return false;
-  }
-
-  @Override
   public boolean feeding() {
-    return false;
-  }
-
-  @Override
-  public boolean recordingAccesses() {
     return false;
   }
 

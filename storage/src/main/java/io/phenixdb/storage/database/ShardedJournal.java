@@ -35,11 +35,6 @@ record ShardedJournal(EventJournal first, Supplier<Catalog> catalog, ShardFeeds 
   }
 
   @Override
-  public boolean auditing() {
-    return first.auditing();
-  }
-
-  @Override
   public boolean feeding() {
     return first.feeding();
   }
@@ -66,11 +61,6 @@ record ShardedJournal(EventJournal first, Supplier<Catalog> catalog, ShardFeeds 
     return merging() instanceof ShardFeeds all
         ? all.awaitChange(tableId, seen, nanos)
         : first.awaitChange(tableId, seen, nanos);
-  }
-
-  @Override
-  public boolean recordingAccesses() {
-    return first.recordingAccesses();
   }
 
   @Override

@@ -81,7 +81,6 @@ final class StorageDatabase implements StorageEngine, ShardEngine {
   private final Parts parts;
 
   private final DatabaseState state;
-  private final CommitSequencer sequencer;
   private final TransactionSystem transactions;
   private final Checkpointer checkpointer;
   private final Tiering tiering;
@@ -138,7 +137,6 @@ final class StorageDatabase implements StorageEngine, ShardEngine {
     this.reports = new EngineReports(parts);
     this.cluster = new ClusterParticipation(parts);
     this.state = parts.state();
-    this.sequencer = parts.sequencer();
     this.transactions = parts.transactions();
     this.checkpointer = parts.checkpointer();
     this.upkeep = new TableUpkeep(options.clock(), () -> state.published().catalog());

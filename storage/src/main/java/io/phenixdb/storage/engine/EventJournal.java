@@ -10,9 +10,6 @@ import java.util.function.Consumer;
  */
 public interface EventJournal {
 
-  /** Whether there is an audit trail. */
-  boolean auditing();
-
   /** Whether there is a change feed. */
   boolean feeding();
 
@@ -51,9 +48,6 @@ public interface EventJournal {
 
   /** Waits for at most some time until {@link #lastChange} is not what it was; false when it is. */
   boolean awaitChange(long tableId, long seen, long nanos);
-
-  /** Whether it is recorded what transactions read. */
-  boolean recordingAccesses();
 
   /** Gives what was read to the consumer, oldest first; nothing when it is not recorded. */
   void accesses(Consumer<AccessEvent> consumer);

@@ -55,14 +55,6 @@ final class ScalarKernels implements VectorKernels {
   }
 
   @Override
-  public void cosineParts(
-      float[] a, int aOffset, float[] b, int bOffset, int length, float[] parts) {
-    parts[0] = dot(a, aOffset, b, bOffset, length);
-    parts[1] = dot(a, aOffset, a, aOffset, length);
-    parts[2] = dot(b, bOffset, b, bOffset, length);
-  }
-
-  @Override
   public float manhattan(float[] a, int aOffset, float[] b, int bOffset, int length) {
     float s0 = 0;
     float s1 = 0;

@@ -97,41 +97,6 @@ final class SimdKernels implements VectorKernels {
   }
 
   @Override
-  public void cosineParts(
-      float[] a, int aOffset, float[] b, int bOffset, int length, float[] parts) {
-    FloatVector ab0 = FloatVector.zero(F);
-    FloatVector aa0 = ab0;
-    FloatVector bb0 = ab0;
-    FloatVector ab1 = ab0;
-    FloatVector aa1 = ab0;
-    FloatVector bb1 = ab0;
-    int i = 0;
-    for (int limit = length - 2 * LANES; i <= limit; i += 2 * LANES) {
-      FloatVector x0 = FloatVector.fromArray(F, a, aOffset + i);
-      FloatVector y0 = FloatVector.fromArray(F, b, bOffset + i);
-      FloatVector x1 = FloatVector.fromArray(F, a, aOffset + i + LANES);
-      FloatVector y1 = FloatVector.fromArray(F, b, bOffset + i + LANES);
-      ab0 = x0.fma(y0, ab0);
-      aa0 = x0.fma(x0, aa0);
-      bb0 = y0.fma(y0, bb0);
-      ab1 = x1.fma(y1, ab1);
-      aa1 = x1.fma(x1, aa1);
-      bb1 = y1.fma(y1, bb1);
-    }
-    for (; i < length; i += LANES) {
-      VectorMask<Float> tail = F.indexInRange(i, length);
-      FloatVector x = FloatVector.fromArray(F, a, aOffset + i, tail);
-      FloatVector y = FloatVector.fromArray(F, b, bOffset + i, tail);
-      ab0 = x.fma(y, ab0);
-      aa0 = x.fma(x, aa0);
-      bb0 = y.fma(y, bb0);
-    }
-    parts[0] = sum(ab0.add(ab1));
-    parts[1] = sum(aa0.add(aa1));
-    parts[2] = sum(bb0.add(bb1));
-  }
-
-  @Override
   public float manhattan(float[] a, int aOffset, float[] b, int bOffset, int length) {
     FloatVector s0 = FloatVector.zero(F);
     FloatVector s1 = s0;

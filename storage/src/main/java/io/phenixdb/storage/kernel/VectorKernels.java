@@ -53,13 +53,6 @@ public interface VectorKernels {
   /** Inner product. */
   float dot(float[] a, int aOffset, float[] b, int bOffset, int length);
 
-  /**
-   * Inner product and both squared norms in one pass.
-   *
-   * @param parts receives {a.b, a.a, b.b}
-   */
-  void cosineParts(float[] a, int aOffset, float[] b, int bOffset, int length, float[] parts);
-
   /** Sum of absolute differences. */
   float manhattan(float[] a, int aOffset, float[] b, int bOffset, int length);
 

@@ -133,9 +133,6 @@ public interface CommitLog extends AutoCloseable {
   /** The part that this process plays. */
   Role role();
 
-  /** Refuses the writers of all epochs below this one: they get 55000 from now on. */
-  void fence(long epoch);
-
   /** Calls the listener at each change of the role; a local log never does. */
   void onRoleChange(RoleListener listener);
 

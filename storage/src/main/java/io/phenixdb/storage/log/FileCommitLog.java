@@ -12,7 +12,6 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.concurrent.CompletableFuture;
-import org.jspecify.annotations.Nullable;
 
 /**
  * The commit log of a directory. Thread-safe.
@@ -34,7 +33,6 @@ public final class FileCommitLog implements CommitLog {
   private final LogWriter writer;
   private final GroupWriter group;
   private final Object truncation = new Object();
-  private volatile long fencedBelow;
 
   /** How a log works; {@code fileBytes} is the size at which a new file begins. */
   record Settings(Durability durability, int groupMillis, long fileBytes) {}
@@ -143,7 +141,7 @@ public final class FileCommitLog implements CommitLog {
   }
 
   private CompletableFuture<LogPosition> enqueue(BatchGroup.Pending pending) {
-    DatabaseException refused = refusal();
+    DatabaseException refused = group.failure();
     if (refused != null) {
       pending.future().completeExceptionally(refused);
     } else {
@@ -160,19 +158,6 @@ public final class FileCommitLog implements CommitLog {
   @Override
   public void await(CompletableFuture<LogPosition> appended, Durability wanted) {
     group.await(appended, wanted);
-  }
-
-  private @Nullable DatabaseException refusal() {
-    DatabaseException failed = group.failure();
-    if (failed != null) {
-      return failed;
-    }
-    if (fencedBelow > writer.epoch()) {
-      return new DatabaseException(
-          SqlState.OBJECT_NOT_IN_PREREQUISITE_STATE,
-          "the log has a new writer: epoch " + writer.epoch() + " is below " + fencedBelow);
-    }
-    return null;
   }
 
   @Override
@@ -221,12 +206,7 @@ public final class FileCommitLog implements CommitLog {
 
   @Override
   public Role role() {
-    return fencedBelow > writer.epoch() ? Role.FOLLOWER : Role.LEADER;
-  }
-
-  @Override
-  public void fence(long epoch) {
-    fencedBelow = Math.max(fencedBelow, epoch);
+    return Role.LEADER;
   }
 
   @Override

@@ -43,9 +43,6 @@ public final class MemoryCommitLog implements CommitLog {
   }
 
   @Override
-  public void fence(long epoch) {}
-
-  @Override
   public void onRoleChange(RoleListener listener) {}
 
   @Override

@@ -51,9 +51,6 @@ public record ReadOnlyLog(CommitLog log) implements CommitLog {
   }
 
   @Override
-  public void fence(long epoch) {}
-
-  @Override
   public void onRoleChange(RoleListener listener) {}
 
   @Override

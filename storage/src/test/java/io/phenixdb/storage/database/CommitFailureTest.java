@@ -276,9 +276,6 @@ class CommitFailureTest {
     }
 
     @Override
-    public void fence(long epoch) {}
-
-    @Override
     public void onRoleChange(RoleListener listener) {}
 
     @Override

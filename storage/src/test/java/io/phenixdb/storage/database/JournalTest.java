@@ -259,7 +259,6 @@ class JournalTest {
   @Test
   void withoutAJournalAskingForItSaysHowToGetOne() {
     try (StorageEngine engine = open(folder, false, false)) {
-      assertFalse(engine.journal().auditing());
       assertEquals(List.of(), engine.journal().auditTrail());
       DatabaseException error = assertThrows(DatabaseException.class, () -> changes(engine, 0));
       assertEquals(SqlState.OBJECT_NOT_IN_PREREQUISITE_STATE, error.state());
@@ -272,7 +271,7 @@ class JournalTest {
     Path settings = folder.resolve("settings.properties");
     Files.writeString(settings, "# what we want\nchange_feed = on\naudit=on\n\n");
     try (StorageEngine engine = open(folder, false, false)) {
-      assertTrue(engine.journal().feeding() && engine.journal().auditing());
+      assertTrue(engine.journal().feeding());
     }
     for (String bad :
         List.of(

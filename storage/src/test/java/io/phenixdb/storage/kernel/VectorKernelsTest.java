@@ -54,22 +54,6 @@ class VectorKernelsTest {
     compare(VectorKernels::jaccard, (a, b) -> 0.0, 5);
   }
 
-  @Test
-  void cosinePartsAgreeWithTheReference() {
-    for (int part = 0; part < 3; part++) {
-      int index = part;
-      compare(
-          (kernels, a, aOffset, b, bOffset, n) -> {
-            float[] parts = new float[3];
-            kernels.cosineParts(a, aOffset, b, bOffset, n, parts);
-            return parts[index];
-          },
-          (a, b) ->
-              index == 0 ? Math.abs((double) a * b) : index == 1 ? (double) a * a : (double) b * b,
-          6 + part);
-    }
-  }
-
   /** Errors are measured against the sum of the magnitudes that were added up. */
   private void compare(Measure measure, ToDoubleBiFunction<Float, Float> magnitude, long seed) {
     Random random = new Random(seed);

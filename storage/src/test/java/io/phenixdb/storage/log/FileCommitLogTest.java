@@ -545,20 +545,6 @@ class FileCommitLogTest {
   }
 
   @Test
-  void aFencedWriterIsRefused() {
-    try (CommitLog log = open(Durability.ON)) {
-      append(log, "one");
-      log.fence(100);
-      assertEquals(CommitLog.Role.FOLLOWER, log.role());
-      CompletionException error =
-          assertThrows(CompletionException.class, () -> append(log, "refused"));
-      assertEquals(
-          SqlState.OBJECT_NOT_IN_PREREQUISITE_STATE,
-          ((DatabaseException) error.getCause()).state());
-    }
-  }
-
-  @Test
   void commitsGoOnWhileAnOldFileIsDeleted() {
     try (FileCommitLog log = open(Durability.ON)) {
       append(log, "old");

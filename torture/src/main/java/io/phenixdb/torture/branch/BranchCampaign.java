@@ -30,11 +30,6 @@ public final class BranchCampaign implements Campaign {
   }
 
   @Override
-  public String description() {
-    return "databases are branched, written, compacted, dropped and killed";
-  }
-
-  @Override
   public void run(long seed, Path work, Tally tally) throws Exception {
     Random random = new Random(seed);
     Host.Kind host = Host.Kind.values()[random.nextInt(Host.Kind.values().length)];

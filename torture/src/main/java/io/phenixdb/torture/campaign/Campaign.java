@@ -11,9 +11,6 @@ public interface Campaign {
   /** Its name on the command line, such as {@code crash-points}. */
   String name();
 
-  /** What it does, in a line. */
-  String description();
-
   /**
    * Runs one case, which takes seconds, and counts what came of it.
    *

@@ -43,12 +43,6 @@ public final class NodeFaultsCampaign implements Campaign {
   }
 
   @Override
-  public String description() {
-    return "processes, disks, clocks and the network of a cluster fail while programs write"
-        + (forwarding ? " through followers" : "");
-  }
-
-  @Override
   public void run(long seed, Path work, Tally tally) throws Exception {
     List<Fault> faults = new ArrayList<>(List.of(Fault.values()));
     Collections.shuffle(faults, new Random(seed));

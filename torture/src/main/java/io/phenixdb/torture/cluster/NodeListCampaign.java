@@ -35,11 +35,6 @@ public final class NodeListCampaign implements Campaign {
   }
 
   @Override
-  public String description() {
-    return "nodes leave a cluster and come again while others fail and programs write";
-  }
-
-  @Override
   public void run(long seed, Path work, Tally tally) throws Exception {
     Trial.run(
         seed,

@@ -38,11 +38,6 @@ public final class RollingUpgradeCampaign implements Campaign {
   }
 
   @Override
-  public String description() {
-    return "the nodes of a cluster get this release one by one while programs write";
-  }
-
-  @Override
   public void run(long seed, Path work, Tally tally) throws Exception {
     Laboratory.Setup setup = new Laboratory.Setup(seed % 2 == 0, false, classPathOf(release));
     Trial.run(seed, setup, work, tally, trial -> upgrade(trial, tally));

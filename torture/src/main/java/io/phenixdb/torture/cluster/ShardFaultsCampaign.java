@@ -76,11 +76,6 @@ public final class ShardFaultsCampaign implements Campaign {
   }
 
   @Override
-  public String description() {
-    return "nodes and zones of a cluster fail while shards move, split and merge and programs write";
-  }
-
-  @Override
   public void run(long seed, Path work, Tally tally) throws Exception {
     List<ShardFault> faults = release == null ? ShardFault.all() : upgrades();
     Collections.shuffle(faults, new Random(seed));

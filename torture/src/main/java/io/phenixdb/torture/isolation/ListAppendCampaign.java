@@ -40,11 +40,6 @@ public final class ListAppendCampaign implements Campaign {
   }
 
   @Override
-  public String description() {
-    return "sessions append to lists; the order that follows must have no forbidden cycle";
-  }
-
-  @Override
   public void run(long seed, Path work, Tally tally) throws Exception {
     Random random = new Random(seed);
     Level level = Level.values()[random.nextInt(Level.values().length)];

@@ -35,11 +35,6 @@ public final class SchemaChangeCampaign implements Campaign {
   }
 
   @Override
-  public String description() {
-    return "every column type under every ALTER, through checkpoints, restores and dumps";
-  }
-
-  @Override
   public void run(long seed, Path work, Tally tally) throws SQLException {
     run(seed, STEPS, work, tally);
   }

@@ -50,11 +50,6 @@ final class AggregatesCampaign implements Campaign {
   }
 
   @Override
-  public String description() {
-    return "late rows, updates, deletes, refreshes and power failures under continuous aggregates";
-  }
-
-  @Override
   public void run(long seed, Path work, Tally tally) {
     run(seed, STEPS_A_CASE, work, tally);
   }

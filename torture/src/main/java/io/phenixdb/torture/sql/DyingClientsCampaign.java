@@ -43,11 +43,6 @@ public final class DyingClientsCampaign implements Campaign {
   }
 
   @Override
-  public String description() {
-    return "clients of a server are killed while they hold locks";
-  }
-
-  @Override
   public void run(long seed, Path work, Tally tally) throws Exception {
     run(seed, ROUNDS, work, tally);
   }

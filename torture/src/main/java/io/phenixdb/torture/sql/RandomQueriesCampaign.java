@@ -15,11 +15,6 @@ final class RandomQueriesCampaign implements Campaign {
   }
 
   @Override
-  public String description() {
-    return "generated statements against the reference evaluator";
-  }
-
-  @Override
   public void run(long seed, Path work, Tally tally) {
     Report report = new Report();
     new Search(report, Search.USUAL_REPLAYS).run(Setup.of(seed, null), seed);

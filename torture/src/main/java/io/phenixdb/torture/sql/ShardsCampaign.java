@@ -60,11 +60,6 @@ final class ShardsCampaign implements Campaign {
   }
 
   @Override
-  public String description() {
-    return "transfers across shards during moves and splits, with failing disks and power failures";
-  }
-
-  @Override
   public void run(long seed, Path work, Tally tally) throws InterruptedException {
     run(seed, LIVES_A_CASE, work, tally);
   }

@@ -57,11 +57,6 @@ public final class BackupCampaign implements Campaign {
   }
 
   @Override
-  public String description() {
-    return "power failures, kills and errors while a backup is taken or restored";
-  }
-
-  @Override
   public void run(long seed, Path work, Tally tally) {
     run(seed, 2 + new Random(seed).nextInt(3), CUTS_A_CASE, FAULTS_A_CASE, tally);
   }

@@ -37,11 +37,6 @@ public final class BitRotCampaign implements Campaign {
   }
 
   @Override
-  public String description() {
-    return "a bit, a byte or a page of a file changes";
-  }
-
-  @Override
   public void run(long seed, Path work, Tally tally) throws IOException {
     run(seed, FAULTS_A_CASE, seed % 2 == 0 ? "" : Engines.newKey(work), tally);
   }

@@ -38,11 +38,6 @@ public final class CrashPointCampaign implements Campaign {
   }
 
   @Override
-  public String description() {
-    return "power failures and kills between any two disk operations";
-  }
-
-  @Override
   public void run(long seed, Path work, Tally tally) throws IOException {
     Random random = new Random(seed);
     int steps = 8 + random.nextInt(20);

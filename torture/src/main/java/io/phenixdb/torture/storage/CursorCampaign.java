@@ -48,11 +48,6 @@ public final class CursorCampaign implements Campaign {
   }
 
   @Override
-  public String description() {
-    return "cursors are open during compaction, tier moves, DROP and close";
-  }
-
-  @Override
   public void run(long seed, Path work, Tally tally)
       throws IOException, InterruptedException, ExecutionException {
     Random random = new Random(seed);

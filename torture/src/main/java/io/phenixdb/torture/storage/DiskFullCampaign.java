@@ -26,11 +26,6 @@ public final class DiskFullCampaign implements Campaign {
   }
 
   @Override
-  public String description() {
-    return "the disk is full for a while";
-  }
-
-  @Override
   public void run(long seed, Path work, Tally tally) {
     Random random = new Random(seed ^ 0xF011);
     SimulatedDisk disk = SimulatedDisk.forgetful();

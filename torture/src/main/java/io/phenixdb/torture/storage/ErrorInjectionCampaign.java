@@ -40,11 +40,6 @@ public final class ErrorInjectionCampaign implements Campaign {
   }
 
   @Override
-  public String description() {
-    return "the disk fails at a call, once or from then on";
-  }
-
-  @Override
   public void run(long seed, Path work, Tally tally) {
     run(seed, 6 + new Random(seed).nextInt(12), FAULTS_A_CASE, tally);
   }

@@ -28,11 +28,6 @@ public final class InterruptCampaign implements Campaign {
   }
 
   @Override
-  public String description() {
-    return "the thread that commits, defines, checkpoints and moves rows is interrupted";
-  }
-
-  @Override
   public void run(long seed, Path work, Tally tally) throws InterruptedException {
     Path directory = work.resolve("db");
     Workload workload = new Workload(seed, mark -> {});

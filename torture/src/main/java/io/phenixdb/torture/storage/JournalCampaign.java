@@ -47,11 +47,6 @@ public final class JournalCampaign implements Campaign {
   }
 
   @Override
-  public String description() {
-    return "the journal through full disks, jumping clocks and kills under one process id";
-  }
-
-  @Override
   public void run(long seed, Path work, Tally tally) throws IOException {
     new Run(seed, work, tally).run();
   }

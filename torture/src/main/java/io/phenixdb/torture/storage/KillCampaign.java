@@ -39,11 +39,6 @@ public final class KillCampaign implements Campaign {
   }
 
   @Override
-  public String description() {
-    return "the process is killed while it commits, defines, checkpoints and moves rows";
-  }
-
-  @Override
   public void run(long seed, Path work, Tally tally) throws Exception {
     run(seed, KILLS_A_CASE, work, tally);
   }

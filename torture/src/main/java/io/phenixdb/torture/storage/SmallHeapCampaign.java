@@ -24,11 +24,6 @@ public final class SmallHeapCampaign implements Campaign {
   }
 
   @Override
-  public String description() {
-    return "statements need more memory than there is";
-  }
-
-  @Override
   public void run(long seed, Path work, Tally tally) throws Exception {
     run(seed, STEPS, work, tally);
   }

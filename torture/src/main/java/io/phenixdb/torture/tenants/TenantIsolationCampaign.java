@@ -48,11 +48,6 @@ public final class TenantIsolationCampaign implements Campaign {
   }
 
   @Override
-  public String description() {
-    return "tenants under row security, compared with a database of each tenant's rows alone";
-  }
-
-  @Override
   public void run(long seed, Path work, Tally tally) {
     Random random = new Random(seed);
     run(TenantSchema.random(random), random, STEPS_A_CASE, tally);

@@ -5,9 +5,6 @@ import io.phenixdb.torture.disk.DiskMark;
 /** Receives the progress of a workload. */
 @FunctionalInterface
 public interface Progress {
-  /** Discards all reports. */
-  Progress NOBODY = mark -> {};
-
   /** A commit begins, was acknowledged, or became safe whatever happens. */
   void reached(DiskMark mark);
 }

@@ -64,7 +64,7 @@ public final class RoutineRunner implements Routines {
   /** A runner for a statement. */
   public RoutineRunner(RoutineHost host, RoutineCache cache) {
     this.host = host;
-    this.relations = new TriggerRelations(this, host);
+    this.relations = new TriggerRelations(this);
     this.cache = cache;
     this.cursors = new RoutineCursors(host);
   }

@@ -19,15 +19,13 @@ final class TriggerRelations {
   private static final Pattern VARIABLES = Pattern.compile("(?i)tg_(table_|rel)");
 
   private final RoutineRunner routines;
-  private final RoutineHost host;
 
   /** By table and row variable. Their text grows with the number of partitions. */
   private final IdentityHashMap<TableDefinition, Map<String, Sql>> searches =
       new IdentityHashMap<>(0);
 
-  TriggerRelations(RoutineRunner routines, RoutineHost host) {
+  TriggerRelations(RoutineRunner routines) {
     this.routines = routines;
-    this.host = host;
   }
 
   /** The id of the relation for a function with a body. */

@@ -92,11 +92,6 @@ public final class TextRecord {
     return ends[field] - starts[field];
   }
 
-  /** A character of a field. */
-  public char charAt(int field, int index) {
-    return chars[starts[field] + index];
-  }
-
   /** A field as it was written, without its quotes. */
   public String text(int field) {
     return new String(chars, starts[field], ends[field] - starts[field]);

@@ -16,7 +16,6 @@ import java.util.Objects;
 
 /** Compares elements of paths with each other, for many edges at once. */
 final class ElementComparison {
-  private final PhysicalPlan.PathExpand plan;
   private final GraphReader graph;
   private final ExecutionContext context;
   private final ElementValues vertexValues;
@@ -28,7 +27,6 @@ final class ElementComparison {
   private int row;
 
   ElementComparison(PhysicalPlan.PathExpand plan, GraphReader graph, ExecutionContext context) {
-    this.plan = plan;
     this.graph = graph;
     this.context = context;
     this.vertexValues = ElementValues.ofVertices(plan, context);

@@ -3,6 +3,7 @@ package io.phenixdb.executor.operator.graph;
 import io.phenixdb.storage.index.pgm.EdgeFilter;
 import io.phenixdb.storage.index.pgm.Expansion;
 import io.phenixdb.storage.index.pgm.GraphTopology;
+import io.phenixdb.storage.index.pgm.path.ForwardingGraph;
 import io.phenixdb.storage.index.pgm.path.VertexCondition;
 import java.util.Arrays;
 
@@ -10,12 +11,7 @@ import java.util.Arrays;
  * A graph without the vertices that row policies hide, and without their edges. A search over it
  * never meets such a vertex, so it evaluates no expression for one. Confined to one thread.
  */
-record PermittedGraph(GraphTopology graph, VertexCondition permitted) implements GraphTopology {
-  @Override
-  public int vertexLimit() {
-    return graph.vertexLimit();
-  }
-
+record PermittedGraph(GraphTopology graph, VertexCondition permitted) implements ForwardingGraph {
   @Override
   public boolean isVisible(int vertex) {
     return graph.isVisible(vertex) && permitted.accepts(vertex);
@@ -35,10 +31,5 @@ record PermittedGraph(GraphTopology graph, VertexCondition permitted) implements
   @Override
   public int edgesAt(int vertex, EdgeFilter filter) {
     return graph.edgesAt(vertex, filter);
-  }
-
-  @Override
-  public long expansionCost(int vertex, EdgeFilter filter, long most) {
-    return graph.expansionCost(vertex, filter, most);
   }
 }

@@ -5,7 +5,6 @@ import io.phenixdb.migration.model.MigrationException;
 import io.phenixdb.migration.model.Row;
 import io.phenixdb.migration.model.SqlConnection;
 import io.phenixdb.migration.model.Table;
-import io.phenixdb.migration.model.TableName;
 import java.math.BigInteger;
 import java.sql.PreparedStatement;
 import java.sql.SQLException;
@@ -26,7 +25,6 @@ import org.jspecify.annotations.Nullable;
  */
 public final class MigrationState {
   static final String SCHEMA = "phenix_migration";
-  static final TableName TABLE = new TableName(SCHEMA, "state");
 
   private static final int NOTES_PER_BATCH = 50;
 

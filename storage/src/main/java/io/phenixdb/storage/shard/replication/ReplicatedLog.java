@@ -490,11 +490,6 @@ public final class ReplicatedLog implements CommitLog {
   }
 
   @Override
-  public void fence(long epoch) {
-    own.fence(epoch);
-  }
-
-  @Override
   public void onRoleChange(RoleListener listener) {
     synchronized (lock) {
       listeners.add(listener);

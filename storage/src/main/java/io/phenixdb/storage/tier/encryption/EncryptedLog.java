@@ -119,11 +119,6 @@ final class EncryptedLog implements CommitLog {
   }
 
   @Override
-  public void fence(long epoch) {
-    log.fence(epoch);
-  }
-
-  @Override
   public void onRoleChange(RoleListener listener) {
     log.onRoleChange(listener);
   }

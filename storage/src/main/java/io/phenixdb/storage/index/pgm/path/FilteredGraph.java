@@ -5,17 +5,8 @@ import io.phenixdb.storage.index.pgm.Expansion;
 import io.phenixdb.storage.index.pgm.GraphTopology;
 
 /** A graph without the edges that a condition rejects. */
-public record FilteredGraph(GraphTopology graph, EdgeCondition condition) implements GraphTopology {
-  @Override
-  public int vertexLimit() {
-    return graph.vertexLimit();
-  }
-
-  @Override
-  public boolean isVisible(int vertex) {
-    return graph.isVisible(vertex);
-  }
-
+public record FilteredGraph(GraphTopology graph, EdgeCondition condition)
+    implements ForwardingGraph {
   @Override
   public void expand(int[] vertices, int count, EdgeFilter filter, Expansion out) {
     int from = out.count();
@@ -26,10 +17,5 @@ public record FilteredGraph(GraphTopology graph, EdgeCondition condition) implem
   @Override
   public int edgesAt(int vertex, EdgeFilter filter) {
     return graph.edgesAt(vertex, filter);
-  }
-
-  @Override
-  public long expansionCost(int vertex, EdgeFilter filter, long most) {
-    return graph.expansionCost(vertex, filter, most);
   }
 }

@@ -13,7 +13,7 @@ import java.util.function.IntPredicate;
  * same vertex may take.
  */
 record RemainingGraph(GraphTopology graph, boolean forward, Continuation path)
-    implements GraphTopology {
+    implements ForwardingGraph {
   /** The end of the path so far. */
   static final int START = Integer.MAX_VALUE;
 
@@ -32,11 +32,6 @@ record RemainingGraph(GraphTopology graph, boolean forward, Continuation path)
 
   private int inGraph(int vertex) {
     return vertex == START ? path.last() : vertex;
-  }
-
-  @Override
-  public int vertexLimit() {
-    return graph.vertexLimit();
   }
 
   @Override
