@@ -89,10 +89,13 @@ final class PostgresCatalogTest {
   }
 
   @Test
-  void aTableOfAUserComesBeforeOneOfPostgres() {
+  void aTableOfAUserComesBeforeOneOfPostgresOnlyIfThePathSaysSo() {
     try (Database database = EmbeddedDatabase.open(DatabaseOptions.inMemory());
         Session session = database.connect("me")) {
       run(session, "CREATE TABLE pg_class (note TEXT)");
+      assertEquals(
+          1259L, value(session, "SELECT oid FROM pg_class WHERE oid = 'pg_class'::regclass"));
+      run(session, "SET search_path = main, pg_catalog");
       run(session, "INSERT INTO pg_class VALUES ('mine')");
       assertEquals("mine", value(session, "SELECT note FROM pg_class"));
       assertEquals(

@@ -2,6 +2,7 @@ package io.phenixdb.executor.system.postgres;
 
 import io.phenixdb.executor.expression.EvaluationContext;
 import io.phenixdb.executor.function.text.EncodingFunctions;
+import io.phenixdb.executor.setting.SearchPath;
 import io.phenixdb.executor.setting.SettingDefinition;
 import io.phenixdb.planner.catalog.context.PlanningContext;
 import io.phenixdb.planner.catalog.system.SystemTableDefinitions;
@@ -34,8 +35,21 @@ record SchemaNames(String database, String defaultName, List<String> searchPath,
     if (catalog.schemas().contains(temporary)) {
       path.add(temporary);
     }
-    path.addAll(context.sessions().searchPath());
-    path.add(SystemTableDefinitions.PG_CATALOG);
+    List<String> own = context.sessions().searchPath();
+    List<String> named = SearchPath.parse(context.setting(SettingDefinition.SEARCH_PATH)).names();
+    List<String> after =
+        named.subList(named.indexOf(SystemTableDefinitions.PG_CATALOG) + 1, named.size());
+    int builtIns = path.size();
+    if (after.size() < named.size()) {
+      builtIns +=
+          (int)
+              own.stream()
+                  .takeWhile(
+                      each -> !after.contains(each) && !after.contains(context.schemaName(each)))
+                  .count();
+    }
+    path.addAll(own);
+    path.add(builtIns, SystemTableDefinitions.PG_CATALOG);
     return new SchemaNames(
         context.catalogName(),
         context.schemaName(Catalog.DEFAULT_SCHEMA),

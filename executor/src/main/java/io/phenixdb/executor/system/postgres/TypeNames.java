@@ -3,6 +3,7 @@ package io.phenixdb.executor.system.postgres;
 import io.phenixdb.planner.catalog.system.ObjectIds;
 import io.phenixdb.planner.catalog.system.PostgresType;
 import io.phenixdb.planner.catalog.system.PseudoType;
+import io.phenixdb.planner.catalog.system.SystemTableDefinitions;
 import io.phenixdb.storage.catalog.QualifiedName;
 import io.phenixdb.storage.catalog.TypeDefinition;
 import java.util.Arrays;
@@ -87,7 +88,9 @@ final class TypeNames {
   }
 
   private boolean exists(QualifiedName name) {
-    return objects.catalog().type(name) != null;
+    return name.schema().equals(SystemTableDefinitions.PG_CATALOG)
+        ? PostgresType.named(name.name()) instanceof PostgresType type && !type.isOfExtension()
+        : objects.catalog().type(name) != null;
   }
 
   /** Whether a name without a schema means a type; null if there is no such type. */
@@ -108,8 +111,8 @@ final class TypeNames {
       return element == null || PseudoType.of(element) != null ? null : arrayOf(element);
     }
     List<String> parts = ObjectNames.parts(name);
-    TypeDefinition type = ObjectNames.find(parts, schemas, objects.catalog()::type);
-    if (type != null) {
+    QualifiedName found = ObjectNames.find(parts, schemas, each -> exists(each) ? each : null);
+    if (found != null && objects.catalog().type(found) instanceof TypeDefinition type) {
       return ObjectIds.of(type.id());
     }
     String last = parts.getLast();

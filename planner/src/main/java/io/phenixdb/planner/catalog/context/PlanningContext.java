@@ -144,7 +144,9 @@ public record PlanningContext(
    */
   public <T> @Nullable T find(List<String> names, Function<QualifiedName, @Nullable T> lookup) {
     T found = lookUp(names, lookup);
-    if (prefersBuiltIns(names) && hasBuiltInName(found)) {
+    if (found instanceof SchemaMember member
+        && hasBuiltInName(member)
+        && yieldsToBuiltIn(names, member)) {
       return null;
     }
     // The overload of a function is chosen later.
@@ -159,6 +161,26 @@ public record PlanningContext(
   /** Whether a name means the built-in object even if a user has created one of that name. */
   public boolean prefersBuiltIns(List<String> names) {
     return names.size() == 1 && definition == null && laterSchemas.equals(EMPTY_PATH);
+  }
+
+  /**
+   * Whether a name means the built-in type or table and not a user's object of that name. As in
+   * PostgreSQL, pg_catalog follows the temporary schema unless the search path names it. A stored
+   * definition keeps the object that it was written for.
+   */
+  private boolean yieldsToBuiltIn(List<String> names, SchemaMember own) {
+    if (prefersBuiltIns(names)) {
+      return true;
+    }
+    String ownSchema = own.name().schema();
+    List<String> path = searchPath();
+    return names.size() == 1
+        && definition == null
+        && !(resolution.binding() instanceof Binding binding && binding.uses(Reference.of(own)))
+        && !(PostgresType.named(names.getFirst()) instanceof PostgresType type
+            && type.isOfExtension())
+        && !(ownSchema.equals(temporarySchema) && ownSchema.equals(path.getFirst()))
+        && path.indexOf(SystemTableDefinitions.PG_CATALOG) <= path.indexOf(ownSchema);
   }
 
   /** Whether a user's type or relation has the name of one in pg_catalog. */

@@ -146,6 +146,11 @@ public enum PostgresType {
     return BY_NAME.get(name);
   }
 
+  /** Whether PostgreSQL has this type only in an extension, and so not in pg_catalog. */
+  public boolean isOfExtension() {
+    return oid >= VECTOR.oid;
+  }
+
   /** The built-in type whose arrays have an OID, or null. */
   public static @Nullable PostgresType elementOf(long arrayOid) {
     return BY_ARRAY_OID.get(arrayOid);
