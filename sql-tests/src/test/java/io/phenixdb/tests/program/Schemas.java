@@ -142,9 +142,14 @@ record Schemas(Draw draw, World world, Terms terms, Routines routines) {
    */
   private List<String> replace(int index) {
     if (world.routines.get(index).calls() != Calls.IMMUTABLE) {
-      return List.of(routines.define(index));
+      String sql = routines.define(index);
+      world.keptMayBeNeeded |=
+          !world.kept.isEmpty() && sql.matches("(?s).*BEGIN ATOMIC.*DO UPDATE.*");
+      return List.of(sql);
     } else if (world.kept.stream().anyMatch(World.Kept::indexed)) {
       return List.of(view());
+    } else if (world.keptMayBeNeeded) {
+      return world.kept.stream().map(kept -> "ALTER TABLE " + kept.table() + " DROP h").toList();
     }
     List<String> statements = new ArrayList<>(List.of(routines.define(index)));
     Scope scope = new Scope(List.of(), Calls.STABLE, world.routines.size());

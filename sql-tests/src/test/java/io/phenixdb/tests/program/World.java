@@ -38,6 +38,9 @@ final class World {
   /** The calls of immutable functions that an index or a generated column keeps, over a and b. */
   final List<Kept> kept = new ArrayList<>();
 
+  /** Whether a routine may depend on a generated column, which then must not become stale. */
+  boolean keptMayBeNeeded;
+
   record Kept(String table, String function, boolean indexed) {}
 
   /** For each view, how many of the first routines it may call. */
