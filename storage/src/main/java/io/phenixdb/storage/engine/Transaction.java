@@ -389,6 +389,14 @@ public interface Transaction extends AutoCloseable {
   void lockForWrite(TableDefinition table, long[] rowIds, boolean deletes);
 
   /**
+   * Hides a locked row from this transaction, or shows it again just before it is replaced or
+   * deleted. Meanwhile other rows can take its keys. It has no effect on a replicated table.
+   */
+  @MethodId(2605)
+  @Since(6)
+  default void setHidden(TableDefinition table, long rowId, boolean hidden) {}
+
+  /**
    * Takes the lock under which more buckets of a continuous aggregate become final. Returns false
    * if an open transaction has added old rows to its source, and raises 40001 if the snapshot lacks
    * such rows.

@@ -297,6 +297,13 @@ final class ShardedTransaction implements Transaction {
   }
 
   @Override
+  public void setHidden(TableDefinition table, long rowId, boolean hidden) {
+    if (!routing.writing(table).isReplicated()) {
+      on(ShardRowIds.shard(rowId)).setHidden(table, ShardRowIds.local(rowId), hidden);
+    }
+  }
+
+  @Override
   public void lockKeys(TableDefinition table, int key, Batch values, DuplicateAction action) {
     writes.lockKeys(table, key, values, action);
   }

@@ -563,6 +563,16 @@ final class EngineTransaction implements Transaction, LockingTransaction {
   }
 
   @Override
+  public void setHidden(TableDefinition table, long rowId, boolean hidden) {
+    checkWritable();
+    if (hidden) {
+      changes.release(table, new long[] {rowId}, false);
+    } else {
+      writes.reopen(table.id(), rowId);
+    }
+  }
+
+  @Override
   public void lockKeys(TableDefinition table, int key, Batch values, DuplicateAction action) {
     checkWritable();
     schemaLocks.write(table);

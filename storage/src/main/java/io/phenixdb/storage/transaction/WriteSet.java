@@ -81,8 +81,8 @@ final class WriteSet {
     /** The catalog was changed. */
     record CatalogChanged(CatalogVersion before, CatalogChange change) implements Operation {}
 
-    /** The participant has written; it undoes that itself. */
-    record WrittenElsewhere() implements Operation {}
+    /** Has nothing to undo: the participant has written, or an ended row was reopened. */
+    record Placeholder() implements Operation {}
 
     /** A sequence continues elsewhere; {@code before} is its private state until then, or null. */
     record SequenceRestarted(long sequenceId, @Nullable SequenceState before)
@@ -203,7 +203,7 @@ final class WriteSet {
   }
 
   void writtenElsewhere() {
-    operations.add(new Operation.WrittenElsewhere());
+    operations.add(new Operation.Placeholder());
   }
 
   Map<Long, SequenceState> sequences() {
@@ -332,34 +332,49 @@ final class WriteSet {
     }
     settled.clear(position, operations.size());
     while (operations.size() > position) {
-      switch (operations.removeLast()) {
-        case Operation.WrittenElsewhere ignored -> {}
-        case Operation.Inserted inserted -> {
-          for (int ordinal = inserted.from(); ordinal < inserted.to(); ordinal++) {
-            inserted.table().endOwn(ordinal);
-          }
+      undo(operations.removeLast());
+    }
+  }
+
+  /** Undoes the operation that has ended one row alone, and leaves the later ones. */
+  void reopen(long tableId, long rowId) {
+    int position = operations.size() - 1;
+    while (!(operations.get(position) instanceof Operation.Ended ended
+        && ended.table().tableId() == tableId
+        && Arrays.equals(ended.rowIds(), new long[] {rowId}))) {
+      position--;
+    }
+    undo(operations.set(position, new Operation.Placeholder()));
+  }
+
+  private void undo(Operation operation) {
+    switch (operation) {
+      case Operation.Placeholder ignored -> {}
+      case Operation.Inserted inserted -> {
+        for (int ordinal = inserted.from(); ordinal < inserted.to(); ordinal++) {
+          inserted.table().endOwn(ordinal);
         }
-        case Operation.Ended ended -> {
-          for (long rowId : ended.rowIds()) {
-            if (rowId < 0) {
-              ended.table().reopenOwn(TableWriteSet.ordinal(rowId));
-            } else {
-              ended.table().reopenCommitted(rowId);
-            }
-          }
-        }
-        case Operation.CatalogChanged changed -> {
-          catalog = changed.before();
-          catalogChanges--;
-        }
-        case Operation.SequenceRestarted restarted -> {
-          if (restarted.before() == null) {
-            sequences.remove(restarted.sequenceId());
+      }
+      case Operation.Ended ended -> {
+        for (long rowId : ended.rowIds()) {
+          if (rowId < 0) {
+            ended.table().reopenOwn(TableWriteSet.ordinal(rowId));
           } else {
-            sequences.put(restarted.sequenceId(), restarted.before());
+            ended.table().reopenCommitted(rowId);
           }
-          restarts--;
         }
+      }
+      case Operation.CatalogChanged changed -> {
+        catalog = changed.before();
+        catalogChanges--;
+      }
+      case Operation.SequenceRestarted restarted -> {
+        if (restarted.before() == null) {
+          sequences.remove(restarted.sequenceId());
+        } else {
+          sequences.put(restarted.sequenceId(), restarted.before());
+        }
+        restarts--;
       }
     }
   }

@@ -50,6 +50,12 @@ final class RowMovement {
             : ids.stream().mapToInt(table::ordinalOf).toArray();
   }
 
+  /** Whether each unique key has the partition key, so that a move checks it again. */
+  boolean changesAllKeys() {
+    return table.keys().stream()
+        .allMatch(key -> Arrays.stream(keyColumns).allMatch(key.columns()::contains));
+  }
+
   /** The positions of the rows whose new values belong to another partition. */
   BitSet find(Batch oldRows, Batch newRows) {
     BitSet moving = new BitSet();

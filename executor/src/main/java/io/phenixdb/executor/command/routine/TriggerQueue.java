@@ -30,7 +30,6 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.function.IntConsumer;
 import java.util.function.LongConsumer;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -160,12 +159,7 @@ final class TriggerQueue implements Triggers {
         && movement(change).orElse(null) instanceof RowMovement movement
         && movement.find(replaced, passed.rows()) instanceof BitSet moving
         && !moving.isEmpty()) {
-      return move(
-          change,
-          replaced,
-          passed,
-          moving,
-          removal == null ? null : position -> removal.accept(rowIds[position]));
+      return move(change, replaced, passed, moving, rowIds, removal);
     }
     after.add(change, replaced, rows == null ? null : passed.rows());
     return passed;
@@ -191,11 +185,25 @@ final class TriggerQueue implements Triggers {
    * Fires the BEFORE triggers for DELETE and INSERT of the moving rows, and queues all rows.
    *
    * @param old the old values of the rows that have passed the triggers for UPDATE
-   * @param removal deletes the row at a position among all, unless it is null
+   * @param removal deletes a row, unless it is null
    */
   private Passed move(
-      Change update, Batch old, Passed passed, BitSet moving, @Nullable IntConsumer removal) {
-    boolean early = removal != null && old.size() == 1 && removesFirst(update);
+      Change update,
+      Batch old,
+      Passed passed,
+      BitSet moving,
+      long[] rowIds,
+      @Nullable LongConsumer removal) {
+    Catalog catalog = host.transaction().catalog();
+    TableDefinition table = update.table();
+    // The triggers for INSERT must not see the old row. One that foreign keys may refer to is only
+    // hidden, so that their actions are for an update.
+    boolean seen =
+        old.size() == 1
+            && enabled.forRows(update.as(Event.INSERT), true).stream()
+                .anyMatch(trigger -> TriggerFunctions.mayAccessTables(trigger, catalog));
+    boolean early = seen && removal != null && catalog.childrenOf(table.id()).isEmpty();
+    boolean hidden = seen && !early && movement(update).orElseThrow().changesAllKeys();
     List<Batch> written = new ArrayList<>(List.of(old.select(new int[0], 0)));
     IntStream.Builder positions = IntStream.builder();
     for (int i = 0; i < old.size(); i++) {
@@ -208,12 +216,17 @@ final class TriggerQueue implements Triggers {
         continue;
       } else {
         if (early) {
-          requireNonNull(removal).accept(position);
+          requireNonNull(removal).accept(rowIds[position]);
+        } else if (hidden) {
+          host.transaction().setHidden(table, rowIds[position], true);
         }
         newRow = before(update.as(Event.INSERT), null, newRow).rows();
+        if (hidden) {
+          host.transaction().setHidden(table, rowIds[position], false);
+        }
         after.addMoved(update, oldRow, newRow.size() == 0 ? null : newRow);
         if (!early && removal != null && newRow.size() == 0) {
-          removal.accept(position);
+          removal.accept(rowIds[position]);
         }
       }
       if (newRow.size() > 0) {
@@ -221,19 +234,8 @@ final class TriggerQueue implements Triggers {
         written.add(newRow);
       }
     }
-    List<DataType> types = update.table().columns().stream().map(ColumnDefinition::type).toList();
+    List<DataType> types = table.columns().stream().map(ColumnDefinition::type).toList();
     return new Passed(positions.build().toArray(), Columns.concat(written, types), early);
-  }
-
-  /**
-   * Whether a moving row is deleted before the triggers for INSERT, which could see it. A row that
-   * foreign keys may refer to stays until it is replaced, so that their actions are for an update.
-   */
-  private boolean removesFirst(Change update) {
-    Catalog catalog = host.transaction().catalog();
-    return catalog.childrenOf(update.table().id()).isEmpty()
-        && enabled.forRows(update.as(Event.INSERT), true).stream()
-            .anyMatch(trigger -> TriggerFunctions.mayAccessTables(trigger, catalog));
   }
 
   /**
