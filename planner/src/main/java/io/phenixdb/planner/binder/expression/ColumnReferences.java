@@ -99,7 +99,11 @@ public final class ColumnReferences {
 
   /** The value of a name: a column, variable, field, whole row or function without arguments. */
   RexNode resolve(SqlIdentifier name, Scope scope) {
-    Column column = column(name, scope);
+    return resolve(name, column(name, scope));
+  }
+
+  /** The value of the column or field that a name was bound to. */
+  RexNode resolve(SqlIdentifier name, Column column) {
     if (column.origin() != null || column.domainId() != 0) {
       resolved.put(name, column);
     }
@@ -340,15 +344,23 @@ public final class ColumnReferences {
     recorder.noteColumn(name, part, column, scope.names());
     Column value = column;
     for (int i = part + 1; i < name.names.size(); i++) {
-      value = new Column(name.names.get(i), field(value.value(), name, i, name));
+      value = field(value.value(), name, i, name);
     }
     return value;
   }
 
   /** The field of a row that a part of a name stands for. */
-  RexNode field(RexNode row, SqlIdentifier name, int part, SqlNode place) {
+  Column field(RexNode row, SqlIdentifier name, int part, SqlNode place) {
     recorder.noteField(name, part, Expressions.typeOf(row));
-    return rows.field(row, name.names.get(part), place);
+    return field(row, name.names.get(part), place);
+  }
+
+  /** A field of a row, with its domain. */
+  public Column field(RexNode row, String name, SqlNode place) {
+    Column field = new Column(name, rows.field(row, name, place));
+    List<Long> domains =
+        DeclaredDomains.ofFields(Expressions.typeOf(row), functions.context().catalog());
+    return field.ofDomain(domains.get(Rows.names(row).indexOf(name)));
   }
 
   /** The condition of a tier policy, which {@link TierRules} reads as a column; else null. */
@@ -417,9 +429,7 @@ public final class ColumnReferences {
       return source.visible();
     }
     return row(star, scope) instanceof Column row && rows.fields(row.value()) != null
-        ? Rows.names(row.value()).stream()
-            .map(field -> new Column(field, rows.field(row.value(), field, star)))
-            .toList()
+        ? Rows.names(row.value()).stream().map(field -> field(row.value(), field, star)).toList()
         : null;
   }
 

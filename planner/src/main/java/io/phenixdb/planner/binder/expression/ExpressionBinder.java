@@ -168,11 +168,13 @@ public final class ExpressionBinder {
       case ROW -> rows().row(fields(call, scope));
       case ARRAY_VALUE_CONSTRUCTOR -> array(call, scope);
       case DOT ->
-          columns.field(
-              columns.dotted(call.operand(0), scope),
+          columns.resolve(
               call.operand(1),
-              call.<SqlIdentifier>operand(1).names.size() - 1,
-              call);
+              columns.field(
+                  columns.dotted(call.operand(0), scope),
+                  call.operand(1),
+                  call.<SqlIdentifier>operand(1).names.size() - 1,
+                  call));
       case LITERAL_CHAIN -> literals.bind(SqlLiteralChainOperator.concatenateOperands(call));
       case CURRENT_VALUE ->
           throw StatementErrors.unsupported(

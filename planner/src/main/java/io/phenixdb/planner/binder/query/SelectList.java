@@ -146,9 +146,7 @@ record SelectList(List<Item> items) {
       case SqlCall dot
           when dot.getKind() == SqlKind.DOT && dot.<SqlIdentifier>operand(1).isStar() -> {
         RexNode row = binder.columns().dotted(dot.operand(0), scope);
-        yield Rows.names(row).stream()
-            .map(name -> new Column(name, binder.rows().field(row, name, dot)))
-            .toList();
+        yield Rows.names(row).stream().map(name -> binder.columns().field(row, name, dot)).toList();
       }
       default -> null;
     };

@@ -2,6 +2,7 @@ package io.phenixdb.planner.binder.query;
 
 import io.phenixdb.parser.expression.RecordColumns;
 import io.phenixdb.parser.expression.RowsFrom;
+import io.phenixdb.planner.binder.expression.DeclaredDomains;
 import io.phenixdb.planner.binder.expression.ExpressionBinder;
 import io.phenixdb.planner.binder.expression.SetFunctions;
 import io.phenixdb.planner.binder.expression.SharedRows;
@@ -30,6 +31,7 @@ import io.phenixdb.planner.catalog.builtin.RegisteredFunction;
 import io.phenixdb.planner.logical.type.TypeMapping;
 import io.phenixdb.planner.plan.physical.WindowFunction;
 import io.phenixdb.planner.rewrite.graph.TableOperator;
+import io.phenixdb.planner.syntax.DomainValue;
 import io.phenixdb.planner.syntax.SelectBuilder;
 import io.phenixdb.planner.syntax.Trees;
 import io.phenixdb.planner.syntax.error.StatementErrors;
@@ -64,12 +66,14 @@ final class TableFunctions {
   private final ExpressionBinder binder;
   private final Algebra algebra;
   private final Scope scope;
+  private final DeclaredDomains domains;
 
   TableFunctions(QueryBinder queries, Scope scope) {
     this.queries = queries;
     this.binder = queries.expressions();
     this.algebra = binder.algebra();
     this.scope = scope;
+    this.domains = new DeclaredDomains(binder, scope);
   }
 
   /** A function, UNNEST or ROWS FROM. WITH ORDINALITY behind the others is parsed as UNNEST. */
@@ -94,12 +98,27 @@ final class TableFunctions {
     if (first instanceof SqlCall call && call.getOperator() == RowsFrom.INSTANCE) {
       return sideBySide(call, ordinality);
     }
-    return elements(
-        "unnest",
-        item.getOperandList().stream()
-            .map(array -> new SetFunctions(binder).unnest(binder.bind(array, scope), array))
-            .toList(),
-        ordinality);
+    List<SetFunctions.Result> arrays = new ArrayList<>();
+    List<Long> domainIds = new ArrayList<>();
+    for (SqlNode written : item.getOperandList()) {
+      arrays.add(new SetFunctions(binder).unnest(binder.bind(written, scope), written));
+      DataType element = Expressions.typeOf(arrays.getLast().array()).component();
+      domainIds.addAll(
+          element == null || element.row() == null
+              ? List.of(domains.ofElement(written))
+              : DeclaredDomains.ofFields(element, binder.relations().context().catalog()));
+    }
+    return withDomains(elements("unnest", arrays, ordinality), domainIds);
+  }
+
+  /** A function whose first columns have the domains of these ids. */
+  private static FromBinder.Bound withDomains(FromBinder.Bound function, List<Long> domainIds) {
+    Source source = function.names().sources().getFirst();
+    List<Column> columns = new ArrayList<>(source.columns());
+    for (int i = 0; i < Math.min(columns.size(), domainIds.size()); i++) {
+      columns.set(i, columns.get(i).ofDomain(domainIds.get(i)));
+    }
+    return new FromBinder.Bound(function.rows(), Namespace.of(source.with(columns)));
   }
 
   /** The columns of a function with the names and types that the query declares. */
@@ -126,7 +145,12 @@ final class TableFunctions {
         IntStream.range(0, given.size())
             .mapToObj(i -> binder.cast(given.get(i).value(), declared.get(i).type()))
             .toList();
-    return rows(RecordColumns.alias(item).getSimple(), function.rows(), values, names);
+    return withDomains(
+        rows(RecordColumns.alias(item).getSimple(), function.rows(), values, names),
+        declared.stream()
+            .map(column ->
+                DomainValue.domainId(column.type().getTypeNameSpec(), binder.relations().context()))
+            .toList());
   }
 
   private boolean returnsNamedColumn(SqlCall item) {
@@ -197,11 +221,13 @@ final class TableFunctions {
     if (ordinality) {
       columns.add(new Column("ordinality", Objects.requireNonNull(number)));
     }
-    return rows(
-        columns.getFirst().name(),
-        rows,
-        columns.stream().map(Column::value).toList(),
-        columns.stream().map(Column::name).toList());
+    return withDomains(
+        rows(
+            columns.getFirst().name(),
+            rows,
+            columns.stream().map(Column::value).toList(),
+            columns.stream().map(Column::name).toList()),
+        columns.stream().map(domains::of).toList());
   }
 
   private FromBinder.Bound rows(
@@ -222,7 +248,8 @@ final class TableFunctions {
       BoundQuery rows = binder.userFunctions().rows(own, call, null, scope);
       // A single OUT or TABLE column is the function's value, whatever its name is.
       boolean oneOutput = own.outputs().size() == 1 && rows.columns().size() == 1;
-      return rows(name, rows, ordinality, oneOutput || isNamed(rows, name));
+      return withDomains(
+          rows(name, rows, ordinality, oneOutput || isNamed(rows, name)), domains.ofColumns(own));
     }
     if (AlgorithmBinder.isAlgorithm(call)) {
       return rows("", AlgorithmBinder.bind(call, scope, binder, queries::selectList), ordinality);
@@ -342,7 +369,12 @@ final class TableFunctions {
     if (ordinality
         || !Expressions.typeOf(value).is(ExtendedKind.TSQUERY)
         || !RexUtil.isConstant(value)) {
-      return row;
+      return withDomains(
+          row,
+          fields == null
+              ? List.of(domains.of(call))
+              : DeclaredDomains.ofFields(
+                  Expressions.typeOf(value), binder.relations().context().catalog()));
     }
     /* A text query stays visible as the constant that it is, so that an index can search for it. */
     Source source = row.names().sources().getFirst();

@@ -1,6 +1,7 @@
 package io.phenixdb.planner.binder.query;
 
 import com.google.common.collect.ImmutableList;
+import io.phenixdb.planner.binder.expression.DeclaredDomains;
 import io.phenixdb.planner.binder.expression.ExpressionBinder;
 import io.phenixdb.planner.binder.scope.Algebra;
 import io.phenixdb.planner.binder.scope.BoundQuery;
@@ -69,7 +70,7 @@ final class ValuesBinder {
               null,
               untyped ? first.set(i, binder.make().nullOf(DataType.VARCHAR)) : null,
               !areCasts(values, i),
-              0));
+              domain(values, i, first.size(), scope)));
     }
     new CommonTypes(binder.coercion()).unifyColumns(rows, "VALUES", values);
     return new BoundQuery(
@@ -105,6 +106,21 @@ final class ValuesBinder {
     List<RelNode> each =
         rows.stream().map(row -> algebra.project(algebra.oneRow(), row, names)).toList();
     return each.size() == 1 ? each.getFirst() : LogicalUnion.create(each, true);
+  }
+
+  /** The domain that a column has in all rows, or 0. A row with a star has none. */
+  private long domain(SqlCall values, int column, int width, Scope scope) {
+    return binder.relations().context().catalog().hasTypes()
+        ? new DeclaredDomains(binder, scope)
+            .shared(
+                values.getOperandList().stream()
+                    .map(node ->
+                        node instanceof SqlCall row
+                                && row.getKind() == SqlKind.ROW
+                                && row.operandCount() == width
+                            ? row.<SqlNode>operand(column)
+                            : node))
+        : 0;
   }
 
   private static boolean areCasts(SqlCall values, int column) {

@@ -44,6 +44,11 @@ public record Column(
     return new Column(name, other, origin, constant, computed, domainId);
   }
 
+  /** The same column with the id of a domain, or with 0. */
+  public Column ofDomain(long id) {
+    return new Column(name, value, origin, constant, computed, id);
+  }
+
   /** The same column on the side of an outer join that may be missing. */
   Column nullable(RelDataTypeFactory types) {
     RexShuttle nullable =
