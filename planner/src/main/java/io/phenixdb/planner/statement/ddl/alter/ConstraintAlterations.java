@@ -38,9 +38,20 @@ final class ConstraintAlterations {
   void add(TableConstraint constraint) {
     if (constraint.name != null
         && scope.catalog().hasConstraint(alteration.table, CatalogNames.last(constraint.name))) {
+      boolean clashOfIndexes =
+          switch (constraint.constraintKind()) {
+            case UNIQUE, PRIMARY_KEY, EXCLUDE ->
+                scope
+                        .catalog()
+                        .tableOfIndex(
+                            new QualifiedName(
+                                draft.name.schema(), CatalogNames.last(constraint.name)))
+                    != null;
+            case CHECK, FOREIGN_KEY -> false;
+          };
       throw StatementErrors.at(
           constraint.name,
-          SqlState.DUPLICATE_OBJECT,
+          clashOfIndexes ? SqlState.DUPLICATE_TABLE : SqlState.DUPLICATE_OBJECT,
           "constraint \"%s\" of table \"%s\" already exists"
               .formatted(CatalogNames.last(constraint.name), draft.name.name()));
     }

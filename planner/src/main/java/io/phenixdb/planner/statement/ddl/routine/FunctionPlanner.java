@@ -345,6 +345,14 @@ public final class FunctionPlanner {
           statement,
           "the kind of routine " + known.name().name() + " cannot change; drop it first");
     }
+    if (defaults(fresh) < defaults(known)) {
+      throw invalid(
+          statement, "a default of a parameter cannot be removed; drop the routine first");
+    }
+  }
+
+  private static long defaults(FunctionDefinition function) {
+    return function.inputs().stream().filter(each -> each.defaultSql() != null).count();
   }
 
   /** Plans the other statements about routines and triggers. */

@@ -96,8 +96,17 @@ record AttachedTable(DdlScope scope, TableDefinition table, PartitionedRelation 
         .collect(Collectors.toMap(ColumnDefinition::name, ColumnDefinition::type));
   }
 
+  boolean hasColumnsOfParent() {
+    return shape(table).equals(shape(parent.table()));
+  }
+
+  RuntimeException otherColumns(SqlNode place) {
+    return StatementErrors.at(
+        place, SqlState.DATATYPE_MISMATCH, "a partition has the columns of " + parent.name());
+  }
+
   /**
-   * Refuses a table with other columns (42804), and one whose data or behaviour would be lost
+   * Refuses a table with further columns (42804), and one whose data or behaviour would be lost
    * (55000, or 0A000 for a constraint).
    */
   void requireFit(SqlNode place) {
@@ -105,9 +114,8 @@ record AttachedTable(DdlScope scope, TableDefinition table, PartitionedRelation 
       throw StatementErrors.at(
           place, SqlState.DUPLICATE_TABLE, "a table cannot be a partition of itself");
     }
-    if (!shape(table).equals(shape(parent.table()))) {
-      throw StatementErrors.at(
-          place, SqlState.DATATYPE_MISMATCH, "a partition has the columns of " + parent.name());
+    if (!shape(parent.table()).keySet().containsAll(shape(table).keySet())) {
+      throw otherColumns(place);
     }
     Catalog catalog = scope.catalog();
     if (table.lineage() != null || !new Inheritance(catalog).children(table).isEmpty()) {

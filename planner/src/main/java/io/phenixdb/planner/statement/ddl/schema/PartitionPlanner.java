@@ -182,11 +182,14 @@ public final class PartitionPlanner {
             .toList();
     return bounds.then(
         statement.title(),
-        computed -> strays(other, computed, Trees.truth(true)),
+        computed ->
+            attached.hasColumnsOfParent() ? strays(other, computed, Trees.truth(true)) : List.of(),
         "its rows are not all within the bound, or the default partition has such",
         computed -> {
+          if (!attached.hasColumnsOfParent()) {
+            throw attached.otherColumns(statement.name);
+          }
           Partition partition = attached.as(computed);
-
           List<CatalogChange> views = new ArrayList<>(dropped);
           views.add(view(partition, other.name()));
           List<CatalogChange> kept =
