@@ -7,20 +7,15 @@ import java.util.SplittableRandom;
  * with the probabilities 0.57, 0.19, 0.19 and 0.05, vertices renumbered at random. Self loops and
  * parallel edges stay. Immutable, thread-safe.
  */
-public final class KroneckerGraph implements EdgeList {
+public final class KroneckerGraph extends EdgeList {
   private static final double A = 0.57;
   private static final double B = 0.19;
   private static final double C = 0.19;
 
-  private final int vertices;
-  private final int[] sources;
-  private final int[] destinations;
-
   /** A graph of {@code edgeFactor} edges a vertex. */
   public KroneckerGraph(int scale, int edgeFactor, long seed) {
-    this.vertices = 1 << scale;
-    this.sources = new int[Math.multiplyExact(vertices, edgeFactor)];
-    this.destinations = new int[sources.length];
+    super(1 << scale, Math.multiplyExact(1 << scale, edgeFactor));
+    int vertices = vertices();
     SplittableRandom random = new SplittableRandom(seed);
     int[] numbers = new int[vertices];
     for (int i = 0; i < vertices; i++) {
@@ -40,25 +35,5 @@ public final class KroneckerGraph implements EdgeList {
       sources[edge] = numbers[source];
       destinations[edge] = numbers[destination];
     }
-  }
-
-  @Override
-  public int vertices() {
-    return vertices;
-  }
-
-  @Override
-  public int edges() {
-    return sources.length;
-  }
-
-  @Override
-  public int source(int edge) {
-    return sources[edge];
-  }
-
-  @Override
-  public int destination(int edge) {
-    return destinations[edge];
   }
 }

@@ -6,18 +6,13 @@ import java.util.Random;
  * A directed graph whose edges have uniformly drawn ends; several edges may join the same vertices.
  * Immutable, thread-safe.
  */
-public final class RandomGraph implements EdgeList {
-  private final int vertices;
-  private final int[] sources;
-  private final int[] destinations;
+public final class RandomGraph extends EdgeList {
   private final int[] outDegrees;
   private final long[] twoHopWalks;
 
   /** A graph of a seed; vertices are numbered from zero. */
   public RandomGraph(int vertices, int edges, long seed) {
-    this.vertices = vertices;
-    this.sources = new int[edges];
-    this.destinations = new int[edges];
+    super(vertices, edges);
     this.outDegrees = new int[vertices];
     this.twoHopWalks = new long[vertices];
     Random random = new Random(seed);
@@ -29,26 +24,6 @@ public final class RandomGraph implements EdgeList {
     for (int edge = 0; edge < edges; edge++) {
       twoHopWalks[sources[edge]] += outDegrees[destinations[edge]];
     }
-  }
-
-  @Override
-  public int vertices() {
-    return vertices;
-  }
-
-  @Override
-  public int edges() {
-    return sources.length;
-  }
-
-  @Override
-  public int source(int edge) {
-    return sources[edge];
-  }
-
-  @Override
-  public int destination(int edge) {
-    return destinations[edge];
   }
 
   /** How many walks of two edges start at a vertex. */

@@ -51,7 +51,7 @@ final class Terminal implements AutoCloseable {
     for (int attempt = 1; ; attempt++) {
       if (sqlite) {
         // SQLite fails a reader that turns into a writer, so a writer takes the lock at once.
-        execute(writes ? "BEGIN IMMEDIATE" : "BEGIN");
+        SqlEngine.execute(connection, writes ? "BEGIN IMMEDIATE" : "BEGIN");
       }
       try {
         boolean commits = work.run();
@@ -69,7 +69,7 @@ final class Terminal implements AutoCloseable {
 
   private void end(boolean commits) throws SQLException {
     if (sqlite) {
-      execute(commits ? "COMMIT" : "ROLLBACK");
+      SqlEngine.execute(connection, commits ? "COMMIT" : "ROLLBACK");
     } else if (commits) {
       connection.commit();
     } else {
@@ -83,14 +83,10 @@ final class Terminal implements AutoCloseable {
       transaction(
           true,
           () -> {
-            execute(definition);
+            SqlEngine.execute(connection, definition);
             return true;
           });
     }
-  }
-
-  private void execute(String sql) throws SQLException {
-    SqlEngine.execute(connection, sql);
   }
 
   private PreparedStatement bind(String sql, @Nullable Object... values) throws SQLException {

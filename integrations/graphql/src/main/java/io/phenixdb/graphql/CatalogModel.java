@@ -4,6 +4,7 @@ import io.phenixdb.executor.session.PreparedStatement;
 import io.phenixdb.executor.session.Session;
 import io.phenixdb.graphql.Table.Column;
 import io.phenixdb.graphql.Table.Relation;
+import io.phenixdb.parser.tree.Identifiers;
 import io.phenixdb.planner.plan.command.PlannedStatement.ResultColumn;
 import io.phenixdb.storage.catalog.Catalog;
 import io.phenixdb.storage.catalog.ColumnDefinition;
@@ -121,7 +122,7 @@ final class CatalogModel {
   }
 
   private static String sql(QualifiedName name) {
-    return Table.quoted(name.schema()) + "." + Table.quoted(name.name());
+    return Identifiers.quoted(name.schema()) + "." + Identifiers.quoted(name.name());
   }
 
   private Names fields(Table table) {
@@ -158,7 +159,7 @@ final class CatalogModel {
               name,
               new Column(
                   name,
-                  Table.quoted(column.name()),
+                  Identifiers.quoted(column.name()),
                   column.type(),
                   column.nullable(),
                   writable,
@@ -198,7 +199,13 @@ final class CatalogModel {
           .put(
               name,
               new Column(
-                  name, Table.quoted(column.label()), column.type(), true, false, false, "COSINE"));
+                  name,
+                  Identifiers.quoted(column.label()),
+                  column.type(),
+                  true,
+                  false,
+                  false,
+                  "COSINE"));
     }
   }
 
@@ -211,7 +218,7 @@ final class CatalogModel {
     }
     List<Column> found =
         ordinals.stream()
-            .map(ordinal -> Table.quoted(definition.columns().get(ordinal).name()))
+            .map(ordinal -> Identifiers.quoted(definition.columns().get(ordinal).name()))
             .flatMap(
                 sql -> table.columns().values().stream().filter(column -> column.sql().equals(sql)))
             .toList();

@@ -59,8 +59,4 @@ record Table(
   Column column(Object field) {
     return Objects.requireNonNull(columns.get(field.toString()));
   }
-
-  static String quoted(String name) {
-    return '"' + name.replace("\"", "\"\"") + '"';
-  }
 }

@@ -1,8 +1,8 @@
 package io.phenixdb.server.console;
 
+import com.fasterxml.jackson.core.io.JsonStringEncoder;
 import java.io.PrintWriter;
 import java.util.List;
-import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
 /** An array of objects, one a line. */
@@ -61,23 +61,7 @@ final class JsonPrinter implements RowPrinter {
 
   static void quote(StringBuilder line, String text) {
     line.append('"');
-    for (int i = 0; i < text.length(); i++) {
-      char c = text.charAt(i);
-      switch (c) {
-        case '"' -> line.append("\\\"");
-        case '\\' -> line.append("\\\\");
-        case '\n' -> line.append("\\n");
-        case '\r' -> line.append("\\r");
-        case '\t' -> line.append("\\t");
-        default -> {
-          if (c < 0x20) {
-            line.append(String.format(Locale.ROOT, "\\u%04x", (int) c));
-          } else {
-            line.append(c);
-          }
-        }
-      }
-    }
+    JsonStringEncoder.getInstance().quoteAsString(text, line);
     line.append('"');
   }
 

@@ -1,5 +1,6 @@
 package io.phenixdb.server.console;
 
+import io.phenixdb.parser.tree.Identifiers;
 import java.sql.DatabaseMetaData;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
@@ -185,7 +186,7 @@ final class TableDescription {
       try (ResultSet tables =
           console.connection().getMetaData().getTables(null, schema, "%", OWN_KINDS)) {
         while (tables.next()) {
-          String name = TableName.quoted(String.valueOf(tables.getString("TABLE_NAME")));
+          String name = Identifiers.quoted(String.valueOf(tables.getString("TABLE_NAME")));
           String kind = "VIEW".equals(tables.getString("TABLE_TYPE")) ? "VIEW" : "TABLE";
           statements.add("SHOW CREATE " + kind + " " + name);
         }

@@ -1,5 +1,6 @@
 package io.phenixdb.server.console;
 
+import io.phenixdb.parser.tree.Identifiers;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
@@ -25,13 +26,10 @@ public record TableName(@Nullable String schema, String table) {
         : part.toLowerCase(Locale.ROOT);
   }
 
-  /** A stored name in SQL. */
-  public static String quoted(String name) {
-    return '"' + name.replace("\"", "\"\"") + '"';
-  }
-
   /** The whole name in SQL. */
   public String toSql() {
-    return schema == null ? quoted(table) : quoted(schema) + '.' + quoted(table);
+    return schema == null
+        ? Identifiers.quoted(table)
+        : Identifiers.quoted(schema) + '.' + Identifiers.quoted(table);
   }
 }

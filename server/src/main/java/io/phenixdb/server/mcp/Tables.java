@@ -1,5 +1,6 @@
 package io.phenixdb.server.mcp;
 
+import io.phenixdb.parser.tree.Identifiers;
 import io.phenixdb.server.console.TableName;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
@@ -32,7 +33,7 @@ final class Tables {
 
   private record Index(String schema, String name, String kind) {
     String sql() {
-      return TableName.quoted(schema) + '.' + TableName.quoted(name);
+      return Identifiers.quoted(schema) + '.' + Identifiers.quoted(name);
     }
   }
 
@@ -106,7 +107,7 @@ final class Tables {
       List<String> names = new ArrayList<>();
       for (int i = 1; i <= columns.getColumnCount(); i++) {
         if (!columns.getColumnTypeName(i).matches("vector|halfvec|sparsevec")) {
-          names.add(TableName.quoted(columns.getColumnLabel(i)));
+          names.add(Identifiers.quoted(columns.getColumnLabel(i)));
         }
       }
       return String.join(", ", names);
@@ -123,7 +124,7 @@ final class Tables {
           query.setString(2, index.name());
           try (ResultSet rows = query.executeQuery()) {
             while (rows.next()) {
-              columns.add(TableName.quoted(rows.getString(1)));
+              columns.add(Identifiers.quoted(rows.getString(1)));
             }
           }
         }

@@ -1,10 +1,10 @@
 package io.phenixdb.server.rest;
 
-import com.fasterxml.jackson.core.io.JsonStringEncoder;
 import io.phenixdb.executor.file.RecordText;
 import io.phenixdb.executor.file.copy.FileFormats;
 import io.phenixdb.executor.session.Result;
 import io.phenixdb.executor.session.Session;
+import io.phenixdb.executor.value.codec.JsonText;
 import io.phenixdb.planner.catalog.file.FileColumn;
 import io.phenixdb.planner.catalog.file.FileOption;
 import io.phenixdb.planner.catalog.file.FileOptions;
@@ -86,9 +86,9 @@ final class RowStream {
     String separator = "";
     for (ResultColumn column : result.columns()) {
       text.append(separator).append("{\"name\":");
-      quoted(column.label());
+      JsonText.quote(text, column.label());
       text.append(",\"type\":");
-      quoted(column.type().toString());
+      JsonText.quote(text, column.type().toString());
       text.append('}');
       separator = ",";
     }
@@ -101,17 +101,11 @@ final class RowStream {
       separator = "";
       for (String warning : result.warnings()) {
         text.append(separator);
-        quoted(warning);
+        JsonText.quote(text, warning);
         separator = ",";
       }
       text.append(']');
     }
     text.append(",\"rows\":[");
-  }
-
-  private void quoted(String value) {
-    text.append('"');
-    JsonStringEncoder.getInstance().quoteAsString(value, text);
-    text.append('"');
   }
 }

@@ -13,7 +13,6 @@ import java.util.List;
 import org.apache.calcite.sql.SqlCall;
 import org.apache.calcite.sql.SqlDataTypeSpec;
 import org.apache.calcite.sql.SqlIdentifier;
-import org.apache.calcite.sql.SqlKind;
 import org.apache.calcite.sql.SqlLiteral;
 import org.apache.calcite.sql.SqlNode;
 import org.apache.calcite.sql.SqlNodeList;
@@ -127,11 +126,6 @@ public final class ColumnDefinition extends SyntaxNode {
   /** Returns the constraints written behind this column. */
   public List<TableConstraint> constraints() {
     return properties.constraints().stream().map(TableConstraint.class::cast).toList();
-  }
-
-  @Override
-  protected SqlKind operatorKind() {
-    return SqlKind.COLUMN_DECL;
   }
 
   /** Returns the time of GENERATED ALWAYS AS ROW START or ROW END; null for other columns. */

@@ -9,7 +9,6 @@ import io.phenixdb.parser.tree.Statement;
 import io.phenixdb.parser.tree.Texts;
 import java.util.List;
 import org.apache.calcite.sql.SqlIdentifier;
-import org.apache.calcite.sql.SqlKind;
 import org.apache.calcite.sql.SqlNode;
 import org.apache.calcite.sql.SqlNodeList;
 import org.apache.calcite.sql.SqlWriter;
@@ -58,11 +57,6 @@ public final class CreateIndex extends Statement {
   /** Returns the columns in their order. */
   public List<IndexColumn> columns() {
     return clauses.columns().stream().map(IndexColumn.class::cast).toList();
-  }
-
-  @Override
-  protected SqlKind operatorKind() {
-    return SqlKind.CREATE_INDEX;
   }
 
   @Override

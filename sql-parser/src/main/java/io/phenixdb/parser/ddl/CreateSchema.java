@@ -4,7 +4,6 @@ import io.phenixdb.parser.tree.Statement;
 import io.phenixdb.parser.tree.Texts;
 import java.util.Objects;
 import org.apache.calcite.sql.SqlIdentifier;
-import org.apache.calcite.sql.SqlKind;
 import org.apache.calcite.sql.SqlNodeList;
 import org.apache.calcite.sql.SqlWriter;
 import org.apache.calcite.sql.parser.SqlParserPos;
@@ -53,11 +52,6 @@ public final class CreateSchema extends Statement {
             ifNotExists,
             elements)
         : this;
-  }
-
-  @Override
-  protected SqlKind operatorKind() {
-    return SqlKind.CREATE_SCHEMA;
   }
 
   @Override

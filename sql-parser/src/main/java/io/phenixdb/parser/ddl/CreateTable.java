@@ -12,7 +12,6 @@ import io.phenixdb.parser.tree.Texts;
 import java.util.ArrayList;
 import java.util.List;
 import org.apache.calcite.sql.SqlIdentifier;
-import org.apache.calcite.sql.SqlKind;
 import org.apache.calcite.sql.SqlNode;
 import org.apache.calcite.sql.SqlNodeList;
 import org.apache.calcite.sql.SqlWriter;
@@ -167,11 +166,6 @@ public final class CreateTable extends Statement {
   /** Returns the query that gives columns and rows, or null. */
   public @Nullable SqlNode query() {
     return clauses.query();
-  }
-
-  @Override
-  protected SqlKind operatorKind() {
-    return SqlKind.CREATE_TABLE;
   }
 
   @Override

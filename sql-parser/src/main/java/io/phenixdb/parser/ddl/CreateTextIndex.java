@@ -7,7 +7,6 @@ import static io.phenixdb.parser.tree.Texts.wordsIf;
 import io.phenixdb.parser.tree.Statement;
 import io.phenixdb.parser.tree.Texts;
 import org.apache.calcite.sql.SqlIdentifier;
-import org.apache.calcite.sql.SqlKind;
 import org.apache.calcite.sql.SqlNode;
 import org.apache.calcite.sql.SqlNodeList;
 import org.apache.calcite.sql.SqlWriter;
@@ -60,11 +59,6 @@ public final class CreateTextIndex extends Statement {
     this.columns = columns;
     this.options = options;
     this.where = where;
-  }
-
-  @Override
-  protected SqlKind operatorKind() {
-    return SqlKind.CREATE_INDEX;
   }
 
   @Override

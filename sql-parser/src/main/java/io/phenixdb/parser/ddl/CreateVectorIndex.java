@@ -9,7 +9,6 @@ import io.phenixdb.parser.tree.Statement;
 import io.phenixdb.parser.tree.Texts;
 import io.phenixdb.parser.vector.DistanceMetric;
 import org.apache.calcite.sql.SqlIdentifier;
-import org.apache.calcite.sql.SqlKind;
 import org.apache.calcite.sql.SqlNode;
 import org.apache.calcite.sql.SqlNodeList;
 import org.apache.calcite.sql.SqlWriter;
@@ -64,11 +63,6 @@ public final class CreateVectorIndex extends Statement {
   public CreateVectorIndex(SqlParserPos position, Clauses clauses) {
     super(position, "CREATE VECTOR INDEX");
     this.clauses = clauses;
-  }
-
-  @Override
-  protected SqlKind operatorKind() {
-    return SqlKind.CREATE_INDEX;
   }
 
   @Override

@@ -7,7 +7,6 @@ import io.phenixdb.parser.tree.NodePart;
 import io.phenixdb.parser.tree.Statement;
 import io.phenixdb.parser.tree.Texts;
 import org.apache.calcite.sql.SqlIdentifier;
-import org.apache.calcite.sql.SqlKind;
 import org.apache.calcite.sql.SqlNode;
 import org.apache.calcite.sql.SqlNodeList;
 import org.apache.calcite.sql.SqlWriter;
@@ -54,11 +53,6 @@ public final class CreateView extends Statement {
   public CreateView(SqlParserPos position, Clauses clauses) {
     super(position, "CREATE VIEW");
     this.clauses = clauses;
-  }
-
-  @Override
-  protected SqlKind operatorKind() {
-    return SqlKind.CREATE_VIEW;
   }
 
   @Override

@@ -2,7 +2,6 @@ package io.phenixdb.parser.ddl;
 
 import io.phenixdb.parser.tree.Statement;
 import io.phenixdb.parser.tree.Texts;
-import org.apache.calcite.sql.SqlKind;
 import org.apache.calcite.sql.SqlNodeList;
 import org.apache.calcite.sql.SqlWriter;
 import org.apache.calcite.sql.parser.SqlParserPos;
@@ -26,11 +25,6 @@ public final class TruncateTable extends Statement {
     this.tables = tables;
     this.restartIdentity = restartIdentity;
     this.cascade = cascade;
-  }
-
-  @Override
-  protected SqlKind operatorKind() {
-    return SqlKind.TRUNCATE_TABLE;
   }
 
   @Override

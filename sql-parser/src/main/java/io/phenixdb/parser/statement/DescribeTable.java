@@ -3,7 +3,6 @@ package io.phenixdb.parser.statement;
 import io.phenixdb.parser.tree.Statement;
 import io.phenixdb.parser.tree.Texts;
 import org.apache.calcite.sql.SqlIdentifier;
-import org.apache.calcite.sql.SqlKind;
 import org.apache.calcite.sql.SqlWriter;
 import org.apache.calcite.sql.parser.SqlParserPos;
 import org.jspecify.annotations.Nullable;
@@ -22,11 +21,6 @@ public final class DescribeTable extends Statement {
     super(position, "DESCRIBE");
     this.table = table;
     this.column = column;
-  }
-
-  @Override
-  protected SqlKind operatorKind() {
-    return SqlKind.DESCRIBE_TABLE;
   }
 
   @Override

@@ -107,7 +107,12 @@ public final class Identifiers {
 
   /** Returns a name as canonical text writes it: bare where it can be, else in double quotes. */
   public static String text(String name) {
-    return isBare(name) ? name : '"' + name.replace("\"", "\"\"") + '"';
+    return isBare(name) ? name : quoted(name);
+  }
+
+  /** Returns a name in double quotes. */
+  public static String quoted(String name) {
+    return '"' + name.replace("\"", "\"\"") + '"';
   }
 
   /**

@@ -51,36 +51,6 @@ public record ForeignKeyDefinition(
         sortKeyColumns == null || sortKeyColumns.isEmpty() ? null : List.copyOf(sortKeyColumns);
   }
 
-  /** A foreign key that is enforced on both sides. */
-  public ForeignKeyDefinition(
-      String name,
-      List<Integer> columns,
-      long referencedTableId,
-      List<Integer> referencedColumns,
-      ReferentialAction onDelete,
-      @Nullable ReferentialAction onUpdate,
-      boolean deferred,
-      boolean deferrable,
-      boolean notValid,
-      boolean matchFull,
-      @Nullable List<Integer> setOnDelete) {
-    this(
-        name,
-        columns,
-        referencedTableId,
-        referencedColumns,
-        onDelete,
-        onUpdate,
-        deferred,
-        deferrable,
-        notValid,
-        matchFull,
-        setOnDelete,
-        false,
-        false,
-        null);
-  }
-
   /** The same over columns at other places. */
   public ForeignKeyDefinition withColumns(List<Integer> own, List<Integer> referenced) {
     return changed(copy -> {

@@ -122,31 +122,6 @@ public record PropertyGraphDefinition(
       labels = List.copyOf(labels);
     }
 
-    /** An edge table whose ends refer to the keys of their vertex tables. */
-    public EdgeTable(
-        String alias,
-        long tableId,
-        List<Integer> keyColumns,
-        List<Integer> sourceColumns,
-        int sourceVertexTable,
-        List<Integer> destinationColumns,
-        int destinationVertexTable,
-        List<Label> labels,
-        long learnedTableId) {
-      this(
-          alias,
-          tableId,
-          keyColumns,
-          sourceColumns,
-          sourceVertexTable,
-          destinationColumns,
-          destinationVertexTable,
-          labels,
-          learnedTableId,
-          null,
-          null);
-    }
-
     /** The same if nothing is learned. */
     public EdgeTable(
         String alias,
@@ -166,7 +141,9 @@ public record PropertyGraphDefinition(
           destinationColumns,
           destinationVertexTable,
           labels,
-          0);
+          0,
+          null,
+          null);
     }
 
     /** Whether the probabilities of its edges are learned from use. */

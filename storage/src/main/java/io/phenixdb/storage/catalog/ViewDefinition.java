@@ -34,12 +34,6 @@ public record ViewDefinition(
     CASCADED
   }
 
-  /** A view through which any row may be written. */
-  public ViewDefinition(
-      long id, QualifiedName name, String sql, List<String> columnNames, boolean invoker) {
-    this(id, name, sql, columnNames, invoker, null, false);
-  }
-
   /** The same with another name and text. */
   public ViewDefinition with(QualifiedName otherName, String otherSql) {
     return new ViewDefinition(id, otherName, otherSql, columnNames, invoker, check, barrier);
@@ -47,7 +41,7 @@ public record ViewDefinition(
 
   /** A view that reads with the rights of its owner. */
   public ViewDefinition(long id, QualifiedName name, String sql, List<String> columnNames) {
-    this(id, name, sql, columnNames, false);
+    this(id, name, sql, columnNames, false, null, false);
   }
 
   /** The same with other names of its columns. */

@@ -40,7 +40,7 @@ final class OrderedIndexReport {
                           new IndexColumns(
                               table, intervals.isEmpty() ? index : intervals.getFirst()));
           return stored == null
-              ? new DerivedIndexInfo(0, 0, "unbuilt", null)
+              ? new DerivedIndexInfo(0, 0, "unbuilt", null, null, 0)
               : stored.index().ordered().info();
         }
       }

@@ -89,11 +89,6 @@ final class DirectoryLogFiles implements LogFiles {
     }
 
     @Override
-    public long sizeBytes() throws IOException {
-      return file.sizeBytes();
-    }
-
-    @Override
     public void close() throws IOException {
       file.close();
     }

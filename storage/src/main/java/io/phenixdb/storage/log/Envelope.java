@@ -121,6 +121,7 @@ record Envelope(LogPosition position, long syncedIndex, LogRecord content) {
             file.getLong(offset + 40),
             file.getLong(offset + 48),
             payload,
-            (file.get(offset + FLAGS_OFFSET) & SEALED) != 0));
+            (file.get(offset + FLAGS_OFFSET) & SEALED) != 0,
+            ""));
   }
 }

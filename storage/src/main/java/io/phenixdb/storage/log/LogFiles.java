@@ -36,9 +36,6 @@ interface LogFiles {
     /** Makes everything written durable. */
     void force() throws IOException;
 
-    /** Bytes that the file has. */
-    long sizeBytes() throws IOException;
-
     @Override
     void close() throws IOException;
   }

@@ -21,17 +21,6 @@ public record LogRecord(
     boolean sealed,
     String schema) {
 
-  /** A record whose schema is irrelevant. */
-  public LogRecord(
-      LogRecordType type,
-      long transactionId,
-      long commitTimestamp,
-      long schemaVersion,
-      byte[] payload,
-      boolean sealed) {
-    this(type, transactionId, commitTimestamp, schemaVersion, payload, sealed, "");
-  }
-
   /** A record whose payload is as it was made. */
   public LogRecord(
       LogRecordType type,
@@ -39,7 +28,7 @@ public record LogRecord(
       long commitTimestamp,
       long schemaVersion,
       byte[] payload) {
-    this(type, transactionId, commitTimestamp, schemaVersion, payload, false);
+    this(type, transactionId, commitTimestamp, schemaVersion, payload, false, "");
   }
 
   /** The same with the rows of a schema. */

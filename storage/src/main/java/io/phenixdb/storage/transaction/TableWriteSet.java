@@ -596,9 +596,5 @@ final class TableWriteSet {
   }
 
   /** Standing rows of a chunk: ordinal = base + position. */
-  record StandingRows(int base, int[] positions, Batch rows) {
-    long rowId(int row) {
-      return TableWriteSet.rowId(base + positions[row]);
-    }
-  }
+  record StandingRows(int base, int[] positions, Batch rows) {}
 }

@@ -98,6 +98,9 @@ public final class Tables {
               false,
               false,
               false,
+              null,
+              false,
+              false,
               null));
       return this;
     }

@@ -96,11 +96,6 @@ class FileCommitLogTest {
         }
 
         @Override
-        public long sizeBytes() {
-          return content.get(firstIndex).length;
-        }
-
-        @Override
         public void close() {}
       };
     }

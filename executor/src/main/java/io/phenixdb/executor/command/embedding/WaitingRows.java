@@ -4,6 +4,7 @@ import io.phenixdb.executor.session.PreparedStatement;
 import io.phenixdb.executor.session.Result;
 import io.phenixdb.executor.session.Session;
 import io.phenixdb.executor.session.ValueConversion;
+import io.phenixdb.parser.tree.Identifiers;
 import io.phenixdb.storage.catalog.Catalog;
 import io.phenixdb.storage.catalog.Inheritance;
 import io.phenixdb.storage.catalog.KeyDefinition;
@@ -34,21 +35,19 @@ final class WaitingRows {
     KeyDefinition primary = table.primaryKey();
     this.table =
         new Inheritance(catalog).only(table)
-            + quoted(table.name().schema())
+            + Identifiers.quoted(table.name().schema())
             + '.'
-            + quoted(table.name().name());
-    this.column = quoted(column);
+            + Identifiers.quoted(table.name().name());
+    this.column = Identifiers.quoted(column);
     this.key =
         primary == null
-            ? List.of(quoted("$row_id"))
-            : primary.columns().stream().map(i -> quoted(table.columns().get(i).name())).toList();
+            ? List.of(Identifiers.quoted("$row_id"))
+            : primary.columns().stream()
+                .map(i -> Identifiers.quoted(table.columns().get(i).name()))
+                .toList();
     // As EMBED has it, a text of blanks alone has no vector.
     this.waits = this.column + " IS NULL AND CAST(" + text + " AS VARCHAR) ~ '[^\\x00-\\x20]'";
     this.values = values;
-  }
-
-  private static String quoted(String name) {
-    return '"' + name.replace("\"", "\"\"") + '"';
   }
 
   long count(Session session) {

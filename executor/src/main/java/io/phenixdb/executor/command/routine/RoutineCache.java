@@ -32,6 +32,7 @@ import io.phenixdb.storage.error.SqlState;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiFunction;
 import org.jspecify.annotations.Nullable;
@@ -306,7 +307,7 @@ public final class RoutineCache {
             && StatementTag.of(change).equals(StatementTag.SELECT)
         ? new PlannedStatement.Modification(
             new ModifyPlan.WithModifications(
-                all.parts(), limited(all.last(), limit), all.columns(), all.notes()),
+                all.parts(), limited(all.last(), limit), all.columns(), all.notes(), Set.of()),
             change.columns(),
             change.parameters())
         : change;

@@ -23,11 +23,6 @@ public record OnlyRowEvaluator(Evaluator value, Evaluator rows) implements Evalu
   }
 
   @Override
-  public boolean constant() {
-    return false;
-  }
-
-  @Override
   public ColumnVector evaluate(Batch input, EvaluationContext context) {
     LongColumn counts = (LongColumn) rows.evaluate(input, context);
     for (int i = 0; i < counts.size(); i++) {

@@ -1,11 +1,11 @@
 package io.phenixdb.executor.operator.explain;
 
+import io.phenixdb.executor.value.codec.JsonText;
 import io.phenixdb.planner.plan.physical.PhysicalPlan;
 import io.phenixdb.planner.plan.physical.SubqueryPlans;
 import io.phenixdb.storage.catalog.Tier;
 import io.phenixdb.storage.engine.read.RemoteUse;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
@@ -115,17 +115,8 @@ final class PlanJson {
   }
 
   static String quote(String text) {
-    StringBuilder quoted = new StringBuilder(text.length() + 2).append('"');
-    for (int i = 0; i < text.length(); i++) {
-      char c = text.charAt(i);
-      if (c == '"' || c == '\\') {
-        quoted.append('\\').append(c);
-      } else if (c < ' ') {
-        quoted.append(String.format(Locale.ROOT, "\\u%04x", (int) c));
-      } else {
-        quoted.append(c);
-      }
-    }
-    return quoted.append('"').toString();
+    StringBuilder quoted = new StringBuilder();
+    JsonText.quote(quoted, text);
+    return quoted.toString();
   }
 }

@@ -86,7 +86,8 @@ class ModificationTest {
         List.of(POSITIVE),
         List.of(returning),
         columns(List.of(returning).stream().map(Expression::type).toList()),
-        NOTES);
+        NOTES,
+        null);
   }
 
   private ModifyPlan update(PhysicalPlan input) {

@@ -8,6 +8,7 @@ import io.phenixdb.executor.session.Result;
 import io.phenixdb.executor.session.ValueConversion;
 import io.phenixdb.jdbc.metadata.MetadataTable;
 import io.phenixdb.jdbc.metadata.SystemCatalog;
+import io.phenixdb.parser.tree.Identifiers;
 import io.phenixdb.planner.plan.command.PlannedStatement.ResultColumn;
 import io.phenixdb.server.spi.ProductVersion;
 import io.phenixdb.storage.column.batch.Batch;
@@ -222,7 +223,7 @@ final class CatalogMetadata {
     return session.call(engine -> {
       try (PreparedStatement all =
           engine.prepare(
-              "SELECT * FROM " + Ingestion.quoted(schema) + "." + Ingestion.quoted(table))) {
+              "SELECT * FROM " + Identifiers.quoted(schema) + "." + Identifiers.quoted(table))) {
         return all.columns();
       } catch (DatabaseException e) {
         if (e.state() != SqlState.INSUFFICIENT_PRIVILEGE) {

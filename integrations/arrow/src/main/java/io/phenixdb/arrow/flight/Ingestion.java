@@ -3,6 +3,7 @@ package io.phenixdb.arrow.flight;
 import io.phenixdb.arrow.format.ArrowTypes;
 import io.phenixdb.executor.session.CopySource;
 import io.phenixdb.executor.session.ValueConversion;
+import io.phenixdb.parser.tree.Identifiers;
 import io.phenixdb.storage.column.batch.Batch;
 import io.phenixdb.storage.column.batch.BatchCursor;
 import io.phenixdb.storage.column.type.DataType;
@@ -47,10 +48,12 @@ final class Ingestion implements CopySource {
           "a session ingests only into its own database, " + session.database().name());
     }
     String schema = command.getTemporary() ? "pg_temp" : command.getSchema();
-    String table = (schema.isEmpty() ? "" : quoted(schema) + ".") + quoted(command.getTable());
+    String table =
+        (schema.isEmpty() ? "" : Identifiers.quoted(schema) + ".")
+            + Identifiers.quoted(command.getTable());
     String columns =
         upload.fields().stream()
-            .map(field -> quoted(field.getName()))
+            .map(field -> Identifiers.quoted(field.getName()))
             .collect(Collectors.joining(", "));
     List<String> definition = definition(command, table, upload);
     return session.atomically(() -> {
@@ -85,7 +88,7 @@ final class Ingestion implements CopySource {
       StringJoiner columns = new StringJoiner(", ", " (", ")");
       for (Field field : upload.fields()) {
         columns.add(
-            quoted(field.getName())
+            Identifiers.quoted(field.getName())
                 + " "
                 + ArrowTypes.sqlType(field, upload.dictionaries())
                 + (field.isNullable() ? "" : " NOT NULL"));
@@ -99,10 +102,6 @@ final class Ingestion implements CopySource {
               + columns);
     }
     return statements;
-  }
-
-  static String quoted(String name) {
-    return '"' + name.replace("\"", "\"\"") + '"';
   }
 
   private static DatabaseException refused() {

@@ -92,12 +92,6 @@ public sealed interface ModifyPlan extends PhysicalPlan {
       counted = Set.copyOf(counted);
     }
 
-    /** A statement that counts the rows of its last plan alone. */
-    public WithModifications(
-        List<NamedQuery> parts, PhysicalPlan last, List<PlanColumn> columns, PlanNotes notes) {
-      this(parts, last, columns, notes, Set.of());
-    }
-
     @Override
     public List<PhysicalPlan> inputs() {
       return Stream.concat(parts.stream().map(NamedQuery::plan), Stream.of(last)).toList();
@@ -154,31 +148,7 @@ public sealed interface ModifyPlan extends PhysicalPlan {
       List<PlanColumn> columns,
       PlanNotes notes,
       @Nullable ForeignInsert foreign)
-      implements OfTable {
-    /** An INSERT into a local table. */
-    public Insert(
-        TableDefinition table,
-        long partitionId,
-        PhysicalPlan input,
-        @Nullable OnConflict onConflict,
-        List<Integer> identityColumns,
-        List<Check> checks,
-        List<Expression> returning,
-        List<PlanColumn> columns,
-        PlanNotes notes) {
-      this(
-          table,
-          partitionId,
-          input,
-          onConflict,
-          identityColumns,
-          checks,
-          returning,
-          columns,
-          notes,
-          null);
-    }
-  }
+      implements OfTable {}
 
   /**
    * How rows get into a foreign table.

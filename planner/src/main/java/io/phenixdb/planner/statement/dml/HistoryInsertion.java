@@ -60,7 +60,8 @@ final class HistoryInsertion {
             List.of(),
             List.of(),
             List.of(),
-            versions.notes());
+            versions.notes(),
+            null);
     scope.authorize(plan);
     return new PlannedStatement.Modification(plan, List.of(), scope.parameters());
   }

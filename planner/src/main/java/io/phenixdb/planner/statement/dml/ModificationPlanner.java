@@ -15,6 +15,7 @@ import io.phenixdb.planner.plan.physical.PhysicalPlan;
 import io.phenixdb.planner.rewrite.changes.Consumers;
 import io.phenixdb.planner.statement.query.StatementScope;
 import java.util.List;
+import java.util.Set;
 import org.apache.calcite.sql.SqlNode;
 import org.jspecify.annotations.Nullable;
 
@@ -42,7 +43,8 @@ public final class ModificationPlanner {
     PhysicalPlan plan = query.plan();
     return Effects.locksRows(plan)
         ? new PlannedStatement.Modification(
-            new ModifyPlan.WithModifications(List.of(), plan, plan.columns(), plan.notes()),
+            new ModifyPlan.WithModifications(
+                List.of(), plan, plan.columns(), plan.notes(), Set.of()),
             query.columns(),
             query.parameters())
         : query;

@@ -4,7 +4,6 @@ import io.phenixdb.parser.ddl.SchemaObject;
 import io.phenixdb.parser.tree.Statement;
 import io.phenixdb.parser.tree.Texts;
 import org.apache.calcite.sql.SqlIdentifier;
-import org.apache.calcite.sql.SqlKind;
 import org.apache.calcite.sql.SqlNodeList;
 import org.apache.calcite.sql.SqlWriter;
 import org.apache.calcite.sql.parser.SqlParserPos;
@@ -45,11 +44,6 @@ public final class AlterTable extends Statement {
     this.table = table;
     this.ifExists = ifExists;
     this.actions = actions;
-  }
-
-  @Override
-  protected SqlKind operatorKind() {
-    return SqlKind.ALTER_TABLE;
   }
 
   @Override

@@ -20,21 +20,4 @@ public record DerivedIndexInfo(
     String state,
     @Nullable VectorIndexStatus vectors,
     @Nullable String gpu,
-    long upkeepNanos) {
-
-  /** Of an index that does not measure its upkeep. */
-  public DerivedIndexInfo(
-      long entries,
-      long memoryBytes,
-      String state,
-      @Nullable VectorIndexStatus vectors,
-      @Nullable String gpu) {
-    this(entries, memoryBytes, state, vectors, gpu, 0);
-  }
-
-  /** Of an index that no GPU can help. */
-  public DerivedIndexInfo(
-      long entries, long memoryBytes, String state, @Nullable VectorIndexStatus vectors) {
-    this(entries, memoryBytes, state, vectors, null);
-  }
-}
+    long upkeepNanos) {}

@@ -5,17 +5,12 @@ public final class QueryReader {
   private QueryReader() {}
 
   /**
-   * The query of a text.
+   * Reads a query, with its typing errors and synonyms.
    *
    * @throws io.phenixdb.storage.error.DatabaseException 42601 when it breaks the rules of {@link
    *     QueryMode#OPERATORS}; the other modes take every text. 54000 when it has too many words or
    *     parentheses.
    */
-  public static TextQuery read(QueryMode mode, String text, TextAnalyzer analyzer) {
-    return read(new QueryText(mode, text), analyzer);
-  }
-
-  /** The same with its typing errors and synonyms. */
   public static TextQuery read(QueryText given, TextAnalyzer analyzer) {
     String text = given.text();
     QueryWords words = new QueryWords(given, analyzer);

@@ -352,7 +352,7 @@ final class GraphMaintainer implements GraphIndex {
 
   @Override
   public DerivedIndexInfo info() {
-    return new DerivedIndexInfo(edgeRows(), memoryBytes(), "ready", null);
+    return new DerivedIndexInfo(edgeRows(), memoryBytes(), "ready", null, null, 0);
   }
 
   @Override

@@ -276,7 +276,8 @@ final class VectorIndexMaintainer implements DerivedIndex {
         memoryBytes(),
         status.state().name().toLowerCase(Locale.ROOT),
         status.withSearches(monitor.recall()),
-        index.accelerator().status());
+        index.accelerator().status(),
+        0);
   }
 
   @Override

@@ -25,7 +25,9 @@ class UsedEdgesTest {
               1,
               new QualifiedName("main", "g"),
               List.of(new VertexTable("v", 1, List.of(0), List.of())),
-              List.of(new EdgeTable("e", 2, List.of(), List.of(0), 0, List.of(1), 0, List.of(), 3)),
+              List.of(
+                  new EdgeTable(
+                      "e", 2, List.of(), List.of(0), 0, List.of(1), 0, List.of(), 3, null, null)),
               "",
               false,
               null),

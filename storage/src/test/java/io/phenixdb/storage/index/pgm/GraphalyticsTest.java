@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import io.phenixdb.storage.index.pgm.EdgeFilter.Direction;
 import io.phenixdb.storage.index.pgm.analytics.PageRank;
 import io.phenixdb.storage.index.pgm.analytics.VertexScores;
+import io.phenixdb.storage.index.pgm.dense.DenseGraph;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
@@ -24,12 +25,13 @@ class GraphalyticsTest {
       String[] fields = line.split(" ");
       graph.edge(Integer.parseInt(fields[0]) - 1, Integer.parseInt(fields[1]) - 1);
     }
-    assertRanks("example-directed-PR", PageRank.compute(graph, OUT, 0.85, 2, 0));
+    assertRanks("example-directed-PR", PageRank.compute(DenseGraph.of(graph, OUT), 0.85, 2, 0));
   }
 
   @Test
   void pageRankOfTheTestGraph() throws IOException {
-    assertRanks("pr-output", PageRank.compute(adjacencyLists("pr-input"), OUT, 0.85, 40, 0));
+    assertRanks(
+        "pr-output", PageRank.compute(DenseGraph.of(adjacencyLists("pr-input"), OUT), 0.85, 40, 0));
   }
 
   @Test

@@ -18,7 +18,7 @@ class QueryReaderTest {
   private static final TextAnalyzer ENGLISH = TextLanguage.ENGLISH.analyzer();
 
   private static boolean finds(QueryMode mode, String query, String text) {
-    TextQuery read = QueryReader.read(mode, query, ENGLISH);
+    TextQuery read = QueryReader.read(new QueryText(mode, query), ENGLISH);
     return new TextScorer(read, ENGLISH, QueryWeights.of(read, 10, 100, word -> 1)).matches(text);
   }
 
@@ -74,7 +74,8 @@ class QueryReaderTest {
   void operatorsWithoutOperandsAreRefused(String query) {
     DatabaseException refused =
         assertThrows(
-            DatabaseException.class, () -> QueryReader.read(QueryMode.OPERATORS, query, ENGLISH));
+            DatabaseException.class,
+            () -> QueryReader.read(new QueryText(QueryMode.OPERATORS, query), ENGLISH));
     assertEquals(SqlState.SYNTAX_ERROR, refused.state());
   }
 
@@ -98,7 +99,7 @@ class QueryReaderTest {
 
   @Test
   void aSnippetMarksTheWordsThatAreFound() {
-    TextQuery query = QueryReader.read(QueryMode.WEB, "cats", ENGLISH);
+    TextQuery query = QueryReader.read(new QueryText(QueryMode.WEB, "cats"), ENGLISH);
     String text = "One two three four five six seven, a cat! Eight nine CATS ten";
     assertEquals(
         "One two three four five six seven, a <b>cat</b>! Eight nine <b>CATS</b> ten",
@@ -123,7 +124,8 @@ class QueryReaderTest {
 
   private static SqlState refusal(String query) {
     return assertThrows(
-            DatabaseException.class, () -> QueryReader.read(QueryMode.BOOLEAN, query, ENGLISH))
+            DatabaseException.class,
+            () -> QueryReader.read(new QueryText(QueryMode.BOOLEAN, query), ENGLISH))
         .state();
   }
 

@@ -64,7 +64,10 @@ public record ForeignKeyPlanner(DdlScope scope) {
             constraint.timing.deferrable(),
             constraint.timing.notValid(),
             reference.matchFull(),
-            setOnDelete(draft, constraint, ordered));
+            setOnDelete(draft, constraint, ordered),
+            false,
+            false,
+            null);
     requireSameTypes(draft, constraint, declared, referenced);
     draft.foreignKeys.add(CompanionKeys.withSortKeys(scope, draft, declared, referenced));
   }

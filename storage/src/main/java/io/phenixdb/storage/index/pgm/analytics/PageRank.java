@@ -1,9 +1,5 @@
 package io.phenixdb.storage.index.pgm.analytics;
 
-import io.phenixdb.storage.error.DatabaseException;
-import io.phenixdb.storage.error.SqlState;
-import io.phenixdb.storage.index.pgm.EdgeFilter;
-import io.phenixdb.storage.index.pgm.GraphTopology;
 import io.phenixdb.storage.index.pgm.dense.DenseGraph;
 import io.phenixdb.storage.index.pgm.dense.HubOrder;
 import io.phenixdb.storage.index.pgm.dense.VertexParts;
@@ -27,28 +23,12 @@ public final class PageRank {
   private PageRank() {}
 
   /**
-   * Ranks all visible vertices.
+   * Ranks the vertices of a graph, in their order there.
    *
    * @param damping d, 0 to 1
    * @param maxIterations at least 0
    * @param tolerance ends when the ranks change by less in total; 0 for just the iterations
    */
-  public static VertexScores compute(
-      GraphTopology graph, EdgeFilter filter, double damping, int maxIterations, double tolerance) {
-    if (!(damping >= 0 && damping <= 1) || maxIterations < 0 || !(tolerance >= 0)) {
-      throw new DatabaseException(
-          SqlState.INVALID_ARGUMENT,
-          "PageRank needs a damping between 0 and 1, iterations and a tolerance of at least 0, not "
-              + damping
-              + ", "
-              + maxIterations
-              + " and "
-              + tolerance);
-    }
-    return compute(DenseGraph.of(graph, filter), damping, maxIterations, tolerance);
-  }
-
-  /** Ranks the vertices of a graph, in their order there. */
   public static VertexScores compute(
       DenseGraph dense, double damping, int maxIterations, double tolerance) {
     Iterations iterations = new Iterations(dense, damping, tolerance == 0 ? 1 : BLOCKS);

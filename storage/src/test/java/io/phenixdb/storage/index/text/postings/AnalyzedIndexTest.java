@@ -7,6 +7,7 @@ import io.phenixdb.storage.index.pgm.GraphMemory;
 import io.phenixdb.storage.index.text.IndexQueries;
 import io.phenixdb.storage.index.text.QueryMode;
 import io.phenixdb.storage.index.text.QueryReader;
+import io.phenixdb.storage.index.text.QueryText;
 import io.phenixdb.storage.index.text.TextAnalyzer;
 import io.phenixdb.storage.index.text.TextLanguage;
 import io.phenixdb.storage.index.text.TextQuery;
@@ -137,7 +138,8 @@ class AnalyzedIndexTest {
       boolean isExact = hasOptions && columns == 1 && !query.text().matches(".*:.*<.*|.*<.*:.*");
       String searched = (isExact ? query : IndexQueries.relaxed(query)).text();
       Set<Long> found =
-          found(index, QueryReader.read(QueryMode.LEXEMES, searched, analyzer)).keySet();
+          found(index, QueryReader.read(new QueryText(QueryMode.LEXEMES, searched), analyzer))
+              .keySet();
       for (int row = 0; row < rows.size(); row++) {
         boolean matches = TsMatcher.matches(query, rows.get(row));
         assertEquals(
@@ -168,7 +170,7 @@ class AnalyzedIndexTest {
               + one(List.of("_", "-", " ", "~ +", "* -"))
               + last.substring(0, 1 + random.nextInt(last.length()))
               + one(List.of("*", "*", "~1", ""));
-      TextQuery query = QueryReader.read(QueryMode.BOOLEAN, text, analyzer);
+      TextQuery query = QueryReader.read(new QueryText(QueryMode.BOOLEAN, text), analyzer);
       TextScorer scorer = new TextScorer(query, analyzer, index.weights(query));
       Map<Long, Double> expected = new TreeMap<>();
       for (int row = 0; row < rows.size(); row++) {

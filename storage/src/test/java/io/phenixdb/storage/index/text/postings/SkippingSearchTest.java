@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.phenixdb.storage.index.pgm.GraphMemory;
 import io.phenixdb.storage.index.text.QueryMode;
 import io.phenixdb.storage.index.text.QueryReader;
+import io.phenixdb.storage.index.text.QueryText;
 import io.phenixdb.storage.index.text.QueryWeights;
 import io.phenixdb.storage.index.text.Spellings;
 import io.phenixdb.storage.index.text.TextLanguage;
@@ -71,7 +72,7 @@ class SkippingSearchTest {
               .filter(word -> word.length() >= shortest)
               .limit(1 + random.nextInt(8))
               .collect(Collectors.joining(" "));
-      TextQuery query = QueryReader.read(QueryMode.NATURAL, words, INDEX.analyzer());
+      TextQuery query = QueryReader.read(new QueryText(QueryMode.NATURAL, words), INDEX.analyzer());
       QueryWeights weights = INDEX.weights(query);
       int every = 1 << 2 * random.nextInt(4);
       RowFilter filter = rowId -> rowId % every == 0;

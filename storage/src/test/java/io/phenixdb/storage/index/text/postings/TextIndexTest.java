@@ -240,7 +240,7 @@ class TextIndexTest {
             "the file",
             file.length);
     assertEquals(499, TextIndexFile.read(restored, reader, GraphMemory.HEAP, rows::containsKey));
-    TextQuery query = QueryReader.read(QueryMode.NATURAL, "a running cat", ENGLISH);
+    TextQuery query = QueryReader.read(new QueryText(QueryMode.NATURAL, "a running cat"), ENGLISH);
     QueryWeights weights = restored.weights(query);
     assertEquals(
         scanned(query, weights).subList(0, 10),
