@@ -14,8 +14,7 @@ import org.jspecify.annotations.Nullable;
  * The state that plain and prepared statements share: their options, and the results of the last
  * execution. Confined to one thread at a time, except for {@link #cancel}.
  */
-abstract class ExecutingStatement extends AvaticaStatement
-    implements PhenixResultSet.ResultOwner, WatchedStatement {
+abstract class ExecutingStatement extends AvaticaStatement implements WatchedStatement {
   final PhenixConnection owner;
   final StatementOutcome outcome;
   final StatementCall call = new StatementCall();
@@ -59,8 +58,8 @@ abstract class ExecutingStatement extends AvaticaStatement
     }
   }
 
-  @Override
-  public void resultClosed() {
+  /** Called when its result set has been closed. */
+  void resultClosed() {
     if (closeOnCompletion && !outcome.hasLaterResults()) {
       close_();
     }
@@ -174,8 +173,8 @@ abstract class ExecutingStatement extends AvaticaStatement
     return outcome.maxFieldBytes();
   }
 
-  @Override
-  public int maxFieldBytes() {
+  /** The most bytes of a text or binary value that are read; 0 for all. */
+  int maxFieldBytes() {
     return outcome.maxFieldBytes();
   }
 

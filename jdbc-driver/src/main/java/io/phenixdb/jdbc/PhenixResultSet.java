@@ -32,7 +32,7 @@ import org.jspecify.annotations.Nullable;
  */
 class PhenixResultSet extends ReadingResultSet {
   private final PhenixConnection connection;
-  private final @Nullable ResultOwner owner;
+  private final @Nullable ExecutingStatement owner;
   private final RowCursor rows;
   private final Meta.Signature columns;
   private List<Cursor.Accessor> accessors;
@@ -50,19 +50,10 @@ class PhenixResultSet extends ReadingResultSet {
   private boolean afterLast;
   private boolean closed;
 
-  /** The statement of a result set. */
-  interface ResultOwner extends Statement {
-    /** The result set has been closed. */
-    void resultClosed();
-
-    /** Bytes of a text or of bytes that are read, 0 for all. */
-    int maxFieldBytes();
-  }
-
   /** A result set before its first row; a null owner gets no callbacks. */
   PhenixResultSet(
       PhenixConnection connection,
-      @Nullable ResultOwner owner,
+      @Nullable ExecutingStatement owner,
       Meta.Signature signature,
       Execution.Rows result) {
     this.connection = connection;

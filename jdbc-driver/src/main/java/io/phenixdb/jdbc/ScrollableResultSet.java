@@ -25,7 +25,7 @@ class ScrollableResultSet extends PhenixResultSet {
   /** A result set before the first of its rows, which its cursor holds too. */
   ScrollableResultSet(
       PhenixConnection connection,
-      @Nullable ResultOwner owner,
+      @Nullable ExecutingStatement owner,
       Meta.Signature signature,
       Execution.Rows result,
       ScrollableRows rows) {

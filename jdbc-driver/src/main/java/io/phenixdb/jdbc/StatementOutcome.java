@@ -34,7 +34,7 @@ final class StatementOutcome {
           List.of(ResultColumns.Column.computed("generated_key", ColumnType.of(ValueKind.BIGINT))));
 
   private final PhenixConnection connection;
-  private final PhenixResultSet.ResultOwner statement;
+  private final ExecutingStatement statement;
   private @Nullable PhenixResultSet current;
   private @Nullable PhenixResultSet keys;
   private @Nullable SQLWarning warnings;
@@ -49,7 +49,7 @@ final class StatementOutcome {
   private @Nullable List<PhenixResultSet> kept;
   private volatile @Nullable Steps steps;
 
-  StatementOutcome(PhenixConnection connection, PhenixResultSet.ResultOwner statement) {
+  StatementOutcome(PhenixConnection connection, ExecutingStatement statement) {
     this.connection = connection;
     this.statement = statement;
   }

@@ -29,7 +29,7 @@ final class UpdatableResultSet extends ScrollableResultSet {
 
   UpdatableResultSet(
       PhenixConnection connection,
-      @Nullable ResultOwner owner,
+      @Nullable ExecutingStatement owner,
       Meta.Signature signature,
       Execution.Rows result,
       BufferedRows rows,

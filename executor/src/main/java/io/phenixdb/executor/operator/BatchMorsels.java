@@ -41,9 +41,6 @@ public record BatchMorsels(List<Batch> batches, int count, BatchCursor later) im
       public @Nullable Batch next() {
         return rows.get();
       }
-
-      @Override
-      public void close() {}
     };
   }
 

@@ -17,9 +17,6 @@ public final class Cursors {
         public @Nullable Batch next() {
           return null;
         }
-
-        @Override
-        public void close() {}
       };
 
   private Cursors() {}
@@ -127,9 +124,6 @@ public final class Cursors {
         }
         return null;
       }
-
-      @Override
-      public void close() {}
     };
   }
 }

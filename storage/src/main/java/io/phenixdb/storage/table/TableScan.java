@@ -398,7 +398,4 @@ public final class TableScan implements BatchCursor {
     }
     return kept;
   }
-
-  @Override
-  public void close() {}
 }

@@ -71,9 +71,6 @@ final class ForwardedCopy implements CopySource {
         ended = batch == null;
         return batch;
       }
-
-      @Override
-      public void close() {}
     };
   }
 }

@@ -68,9 +68,6 @@ record FetchedRows(PhysicalPlan.IndexScan plan, int[] columns, @Nullable Evaluat
         }
         return rows;
       }
-
-      @Override
-      public void close() {}
     };
   }
 

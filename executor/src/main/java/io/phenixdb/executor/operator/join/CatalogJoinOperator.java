@@ -151,8 +151,5 @@ public record CatalogJoinOperator(
     public @Nullable Batch next() {
       return complete || !batches.isEmpty() ? batches.poll() : source.next();
     }
-
-    @Override
-    public void close() {}
   }
 }

@@ -92,7 +92,4 @@ final class MatchCursor implements BatchCursor {
     all[columns.length] = new DoubleColumn(DataType.DOUBLE, scores, nulls, count);
     return Batch.of(count, all);
   }
-
-  @Override
-  public void close() {}
 }

@@ -79,7 +79,4 @@ final class RankedCursor implements BatchCursor {
         .fetch(rowIds, rowIds.length, columns, statistics)
         .beside(Batch.of(rowIds.length, distances.build()));
   }
-
-  @Override
-  public void close() {}
 }

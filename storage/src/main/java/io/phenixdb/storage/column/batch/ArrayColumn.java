@@ -4,12 +4,9 @@ import io.phenixdb.storage.column.type.DataType;
 import org.jspecify.annotations.Nullable;
 
 /** A column of arrays: offsets into one child column that holds the elements of all rows. */
-public final class ArrayColumn implements ColumnVector {
-  private final DataType type;
+public final class ArrayColumn extends ColumnVector {
   private final ColumnVector elements;
   private final int[] offsets;
-  private final long @Nullable [] nulls;
-  private final int size;
 
   /**
    * Wraps arrays without copying them.
@@ -21,27 +18,10 @@ public final class ArrayColumn implements ColumnVector {
    */
   public ArrayColumn(
       DataType type, ColumnVector elements, int[] offsets, long @Nullable [] nulls, int size) {
+    super(type, nulls, size);
     assert offsets.length > size : offsets.length + " <= " + size;
-    this.type = type;
     this.elements = elements;
     this.offsets = offsets;
-    this.nulls = nulls;
-    this.size = size;
-  }
-
-  @Override
-  public DataType type() {
-    return type;
-  }
-
-  @Override
-  public int size() {
-    return size;
-  }
-
-  @Override
-  public long @Nullable [] nulls() {
-    return nulls;
   }
 
   /** The elements of all rows. */

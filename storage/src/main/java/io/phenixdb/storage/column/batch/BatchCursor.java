@@ -12,19 +12,12 @@ public interface BatchCursor extends AutoCloseable {
   /** The next batch, never empty, or null at the end. */
   @Nullable Batch next();
 
+  /** Releases what the cursor holds, which by default is nothing. */
   @Override
-  void close();
+  default void close() {}
 
   /** A cursor over batches that need no closing. */
   static BatchCursor of(Iterator<Batch> batches) {
-    return new BatchCursor() {
-      @Override
-      public @Nullable Batch next() {
-        return batches.hasNext() ? batches.next() : null;
-      }
-
-      @Override
-      public void close() {}
-    };
+    return () -> batches.hasNext() ? batches.next() : null;
   }
 }

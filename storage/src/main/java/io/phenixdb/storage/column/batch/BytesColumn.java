@@ -14,13 +14,10 @@ import org.jspecify.annotations.Nullable;
  * A column of byte strings: text in UTF-8, binary, UUIDs and long decimals. Either one shared byte
  * array with offsets, or a dictionary with a code for each row. A dictionary is expanded on demand.
  */
-public final class BytesColumn implements ColumnVector {
+public final class BytesColumn extends ColumnVector {
   private static final VarHandle WORDS =
       MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.nativeOrder());
 
-  private final DataType type;
-  private final long @Nullable [] nulls;
-  private final int size;
   private final @Nullable Coded coded;
 
   /** Never null without {@link #coded}. Threads that race write out the same values. */
@@ -65,11 +62,9 @@ public final class BytesColumn implements ColumnVector {
       @Nullable Coded coded,
       long @Nullable [] nulls,
       int size) {
-    this.type = type;
+    super(type, nulls, size);
     this.flat = flat;
     this.coded = coded;
-    this.nulls = nulls;
-    this.size = size;
   }
 
   /**
@@ -121,21 +116,6 @@ public final class BytesColumn implements ColumnVector {
   /** Whether gathered rows keep the dictionary, so that many batches are likely to share it. */
   public boolean isPinned() {
     return coded != null && coded.pinned;
-  }
-
-  @Override
-  public DataType type() {
-    return type;
-  }
-
-  @Override
-  public int size() {
-    return size;
-  }
-
-  @Override
-  public long @Nullable [] nulls() {
-    return nulls;
   }
 
   /** The same values as another type of byte strings; nothing is copied. */

@@ -2,6 +2,7 @@ package io.phenixdb.storage.column.batch;
 
 import io.phenixdb.storage.column.type.DataType;
 import java.util.Objects;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The values of one column for the rows of a batch: dense, typed, immutable once it is shared.
@@ -10,31 +11,45 @@ import java.util.Objects;
  * (but present). Columns may be shared between threads and batches, so only a column's creator may
  * write to it.
  */
-public sealed interface ColumnVector
+public abstract sealed class ColumnVector
     permits LongColumn, DoubleColumn, BytesColumn, VectorColumn, ArrayColumn {
+  final DataType type;
+  final long @Nullable [] nulls;
+  final int size;
+
+  ColumnVector(DataType type, long @Nullable [] nulls, int size) {
+    this.type = type;
+    this.nulls = nulls;
+    this.size = size;
+  }
 
   /**
    * The type of the values; it decides which implementation this is (see {@link DataType#layout}).
    */
-  DataType type();
+  public final DataType type() {
+    return type;
+  }
 
   /** Number of rows. */
-  int size();
+  public final int size() {
+    return size;
+  }
 
   /**
    * The null bitmap, bit {@code row & 63} of word {@code row >> 6}; {@code null} when no row is
    * null.
    */
-  long @org.jspecify.annotations.Nullable [] nulls();
+  public final long @Nullable [] nulls() {
+    return nulls;
+  }
 
   /** Whether the value of a row is NULL. */
-  default boolean isNull(int row) {
-    long[] nulls = nulls();
+  public final boolean isNull(int row) {
     return nulls != null && (nulls[row >> 6] & (1L << row)) != 0;
   }
 
   /** Whether any row may be null; false is a promise. */
-  default boolean mayHaveNulls() {
+  public final boolean mayHaveNulls() {
     return nulls() != null;
   }
 
@@ -44,10 +59,10 @@ public sealed interface ColumnVector
    * @param positions row positions, each below {@link #size}; a negative position yields NULL
    * @param count how many of them to take
    */
-  ColumnVector gather(int[] positions, int count);
+  public abstract ColumnVector gather(int[] positions, int count);
 
   /** The same values under another type of the same layout. Nothing is copied. */
-  default ColumnVector as(DataType other) {
+  public final ColumnVector as(DataType other) {
     if (type().equals(other)) {
       return this;
     }

@@ -4,11 +4,8 @@ import io.phenixdb.storage.column.type.DataType;
 import org.jspecify.annotations.Nullable;
 
 /** A column of REAL or DOUBLE values. */
-public final class DoubleColumn implements ColumnVector {
-  private final DataType type;
+public final class DoubleColumn extends ColumnVector {
   private final double[] values;
-  private final long @Nullable [] nulls;
-  private final int size;
 
   /**
    * Wraps arrays without copying them.
@@ -17,26 +14,9 @@ public final class DoubleColumn implements ColumnVector {
    * @param nulls null bitmap of at least {@code ceil(size / 64)} words, or null
    */
   public DoubleColumn(DataType type, double[] values, long @Nullable [] nulls, int size) {
+    super(type, nulls, size);
     assert values.length >= size : values.length + " < " + size;
-    this.type = type;
     this.values = values;
-    this.nulls = nulls;
-    this.size = size;
-  }
-
-  @Override
-  public DataType type() {
-    return type;
-  }
-
-  @Override
-  public int size() {
-    return size;
-  }
-
-  @Override
-  public long @Nullable [] nulls() {
-    return nulls;
   }
 
   /** The value array itself; may be longer than {@link #size}. */

@@ -8,9 +8,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * A column whose values are longs: booleans, integers, short decimals, dates, times and intervals.
  */
-public final class LongColumn implements ColumnVector {
-  private final DataType type;
-
+public final class LongColumn extends ColumnVector {
   /** Null where the values ascend one by one from {@link #first}. */
   private final long @Nullable [] values;
 
@@ -18,9 +16,6 @@ public final class LongColumn implements ColumnVector {
 
   /** The ascending values as an array, created on demand. */
   private volatile long @Nullable [] written;
-
-  private final long @Nullable [] nulls;
-  private final int size;
 
   /** {@link #magnitudeBits} + 1; 0 until it is known. Threads that race find the same. */
   private int knownBits;
@@ -32,20 +27,16 @@ public final class LongColumn implements ColumnVector {
    * @param nulls null bitmap of at least {@code ceil(size / 64)} words, or null
    */
   public LongColumn(DataType type, long[] values, long @Nullable [] nulls, int size) {
+    super(type, nulls, size);
     assert values.length >= size : values.length + " < " + size;
-    this.type = type;
     this.values = values;
     this.first = 0;
-    this.nulls = nulls;
-    this.size = size;
   }
 
   private LongColumn(DataType type, long first, int size) {
-    this.type = type;
+    super(type, null, size);
     this.values = null;
     this.first = first;
-    this.nulls = null;
-    this.size = size;
   }
 
   /** As the constructor, for values whose {@link #magnitudeBits} are known without a look. */
@@ -60,21 +51,6 @@ public final class LongColumn implements ColumnVector {
   /** The values {@code first}, {@code first + 1} and so on, which take no memory. */
   public static LongColumn ascending(DataType type, long first, int size) {
     return new LongColumn(type, first, size);
-  }
-
-  @Override
-  public DataType type() {
-    return type;
-  }
-
-  @Override
-  public int size() {
-    return size;
-  }
-
-  @Override
-  public long @Nullable [] nulls() {
-    return nulls;
   }
 
   /** The value array itself; may be longer than {@link #size}. */

@@ -4,11 +4,8 @@ import io.phenixdb.storage.column.type.DataType;
 import org.jspecify.annotations.Nullable;
 
 /** A column of vectors of one dimension: row-major {@code float[size * dimension]}. */
-public final class VectorColumn implements ColumnVector, VectorBlock {
-  private final DataType type;
+public final class VectorColumn extends ColumnVector implements VectorBlock {
   private final float[] values;
-  private final long @Nullable [] nulls;
-  private final int size;
 
   /**
    * Wraps arrays without copying them.
@@ -17,31 +14,14 @@ public final class VectorColumn implements ColumnVector, VectorBlock {
    * @param nulls null bitmap of at least {@code ceil(size / 64)} words, or null
    */
   public VectorColumn(DataType type, float[] values, long @Nullable [] nulls, int size) {
+    super(type, nulls, size);
     assert values.length >= (long) size * type.precision() : values.length + " for " + size;
-    this.type = type;
     this.values = values;
-    this.nulls = nulls;
-    this.size = size;
-  }
-
-  @Override
-  public DataType type() {
-    return type;
   }
 
   /** Components of each vector. */
   public int dimension() {
     return type.precision();
-  }
-
-  @Override
-  public int size() {
-    return size;
-  }
-
-  @Override
-  public long @Nullable [] nulls() {
-    return nulls;
   }
 
   /** The component array itself; may be longer than {@code size * dimension}. */

@@ -102,15 +102,10 @@ public final class CommitParts {
   }
 
   /**
-   * The effects of the commit, whose last record has been added.
+   * The effects of the commit, whose last record has been added. It may have logged rows early.
    *
    * @param catalog the catalog just before it
    */
-  public CommitEffects effects(CatalogVersion catalog) {
-    return effects(catalog, EarlyRows.keptIn(null));
-  }
-
-  /** The same for a commit that may have logged rows early. */
   public CommitEffects effects(CatalogVersion catalog, EarlyRows early) {
     return EffectsCodec.decode(stored, held, early, catalog);
   }

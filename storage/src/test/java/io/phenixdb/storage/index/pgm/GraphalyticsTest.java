@@ -25,13 +25,17 @@ class GraphalyticsTest {
       String[] fields = line.split(" ");
       graph.edge(Integer.parseInt(fields[0]) - 1, Integer.parseInt(fields[1]) - 1);
     }
-    assertRanks("example-directed-PR", PageRank.compute(DenseGraph.of(graph, OUT), 0.85, 2, 0));
+    assertRanks(
+        "example-directed-PR",
+        PageRank.compute(DenseGraph.of(graph, OUT, SearchGuard.NONE), 0.85, 2, 0));
   }
 
   @Test
   void pageRankOfTheTestGraph() throws IOException {
     assertRanks(
-        "pr-output", PageRank.compute(DenseGraph.of(adjacencyLists("pr-input"), OUT), 0.85, 40, 0));
+        "pr-output",
+        PageRank.compute(
+            DenseGraph.of(adjacencyLists("pr-input"), OUT, SearchGuard.NONE), 0.85, 40, 0));
   }
 
   @Test

@@ -150,7 +150,7 @@ class CommitPartsTest {
     CommitParts parts = new CommitParts(inFiles ? new ScratchFiles(folder, mappings) : null, 0);
     records.forEach(part -> parts.add(FIRST, part));
     assertTrue(parts.changeCatalog());
-    CommitEffects read = parts.effects(CatalogVersion.empty());
+    CommitEffects read = parts.effects(CatalogVersion.empty(), EarlyRows.keptIn(null));
     assertEquals(1, read.catalogChanges().size());
     TableEffects of = read.tables().getFirst();
     assertArrayEquals(ended.toArray(), ids(of.ended()));
@@ -172,7 +172,8 @@ class CommitPartsTest {
     assertTrue(packed.getLast().payload().length < records.getLast().payload().length);
     packed.forEach(part -> parts.add(FIRST, part));
     List<LogRecord> again = new ArrayList<>();
-    EffectsCodec.encodeOneByOne(parts.effects(CatalogVersion.empty()), null, true)
+    EffectsCodec.encodeOneByOne(
+            parts.effects(CatalogVersion.empty(), EarlyRows.keptIn(null)), null, true)
         .forEachRemaining(again::add);
     assertEquals(records.size(), again.size());
     for (int i = 0; i < again.size(); i++) {

@@ -109,12 +109,7 @@ public final class DenseGraph {
         + (hubs == null ? 0 : hubs.memoryBytes());
   }
 
-  /** The visible vertices in order of their ids and the edges that the filter follows. */
-  public static DenseGraph of(GraphTopology graph, EdgeFilter filter) {
-    return of(graph, filter, SearchGuard.NONE);
-  }
-
-  /** As above, for a computation that may have to end. */
+  /** The visible vertices in order of their ids, and the edges that the filter follows. */
   public static DenseGraph of(GraphTopology graph, EdgeFilter filter, SearchGuard guard) {
     int[] vertices = new int[graph.vertexLimit()];
     int count = 0;

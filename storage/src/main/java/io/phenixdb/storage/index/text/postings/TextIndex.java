@@ -100,15 +100,7 @@ public final class TextIndex {
     }
   }
 
-  /**
-   * What the words of a query count now. Rows that are gone count until their part is merged, as
-   * they do in Lucene.
-   */
-  public QueryWeights weights(TextQuery query) {
-    return statistics().weights(query);
-  }
-
-  /** The statistics of the texts that are there now. */
+  /** The current statistics. Deleted rows count until their part is merged, as in Lucene. */
   public CorpusStatistics statistics() {
     PartCounts counts;
     long texts;

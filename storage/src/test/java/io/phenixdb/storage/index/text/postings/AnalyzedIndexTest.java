@@ -109,7 +109,7 @@ class AnalyzedIndexTest {
   }
 
   private static Map<Long, Double> found(TextIndex index, TextQuery query) {
-    TextMatches matches = index.all(query, index.weights(query), RowFilter.ALL);
+    TextMatches matches = index.all(query, index.statistics().weights(query), RowFilter.ALL);
     Map<Long, Double> scores = new TreeMap<>();
     for (int i = 0; i < matches.count(); i++) {
       scores.put(matches.rowIds()[i], matches.scores()[i]);
@@ -171,7 +171,7 @@ class AnalyzedIndexTest {
               + last.substring(0, 1 + random.nextInt(last.length()))
               + one(List.of("*", "*", "~1", ""));
       TextQuery query = QueryReader.read(new QueryText(QueryMode.BOOLEAN, text), analyzer);
-      TextScorer scorer = new TextScorer(query, analyzer, index.weights(query));
+      TextScorer scorer = new TextScorer(query, analyzer, index.statistics().weights(query));
       Map<Long, Double> expected = new TreeMap<>();
       for (int row = 0; row < rows.size(); row++) {
         double score = scorer.score(rows.get(row));

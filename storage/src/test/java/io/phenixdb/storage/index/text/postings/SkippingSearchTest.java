@@ -73,7 +73,7 @@ class SkippingSearchTest {
               .limit(1 + random.nextInt(8))
               .collect(Collectors.joining(" "));
       TextQuery query = QueryReader.read(new QueryText(QueryMode.NATURAL, words), INDEX.analyzer());
-      QueryWeights weights = INDEX.weights(query);
+      QueryWeights weights = INDEX.statistics().weights(query);
       int every = 1 << 2 * random.nextInt(4);
       RowFilter filter = rowId -> rowId % every == 0;
       int limit = 1 + random.nextInt(30);

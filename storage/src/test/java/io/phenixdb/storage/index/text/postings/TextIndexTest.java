@@ -105,7 +105,7 @@ class TextIndexTest {
 
   private void compare(QueryText text) {
     TextQuery query = QueryReader.read(text, ENGLISH);
-    QueryWeights weights = index.weights(query);
+    QueryWeights weights = index.statistics().weights(query);
     List<Map.Entry<Long, Double>> expected = scanned(query, weights);
     String label = text.toString();
     RowFilter standing = rows::containsKey;
@@ -241,7 +241,7 @@ class TextIndexTest {
             file.length);
     assertEquals(499, TextIndexFile.read(restored, reader, GraphMemory.HEAP, rows::containsKey));
     TextQuery query = QueryReader.read(new QueryText(QueryMode.NATURAL, "a running cat"), ENGLISH);
-    QueryWeights weights = restored.weights(query);
+    QueryWeights weights = restored.statistics().weights(query);
     assertEquals(
         scanned(query, weights).subList(0, 10),
         entries(restored.best(query, weights, 10, rows::containsKey)));
