@@ -149,7 +149,15 @@ final class TriggerQueue implements Triggers {
       Change change, long[] rowIds, @Nullable Batch rows, @Nullable LongConsumer removal) {
     TableDefinition table = change.table();
     // A trigger must see the row that is really replaced, and lock after the row is locked.
-    host.transaction().lockForWrite(table, rowIds, rows == null);
+    try {
+      host.transaction().lockForWrite(table, rowIds, rows == null);
+    } catch (DatabaseException failure) {
+      // The write itself reports a row that is already replaced, after the checks of the new one.
+      if (failure.state() != SqlState.TRIGGERED_DATA_CHANGE_VIOLATION
+          || !enabled.forRows(change, true).isEmpty()) {
+        throw failure;
+      }
+    }
     int[] ordinals = IntStream.range(0, table.columns().size()).toArray();
     Batch old =
         host.transaction().read(table).fetch(rowIds, rowIds.length, ordinals, new ScanStatistics());
@@ -159,6 +167,7 @@ final class TriggerQueue implements Triggers {
         && movement(change).orElse(null) instanceof RowMovement movement
         && movement.find(replaced, passed.rows()) instanceof BitSet moving
         && !moving.isEmpty()) {
+      host.transaction().lockForWrite(table, passed.of(rowIds), false);
       return move(change, replaced, passed, moving, rowIds, removal);
     }
     after.add(change, replaced, rows == null ? null : passed.rows());
