@@ -9,6 +9,7 @@ import io.phenixdb.storage.catalog.access.SecuredObject;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.EnumMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -56,13 +57,9 @@ final class AccessLists {
     AccessList list = objects.catalog().access().on(object);
     for (PrivilegeGrant grant : list.grants()) {
       if (!grant.grantee().equals(owner)) {
-        String grantee = grant.grantee().equals(AccessControl.PUBLIC) ? "" : grant.grantee();
         String grantor =
             objects.catalog().access().owns(grant.grantor(), object) ? owner : grant.grantor();
-        granted
-            .computeIfAbsent(
-                new Parties(grantee, grantor), parties -> new EnumMap<>(Privilege.class))
-            .put(grant.privilege(), grant.grantable());
+        entry(granted, grant.grantee(), grantor).put(grant.privilege(), grant.grantable());
       }
     }
 
@@ -72,9 +69,7 @@ final class AccessLists {
       return null;
     }
     if (object.publicPrivilege() instanceof Privilege open && !list.restricted()) {
-      granted
-          .computeIfAbsent(new Parties("", owner), _ -> new EnumMap<>(Privilege.class))
-          .put(open, false);
+      entry(granted, AccessControl.PUBLIC, owner).put(open, false);
     }
     List<String> items = new ArrayList<>();
     if (!list.revoked().containsAll(object.kind().privileges())) {
@@ -84,16 +79,18 @@ final class AccessLists {
     return items;
   }
 
+  private static Map<Privilege, Boolean> entry(
+      Map<Parties, Map<Privilege, Boolean>> granted, String grantee, String grantor) {
+    Parties parties = new Parties(grantee.equals(AccessControl.PUBLIC) ? "" : grantee, grantor);
+    return granted.computeIfAbsent(parties, _ -> new EnumMap<>(Privilege.class));
+  }
+
   /** The access control list of a database; null while it is the default. */
   static @Nullable List<String> ofDatabase(AccessControl access, String database, String owner) {
-    Map<String, Map<Privilege, Boolean>> granted = new TreeMap<>();
+    Map<Parties, Map<Privilege, Boolean>> granted =
+        new TreeMap<>(Comparator.comparing(Parties::grantee));
     BiConsumer<String, Privilege> add =
-        (role, privilege) ->
-            granted
-                .computeIfAbsent(
-                    role.equals(AccessControl.PUBLIC) ? "" : role,
-                    _ -> new EnumMap<>(Privilege.class))
-                .put(privilege, false);
+        (role, privilege) -> entry(granted, role, owner).put(privilege, false);
     for (Privilege privilege : SecuredObject.Kind.DATABASE.privileges()) {
       AccessList list = access.on(SecuredObject.database(privilege));
       list.grants().forEach(grant -> add.accept(grant.grantee(), privilege));
@@ -105,7 +102,7 @@ final class AccessLists {
         .filter(role -> role.traits().createsSchemasIn().contains(database))
         .forEach(role -> add.accept(role.name(), Privilege.CREATE));
     List<String> items = new ArrayList<>();
-    granted.forEach((role, privileges) -> items.add(item(new Parties(role, owner), privileges)));
+    granted.forEach((parties, privileges) -> items.add(item(parties, privileges)));
     return items.equals(defaults("d", owner)) ? null : items;
   }
 
@@ -121,12 +118,7 @@ final class AccessLists {
       items.add(ofOwner(defaults.kind(), owner));
     }
     for (DefaultPrivileges.Entry grant : defaults.grants()) {
-      granted
-          .computeIfAbsent(
-              new Parties(
-                  grant.grantee().equals(AccessControl.PUBLIC) ? "" : grant.grantee(), owner),
-              _ -> new EnumMap<>(Privilege.class))
-          .put(grant.privilege(), grant.grantable());
+      entry(granted, grant.grantee(), owner).put(grant.privilege(), grant.grantable());
     }
     granted.forEach((parties, privileges) -> items.add(item(parties, privileges)));
     return items;

@@ -26,6 +26,7 @@ import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.Set;
 import org.apache.calcite.sql.SqlIdentifier;
 import org.apache.calcite.sql.SqlNode;
@@ -132,11 +133,18 @@ public final class GrantPlanner {
             continue;
           }
         }
+        Optional<String> earlier =
+            grantsLike(grant).stream()
+                .filter(each -> isBy(each, grantor))
+                .map(PrivilegeGrant::grantor)
+                .findFirst();
         if (!clauses.revoke()) {
           requireNoCycle(grant, node);
           keepDefault(grant);
-          grant(grant);
-        } else if (asOwner || grantsLike(grant).stream().anyMatch(each -> isBy(each, grantor))) {
+          grant(
+              new PrivilegeGrant(
+                  grantee, privilege, object, clauses.option(), earlier.orElse(grantor)));
+        } else if (asOwner || earlier.isPresent()) {
           revoke(grant, clauses.cascade(), node);
         }
       }

@@ -20,6 +20,7 @@ import io.phenixdb.planner.statement.ddl.table.ConstraintPlanner;
 import io.phenixdb.planner.statement.ddl.table.TableDraft;
 import io.phenixdb.planner.syntax.Trees;
 import io.phenixdb.planner.syntax.error.StatementErrors;
+import io.phenixdb.storage.catalog.Catalog;
 import io.phenixdb.storage.catalog.CatalogChange;
 import io.phenixdb.storage.catalog.CheckDefinition;
 import io.phenixdb.storage.catalog.Collation;
@@ -100,6 +101,11 @@ public record DomainPlanner(DdlScope scope) {
     draft.checks.addAll(domain.checks());
     new ConstraintPlanner(scope).add(draft, constraint, null);
     CheckDefinition planned = draft.checks.removeLast();
+    // A generated name is one that no other domain of the schema uses.
+    for (TypeDefinition other :
+        Catalog.inSchema(scope.catalog().types(), draft.name.schema()).values()) {
+      draft.checks.addAll(other.id() == domain.id() ? List.of() : other.checks());
+    }
     return constraint.name != null
         ? planned
         : new CheckDefinition(

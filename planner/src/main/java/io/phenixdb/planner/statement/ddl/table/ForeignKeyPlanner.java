@@ -34,7 +34,7 @@ public record ForeignKeyPlanner(DdlScope scope) {
     if (targets.size() != columns.size()) {
       throw StatementErrors.at(
           constraint,
-          SqlState.INVALID_OBJECT_DEFINITION,
+          SqlState.INVALID_FOREIGN_KEY,
           "the foreign key has " + columns.size() + " columns and refers to " + targets.size());
     }
     requireNoGeneratedColumns(draft, constraint, columns);

@@ -187,7 +187,7 @@ final class LikePlanner {
         model.maxValue(),
         model.cycle(),
         draft.id,
-        model.type());
+        TypeKind.BIGINT);
   }
 
   /**
