@@ -94,6 +94,9 @@ final class IntervalParser {
     do {
       Matcher field = YEAR_MONTH.matcher(rest);
       if (field.lookingAt()) {
+        if (rest.startsWith("-", field.end())) {
+          throw format("it is a date; subtract two dates to get an interval");
+        }
         add(new BigDecimal(field.group(1) + field.group(2)), "year");
         add(new BigDecimal(field.group(1) + field.group(3)), "month");
       } else if (field.usePattern(CLOCK).lookingAt()) {
