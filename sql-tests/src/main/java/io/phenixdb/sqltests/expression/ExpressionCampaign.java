@@ -40,7 +40,6 @@ public final class ExpressionCampaign {
   private final Set<String> meaningless = new HashSet<>();
   private final Map<Difference, Map<String, String>> examples = new EnumMap<>(Difference.class);
 
-  private final Map<Difference, Integer> counts = new EnumMap<>(Difference.class);
   private int equalValues;
 
   /** A campaign whose expressions follow from a seed. */
@@ -54,11 +53,6 @@ public final class ExpressionCampaign {
    */
   public List<String> found(Difference difference) {
     return List.copyOf(examples.getOrDefault(difference, Map.of()).values());
-  }
-
-  /** How many expressions differed in a way. */
-  public int count(Difference difference) {
-    return counts.getOrDefault(difference, 0);
   }
 
   /** How many expressions gave the same value of the same type, other than NULL. */
@@ -155,7 +149,6 @@ public final class ExpressionCampaign {
       boolean ofValue = difference == Difference.VALUE;
       Difference kind =
           ofValue && reference.areEqual(actual, expected) ? Difference.SPELLING : difference;
-      counts.merge(kind, 1, Integer::sum);
       examples
           .computeIfAbsent(kind, _ -> new TreeMap<>())
           .putIfAbsent(ofValue ? example : expression.shape(), example);
