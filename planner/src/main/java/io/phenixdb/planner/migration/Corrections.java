@@ -7,6 +7,7 @@ import io.phenixdb.planner.logical.type.Casts;
 import io.phenixdb.storage.column.type.DataType;
 import io.phenixdb.storage.column.type.RowType;
 import io.phenixdb.storage.column.type.TypeKind;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.apache.calcite.sql.SqlCall;
 import org.apache.calcite.sql.SqlIdentifier;
@@ -18,6 +19,10 @@ import org.jspecify.annotations.Nullable;
  * fault, so their definitions get the correction. Stateless.
  */
 final class Corrections {
+  /** A short year, a week, a day of the week or year, a century, an offset, or exact matching. */
+  private static final Pattern RARE_FIELD =
+      Pattern.compile("(?i)(?<!Y)Y{1,3}(?!Y)|W|ID|DDD|CC|J|TZH|FX");
+
   private Corrections() {}
 
   static void report(Site site) {
@@ -62,6 +67,11 @@ final class Corrections {
       case "FORMAT_TYPE" -> "FORMAT_TYPE, which gave ??? for the OID 0";
       case "_PG_EXPANDARRAY" -> "_pg_expandarray, which gave 0 for NULL";
       case "SUBSTRING_SIMILAR" -> "SUBSTRING with SIMILAR, which took the first of several matches";
+      case "TO_DATE", "TO_TIMESTAMP" ->
+          site.operands.size() == 2
+                  && !(site.text(1) instanceof String format && !RARE_FIELD.matcher(format).find())
+              ? "a date format, which could cut a number short or ignore a field"
+              : null;
       case "JSON_VALUE" ->
           site.type().kind() == TypeKind.JSON
               ? "JSON_VALUE, which gave a JSON string without its quotes"

@@ -272,7 +272,9 @@ class MigrationTest {
             DOUBT.formatted(
                 "match", "MATCH, which now also finds the parts of a word with an apostrophe"),
             DOUBT.formatted(
-                "user", "the name of the user, which was empty in a session without one")),
+                "user", "the name of the user, which was empty in a session without one"),
+            "warning: view main.v_formats may give other results, because it has a date format,"
+                + " which could cut a number short or ignore a field"),
         warnings(fixes).stream().sorted().toList());
     assertAnswers(fixes, answers("fixes"));
     assertAnswers(fixes, List.of("CHECK DATABASE => "));
