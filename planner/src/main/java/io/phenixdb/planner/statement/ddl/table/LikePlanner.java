@@ -232,10 +232,9 @@ final class LikePlanner {
   }
 
   private void addIndex(IndexDefinition index, List<CatalogChange> after) {
-    List<String> words = new ArrayList<>();
-    index
-        .keyColumns(model)
-        .forEach(column -> words.add(column.isHidden() ? "expr" : column.name()));
+    List<ColumnDefinition> named = new ArrayList<>(index.keyColumns(model));
+    index.traits().included().forEach(ordinal -> named.add(model.columns().get(ordinal)));
+    List<String> words = InheritedIndexes.words(named, null);
     String name =
         Naming.free(
             Naming.joined(draft.name.name(), words, "idx"),
