@@ -30,6 +30,7 @@ import org.apache.calcite.rel.core.CorrelationId;
 import org.apache.calcite.rel.core.Filter;
 import org.apache.calcite.rel.core.Project;
 import org.apache.calcite.rel.core.RepeatUnion;
+import org.apache.calcite.rel.core.Sort;
 import org.apache.calcite.rel.core.TableFunctionScan;
 import org.apache.calcite.rel.core.TableScan;
 import org.apache.calcite.rel.logical.LogicalAggregate;
@@ -67,7 +68,7 @@ public final class LazySubqueries extends RexShuttle {
     NONE,
     LOGIC,
     CHOICE,
-    /** The operator is above a small limit. */
+    /** The operator is above a small limit, or a sort whose order a join would lose. */
     LIMIT
   }
 
@@ -97,7 +98,12 @@ public final class LazySubqueries extends RexShuttle {
     if (PageSubqueries.lifted(rel) instanceof Project page) {
       return page.accept(new LazySubqueries(page, parameters, Guard.LIMIT));
     }
-    RelNode lazy = rel.accept(new LazySubqueries(rel, parameters, Guard.NONE));
+    boolean sorted =
+        rel instanceof Project project
+            && !project.getProjects().stream().allMatch(RexUtil::isDeterministic)
+            && Plans.has(project.getInput(), Sort.class);
+    RelNode lazy =
+        rel.accept(new LazySubqueries(rel, parameters, sorted ? Guard.LIMIT : Guard.NONE));
     // Calcite takes a join that still declares variables for a lateral one.
     return lazy instanceof LogicalJoin join
             && !join.getVariablesSet().isEmpty()
