@@ -48,6 +48,8 @@ CREATE MATERIALIZED VIEW daily_tally WITH (CONTINUOUS) AS SELECT time_bucket(INT
 CREATE VIEW v_daily AS SELECT day AS id, mean AS v FROM daily_tally;
 CREATE VIEW v_formats AS SELECT id, concat_ws(' ', to_date('03-04', form), to_timestamp('03-04', form)::date, pg_get_serial_sequence('tally', 'id')) AS v FROM tally;
 CREATE VIEW doubted_user AS SELECT id FROM tally WHERE form = current_user;
+CREATE DOMAIN money AS NUMERIC(8, 3);
+CREATE VIEW v_money AS SELECT id, CAST(id AS money) AS v FROM tally;
 -- The rest ran in the PostgreSQL dialect.
 CREATE VIEW v_named_rows AS SELECT id, concat_ws(' ', to_jsonb(ROW('text'::regtype)), ROW(1, 'text'::regtype), (SELECT concat(x, to_jsonb(x), to_jsonb(x.*), json_build_object('a', x), to_json(ARRAY[x])) FROM (SELECT 'date'::regtype AS kind) AS x), (SELECT concat(jsonb_agg(x ORDER BY kind), json_object_agg('k', x)) FROM (SELECT 'date'::regtype AS kind) AS x), (SELECT to_jsonb(x) FROM (VALUES (1)) AS t (i) LEFT JOIN (SELECT 1 AS n, 'date'::regtype AS kind) AS x ON i = n)) AS v FROM raw WHERE id = 1;
 CREATE INDEX tally_epoch ON tally ((EXTRACT(EPOCH FROM day)));

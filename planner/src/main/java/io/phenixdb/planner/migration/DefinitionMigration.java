@@ -2,6 +2,8 @@ package io.phenixdb.planner.migration;
 
 import io.phenixdb.parser.CanonicalText;
 import io.phenixdb.parser.tree.Identifiers;
+import io.phenixdb.planner.catalog.context.PlanningContext;
+import io.phenixdb.planner.logical.operator.BuiltInNames;
 import io.phenixdb.planner.statement.ddl.scope.DdlScope;
 import io.phenixdb.planner.statement.ddl.table.ContinuousAggregatePlanner;
 import io.phenixdb.planner.statement.definition.Definitions;
@@ -58,6 +60,20 @@ final class DefinitionMigration {
       }
     }
     owners.forEach(this::migrate);
+    reportBuiltInNames();
+  }
+
+  /** Such a name meant the user's object. Stored definitions keep that, but other texts do not. */
+  private void reportBuiltInNames() {
+    Stream.concat(
+            Stream.of(catalog().types(), catalog().tables(), catalog().views())
+                .flatMap(objects -> objects.entrySet().stream())
+                .filter(object -> PlanningContext.hasBuiltInName(object.getValue()))
+                .map(Map.Entry::getKey),
+            catalog().functions().stream()
+                .map(FunctionDefinition::name)
+                .filter(name -> BuiltInNames.contains(name.name())))
+        .forEach(name -> upgrade.warnings.add(name + " has the name of a built-in object"));
   }
 
   /** A body that is a string had the semantics of the text that called it. */

@@ -253,6 +253,7 @@ class MigrationTest {
                 "page", "setweight(to_tsvector('simple_whole_words', body), 'A')"),
             "warning: an index over an expression of table main.tally serves no query, because its"
                 + " expression now has the type NUMERIC",
+            "warning: main.money has the name of a built-in object",
             DOUBT.formatted("faults", "OVERLAY, which replaced bytes above 127"),
             DOUBT.formatted("faults", "a RANGE frame, whose offset was rounded or taken as hours"),
             DOUBT.formatted(
