@@ -30,7 +30,8 @@ class RejectedStatementsTest {
     assertEquals(parts[1], error.sqlState(), error.getMessage());
     assertEquals(parts[2], error.line() + ":" + error.column(), error.getMessage());
     assertTrue(error.sentence().contains(parts[3]), error.getMessage());
-    assertTrue(error.expected().size() <= 8, () -> error.expected().toString());
+    String expected = error.sentence().replaceFirst("(?s)^.*?(: expected |$)", "");
+    assertTrue(expected.replaceAll("\"[^\"]*\"", "").split(", ").length < 8, expected);
   }
 
   @Test

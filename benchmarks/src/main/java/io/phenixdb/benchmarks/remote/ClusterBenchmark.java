@@ -1,6 +1,7 @@
 package io.phenixdb.benchmarks.remote;
 
 import io.phenixdb.benchmarks.engine.SqlEngines;
+import io.phenixdb.benchmarks.measure.Clients;
 import io.phenixdb.benchmarks.measure.Goal;
 import io.phenixdb.benchmarks.measure.Latencies;
 import io.phenixdb.benchmarks.measure.Measurement;
@@ -113,13 +114,12 @@ public final class ClusterBenchmark implements Benchmark {
 
   private Summary throughput(Workbench bench, List<String> urls, int clients, boolean read)
       throws Exception {
-    List<Connection> connections = new ArrayList<>();
-    try {
+    try (Clients connections = new Clients()) {
       List<Operation> operations = new ArrayList<>();
       long rows = nextId.get();
       for (int i = 0; i < clients * urls.size(); i++) {
-        Connection connection = DriverManager.getConnection(urls.get(i % urls.size()));
-        connections.add(connection);
+        Connection connection =
+            connections.add(DriverManager.getConnection(urls.get(i % urls.size())));
         PreparedStatement statement =
             connection.prepareStatement(read ? "SELECT content FROM entry WHERE id = ?" : INSERT);
         SplittableRandom random = new SplittableRandom(i);
@@ -127,10 +127,6 @@ public final class ClusterBenchmark implements Benchmark {
             read ? () -> select(statement, random.nextLong(rows)) : () -> insertNext(statement));
       }
       return Throughput.measure(operations, bench.scale().storageSampling()).perSecond();
-    } finally {
-      for (Connection connection : connections) {
-        connection.close();
-      }
     }
   }
 

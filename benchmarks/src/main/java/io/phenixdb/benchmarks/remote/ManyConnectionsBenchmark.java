@@ -1,6 +1,7 @@
 package io.phenixdb.benchmarks.remote;
 
 import io.phenixdb.benchmarks.engine.SqlEngines;
+import io.phenixdb.benchmarks.measure.Clients;
 import io.phenixdb.benchmarks.measure.Goal;
 import io.phenixdb.benchmarks.measure.Latencies;
 import io.phenixdb.benchmarks.measure.Measurement;
@@ -36,13 +37,11 @@ public final class ManyConnectionsBenchmark implements Benchmark {
   public List<Measurement> run(Workbench bench) throws Exception {
     int count = bench.scale().isQuick() ? QUICK_CONNECTIONS : CONNECTIONS;
     int rows = bench.scale().rows();
-    List<Connection> connections = new ArrayList<>();
     try (DatabaseServer server = DatabaseServer.phenix()) {
-      try {
+      try (Clients connections = new Clients()) {
         List<Operation> selects = new ArrayList<>();
         for (int i = 0; i < count; i++) {
-          Connection connection = server.connect();
-          connections.add(connection);
+          Connection connection = connections.add(server.connect());
           if (i == 0) {
             ItemTable.create(connection);
             ItemTable.insert(connection, 0, rows);
@@ -62,10 +61,6 @@ public final class ManyConnectionsBenchmark implements Benchmark {
             single(count + " connections, p50", latencies.micros(0.5), "us"),
             single(count + " connections, p99", latencies.micros(0.99), "us")
                 .withGoal(Goal.atMost(20_000)));
-      } finally {
-        for (Connection connection : connections) {
-          connection.close();
-        }
       }
     }
   }

@@ -1,5 +1,6 @@
 package io.phenixdb.benchmarks.remote;
 
+import io.phenixdb.benchmarks.measure.Clients;
 import io.phenixdb.benchmarks.measure.Goal;
 import io.phenixdb.benchmarks.measure.Measurement;
 import io.phenixdb.benchmarks.measure.Operation;
@@ -73,12 +74,10 @@ public final class PostgresPortBenchmark implements Benchmark {
       DatabaseServer server, Workbench bench, List<Measurement> measurements) throws Exception {
     bench.say(server.name());
     int rows = bench.scale().isQuick() ? bench.scale().rows() : FETCHED_ROWS;
-    List<Connection> connections = new ArrayList<>();
-    try {
+    try (Clients connections = new Clients()) {
       List<Operation> selects = new ArrayList<>();
       for (int i = 0; i < CLIENTS; i++) {
-        Connection connection = server.connect();
-        connections.add(connection);
+        Connection connection = connections.add(server.connect());
         if (i == 0) {
           ItemTable.create(connection);
           ItemTable.insert(connection, 0, rows);
@@ -89,7 +88,7 @@ public final class PostgresPortBenchmark implements Benchmark {
       }
       double single = throughput(selects.subList(0, 1), bench);
       double many = throughput(selects, bench);
-      Connection connection = connections.getFirst();
+      Connection connection = connections.all().getFirst();
       connection.setAutoCommit(false);
       double fetched = rowsPerSecond(() -> fetch(connection, rows), rows, bench);
       double sent;
@@ -101,10 +100,6 @@ public final class PostgresPortBenchmark implements Benchmark {
       add(measurements, "fetch, binary", server, fetched, "rows/s");
       add(measurements, "sent, binary", server, sent, "rows/s");
       return new Figures(single, many, fetched, sent);
-    } finally {
-      for (Connection connection : connections) {
-        connection.close();
-      }
     }
   }
 

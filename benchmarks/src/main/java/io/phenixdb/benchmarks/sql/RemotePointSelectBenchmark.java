@@ -1,6 +1,7 @@
 package io.phenixdb.benchmarks.sql;
 
 import io.phenixdb.benchmarks.engine.SqlEngines;
+import io.phenixdb.benchmarks.measure.Clients;
 import io.phenixdb.benchmarks.measure.Measurement;
 import io.phenixdb.benchmarks.measure.Operation;
 import io.phenixdb.benchmarks.measure.Throughput;
@@ -51,19 +52,13 @@ public final class RemotePointSelectBenchmark implements Benchmark {
   }
 
   private static Throughput measure(String url, int clients, Workbench bench) throws Exception {
-    List<Connection> connections = new ArrayList<>();
-    try {
+    try (Clients connections = new Clients()) {
       List<Operation> operations = new ArrayList<>();
       for (int client = 0; client < clients; client++) {
-        Connection connection = DriverManager.getConnection(url);
-        connections.add(connection);
+        Connection connection = connections.add(DriverManager.getConnection(url));
         operations.add(select(connection, bench.scale().rows(), client));
       }
       return Throughput.measure(operations, bench.scale().sampling());
-    } finally {
-      for (Connection connection : connections) {
-        connection.close();
-      }
     }
   }
 

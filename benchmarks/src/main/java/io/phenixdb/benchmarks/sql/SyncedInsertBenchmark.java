@@ -2,6 +2,7 @@ package io.phenixdb.benchmarks.sql;
 
 import io.phenixdb.benchmarks.engine.SqlEngine;
 import io.phenixdb.benchmarks.engine.SqlEngines;
+import io.phenixdb.benchmarks.measure.Clients;
 import io.phenixdb.benchmarks.measure.Measurement;
 import io.phenixdb.benchmarks.measure.Operation;
 import io.phenixdb.benchmarks.measure.Summary;
@@ -58,12 +59,10 @@ public final class SyncedInsertBenchmark implements Benchmark {
 
   private static Summary measure(SqlEngine engine, int threads, AtomicInteger ids, Workbench bench)
       throws Exception {
-    List<Connection> connections = new ArrayList<>();
-    try {
+    try (Clients connections = new Clients()) {
       List<Operation> operations = new ArrayList<>();
       for (int thread = 0; thread < threads; thread++) {
-        Connection connection = engine.connect();
-        connections.add(connection);
+        Connection connection = connections.add(engine.connect());
         PreparedStatement statement = connection.prepareStatement(ItemTable.INSERT);
         operations.add(() -> {
           ItemTable.bind(statement, ids.getAndIncrement());
@@ -71,10 +70,6 @@ public final class SyncedInsertBenchmark implements Benchmark {
         });
       }
       return Throughput.measure(operations, bench.scale().sampling()).perSecond();
-    } finally {
-      for (Connection connection : connections) {
-        connection.close();
-      }
     }
   }
 }

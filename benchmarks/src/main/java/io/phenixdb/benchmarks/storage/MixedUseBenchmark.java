@@ -2,6 +2,7 @@ package io.phenixdb.benchmarks.storage;
 
 import io.phenixdb.benchmarks.engine.SqlEngine;
 import io.phenixdb.benchmarks.engine.StorageEngines;
+import io.phenixdb.benchmarks.measure.Clients;
 import io.phenixdb.benchmarks.measure.Measurement;
 import io.phenixdb.benchmarks.measure.Operation;
 import io.phenixdb.benchmarks.measure.Summary;
@@ -42,20 +43,15 @@ public final class MixedUseBenchmark implements Benchmark {
 
   private static Summary measure(SqlEngine engine, Workbench bench) throws Exception {
     int rows = AccountTable.rows(bench.scale());
-    List<Connection> connections = new ArrayList<>();
-    try (Connection first = engine.connect()) {
+    try (Connection first = engine.connect();
+        Clients connections = new Clients()) {
       AccountTable.load(engine, first, rows);
       List<Operation> operations = new ArrayList<>();
       for (int thread = 0; thread < THREADS; thread++) {
-        Connection connection = engine.connect();
-        connections.add(connection);
+        Connection connection = connections.add(engine.connect());
         operations.add(turns(connection, rows, thread));
       }
       return Throughput.measure(operations, bench.scale().storageSampling()).perSecond();
-    } finally {
-      for (Connection connection : connections) {
-        connection.close();
-      }
     }
   }
 

@@ -3,6 +3,7 @@ package io.phenixdb.benchmarks.storage;
 import io.phenixdb.benchmarks.engine.SqlEngine;
 import io.phenixdb.benchmarks.engine.SqlEngines;
 import io.phenixdb.benchmarks.engine.StorageEngines;
+import io.phenixdb.benchmarks.measure.Clients;
 import io.phenixdb.benchmarks.measure.Goal;
 import io.phenixdb.benchmarks.measure.Latencies;
 import io.phenixdb.benchmarks.measure.Measurement;
@@ -75,17 +76,14 @@ public final class SaturatedReadBenchmark implements Benchmark {
   private List<Measurement> measure(SqlEngine engine, Workbench bench) throws Exception {
     int rows = AccountTable.rows(bench.scale());
     int sessions = bench.scale().isQuick() ? QUICK_SESSIONS : SESSIONS;
-    List<Connection> connections = new ArrayList<>();
-    try (Connection first = engine.connect()) {
+    try (Connection first = engine.connect();
+        Clients connections = new Clients()) {
       AccountTable.load(engine, first, rows);
       for (int i = 0; i < sessions; i++) {
         connections.add(engine.connect());
       }
-      return run(engine, connections, rows, bench, bench.scale().isQuick() ? QUICK_ATTEMPTS : 1);
-    } finally {
-      for (Connection connection : connections) {
-        connection.close();
-      }
+      return run(
+          engine, connections.all(), rows, bench, bench.scale().isQuick() ? QUICK_ATTEMPTS : 1);
     }
   }
 

@@ -3,6 +3,7 @@ package io.phenixdb.benchmarks.storage;
 import io.phenixdb.benchmarks.engine.SqlEngine;
 import io.phenixdb.benchmarks.engine.SqlEngines;
 import io.phenixdb.benchmarks.engine.StorageEngines;
+import io.phenixdb.benchmarks.measure.Clients;
 import io.phenixdb.benchmarks.measure.Goal;
 import io.phenixdb.benchmarks.measure.Measurement;
 import io.phenixdb.benchmarks.measure.Operation;
@@ -64,12 +65,10 @@ public final class SyncedCommitBenchmark implements Benchmark {
 
   private static Summary measure(SqlEngine engine, int threads, AtomicInteger ids, Workbench bench)
       throws Exception {
-    List<Connection> connections = new ArrayList<>();
-    try {
+    try (Clients connections = new Clients()) {
       List<Operation> operations = new ArrayList<>();
       for (int thread = 0; thread < threads; thread++) {
-        Connection connection = engine.connect();
-        connections.add(connection);
+        Connection connection = connections.add(engine.connect());
         PreparedStatement statement = connection.prepareStatement(AccountTable.INSERT);
         operations.add(() -> {
           AccountTable.bind(statement, ids.getAndIncrement());
@@ -77,10 +76,6 @@ public final class SyncedCommitBenchmark implements Benchmark {
         });
       }
       return Throughput.measure(operations, bench.scale().storageSampling()).perSecond();
-    } finally {
-      for (Connection connection : connections) {
-        connection.close();
-      }
     }
   }
 }

@@ -35,24 +35,14 @@ public final class ParseError extends RuntimeException {
   private final String sentence;
   private final int line;
   private final int column;
-  private final @Nullable String found;
-  private final List<String> expected;
   private final @Nullable String hint;
 
-  private ParseError(
-      String sqlState,
-      String sentence,
-      Place place,
-      @Nullable String found,
-      List<String> expected,
-      @Nullable String hint) {
+  private ParseError(String sqlState, String sentence, Place place, @Nullable String hint) {
     super(message(sentence, place, hint));
     this.sqlState = sqlState;
     this.sentence = sentence;
     this.line = place.line();
     this.column = place.column();
-    this.found = found;
-    this.expected = List.copyOf(expected);
     this.hint = hint;
   }
 
@@ -88,13 +78,13 @@ public final class ParseError extends RuntimeException {
     String what =
         found.isEmpty() ? "the statement ends too early" : "\"" + found + "\" does not fit here";
     String sentence = expected.isEmpty() ? what : what + ": expected " + enumeration(expected);
-    return new ParseError(SYNTAX_ERROR, sentence, place, found, expected, hint);
+    return new ParseError(SYNTAX_ERROR, sentence, place, hint);
   }
 
   /** Returns an error with any SQLSTATE at a place. */
   public static ParseError of(
       String sqlState, Place place, String sentence, @Nullable String hint) {
-    return new ParseError(sqlState, sentence, place, null, List.of(), hint);
+    return new ParseError(sqlState, sentence, place, hint);
   }
 
   private static String enumeration(List<String> items) {
@@ -112,7 +102,7 @@ public final class ParseError extends RuntimeException {
 
   private static ParseError at(
       String sqlState, SqlParserPos position, String sentence, @Nullable String hint) {
-    return new ParseError(sqlState, sentence, Place.of(position), null, List.of(), hint);
+    return new ParseError(sqlState, sentence, Place.of(position), hint);
   }
 
   private static String message(String sentence, Place place, @Nullable String hint) {
@@ -138,22 +128,6 @@ public final class ParseError extends RuntimeException {
   /** Returns the column in characters, from 1. */
   public int column() {
     return column;
-  }
-
-  /**
-   * Returns the token that was found, empty at the end of the text, or null where no single token
-   * is to blame.
-   */
-  public @Nullable String found() {
-    return found;
-  }
-
-  /**
-   * Returns at most eight descriptions of what could have stood there; empty where it is no matter
-   * of tokens.
-   */
-  public List<String> expected() {
-    return expected;
   }
 
   /** Returns what to do, or null. */

@@ -1,10 +1,8 @@
 package io.phenixdb.planner.catalog.system;
 
-import java.util.List;
-
 /** The tables of pg_catalog that monitoring tools read, with the columns of PostgreSQL 15. */
 final class PostgresMonitoringTables {
-  private static final String TABLES =
+  static final String TABLES =
       """
       pg_stat_database 12266 v open: datid oid, datname name, numbackends int4, xact_commit int8,
         xact_rollback int8, blks_read int8, blks_hit int8, tup_returned int8, tup_fetched int8,
@@ -112,8 +110,4 @@ final class PostgresMonitoringTables {
       """;
 
   private PostgresMonitoringTables() {}
-
-  static List<SystemTable> tables() {
-    return TableDeclarations.read(SystemTableDefinitions.PG_CATALOG, TABLES);
-  }
 }

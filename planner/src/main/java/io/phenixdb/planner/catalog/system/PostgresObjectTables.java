@@ -1,13 +1,11 @@
 package io.phenixdb.planner.catalog.system;
 
-import java.util.List;
-
 /**
  * The tables of pg_catalog about relations: tables, views, indexes, sequences, and what belongs to
  * them. Columns have the names and types that PostgreSQL 15 gives them.
  */
 final class PostgresObjectTables {
-  private static final String TABLES =
+  static final String TABLES =
       """
       pg_class 1259 r open: oid oid, relname name, relnamespace oid, reltype oid, reloftype oid,
         relowner oid, relam oid, relfilenode oid, reltablespace oid, relpages int4,
@@ -119,8 +117,4 @@ final class PostgresObjectTables {
       """;
 
   private PostgresObjectTables() {}
-
-  static List<SystemTable> tables() {
-    return TableDeclarations.read(SystemTableDefinitions.PG_CATALOG, TABLES);
-  }
 }

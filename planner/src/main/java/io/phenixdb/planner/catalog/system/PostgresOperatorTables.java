@@ -1,13 +1,11 @@
 package io.phenixdb.planner.catalog.system;
 
-import java.util.List;
-
 /**
  * The tables of pg_catalog about what can be done with values: operators, casts, aggregates and how
  * indexes and text search use them. Columns have the names and types that PostgreSQL 15 gives them.
  */
 final class PostgresOperatorTables {
-  private static final String TABLES =
+  static final String TABLES =
       """
       pg_operator 2617 r open: oid oid, oprname name, oprnamespace oid, oprowner oid, oprkind char,
         oprcanmerge bool, oprcanhash bool, oprleft oid, oprright oid, oprresult oid, oprcom oid,
@@ -42,8 +40,4 @@ final class PostgresOperatorTables {
       """;
 
   private PostgresOperatorTables() {}
-
-  static List<SystemTable> tables() {
-    return TableDeclarations.read(SystemTableDefinitions.PG_CATALOG, TABLES);
-  }
 }

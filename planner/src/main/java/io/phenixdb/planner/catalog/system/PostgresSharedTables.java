@@ -1,13 +1,11 @@
 package io.phenixdb.planner.catalog.system;
 
-import java.util.List;
-
 /**
  * The pg_catalog tables for schemas, types, functions, roles and settings, with the column names
  * and types of PostgreSQL 15.
  */
 final class PostgresSharedTables {
-  private static final String TABLES =
+  static final String TABLES =
       """
       pg_namespace 2615 r open: oid oid, nspname name, nspowner oid, nspacl _aclitem
       pg_type 1247 r open: oid oid, typname name, typnamespace oid, typowner oid, typlen int2,
@@ -117,8 +115,4 @@ final class PostgresSharedTables {
       """;
 
   private PostgresSharedTables() {}
-
-  static List<SystemTable> tables() {
-    return TableDeclarations.read(SystemTableDefinitions.PG_CATALOG, TABLES);
-  }
 }

@@ -6,6 +6,7 @@ import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -65,10 +66,12 @@ public final class SystemTableDefinitions {
     tables.addAll(InformationSchemaTables.tables());
     tables.addAll(SysTables.tables());
     Map<QualifiedName, SystemTable> byName = new LinkedHashMap<>();
-    tables.addAll(PostgresObjectTables.tables());
-    tables.addAll(PostgresSharedTables.tables());
-    tables.addAll(PostgresOperatorTables.tables());
-    tables.addAll(PostgresMonitoringTables.tables());
+    Stream.of(
+            PostgresObjectTables.TABLES,
+            PostgresSharedTables.TABLES,
+            PostgresOperatorTables.TABLES,
+            PostgresMonitoringTables.TABLES)
+        .forEach(declared -> tables.addAll(TableDeclarations.read(PG_CATALOG, declared)));
     for (SystemTable table : tables) {
       SystemTable known = table.oid() == 0 ? table.withOid(FIRST_OID + byName.size()) : table;
       byName.put(new QualifiedName(table.schema(), table.name()), known);

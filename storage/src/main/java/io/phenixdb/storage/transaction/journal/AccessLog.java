@@ -16,13 +16,11 @@ import java.util.function.Consumer;
  * The access events of a database, several in an entry. Thread-safe. A crash may take the newest;
  * nothing depends on them. docs/formats/journal.md gives the entries byte for byte.
  */
-public final class AccessLog implements AutoCloseable {
+public final class AccessLog extends Journal {
   private static final int ENTRY_BYTES = 64 << 10;
 
-  private final JournalQueue queue;
-
   private AccessLog(JournalQueue queue) {
-    this.queue = queue;
+    super(queue);
   }
 
   /** Opens or creates the log of a folder. */
@@ -107,20 +105,5 @@ public final class AccessLog implements AutoCloseable {
   /** Deletes days gone by; see {@code journal_keep_days} and {@code journal_max_bytes}. */
   public void retain(long nowMillis, long keepMillis, long maxBytes) throws IOException {
     queue.retain(nowMillis, keepMillis, maxBytes);
-  }
-
-  /** Makes everything appended survive a power failure. */
-  public void force() throws IOException {
-    queue.force();
-  }
-
-  /** Whether it must be closed and opened again. */
-  public boolean isBroken() {
-    return queue.isBroken();
-  }
-
-  @Override
-  public void close() {
-    queue.close();
   }
 }

@@ -25,13 +25,12 @@ import java.util.Map;
  * <p>An entry: 32 bytes hash of the entry before (zeros for the first), u64 number, u64
  * milliseconds since 1970, u64 log index or 0, three strings: kind, actor, detail.
  */
-public final class AuditTrail implements AutoCloseable {
+public final class AuditTrail extends Journal {
   private static final int HASH_BYTES = 32;
 
   /** The maximum bytes of a detail. A longer one is truncated and marked. */
   private static final int MAX_DETAIL_BYTES = 64 << 10;
 
-  private final JournalQueue queue;
   private byte[] lastHash;
   private long lastNumber;
   private long lastLogIndex;
@@ -40,7 +39,7 @@ public final class AuditTrail implements AutoCloseable {
   private record Entry(byte[] before, byte[] hash, long logIndex, AuditEvent event) {}
 
   private AuditTrail(JournalQueue queue, Ends ends) {
-    this.queue = queue;
+    super(queue);
     this.lastHash = ends.hash;
     this.lastNumber = ends.number;
     this.lastLogIndex = ends.logIndex;
@@ -186,20 +185,5 @@ public final class AuditTrail implements AutoCloseable {
       numbers.put(ByteBuffer.wrap(entry.hash()), number);
     }
     return problems;
-  }
-
-  /** Makes all entries survive a power failure. */
-  public void force() throws IOException {
-    queue.force();
-  }
-
-  /** Whether it must be closed and opened again. */
-  public boolean isBroken() {
-    return queue.isBroken();
-  }
-
-  @Override
-  public void close() {
-    queue.close();
   }
 }

@@ -42,7 +42,7 @@ import org.jspecify.annotations.Nullable;
  * as a string of JSON, the column as in the commit log. The content ends with the u64 timestamp of
  * the commit before. A commit that a crash has cut off is written again from its first part.
  */
-public final class ChangeFeed implements AutoCloseable {
+public final class ChangeFeed extends Journal {
   private static final int PART_BYTES = JournalQueue.MAX_ENTRY_BYTES - 64;
   private static final int BYTES_A_MARK = 256 << 10;
 
@@ -51,8 +51,6 @@ public final class ChangeFeed implements AutoCloseable {
 
   /** No table has this id. An entry with it stands for a commit whose rows are unknown. */
   private static final long GAP_TABLE = 0;
-
-  private final JournalQueue queue;
 
   /** Where some commits begin, by log index, as readers have found it: later ones start there. */
   private final NavigableMap<Long, JournalQueue.Place> marks = new ConcurrentSkipListMap<>();
@@ -80,7 +78,7 @@ public final class ChangeFeed implements AutoCloseable {
   private final boolean unordered;
 
   private ChangeFeed(JournalQueue queue, Ends ends) {
-    this.queue = queue;
+    super(queue);
     this.lastLogIndex = ends.last;
     this.unordered = ends.unordered;
     this.gap = ends.gap;
@@ -435,20 +433,5 @@ public final class ChangeFeed implements AutoCloseable {
       throws IOException {
     completeAfter = null;
     queue.retain(nowMillis, keepMillis, maxBytes);
-  }
-
-  /** Makes everything appended survive a power failure. */
-  public void force() throws IOException {
-    queue.force();
-  }
-
-  /** Whether it must be closed and opened again. */
-  public boolean isBroken() {
-    return queue.isBroken();
-  }
-
-  @Override
-  public void close() {
-    queue.close();
   }
 }
