@@ -78,11 +78,6 @@ final class PlanningFacts implements SessionFacts {
   }
 
   @Override
-  public boolean checksFunctionBodies() {
-    return environment.options().get(SettingDefinition.CHECK_FUNCTION_BODIES).equals("on");
-  }
-
-  @Override
   public ZoneId zone() {
     return environment.zone();
   }

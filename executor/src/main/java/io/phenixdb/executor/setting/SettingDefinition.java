@@ -70,7 +70,6 @@ public record SettingDefinition(
   public static final String WORK_MEM = "work_mem";
   public static final String TEMP_FILE_LIMIT = "temp_file_limit";
   public static final String EMBED_LATER = "embed_later";
-  public static final String CHECK_FUNCTION_BODIES = "check_function_bodies";
   public static final String ROW_SECURITY = "row_security";
   public static final String ENABLE_REWRITES = "enable_rewrites";
   public static final String VERIFICATION = "verification";
@@ -385,11 +384,6 @@ public record SettingDefinition(
             "on",
             "Whether policies filter rows; off makes a statement that they would filter fail.",
             bool(ROW_SECURITY)),
-        new SettingDefinition(
-            CHECK_FUNCTION_BODIES,
-            "on",
-            "Whether CREATE INDEX refuses functions whose bodies need a search path.",
-            bool(CHECK_FUNCTION_BODIES)),
         accepted(
             "max_identifier_length",
             "63",

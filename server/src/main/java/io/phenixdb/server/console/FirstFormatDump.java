@@ -1,8 +1,7 @@
 package io.phenixdb.server.console;
 
 import io.phenixdb.server.console.ScriptReader.Statement;
-import java.util.List;
-import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Gives the statements of a dump without a format number the meaning that they had in release
@@ -16,18 +15,18 @@ final class FirstFormatDump {
 
   private boolean open;
 
-  /** The statements that a comment line of a script stands for. */
-  List<Statement> of(String line) {
+  /** The statement that a comment line of a script stands for, or null. */
+  @Nullable Statement of(String line) {
     boolean begins = line.startsWith("-- PhenixDB dump. Load it");
     if (!begins && !(open && line.startsWith("-- End of the dump."))) {
-      return List.of();
+      return null;
     }
     open = begins;
     // A leading minus applies to all fields of the intervals in its rows.
-    return Stream.of("intervalstyle = sql_standard", "check_function_bodies = off")
-        .map(setting -> begins ? "SET " + setting : "RESET " + setting.replaceFirst(" .*", ""))
-        .map(sql -> new Statement(sql, 1, ScriptReader.Kind.SQL))
-        .toList();
+    return new Statement(
+        begins ? "SET intervalstyle = sql_standard" : "RESET intervalstyle",
+        1,
+        ScriptReader.Kind.SQL);
   }
 
   /** A statement of the script, with the mark if it may store a definition of such a dump. */

@@ -82,7 +82,7 @@ final class ScriptRunner {
           dump = dumps == null ? new DumpLoader(console, err) : dumps;
           dumps = dump;
         }
-        for (ScriptReader.Statement setting : old.of(line)) {
+        if (old.of(line) instanceof ScriptReader.Statement setting) {
           succeeded &= console.run(setting, source);
         }
         for (ScriptReader.Statement written : statements.feed(line)) {

@@ -176,29 +176,6 @@ class DumpCommandTest {
   }
 
   @Test
-  void dumpsOfBothFormatsRestoreAnIndexWhoseFunctionNeedsASearchPath() {
-    String old = folder.resolve("old").toString();
-    out(
-        old,
-        "-e",
-        """
-        -- PhenixDB dump. Load it into an empty database: ./phenix sql DATABASE -f FILE
-        SET SCHEMA main;
-        CREATE FUNCTION main.f(x int) RETURNS int LANGUAGE plpgsql IMMUTABLE AS $body$BEGIN RETURN g(x); END$body$;
-        CREATE FUNCTION main.g(x int) RETURNS int LANGUAGE sql IMMUTABLE AS $body$SELECT x + 1$body$;
-        CREATE TABLE main.t (n INTEGER);
-        INSERT INTO main.t VALUES (1);
-        CREATE UNIQUE INDEX t_f ON main.t ((f(n)));
-        -- End of the dump.
-        """);
-    String dump = out(old, "-e", ".dump");
-    String copy = folder.resolve("copy").toString();
-    out(copy, "-e", dump);
-    assertEquals(dump, out(copy, "-e", ".dump"));
-    assertTrue(run("mem:", "-e", dump + "CREATE INDEX ON t (f(n + 1))").err().contains("42883"));
-  }
-
-  @Test
   void aUserWhoSeesOnlySomeRowsGetsNoDump() {
     Path file = folder.resolve("dump.sql");
     Run run =

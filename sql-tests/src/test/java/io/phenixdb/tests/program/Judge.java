@@ -109,7 +109,7 @@ final class Judge {
       defersTriggers = true;
       run(ROUNDS_OF_A_COMMIT);
     }
-    Answer first = attempt(sql, actual::agreesWith, "", tables);
+    Answer first = attempt(withSchemas(sql), actual::agreesWith, "", tables);
     if (first.agreesWith(actual)) {
       return new Ruling(Verdict.RIGHT, first);
     }
@@ -139,6 +139,17 @@ final class Judge {
       }
     }
     return new Ruling(wrong ? Verdict.WRONG : Verdict.DEPENDS_ON_THE_ORDER, first);
+  }
+
+  /**
+   * The statement with the schema in the calls of an immutable function, which means the same.
+   * PostgreSQL 15 builds an index with the search path, as we do, but the judge's version does not.
+   */
+  private static String withSchemas(String sql) {
+    int body = sql.matches("(?s)CREATE [^$]* IMMUTABLE .*") ? sql.indexOf("$$") : -1;
+    return body < 0
+        ? sql
+        : sql.substring(0, body) + sql.substring(body).replaceAll("\\bf\\d+\\(", "public.$0");
   }
 
   /** The statement with the source rows of a MERGE in another order. */

@@ -122,6 +122,6 @@ final class Frame {
     PlanningContext acting = options.definer() ? session : session.withUser(site.user());
     return options.settings().containsKey("search_path")
         ? acting
-        : acting.inside(new DefinitionScope(site.schemas(), definition().id(), site.restricted()));
+        : acting.inside(new DefinitionScope(site.schemas(), definition().id()));
   }
 }

@@ -55,7 +55,6 @@ public final class Target implements AutoCloseable {
           DriverManager.getConnection(url),
           "SET catalog_names = 'postgresql'",
           "SET search_path = 'public'",
-          "SET check_function_bodies = off",
           "SET timezone = 'UTC'",
           "SET intervalstyle = 'postgres'",
           "SET datestyle = 'ISO, YMD'",

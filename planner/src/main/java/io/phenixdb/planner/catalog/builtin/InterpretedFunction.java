@@ -46,9 +46,8 @@ public record InterpretedFunction(
    *
    * @param user whose privileges the definition is read with
    * @param schemas where the names in the function's body are looked up
-   * @param restricted whether the body must name the schemas of the users' functions that it calls
    */
-  public record Site(String user, List<String> schemas, boolean restricted) {}
+  public record Site(String user, List<String> schemas) {}
 
   @Override
   public String name() {

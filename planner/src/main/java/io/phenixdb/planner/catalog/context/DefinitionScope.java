@@ -23,24 +23,22 @@ import org.jspecify.annotations.Nullable;
  *
  * @param schemas searched in this order
  * @param objectId the id of the definition; for a policy or a constraint, that of its table
- * @param restricted whether a body must name the schemas of the users' functions that it calls
  */
-public record DefinitionScope(List<String> schemas, long objectId, boolean restricted) {
+public record DefinitionScope(List<String> schemas, long objectId) {
   public DefinitionScope {
     schemas = schemas.stream().distinct().toList();
   }
 
   /** The scope of a view, or of the policies and constraints of a table. */
   public static DefinitionScope of(QualifiedName name, long objectId) {
-    return new DefinitionScope(List.of(name.schema(), Catalog.DEFAULT_SCHEMA), objectId, false);
+    return new DefinitionScope(List.of(name.schema(), Catalog.DEFAULT_SCHEMA), objectId);
   }
 
   /** The scope of the body of a function that this definition calls. */
   public DefinitionScope calling(FunctionDefinition function) {
     return new DefinitionScope(
         Stream.concat(Stream.of(function.name().schema()), schemas.stream()).toList(),
-        function.id(),
-        restricted);
+        function.id());
   }
 
   /** Whether a catalog object existed when the definition was written. */

@@ -44,11 +44,6 @@ public interface SessionFacts {
     throw withoutSession();
   }
 
-  /** The setting check_function_bodies. */
-  default boolean checksFunctionBodies() {
-    return false;
-  }
-
   /** The session's time zone. */
   default ZoneId zone() {
     return ZoneOffset.UTC;

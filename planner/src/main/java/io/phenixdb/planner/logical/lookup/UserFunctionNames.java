@@ -4,13 +4,11 @@ import io.phenixdb.parser.tree.BuiltInName;
 import io.phenixdb.planner.catalog.context.DefinitionScope;
 import io.phenixdb.planner.catalog.context.PlanningContext;
 import io.phenixdb.planner.logical.operator.BuiltInNames;
-import io.phenixdb.planner.syntax.error.StatementErrors;
 import io.phenixdb.storage.catalog.Binding;
 import io.phenixdb.storage.catalog.Catalog;
 import io.phenixdb.storage.catalog.FunctionDefinition;
 import io.phenixdb.storage.catalog.QualifiedName;
 import io.phenixdb.storage.catalog.Reference;
-import io.phenixdb.storage.error.SqlState;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -60,15 +58,6 @@ public final class UserFunctionNames {
     }
     if (definition == null) {
       return withLaterSchemas(found, context);
-    }
-    if (definition.restricted() && !BuiltInNames.contains(names.getFirst())) {
-      throw StatementErrors.at(
-          node,
-          SqlState.UNDEFINED_FUNCTION,
-          "function %s does not exist in pg_catalog, the search path of CREATE INDEX"
-              .formatted(names.getFirst()),
-          "write %s, or give the function that calls it a SET search_path clause"
-              .formatted(found.getFirst().name()));
     }
     boolean hidesBuiltIn =
         definition.isNewerThan(found.getFirst())

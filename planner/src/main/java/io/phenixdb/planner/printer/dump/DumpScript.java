@@ -318,16 +318,7 @@ public final class DumpScript {
   }
 
   private void indexes(TableDefinition table) {
-    boolean callsFunctions =
-        table.columns().stream()
-            .anyMatch(column -> column.isHidden() && catalog.callsFunction(table, column));
-    if (callsFunctions) {
-      add("SET check_function_bodies = off");
-    }
     new TableStatements(table, catalog).indexes().forEach(statement -> add(table, statement));
-    if (callsFunctions) {
-      add("RESET check_function_bodies");
-    }
   }
 
   private void rules() {

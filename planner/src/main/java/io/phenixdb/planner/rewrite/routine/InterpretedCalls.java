@@ -198,9 +198,7 @@ public final class InterpretedCalls {
     return new InterpretedFunction(
         function,
         shape,
-        scope == null
-            ? null
-            : new InterpretedFunction.Site(context.user(), scope.schemas(), scope.restricted()));
+        scope == null ? null : new InterpretedFunction.Site(context.user(), scope.schemas()));
   }
 
   /** The arguments of a call, in the order and the types of the function's inputs. */

@@ -120,7 +120,7 @@ final class GeneratedValues {
             });
     Expression value =
         planning.storedExpression(
-            column.isHidden() ? StoredExpression.ofIndex(table, text, false) : text, table);
+            column.isHidden() ? StoredExpression.ofIndex(table, text) : text, table);
     return column.isIndexTerms() ? terms(value, column) : value;
   }
 

@@ -5,7 +5,6 @@ import io.phenixdb.planner.catalog.context.PlanningContext;
 import io.phenixdb.storage.catalog.Binding;
 import io.phenixdb.storage.catalog.FunctionDefinition;
 import io.phenixdb.storage.catalog.TableDefinition;
-import java.util.List;
 import java.util.function.UnaryOperator;
 import org.apache.calcite.sql.SqlCall;
 import org.apache.calcite.sql.SqlKind;
@@ -49,12 +48,10 @@ public final class StoredExpression extends SqlSpecialOperator {
 
   /**
    * The tree of an index's text. No function that it calls follows the session's search path, not
-   * even for a temporary table. See {@link DefinitionScope#restricted}.
+   * even for a temporary table.
    */
-  public static SqlNode ofIndex(TableDefinition table, SqlNode text, boolean restricted) {
-    List<String> schemas = DefinitionScope.of(table.name(), table.id()).schemas();
-    return in(
-        context -> context.inside(new DefinitionScope(schemas, table.id(), restricted)), text);
+  public static SqlNode ofIndex(TableDefinition table, SqlNode text) {
+    return in(context -> context.inside(DefinitionScope.of(table.name(), table.id())), text);
   }
 
   /** The default of a function's parameter. */

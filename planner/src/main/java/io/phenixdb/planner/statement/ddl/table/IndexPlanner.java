@@ -14,8 +14,6 @@ import io.phenixdb.planner.statement.ddl.scope.Options;
 import io.phenixdb.planner.syntax.Calls;
 import io.phenixdb.planner.syntax.Trees;
 import io.phenixdb.planner.syntax.error.StatementErrors;
-import io.phenixdb.planner.syntax.stored.StoredExpression;
-import io.phenixdb.storage.catalog.Catalog;
 import io.phenixdb.storage.catalog.CatalogChange;
 import io.phenixdb.storage.catalog.IndexClauses;
 import io.phenixdb.storage.catalog.IndexDefinition;
@@ -244,30 +242,11 @@ public record IndexPlanner(DdlScope scope) {
   }
 
   /** Computes columns for the rows that exist, and checks the unique keys over them. */
-  private Command.Fill filling(TableDefinition table, List<String> columns) {
+  private static Command.Fill filling(TableDefinition table, List<String> columns) {
     return StatementTree.fill(
         table.name(),
         columns.stream().collect(Collectors.toMap(column -> column, _ -> Trees.defaultValue())),
-        now -> trials(Objects.requireNonNull(now.table(table.id())), columns, now));
-  }
-
-  /**
-   * Conditions that are true unless a function's body needs a search path, which PostgreSQL does
-   * not give it here. The keys are computed apart, because a body may handle that error.
-   */
-  private List<SqlNode> trials(TableDefinition table, List<String> columns, Catalog now) {
-    return columns.stream()
-        .map(name -> table.columns().get(table.columnOrdinal(name)))
-        .filter(column ->
-            scope.context().session().checksFunctionBodies() && now.callsFunction(table, column))
-        .map(column ->
-            StoredExpression.of(table.id(), Objects.requireNonNull(column.generationSql())))
-        .map(text ->
-            Trees.call(
-                Trees.name("pg_catalog", "num_nulls"),
-                List.of(StoredExpression.ofIndex(table, text, true))))
-        .map(nulls -> Trees.less(nulls, Trees.number(2)))
-        .toList();
+        _ -> List.of());
   }
 
   /** The name of an index: the text's, or {@code table_column_idx} made unique. */
