@@ -204,6 +204,12 @@ final class ForwardingSession implements TransactionalSession {
     control(Operation.SET_OPTION, name, value);
   }
 
+  /** The leader does not report a version. */
+  @Override
+  public long settingsVersion() {
+    return -1;
+  }
+
   /**
    * PostgreSQL's protocol asks for several settings after each statement, so the leader's are kept.
    */
