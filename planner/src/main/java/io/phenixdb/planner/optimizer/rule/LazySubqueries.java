@@ -100,7 +100,9 @@ public final class LazySubqueries extends RexShuttle {
     }
     boolean sorted =
         rel instanceof Project project
-            && !project.getProjects().stream().allMatch(RexUtil::isDeterministic)
+            && project.getProjects().stream()
+                .anyMatch(item ->
+                    !RexUtil.isDeterministic(item) && RexUtil.SubQueryFinder.find(item) != null)
             && Plans.has(project.getInput(), Sort.class);
     RelNode lazy =
         rel.accept(new LazySubqueries(rel, parameters, sorted ? Guard.LIMIT : Guard.NONE));
