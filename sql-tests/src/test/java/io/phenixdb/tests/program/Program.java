@@ -9,6 +9,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
 import java.util.function.Supplier;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -65,14 +66,20 @@ record Program(List<String> statements, List<String> tables) {
     return new Program(statements, world.leaves().stream().map(Relation::name).toList());
   }
 
-  /** The statement with another spelling of a table. The other database does not exist. */
+  /**
+   * The statement with another spelling of a table. The other database does not exist. It is not
+   * named in an assignment, because SQL leaves open whether its error or that of RETURNING is
+   * raised.
+   */
   private static String spelled(Terms terms, String statement) {
     Draw draw = terms.draw();
-    return !terms.world().has(Feature.SPELLINGS) || draw.chance(70)
-        ? statement
-        : TABLE
-            .matcher(statement)
-            .replaceFirst(draw.of("public.$0", "\"$0\"", "PUBLIC.\"$0\"", "elsewhere.public.$0"));
+    Matcher table = TABLE.matcher(statement);
+    if (!terms.world().has(Feature.SPELLINGS) || draw.chance(70)) {
+      return statement;
+    }
+    String spelling = draw.of("public.$0", "\"$0\"", "PUBLIC.\"$0\"", "elsewhere.public.$0");
+    boolean afterSet = table.find() && statement.substring(0, table.start()).contains(" SET ");
+    return table.replaceFirst(afterSet ? spelling.replace("elsewhere.", "") : spelling);
   }
 
   private static boolean isWork(String statement) {

@@ -82,6 +82,10 @@ record Routines(Draw draw, World world, Terms terms, Writes writes, Blocks block
                 : writing && draw.chance(30)
                     ? writes.statement(scope, 1)
                     : terms.query(scope.atMost(Calls.READING), 1);
+    // PostgreSQL may inline a bare call, and then a STABLE callee misses the statement's writes.
+    if (routine.calls() == Calls.READING && last.matches("(?s)(?!.* FROM ).*\\bf\\d+\\(.*")) {
+      last += " LIMIT 1";
+    }
     String first =
         !writing
             ? ""
