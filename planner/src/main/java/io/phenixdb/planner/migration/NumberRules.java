@@ -124,14 +124,12 @@ final class NumberRules {
   }
 
   /**
-   * The average was the exact sum as a DOUBLE, divided by the count. The quotient reads its
-   * argument twice, so it is used only where a sum of DOUBLE values could lose digits of ordinary
-   * values.
+   * The average was the exact sum as a DOUBLE, divided by the count. A volatile argument must not
+   * be read twice, so its values are summed as DOUBLE values.
    */
   private static void averageOfIntegers(Site site) {
     SqlNode argument = site.operands.getFirst();
-    if (site.type(0).kind() == TypeKind.BIGINT
-        && RexUtil.isDeterministic(Objects.requireNonNull(site.trace.value(argument)))) {
+    if (RexUtil.isDeterministic(Objects.requireNonNull(site.trace.value(argument)))) {
       site.edit(
           site.node,
           each ->
