@@ -179,9 +179,14 @@ record ShardFiles(StorageDatabase.Parts first) {
     }
   }
 
-  /** Deletes the files of a group that was removed, and is closed. */
-  void delete(int number) {
+  /**
+   * Deletes the files of a group that was removed, and is closed. Closing keeps them mapped for all
+   * live snapshots, but none of those reads a removed group.
+   */
+  void delete(StorageDatabase group) {
+    int number = group.parts().shard().number();
     if (first.directory() instanceof DatabaseDirectory root) {
+      requireNonNull(group.parts().directory()).mappings().close();
       try {
         delete(root.disk(), Sharding.folder(root.path(), number));
         if (folder(first.options().coldDirectory(), number) instanceof Path cold) {
@@ -193,11 +198,16 @@ record ShardFiles(StorageDatabase.Parts first) {
     }
   }
 
+  /**
+   * Deletes a file, or a folder with all that it holds. A power failure brings none of a folder's
+   * files back, where a later group would take an old log for its own.
+   */
   static void delete(Disk disk, Path path) throws IOException {
     if (disk.isFolder(path)) {
       for (Path entry : disk.entries(path)) {
         delete(disk, entry);
       }
+      disk.syncFolder(path);
     }
     if (disk.exists(path)) {
       disk.delete(path);

@@ -24,7 +24,6 @@ import java.util.concurrent.locks.ReentrantReadWriteLock;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -40,7 +39,10 @@ final class Shards implements ShardControl, ShardSet {
   private final ShardCoordinator coordinator;
   private final RowMoves moves;
 
-  /** Exclusive for changes of the list of shards; shared by backups and branches. */
+  /**
+   * Exclusive for changes of the list of shards; shared by backups, branches and work on drained
+   * groups.
+   */
   private final ReadWriteLock changing = new ReentrantReadWriteLock();
 
   private volatile List<StorageDatabase> engines;
@@ -99,8 +101,19 @@ final class Shards implements ShardControl, ShardSet {
 
   @Override
   public void runOn(int shard, Consumer<ShardEngine> work) {
-    if (engine(shard) instanceof StorageDatabase engine) {
-      work.accept(engine);
+    // No snapshot protects a drained group from its removal.
+    boolean drained = shard > layout().usedGroups();
+    if (drained) {
+      changing.readLock().lock();
+    }
+    try {
+      if (engine(shard) instanceof StorageDatabase engine) {
+        work.accept(engine);
+      }
+    } finally {
+      if (drained) {
+        changing.readLock().unlock();
+      }
     }
   }
 
@@ -243,7 +256,7 @@ final class Shards implements ShardControl, ShardSet {
       all.subList(0, count + 1).forEach(StorageDatabase::checkpoint);
       all.subList(count + 1, all.size()).forEach(ShardFiles::endArchive);
       closeAbove(count);
-      IntStream.range(count + 1, all.size()).forEach(files::delete);
+      all.subList(count + 1, all.size()).forEach(files::delete);
     }
   }
 
