@@ -21,9 +21,9 @@ final class StorageProperties {
     "SET UNLOGGED"
   };
 
-  /** ALTER TABLE sets these for a view. */
-  private static final String[] VIEW_OPTIONS = {
-    "SECURITY_BARRIER", "SECURITY_INVOKER", "CHECK_OPTION"
+  /** The options of views and tables that have an effect. */
+  private static final String[] EFFECTIVE_OPTIONS = {
+    "SECURITY_BARRIER", "SECURITY_INVOKER", "CHECK_OPTION", "TENANT_COLUMN"
   };
 
   private final StringBuilder rest;
@@ -90,9 +90,18 @@ final class StorageProperties {
     } else {
       property = cursor.takeAny(TABLE_PROPERTIES);
     }
-    boolean sees =
-        property != null && (!property.endsWith("(") || cursor.takeAny(VIEW_OPTIONS) == null);
+    boolean sees = property != null && (!property.endsWith("(") || !hasEffectiveOption(cursor));
     cursor.reset(start);
     return sees;
+  }
+
+  private static boolean hasEffectiveOption(TokenCursor cursor) {
+    do {
+      if (cursor.takeAny(EFFECTIVE_OPTIONS) != null) {
+        return true;
+      }
+      String unused = cursor.until(",", ")");
+    } while (cursor.take(","));
+    return false;
   }
 }

@@ -24,6 +24,8 @@ import org.jspecify.annotations.Nullable;
  *     type} does not tell it; else null
  * @param declaresPrecision whether a time or timestamp was declared with its default of six
  *     fractional digits
+ * @param tenant whether its table declares it as the {@linkplain Catalog#tenantColumn tenant
+ *     column}
  */
 public record ColumnDefinition(
     int id,
@@ -39,7 +41,8 @@ public record ColumnDefinition(
     @Nullable String initial,
     @Nullable Collation collation,
     @Nullable String declaredType,
-    @NotSent boolean declaresPrecision) {
+    @NotSent boolean declaresPrecision,
+    @NotSent boolean tenant) {
 
   /** The {@link #declaredType} of VARCHAR without a length, which is otherwise shown as text. */
   public static final String VARCHAR = "varchar";
@@ -93,6 +96,7 @@ public record ColumnDefinition(
         null,
         null,
         null,
+        false,
         false);
   }
 
@@ -102,6 +106,11 @@ public record ColumnDefinition(
       copy.declaredType = typeName;
       copy.declaresPrecision = precision;
     });
+  }
+
+  /** The column as the declared tenant column of its table, or not. */
+  public ColumnDefinition asTenant(boolean other) {
+    return changed(copy -> copy.tenant = other);
   }
 
   /** The column with or without NOT NULL. */
@@ -225,6 +234,7 @@ public record ColumnDefinition(
     @Nullable Collation collation = ColumnDefinition.this.collation;
     @Nullable String declaredType = ColumnDefinition.this.declaredType;
     boolean declaresPrecision = ColumnDefinition.this.declaresPrecision;
+    boolean tenant = ColumnDefinition.this.tenant;
   }
 
   private ColumnDefinition changed(Consumer<Copy> change) {
@@ -244,6 +254,7 @@ public record ColumnDefinition(
         copy.initial,
         copy.collation,
         copy.declaredType,
-        copy.declaresPrecision);
+        copy.declaresPrecision,
+        copy.tenant);
   }
 }

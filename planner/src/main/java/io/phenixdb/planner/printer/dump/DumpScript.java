@@ -373,6 +373,7 @@ public final class DumpScript {
           }
         }
       }
+      statements.tenant().forEach(statement -> add(table, statement));
       statements.tiering().forEach(statement -> add(table, statement));
       if (table.tiering() instanceof TieringDefinition tiering && !statements.hasAge(tiering)) {
         steps.add(

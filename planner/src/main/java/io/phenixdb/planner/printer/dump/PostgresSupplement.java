@@ -84,6 +84,7 @@ public record PostgresSupplement(TableDefinition table, Catalog catalog) {
             statements.tierPolicies().stream()
                 .anyMatch(policy -> policy.target().equals(tier.place())))
         .forEach(tier -> all.add(DdlText.of(tier)));
+    all.addAll(statements.tenant());
     statements.tiering().forEach(all::add);
     return Stream.concat(
             omissions().stream().map(DumpStep::warning), all.stream().map(DumpStep::of))

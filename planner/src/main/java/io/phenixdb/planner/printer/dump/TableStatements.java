@@ -66,6 +66,13 @@ record TableStatements(TableDefinition table, Catalog catalog) {
         .toList();
   }
 
+  /** The declaration of the tenant column, if there is one. */
+  List<String> tenant() {
+    return Stream.ofNullable(DdlText.tenantOption(table))
+        .map(option -> alter("SET " + option))
+        .toList();
+  }
+
   /** The TIERING clause and the tier policies. */
   List<String> tiering() {
     List<String> statements = new ArrayList<>();

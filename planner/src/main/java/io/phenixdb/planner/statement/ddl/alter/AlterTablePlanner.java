@@ -43,6 +43,7 @@ import io.phenixdb.planner.statement.ddl.table.GenerationPlanner;
 import io.phenixdb.planner.statement.ddl.table.LineagePlanner;
 import io.phenixdb.planner.statement.ddl.table.PartitionedRelation;
 import io.phenixdb.planner.statement.ddl.table.TableDraft;
+import io.phenixdb.planner.statement.ddl.table.TenantOption;
 import io.phenixdb.planner.statement.ddl.table.TieringPlanner;
 import io.phenixdb.planner.statement.ddl.table.ValidTimePlanner;
 import io.phenixdb.planner.syntax.Calls;
@@ -138,6 +139,7 @@ public record AlterTablePlanner(DdlScope scope) {
         || !statement.actions.stream()
             .allMatch(action ->
                 action instanceof SetRowSecurity
+                    || action instanceof SetViewOptions
                     || (RenamePlanner.renames(action) && found.continuous() == null))) {
       var unused = scope.names().filledByUsers(statement.table);
     }
@@ -219,6 +221,7 @@ public record AlterTablePlanner(DdlScope scope) {
     for (SqlNode action : statement.actions) {
       apply(alteration, action);
     }
+    TenantOption.requireType(alteration.draft, statement);
     alteration.after.addAll(new RowTypeUsers(scope, alteration.draft.definition()).changes());
     alteration.onlyRenames =
         statement.actions.stream()
@@ -405,6 +408,7 @@ public record AlterTablePlanner(DdlScope scope) {
           ForeignAlterations.setType(scope, alteration, set);
       case SetColumnType set -> new ColumnTypePlanner(scope).change(alteration, set);
       case SetLineage set -> new LineagePlanner(scope, alteration.draft).alter(set);
+      case SetViewOptions set -> TenantOption.apply(alteration.draft, set.options, set.reset);
       case SetTiering set -> setTiering(alteration.draft, set);
       case SetDistribution set ->
           alteration.after.add(

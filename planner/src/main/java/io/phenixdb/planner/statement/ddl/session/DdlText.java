@@ -30,6 +30,7 @@ import io.phenixdb.storage.catalog.SearchIndexDefinition;
 import io.phenixdb.storage.catalog.SequenceDefinition;
 import io.phenixdb.storage.catalog.SystemVersioning;
 import io.phenixdb.storage.catalog.TableDefinition;
+import io.phenixdb.storage.catalog.TenantColumns;
 import io.phenixdb.storage.catalog.TextIndexDefinition;
 import io.phenixdb.storage.catalog.TierDefinition;
 import io.phenixdb.storage.catalog.TierPolicy;
@@ -140,6 +141,13 @@ public record DdlText(Catalog catalog) {
         + (tiering == null ? "" : ' ' + tiering(table, tiering))
         + (versioning == null ? "" : " WITH SYSTEM VERSIONING" + ages(versioning))
         + (distribution(table) instanceof String clause ? ' ' + clause : "");
+  }
+
+  /** The option that declares the tenant column of a table, in parentheses; null without one. */
+  public static @Nullable String tenantOption(TableDefinition table) {
+    return TenantColumns.declared(table) instanceof ColumnDefinition column
+        ? "(" + TenantColumns.OPTION + " = " + ObjectText.literal(column.name()) + ")"
+        : null;
   }
 
   /** The DISTRIBUTED clause of a table, or null if it has none that can be written. */

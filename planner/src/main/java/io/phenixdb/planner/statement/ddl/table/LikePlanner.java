@@ -167,7 +167,8 @@ final class LikePlanner {
         null,
         column.collation(),
         column.declaredType(),
-        column.declaresPrecision());
+        column.declaresPrecision(),
+        false);
   }
 
   private @Nullable SequenceDefinition sequence(ColumnDefinition column) {
