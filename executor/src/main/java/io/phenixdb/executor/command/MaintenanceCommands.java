@@ -6,17 +6,13 @@ import io.phenixdb.executor.operator.PlanRunner;
 import io.phenixdb.executor.operator.SystemTables;
 import io.phenixdb.executor.session.CommandContext;
 import io.phenixdb.executor.session.Outcome;
-import io.phenixdb.executor.session.PreparedStatement;
 import io.phenixdb.executor.value.codec.DatetimeInput;
 import io.phenixdb.executor.value.codec.DefinitionConstants;
-import io.phenixdb.parser.tree.Identifiers;
 import io.phenixdb.planner.catalog.context.GeneratedKeys;
 import io.phenixdb.planner.catalog.context.PlanningContext;
 import io.phenixdb.planner.plan.command.Command;
 import io.phenixdb.planner.plan.command.PlannedStatement.ResultColumn;
 import io.phenixdb.storage.catalog.Catalog;
-import io.phenixdb.storage.catalog.SearchIndexDefinition;
-import io.phenixdb.storage.catalog.TableDefinition;
 import io.phenixdb.storage.catalog.TierPlace;
 import io.phenixdb.storage.catalog.access.AccessControl;
 import io.phenixdb.storage.column.batch.Batch;
@@ -131,41 +127,11 @@ record MaintenanceCommands(
     return new Outcome(Outcome.DONE.updateCount(), List.of(), warnings);
   }
 
-  /**
-   * Erases deleted rows from the files, and warns of each place that still holds them. Search
-   * indexes are built again, because they only mark their deleted entries.
-   */
   Outcome erase(Command.Erase erase, CommandContext context) {
     DatabaseCommands.requireNoTransaction("VACUUM FULL", context);
-    Catalog catalog = context.engine().catalog();
-    List<TableDefinition> tables =
-        erase.tables().isEmpty()
-            ? catalog.tables().values().stream()
-                .filter(table -> !table.name().schema().startsWith(Catalog.TEMPORARY_SCHEMA_PREFIX))
-                .toList()
-            : erase.tables();
-    List<String> places = new ArrayList<>(List.of("earlier backups and branches"));
-    for (TableDefinition table : tables) {
-      Stream.<SearchIndexDefinition>concat(
-              catalog.textIndexesOf(table.id()).stream(),
-              catalog.vectorIndexesOf(table.id()).stream())
-          .forEach(index -> reindex(index, context));
-      if (table.versioning() != null) {
-        places.add(
-            "the history of table " + table.name() + ", unless DELETE HISTORY has removed them");
-      }
-    }
-    places.addAll(context.engine().erase(tables, context.activity().cancellation()::check));
+    List<String> places = new ErasureRun(context).run(erase.tables());
     analyze(new Command.Analyze(erase.tables()), context);
     return Outcome.warning("deleted rows remain in " + String.join("; in ", places));
-  }
-
-  private static void reindex(SearchIndexDefinition index, CommandContext context) {
-    String name =
-        Identifiers.text(index.name().schema()) + "." + Identifiers.text(index.name().name());
-    try (PreparedStatement statement = context.session().prepareOnce("REINDEX INDEX " + name)) {
-      statement.execute(List.of(), 0, 0).close();
-    }
   }
 
   Outcome rotateEncryptionKey(CommandContext context) {

@@ -1,14 +1,14 @@
 package io.phenixdb.executor.database;
 
+import static io.phenixdb.executor.database.MarkerSearch.SECRET;
+import static io.phenixdb.executor.database.MarkerSearch.holders;
 import static io.phenixdb.executor.database.Sessions.assertState;
 import static io.phenixdb.executor.database.Sessions.rows;
 import static io.phenixdb.executor.database.Sessions.run;
 import static io.phenixdb.executor.database.Sessions.value;
-import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.github.luben.zstd.ZstdInputStream;
 import io.phenixdb.executor.EmbeddedDatabase;
 import io.phenixdb.executor.session.Database;
 import io.phenixdb.executor.session.DatabaseOptions;
@@ -17,20 +17,20 @@ import io.phenixdb.executor.session.Result;
 import io.phenixdb.executor.session.Session;
 import io.phenixdb.storage.engine.HotMemory;
 import io.phenixdb.storage.error.SqlState;
-import java.io.ByteArrayInputStream;
 import java.io.IOException;
-import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
-import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * VACUUM FULL removes the bytes of deleted rows from the files. Each test first finds the marker
@@ -38,11 +38,6 @@ import org.junit.jupiter.api.io.TempDir;
  */
 @Tag("long")
 class ErasureTest {
-  /** Keys and terms store their first bytes apart, so only the end of the secret is sought. */
-  private static final String MARKER = "wuxqzolamkj";
-
-  private static final String SECRET = "zyxzyxzyx" + MARKER;
-  private static final String ZSTD_MAGIC = "\u0028\u00B5\u002F\u00FD";
   private static final String ONLY_COPIES = "deleted rows remain in earlier backups and branches";
 
   @TempDir Path folder;
@@ -64,36 +59,6 @@ class ErasureTest {
         Result result = statement.execute(List.of(), 0, 0)) {
       return String.join("\n", result.warnings());
     }
-  }
-
-  /** The folders and files directly in a folder that hold the marker, compressed or not. */
-  private static Set<String> holders(Path root) throws IOException {
-    Set<String> found = new TreeSet<>();
-    try (Stream<Path> paths = Files.walk(root)) {
-      for (Path file : paths.filter(Files::isRegularFile).toList()) {
-        if (holdsMarker(Files.readAllBytes(file))) {
-          found.add(root.relativize(file).getName(0).toString());
-        }
-      }
-    }
-    return found;
-  }
-
-  private static boolean holdsMarker(byte[] bytes) {
-    String text = new String(bytes, ISO_8859_1);
-    StringBuilder unpacked = new StringBuilder(text);
-    for (int at = text.indexOf(ZSTD_MAGIC); at >= 0; at = text.indexOf(ZSTD_MAGIC, at + 1)) {
-      try (InputStream frame =
-          new ZstdInputStream(new ByteArrayInputStream(bytes, at, bytes.length - at))) {
-        byte[] piece = new byte[1 << 16];
-        for (int length = frame.read(piece); length > 0; length = frame.read(piece)) {
-          unpacked.append(new String(piece, 0, length, ISO_8859_1));
-        }
-      } catch (IOException _) {
-        // What follows a frame is no frame.
-      }
-    }
-    return unpacked.indexOf(MARKER) >= 0;
   }
 
   private void assertErased(Session session) throws IOException {
@@ -256,6 +221,126 @@ class ErasureTest {
       run(reader, "COMMIT");
       assertEquals(ONLY_COPIES, vacuum(session, "note"));
       assertErased(session);
+    }
+  }
+
+  private Database openWithFeed() throws IOException {
+    Files.createDirectories(directory());
+    Files.writeString(directory().resolve("settings.properties"), "change_feed = on\n");
+    return open();
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"", "DISTRIBUTED BY (id)"})
+  void theChangeFeedLosesWhatItsConsumersHaveReadAndLateReadersAreTold(String place)
+      throws Exception {
+    String changes = "SELECT count(*) FROM TABLE(CHANGES('%s', AFTER => %s))";
+    String newest = "SELECT max(commit_id) FROM TABLE(CHANGES('note'))";
+    Object first;
+    Object deletion;
+    try (Database database = openWithFeed();
+        Session session = database.connect("me")) {
+      if (!place.isEmpty()) {
+        run(session, "ALTER DATABASE ADD SHARDS 2");
+      }
+      runAll(
+          session,
+          """
+          CREATE TABLE note (id INT PRIMARY KEY, body TEXT) %1$s; CREATE TABLE other (id INT, body TEXT) %1$s;
+          BEGIN; INSERT INTO note VALUES (1, 'SECRET'), (2, 'tea'), (3, 'chess');
+          INSERT INTO other SELECT n, repeat(md5(n::text), 4) FROM generate_series(1, 30000) AS n; COMMIT\
+          """
+              .formatted(place));
+      first = value(session, newest);
+      runAll(
+          session,
+          "ADVANCE CONSUMER 'mail' ON note TO " + first + "; DELETE FROM note WHERE id = 1");
+      deletion = value(session, newest);
+      run(session, "INSERT INTO note VALUES (4, 'go')");
+      assertTrue(vacuum(session, "note").contains("the change feed of table main.note"));
+      assertEquals(
+          2L, value(session, "SELECT count(*) FROM TABLE(CHANGES('note', CONSUMER => 'mail'))"));
+      run(session, "ADVANCE CONSUMER 'mail' ON note TO " + deletion);
+      assertEquals(ONLY_COPIES, vacuum(session, "note"));
+      assertErased(session);
+      run(session, "INSERT INTO note VALUES (5, 'golf')");
+    }
+    try (Database database = open();
+        Session session = database.connect("me")) {
+      assertEquals(2L, value(session, changes.formatted("note", deletion)));
+      assertEquals(2L, value(session, changes.formatted("note", 0)));
+      assertEquals(30_000L, value(session, changes.formatted("other", 0)));
+      assertState(
+          SqlState.OBJECT_NOT_IN_PREREQUISITE_STATE,
+          () -> rows(session, changes.formatted("note", first)));
+      assertEquals(List.of(), rows(session, "CHECK DATABASE"));
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "TRUNCATE note",
+        "DROP TABLE note",
+        "ALTER TABLE note DROP body",
+        "ALTER TABLE note ALTER body TYPE INT USING 1",
+        "UPDATE note SET body = NULL"
+      })
+  void everyWayOfRemovingAValueLeavesTheChangeFeed(String removal) throws Exception {
+    try (Database database = openWithFeed();
+        Session session = database.connect("me")) {
+      runAll(
+          session,
+          "CREATE TABLE note (id INT, body TEXT); INSERT INTO note VALUES (1, 'SECRET'); CHECKPOINT");
+      assertTrue(holders(directory()).contains("journal"));
+      run(session, removal);
+      assertEquals(ONLY_COPIES, vacuum(session, ""));
+      assertErased(session);
+    }
+  }
+
+  @Test
+  void materializedViewsAreNamedAndCanBeErased() throws Exception {
+    try (Database database = openWithFeed();
+        Session session = database.connect("me")) {
+      runAll(
+          session,
+          """
+          CREATE TABLE visit (at TIMESTAMP NOT NULL, who TEXT);
+          INSERT INTO visit VALUES ('2026-01-01', 'SECRET'), ('2026-01-01', 'bob');
+          CREATE VIEW people AS SELECT who FROM visit; CREATE MATERIALIZED VIEW kept AS SELECT * FROM people;
+          CREATE MATERIALIZED VIEW daily REFRESH CONTINUOUS AS
+            SELECT TIME_BUCKET('1 day', at) AS day, who, count(*) AS n FROM visit GROUP BY 1, 2;
+          REFRESH MATERIALIZED VIEW daily; CHECKPOINT; DELETE FROM visit WHERE who = 'SECRET'\
+          """);
+      String warning = vacuum(session, "visit");
+      assertTrue(
+          warning.contains("view main.kept") && warning.contains("view main.daily"), warning);
+      runAll(session, "REFRESH MATERIALIZED VIEW kept; REFRESH MATERIALIZED VIEW daily");
+      vacuum(session, "visit, kept, daily");
+      assertErased(session);
+    }
+  }
+
+  @Test
+  void erasingOneOfAThousandTenantsReplacesOnlyTheSegmentsThatHeldItsRows() throws Exception {
+    try (Database database = open();
+        Session session = database.connect("me")) {
+      run(session, "CREATE TABLE note (id INT PRIMARY KEY, tenant INT, body TEXT)");
+      runAll(
+          session,
+          """
+          INSERT INTO note SELECT n, n % 1000, CASE n % 1000 WHEN 7 THEN 'SECRET' ELSE 'note' END
+            FROM generate_series(1, 600000) AS n;
+          CLUSTER note BY (tenant); CHECKPOINT; DELETE FROM note WHERE tenant = 7\
+          """);
+      Set<Path> holding = MarkerSearch.files(directory());
+      Set<Path> others = new HashSet<>(filesOf("note"));
+      others.removeIf(file -> holding.contains(file) || !file.toString().endsWith(".seg"));
+      assertTrue(others.size() >= 3, others + " hold no row of the tenant");
+      assertEquals(ONLY_COPIES, vacuum(session, "note"));
+      assertErased(session);
+      assertTrue(filesOf("note").containsAll(others));
     }
   }
 }

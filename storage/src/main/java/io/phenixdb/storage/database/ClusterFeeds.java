@@ -122,6 +122,11 @@ record ClusterFeeds(ClusterShardSet shards) implements FeedSources {
       }
 
       @Override
+      public long erasedUpTo(List<Long> tableIds) {
+        return ask(feed -> feed.erasedUpTo(tableIds));
+      }
+
+      @Override
       public void release() {
         if (conversation != null) {
           conversation.close();

@@ -1,18 +1,23 @@
 package io.phenixdb.storage.database;
 
 import io.phenixdb.storage.catalog.CatalogVersion;
+import io.phenixdb.storage.catalog.ContinuousAggregate;
 import io.phenixdb.storage.catalog.PropertyGraphDefinition;
 import io.phenixdb.storage.catalog.SystemVersioning;
 import io.phenixdb.storage.catalog.TableDefinition;
 import io.phenixdb.storage.database.learning.EdgeLearner;
+import io.phenixdb.storage.log.manifest.DatabaseDirectory;
 import io.phenixdb.storage.table.TableStore;
 import io.phenixdb.storage.table.segment.Segment;
 import io.phenixdb.storage.table.state.DatabaseState;
 import io.phenixdb.storage.table.state.SnapshotRegistry;
-import java.util.ArrayList;
+import io.phenixdb.storage.tier.remote.RemotePlaces;
+import io.phenixdb.storage.transaction.journal.FeedErasure;
+import io.phenixdb.storage.transaction.journal.JournalFolders;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
@@ -26,7 +31,8 @@ import java.util.function.BooleanSupplier;
  *   <li>Delete the learned counts of vertices that are gone, and wait for older snapshots.
  *   <li>End the log file, and make a checkpoint that releases it and the files of graphs.
  *   <li>Rewrite each segment that has deleted rows or dropped columns, and the key files.
- *   <li>Wait until no statement reads the replaced segments, which deletes their files.
+ *   <li>Wait until no statement reads the replaced segments, which deletes their files and objects.
+ *   <li>Rewrite the days of the change feed that have such rows.
  * </ol>
  */
 final class Erasure {
@@ -41,7 +47,6 @@ final class Erasure {
   private final DatabaseState state;
   private final Runnable check;
   private final Set<String> places = new LinkedHashSet<>();
-  private final List<Segment> replaced = new ArrayList<>();
 
   Erasure(StorageDatabase.Parts parts, Runnable check) {
     this.parts = parts;
@@ -49,8 +54,13 @@ final class Erasure {
     this.check = check;
   }
 
-  /** Returns the places that still hold deleted rows of the tables. */
-  List<String> run(List<TableDefinition> tables) {
+  /**
+   * Returns the places that still hold deleted rows of the tables.
+   *
+   * @param consumed as for {@link io.phenixdb.storage.engine.EngineMaintenance#erase}
+   * @param storeRemotely uploads the new objects and deletes the replaced ones
+   */
+  List<String> run(List<TableDefinition> tables, Map<Long, Long> consumed, Runnable storeRemotely) {
     if (parts.learner() instanceof EdgeLearner learner && parts.log().isLeading()) {
       learner.sweep();
     }
@@ -62,6 +72,9 @@ final class Erasure {
       ids.add(table.id());
       if (table.versioning() instanceof SystemVersioning versioning) {
         ids.add(versioning.historyTableId());
+      }
+      if (table.continuous() instanceof ContinuousAggregate aggregate) {
+        ids.add(aggregate.staleTableId());
       }
     }
     for (PropertyGraphDefinition graph : catalog.graphs().values()) {
@@ -81,22 +94,57 @@ final class Erasure {
       parts.checkpointer().checkpoint(); // Saved keys must not be ahead of the segments.
       files.save(state.tables(), parts.log()::sync);
     }
-    if (!await(() -> replaced.stream().allMatch(Segment::isReleased))) {
+    if (!await(replacedFilesAreDeleted())) {
       places.add(SNAPSHOTS);
+    }
+    storeRemotely.run();
+    if (parts.journal() instanceof JournalFeeder journal && journal.feeding()) {
+      eraseChanges(
+          journal, new FeedErasure.Scope(ids, catalog, start, consumers(consumed, journal)));
     }
     addOtherCopies();
     return List.copyOf(places);
   }
 
+  /** Covers the files of dropped tables too, and those that a checkpoint or compaction replaced. */
+  private BooleanSupplier replacedFilesAreDeleted() {
+    BooleanSupplier deleted = parts.checkpointer().files().unlistedAreDeleted();
+    return () -> {
+      if (parts.journal() instanceof JournalFeeder journal) {
+        journal.renewPin();
+      }
+      return deleted.getAsBoolean();
+    };
+  }
+
+  /** A position from before ADD SHARDS is a log index of shard 0; later ones are timestamps. */
+  private static FeedErasure.Consumers consumers(Map<Long, Long> consumed, JournalFeeder journal) {
+    return (tableId, logIndex, timestamp) ->
+        !(consumed.get(tableId) instanceof Long position)
+            || (position > ShardFeeds.MAX_LOG_INDEX
+                ? timestamp <= position
+                : journal.shard() == 0 && logIndex <= position);
+  }
+
+  private void eraseChanges(JournalFeeder journal, FeedErasure.Scope scope) {
+    FeedErasure erasure = new FeedErasure(scope, check);
+    journal.erase(erasure, check);
+    for (long id : erasure.unreadTables()) {
+      if (scope.catalog().table(id) instanceof TableDefinition table) {
+        places.add(
+            "the change feed of table "
+                + table.name()
+                + "; run it again when its consumers have read the deletions");
+      }
+    }
+  }
+
   private void rewrite(TableStore store, long start) {
     Set<Segment> done = new HashSet<>();
-    List<Segment> before = List.copyOf(store.segments());
     while (rewriteNext(store, start, done)) {
       check.run();
     }
-    Set<Segment> after = Set.copyOf(store.segments());
-    before.stream().filter(segment -> !after.contains(segment)).forEach(replaced::add);
-    if (after.stream().anyMatch(segment -> hasRowsDeletedBy(start, store, segment))) {
+    if (store.segments().stream().anyMatch(segment -> hasRowsDeletedBy(start, store, segment))) {
       places.add(SNAPSHOTS);
     }
     SnapshotRegistry.Pin pin = state.snapshots().pin(() -> state.published().timestamp());
@@ -117,9 +165,6 @@ final class Erasure {
       for (Segment segment : before) {
         if (done.add(segment)
             && (hasRowsDeletedBy(start, store, segment) || !segment.hasOnly(table.columnIds()))) {
-          if (parts.depot().isRemote(segment)) {
-            places.add("the object store and its cache, until they drop the replaced objects");
-          }
           parts
               .checkpointer()
               .rewrite(
@@ -144,8 +189,14 @@ final class Erasure {
     if (parts.options().operations().logArchive() != null) {
       places.add("the log archive");
     }
-    if (parts.journal() != null) {
-      places.add("the journal, until journal_keep_days have passed");
+    if (parts.depot().places() instanceof RemotePlaces remote && remote.keepsDeleted()) {
+      places.add(
+          "an object store that is unreachable, or whose objects a copy of the database shares");
+    }
+    if (!(parts.journal() instanceof JournalFeeder journal && journal.feeding())
+        && parts.directory() instanceof DatabaseDirectory directory
+        && directory.disk().exists(JournalFolders.changes(directory.path()))) {
+      places.add("the change feed that was switched off; delete journal/changes");
     }
     if (parts.log().isShared()) {
       places.add("the Raft log and the other nodes");

@@ -2,6 +2,7 @@ package io.phenixdb.storage.database;
 
 import io.phenixdb.storage.engine.EventJournal.TableChanges;
 import io.phenixdb.storage.runtime.protocol.MethodId;
+import io.phenixdb.storage.runtime.protocol.Since;
 import io.phenixdb.storage.transaction.journal.LazyBatches;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -54,6 +55,13 @@ interface FeedSources {
     @MethodId(746734644)
     long completeAfter();
 
+    /** The timestamp up to which the changes of any of some tables are erased, or 0. */
+    @Since(6)
+    @MethodId(2612)
+    default long erasedUpTo(List<Long> tableIds) {
+      return 0;
+    }
+
     /** Ends the reading. Other nodes do not call it. */
     @MethodId(2507)
     default void release() {}
@@ -86,6 +94,11 @@ interface FeedSources {
     @Override
     public long completeAfter() {
       return feeder.completeAfter();
+    }
+
+    @Override
+    public long erasedUpTo(List<Long> tableIds) {
+      return feeder.readFeed(feed -> feed.erasedUpTo(tableIds));
     }
   }
 }

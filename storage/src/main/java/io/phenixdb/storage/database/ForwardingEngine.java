@@ -41,6 +41,7 @@ import io.phenixdb.storage.engine.spi.IndexBuildWait;
 import io.phenixdb.storage.index.key.DerivedIndexInfo;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.LongConsumer;
@@ -224,8 +225,9 @@ abstract class ForwardingEngine implements StorageEngine {
   }
 
   @Override
-  public List<String> erase(List<TableDefinition> tables, Runnable check) {
-    return call(engine -> engine.erase(tables, check));
+  public List<String> erase(
+      List<TableDefinition> tables, Map<Long, Long> consumed, Runnable check) {
+    return call(engine -> engine.erase(tables, consumed, check));
   }
 
   @Override

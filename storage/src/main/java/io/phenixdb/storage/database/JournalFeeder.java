@@ -30,6 +30,8 @@ import io.phenixdb.storage.transaction.journal.AccessRecorder;
 import io.phenixdb.storage.transaction.journal.AuditTrail;
 import io.phenixdb.storage.transaction.journal.ChangeFeed;
 import io.phenixdb.storage.transaction.journal.FedTable;
+import io.phenixdb.storage.transaction.journal.FeedErasure;
+import io.phenixdb.storage.transaction.journal.JournalFolders;
 import io.phenixdb.storage.transaction.journal.UninterruptibleCall;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -39,6 +41,9 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.ReadWriteLock;
+import java.util.concurrent.locks.ReentrantReadWriteLock;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -65,6 +70,7 @@ import org.slf4j.LoggerFactory;
 final class JournalFeeder implements EventJournal, AutoCloseable {
   private static final Logger LOGGER = LoggerFactory.getLogger(JournalFeeder.class);
   private static final int COUNTER_BITS = 20;
+  private static final long READER_WAIT_MILLIS = 200;
 
   private final DatabaseState state;
   private final CommitLog log;
@@ -81,6 +87,11 @@ final class JournalFeeder implements EventJournal, AutoCloseable {
 
   /** Commits up to here may predate this feed, so that no pin has kept their removed rows. */
   private final long recoveredTimestamp;
+
+  /**
+   * Readers of the change feed share it; an erasure has it alone. It is taken before the monitor.
+   */
+  private final ReadWriteLock feedFiles = new ReentrantReadWriteLock();
 
   /** Null until they could be opened. */
   private @Nullable JournalQueues queues;
@@ -240,6 +251,10 @@ final class JournalFeeder implements EventJournal, AutoCloseable {
     }
   }
 
+  int shard() {
+    return place.shard();
+  }
+
   /** The recorder for the reads of transactions, or null if recording is off. */
   @Nullable AccessRecorder recorder() {
     return recorder;
@@ -251,6 +266,13 @@ final class JournalFeeder implements EventJournal, AutoCloseable {
     if (old != null) {
       pin = state.snapshots().pinLocally(timestamp);
       state.snapshots().unpin(old);
+    }
+  }
+
+  /** Keeps the same row versions, but no file that was replaced until now. */
+  synchronized void renewPin() {
+    if (pin instanceof SnapshotRegistry.Pin held) {
+      movePin(held.snapshot());
     }
   }
 
@@ -268,7 +290,60 @@ final class JournalFeeder implements EventJournal, AutoCloseable {
   /** Reads the change feed, which then has all commits that are applied now. */
   <T> T readFeed(Function<ChangeFeed, T> reading) {
     log.sync();
-    return UninterruptibleCall.call(() -> reading.apply(Objects.requireNonNull(fed().feed())));
+    return sharingFeed(() -> reading.apply(Objects.requireNonNull(fed().feed())));
+  }
+
+  private <T> T sharingFeed(Supplier<T> reading) {
+    return UninterruptibleCall.call(() -> {
+      feedFiles.readLock().lock();
+      try {
+        return reading.get();
+      } finally {
+        feedFiles.readLock().unlock();
+      }
+    });
+  }
+
+  /**
+   * Erases changes from the change feed. Commits continue, and are fed afterwards.
+   *
+   * @param check throws when the caller is cancelled
+   */
+  void erase(FeedErasure erasure, Runnable check) {
+    if (readFeed(erasure::plan)) {
+      while (!UninterruptibleCall.call(() -> tryApply(erasure))) {
+        check.run();
+      }
+    }
+  }
+
+  /** False if the feed still has readers. New ones wait only for a moment. */
+  private boolean tryApply(FeedErasure erasure) {
+    try {
+      if (!feedFiles.writeLock().tryLock(READER_WAIT_MILLIS, TimeUnit.MILLISECONDS)) {
+        return false;
+      }
+    } catch (InterruptedException e) {
+      throw new DatabaseException(SqlState.QUERY_CANCELED, "the erasure was interrupted", e);
+    }
+    try {
+      apply(erasure);
+      return true;
+    } catch (IOException e) {
+      throw DiskFailure.of("cannot erase rows from the change feed", e);
+    } finally {
+      feedFiles.writeLock().unlock();
+    }
+  }
+
+  private synchronized void apply(FeedErasure erasure) throws IOException {
+    if (!closed) {
+      JournalQueues open = queues();
+      Path folder = JournalFolders.changes(place.directory());
+      erasure.apply(Objects.requireNonNull(open.feed()), place.encryption(), folder);
+      ChangeFeed feed = ChangeFeed.open(place.encryption(), folder, clock, caughtUp);
+      queues = new JournalQueues(open.audit(), feed, open.accesses());
+    }
   }
 
   /** A timestamp after which the change feed has every commit. */
@@ -510,13 +585,16 @@ final class JournalFeeder implements EventJournal, AutoCloseable {
     if (request.afterIndex() == 0 && from > 0) {
       ChangeFeed.requireCompleteSince(from, completeAfter());
     }
-    UninterruptibleCall.run(
-        () -> Objects.requireNonNull(fed().feed()).read(request, from, consumer));
+    var _ =
+        sharingFeed(() -> {
+          Objects.requireNonNull(fed().feed()).read(request, from, consumer);
+          return true;
+        });
   }
 
   /** What is wrong with the journal. */
   List<String> verify() {
-    return UninterruptibleCall.call(() -> queues().verify());
+    return sharingFeed(() -> queues().verify());
   }
 
   @Override

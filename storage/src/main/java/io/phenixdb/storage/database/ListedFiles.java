@@ -12,6 +12,8 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import org.slf4j.Logger;
@@ -39,6 +41,9 @@ final class ListedFiles {
 
   /** Files whose deletion has failed. Each new manifest tries again. */
   private final Set<FileName> undeleted = new HashSet<>();
+
+  /** Files that are no longer listed, and that a snapshot may still read. */
+  private final Set<FileName> awaitingReaders = ConcurrentHashMap.newKeySet();
 
   private record FileName(Tier tier, String name) {
     /** HOT and WARM segments are in one store, and move between the two without a new file. */
@@ -97,6 +102,12 @@ final class ListedFiles {
     return listed.stream().filter(file -> file.tier() == tier).map(FileName::name).toList();
   }
 
+  /** Tells later whether no snapshot keeps a file any more that is unlisted by now. */
+  BooleanSupplier unlistedAreDeleted() {
+    Set<FileName> now = Set.copyOf(awaitingReaders);
+    return () -> now.stream().noneMatch(awaitingReaders::contains);
+  }
+
   /** Takes the contents of a new manifest. */
   synchronized void replace(List<TableFiles> tables, List<IndexFile> indexes) {
     listed = names(tables, indexes);
@@ -108,7 +119,11 @@ final class ListedFiles {
           remaining.contains(table.tableId()) ? snapshots::whenUnread : snapshots::whenUnpinned;
       for (FileName file : names(List.of(table), List.of())) {
         if (!listed.contains(file)) {
-          later.accept(() -> delete(file));
+          awaitingReaders.add(file);
+          later.accept(() -> {
+            delete(file);
+            awaitingReaders.remove(file);
+          });
         }
       }
     }

@@ -32,7 +32,7 @@ import java.util.stream.IntStream;
 record ShardFeeds(StorageDatabase first, FeedSources sources) {
 
   /** As a timestamp, this is in January 1970. */
-  private static final long MAX_LOG_INDEX = 1L << 48;
+  static final long MAX_LOG_INDEX = 1L << 48;
 
   /** One shard's commits of some tables, read ahead in portions. */
   private static final class Cursor {
@@ -73,7 +73,7 @@ record ShardFeeds(StorageDatabase first, FeedSources sources) {
             .toList();
     long position = toTimestamp(request.afterIndex());
     long start = partitioned.isEmpty() ? 0 : sharding.layout().feedStart();
-    long complete = completeAfter(start, holders);
+    long complete = completeAfter(start, holders, all);
     requireKept(position, complete, horizon);
     long since =
         Math.min(request.sinceMillis(), CommitTimestamp.millis(Long.MAX_VALUE))
@@ -102,11 +102,13 @@ record ShardFeeds(StorageDatabase first, FeedSources sources) {
       holders.forEach(Feed::release);
     }
     // Retention may have overtaken the cursors.
-    requireKept(position, completeAfter(start, holders), horizon);
+    requireKept(position, completeAfter(start, holders, all), horizon);
   }
 
-  private static long completeAfter(long start, List<Feed> holders) {
-    return holders.stream().mapToLong(Feed::completeAfter).reduce(start, Math::max);
+  private static long completeAfter(long start, List<Feed> holders, List<Long> tableIds) {
+    return holders.stream()
+        .mapToLong(feed -> Math.max(feed.completeAfter(), feed.erasedUpTo(tableIds)))
+        .reduce(start, Math::max);
   }
 
   private static void merge(

@@ -33,6 +33,7 @@ import io.phenixdb.storage.engine.spi.IndexBuildWait;
 import io.phenixdb.storage.index.key.DerivedIndexInfo;
 import io.phenixdb.storage.log.effects.RowMove;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
@@ -222,8 +223,11 @@ final class ShardedEngine extends ForwardingEngine {
   }
 
   @Override
-  public List<String> erase(List<TableDefinition> tables, Runnable check) {
-    return concatenated(engine -> engine.erase(tables, check)).stream().distinct().toList();
+  public List<String> erase(
+      List<TableDefinition> tables, Map<Long, Long> consumed, Runnable check) {
+    return concatenated(engine -> engine.erase(tables, consumed, check)).stream()
+        .distinct()
+        .toList();
   }
 
   @Override

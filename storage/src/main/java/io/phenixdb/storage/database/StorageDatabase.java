@@ -64,6 +64,7 @@ import io.phenixdb.storage.transaction.journal.ClosedJournalCheck;
 import io.phenixdb.storage.transaction.journal.UninterruptibleCall;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.Consumer;
@@ -527,11 +528,10 @@ final class StorageDatabase implements StorageEngine, ShardEngine {
   }
 
   @Override
-  public List<String> erase(List<TableDefinition> tables, Runnable check) {
+  public List<String> erase(
+      List<TableDefinition> tables, Map<Long, Long> consumed, Runnable check) {
     checkWritable();
-    List<String> places = new Erasure(parts, check).run(tables);
-    storeRemotely();
-    return places;
+    return new Erasure(parts, check).run(tables, consumed, this::storeRemotely);
   }
 
   private void storeRemotely() {

@@ -8,6 +8,7 @@ import io.phenixdb.storage.engine.report.EncryptionState;
 import io.phenixdb.storage.engine.spi.IndexBuildWait;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /** Checkpoints, checks, backups, branches, encryption and index upkeep. Thread-safe. */
@@ -31,12 +32,14 @@ public interface EngineMaintenance {
 
   /**
    * Removes the deleted rows and dropped columns of some tables from the segments, key files, graph
-   * files, learned counts and log of this node, while others read and write.
+   * files, learned counts, log and change feed of this node, while others read and write.
    *
+   * @param consumed by table id, the position in the change feed up to which all of its named
+   *     consumers have read; no entry for a table without any
    * @param check throws when the caller is cancelled
    * @return the places that still hold such rows, each as a noun phrase
    */
-  List<String> erase(List<TableDefinition> tables, Runnable check);
+  List<String> erase(List<TableDefinition> tables, Map<Long, Long> consumed, Runnable check);
 
   /** Verifies every checksum, every key index and every derived index against its table. */
   CheckReport check();

@@ -41,7 +41,9 @@ import org.apache.calcite.sql.parser.SqlParserPos;
  * schema, so that they are committed, backed up and granted as rows are. Immutable.
  */
 public final class Consumers {
-  private static final String TABLE = "change_consumer";
+  /** The name of the table of the positions. */
+  public static final String TABLE = "change_consumer";
+
   private static final List<String> KEY = List.of("consumer", "table_id");
   private static final SqlParserPos ZERO = SqlParserPos.ZERO;
 

@@ -70,6 +70,10 @@ final class RemotePlace implements ObjectStore {
 
   private volatile int failures;
   private volatile long lastFailureNanos;
+
+  /** Whether an obsolete object was left to another copy of the database since the opening. */
+  private volatile boolean leftShared;
+
   private boolean claimed;
   private boolean toldOfKeeping;
 
@@ -338,6 +342,11 @@ final class RemotePlace implements ObjectStore {
     return StoredChecksum.of(remote.get(), name, sizeBytes, VERIFY_BYTES);
   }
 
+  /** Whether the store is known to hold obsolete objects. */
+  boolean keepsDeleted() {
+    return leftShared || !gone.isEmpty();
+  }
+
   /** Deletes obsolete objects, unless another copy of this database may need them. */
   void deleteGone() {
     left.forEach(this::remove);
@@ -358,6 +367,8 @@ final class RemotePlace implements ObjectStore {
     for (String name : doomed) {
       if (isAlone && name.startsWith(root + "/")) {
         remote.get().delete(name);
+      } else {
+        leftShared = true;
       }
       remove(name + GONE);
       gone.remove(name);

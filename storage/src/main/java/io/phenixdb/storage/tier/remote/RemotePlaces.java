@@ -217,6 +217,11 @@ public final class RemotePlaces implements ObjectStore, AutoCloseable {
     }
   }
 
+  /** Whether a store is known to hold objects that this database has deleted. */
+  public boolean keepsDeleted() {
+    return places.values().stream().anyMatch(RemotePlace::keepsDeleted);
+  }
+
   /** Deletes obsolete objects. Calls must not overlap. */
   public void deleteGone() {
     places.values().forEach(RemotePlace::deleteGone);

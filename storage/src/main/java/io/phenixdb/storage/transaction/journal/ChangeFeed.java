@@ -21,6 +21,7 @@ import java.time.Clock;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
@@ -50,7 +51,7 @@ public final class ChangeFeed extends Journal {
   private static final int ENTRY_BYTES = 1 << 10;
 
   /** No table has this id. An entry with it stands for a commit whose rows are unknown. */
-  private static final long GAP_TABLE = 0;
+  static final long GAP_TABLE = 0;
 
   /** Where some commits begin, by log index, as readers have found it: later ones start there. */
   private final NavigableMap<Long, JournalQueue.Place> marks = new ConcurrentSkipListMap<>();
@@ -60,6 +61,8 @@ public final class ChangeFeed extends Journal {
 
   /** What {@link #completeAfter} has found, until days are deleted. */
   private @Nullable Long completeAfter;
+
+  private final ErasedChanges erased;
 
   private long lastLogIndex;
   private long lastTimestamp;
@@ -77,8 +80,9 @@ public final class ChangeFeed extends Journal {
    */
   private final boolean unordered;
 
-  private ChangeFeed(JournalQueue queue, Ends ends) {
+  private ChangeFeed(JournalQueue queue, Ends ends, ErasedChanges erased) {
     super(queue);
+    this.erased = erased;
     this.lastLogIndex = ends.last;
     this.unordered = ends.unordered;
     this.gap = ends.gap;
@@ -122,6 +126,8 @@ public final class ChangeFeed extends Journal {
    */
   public static ChangeFeed open(Encryption files, Path folder, Clock clock, long applied)
       throws IOException {
+    FeedErasure.deleteCopies(files.disk(), folder);
+    ErasedChanges erased = ErasedChanges.read(files.disk(), folder);
     Ends ends = new Ends();
     JournalQueue queue =
         JournalQueue.open(
@@ -129,7 +135,7 @@ public final class ChangeFeed extends Journal {
     if (ends.unordered) {
       queue.sealAgain();
     }
-    return new ChangeFeed(queue, ends);
+    return new ChangeFeed(queue, ends, erased);
   }
 
   /** The last commit that is whole in the feed. */
@@ -148,7 +154,19 @@ public final class ChangeFeed extends Journal {
     if (logIndex <= lastLogIndex) {
       return;
     }
-    PartWriter parts = new PartWriter(logIndex, timestamp);
+    write(queue, logIndex, timestamp, tables, previous);
+    lastLogIndex = logIndex;
+    lastTimestamp = Math.max(lastTimestamp, timestamp);
+  }
+
+  /** Appends the entries of a commit to a queue. */
+  static void write(
+      JournalQueue queue,
+      long logIndex,
+      long timestamp,
+      List<FedTable> tables,
+      @Nullable Long previous) {
+    PartWriter parts = new PartWriter(queue, logIndex, timestamp);
     parts.content.putVarLong(tables.size());
     for (FedTable table : tables) {
       parts.content.putVarLong(table.tableId());
@@ -159,8 +177,6 @@ public final class ChangeFeed extends Journal {
       parts.content.putLong(previous);
     }
     parts.end();
-    lastLogIndex = logIndex;
-    lastTimestamp = Math.max(lastTimestamp, timestamp);
   }
 
   /** Notes a commit whose rows are unknown. Reading from a position before it fails from now on. */
@@ -200,13 +216,15 @@ public final class ChangeFeed extends Journal {
   }
 
   /** Cuts the content of a commit into entries while it is written. */
-  private final class PartWriter {
+  private static final class PartWriter {
     final ByteWriter content = new ByteWriter(4096);
+    private final JournalQueue queue;
     private final long logIndex;
     private final long timestamp;
     private int part;
 
-    PartWriter(long logIndex, long timestamp) {
+    PartWriter(JournalQueue queue, long logIndex, long timestamp) {
+      this.queue = queue;
       this.logIndex = logIndex;
       this.timestamp = timestamp;
     }
@@ -251,7 +269,33 @@ public final class ChangeFeed extends Journal {
     } else {
       requireUninterrupted(fromTimestamp, interruption.logIndex());
     }
-    readInOrder(request, fromTimestamp, consumer);
+    ErasedChanges.Mark last = erased.latest(request.tableIds());
+    if (request.afterIndex() == 0) {
+      requireCompleteSince(fromTimestamp, last.timestamp());
+    } else if (request.afterIndex() < last.logIndex()) {
+      throw new DatabaseException(
+          SqlState.OBJECT_NOT_IN_PREREQUISITE_STATE,
+          "VACUUM FULL has erased the table's changes up to commit %1$s; read the table again, and resume with AFTER => %1$s"
+              .formatted(last.logIndex()));
+    }
+    readInOrder(
+        request,
+        fromTimestamp,
+        (index, timestamp, changes) -> {
+          if (index > last.logIndex()) {
+            consumer.commit(index, timestamp, changes);
+          }
+        });
+  }
+
+  /** The timestamp of the last commit whose changes of any of some tables are erased, or 0. */
+  public long erasedUpTo(Collection<Long> tableIds) {
+    return erased.latest(tableIds).timestamp();
+  }
+
+  /** The log index up to which no reader gets the changes of a table. */
+  long unreadableUpTo(long tableId) {
+    return Math.max(gap.logIndex(), erased.latest(List.of(tableId)).logIndex());
   }
 
   /** Raises 55000 if a read would cross a gap. Once retention reaches the gap, none does. */
@@ -404,7 +448,7 @@ public final class ChangeFeed extends Journal {
   }
 
   /** Puts entries together to commits. */
-  private final class Pieces {
+  final class Pieces {
     private final FeedContent decoder = new FeedContent();
     private @Nullable FeedCommit commit;
 

@@ -117,7 +117,7 @@ final class FeedCommit {
 
   private void fill(ByteBuffer parts, long start) {
     Iterator<JournalQueue.Place> expected = places.tailMap(start).values().iterator();
-    queue.readFrom(
+    queue.readIfOpen(
         requireNonNull(places.get(start)),
         (place, in) ->
             place.equals(expected.next())
@@ -126,7 +126,9 @@ final class FeedCommit {
     if (parts.hasRemaining()) {
       throw new DatabaseException(
           SqlState.OBJECT_NOT_IN_PREREQUISITE_STATE,
-          "retention has deleted commit " + logIndex + " from the change feed while it was read");
+          "retention or VACUUM FULL has replaced commit "
+              + logIndex
+              + " in the change feed while it was read");
     }
   }
 

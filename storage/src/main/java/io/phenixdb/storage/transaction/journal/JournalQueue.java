@@ -325,9 +325,16 @@ final class JournalQueue implements AutoCloseable {
     }
   }
 
-  /** Whether an entry was left in the middle: the queue must be closed and opened again. */
+  /** Whether an entry was left in the middle, or it is closed: it must be opened again. */
   synchronized boolean isBroken() {
-    return broken;
+    return broken || queue.isClosed();
+  }
+
+  /** As {@link #readFrom}, for a reader that may outlive the queue. Then it gets no entries. */
+  synchronized void readIfOpen(Place first, BiPredicate<Place, ByteReader> consumer) {
+    if (!queue.isClosed()) {
+      readFrom(first, consumer);
+    }
   }
 
   /**
