@@ -9,6 +9,7 @@ import io.phenixdb.storage.index.text.Spellings;
 import io.phenixdb.storage.index.text.postings.TextMatches;
 import io.phenixdb.storage.index.vector.BatchFilter;
 import io.phenixdb.storage.runtime.protocol.MethodId;
+import io.phenixdb.storage.runtime.protocol.Since;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -27,6 +28,20 @@ public record RemoteTextReader(Service service) implements TextReader {
 
     @MethodId(2509)
     Counted count(QueryText text);
+
+    /** The counts among the texts of some tenants. An older node counts all of its texts. */
+    @Since(6)
+    @MethodId(2610)
+    default Counted countAmong(QueryText text, QueryText.Tenants tenants) {
+      return count(text);
+    }
+
+    /** The count of some spellings among the texts of some tenants. */
+    @Since(6)
+    @MethodId(2611)
+    default long speltAmong(QueryText text, QueryText.Tenants tenants, Spellings spellings) {
+      return textsWith(spellings);
+    }
 
     @MethodId(286872955)
     TextMatches best(Prepared query, int limit, @Nullable RowIdSet filter);
@@ -57,11 +72,26 @@ public record RemoteTextReader(Service service) implements TextReader {
 
   @Override
   public CorpusStatistics statisticsFor(QueryText text) {
-    Counted counted = service.count(text);
+    QueryText.Tenants tenants = text.tenants();
+    Counted counted = tenants == null ? service.count(text) : service.countAmong(text, tenants);
+    QueryWeights.Counts others =
+        new QueryWeights.Counts() {
+          @Override
+          public long textsWith(String word) {
+            return service.textsWith(word);
+          }
+
+          @Override
+          public long textsWith(Spellings spellings) {
+            return tenants == null
+                ? service.textsWith(spellings)
+                : service.speltAmong(text, tenants, spellings);
+          }
+        };
     return new CorpusStatistics(
         counted.size().texts(),
         counted.size().words(),
-        QueryWeights.Counts.known(counted.textsWith(), () -> service));
+        QueryWeights.Counts.known(counted.textsWith(), () -> others));
   }
 
   @Override
@@ -92,8 +122,18 @@ public record RemoteTextReader(Service service) implements TextReader {
     }
 
     @Override
+    public Counted countAmong(QueryText text, QueryText.Tenants tenants) {
+      return count(text.among(tenants));
+    }
+
+    @Override
+    public long speltAmong(QueryText text, QueryText.Tenants tenants, Spellings spellings) {
+      return reader.statisticsFor(text.among(tenants)).counts().textsWith(spellings);
+    }
+
+    @Override
     public Counted count(QueryText text) {
-      CorpusStatistics corpus = reader.statistics();
+      CorpusStatistics corpus = reader.statisticsFor(text);
       Map<String, Long> counts = new HashMap<>();
       QueryWeights.wordsOf(parse(text).query())
           .forEach(word -> counts.put(word, corpus.counts().textsWith(word)));

@@ -285,7 +285,8 @@ public final class PlanCompiler implements PlanRunner {
       case PhysicalPlan.PatternMatch match ->
           new PatternMatchOperator(match, match.inputs().stream().map(this::operator).toList());
       case PhysicalPlan.GraphAlgorithm algorithm ->
-          new GraphAlgorithmOperator(algorithm, arguments(algorithm), this::steps);
+          new GraphAlgorithmOperator(
+              algorithm, arguments(algorithm), this::steps, expressions::compile);
       case PhysicalPlan.Changes changes ->
           new ChangesOperator(
               changes, changes.arguments().stream().map(expressions::compile).toList());

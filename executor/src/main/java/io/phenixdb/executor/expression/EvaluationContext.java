@@ -9,6 +9,7 @@ import io.phenixdb.storage.index.text.QueryText;
 import io.phenixdb.storage.shard.ShardNumbers;
 import java.time.Instant;
 import java.time.ZoneId;
+import java.util.List;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -107,6 +108,9 @@ public interface EvaluationContext {
 
   /** A query of the full-text index with an id, the same for all of the statement. */
   TextReader.Prepared textQuery(long indexId, QueryText text);
+
+  /** The tenants of an index's table that are in all of some arrays; null without arrays. */
+  QueryText.@Nullable Tenants tenants(long indexId, List<List<@Nullable String>> arrays);
 
   /** How likely edges of a graph's edge table are to lead on, by the id of the graph. */
   LearnedEdges learnedEdges(long graphId, int edgeTable);

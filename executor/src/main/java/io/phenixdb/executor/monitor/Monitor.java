@@ -34,6 +34,7 @@ public final class Monitor implements AutoCloseable {
 
   private final StorageOptions options;
   private final SystemSettings settings;
+  private final Accounting accounting;
   private final Prices prices;
   private final UsageHistory history;
   private final PowerSampler power;
@@ -59,6 +60,7 @@ public final class Monitor implements AutoCloseable {
     Path directory = engine.directory();
     this.options = options;
     this.settings = settings;
+    this.accounting = accounting;
     this.prices = new Prices(engine, settings);
     this.history =
         new UsageHistory(
@@ -100,6 +102,11 @@ public final class Monitor implements AutoCloseable {
     if (scheduler.isClosed()) {
       throw new DatabaseException(SqlState.SHUTTING_DOWN, "the database is closing");
     }
+  }
+
+  /** Attributes storage and statements to accounts and tenants. */
+  public Accounting accounting() {
+    return accounting;
   }
 
   /** The prices that are set. */

@@ -615,6 +615,11 @@ public final class ExecutionContext implements EvaluationContext {
   }
 
   @Override
+  public QueryText.@Nullable Tenants tenants(long indexId, List<List<@Nullable String>> arrays) {
+    return TextQueries.tenants(indexId, arrays, transaction.catalog());
+  }
+
+  @Override
   public TextReader.Prepared textQuery(long indexId, QueryText text) {
     return TextQueries.of(this).prepared(indexId, text, transaction);
   }

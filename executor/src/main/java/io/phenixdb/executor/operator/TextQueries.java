@@ -1,6 +1,7 @@
 package io.phenixdb.executor.operator;
 
 import io.phenixdb.storage.catalog.Catalog;
+import io.phenixdb.storage.catalog.ColumnDefinition;
 import io.phenixdb.storage.catalog.TableDefinition;
 import io.phenixdb.storage.catalog.TextIndexDefinition;
 import io.phenixdb.storage.engine.Transaction;
@@ -9,9 +10,12 @@ import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
 import io.phenixdb.storage.index.text.CorpusStatistics;
 import io.phenixdb.storage.index.text.QueryText;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
@@ -63,6 +67,24 @@ public final class TextQueries {
     return prepared;
   }
 
+  /**
+   * The tenants that are in all of some arrays; null if there are no arrays.
+   *
+   * @param indexId of an index of their table
+   */
+  public static QueryText.@Nullable Tenants tenants(
+      long indexId, List<List<@Nullable String>> arrays, Catalog catalog) {
+    if (arrays.isEmpty()
+        || !(catalog.tenantColumn(index(indexId, catalog).tableId())
+            instanceof ColumnDefinition column)) {
+      return null;
+    }
+    Set<String> names = new TreeSet<>();
+    arrays.getFirst().stream().filter(Objects::nonNull).forEach(names::add);
+    arrays.forEach(array -> names.retainAll(new HashSet<>(array)));
+    return new QueryText.Tenants(column.id(), List.copyOf(names));
+  }
+
   /** Takes a query that was prepared with the weights of all shards. */
   public void adopt(long indexId, QueryText text, TextReader.Prepared prepared) {
     queries.put(new Query(indexId, text), prepared);
@@ -75,7 +97,7 @@ public final class TextQueries {
     CorpusStatistics statistics =
         readers.size() == 1
             ? first.statisticsFor(text)
-            : CorpusStatistics.sum(readers.stream().map(TextReader::statistics).toList());
+            : CorpusStatistics.sum(readers.stream().map(each -> each.statisticsFor(text)).toList());
     TextIndexDefinition index = corpus.getFirst();
     if (latest instanceof Analyzed known && known.fits(text, index)) {
       return known.prepared().among(statistics);

@@ -2,6 +2,7 @@ package io.phenixdb.executor.system;
 
 import io.phenixdb.executor.monitor.Monitor;
 import io.phenixdb.executor.monitor.cost.Account;
+import io.phenixdb.executor.monitor.cost.Accounting;
 import io.phenixdb.executor.monitor.cost.CostForecast;
 import io.phenixdb.executor.monitor.cost.PlacementPlan;
 import io.phenixdb.executor.monitor.cost.Prices;
@@ -44,6 +45,21 @@ record CostRows(Monitor monitor) {
               monitor.energy().watts(usage.cores()),
               monitor.energy().source().label());
         });
+  }
+
+  void tenants(SystemRows.Reading reading, RowSink sink) {
+    for (Accounting.TenantShare share :
+        monitor.accounting().tenantShares(reading.execution()::checkCancelled)) {
+      sink.add(
+          share.table().name().schema(),
+          share.table().name().name(),
+          share.tenant(),
+          share.rows(),
+          share.usage().memoryBytes(),
+          share.usage().diskBytes(),
+          share.usage().objectBytes(),
+          monitor.prices().hourly(share.usage()));
+    }
   }
 
   void forecast(SystemRows.Reading reading, RowSink sink) {

@@ -68,6 +68,23 @@ record HealthRows(StorageEngine engine) {
     }
   }
 
+  void tenantDrift(SystemRows.Reading reading, RowSink sink) {
+    new VectorColumns(engine)
+        .examineTenants(
+            reading.execution()::checkCancelled,
+            (found, tenant) ->
+                sink.add(
+                    found.table().name().schema(),
+                    found.table().name().name(),
+                    found.table().columns().get(found.column()).title(),
+                    tenant.tenant(),
+                    tenant.rows(),
+                    tenant.drift().score(),
+                    tenant.drift().drifted(),
+                    tenant.drift().mixture() != null,
+                    tenant.drift().warning()));
+  }
+
   void vectors(SystemRows.Reading reading, RowSink sink) {
     for (VectorHealth health :
         new VectorColumns(engine).examineAll(reading.execution()::checkCancelled)) {
@@ -76,13 +93,13 @@ record HealthRows(StorageEngine engine) {
           health.table().name().name(),
           health.table().columns().get(health.column()).title(),
           health.index() instanceof VectorIndexDefinition index ? index.name().name() : null,
-          health.drift(),
-          health.drifted(),
+          health.drift().score(),
+          health.drift().drifted(),
           health.recall(),
           health.nearDuplicates(),
           health.warning(),
           health.sinceTraining() ? "index" : "older rows",
-          health.mixture() != null,
+          health.drift().mixture() != null,
           health.searches().searches() == 0 ? null : health.searches().mean(),
           health.searches().searches());
     }

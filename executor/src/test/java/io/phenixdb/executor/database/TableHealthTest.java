@@ -273,6 +273,8 @@ class TableHealthTest {
                       "access_clusters",
                       "costs",
                       "cost_forecast",
+                      "tenant_costs",
+                      "tenant_drift",
                       "placement",
                       "hardware",
                       "memory")

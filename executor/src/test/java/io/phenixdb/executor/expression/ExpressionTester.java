@@ -62,6 +62,11 @@ final class ExpressionTester {
       }
 
       @Override
+      public QueryText.Tenants tenants(long indexId, List<List<String>> arrays) {
+        throw new UnsupportedOperationException();
+      }
+
+      @Override
       public TextReader.Prepared textQuery(long indexId, QueryText text) {
         throw new UnsupportedOperationException();
       }

@@ -1,10 +1,15 @@
 package io.phenixdb.storage.catalog;
 
 import io.phenixdb.storage.catalog.access.RowPolicy;
+import io.phenixdb.storage.column.batch.BytesColumn;
+import io.phenixdb.storage.column.batch.ColumnVector;
+import io.phenixdb.storage.column.batch.LongColumn;
 import io.phenixdb.storage.column.type.DataType;
+import java.nio.ByteBuffer;
 import java.util.Comparator;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.UUID;
 import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -38,6 +43,24 @@ public final class TenantColumns {
     return switch (type.kind()) {
       case TINYINT, SMALLINT, INTEGER, BIGINT, CHAR, VARCHAR, UUID -> true;
       default -> false;
+    };
+  }
+
+  /** The tenant in a row of a tenant column, as a cast to text gives it; null for NULL. */
+  public static @Nullable String name(ColumnVector column, int row) {
+    if (column.isNull(row)) {
+      return null;
+    }
+    if (!(column instanceof BytesColumn bytes)) {
+      return Long.toString(((LongColumn) column).get(row));
+    }
+    return switch (column.type().kind()) {
+      case UUID -> {
+        ByteBuffer value = ByteBuffer.wrap(bytes.get(row));
+        yield new UUID(value.getLong(), value.getLong()).toString();
+      }
+      case CHAR -> bytes.string(row).stripTrailing();
+      default -> bytes.string(row);
     };
   }
 

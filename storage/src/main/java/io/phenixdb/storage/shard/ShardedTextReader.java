@@ -52,6 +52,10 @@ final class ShardedTextReader implements TextReader {
 
   @Override
   public CorpusStatistics statisticsFor(QueryText text) {
+    if (text.tenants() != null) {
+      return CorpusStatistics.sum(
+          Arrays.stream(shards).mapToObj(shard -> on(shard).statisticsFor(text)).toList());
+    }
     List<String> words = QueryWeights.wordsOf(QueryReader.read(text, index.analyzer()));
     List<SnapshotRead.@Nullable Answer> answers =
         branchless.read(

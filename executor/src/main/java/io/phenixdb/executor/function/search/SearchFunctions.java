@@ -12,8 +12,12 @@ import io.phenixdb.storage.index.text.TextAnalyzer;
 import io.phenixdb.storage.index.text.TextScorer;
 import io.phenixdb.storage.index.text.TsQueries;
 import io.phenixdb.storage.index.text.TsQuery;
+import java.util.Arrays;
+import java.util.HashMap;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /** Functions of full-text search. */
@@ -96,7 +100,13 @@ public final class SearchFunctions {
   }
 
   private static RowFunction score(Arguments args) {
-    @Nullable String[] texts = new String[args.count() - TEXTS];
+    int[] arrays =
+        IntStream.range(TEXTS, args.count())
+            .filter(i -> args.type(i).component() != null)
+            .toArray();
+    @Nullable String[] texts = new String[args.count() - TEXTS - arrays.length];
+    // The arrays of tenants are the same in all rows.
+    Map<Long, Optional<QueryText.Tenants>> tenants = new HashMap<>();
     return (row, out) -> {
       if (args.isNull(2, row)) {
         out.appendDouble(0);
@@ -110,9 +120,24 @@ public final class SearchFunctions {
               QueryMode.valueOf(args.string(1, row)),
               args.string(2, row),
               args.longAt(3, row) != 0,
-              args.isNull(4, row) ? "" : args.string(4, row));
+              args.isNull(4, row) ? "" : args.string(4, row),
+              tenants
+                  .computeIfAbsent(args.longAt(0, row), id -> tenants(id, args, arrays, row))
+                  .orElse(null));
       TextScorer scorer = args.context().textQuery(args.longAt(0, row), query).scorer();
       out.appendDouble(scorer.score(texts));
     };
+  }
+
+  private static Optional<QueryText.Tenants> tenants(
+      long indexId, Arguments args, int[] arrays, int row) {
+    return Optional.ofNullable(
+        args.context()
+            .tenants(
+                indexId,
+                Arrays.stream(arrays)
+                    .filter(i -> !args.isNull(i, row))
+                    .mapToObj(i -> args.strings(i, row))
+                    .toList()));
   }
 }

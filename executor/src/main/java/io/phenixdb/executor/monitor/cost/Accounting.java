@@ -1,22 +1,30 @@
 package io.phenixdb.executor.monitor.cost;
 
+import io.phenixdb.executor.monitor.health.TenantRows;
 import io.phenixdb.executor.monitor.workload.StatementStatistics;
 import io.phenixdb.storage.catalog.Catalog;
+import io.phenixdb.storage.catalog.ColumnDefinition;
 import io.phenixdb.storage.catalog.SystemVersioning;
 import io.phenixdb.storage.catalog.TableDefinition;
 import io.phenixdb.storage.catalog.TextIndexDefinition;
+import io.phenixdb.storage.catalog.Tier;
 import io.phenixdb.storage.catalog.VectorIndexDefinition;
 import io.phenixdb.storage.catalog.access.AccessControl;
 import io.phenixdb.storage.catalog.access.SecuredObject;
 import io.phenixdb.storage.engine.StorageEngine;
+import io.phenixdb.storage.engine.Transaction;
 import io.phenixdb.storage.engine.report.RemoteUsage;
 import io.phenixdb.storage.engine.report.TierUsage;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
 import java.time.Clock;
+import java.util.ArrayList;
+import java.util.EnumSet;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Attributes storage to the schemas and owners of tables, and CPU time and requests to the schemas
@@ -32,11 +40,7 @@ public record Accounting(StorageEngine engine, StatementStatistics statements, C
     Map<Account, Usage> all = new LinkedHashMap<>();
     for (TableDefinition table : catalog.tables().values()) {
       String owner = catalog.access().owner(SecuredObject.of(SecuredObject.Kind.TABLE, table.id()));
-      Usage usage = rows(table.id()).plus(indexes(table, catalog));
-      if (table.versioning() instanceof SystemVersioning versioning) {
-        usage = usage.plus(rows(versioning.historyTableId()));
-      }
-      all.merge(account(table.name().schema(), owner), usage, Usage::plus);
+      all.merge(account(table.name().schema(), owner), storage(table, catalog), Usage::plus);
     }
     double hours = Math.max(1, clock.millis() - statements.resetMillis()) / MILLIS_PER_HOUR;
     statements
@@ -48,6 +52,48 @@ public record Accounting(StorageEngine engine, StatementStatistics statements, C
                     0, 0, 0, totals.requests() / hours, totals.cpuNanos() / NANOS_PER_HOUR / hours),
                 Usage::plus));
     return all;
+  }
+
+  /**
+   * The part of a table's storage that one tenant is charged.
+   *
+   * @param tenant null for the rows without one
+   */
+  public record TenantShare(
+      TableDefinition table, @Nullable String tenant, long rows, Usage usage) {}
+
+  /**
+   * Divides the storage of each table with a tenant column by the numbers of its tenants' rows.
+   *
+   * @param check throws when the caller is cancelled
+   */
+  public List<TenantShare> tenantShares(Runnable check) {
+    List<TenantShare> shares = new ArrayList<>();
+    try (Transaction transaction = engine.beginUnrecorded()) {
+      Catalog catalog = transaction.catalog();
+      for (TableDefinition table : catalog.tables().values()) {
+        if (!table.isForeign()
+            && catalog.tenantColumn(table.id()) instanceof ColumnDefinition column) {
+          Map<@Nullable String, Long> counts = new LinkedHashMap<>();
+          new TenantRows(transaction.read(table), column, check)
+              .forEach(
+                  EnumSet.allOf(Tier.class), (tenant, _) -> counts.merge(tenant, 1L, Long::sum));
+          double total = counts.values().stream().mapToLong(Long::longValue).sum();
+          Usage whole = storage(table, catalog);
+          counts.forEach((tenant, rows) ->
+              shares.add(new TenantShare(table, tenant, rows, whole.times(rows / total))));
+        }
+      }
+    }
+    return shares;
+  }
+
+  /** The rows of a table with their history and their search indexes. */
+  private Usage storage(TableDefinition table, Catalog catalog) {
+    Usage usage = rows(table.id()).plus(indexes(table, catalog));
+    return table.versioning() instanceof SystemVersioning versioning
+        ? usage.plus(rows(versioning.historyTableId()))
+        : usage;
   }
 
   /** The temporary tables of all sessions are charged to one schema. */

@@ -28,6 +28,15 @@ public record Usage(
         cores + other.cores);
   }
 
+  Usage times(double share) {
+    return new Usage(
+        Math.round(memoryBytes * share),
+        Math.round(diskBytes * share),
+        Math.round(objectBytes * share),
+        requestsPerHour * share,
+        cores * share);
+  }
+
   /** The bytes in all places. */
   public long bytes() {
     return memoryBytes + diskBytes + objectBytes;

@@ -73,7 +73,11 @@ final class HealthMeters {
     gauge(
         "vector.drift",
         "Largest drift of a vector column",
-        all -> all.vectors().stream().mapToDouble(VectorHealth::drift).max().orElse(Double.NaN));
+        all ->
+            all.vectors().stream()
+                .mapToDouble(health -> health.drift().score())
+                .max()
+                .orElse(Double.NaN));
     gauge(
         "vector.recall",
         "Lowest recall of a vector index for new vectors",
@@ -105,8 +109,8 @@ final class HealthMeters {
                 .mapToDouble(VectorHealth::nearDuplicates)
                 .max()
                 .orElse(Double.NaN));
-    warnings("drift", VectorHealth::drifted);
-    warnings("mixed_models", health -> health.mixture() != null);
+    warnings("drift", health -> health.drift().drifted());
+    warnings("mixed_models", health -> health.drift().mixture() != null);
     warnings("low_recall", VectorHealth::hasLowRecall);
   }
 

@@ -52,7 +52,14 @@ record VectorColumnSample(
     double share = Math.min(1, (double) added / Math.max(1, rows));
     VectorColumnSample sample =
         share < MIN_NEW_SHARE ? null : split(table, column, rowIds, share, true);
-    return sample != null ? sample : split(table, column, rowIds, 1.0 / NEWEST_ONE_IN, false);
+    return sample != null ? sample : ofNewest(table, column, rowIds);
+  }
+
+  /** Samples some rows, of which the last fifth are the newer ones; null if they are too few. */
+  static @Nullable VectorColumnSample ofNewest(TableReader table, int column, long[] rowIds) {
+    return rowIds.length < (MIN_SIZE - 1) * NEWEST_ONE_IN
+        ? null
+        : split(table, column, rowIds, 1.0 / NEWEST_ONE_IN, false);
   }
 
   private static @Nullable VectorColumnSample split(
@@ -77,7 +84,6 @@ record VectorColumnSample(
         new ScanStatistics());
   }
 
-  /** Row ids ascend in the order of writing. */
   private static long[] rowIds(TableReader table) {
     LongStream.Builder ids = LongStream.builder();
     try (BatchCursor cursor = scan(table, ScanRequest.ROW_ID)) {
@@ -87,7 +93,12 @@ record VectorColumnSample(
         }
       }
     }
-    return ids.build().sorted().toArray();
+    return inOrderOfWriting(ids.build());
+  }
+
+  /** Row ids ascend in the order of writing. */
+  static long[] inOrderOfWriting(LongStream rowIds) {
+    return rowIds.sorted().toArray();
   }
 
   /** Vectors in random order; overwrites the ids. */

@@ -1,6 +1,7 @@
 package io.phenixdb.executor.monitor.health;
 
 import io.phenixdb.storage.catalog.Catalog;
+import io.phenixdb.storage.catalog.ColumnDefinition;
 import io.phenixdb.storage.catalog.TableDefinition;
 import io.phenixdb.storage.catalog.VectorIndexDefinition;
 import io.phenixdb.storage.column.type.TypeKind;
@@ -9,6 +10,7 @@ import io.phenixdb.storage.engine.Transaction;
 import io.phenixdb.storage.index.vector.MeasuredRecall;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.BiConsumer;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -17,7 +19,7 @@ public final class VectorColumns {
   private final StorageEngine engine;
 
   /** A vector column, with one of its indexes or null. */
-  record Found(TableDefinition table, int column, @Nullable VectorIndexDefinition index) {}
+  public record Found(TableDefinition table, int column, @Nullable VectorIndexDefinition index) {}
 
   /** Examines the columns of an engine. */
   public VectorColumns(StorageEngine engine) {
@@ -35,13 +37,50 @@ public final class VectorColumns {
       for (Found found : find(transaction.catalog())) {
         check.run();
         if (sample(transaction, found) instanceof VectorColumnSample sample) {
-          all.add(
-              VectorHealth.of(
-                  transaction, found, searches(transaction.catalog(), found), sample, check));
+          all.add(health(transaction, found, sample, List.of(), check));
         }
       }
     }
     return all;
+  }
+
+  /**
+   * Examines a sample.
+   *
+   * @param earlier the drift of the column's tenants when it was examined last
+   */
+  VectorHealth health(
+      Transaction transaction,
+      Found found,
+      VectorColumnSample sample,
+      List<TenantDrift> earlier,
+      Runnable check) {
+    return VectorHealth.of(
+        transaction,
+        found,
+        searches(transaction.catalog(), found),
+        sample,
+        tenants(transaction, found, earlier, check),
+        check);
+  }
+
+  /** Gives the drift of each tenant of each column to a receiver. */
+  public void examineTenants(Runnable check, BiConsumer<Found, TenantDrift> receiver) {
+    try (Transaction transaction = engine.beginUnrecorded()) {
+      for (Found found : find(transaction.catalog())) {
+        if (tenants(transaction, found, List.of(), check) instanceof List<TenantDrift> tenants) {
+          tenants.forEach(tenant -> receiver.accept(found, tenant));
+        }
+      }
+    }
+  }
+
+  private static @Nullable List<TenantDrift> tenants(
+      Transaction transaction, Found found, List<TenantDrift> earlier, Runnable check) {
+    return transaction.catalog().tenantColumn(found.table().id()) instanceof ColumnDefinition tenant
+        ? TenantDrift.of(
+            new TenantRows(transaction.read(found.table()), tenant, check), found.column(), earlier)
+        : null;
   }
 
   static List<Found> find(Catalog catalog) {

@@ -8,7 +8,6 @@ import io.phenixdb.storage.engine.read.VectorReader;
 import io.phenixdb.storage.index.vector.MeasuredRecall;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -17,27 +16,23 @@ import org.jspecify.annotations.Nullable;
  * @param index of the column, or null
  * @param sinceTraining whether the new rows are those that came after the index was trained, rather
  *     than the newest fifth
- * @param drift how well the new rows can be told from the rest, 0 to 1
+ * @param drift of the column, or the worst of its tenants
  * @param recall of the index for queries like the new rows; null without an index
  * @param searches the recall of the searches that users have sent to the index
  * @param nearDuplicates the share of rows with a near-duplicate
- * @param mixture why the column seems to mix two models, or null
+ * @param tenants the drift of each tenant; empty without a tenant column
  */
 public record VectorHealth(
     TableDefinition table,
     int column,
     @Nullable VectorIndexDefinition index,
     boolean sinceTraining,
-    double drift,
+    Drift drift,
     @Nullable Double recall,
     MeasuredRecall searches,
     double nearDuplicates,
-    @Nullable String mixture) {
+    List<TenantDrift> tenants) {
 
-  /** About three standard errors of the smallest samples. */
-  private static final double DRIFTED = 0.3;
-
-  private static final double DISJOINT = 0.99;
   private static final int NEIGHBOURS = 10;
   private static final double RECALL_TOLERANCE = 0.05;
 
@@ -49,6 +44,7 @@ public record VectorHealth(
   /**
    * Examines a sample.
    *
+   * @param tenants null if the table has no tenant column
    * @param check throws when the caller is cancelled
    */
   static VectorHealth of(
@@ -56,8 +52,12 @@ public record VectorHealth(
       VectorColumns.Found found,
       MeasuredRecall searches,
       VectorColumnSample sample,
+      @Nullable List<TenantDrift> tenants,
       Runnable check) {
-    double drift = VectorSamples.drift(sample.older(), sample.newer());
+    Drift drift =
+        tenants == null
+            ? Drift.of(sample)
+            : tenants.stream().map(TenantDrift::drift).reduce(Drift.NONE, Drift::worse);
     NearDuplicates duplicates =
         new NearDuplicates(transaction.read(found.table()), found.column(), check);
     VectorIndexDefinition index = found.index();
@@ -65,14 +65,14 @@ public record VectorHealth(
         found.table(),
         found.column(),
         index,
-        sample.sinceTraining(),
+        tenants == null && sample.sinceTraining(),
         drift,
         index == null ? null : recall(transaction, index, sample.newer(), check),
         searches,
         index == null
             ? duplicates.share(sample.all())
             : duplicates.share(sample.all(), transaction.read(index)),
-        mixture(drift, sample));
+        tenants == null ? List.of() : tenants);
   }
 
   /**
@@ -101,22 +101,6 @@ public record VectorHealth(
     return recall < index.targetAccuracyPercent() / 100.0 - RECALL_TOLERANCE;
   }
 
-  private static @Nullable String mixture(double drift, VectorColumnSample sample) {
-    List<float[]> both = Stream.concat(sample.older().stream(), sample.newer().stream()).toList();
-    if (VectorSamples.hasTwoScales(both)) {
-      return "the norms of its vectors form two groups";
-    }
-    if (VectorSamples.hasTwoCones(both)) {
-      return "its vectors form two groups that are orthogonal to each other";
-    }
-    return drift >= DISJOINT ? "new vectors are nowhere near the older ones" : null;
-  }
-
-  /** Whether new vectors are distributed differently from older ones. */
-  public boolean drifted() {
-    return drift >= DRIFTED;
-  }
-
   /** Whether the index misses its target for the new vectors. */
   public boolean hasLowRecall() {
     return index != null && recall != null && isLow(recall, index);
@@ -125,16 +109,14 @@ public record VectorHealth(
   /** The same with a newer measurement of real searches. */
   VectorHealth with(MeasuredRecall latest) {
     return new VectorHealth(
-        table, column, index, sinceTraining, drift, recall, latest, nearDuplicates, mixture);
+        table, column, index, sinceTraining, drift, recall, latest, nearDuplicates, tenants);
   }
 
   /** What is wrong, or null. */
   public @Nullable String warning() {
     List<String> warnings = new ArrayList<>();
-    if (mixture != null) {
-      warnings.add("the column seems to mix two models: " + mixture);
-    } else if (drifted()) {
-      warnings.add("new vectors are distributed differently from older ones");
+    if (drift.warning() instanceof String warning) {
+      warnings.add(warning);
     }
     if (index != null && hasLowRecall()) {
       warnings.add("recall is below its target: REINDEX INDEX " + ObjectText.name(index.name()));

@@ -106,11 +106,12 @@ final class VectorWatch {
       return 0;
     }
     VectorColumnSample sample = columns.sample(transaction, found);
+    List<TenantDrift> earlier =
+        examined.get(found) instanceof Examined last && last.health() instanceof VectorHealth was
+            ? was.tenants()
+            : List.of();
     VectorHealth health =
-        sample == null
-            ? null
-            : VectorHealth.of(
-                transaction, found, columns.searches(transaction.catalog(), found), sample, check);
+        sample == null ? null : columns.health(transaction, found, sample, earlier, check);
     examined.put(found, new Examined(version, calibrated, health));
     if (index != null && sample != null && health != null && health.hasLowRecall()) {
       retrain(index, sample.newer(), Objects.requireNonNull(health.recall()));

@@ -30,6 +30,7 @@ final class AlgorithmGraph implements AutoCloseable {
 
   private final PhysicalPlan.GraphAlgorithm plan;
   private final Program program;
+  private final List<ColumnVector> outerValues;
   private final ExecutionContext context;
   private final GraphReader reader;
   private final StatementGuard guard;
@@ -44,13 +45,15 @@ final class AlgorithmGraph implements AutoCloseable {
   record Program(
       List<PathProgram.Step> permitted,
       List<PathProgram.Step> edges,
-      List<PathProgram.Step> vertices) {
+      List<PathProgram.Step> vertices,
+      List<TenantVertices> candidates) {
 
     /** The same with the values of outer rows given to each expression. */
     Program given(List<ColumnVector> values) {
       return values.isEmpty()
           ? this
-          : new Program(given(permitted, values), given(edges, values), given(vertices, values));
+          : new Program(
+              given(permitted, values), given(edges, values), given(vertices, values), candidates);
     }
 
     private static List<PathProgram.Step> given(
@@ -94,7 +97,8 @@ final class AlgorithmGraph implements AutoCloseable {
       ExecutionContext context) {
     Direction direction = arguments.choice("DIRECTION", Direction.OUT);
     this.plan = plan;
-    this.program = steps.given(arguments.outerValues(plan.elements().outerValues()));
+    this.outerValues = arguments.outerValues(plan.elements().outerValues());
+    this.program = steps.given(outerValues);
     this.context = context;
     this.reader = ElementTable.graph(plan.graph(), context);
     this.guard = new StatementGuard(context);
@@ -162,7 +166,10 @@ final class AlgorithmGraph implements AutoCloseable {
 
   /** All vertices, in the order of their tables and keys. */
   int[] vertices() {
-    return retained(reader.vertices(vertexTables()));
+    return retained(
+        program.candidates().stream()
+            .flatMapToInt(table -> Arrays.stream(table.find(reader, outerValues, context)))
+            .toArray());
   }
 
   private List<Integer> vertexTables() {

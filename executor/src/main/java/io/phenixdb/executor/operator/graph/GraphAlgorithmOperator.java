@@ -3,9 +3,11 @@ package io.phenixdb.executor.operator.graph;
 import io.phenixdb.executor.expression.Evaluator;
 import io.phenixdb.executor.operator.ExecutionContext;
 import io.phenixdb.executor.operator.Operator;
+import io.phenixdb.planner.plan.physical.Expression;
 import io.phenixdb.planner.plan.physical.PathSpecification;
 import io.phenixdb.planner.plan.physical.PhysicalPlan;
 import io.phenixdb.storage.column.batch.BatchCursor;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
@@ -21,18 +23,24 @@ public final class GraphAlgorithmOperator implements Operator {
    *
    * @param arguments constant, by upper-case name
    * @param compiler compiles the expressions of its subgraph
+   * @param values compiles a part of such an expression
    */
   public GraphAlgorithmOperator(
       PhysicalPlan.GraphAlgorithm plan,
       Map<String, Evaluator> arguments,
-      Function<List<PathSpecification.Step>, List<PathProgram.Step>> compiler) {
+      Function<List<PathSpecification.Step>, List<PathProgram.Step>> compiler,
+      Function<Expression, Evaluator> values) {
     this.plan = plan;
     this.arguments = Map.copyOf(arguments);
     this.subgraph =
         new AlgorithmGraph.Program(
             compiler.apply(plan.elements().permitted()),
             compiler.apply(plan.elements().edges()),
-            compiler.apply(plan.elements().vertices()));
+            compiler.apply(plan.elements().vertices()),
+            plan.elements().vertices().stream()
+                .sorted(Comparator.comparingInt(PathSpecification.Step::table))
+                .map(step -> new TenantVertices(plan, step, values))
+                .toList());
   }
 
   @Override

@@ -40,7 +40,10 @@ public final class ShardGatherOperator implements Operator {
     this.values = plan.values().stream().map(compiler).toList();
     this.selector = new ShardSelector(plan, compiler);
     this.search =
-        this.fragment.search().map(found -> new ShardSearch(found, compiler)).orElse(null);
+        this.fragment
+            .search()
+            .map(found -> new ShardSearch(found, plan.tenants(), compiler))
+            .orElse(null);
     this.narrowings = List.of();
   }
 

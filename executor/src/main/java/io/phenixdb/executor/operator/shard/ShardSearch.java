@@ -39,13 +39,16 @@ final class ShardSearch {
     static final Run NONE = new Run(null, false);
   }
 
-  ShardSearch(PhysicalPlan.FilteredSearch plan, Function<Expression, Evaluator> compiler) {
+  ShardSearch(
+      PhysicalPlan.FilteredSearch plan,
+      List<Expression> tenants,
+      Function<Expression, Evaluator> compiler) {
     this.plan = plan;
     this.rowCounts =
         Stream.of(plan.limit(), plan.offset()).filter(Objects::nonNull).map(compiler).toList();
     this.match =
         plan instanceof PhysicalPlan.TextSearch search
-            ? CompiledMatch.of(search.matches().getFirst(), compiler)
+            ? CompiledMatch.of(search.matches().getFirst(), tenants, compiler)
             : null;
   }
 
@@ -64,7 +67,7 @@ final class ShardSearch {
     TextReader.Prepared query = bound.prepared(coordinator);
     QueryWeights weights = query.weights();
     return new Run(
-        new WeightedQuery(bound.index().id(), bound.query(), weights.values(), query),
+        new WeightedQuery(bound.index().id(), bound.query().among(null), weights.values(), query),
         isShort && weights.readsAtMost(MAX_SHORT_POSTINGS));
   }
 

@@ -12,13 +12,20 @@ import io.phenixdb.storage.index.text.QueryMode;
 import io.phenixdb.storage.index.text.QueryText;
 import io.phenixdb.storage.index.text.TsQueries;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /** A query of a full-text index, whose text is known once the statement runs. Thread-safe. */
 public record CompiledMatch(
-    MatchCombination.Match plan, Evaluator text, @Nullable Evaluator synonyms) {
+    MatchCombination.Match plan,
+    Evaluator text,
+    @Nullable Evaluator synonyms,
+    List<Evaluator> tenants) {
   /** A query with the values of one run. */
   public record Bound(TextIndexDefinition index, QueryText query) {
     /** The query with the weights that the statement uses. */
@@ -30,10 +37,19 @@ public record CompiledMatch(
   /** Compiles the text and the synonyms of a query. */
   public static CompiledMatch of(
       MatchCombination.Match plan, Function<Expression, Evaluator> constants) {
+    return of(plan, plan.query().tenants(), constants);
+  }
+
+  /** Compiles a query with other arrays of tenants than its own. */
+  public static CompiledMatch of(
+      MatchCombination.Match plan,
+      List<Expression> tenants,
+      Function<Expression, Evaluator> constants) {
     return new CompiledMatch(
         plan,
         constants.apply(plan.query().text()),
-        Optional.ofNullable(plan.query().synonyms()).map(constants).orElse(null));
+        Optional.ofNullable(plan.query().synonyms()).map(constants).orElse(null),
+        tenants.stream().map(constants).toList());
   }
 
   /** Evaluates the text and the synonyms. */
@@ -44,7 +60,26 @@ public record CompiledMatch(
     }
     return new Bound(
         plan.index(),
-        new QueryText(plan.query().mode(), query, plan.query().typos(), value(synonyms, context)));
+        new QueryText(
+            plan.query().mode(),
+            query,
+            plan.query().typos(),
+            value(synonyms, context),
+            context.tenants(plan.index().id(), tenantArrays(context))));
+  }
+
+  private List<List<@Nullable String>> tenantArrays(ExecutionContext context) {
+    List<List<@Nullable String>> arrays = new ArrayList<>();
+    for (Evaluator array : tenants) {
+      if (array.value(context) instanceof Object[] names) {
+        arrays.add(
+            Arrays.stream(names)
+                .filter(Objects::nonNull)
+                .<@Nullable String>map(name -> new String((byte[]) name, StandardCharsets.UTF_8))
+                .toList());
+      }
+    }
+    return arrays;
   }
 
   private static String value(@Nullable Evaluator constant, ExecutionContext context) {

@@ -37,6 +37,11 @@ record ScannedTexts(
   }
 
   @Override
+  public CorpusStatistics statisticsFor(QueryText text) {
+    return index().statisticsFor(text);
+  }
+
+  @Override
   public TextMatches best(Prepared query, int limit, @Nullable RowIdSet filter) {
     HighestScores best = new HighestScores(limit);
     table.read(

@@ -24,7 +24,8 @@ public enum SearchFunction implements ScalarFunction {
   /**
    * Arguments: the id of a full-text index, a {@link io.phenixdb.storage.index.text.QueryMode}, a
    * query, whether typing errors are tolerated, synonyms, the texts of a row; 0 where they do not
-   * match, NULLs being texts without words.
+   * match, NULLs being texts without words. Arrays of tenants may follow the texts: only the rows
+   * of the tenants that are in all of them weigh the words.
    */
   MATCH_SCORE(
       takes(BIGINT, VARCHAR, VARCHAR, BOOLEAN, VARCHAR, VARCHAR)

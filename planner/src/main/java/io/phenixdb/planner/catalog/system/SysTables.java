@@ -136,6 +136,8 @@ final class SysTables {
       vector_health: schema_name text, table_name text, column_name text, index_name text,
         drift float8, drifted bool, recall float8, near_duplicates float8, warning text,
         baseline text, mixed_models bool, search_recall float8, checked_searches int4
+      tenant_drift: schema_name text, table_name text, column_name text, tenant text,
+        row_count int8, drift float8, drifted bool, mixed_models bool, warning text
       access_clusters: cluster_id int4, kind text, schema_name text, table_name text,
         row_key text, transactions int8, affinity float8
       """;
@@ -146,6 +148,8 @@ final class SysTables {
         object_store_bytes int8, requests_per_hour float8, cpu_cores float8, hourly_cost float8,
         forecast_bytes int8, forecast_hourly_cost float8, disk_full_at timestamp, watts float8,
         energy_source text
+      tenant_costs: schema_name text, table_name text, tenant text, row_count int8,
+        memory_bytes int8, disk_bytes int8, object_store_bytes int8, hourly_cost float8
       cost_forecast: as_of timestamp, kind text, memory_bytes int8, disk_bytes int8,
         object_store_bytes int8, disk_free_bytes int8, hourly_cost float8
       tier_prices open: tier text, hourly_price_per_gib float8, price_per_read float8,

@@ -33,6 +33,7 @@ final class FragmentBuilder {
   private final Map<Long, ShardGather.Source> sources = new LinkedHashMap<>();
   private final Set<Integer> parameters = new TreeSet<>();
   private final List<Expression> values = new ArrayList<>();
+  private final List<Expression> tenants = new ArrayList<>();
   private double rowsRead;
   private boolean readsRowIds;
 
@@ -57,6 +58,7 @@ final class FragmentBuilder {
         List.copyOf(builder.parameters),
         List.copyOf(builder.values),
         bound,
+        List.copyOf(builder.tenants),
         builder.rowsRead,
         builder.readsRowIds,
         estimateOf(plan));
@@ -72,6 +74,10 @@ final class FragmentBuilder {
         OperatorCopy.withInputs(
             OperatorCopy.withExpressions(plan, this::expression),
             plan.inputs().stream().map(this::fragment).toList());
+    if (copy instanceof PhysicalPlan.TextSearch search) {
+      tenants.addAll(search.query().tenants());
+      copy = SearchFragment.withoutTenants(search);
+    }
     TableAccess access = TableAccess.of(plan);
     if (access == null) {
       return copy;

@@ -13,6 +13,7 @@ import io.phenixdb.planner.plan.physical.PhysicalPlan.VectorSearch;
 import io.phenixdb.planner.plan.physical.PlanColumn;
 import io.phenixdb.planner.plan.physical.ShardGather;
 import io.phenixdb.planner.plan.physical.SortKey;
+import io.phenixdb.planner.plan.physical.TextQueryPlan;
 import io.phenixdb.storage.catalog.Catalog;
 import io.phenixdb.storage.catalog.Distribution;
 import io.phenixdb.storage.column.type.DataType;
@@ -101,7 +102,7 @@ final class SearchFragment {
     return search.combination() == null
             && catalog.textIndexesOf(search.table().id()).stream()
                 .allMatch(index -> index.predicate() == null)
-        ? ofWholeIndex(search)
+        ? ofWholeIndex(search, search.query())
         : null;
   }
 
@@ -133,11 +134,19 @@ final class SearchFragment {
         search.notes());
   }
 
-  private static TextSearch ofWholeIndex(TextSearch search) {
+  /** A search without its tenants, because the coordinator sends the weights of the words. */
+  static TextSearch withoutTenants(TextSearch search) {
+    TextQueryPlan query = search.query();
+    return ofWholeIndex(
+        search,
+        new TextQueryPlan(query.mode(), query.text(), query.typos(), query.synonyms(), List.of()));
+  }
+
+  private static TextSearch ofWholeIndex(TextSearch search, TextQueryPlan query) {
     return new TextSearch(
         search.table(),
         search.index(),
-        search.query(),
+        query,
         null,
         search.limit(),
         search.offset(),

@@ -77,8 +77,7 @@ public record MatchCombination(List<Match> matches, @Nullable RowSet rows, @Null
   Stream<@Nullable Expression> expressions() {
     List<@Nullable Expression> all = new ArrayList<>();
     for (Match match : matches) {
-      all.add(match.query().text());
-      all.add(match.query().synonyms());
+      match.query().expressions().forEach(all::add);
     }
     all.addAll(weights());
     plans().forEach(plan -> addExpressions(plan, all));

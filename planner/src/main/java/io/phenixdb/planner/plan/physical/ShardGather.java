@@ -2,6 +2,7 @@ package io.phenixdb.planner.plan.physical;
 
 import io.phenixdb.storage.catalog.Distribution;
 import io.phenixdb.storage.catalog.TableDefinition;
+import io.phenixdb.storage.runtime.protocol.NotSent;
 import io.phenixdb.storage.runtime.protocol.WireName;
 import java.util.List;
 
@@ -19,6 +20,7 @@ import java.util.List;
  * @param parameters positions of the statement's parameters that the fragment and the routes read
  * @param values what the coordinator computes for the fragment before it starts
  * @param routes only the shards that all of them select can return rows
+ * @param tenants those of the text search in the fragment, for the coordinator to weigh its words
  * @param rowsRead an estimate for all shards together
  * @param readsRowIds whether the fragment reads row ids, as the input of a modification does
  */
@@ -29,6 +31,7 @@ public record ShardGather(
     List<Integer> parameters,
     List<Expression> values,
     List<Route> routes,
+    @NotSent List<Expression> tenants,
     double rowsRead,
     boolean readsRowIds,
     PlanNotes notes)

@@ -55,7 +55,7 @@ public final class SubqueryPlans {
           Stream.concat(
               search.combination() instanceof MatchCombination several
                   ? several.expressions()
-                  : Stream.of(search.query().text(), search.query().synonyms()),
+                  : search.query().expressions(),
               Stream.of(search.limit(), search.offset(), search.filter()));
       case PhysicalPlan.Expand expand ->
           Stream.concat(expand.vertexKey().stream(), Stream.of(expand.condition()));

@@ -64,10 +64,11 @@ public interface TextReader {
   /** The statistics of the indexed texts at this moment. */
   CorpusStatistics statistics();
 
-  /** The same, for one query. Another node sends the counts of its words along. */
-  default CorpusStatistics statisticsFor(QueryText text) {
-    return statistics();
-  }
+  /**
+   * The statistics for one query, which are those of its tenants if it names any. Another node
+   * sends the counts of its words along.
+   */
+  CorpusStatistics statisticsFor(QueryText text);
 
   /**
    * The visible rows that match best, best first, fewer only when fewer match.

@@ -132,7 +132,7 @@ public final class DerivedIndexes implements DerivedIndexFactory {
 
   @Override
   public TextReader reader(TextIndexDefinition definition, DerivedIndex index, RowSource rows) {
-    return new IndexTextReader(definition, ((TextIndexMaintainer) index).index(), rows);
+    return new IndexTextReader(definition, (TextIndexMaintainer) index, rows);
   }
 
   @Override

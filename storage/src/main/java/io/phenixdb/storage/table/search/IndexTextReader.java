@@ -28,17 +28,27 @@ import org.jspecify.annotations.Nullable;
 final class IndexTextReader implements TextReader {
   private final TextIndexDefinition definition;
   private final TextIndex index;
+  private final TenantTexts tenants;
   private final RowSource source;
 
-  IndexTextReader(TextIndexDefinition definition, TextIndex index, RowSource source) {
+  IndexTextReader(
+      TextIndexDefinition definition, TextIndexMaintainer maintainer, RowSource source) {
     this.definition = definition;
-    this.index = index;
+    this.index = maintainer.index();
+    this.tenants = maintainer.tenants();
     this.source = source;
   }
 
   @Override
   public CorpusStatistics statistics() {
     return index.statistics();
+  }
+
+  @Override
+  public CorpusStatistics statisticsFor(QueryText text) {
+    return text.tenants() instanceof QueryText.Tenants some
+        ? tenants.statistics(source.reader(definition.tableId()), some)
+        : statistics();
   }
 
   @Override

@@ -35,6 +35,7 @@ final class TextIndexMaintainer implements DerivedIndex {
   private final List<Integer> columns;
   private final GraphMemory memory;
   private final TextIndex index;
+  private final TenantTexts tenants;
 
   /** What must be the same for saved posting lists to fit: another Lucene may find other words. */
   private final byte[] kind;
@@ -52,6 +53,7 @@ final class TextIndexMaintainer implements DerivedIndex {
     this.predicate = RowPredicate.of(definition.predicate());
     this.memory = memory;
     this.index = new TextIndex(definition.analyzer(), memory);
+    this.tenants = new TenantTexts(index);
     String words =
         definition.options() instanceof TextOptions options
             ? (options.keepsMarkup() ? "words 8 " : "words 7 ") + digest(options)
@@ -69,6 +71,10 @@ final class TextIndexMaintainer implements DerivedIndex {
   /** The index. */
   TextIndex index() {
     return index;
+  }
+
+  TenantTexts tenants() {
+    return tenants;
   }
 
   @Override
@@ -173,7 +179,7 @@ final class TextIndexMaintainer implements DerivedIndex {
 
   @Override
   public long memoryBytes() {
-    return index.memoryBytes();
+    return index.memoryBytes() + tenants.memoryBytes();
   }
 
   @Override

@@ -64,7 +64,8 @@ final class CombinationLowering {
             call.mode(),
             lowering.expression(call.query()),
             call.typos(),
-            call.synonyms() == null ? null : lowering.expression(call.synonyms())));
+            call.synonyms() == null ? null : lowering.expression(call.synonyms()),
+            call.tenants().stream().map(lowering::expression).toList()));
   }
 
   private int position(@Nullable MatchCall call) {

@@ -42,7 +42,7 @@ record LexemeSearch(MatchCall call, boolean recheck) {
                 .thenComparing(index -> !index.hasExactLexemes()))
         .map(index ->
             new LexemeSearch(
-                new MatchCall(index, QueryMode.LEXEMES, query, false, null),
+                new MatchCall(index, QueryMode.LEXEMES, query, false, null, List.of()),
                 !index.hasExactLexemes() || !isExact(query) || hasWholeWords(words)))
         .orElse(null);
   }

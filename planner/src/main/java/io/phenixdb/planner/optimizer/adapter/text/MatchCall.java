@@ -8,6 +8,7 @@ import io.phenixdb.storage.catalog.Catalog;
 import io.phenixdb.storage.catalog.TextIndexDefinition;
 import io.phenixdb.storage.index.text.QueryMode;
 import java.math.BigDecimal;
+import java.util.List;
 import org.apache.calcite.rex.RexCall;
 import org.apache.calcite.rex.RexLiteral;
 import org.apache.calcite.rex.RexNode;
@@ -22,20 +23,23 @@ import org.jspecify.annotations.Nullable;
  *
  * @param query constant
  * @param synonyms constant; null for none
+ * @param tenants constant arrays, as {@link MatchedTenants} finds them
  */
 record MatchCall(
     TextIndexDefinition index,
     QueryMode mode,
     RexNode query,
     boolean typos,
-    @Nullable RexNode synonyms) {
+    @Nullable RexNode synonyms,
+    List<RexNode> tenants) {
 
   /** The call that an expression is, or null. */
   static @Nullable MatchCall of(RexNode node, AccessPath path, Catalog catalog) {
     if (!(node instanceof RexCall call)
         || !isScore(call)
         || !RexUtil.isConstant(call.getOperands().get(2))
-        || !RexUtil.isConstant(call.getOperands().get(4))) {
+        || !RexUtil.isConstant(call.getOperands().get(4))
+        || !tenants(call).stream().allMatch(RexUtil::isConstant)) {
       return null;
     }
     BigDecimal id = number(call.getOperands().get(0));
@@ -48,10 +52,18 @@ record MatchCall(
             QueryMode.valueOf(mode),
             call.getOperands().get(2),
             call.getOperands().get(3).isAlwaysTrue(),
-            "".equals(text(synonyms)) ? null : synonyms);
+            "".equals(text(synonyms)) ? null : synonyms,
+            tenants(call));
       }
     }
     return null;
+  }
+
+  /** The arrays of tenants behind the texts of a score. */
+  static List<RexNode> tenants(RexCall call) {
+    return call.getOperands().stream()
+        .filter(operand -> operand.getType().getComponentType() != null)
+        .toList();
   }
 
   /** Whether a call is the score of a MATCH. */

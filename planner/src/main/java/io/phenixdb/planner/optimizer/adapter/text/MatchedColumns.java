@@ -5,6 +5,7 @@ import io.phenixdb.planner.logical.rel.OptimizerBarrier;
 import io.phenixdb.planner.optimizer.estimate.ColumnOrigins;
 import io.phenixdb.planner.optimizer.selectivity.KnownColumn;
 import io.phenixdb.storage.catalog.Catalog;
+import io.phenixdb.storage.catalog.ColumnDefinition;
 import io.phenixdb.storage.catalog.SystemVersioning;
 import io.phenixdb.storage.catalog.TableDefinition;
 import io.phenixdb.storage.catalog.TextIndexDefinition;
@@ -64,7 +65,10 @@ public final class MatchedColumns extends RelHomogeneousShuttle {
 
   private RexNode withIndex(RexCall call, RelNode rel) {
     List<RexNode> texts =
-        call.getOperands().subList(SearchFunction.BEFORE_TEXTS, call.getOperands().size());
+        call.getOperands()
+            .subList(
+                SearchFunction.BEFORE_TEXTS,
+                call.getOperands().size() - MatchCall.tenants(call).size());
     List<KnownColumn> columns = new ArrayList<>();
     for (RexNode text : texts) {
       KnownColumn column = text instanceof RexInputRef reference ? origin(rel, reference) : null;
@@ -86,6 +90,10 @@ public final class MatchedColumns extends RelHomogeneousShuttle {
             index.id(), builder.getTypeFactory().createSqlType(SqlTypeName.BIGINT)));
     operands.addAll(call.getOperands().subList(1, SearchFunction.BEFORE_TEXTS));
     index.columns().forEach(column -> operands.add(texts.get(ordinals.indexOf(column))));
+    if (catalog.tenantColumn(table.id()) instanceof ColumnDefinition tenant) {
+      int field = ((RexInputRef) texts.getFirst()).getIndex();
+      operands.addAll(MatchedTenants.of(rel, field, table.ordinalOf(tenant.id())));
+    }
     return call.clone(call.getType(), operands);
   }
 

@@ -1,5 +1,6 @@
 package io.phenixdb.storage.index.text.postings;
 
+import io.phenixdb.storage.index.vector.RowFilter;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
@@ -44,6 +45,24 @@ record RowRuns(long[] rowIds, int[] documents, int count, int size) {
   long rowId(int document) {
     int run = run(document);
     return rowIds[run] + document - documents[run];
+  }
+
+  /** How many entries of some posting lists are of rows that pass a filter. */
+  long count(List<WordPostings> lists, RowFilter filter) {
+    long passing = 0;
+    for (WordPostings list : lists) {
+      PostingCursor cursor = new PostingCursor(list);
+      long offset = 0;
+      for (int at = cursor.next(), end = 0; at != PostingCursor.END; at = cursor.next()) {
+        if (at >= end) {
+          int run = run(at);
+          offset = rowIds[run] - documents[run];
+          end = end(run);
+        }
+        passing += filter.accepts(offset + at) ? 1 : 0;
+      }
+    }
+    return passing;
   }
 
   /** The first document behind the run of a document. O(log runs). */

@@ -1,8 +1,10 @@
 package io.phenixdb.storage.index.text.postings;
 
 import io.phenixdb.storage.index.pgm.GraphMemory;
+import io.phenixdb.storage.index.text.Bm25;
 import io.phenixdb.storage.index.text.CorpusStatistics;
 import io.phenixdb.storage.index.text.QueryWeights;
+import io.phenixdb.storage.index.text.Spellings;
 import io.phenixdb.storage.index.text.TextAnalyzer;
 import io.phenixdb.storage.index.text.TextQuery;
 import io.phenixdb.storage.index.vector.RowFilter;
@@ -13,6 +15,7 @@ import java.util.BitSet;
 import java.util.List;
 import java.util.function.BiConsumer;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -115,6 +118,54 @@ public final class TextIndex {
       length += part.length();
     }
     return new CorpusStatistics(texts, length, counts);
+  }
+
+  /** How many of some rows have each word. A count reads the word's posting lists. */
+  public QueryWeights.Counts countsAmong(RowFilter rows) {
+    return new QueryWeights.Counts() {
+      @Override
+      public long textsWith(String word) {
+        return count(part -> Stream.ofNullable(part.find(word, false)).toList(), rows);
+      }
+
+      @Override
+      public long textsWith(Spellings spellings) {
+        return count(part -> part.spelt(spellings), rows);
+      }
+    };
+  }
+
+  private long count(Function<PartView, List<WordPostings>> words, RowFilter filter) {
+    List<Part> frozen;
+    RowRuns latestRows;
+    List<WordPostings> latest;
+    synchronized (lock) {
+      frozen = parts;
+      latestRows = fresh.rows();
+      latest = words.apply(fresh);
+    }
+    long count = latestRows.count(latest, filter);
+    for (Part part : frozen) {
+      count += part.rows.rows().count(words.apply(part.rows), filter);
+    }
+    return count;
+  }
+
+  /** The length of a row's text as scores use it, in words; -1 if the index has no such text. */
+  public int words(long rowId) {
+    synchronized (lock) {
+      int code = PartView.NO_TEXT;
+      int document = -1;
+      for (int i = 0; i < parts.size() && document < 0; i++) {
+        IndexSegment part = parts.get(i).rows;
+        document = part.document(rowId);
+        code = document < 0 ? code : part.lengths()[document] & 0xFF;
+      }
+      if (document < 0 && (document = fresh.rows().document(rowId)) >= 0) {
+        code = fresh.lengths()[document] & 0xFF;
+      }
+      return code == PartView.NO_TEXT ? -1 : Bm25.length(code);
+    }
   }
 
   /**
