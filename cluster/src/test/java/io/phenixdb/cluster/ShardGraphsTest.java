@@ -33,7 +33,7 @@ class ShardGraphsTest extends ShardedClusterFixture {
     String used =
         "SELECT COUNT(*) FROM sys.learned_edges WHERE times_used > 0 AND edge_table = '%s_e'"
             .formatted(name);
-    // Learning samples the reads, so they are repeated.
+    // A node may not have the latest edges or counts yet, so the reads are repeated.
     waitUntil(() -> {
       for (int node = 0; node < ShardedCluster.NODES; node++) {
         try (Session session = cluster.connect(node)) {
@@ -42,8 +42,8 @@ class ShardGraphsTest extends ShardedClusterFixture {
               session,
               "SELECT CAST(n AS BIGINT) FROM %s_v WHERE id = %d".formatted(name, 2 + node));
         }
+        nodes.database(node).engine().learnFromReads();
       }
-      nodes.database(nodes.leader()).engine().learnFromReads();
       return cluster.read(nodes.leader(), used) == ShardedCluster.NODES;
     });
     String likely =

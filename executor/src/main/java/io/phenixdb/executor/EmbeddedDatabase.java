@@ -24,6 +24,7 @@ import io.phenixdb.executor.connection.WriterTurns;
 import io.phenixdb.executor.connection.forwarding.ForwardedSession;
 import io.phenixdb.executor.connection.forwarding.ReportingFollowers;
 import io.phenixdb.executor.connection.forwarding.WorkloadReporter;
+import io.phenixdb.executor.connection.learning.NamedContexts;
 import io.phenixdb.executor.file.copy.LocalFiles;
 import io.phenixdb.executor.file.mirror.TierMirrors;
 import io.phenixdb.executor.function.registered.DatabaseFunctions;
@@ -315,6 +316,7 @@ public final class EmbeddedDatabase implements Database {
             new StatementMetrics(meters),
             statements,
             learning,
+            new NamedContexts(),
             WriterTurns.ofProcessors(),
             new ContentionQueue(),
             memory,

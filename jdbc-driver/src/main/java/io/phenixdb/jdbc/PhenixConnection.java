@@ -549,6 +549,18 @@ public final class PhenixConnection extends AvaticaConnection {
   public void clearWarnings() throws SQLException {
     checkOpen();
     warnings = null;
+    // By default, this is the only call that HikariCP makes for each connection that it gets back.
+    database().reassign(handle);
+  }
+
+  @Override
+  public void beginRequest() {
+    database().reassign(handle);
+  }
+
+  @Override
+  public void endRequest() {
+    database().reassign(handle);
   }
 
   @Override

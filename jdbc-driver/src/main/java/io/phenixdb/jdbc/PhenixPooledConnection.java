@@ -79,6 +79,7 @@ final class PhenixPooledConnection implements PooledConnection {
         return false;
       }
       closed = true;
+      physical.endRequest();
       if (!physical.isClosed() && !physical.getAutoCommit()) {
         physical.rollback();
         physical.setAutoCommit(true);

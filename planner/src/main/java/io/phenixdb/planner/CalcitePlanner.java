@@ -59,6 +59,7 @@ import io.phenixdb.planner.statement.dml.ReferentialUpdatePlanner;
 import io.phenixdb.planner.statement.query.ExecuteArguments;
 import io.phenixdb.planner.statement.query.PlannerServices;
 import io.phenixdb.planner.statement.query.QuerySubstitute;
+import io.phenixdb.planner.statement.query.QueryTracing;
 import io.phenixdb.planner.statement.query.StatementScope;
 import io.phenixdb.planner.syntax.Trees;
 import io.phenixdb.planner.syntax.error.PlanningErrors;
@@ -434,7 +435,12 @@ public final class CalcitePlanner implements StatementPlanner {
               explain.options.verbose());
     }
     if (statement instanceof EntityStatement entity) {
-      return planTree(EntityStatements.rewrite(entity, context), context, tables);
+      // What these statements return teaches no graph.
+      PlannedStatement planned =
+          planTree(EntityStatements.rewrite(entity, context), context, tables);
+      return planned instanceof PlannedStatement.Query query
+          ? new PlannedStatement.Query(query.plan(), query.columns(), query.parameters())
+          : planned;
     }
     boolean defines =
         !context.catalog().servers().isEmpty() && CommandPlanner.onlyDefines(statement);
@@ -448,6 +454,13 @@ public final class CalcitePlanner implements StatementPlanner {
       scope = new StatementScope(own, services);
       scope.noteAnyTableChanges();
       local = planIn(scope, statement, tables);
+    } else if (local instanceof PlannedStatement.Query query
+        && scope.readsLearningTable()
+        && !(statement instanceof Statement)
+        && context.resolution().variables() == null
+        && !context.internal()
+        && services.substitute() == null) {
+      local = QueryTracing.traced(query, statement, new StatementScope(own, services));
     }
     return services.substitute() == null ? FragmentPlanner.plan(local, context) : local;
   }

@@ -29,6 +29,7 @@ public final class Commands implements CommandRunner {
   private final MaintenanceCommands maintenance;
   private final BackupCommands backups = new BackupCommands();
   private final TokenCommands tokens;
+  private final EdgeCommands edges;
   private final Explanations explanations;
   private final FileImport imports;
   private final FileExport exports;
@@ -41,6 +42,7 @@ public final class Commands implements CommandRunner {
       PlanRunner runner, SampledStatistics statistics, TierMirrors mirrors, SystemTables counters) {
     this.definitions = new DefinitionCommands(runner, mirrors);
     this.maintenance = new MaintenanceCommands(runner, statistics, mirrors, counters);
+    this.edges = new EdgeCommands(runner);
     this.tokens = new TokenCommands(runner);
     this.explanations = new Explanations(runner);
     this.imports = new FileImport(runner);
@@ -72,6 +74,7 @@ public final class Commands implements CommandRunner {
       case Command.RefreshView ignored -> Placement.WRITING;
       case Command.RefreshContinuous ignored -> Placement.WRITING;
       case Command.SetFinalBefore ignored -> Placement.WRITING;
+      case Command.TeachEdges _ -> Placement.WRITING;
       case Command.Truncate ignored -> Placement.WRITING;
       case Command.RestartSequence ignored -> Placement.WRITING;
       case Command.CreateToken _, Command.RevokeToken _ -> Placement.WRITING;
@@ -122,6 +125,7 @@ public final class Commands implements CommandRunner {
         command instanceof Command.ShowOption
             || command instanceof Command.CheckDatabase
             || command instanceof Command.AnalyzeCompression
+            || command instanceof Command.TeachEdges
             || command instanceof Command.RunProcedure;
     if (!reads && context.session().option(SettingDefinition.ENABLE_SIDE_EFFECTS).equals("off")) {
       throw new DatabaseException(
@@ -155,6 +159,7 @@ public final class Commands implements CommandRunner {
         definitions.setFinalBefore(set, context);
         yield Outcome.DONE;
       }
+      case Command.TeachEdges teach -> edges.run(teach, parameters, context);
       case Command.Truncate truncate -> definitions.truncate(truncate, context);
       case Command.RestartSequence restart -> definitions.restart(restart, context);
       case Command.Begin begin -> TransactionCommands.begin(begin, context);

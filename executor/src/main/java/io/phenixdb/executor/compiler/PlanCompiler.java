@@ -194,6 +194,11 @@ public final class PlanCompiler implements PlanRunner {
   }
 
   @Override
+  public Evaluator compile(Expression expression) {
+    return expressions.compile(expression);
+  }
+
+  @Override
   public CompiledModification compile(ModifyPlan plan) {
     PlanCompiler compiler = within(plan);
     return new ModificationCompiler(compiler, compiler.expressions).compile(plan);

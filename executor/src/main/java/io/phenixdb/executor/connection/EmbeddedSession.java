@@ -440,6 +440,11 @@ public final class EmbeddedSession implements TransactionalSession {
   }
 
   @Override
+  public void reassign() {
+    environment.learning().reassign();
+  }
+
+  @Override
   public void beginRequest() {
     requestCancel.begin();
   }

@@ -92,6 +92,12 @@ final class KeyedRowQuery implements PointQuery {
     if (current == null || wanted == null || columns.length != wanted.columns().length) {
       return UNDECIDED;
     }
+    if (plan != null
+        && plan.body() instanceof PreparedPlan.QueryBody query
+        && query.traced() != null
+        && environment.teachesGraphs()) {
+      return UNDECIDED;
+    }
     Transaction transaction = gate.startRead();
     int found;
     if (singleLong) {

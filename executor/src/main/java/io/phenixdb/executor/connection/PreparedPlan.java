@@ -1,5 +1,6 @@
 package io.phenixdb.executor.connection;
 
+import io.phenixdb.executor.connection.learning.TracedPlan;
 import io.phenixdb.executor.monitor.metrics.StatementKind;
 import io.phenixdb.executor.monitor.workload.PlanLearning;
 import io.phenixdb.executor.monitor.workload.StatementTracker;
@@ -117,21 +118,28 @@ record PreparedPlan(
    * @param files whether it reads files
    * @param routines whether it calls interpreted functions
    * @param writing whether one of those may write
+   * @param traced what runs in its place for a session that teaches graphs; else null
    */
   record QueryBody(
-      CompiledPlan plan, boolean effective, boolean files, boolean routines, boolean writing)
+      CompiledPlan plan,
+      boolean effective,
+      boolean files,
+      boolean routines,
+      boolean writing,
+      @Nullable TracedPlan traced)
       implements Body {
-    QueryBody(CompiledPlan plan) {
-      this(plan, Effects.callsRoutine(plan.plan(), function -> true));
+    QueryBody(CompiledPlan plan, @Nullable TracedPlan traced) {
+      this(plan, Effects.callsRoutine(plan.plan(), function -> true), traced);
     }
 
-    private QueryBody(CompiledPlan plan, boolean routines) {
+    private QueryBody(CompiledPlan plan, boolean routines, @Nullable TracedPlan traced) {
       this(
           plan,
           routines || Effects.of(plan.plan()),
           FileReads.in(plan.plan()),
           routines,
-          routines && Effects.callsRoutine(plan.plan(), FunctionDefinition::isVolatile));
+          routines && Effects.callsRoutine(plan.plan(), FunctionDefinition::isVolatile),
+          traced);
     }
   }
 
@@ -193,6 +201,7 @@ record PreparedPlan(
   boolean reusable() {
     return !(body instanceof CommandBody command)
         || boundsTransaction(command.command())
+        || command.command() instanceof Command.TeachEdges
         || isSetting(command.command());
   }
 
@@ -276,6 +285,7 @@ record PreparedPlan(
       case Command.RefreshView ignored -> StatementKind.MODIFICATION;
       case Command.RefreshContinuous ignored -> StatementKind.MODIFICATION;
       case Command.SetFinalBefore ignored -> StatementKind.DEFINITION;
+      case Command.TeachEdges _ -> StatementKind.MODIFICATION;
       case Command.Truncate ignored -> StatementKind.MODIFICATION;
       case Command.RestartSequence ignored -> StatementKind.DEFINITION;
       case Command.CopyFrom ignored -> StatementKind.MODIFICATION;

@@ -1,6 +1,7 @@
 package io.phenixdb.executor.connection;
 
 import io.phenixdb.executor.connection.OpenResults.TransactionBound;
+import io.phenixdb.executor.connection.learning.ReturnedRows;
 import io.phenixdb.executor.operator.CompiledPlan;
 import io.phenixdb.executor.operator.ExecutionContext;
 import io.phenixdb.executor.operator.MaterializedRows;
@@ -33,6 +34,7 @@ final class QueryResult implements Result, TransactionBound {
   private final PhysicalPlan plan;
   private BatchCursor cursor;
   private RowLimit limit;
+  private @Nullable ReturnedRows returned;
   private final Deque<Batch> ahead = new ArrayDeque<>();
   private boolean effective;
   private boolean materialized;
@@ -56,6 +58,20 @@ final class QueryResult implements Result, TransactionBound {
     this.columns = columns;
     this.limit = new RowLimit(maxRows);
     statement.unit().bind(this);
+  }
+
+  /** Has its rows noted for the graphs that learn from them, unless that is null. */
+  QueryResult noting(@Nullable ReturnedRows rows) {
+    returned = rows;
+    return this;
+  }
+
+  /** Learns from the rows that were returned so far, and from no later ones. */
+  private void learn() {
+    if (returned instanceof ReturnedRows rows) {
+      returned = null;
+      rows.end();
+    }
   }
 
   @Override
@@ -154,7 +170,7 @@ final class QueryResult implements Result, TransactionBound {
       statement.addRows(taken.size());
     }
     statement.activity().tell(limit.taken(), -1);
-    return taken;
+    return returned == null ? taken : returned.take(taken);
   }
 
   /**
@@ -188,6 +204,7 @@ final class QueryResult implements Result, TransactionBound {
         rows.add(batch);
       }
       cursor.close();
+      learn();
       cursor = rows.read();
       materialized = true;
       limit = new RowLimit(0);
@@ -220,6 +237,7 @@ final class QueryResult implements Result, TransactionBound {
     statement.unit().unbind(this);
     try {
       cursor.close();
+      learn();
     } catch (RuntimeException | Error broken) {
       throw statement.failed(broken);
     }
@@ -229,6 +247,7 @@ final class QueryResult implements Result, TransactionBound {
   @Override
   public void transactionEnded() {
     if (!ended) {
+      returned = null;
       finish();
       transactionEnded = true;
     }

@@ -179,6 +179,7 @@ record SessionCommandContext(
   @Override
   public void resetAll() {
     session.environment().changes().resetAll();
+    session.environment().learning().reassign();
   }
 
   @Override

@@ -1,5 +1,10 @@
 package io.phenixdb.executor.connection;
 
+import io.phenixdb.executor.connection.learning.Reader;
+import io.phenixdb.executor.connection.learning.ReturnedRows;
+import io.phenixdb.executor.connection.learning.SessionLearning;
+import io.phenixdb.executor.connection.learning.TracedPlan;
+import io.phenixdb.executor.operator.ExecutionContext;
 import io.phenixdb.executor.operator.SequenceValues;
 import io.phenixdb.executor.operator.SessionView;
 import io.phenixdb.executor.session.ValueConversion;
@@ -13,6 +18,8 @@ import io.phenixdb.storage.engine.Transaction;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.Violation;
 import java.time.ZoneId;
+import java.util.ArrayList;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -31,6 +38,7 @@ final class SessionEnvironment {
   private final SettingChanges changes;
   private final OtherSessions control;
   private final SequenceValues sequences = new SequenceValues();
+  private final SessionLearning learning;
   private SessionView view;
   private long views;
   private ValueConversion values;
@@ -55,6 +63,7 @@ final class SessionEnvironment {
         new SessionOptions(services, settings, preparer, modes, role, schemas, this::showSettings);
     this.changes = new SettingChanges(options, modes, effects);
     this.control = new OtherSessions(this, modes.gate(), resources, services, transactions);
+    this.learning = new SessionLearning(services.engine(), services.contexts(), effects);
     this.view = newView();
     preparer.askOf(new PlanningFacts(this, services));
   }
@@ -91,6 +100,33 @@ final class SessionEnvironment {
 
   SettingChanges changes() {
     return changes;
+  }
+
+  SessionLearning learning() {
+    return learning;
+  }
+
+  /** Whether graphs learn from what the session reads. */
+  boolean teachesGraphs() {
+    return options.get(SettingDefinition.IMPLICIT_LEARNING).equals("on")
+        && services.engine().learning().takesReads();
+  }
+
+  /** Begins to note the rows that a query returns. */
+  ReturnedRows trace(TracedPlan plan, ExecutionContext execution) {
+    List<String> owner = new ArrayList<>(List.of(role.user(), role.current()));
+    settings
+        .own()
+        .forEach((name, value) -> {
+          if (SettingDefinition.isOfApplication(name) && !value.isEmpty()) {
+            owner.add(name + "=" + value);
+          }
+        });
+    return learning.begin(
+        plan,
+        execution,
+        new Reader(owner, options.get(SettingDefinition.LEARNING_CONTEXT)),
+        transactions.isInBlock());
   }
 
   SessionView view() {

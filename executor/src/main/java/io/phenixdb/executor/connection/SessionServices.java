@@ -1,6 +1,7 @@
 package io.phenixdb.executor.connection;
 
 import io.phenixdb.executor.command.statistics.SampledStatistics;
+import io.phenixdb.executor.connection.learning.NamedContexts;
 import io.phenixdb.executor.monitor.metrics.StatementMetrics;
 import io.phenixdb.executor.monitor.workload.PlanLearning;
 import io.phenixdb.executor.monitor.workload.StatementStatistics;
@@ -30,6 +31,7 @@ import org.jspecify.annotations.Nullable;
  * @param durability how commits of this database are acknowledged
  * @param referentialUpdates the rules of tables for rows that foreign keys change
  * @param statements the statistics of normalized statements
+ * @param contexts within which reads teach graphs
  * @param writerTurns the order of brief writing statements
  * @param contention where statements wait that others were quicker than
  * @param memory the budget of all statements together
@@ -56,6 +58,7 @@ public record SessionServices(
     StatementMetrics metrics,
     StatementStatistics statements,
     PlanLearning learning,
+    NamedContexts contexts,
     WriterTurns writerTurns,
     ContentionQueue contention,
     MemoryBudget memory,

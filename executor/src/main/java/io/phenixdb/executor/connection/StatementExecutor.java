@@ -4,8 +4,10 @@ import io.phenixdb.executor.connection.PreparedPlan.CommandBody;
 import io.phenixdb.executor.connection.PreparedPlan.ExplainBody;
 import io.phenixdb.executor.connection.PreparedPlan.ModificationBody;
 import io.phenixdb.executor.connection.PreparedPlan.QueryBody;
+import io.phenixdb.executor.connection.learning.TracedPlan;
 import io.phenixdb.executor.operator.Cancellation;
 import io.phenixdb.executor.operator.CompiledModification;
+import io.phenixdb.executor.operator.CompiledPlan;
 import io.phenixdb.executor.operator.ExecutionContext;
 import io.phenixdb.executor.operator.ModifyResult;
 import io.phenixdb.executor.operator.explain.QueryProfile;
@@ -221,14 +223,7 @@ final class StatementExecutor {
       statement.track(values, 1);
       return switch (plan.body()) {
         case QueryBody query -> {
-          QueryResult rows =
-              new QueryResult(
-                  statement,
-                  query.plan(),
-                  statement.context(
-                      parameters, statement.profile(query.plan().plan(), plan.corrections())),
-                  plan.columns(),
-                  limits.maxRows());
+          QueryResult rows = open(plan, query, parameters, statement, limits);
           if (query.effective()) {
             yield rows.runAhead();
           }
@@ -268,6 +263,21 @@ final class StatementExecutor {
     } catch (RuntimeException | Error failure) {
       throw statement.failed(failure);
     }
+  }
+
+  private QueryResult open(
+      PreparedPlan plan,
+      QueryBody query,
+      @Nullable Object[] parameters,
+      RunningStatement statement,
+      Limits limits) {
+    TracedPlan traced =
+        query.traced() != null && session.environment().teachesGraphs() ? query.traced() : null;
+    CompiledPlan compiled = traced == null ? query.plan() : traced.plan();
+    ExecutionContext context =
+        statement.context(parameters, statement.profile(compiled.plan(), plan.corrections()));
+    return new QueryResult(statement, compiled, context, plan.columns(), limits.maxRows())
+        .noting(traced == null ? null : session.environment().trace(traced, context));
   }
 
   /** A command outside of a transaction has no rollback, so it chooses where it stops. */
@@ -382,7 +392,8 @@ final class StatementExecutor {
 
   private static boolean isCostlyToRepeat(PreparedPlan plan) {
     return plan.body() instanceof CommandBody body
-        && !(body.command() instanceof Command.RefreshContinuous);
+        && !(body.command() instanceof Command.RefreshContinuous)
+        && !(body.command() instanceof Command.TeachEdges);
   }
 
   /** Locks the table of a COPY, and tells whether that has shown the snapshot to be out of date. */

@@ -1,5 +1,6 @@
 package io.phenixdb.executor.connection;
 
+import io.phenixdb.executor.connection.learning.TracedPlan;
 import io.phenixdb.executor.monitor.workload.SessionStatistics;
 import io.phenixdb.executor.monitor.workload.StatementOrigin;
 import io.phenixdb.executor.monitor.workload.StatementTracker;
@@ -415,7 +416,8 @@ final class StatementPreparer {
   private PreparedPlan.Body body(PlannedStatement planned) {
     PlanRunner runner = services.runner().under(optimizer);
     return switch (planned) {
-      case PlannedStatement.Query query -> new PreparedPlan.QueryBody(runner.compile(query.plan()));
+      case PlannedStatement.Query query ->
+          new PreparedPlan.QueryBody(runner.compile(query.plan()), TracedPlan.of(query, runner));
       case PlannedStatement.Modification modification ->
           new PreparedPlan.ModificationBody(runner.compile(modification));
       case PlannedStatement.Explain explain -> new PreparedPlan.ExplainBody(explain);

@@ -148,6 +148,11 @@ final class TransactionScope {
     return open != null || machine.conflict() != null;
   }
 
+  /** Whether a transaction is open that the client ends, and not the end of its request. */
+  boolean isInBlock() {
+    return machine.state().isBlock();
+  }
+
   /** Whether the next statement is a transaction of its own. */
   boolean eachCommits() {
     return autoCommit && !isOpen();

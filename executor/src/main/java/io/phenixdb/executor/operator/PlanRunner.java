@@ -1,7 +1,9 @@
 package io.phenixdb.executor.operator;
 
+import io.phenixdb.executor.expression.Evaluator;
 import io.phenixdb.planner.catalog.context.OptimizerSettings;
 import io.phenixdb.planner.plan.command.PlannedStatement;
+import io.phenixdb.planner.plan.physical.Expression;
 import io.phenixdb.planner.plan.physical.ModifyPlan;
 import io.phenixdb.planner.plan.physical.PhysicalPlan;
 import io.phenixdb.planner.plan.physical.ReferentialUpdate;
@@ -29,6 +31,9 @@ public interface PlanRunner {
 
   /** A runner whose operators check and perturb their batches if the settings ask for that. */
   PlanRunner under(OptimizerSettings settings);
+
+  /** Compiles an expression over the columns of a batch. */
+  Evaluator compile(Expression expression);
 
   /** Compiles a modification. */
   CompiledModification compile(ModifyPlan plan);

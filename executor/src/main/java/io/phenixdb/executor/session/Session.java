@@ -173,6 +173,9 @@ public interface Session extends AutoCloseable {
    */
   default void beginRequest() {}
 
+  /** A pool gives the session to another user, whose reads do not continue the last ones. */
+  default void reassign() {}
+
   /** Whether the current thread is inside one of its calls, as a Java function is. */
   default boolean isCallingBack() {
     return false;

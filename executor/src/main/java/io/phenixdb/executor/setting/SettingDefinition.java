@@ -70,6 +70,8 @@ public record SettingDefinition(
   public static final String WORK_MEM = "work_mem";
   public static final String TEMP_FILE_LIMIT = "temp_file_limit";
   public static final String EMBED_LATER = "embed_later";
+  public static final String IMPLICIT_LEARNING = "implicit_learning";
+  public static final String LEARNING_CONTEXT = "learning_context";
   public static final String ROW_SECURITY = "row_security";
   public static final String ENABLE_REWRITES = "enable_rewrites";
   public static final String VERIFICATION = "verification";
@@ -260,6 +262,15 @@ public record SettingDefinition(
             "on",
             "Whether EMBED_LATER leaves vectors to the background; off makes them at once.",
             bool(EMBED_LATER)),
+        new SettingDefinition(
+            IMPLICIT_LEARNING,
+            "on",
+            "Whether graphs with learned edges learn from the rows that the session reads.",
+            bool(IMPLICIT_LEARNING)),
+        free(
+            LEARNING_CONTEXT,
+            "",
+            "The name within which reads are paired, such as a conversation."),
         new SettingDefinition(
             ENABLE_REWRITES,
             "on",

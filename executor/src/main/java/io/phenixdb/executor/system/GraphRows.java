@@ -162,10 +162,11 @@ final class GraphRows {
                       key(reader, edges.destinationVertexTable(), edge.destination(), zone),
                       edge.probability(),
                       edge.weight(),
-                      edge.uses(),
-                      edge.uses() == 0
+                      edge.use().times(),
+                      edge.use().lastMillis() == 0
                           ? null
-                          : DateTimes.toLocal(edge.lastUsedMillis() * 1000, zone)));
+                          : DateTimes.toLocal(edge.use().lastMillis() * 1000, zone),
+                      edge.use().isShortcut()));
         }
       }
     }

@@ -102,7 +102,7 @@ public final class SystemTableProvider implements SystemTables {
                 ReferenceRows.functions(reading, sink);
                 ReferenceRows.javaFunctions(functions.all(), sink);
               });
-          own("dump", DumpRows::steps);
+          own("dump", (reading, sink) -> DumpRows.steps(reading, sink, engine.learning()));
           own("settings", new SettingRows(settings)::settings);
           return Map.copyOf(registered);
         });

@@ -6,88 +6,23 @@ import static io.phenixdb.executor.database.Sessions.value;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.phenixdb.executor.EmbeddedDatabase;
-import io.phenixdb.executor.session.Database;
-import io.phenixdb.executor.session.DatabaseOptions;
 import io.phenixdb.executor.session.Session;
-import io.phenixdb.storage.engine.Durability;
-import io.phenixdb.storage.engine.OperationOptions;
-import io.phenixdb.storage.engine.StorageOptions;
-import io.phenixdb.storage.error.SqlState;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Clock;
 import java.time.Duration;
-import java.time.Instant;
-import java.time.ZoneId;
-import java.time.ZoneOffset;
-import java.util.Arrays;
 import java.util.List;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Edges whose probabilities are learned, from reads to answers; the learner is called by hand. */
-class LearnedEdgesTest {
+class LearnedEdgesTest extends LearningDatabase {
   private static final String PROBABILITIES =
       "SELECT a, b, ROUND(p, 3) FROM GRAPH_TABLE (memory MATCH (x)-[e IS knows]->(y)"
           + " COLUMNS (x.id AS a, y.id AS b, EDGE_PROBABILITY(e) AS p)) ORDER BY a, b";
-
-  @TempDir Path folder;
-  private final ManualClock clock = new ManualClock();
-  private Database database;
-  private Session session;
-
-  private static final class ManualClock extends Clock {
-    private Instant now = Instant.parse("2026-01-01T00:00:00Z");
-
-    @Override
-    public ZoneId getZone() {
-      return ZoneOffset.UTC;
-    }
-
-    @Override
-    public Clock withZone(ZoneId zone) {
-      return this;
-    }
-
-    @Override
-    public Instant instant() {
-      return now;
-    }
-  }
-
-  private Database open(@Nullable Path directory, boolean learning) {
-    StorageOptions storage =
-        new StorageOptions(directory, true, Durability.ON, 10, 131_072, null, false, clock)
-            .with(OperationOptions.defaults().withLearning(learning));
-    return EmbeddedDatabase.open(new DatabaseOptions(storage, 64L << 20));
-  }
-
-  @BeforeEach
-  void open() {
-    open(true);
-  }
-
-  private void open(boolean learning) {
-    database = open(folder.resolve("db"), learning);
-    session = database.connect("me");
-  }
-
-  @AfterEach
-  void close() {
-    database.close();
-  }
-
-  /** Prepares the empty database. */
-  void prepare(Session first) {}
 
   private void create() {
     prepare(session);
@@ -161,8 +96,7 @@ class LearnedEdgesTest {
     read(2, 3);
     run(session, "UPDATE note SET body = 'new' WHERE id IN (2, 3)");
     run(session, "COMMIT");
-    assertEquals(
-        2, database.engine().learnFromReads(), "2 from 1 an hour ago; also rows changed since");
+    assertEquals(1, database.engine().learnFromReads(), "also of rows that have changed since");
   }
 
   @Test
@@ -372,31 +306,34 @@ class LearnedEdgesTest {
     "knows, b <> 3",
     "note, id NOT IN (SELECT b FROM knows WHERE a = 2)"
   })
-  void probabilitiesTellNothingOfHiddenEdgesOrOfOthersReads(String table, String visible) {
+  void probabilitiesAreSharesOfWhatTheReaderSees(String table, String visible) {
     create();
-    read(1, 2, 1, 2, 1, 3);
-    assertTrue(database.engine().learnFromReads() > 0);
+    script("BEGIN;" + reads(1, 2) + "COMMIT; BEGIN;" + reads(1, 3) + "COMMIT");
+    database.engine().learnFromReads();
     hideFromTenant(table, visible);
-    assertEquals(List.of(50, 50), percentsFromOne());
+    assertEquals(List.of(75, 25), percentsFromOne());
     assertEquals(
-        Arrays.asList(null, null),
-        rows(session, "TRAVERSE memory FROM 1 DEPTH 2").stream().map(row -> row.get(2)).toList());
-    Sessions.assertState(
-        SqlState.FEATURE_NOT_SUPPORTED,
-        () ->
+        "2 75 4 25",
+        text(
+            rows(session, "TRAVERSE memory FROM 1 DEPTH 2").stream()
+                .map(row -> List.of(row.get(0), Math.round(100 * (Double) row.get(2))))
+                .toList()));
+    assertEquals(
+        "2 0.375 4 0.125",
+        text(
             rows(
                 session,
-                "SELECT * FROM GRAPH_TABLE (memory MATCH ANY CHEAPEST (x WHERE x.id = 1)-[e COST -LN(EDGE_PROBABILITY(e))]->{1,2}(y) COLUMNS (y.id))"));
+                "SELECT id, ROUND(activation, 3) FROM TABLE(SPREAD_ACTIVATION(GRAPH => 'memory', SEEDS => ARRAY[1], THRESHOLD => 0)) WHERE id > 1 ORDER BY id")));
     assertEquals(
-        1,
-        rows(
+        "2 0.75 4 0.25",
+        text(
+            rows(
                 session,
-                "SELECT DISTINCT activation FROM TABLE(SPREAD_ACTIVATION(GRAPH => 'memory', SEEDS => ARRAY[1], THRESHOLD => 0)) WHERE id IN (2, 4)")
-            .size());
+                "SELECT id, ROUND(distance, 3) FROM TABLE(SSSP(GRAPH => 'memory', SOURCE => 1, WEIGHT => EDGE_PROBABILITY(e))) WHERE distance > 0 ORDER BY id")));
   }
 
   @Test
-  void readsUnderRowSecurityTrainNothing() {
+  void rowsThatAPolicyHidesTrainNothing() {
     create();
     hideFromTenant("note", "id = 5");
     assertEquals(List.of(), rows(session, "SELECT body FROM note WHERE id IN (1, 3)"));

@@ -47,6 +47,7 @@ public final class RemoteMeta extends FrameMeta {
 
   private final HttpTransport transport;
   private final Supplier<HttpTransport> newTransport;
+  private volatile boolean reassigned;
   private volatile String connectionId = "";
   private volatile int running;
   private volatile boolean closed;
@@ -331,7 +332,7 @@ public final class RemoteMeta extends FrameMeta {
         FrameProtocol.request(Operation.EXECUTE, statement.connectionId).putInt(statement.id);
     FrameProtocol.write(request, options);
     ParameterCodec.writeAll(request, values);
-    return execution(statement, run(statement, request), options);
+    return execution(statement, run(statement, withReassignment(request)), options);
   }
 
   @Override
@@ -343,7 +344,19 @@ public final class RemoteMeta extends FrameMeta {
     FrameProtocol.write(request, options);
     request.putText(sql);
     FrameProtocol.write(request, keys);
-    return execution(statement, run(statement, request), options);
+    return execution(statement, run(statement, withReassignment(request)), options);
+  }
+
+  @Override
+  public void reassign(ConnectionHandle connection) {
+    reassigned = true;
+  }
+
+  /** The first execution after {@link #reassign} ends with a byte, which older servers ignore. */
+  private WireOutput withReassignment(WireOutput request) {
+    boolean first = reassigned;
+    reassigned = false;
+    return first ? request.putBoolean(true) : request;
   }
 
   @Override

@@ -185,6 +185,11 @@ public final class RoutingMeta extends FrameMeta {
   }
 
   @Override
+  public void reassign(ConnectionHandle connection) {
+    links().forEach(link -> link.meta.reassign(link.handle));
+  }
+
+  @Override
   public void setNetworkTimeout(int millis) {
     timeoutMillis = millis;
     links().forEach(link -> link.meta.setNetworkTimeout(millis));

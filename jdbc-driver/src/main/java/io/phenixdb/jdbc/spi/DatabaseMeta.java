@@ -72,6 +72,12 @@ public interface DatabaseMeta extends Meta {
     return false;
   }
 
+  /**
+   * Tells that a pool has taken the connection back or handed it out, so that its next read does
+   * not continue the last one. It sends no request of its own.
+   */
+  void reassign(ConnectionHandle connection);
+
   /** What a database in this process offers through {@code Connection.unwrap}, or null. */
   default <T> @Nullable T service(ConnectionHandle handle, Class<T> wanted) {
     return null;

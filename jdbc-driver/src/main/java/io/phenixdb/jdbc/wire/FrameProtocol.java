@@ -66,9 +66,12 @@ public final class FrameProtocol {
      * the {@link RoutingKey}.
      */
     PREPARE,
-    /** Statement id, options, values; answered by an execution. */
+    /**
+     * Statement id, options, values, and then true if a pool has reassigned the connection since
+     * the last execution; answered by an execution.
+     */
     EXECUTE,
-    /** Statement id of the client's choice, options, SQL text, key request; as above. */
+    /** Statement id of the client's choice, options, SQL text, key request; the rest as above. */
     EXECUTE_TEXT,
     /** Statement id, fetch size; answered by rows. */
     FETCH,

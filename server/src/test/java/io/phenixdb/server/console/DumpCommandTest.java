@@ -80,7 +80,7 @@ class DumpCommandTest {
           run(source, "--continue", "-e", script(questions)),
           run(target, "--continue", "-e", script(questions)));
     }
-    assertTrue(Files.readString(file).contains("-- WARNING: the learned edge probabilities"));
+    assertTrue(Files.readString(file).contains("CALL restore_edge_counts("));
     assertFalse(Files.readString(file).contains("secret"));
     Properties login = new Properties();
     login.setProperty("user", "ann");

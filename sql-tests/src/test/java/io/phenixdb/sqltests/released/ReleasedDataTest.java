@@ -215,6 +215,25 @@ class ReleasedDataTest {
     }
   }
 
+  /** Release 0.5.0 learned under row security, and kept the count of a deleted edge. */
+  @Test
+  void countsOfTheFifthReleaseFollowTheirEdges() throws Exception {
+    Path database = unzipped("learned-edges-a6149935.zip", folder.resolve("learned"));
+    try (Connection connection = DriverManager.getConnection("jdbc:phenix:" + database);
+        Statement statement = connection.createStatement()) {
+      statement.execute("VACUUM FULL relation");
+      statement.execute("INSERT INTO relation VALUES ('north', 'Ann', 'Gone')");
+      statement.execute("CALL reinforce_edge('g', ('north', 'Ann'), ('north', 'Bob'))");
+      statement.execute("UPDATE entity SET name = 'Rob' WHERE name = 'Bob'");
+      statement.execute("UPDATE relation SET b = 'Rob' WHERE b = 'Bob'");
+      assertEquals(
+          "(north,Cid)|0 (north,Gone)|0 (north,Rob)|3",
+          answer(
+              statement, "SELECT destination_key, times_used FROM sys.learned_edges ORDER BY 1"));
+      assertEquals("", answer(statement, "CHECK DATABASE"));
+    }
+  }
+
   /** Commit 6a97b0a1 saved posting lists with other English stems, "boi" for "boys". */
   @Test
   void postingListsWithOlderStemsAreMadeAnew() throws Exception {

@@ -129,7 +129,7 @@ public interface Catalog {
     return graphs().values().stream().filter(graph -> !graph.unindexed()).toList();
   }
 
-  /** Whether a graph learns from the reads of a table. */
+  /** Whether a table holds learned edges, or vertices at which they end. */
   boolean isLearnedFrom(long tableId);
 
   /** The functions and procedures that users have defined, in the order of their names. */

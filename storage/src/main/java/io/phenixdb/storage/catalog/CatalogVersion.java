@@ -355,11 +355,6 @@ public final class CatalogVersion implements Catalog {
     return !graphs.linked(Link.Kind.LEARNED_FROM, tableId).isEmpty();
   }
 
-  /** Whether it is learned from what is read of any table. */
-  public boolean learnsFromReads() {
-    return graphs.has(Link.Kind.LEARNED_FROM);
-  }
-
   /** All vector indexes. */
   public SortedMap<QualifiedName, VectorIndexDefinition> vectorIndexes() {
     return vectorIndexes.byName();

@@ -106,7 +106,8 @@ public record GraphColumns(long oldId, long newId, IntUnaryOperator position) {
         labels(table),
         table.learnedTableId(),
         targets(vertices.get(table.sourceVertexTable()), table.sourceTargets()),
-        targets(vertices.get(table.destinationVertexTable()), table.destinationTargets()));
+        targets(vertices.get(table.destinationVertexTable()), table.destinationTargets()),
+        table.shortcuts());
   }
 
   private long id(ElementTable table) {

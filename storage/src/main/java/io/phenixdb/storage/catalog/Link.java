@@ -27,7 +27,7 @@ record Link(Kind kind, long target) {
     SERVER,
     HISTORY_TABLE,
     STALE_TABLE,
-    /** To a vertex table of learned edges. */
+    /** To a learned edge table, and to its vertex tables. */
     LEARNED_FROM,
     /** To the hash code of the qualified name of a key. */
     KEY_NAME,
@@ -110,6 +110,7 @@ record Link(Kind kind, long target) {
     for (PropertyGraphDefinition.EdgeTable edges : graph.edgeTables()) {
       add(links, Kind.TABLE, edges.tableId());
       if (edges.isLearned()) {
+        add(links, Kind.LEARNED_FROM, edges.tableId());
         for (int end : List.of(edges.sourceVertexTable(), edges.destinationVertexTable())) {
           add(links, Kind.LEARNED_FROM, graph.vertexTables().get(end).tableId());
         }

@@ -99,6 +99,7 @@ public record PropertyGraphDefinition(
    * @param sourceTargets the columns of the source vertex table that the edges refer to; null for
    *     its key
    * @param destinationTargets the same for the destination vertex table
+   * @param shortcuts whether the learner inserts edges between rows that are used together
    */
   public record EdgeTable(
       String alias,
@@ -111,7 +112,8 @@ public record PropertyGraphDefinition(
       List<Label> labels,
       long learnedTableId,
       @NotSent @Nullable List<Integer> sourceTargets,
-      @NotSent @Nullable List<Integer> destinationTargets)
+      @NotSent @Nullable List<Integer> destinationTargets,
+      @NotSent boolean shortcuts)
       implements ElementTable {
     public EdgeTable {
       keyColumns = List.copyOf(keyColumns);
@@ -143,7 +145,8 @@ public record PropertyGraphDefinition(
           labels,
           0,
           null,
-          null);
+          null,
+          false);
     }
 
     /** Whether the probabilities of its edges are learned from use. */
@@ -194,13 +197,17 @@ public record PropertyGraphDefinition(
         .toList();
   }
 
-  /**
-   * Whether it learns from reads and applies what it has learned. Under row security it does
-   * neither, because the counts would carry one user's reads to another.
-   */
-  public boolean learnsIn(Catalog catalog) {
-    return edgeTables.stream().anyMatch(EdgeTable::isLearned)
-        && tableIds().stream()
-            .noneMatch(tableId -> catalog.rowPolicies().security(tableId).enabled());
+  /** Whether one of its edge tables learns from use. */
+  public boolean learns() {
+    return edgeTables.stream().anyMatch(EdgeTable::isLearned);
+  }
+
+  /** Whether learned edges begin or end in the vertex table at a position. */
+  public boolean learnsFrom(int vertexTable) {
+    return edgeTables.stream()
+        .anyMatch(edges ->
+            edges.isLearned()
+                && (edges.sourceVertexTable() == vertexTable
+                    || edges.destinationVertexTable() == vertexTable));
   }
 }

@@ -294,7 +294,8 @@ public record StoredTexts(Function<StoredText, String> replacement) {
                     labels(graph, each.tableId(), each.labels()),
                     each.learnedTableId(),
                     each.sourceTargets(),
-                    each.destinationTargets()))
+                    each.destinationTargets(),
+                    each.shortcuts()))
             .toList());
   }
 

@@ -21,15 +21,14 @@ final class Closing {
    */
   static void learnFromLastReads(StorageDatabase.Parts parts) {
     EdgeLearner learner = parts.learner();
-    if (learner != null) {
+    if (learner.takesReads()) {
       try {
         if (!parts.log().isShared() || !parts.transactions().isCoordinated()) {
-          learner.learn();
+          learner.learn(false);
         }
       } catch (DatabaseException e) {
         LOGGER.warn("nothing is learned from the last reads: {}", e.getMessage());
       }
-      learner.close();
     }
   }
 

@@ -114,15 +114,12 @@ final class EngineAssembly {
       checkpointer.follow(journal);
       transactions.record(journal.recorder());
     }
-    EdgeLearner learner = null;
-    if (options.operations().learning() && opened.shard().number() > 0) {
-      transactions.learn(EdgeLearner.newRecorder(options.clock())); // Shard 0 has the learner.
-    } else if (options.operations().learning()) {
-      learner =
-          new EdgeLearner(
-              () -> state.published().catalog(), transactions::beginUnrecorded, options.clock());
-      transactions.learn(learner.reads());
-    }
+    EdgeLearner learner =
+        new EdgeLearner(
+            () -> state.published().catalog(),
+            transactions::beginUnrecorded,
+            options.clock(),
+            options.operations().learning() && opened.shard().number() == 0);
     StorageDatabase database =
         new StorageDatabase(
             new StorageDatabase.Parts(

@@ -5,7 +5,6 @@ import io.phenixdb.storage.catalog.ContinuousAggregate;
 import io.phenixdb.storage.catalog.PropertyGraphDefinition;
 import io.phenixdb.storage.catalog.SystemVersioning;
 import io.phenixdb.storage.catalog.TableDefinition;
-import io.phenixdb.storage.database.learning.EdgeLearner;
 import io.phenixdb.storage.log.manifest.DatabaseDirectory;
 import io.phenixdb.storage.table.TableStore;
 import io.phenixdb.storage.table.segment.Segment;
@@ -61,8 +60,8 @@ final class Erasure {
    * @param storeRemotely uploads the new objects and deletes the replaced ones
    */
   List<String> run(List<TableDefinition> tables, Map<Long, Long> consumed, Runnable storeRemotely) {
-    if (parts.learner() instanceof EdgeLearner learner && parts.log().isLeading()) {
-      learner.sweep();
+    if (parts.learner().takesReads() && parts.log().isLeading()) {
+      parts.learner().sweep();
     }
     long start = state.published().timestamp();
     CatalogVersion catalog = state.published().catalog();

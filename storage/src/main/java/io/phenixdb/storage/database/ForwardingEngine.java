@@ -7,6 +7,7 @@ import io.phenixdb.storage.catalog.TierDefinition;
 import io.phenixdb.storage.catalog.TierPlace;
 import io.phenixdb.storage.engine.AdvisoryLocks;
 import io.phenixdb.storage.engine.BranchSource;
+import io.phenixdb.storage.engine.EdgeLearning;
 import io.phenixdb.storage.engine.EventJournal;
 import io.phenixdb.storage.engine.ExportedSnapshot;
 import io.phenixdb.storage.engine.IsolationLevel;
@@ -212,6 +213,11 @@ abstract class ForwardingEngine implements StorageEngine {
   @Override
   public long learnFromReads() {
     return call(engine -> engine.learnFromReads());
+  }
+
+  @Override
+  public EdgeLearning learning() {
+    return call(engine -> engine.learning());
   }
 
   @Override

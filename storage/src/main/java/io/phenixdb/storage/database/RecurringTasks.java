@@ -45,16 +45,16 @@ record RecurringTasks(StorageDatabase engine, @Nullable RemoteUpkeep remote) {
       background.repeat("journal-age", POLICY_PAUSE_MILLIS, journal::retain);
     }
     EdgeLearner learner = parts.learner();
-    if (learner != null) {
+    if (learner.takesReads()) {
       background.poll(
           "learning",
           LEARNING_PAUSE_MILLIS,
           activity,
           () -> {
-            if (engine.mayWrite()) {
-              learner.run();
+            if (engine.mayWrite() || engine.writesOnEveryNode()) {
+              learner.run(engine.mayWrite());
             } else {
-              learner.close(); // Its snapshot would hold back the collection of row versions.
+              learner.discard();
             }
           });
     }

@@ -219,7 +219,7 @@ record ShardFiles(StorageDatabase.Parts first) {
         number, first.settings(), first.encryption(), first.state().snapshots(), logs, Origin.NONE);
   }
 
-  /** The audit trail, access events and learning belong to shard 0. */
+  /** The audit trail and access events belong to shard 0. */
   private StorageOptions options(int number) {
     StorageOptions options = first.options();
     OperationOptions operations = options.operations();

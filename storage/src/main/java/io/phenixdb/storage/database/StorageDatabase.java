@@ -8,6 +8,7 @@ import io.phenixdb.storage.catalog.TierPlace;
 import io.phenixdb.storage.database.learning.EdgeLearner;
 import io.phenixdb.storage.engine.AdvisoryLocks;
 import io.phenixdb.storage.engine.BranchSource;
+import io.phenixdb.storage.engine.EdgeLearning;
 import io.phenixdb.storage.engine.EngineSettings;
 import io.phenixdb.storage.engine.EventJournal;
 import io.phenixdb.storage.engine.ExportedSnapshot;
@@ -119,7 +120,7 @@ final class StorageDatabase implements StorageEngine, ShardEngine {
       Checkpointer checkpointer,
       OnlineBackup backup,
       @Nullable JournalFeeder journal,
-      @Nullable EdgeLearner learner,
+      EdgeLearner learner,
       long replayedBytes,
       DatabaseFiles.Shard shard,
       DerivedIndexFactory factory) {
@@ -509,8 +510,12 @@ final class StorageDatabase implements StorageEngine, ShardEngine {
   @Override
   public long learnFromReads() {
     transactions.checkOpen();
-    EdgeLearner learner = parts.learner();
-    return learner == null ? 0 : learner.learn();
+    return parts.learner().takesReads() ? parts.learner().learn(mayWrite()) : 0;
+  }
+
+  @Override
+  public EdgeLearning learning() {
+    return parts.learner();
   }
 
   @Override

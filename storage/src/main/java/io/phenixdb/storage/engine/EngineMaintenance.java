@@ -24,6 +24,9 @@ public interface EngineMaintenance {
    */
   long learnFromReads();
 
+  /** Counts the uses of learned edges. */
+  EdgeLearning learning();
+
   /**
    * Freezes committed delta rows into segments and writes a checkpoint, so that reopening reads
    * little of the log.

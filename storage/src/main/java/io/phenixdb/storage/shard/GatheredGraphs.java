@@ -3,7 +3,6 @@ package io.phenixdb.storage.shard;
 import static java.util.Objects.requireNonNull;
 
 import io.phenixdb.storage.catalog.Catalog;
-import io.phenixdb.storage.catalog.LearnedTable;
 import io.phenixdb.storage.catalog.PropertyGraphDefinition;
 import io.phenixdb.storage.catalog.TableDefinition;
 import io.phenixdb.storage.engine.read.GraphReader;
@@ -56,8 +55,13 @@ final class GatheredGraphs {
 
     @Override
     public @Nullable TableReader learnedReader(long tableId) {
-      TableDefinition table = LearnedTable.inUse(tableId, transaction.catalog());
+      TableDefinition table = catalog().table(tableId);
       return table == null ? null : transaction.branches().on(0).operations().learned(table);
+    }
+
+    @Override
+    public Catalog catalog() {
+      return transaction.catalog();
     }
 
     @Override

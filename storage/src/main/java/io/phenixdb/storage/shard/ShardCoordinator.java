@@ -60,8 +60,6 @@ public final class ShardCoordinator implements TransactionSystem.Coordinator {
 
   /**
    * A reader of single rows, or null if the key that is looked up does not determine the shard.
-   * There is none for a distributed table that a graph learns from, because a transaction joins the
-   * reads of the shards.
    *
    * @param readers the reader of each shard, or null where this node has no replica with that
    *     catalog
@@ -74,12 +72,9 @@ public final class ShardCoordinator implements TransactionSystem.Coordinator {
       IntFunction<@Nullable PointReader> readers) {
     Router router = routers.of(table, catalog);
     PointLookup remote =
-        catalog.isLearnedFrom(table.id())
-            ? null
-            : new PointLookup(
-                catalog.version(), table.id(), keyColumns, Arrays.stream(columns).boxed().toList());
-    return router.isAtHome()
-            || (router.isDeterminedBy(keyColumns) && !catalog.isLearnedFrom(table.id()))
+        new PointLookup(
+            catalog.version(), table.id(), keyColumns, Arrays.stream(columns).boxed().toList());
+    return router.isAtHome() || router.isDeterminedBy(keyColumns)
         ? RoutedPointReader.of(shards, router, keyColumns, remote, readers)
         : null;
   }

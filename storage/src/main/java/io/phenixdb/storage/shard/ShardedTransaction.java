@@ -38,6 +38,7 @@ import io.phenixdb.storage.engine.read.TextReader;
 import io.phenixdb.storage.engine.read.VectorReader;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
+import io.phenixdb.storage.table.learned.CountCascade;
 import io.phenixdb.storage.table.state.DatabaseState;
 import io.phenixdb.storage.transaction.BranchOperations.Settings;
 import io.phenixdb.storage.transaction.Branches;
@@ -220,12 +221,20 @@ final class ShardedTransaction implements Transaction {
 
   @Override
   public void delete(TableDefinition table, long[] rowIds, int count) {
-    writes.delete(table, rowIds, count);
+    if (catalog().isLearnedFrom(table.id())) {
+      new CountCascade(this, table)
+          .delete(rowIds, count, () -> writes.delete(table, rowIds, count));
+    } else {
+      writes.delete(table, rowIds, count);
+    }
   }
 
   @Override
   public long[] update(TableDefinition table, long[] rowIds, Batch rows, BitSet changed) {
-    return writes.update(table, rowIds, rows, changed);
+    return catalog().isLearnedFrom(table.id())
+        ? new CountCascade(this, table)
+            .update(rowIds, rows, () -> writes.update(table, rowIds, rows, changed))
+        : writes.update(table, rowIds, rows, changed);
   }
 
   @Override

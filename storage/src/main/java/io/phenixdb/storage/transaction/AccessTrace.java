@@ -4,7 +4,6 @@ import io.phenixdb.storage.catalog.Tier;
 import io.phenixdb.storage.engine.AccessEvent;
 import io.phenixdb.storage.engine.AccessEvent.TableAccess;
 import io.phenixdb.storage.engine.read.ScanStatistics;
-import io.phenixdb.storage.engine.read.ShardRowIds;
 import io.phenixdb.storage.table.RowBlock;
 import io.phenixdb.storage.transaction.journal.AccessRecorder;
 import java.util.Arrays;
@@ -22,9 +21,8 @@ final class AccessTrace {
   private final AccessRecorder recorder;
   private final long transactionId;
   private final Map<Long, Table> tables = new LinkedHashMap<>();
-  private long atMillis;
-  private long beganNanos;
-  private long lastNanos;
+  private final long atMillis;
+  private final long beganNanos;
   private long sessionId;
 
   private static final class Table {
@@ -50,12 +48,8 @@ final class AccessTrace {
   AccessTrace(AccessRecorder recorder, long transactionId) {
     this.recorder = recorder;
     this.transactionId = transactionId;
-    begin();
-  }
-
-  private void begin() {
-    atMillis = recorder.nowMillis();
-    beganNanos = System.nanoTime();
+    this.atMillis = recorder.nowMillis();
+    this.beganNanos = System.nanoTime();
   }
 
   /** Whose transaction it is. */
@@ -71,31 +65,6 @@ final class AccessTrace {
         table.add(rowIds[i], blocks[i].tier());
       }
     }
-    lastNanos = System.nanoTime();
-  }
-
-  /** A committed row was fetched. */
-  synchronized void fetched(long tableId, long rowId, Tier tier) {
-    tables.computeIfAbsent(tableId, id -> new Table()).add(rowId, tier);
-    lastNanos = System.nanoTime();
-  }
-
-  /** A branch has fetched rows on a shard. */
-  synchronized void fetched(int shard, TableAccess access) {
-    Table table = tables.computeIfAbsent(access.tableId(), id -> new Table());
-    Arrays.setAll(table.rowsByTier, tier -> table.rowsByTier[tier] + access.rowsByTier()[tier]);
-    Arrays.stream(access.rowIds()).forEach(rowId -> table.name(ShardRowIds.global(shard, rowId)));
-  }
-
-  synchronized boolean isEmpty() {
-    return tables.isEmpty();
-  }
-
-  /** Removes what was read so far, without recording it. */
-  synchronized List<TableAccess> take() {
-    List<TableAccess> taken = accesses();
-    tables.clear();
-    return taken;
   }
 
   /** Rows were scanned. */
@@ -104,25 +73,18 @@ final class AccessTrace {
     statistics.perTier().forEach((tier, sums) -> table.rowsByTier[tier.ordinal()] += sums[0]);
   }
 
-  /** A statement has ended, which took until it fetched its last row; another may begin. */
-  synchronized void endStatement() {
-    record(lastNanos);
-    tables.clear();
-    begin();
-  }
-
   /** The transaction has ended. */
   synchronized void end() {
-    record(System.nanoTime());
-  }
-
-  private void record(long untilNanos) {
     if (tables.isEmpty()) {
       return;
     }
     recorder.add(
         new AccessEvent(
-            atMillis, (untilNanos - beganNanos) / 1000, transactionId, sessionId, accesses()));
+            atMillis,
+            (System.nanoTime() - beganNanos) / 1000,
+            transactionId,
+            sessionId,
+            accesses()));
   }
 
   private List<TableAccess> accesses() {

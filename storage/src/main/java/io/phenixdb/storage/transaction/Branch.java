@@ -45,14 +45,11 @@ public interface Branch {
    * @param position as {@link Transaction#position}
    * @param participates whether it has writes, serializable reads or locks to validate
    * @param constrained whether it has written to a table with constraints that involve other rows
-   * @param traced whether {@link BranchOperations#takeReads} would return something
    */
-  record Status(
-      int position, boolean writes, boolean participates, boolean constrained, boolean traced) {
-    /** The status as one number. */
+  record Status(int position, boolean writes, boolean participates, boolean constrained) {
+    /** The status as one number. Its fourth bit is unused. */
     public long packed() {
       return (long) position << 4
-          | (traced ? 8 : 0)
           | (writes ? 4 : 0)
           | (participates ? 2 : 0)
           | (constrained ? 1 : 0);
@@ -61,11 +58,7 @@ public interface Branch {
     /** The inverse of {@link #packed}. */
     public static Status of(long packed) {
       return new Status(
-          (int) (packed >>> 4),
-          (packed & 4) != 0,
-          (packed & 2) != 0,
-          (packed & 1) != 0,
-          (packed & 8) != 0);
+          (int) (packed >>> 4), (packed & 4) != 0, (packed & 2) != 0, (packed & 1) != 0);
     }
   }
 }

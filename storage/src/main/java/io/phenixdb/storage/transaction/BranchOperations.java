@@ -135,7 +135,7 @@ public interface BranchOperations {
   @MethodId(-385261587)
   TableReader learned(TableDefinition table);
 
-  /** The rows of tables that graphs learn from that were fetched since the last call. */
+  /** Returns nothing. It is part of revision 5 of the protocol. */
   @MethodId(1787799095)
   List<TableAccess> takeReads();
 

@@ -19,7 +19,6 @@ import io.phenixdb.storage.table.state.NamedCommits;
 import io.phenixdb.storage.table.state.SnapshotRegistry;
 import io.phenixdb.storage.transaction.BranchOperations.Settings;
 import io.phenixdb.storage.transaction.BranchOperations.Snapshot;
-import io.phenixdb.storage.transaction.journal.AccessRecorder;
 import java.util.Arrays;
 import java.util.BitSet;
 import java.util.List;
@@ -417,7 +416,6 @@ public final class Branches {
    */
   public void startStatement(Consumer<CatalogVersion> validation) {
     checkOpen();
-    recordReads();
     if (!mode.isolation().hasStatementSnapshots()) {
       return;
     }
@@ -520,13 +518,6 @@ public final class Branches {
   /** As {@link Transaction#restoreSnapshot}. */
   public void restoreSnapshot() {
     stack.restore();
-  }
-
-  /** Records what the statement that has ended has fetched, if a graph learns from it. */
-  private void recordReads() {
-    if (catalog().learnsFromReads() && system.learning() instanceof AccessRecorder recorder) {
-      new BranchTraces(recorder, catalog()).record(begun, id, settings.sessionId());
-    }
   }
 
   private void moveTo(DatabaseState.Published other) {
@@ -666,7 +657,6 @@ public final class Branches {
     checkOpen();
     widenPin();
     try {
-      recordReads();
       stack.catchUp();
       begun.stream()
           .filter(branch -> branch.status().constrained())
@@ -739,7 +729,6 @@ public final class Branches {
   /** As {@link Transaction#close}. */
   public void close() {
     if (!ended) {
-      recordReads();
       end();
     }
   }

@@ -15,9 +15,7 @@ import org.jspecify.annotations.Nullable;
 public record BranchlessReads(Branches branches, ShardAccess access) {
   /** Whether anything can be read in this way. */
   public boolean arePossible() {
-    return access.snapshotsWait()
-        && branches.mode().isolation() != IsolationLevel.SERIALIZABLE
-        && !branches.catalog().learnsFromReads();
+    return access.snapshotsWait() && branches.mode().isolation() != IsolationLevel.SERIALIZABLE;
   }
 
   /** As {@link ShardAccess#read}, in the current snapshot. */

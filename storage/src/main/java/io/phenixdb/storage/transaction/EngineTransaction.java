@@ -34,6 +34,7 @@ import io.phenixdb.storage.error.SqlState;
 import io.phenixdb.storage.table.IndexColumns;
 import io.phenixdb.storage.table.StoredIndex;
 import io.phenixdb.storage.table.TableStore;
+import io.phenixdb.storage.table.learned.CountCascade;
 import io.phenixdb.storage.table.state.DatabaseState;
 import io.phenixdb.storage.table.state.SequenceState;
 import io.phenixdb.storage.table.state.SnapshotRegistry;
@@ -106,7 +107,7 @@ final class EngineTransaction implements Transaction, LockingTransaction {
     this.readers = new TransactionReaders(this, state);
     this.privateIndexes = new PrivateIndexes(system);
     this.durability = system.durability();
-    this.traces = new ReadTraces(id, recorded, system, writes);
+    this.traces = new ReadTraces(id, recorded, system);
   }
 
   /** Makes it a branch of a distributed transaction, which began at a snapshot. */
@@ -443,7 +444,6 @@ final class EngineTransaction implements Transaction, LockingTransaction {
   @Override
   public void startStatement() {
     checkActive();
-    traces.endStatement();
     if (isolation.hasStatementSnapshots()) {
       snapshot.renew();
     }
@@ -534,13 +534,26 @@ final class EngineTransaction implements Transaction, LockingTransaction {
   @Override
   public void delete(TableDefinition table, long[] rowIds, int count) {
     beforeWrite(table);
-    changes.delete(table, rowIds, count);
+    if (hasCounts(table)) {
+      new CountCascade(this, table)
+          .delete(rowIds, count, () -> changes.delete(table, rowIds, count));
+    } else {
+      changes.delete(table, rowIds, count);
+    }
+  }
+
+  /** The counts for the rows of a branch are left to its coordinator. */
+  private boolean hasCounts(TableDefinition table) {
+    return !branch && writes.catalog().isLearnedFrom(table.id());
   }
 
   @Override
   public long[] update(TableDefinition table, long[] rowIds, Batch rows, BitSet changed) {
     beforeWrite(table);
-    return changes.update(table, rowIds, rows, changed);
+    return hasCounts(table)
+        ? new CountCascade(this, table)
+            .update(rowIds, rows, () -> changes.update(table, rowIds, rows, changed))
+        : changes.update(table, rowIds, rows, changed);
   }
 
   @Override

@@ -196,8 +196,7 @@ public final class LocalBranch implements Branch, BranchOperations {
             || !local.reads().isEmpty()
             || !local.locks().unwritten().isEmpty()
             || local.rowLocks().hasExplicit();
-    return new Status(
-        local.position(), writes, participates, isConstrained(), local.traces().hasLearning());
+    return new Status(local.position(), writes, participates, isConstrained());
   }
 
   private boolean isConstrained() {
@@ -326,7 +325,7 @@ public final class LocalBranch implements Branch, BranchOperations {
 
   @Override
   public List<TableAccess> takeReads() {
-    return local.traces().takeLearning();
+    return List.of();
   }
 
   @Override

@@ -35,7 +35,6 @@ final class PublishedRowReader implements PointReader {
   private final StoredRowReader rows;
   private final IndexColumns keyColumns;
   private final long sessionId;
-  private final boolean learnedFrom;
 
   PublishedRowReader(
       TransactionSystem system,
@@ -50,7 +49,6 @@ final class PublishedRowReader implements PointReader {
     this.rows = rows;
     this.keyColumns = keyColumns;
     this.sessionId = sessionId;
-    this.learnedFrom = catalog.isLearnedFrom(tableId);
   }
 
   @Override
@@ -63,7 +61,7 @@ final class PublishedRowReader implements PointReader {
     }
     if (transaction != null) {
       return readsCommitted(transaction)
-          ? learnedFrom(transaction, rows.read(transaction.snapshotTimestamp(), key, columns))
+          ? rows.read(transaction.snapshotTimestamp(), key, columns)
           : UNDECIDED;
     }
     for (int attempt = 0; attempt < ATTEMPTS; attempt++) {
@@ -95,7 +93,7 @@ final class PublishedRowReader implements PointReader {
       if (row != UNDECIDED && transaction.isolation() == IsolationLevel.SERIALIZABLE) {
         ((EngineTransaction) transaction).reads(tableId).addKey(keyColumns, key, 0);
       }
-      return learnedFrom(transaction, row);
+      return row;
     }
     for (int attempt = 0; attempt < ATTEMPTS; attempt++) {
       Published seen = published();
@@ -120,23 +118,10 @@ final class PublishedRowReader implements PointReader {
     return system.isRetired();
   }
 
-  /** Lets the transaction's statement know of a row, where it is learned from what is read. */
-  private int learnedFrom(Transaction transaction, int row) {
-    if (learnedFrom && row >= 0) {
-      ((EngineTransaction) transaction)
-          .traces()
-          .learnFrom(tableId, rows.foundRowId(), rows.foundTier());
-    }
-    return row;
-  }
-
   /** Records that a row was found, where that is wanted. */
   private int recorded(int row) {
     if (row >= 0) {
       record(system.recorder());
-      if (learnedFrom) {
-        record(system.learning());
-      }
     }
     return row;
   }

@@ -1,6 +1,6 @@
 package io.phenixdb.storage.transaction;
 
-import io.phenixdb.storage.catalog.LearnedTable;
+import io.phenixdb.storage.catalog.Catalog;
 import io.phenixdb.storage.catalog.TableDefinition;
 import io.phenixdb.storage.engine.IsolationLevel;
 import io.phenixdb.storage.engine.Transaction;
@@ -152,8 +152,13 @@ final class TransactionReaders implements RowSource {
 
   @Override
   public @Nullable TableReader learnedReader(long tableId) {
-    TableDefinition table = LearnedTable.inUse(tableId, transaction.writeSet().catalog());
+    TableDefinition table = catalog().table(tableId);
     return table == null ? null : of(table);
+  }
+
+  @Override
+  public Catalog catalog() {
+    return transaction.writeSet().catalog();
   }
 
   @Override

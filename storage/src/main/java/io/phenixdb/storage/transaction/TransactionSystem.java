@@ -51,7 +51,6 @@ public final class TransactionSystem {
   private final LongAdder rejections = new LongAdder();
   private final LongAdder branchReads = new LongAdder();
   private volatile @Nullable AccessRecorder recorder;
-  private volatile @Nullable AccessRecorder learning;
   private volatile @Nullable Coordinator coordinator;
   private volatile @Nullable Coordinator standby;
 
@@ -91,22 +90,9 @@ public final class TransactionSystem {
     return recorder;
   }
 
-  /**
-   * Has it recorded, statement by statement, which rows are fetched of the tables that the catalog
-   * says are learned from.
-   */
-  public void learn(AccessRecorder reads) {
-    learning = reads;
-  }
-
   /** Where rows of transactions go that do not fit into the memory, or null. */
   @Nullable ScratchFiles files() {
     return state.scratchFiles();
-  }
-
-  /** Where it is recorded what is learned from, or null. */
-  public @Nullable AccessRecorder learning() {
-    return learning;
   }
 
   TransactionIds ids() {

@@ -482,7 +482,10 @@ final class Interpreter {
   private void call(Step.Call call, Scope scope) {
     Statements.First first =
         statements.first(Step.Source.of(call.sql()), scope, Statements.ALL_ROWS);
-    List<List<String>> receivers = ((Command.RunProcedure) first.done().statement()).receivers();
+    List<List<String>> receivers =
+        first.done().statement() instanceof Command.RunProcedure procedure
+            ? procedure.receivers()
+            : List.of();
     for (int i = 0; i < receivers.size(); i++) {
       assignments.assign(receivers.get(i), first.row().get(i), scope);
     }

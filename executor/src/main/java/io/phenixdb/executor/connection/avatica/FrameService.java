@@ -191,6 +191,7 @@ public final class FrameService {
   private byte[] execute(StatementHandle handle, WireInput request) throws SQLException {
     ExecutionOptions options = FrameProtocol.readOptions(request);
     List<@Nullable Object> values = ParameterCodec.readAll(request);
+    readReassignment(handle, request);
     MetaStatement statement = meta.requireStatement(handle);
     MetaStatement.Lookup lookup = statement.lookUp(values, options);
     if (lookup == null) {
@@ -206,10 +207,17 @@ public final class FrameService {
     return response.toByteArray();
   }
 
+  private void readReassignment(StatementHandle handle, WireInput request) throws SQLException {
+    if (request.remaining() > 0 && request.getBoolean()) {
+      meta.reassign(new ConnectionHandle(handle.connectionId));
+    }
+  }
+
   private byte[] executeText(StatementHandle handle, WireInput request) throws SQLException {
     ExecutionOptions options = FrameProtocol.readOptions(request);
     String sql = request.getText();
     KeyRequest keys = FrameProtocol.readKeys(request);
+    readReassignment(handle, request);
     MetaStatement statement = meta.textStatement(handle);
     try {
       MetaStatement.Outcome outcome = statement.execute(sql, keys, options);

@@ -350,6 +350,11 @@ final class ForwardingSession implements TransactionalSession {
   }
 
   @Override
+  public void reassign() {
+    local.reassign();
+  }
+
+  @Override
   public void beginRequest() {
     local.beginRequest();
   }

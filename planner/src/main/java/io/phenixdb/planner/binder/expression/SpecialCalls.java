@@ -93,7 +93,9 @@ final class SpecialCalls {
               List.of(
                   bigint(edge.graphId()),
                   bigint(edge.edgeTable()),
-                  binder.value(call.operand(0), scope)));
+                  binder.value(call.operand(0), scope),
+                  bigint(edge.measure().ordinal()),
+                  binder.value(call.operand(1), scope)));
       case InterpretedCall own ->
           make.call(own.function(), make.type(own.type(), true), arguments(call));
       case SqlJdbcFunctionCall escape -> jdbc(escape, call);

@@ -196,6 +196,11 @@ public final class AlgorithmBinder {
       throw StatementErrors.at(
           call, SqlState.UNDEFINED_FUNCTION, algorithm + " needs a graph", "write GRAPH => 'name'");
     }
+    return graph(argument, planning);
+  }
+
+  /** The graph that a string literal names. */
+  public static PropertyGraphDefinition graph(SqlNode argument, PlanningContext planning) {
     List<String> name = Identifiers.parts(AlgorithmOperands.text(GRAPH, argument));
     return new CatalogNames(planning).graph(new SqlIdentifier(name, argument.getParserPosition()));
   }

@@ -4,13 +4,14 @@ import static java.util.Objects.requireNonNull;
 
 import io.phenixdb.planner.binder.scope.Algebra;
 import io.phenixdb.planner.binder.scope.Relation;
+import io.phenixdb.planner.catalog.builtin.EdgeMeasure;
+import io.phenixdb.planner.logical.operator.ProbabilityCall;
 import io.phenixdb.planner.plan.physical.ColumnPositions;
 import io.phenixdb.planner.plan.physical.Expression;
 import io.phenixdb.planner.plan.physical.PathSpecification.Step;
-import io.phenixdb.planner.syntax.Calls;
 import io.phenixdb.planner.syntax.Trees;
-import io.phenixdb.planner.syntax.error.StatementErrors;
 import io.phenixdb.storage.catalog.TableDefinition;
+import io.phenixdb.storage.column.type.DataType;
 import io.phenixdb.storage.engine.read.ScanRequest;
 import java.util.ArrayList;
 import java.util.List;
@@ -20,7 +21,7 @@ import org.apache.calcite.rel.core.JoinRelType;
 import org.apache.calcite.rel.logical.LogicalFilter;
 import org.apache.calcite.rex.RexInputRef;
 import org.apache.calcite.rex.RexNode;
-import org.apache.calcite.sql.SqlKind;
+import org.apache.calcite.sql.SqlCall;
 import org.apache.calcite.sql.SqlNode;
 import org.apache.calcite.util.ImmutableBitSet;
 
@@ -129,12 +130,10 @@ record ElementExpression(
       PatternContext context, PatternValue value, int position, List<Integer> columns) {
     ElementVariable element = requireNonNull(value.element());
     TableDefinition table = context.tables().table(element.kind, position);
-    if (Calls.anyIn(value.in(position), call -> call.isA(SqlKind.QUERY))) {
-      // No other value of an element is a query.
-      throw StatementErrors.unsupported(
-          null,
-          "EDGE_PROBABILITY is not supported in a search or an algorithm where row policies apply",
-          "use it on the edges of a pattern of fixed length");
+    if (value.in(position) instanceof SqlCall call
+        && call.getOperator() instanceof ProbabilityCall probability
+        && probability.measure() == EdgeMeasure.SHARE) {
+      return overColumns(share(context, call, table, element.name), table, columns);
     }
     Expression planned = context.planning().expression(value.in(position), table, element.name);
     if (!planned.type().equals(value.type())) {
@@ -144,6 +143,19 @@ record ElementExpression(
               .expression(Trees.cast(value.in(position), value.type()), table, element.name);
     }
     return overColumns(planned, table, columns);
+  }
+
+  /** The total is planned alone, because an expression with a subquery has no row id. */
+  private static Expression share(
+      PatternContext context, SqlCall call, TableDefinition table, String alias) {
+    SqlNode alone =
+        Trees.apply(
+            call.getOperator(), call.operand(0), Trees.cast(Trees.number(1), DataType.DOUBLE));
+    Expression.Call planned = (Expression.Call) context.planning().expression(alone, table, alias);
+    List<Expression> arguments = new ArrayList<>(planned.arguments());
+    arguments.set(
+        arguments.size() - 1, context.planning().correlated(call.operand(1), table, alias));
+    return new Expression.Call(planned.function(), arguments, planned.type());
   }
 
   /** An expression over a table's row, restated over a list of its ordinals, to which it adds. */

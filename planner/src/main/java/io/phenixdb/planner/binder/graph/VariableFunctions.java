@@ -7,6 +7,7 @@ import io.phenixdb.planner.binder.graph.GraphPattern.PathVariable;
 import io.phenixdb.planner.binder.scope.Scope;
 import io.phenixdb.planner.binder.value.Expressions;
 import io.phenixdb.planner.catalog.builtin.ArithmeticOperator;
+import io.phenixdb.planner.catalog.builtin.EdgeMeasure;
 import io.phenixdb.planner.rewrite.graph.ElementKeys;
 import io.phenixdb.planner.rewrite.graph.ElementKind;
 import io.phenixdb.planner.rewrite.graph.Names;
@@ -44,7 +45,8 @@ record VariableFunctions(PatternContext context, PatternScope variables) {
     return switch (name(call)) {
       case "VERTEX_ID" -> id(call, ElementKind.VERTEX);
       case "EDGE_ID" -> id(call, ElementKind.EDGE);
-      case "EDGE_PROBABILITY" -> probability(call);
+      case "EDGE_PROBABILITY" -> learned(call, EdgeMeasure.PROBABILITY);
+      case "EDGE_USES" -> learned(call, EdgeMeasure.USES);
       case "SAME" -> compared(call, null, true);
       case "VERTEX_EQUAL" -> compared(call, ElementKind.VERTEX, true);
       case "EDGE_EQUAL" -> compared(call, ElementKind.EDGE, true);
@@ -71,7 +73,7 @@ record VariableFunctions(PatternContext context, PatternScope variables) {
         .key(element, new ElementKeys(context.tables()).commonType(kind, element.tables), call);
   }
 
-  private RexNode probability(SqlCall call) {
+  private RexNode learned(SqlCall call, EdgeMeasure measure) {
     requireOperands(call, call.operandCount() == 1, "one variable");
     ElementVariable edge = element(call, call.operand(0), ElementKind.EDGE);
     Names names = new Names(call.getParserPosition());
@@ -79,10 +81,15 @@ record VariableFunctions(PatternContext context, PatternScope variables) {
         .values()
         .of(
             edge,
-            "probability",
+            measure.name().toLowerCase(Locale.ROOT),
             (alias, table) ->
-                names.probability(
-                    context.tables().graph(), table, alias, context.binder().relations().context()),
+                measure == EdgeMeasure.PROBABILITY
+                    ? names.probability(
+                        context.tables().graph(),
+                        table,
+                        alias,
+                        context.binder().relations().context())
+                    : names.measure(context.tables().graph(), table, alias, measure),
             call);
   }
 

@@ -87,7 +87,7 @@ public enum SessionFunction implements ScalarFunction {
   UUIDV7(takes().gives(UUID).varying(Stability.CALL)),
   /**
    * Arguments: the id of a property graph, the position of an edge table in it, the id of a row of
-   * that table; how likely the edge is to lead on from the vertex that it leaves.
+   * that table, the ordinal of an {@link EdgeMeasure}, and a total; that measure of the edge.
    */
   EDGE_PROBABILITY(bound().varying(Stability.STATEMENT));
 

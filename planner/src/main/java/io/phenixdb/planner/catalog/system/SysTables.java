@@ -78,7 +78,7 @@ final class SysTables {
         cold_rows int8, row_ids text
       learned_edges: schema_name text, graph_name text, edge_table text, source_key text,
         destination_key text, probability float8, weight float8, times_used int8,
-        last_used timestamp
+        last_used timestamp, is_shortcut bool
       settings open: name text, default_setting text, description text, setting text, source text,
         system_setting text, context text, pending_restart bool
       """;

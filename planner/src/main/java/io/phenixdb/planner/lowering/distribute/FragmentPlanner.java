@@ -64,7 +64,7 @@ public final class FragmentPlanner {
   }
 
   private PlannedStatement.Query cut(PlannedStatement.Query query) {
-    return new PlannedStatement.Query(cut(query.plan()), query.columns(), query.parameters());
+    return query.with(this::cut, query.columns());
   }
 
   private PhysicalPlan cut(PhysicalPlan plan) {

@@ -36,6 +36,7 @@ final class ModificationFragment {
         || distribution.kind() != Distribution.Kind.HASH
         || distribution.moving() != null
         || plan.isOfView()
+        || (!(plan instanceof ModifyPlan.Insert) && catalog.isLearnedFrom(table.id()))
         || !table.equals(catalog.table(table.id()))
         || !OperatorCopy.expressions(plan).stream().allMatch(ShardSafety::allows)) {
       return false;

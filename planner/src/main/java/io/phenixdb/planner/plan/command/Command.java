@@ -5,6 +5,7 @@ import io.phenixdb.planner.catalog.builtin.InterpretedFunction;
 import io.phenixdb.planner.catalog.context.PlanningContext;
 import io.phenixdb.planner.catalog.file.FileOptions;
 import io.phenixdb.storage.catalog.CatalogChange;
+import io.phenixdb.storage.catalog.EdgeEnd;
 import io.phenixdb.storage.catalog.QualifiedName;
 import io.phenixdb.storage.catalog.SequenceDefinition;
 import io.phenixdb.storage.catalog.TableDefinition;
@@ -389,6 +390,31 @@ public sealed interface Command extends PlannedStatement {
 
   /** VACUUM FULL: erases the deleted rows of some tables from the files; of all without any. */
   record Erase(List<TableDefinition> tables) implements Command {}
+
+  /**
+   * CALL of a procedure that changes what edges have learned.
+   *
+   * @param edges either end of the edge table
+   * @param rows as the action says
+   */
+  record TeachEdges(Action action, EdgeEnd edges, PlannedStatement.Query rows) implements Command {
+    /** What is done. */
+    public enum Action {
+      /** Each row has the row id of an edge, and the amount to add to its count. */
+      REINFORCE,
+      /** Each row has the row id of an edge whose count is deleted. */
+      FORGET,
+      /** The same, and the tenants of the edges choose their half-lives anew. */
+      RESET,
+      /** The only row has a piece of the counts of a dump. */
+      RESTORE
+    }
+
+    @Override
+    public List<DataType> parameters() {
+      return rows.parameters();
+    }
+  }
 
   /** ANALYZE COMPRESSION: one row a column. */
   record AnalyzeCompression(TableDefinition table) implements Command {}

@@ -7,6 +7,7 @@ import io.phenixdb.planner.plan.physical.ShardGather;
 import io.phenixdb.storage.column.type.DataType;
 import io.phenixdb.storage.column.type.TypeKind;
 import java.util.List;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /** A statement, planned: a query, a modification, an explanation, or a command. Immutable. */
@@ -94,9 +95,33 @@ public sealed interface PlannedStatement
     }
   }
 
-  /** A statement that returns rows. */
-  record Query(PhysicalPlan plan, List<ResultColumn> columns, List<DataType> parameters)
-      implements PlannedStatement {}
+  /**
+   * A statement that returns rows.
+   *
+   * @param traced what runs in its place for a client whose reads a graph learns from; else null
+   */
+  record Query(
+      PhysicalPlan plan,
+      List<ResultColumn> columns,
+      List<DataType> parameters,
+      @Nullable TracedQuery traced)
+      implements PlannedStatement {
+    /** One that teaches no graph. */
+    public Query(PhysicalPlan plan, List<ResultColumn> columns, List<DataType> parameters) {
+      this(plan, columns, parameters, null);
+    }
+
+    /** The same with other columns, and each of its plans transformed. */
+    public Query with(UnaryOperator<PhysicalPlan> change, List<ResultColumn> others) {
+      return new Query(
+          change.apply(plan),
+          others,
+          parameters,
+          traced == null
+              ? null
+              : new TracedQuery(change.apply(traced.plan()), traced.sources(), traced.policies()));
+    }
+  }
 
   /**
    * INSERT, UPDATE, DELETE, MERGE; {@code columns} are those of RETURNING, empty without it.

@@ -35,7 +35,7 @@ public final class ShownResults {
   public static Query of(Query query) {
     return isShown(query.plan().columns())
         ? query
-        : new Query(converted(query.plan()), columns(query.columns()), query.parameters());
+        : query.with(ShownResults::converted, columns(query.columns()));
   }
 
   /** The same for what a modification returns. */

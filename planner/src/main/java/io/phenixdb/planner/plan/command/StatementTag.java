@@ -129,6 +129,7 @@ public final class StatementTag {
       case Command.VerifyBackup ignored -> "BACKUP";
       case Command.RestoreDatabase ignored -> "RESTORE";
       case Command.Analyze ignored -> "ANALYZE";
+      case Command.TeachEdges _ -> "CALL";
       case Command.Erase ignored -> "VACUUM";
       case Command.AnalyzeCompression ignored -> "ANALYZE";
       case Command.SetConstraints ignored -> "SET CONSTRAINTS";

@@ -15,6 +15,7 @@ import io.phenixdb.storage.catalog.Binding;
 import io.phenixdb.storage.catalog.Catalog;
 import io.phenixdb.storage.catalog.CheckDefinition;
 import io.phenixdb.storage.catalog.ColumnDefinition;
+import io.phenixdb.storage.catalog.EdgeEnd;
 import io.phenixdb.storage.catalog.ForeignKeyDefinition;
 import io.phenixdb.storage.catalog.FunctionDefinition;
 import io.phenixdb.storage.catalog.IdentityKind;
@@ -41,9 +42,11 @@ import io.phenixdb.storage.engine.SequencePlace;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -94,14 +97,20 @@ public final class DumpScript {
     this.tables = permanent(catalog.tables());
   }
 
-  /** The steps for a catalog, in their order. Temporary objects are not among them. */
-  public static List<DumpStep> of(Catalog catalog, DumpState state) {
+  /**
+   * The steps for a catalog, in their order. Temporary objects are not among them.
+   *
+   * @param counts gives what the edge table of an end has learned
+   */
+  public static List<DumpStep> of(
+      Catalog catalog, DumpState state, Function<EdgeEnd, List<byte[]>> counts) {
     DumpScript script = new DumpScript(catalog, state);
     script.definitions();
     script.tables.forEach(script::table);
     permanent(catalog.types()).forEach(script::type);
     script.tables.forEach(table -> script.steps.addAll(RowSteps.of(table, catalog, state)));
     script.indexesAndViews();
+    permanent(catalog.graphs()).forEach(graph -> script.counts(graph, counts));
     script.rules();
     script.access();
     new CommentText(catalog).statements().forEach(script::add);
@@ -293,7 +302,7 @@ public final class DumpScript {
     tables.stream().filter(table -> table.continuous() == null).forEach(this::indexes);
     for (QualifiedName name : DumpOrder.ofGraphsAndViews(catalog)) {
       switch (requireNonNull(SchemaMember.relation(catalog, name))) {
-        case PropertyGraphDefinition graph -> graph(graph);
+        case PropertyGraphDefinition graph -> add(graph, text.of(graph));
         case TableDefinition table -> materializedView(table);
         case SchemaMember view -> add(view, text.of((ViewDefinition) view));
       }
@@ -308,12 +317,18 @@ public final class DumpScript {
     }
   }
 
-  private void graph(PropertyGraphDefinition graph) {
-    add(graph, text.of(graph));
-    if (graph.edgeTables().stream().anyMatch(PropertyGraphDefinition.EdgeTable::isLearned)) {
-      steps.add(
-          DumpStep.warning(
-              "the learned edge probabilities of graph " + graph.name() + " are left out"));
+  private void counts(PropertyGraphDefinition graph, Function<EdgeEnd, List<byte[]>> counts) {
+    for (EdgeEnd end : graph.ends()) {
+      if (end.isSource() && end.definition().isLearned()) {
+        for (byte[] piece : counts.apply(end)) {
+          add(
+              "CALL restore_edge_counts(%s, %s, decode('%s', 'hex'))"
+                  .formatted(
+                      ObjectText.literal(ObjectText.name(graph.name())),
+                      ObjectText.literal(end.definition().alias()),
+                      HexFormat.of().formatHex(piece)));
+        }
+      }
     }
   }
 

@@ -55,9 +55,7 @@ public record PostgresGraphText(Catalog catalog, ObjectNaming naming) {
             .sorted(Comparator.comparing(Label::name))
             .map(label -> label(table, label))
             .collect(Collectors.joining())
-        + (table instanceof EdgeTable edge && edge.isLearned()
-            ? " WITH (PROBABILITY = LEARNED)"
-            : "");
+        + (table instanceof EdgeTable edge ? GraphText.options(edge) : "");
   }
 
   private String label(ElementTable table, Label label) {

@@ -260,9 +260,7 @@ public final class EntityStatements {
           depth, SqlState.INVALID_ARGUMENT, "the depth must be between 1 and " + MAX_DEPTH);
     }
     List<String> key = keyProperties(graph.vertexTables().getFirst());
-    boolean learned =
-        graph.learnsIn(context.catalog())
-            && graph.edgeTables().stream().allMatch(EdgeTable::isLearned);
+    boolean learned = graph.learns() && graph.edgeTables().stream().allMatch(EdgeTable::isLearned);
     // The likeliest path has the least sum of negative logarithms.
     SqlNode cost = learned ? negated(call("LN", call("EDGE_PROBABILITY", name("e")))) : null;
     PathPattern path =

@@ -1,5 +1,6 @@
 package io.phenixdb.planner.rewrite.graph;
 
+import io.phenixdb.planner.catalog.builtin.EdgeMeasure;
 import io.phenixdb.planner.catalog.context.PlanningContext;
 import io.phenixdb.planner.logical.operator.ProbabilityCall;
 import io.phenixdb.planner.logical.table.HiddenColumns;
@@ -52,20 +53,31 @@ public record Names(SqlParserPos position) {
     return Trees.cast(node, DataType.VARCHAR);
   }
 
-  /** How likely an edge of a graph's edge table is to lead on. */
+  /** How likely an edge of a graph's edge table is to lead on, among those that the user sees. */
   public SqlNode probability(
       PropertyGraphDefinition graph, int edgeTable, String alias, PlanningContext context) {
+    SqlNode amongAll = measure(graph, edgeTable, alias, EdgeMeasure.PROBABILITY);
+    VisibleShare share = new VisibleShare(graph, edgeTable, context);
+    return share.mayHideEdges()
+        ? new ProbabilityCall(graph, edgeTable, EdgeMeasure.SHARE)
+            .createCall(position, name(alias, HiddenColumns.ROW_ID), share.total(alias))
+        : amongAll;
+  }
+
+  /** A measure of an edge that needs no total. */
+  public SqlNode measure(
+      PropertyGraphDefinition graph, int edgeTable, String alias, EdgeMeasure measure) {
     if (graph.unindexed()) {
       throw StatementErrors.at(
           position,
           SqlState.FEATURE_NOT_SUPPORTED,
-          "EDGE_PROBABILITY needs the present state of an indexed graph",
+          "EDGE_" + measure + " needs the present state of an indexed graph",
           null);
     }
-    VisibleShare share = new VisibleShare(graph, edgeTable, context);
-    return share.mayHideEdges()
-        ? share.of(alias)
-        : new ProbabilityCall(graph, edgeTable)
-            .createCall(position, name(alias, HiddenColumns.ROW_ID));
+    return new ProbabilityCall(graph, edgeTable, measure)
+        .createCall(
+            position,
+            name(alias, HiddenColumns.ROW_ID),
+            Trees.cast(Trees.number(1), DataType.DOUBLE));
   }
 }

@@ -4,13 +4,11 @@ import static io.phenixdb.planner.syntax.SelectBuilder.select;
 import static io.phenixdb.planner.syntax.Trees.and;
 import static io.phenixdb.planner.syntax.Trees.as;
 import static io.phenixdb.planner.syntax.Trees.call;
-import static io.phenixdb.planner.syntax.Trees.cast;
 import static io.phenixdb.planner.syntax.Trees.columns;
-import static io.phenixdb.planner.syntax.Trees.divided;
 import static io.phenixdb.planner.syntax.Trees.name;
-import static io.phenixdb.planner.syntax.Trees.number;
 import static java.util.Objects.requireNonNull;
 
+import io.phenixdb.planner.catalog.builtin.EdgeMeasure;
 import io.phenixdb.planner.catalog.context.PlanningContext;
 import io.phenixdb.planner.security.policy.RowConditions;
 import io.phenixdb.planner.syntax.Trees;
@@ -18,16 +16,15 @@ import io.phenixdb.storage.catalog.ColumnDefinition;
 import io.phenixdb.storage.catalog.EdgeEnd;
 import io.phenixdb.storage.catalog.PropertyGraphDefinition;
 import io.phenixdb.storage.catalog.TableDefinition;
-import io.phenixdb.storage.column.type.DataType;
 import java.util.List;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.apache.calcite.sql.SqlNode;
+import org.apache.calcite.sql.parser.SqlParserPos;
 
 /**
- * The probability of an edge for a user from whom policies may hide edges. Such a graph learns
- * nothing, so the visible edges that leave a vertex have equal shares. The graph's index would
- * count the hidden ones too.
+ * What the probability of an edge is a share of, for a user from whom policies may hide edges. The
+ * graph's index would count the hidden ones too.
  */
 record VisibleShare(PropertyGraphDefinition graph, int edgeTable, PlanningContext context) {
   private static final String SIBLING = "$sibling";
@@ -39,18 +36,17 @@ record VisibleShare(PropertyGraphDefinition graph, int edgeTable, PlanningContex
         .anyMatch(table -> RowConditions.of(context, table) != null);
   }
 
-  /** The expression for the edge that has an alias. */
-  SqlNode of(String alias) {
-    SqlNode siblings =
-        select(call("count", number(1)))
-            .from(name(edges().name()), SIBLING)
-            .join(
-                as(name(vertices(end(false)).name()), TARGET),
-                and(equal(references(SIBLING, end(false)), key(end(false)))))
-            .where(and(equal(references(SIBLING, end(true)), references(alias, end(true)))))
-            .build();
-    // A search may ask for the cost of an edge before it finds that the edge is hidden.
-    return divided(cast(number(1), DataType.DOUBLE), call("greatest", siblings, number(1)));
+  /** The sum of the strengths of the visible edges that leave the same vertex as an edge. */
+  SqlNode total(String alias) {
+    SqlNode strength =
+        new Names(SqlParserPos.ZERO).measure(graph, edgeTable, SIBLING, EdgeMeasure.STRENGTH);
+    return select(call("sum", strength))
+        .from(name(edges().name()), SIBLING)
+        .join(
+            as(name(vertices(end(false)).name()), TARGET),
+            and(equal(references(SIBLING, end(false)), key(end(false)))))
+        .where(and(equal(references(SIBLING, end(true)), references(alias, end(true)))))
+        .build();
   }
 
   private static List<SqlNode> equal(List<SqlNode> left, List<SqlNode> right) {

@@ -56,6 +56,12 @@ public interface QueryPlanning {
    */
   Expression storedExpression(SqlNode expression, TableDefinition table);
 
+  /** As {@link #expression}, for one whose subqueries may read the row. */
+  Expression correlated(SqlNode expression, TableDefinition table, String alias);
+
+  /** A table under an alias as a FROM item, with the rows that its policies let the user update. */
+  SqlNode toUpdate(TableDefinition table, String alias);
+
   /** Plans a row policy over one row of its table. Its subqueries may read that row. */
   Expression policyCondition(SqlNode condition, TableDefinition table);
 

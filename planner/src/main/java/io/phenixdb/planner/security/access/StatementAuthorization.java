@@ -223,6 +223,7 @@ public final class StatementAuthorization {
       case Command.Stages ignored -> {} // each is authorized when it is planned
 
       case Command.SetConstraints ignored -> {}
+      case Command.TeachEdges _ -> {} // checked with the arguments
       case Command.RunProcedure ignored -> {} // its statements are checked as they run
       case Command.Begin ignored -> {}
       case Command.Commit ignored -> {}

@@ -79,6 +79,7 @@ final class TokenRules {
           Command.Truncate _,
           Command.LockTables _,
           Command.RunProcedure _,
+          Command.TeachEdges _,
           Command.Begin _,
           Command.Commit _,
           Command.Rollback _,

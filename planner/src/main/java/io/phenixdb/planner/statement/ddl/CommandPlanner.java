@@ -121,6 +121,7 @@ import io.phenixdb.planner.statement.ddl.alter.TypePlanner;
 import io.phenixdb.planner.statement.ddl.foreign.ForeignTablePlanner;
 import io.phenixdb.planner.statement.ddl.foreign.ServerPlanner;
 import io.phenixdb.planner.statement.ddl.graph.AlterGraphPlanner;
+import io.phenixdb.planner.statement.ddl.graph.EdgeProcedures;
 import io.phenixdb.planner.statement.ddl.graph.GraphPlanner;
 import io.phenixdb.planner.statement.ddl.routine.AggregatePlanner;
 import io.phenixdb.planner.statement.ddl.routine.CallPlanner;
@@ -229,6 +230,8 @@ public final class CommandPlanner {
       case CreateAggregate create -> new AggregatePlanner(scope, create).plan();
       case CreateFunction create -> new FunctionPlanner(scope).create(create);
       case RoutineStatement routine -> new FunctionPlanner(scope).plan(routine);
+      case CallProcedure call when EdgeProcedures.isOne(call.call, scope) ->
+          new EdgeProcedures(call.call, scope).plan();
       case CallProcedure call -> CallPlanner.plan(call, scope);
       case CreateTrigger create -> new TriggerPlanner(scope).create(create);
 

@@ -97,6 +97,7 @@ final class CatalogRelations implements Relations {
   private int reads;
   private int readsOfChangedTables;
   private boolean inlinesVolatileReads;
+  private boolean readsLearningTable;
 
   /**
    * The relations of a statement.
@@ -133,6 +134,10 @@ final class CatalogRelations implements Relations {
 
   void noteAnyTableChanges() {
     anyTableChanges = true;
+  }
+
+  boolean readsLearningTable() {
+    return readsLearningTable;
   }
 
   boolean inlinesVolatileReads() {
@@ -359,6 +364,7 @@ final class CatalogRelations implements Relations {
 
     guard.read(table);
     requirePopulated(table);
+    readsLearningTable |= context().catalog().isLearnedFrom(table.id());
     reads++;
     readsOfChangedTables += anyTableChanges || changedTables.contains(table.id()) ? 1 : 0;
     LogicalTableScan scan =

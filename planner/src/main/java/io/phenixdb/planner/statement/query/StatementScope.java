@@ -51,6 +51,7 @@ import java.util.UUID;
 import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 import org.apache.calcite.plan.RelOptCluster;
 import org.apache.calcite.plan.RelOptUtil;
@@ -305,6 +306,16 @@ public final class StatementScope implements QueryPlanning {
     return planned(query, body -> shown(bind(body)));
   }
 
+  /** Plans a query after a change of its bound form. */
+  PlannedStatement.Query query(SqlNode query, UnaryOperator<BoundQuery> change) {
+    return planned(query, body -> change.apply(shown(bind(body))));
+  }
+
+  /** Whether it has read a table that a graph learns from. */
+  public boolean readsLearningTable() {
+    return relations.readsLearningTable();
+  }
+
   /** Whether a query may call a volatile function. */
   public boolean mayBeVolatile(SqlNode query) {
     return binder.mayBeVolatile(query);
@@ -538,11 +549,14 @@ public final class StatementScope implements QueryPlanning {
 
   @Override
   public Expression policyCondition(SqlNode condition, TableDefinition table) {
-    Supplier<Scalars> planning =
-        () ->
-            user.with(
-                table, 1, () -> scalars(List.of(condition), source(table, table.name().name())));
-    return user.inside(table, planning).expressions().getFirst();
+    return user.inside(table, () -> correlated(condition, table, table.name().name()));
+  }
+
+  @Override
+  public Expression correlated(SqlNode expression, TableDefinition table, String alias) {
+    return user.with(table, 1, () -> scalars(List.of(expression), source(table, alias)))
+        .expressions()
+        .getFirst();
   }
 
   /** Plans the default of a column, whose names mean what they mean for its table. */
@@ -644,6 +658,11 @@ public final class StatementScope implements QueryPlanning {
   /** The same for rows that are read to be changed. */
   public static SqlNode source(SqlIdentifier table, String alias, RowPolicy.Command command) {
     return Trees.as(PolicyFilters.forCommand(table, command), alias);
+  }
+
+  @Override
+  public SqlNode toUpdate(TableDefinition table, String alias) {
+    return source(Trees.name(table.name()), alias, RowPolicy.Command.UPDATE);
   }
 
   @Override

@@ -1,65 +1,57 @@
 package io.phenixdb.storage.database.learning;
 
 import io.phenixdb.storage.catalog.Catalog;
-import io.phenixdb.storage.catalog.LearnedTable;
+import io.phenixdb.storage.catalog.EdgeEnd;
 import io.phenixdb.storage.catalog.PropertyGraphDefinition;
-import io.phenixdb.storage.catalog.TableDefinition;
-import io.phenixdb.storage.column.batch.Batch;
-import io.phenixdb.storage.column.batch.BatchCursor;
-import io.phenixdb.storage.column.batch.BytesColumn;
-import io.phenixdb.storage.column.batch.LongColumn;
-import io.phenixdb.storage.database.learning.UsedEdges.Edge;
-import io.phenixdb.storage.database.learning.UsedEdges.Use;
-import io.phenixdb.storage.engine.AccessEvent;
+import io.phenixdb.storage.engine.EdgeLearning;
+import io.phenixdb.storage.engine.RowLockMode;
 import io.phenixdb.storage.engine.Transaction;
-import io.phenixdb.storage.engine.read.GraphReader;
 import io.phenixdb.storage.engine.read.LearnedEdges;
-import io.phenixdb.storage.engine.read.ScanRequest;
-import io.phenixdb.storage.engine.read.ScanStatistics;
-import io.phenixdb.storage.engine.read.TableReader;
+import io.phenixdb.storage.error.DatabaseException;
+import io.phenixdb.storage.error.SqlState;
 import io.phenixdb.storage.index.pgm.EdgeUse;
-import io.phenixdb.storage.table.search.LearnedRows;
-import io.phenixdb.storage.transaction.journal.AccessRecorder;
+import io.phenixdb.storage.table.learned.EdgeCounts;
+import io.phenixdb.storage.table.search.CountKey;
 import java.time.Clock;
+import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.LinkedHashMap;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
-import org.jspecify.annotations.Nullable;
+import java.util.stream.IntStream;
 
 /**
- * Learns from what transactions read how likely edges are to lead on. Thread-safe.
+ * Counts the uses of edges: those that sessions report in transactions of its own, and stated ones
+ * in the caller's. Thread-safe.
  *
  * <ol>
- *   <li>About every second the reads are taken, and the edges found that led from one to the next.
- *       An open snapshot keeps the row versions that were read until then.
- *   <li>Every 10 seconds their uses are counted, in one small transaction a graph.
- *   <li>Every hour it deletes the counts that have decayed, which readers skip until then, and
- *       those of vertices that are gone.
+ *   <li>About every second the readings are taken, and their neighbours are prefetched.
+ *   <li>Every 10 seconds their uses are written, and shortcuts are inserted.
+ *   <li>Every hour a {@link Sweep} deletes what has decayed.
  * </ol>
  *
- * <p>Each step examines a bounded number of events and edges, so a busy database is sampled.
+ * <p>The readings that wait are bounded, so a very busy database is sampled. The learner never
+ * waits for a lock.
  */
-public final class EdgeLearner implements AutoCloseable {
+public final class EdgeLearner implements EdgeLearning {
   /** How long it is gathered before it is written. */
   private static final long TURN_MILLIS = TimeUnit.SECONDS.toMillis(10);
 
   private static final long SWEEP_MILLIS = TimeUnit.HOURS.toMillis(1);
 
-  /** Events between two steps; more are dropped. */
-  private static final int MAX_EVENTS = 4096;
-
-  private static final int MAX_FORGOTTEN = 1 << 16;
+  /** Readings between two steps; more are dropped. */
+  private static final int MAX_READINGS = 1 << 15;
 
   private final Supplier<Catalog> catalog;
   private final Transactions transactions;
   private final Clock clock;
-  private final AccessRecorder reads;
-  private final Map<Long, UsedEdges> usedOfGraph = new LinkedHashMap<>();
-  private @Nullable Transaction keeper;
+  private final boolean takesReads;
+  private final BlockingQueue<Reading> readings = new LinkedBlockingQueue<>(MAX_READINGS);
+  private final Map<Long, List<PendingUses>> pendingOfGraph = new HashMap<>();
   private long lastTurnMillis;
   private long lastSweepMillis;
 
@@ -74,30 +66,41 @@ public final class EdgeLearner implements AutoCloseable {
    *
    * @param catalog gives the latest committed one
    */
-  public EdgeLearner(Supplier<Catalog> catalog, Transactions transactions, Clock clock) {
+  public EdgeLearner(
+      Supplier<Catalog> catalog, Transactions transactions, Clock clock, boolean takesReads) {
     this.catalog = catalog;
     this.transactions = transactions;
     this.clock = clock;
-    this.reads = newRecorder(clock);
+    this.takesReads = takesReads;
     this.lastTurnMillis = clock.millis();
   }
 
-  /** A recorder with room for the events of one step. */
-  public static AccessRecorder newRecorder(Clock clock) {
-    return new AccessRecorder(clock, MAX_EVENTS);
+  @Override
+  public boolean takesReads() {
+    return takesReads;
   }
 
-  /** Where transactions record what they read. */
-  public AccessRecorder reads() {
-    return reads;
+  @Override
+  public void offer(Reading reading) {
+    var _ = readings.offer(reading);
   }
 
-  /** Does what is due; to be called about every second. */
-  public synchronized void run() {
-    gather();
+  /**
+   * Does what is due; to be called about every second.
+   *
+   * @param leads whether this node is the one that sweeps
+   */
+  public synchronized void run(boolean leads) {
     if (clock.millis() - lastTurnMillis >= TURN_MILLIS) {
-      learn();
+      learn(leads);
+    } else {
+      gather();
     }
+  }
+
+  /** Drops the readings, on a node that cannot write. */
+  public void discard() {
+    readings.clear();
   }
 
   /**
@@ -105,171 +108,111 @@ public final class EdgeLearner implements AutoCloseable {
    *
    * @return how many edges were strengthened
    */
-  public synchronized long learn() {
+  public synchronized long learn(boolean leads) {
     gather();
     lastTurnMillis = clock.millis();
     long strengthened = 0;
-    for (UsedEdges used : usedOfGraph.values()) {
-      strengthened += strengthen(used);
+    for (List<PendingUses> tables : pendingOfGraph.values()) {
+      strengthened += tables.stream().mapToLong(uses -> uses.write(lastTurnMillis)).sum();
     }
-    if (lastTurnMillis - lastSweepMillis >= SWEEP_MILLIS) {
-      lastSweepMillis = lastTurnMillis;
-      learnedGraphs(catalog.get()).forEach(this::forget);
+    if (leads && lastTurnMillis - lastSweepMillis >= SWEEP_MILLIS) {
+      sweep();
     }
     return strengthened;
   }
 
-  /** Deletes at once all counts that have decayed or lost a vertex, and releases its snapshot. */
+  /** Deletes the counts that have decayed or lost their edge, and prunes shortcuts. */
   public synchronized void sweep() {
-    var _ = learn();
-    for (PropertyGraphDefinition graph : catalog.get().graphs().values()) {
-      while (forget(graph) >= MAX_FORGOTTEN) {
-        close();
-      }
-    }
-    close();
-  }
-
-  private static List<PropertyGraphDefinition> learnedGraphs(Catalog catalog) {
-    return catalog.graphs().values().stream().filter(graph -> graph.learnsIn(catalog)).toList();
-  }
-
-  /** Finds the edges that were used since the last time. */
-  private void gather() {
-    List<AccessEvent> events = reads.take();
-    if (learnedGraphs(catalog.get()).isEmpty()) {
-      usedOfGraph.clear();
-      close();
-      return;
-    }
-    Transaction now = transactions.begin(true);
-    try {
-      Transaction before = keeper;
-      long since = before == null ? now.snapshotTimestamp() : before.snapshotTimestamp();
-      List<PropertyGraphDefinition> graphs = learnedGraphs(now.catalog());
-      usedOfGraph.values().removeIf(used -> !graphs.contains(used.definition()));
-      for (PropertyGraphDefinition graph :
-          events.isEmpty() ? List.<PropertyGraphDefinition>of() : graphs) {
-        gather(graph, events, now, since);
-      }
-    } finally {
-      close();
-      keeper = now;
-    }
-  }
-
-  private void gather(
-      PropertyGraphDefinition graph, List<AccessEvent> events, Transaction now, long since) {
-    GraphReader reader = now.read(graph);
-    UsedEdges used =
-        usedOfGraph.compute(
-            graph.id(),
-            (_, known) ->
-                known != null && known.fits(reader)
-                    ? known
-                    : new UsedEdges(graph, reader.vertexIdSpace()));
-    ReadVertices read = new ReadVertices(graph, reader, events);
-    for (int i = 0; i < graph.vertexTables().size(); i++) {
-      TableDefinition table = now.catalog().table(graph.vertexTables().get(i).tableId());
-      read.find(i, now.read(Objects.requireNonNull(table)), since);
-    }
-    NeighbourPrefetch prefetch = new NeighbourPrefetch(now, graph, reader, used.outgoing());
-    for (AccessEvent event : events) {
-      int[] vertices = read.of(event);
-      long untilMillis = event.atMillis() + event.micros() / 1000;
-      used.read(reader.topology(), event.sessionId(), untilMillis, vertices);
-      prefetch.around(vertices);
-    }
-  }
-
-  private long strengthen(UsedEdges used) {
-    Map<Edge, Use> uses = used.take();
-    if (uses.isEmpty()) {
-      return 0;
-    }
-    PropertyGraphDefinition graph = used.definition();
-    try (Transaction transaction = transactions.begin(false)) {
-      if (!graph.equals(transaction.catalog().graph(graph.name()))) {
-        return 0; // Changed meanwhile: the ids of its vertices may mean others.
-      }
-      GraphReader reader = transaction.read(graph);
-      if (!used.fits(reader)) {
-        return 0;
-      }
+    lastSweepMillis = clock.millis();
+    for (PropertyGraphDefinition graph : learningGraphs()) {
       for (int i = 0; i < graph.edgeTables().size(); i++) {
-        int edgeTable = i;
-        List<Map.Entry<Edge, Use>> own =
-            uses.entrySet().stream().filter(use -> use.getKey().table() == edgeTable).toList();
-        if (!own.isEmpty()) {
-          long tableId = graph.edgeTables().get(edgeTable).learnedTableId();
-          TableDefinition table = Objects.requireNonNull(transaction.catalog().table(tableId));
-          new UseWriter(transaction, table, reader.learnedEdges(edgeTable, clock.millis()))
-              .write(own);
+        if (graph.edgeTables().get(i).isLearned()) {
+          new Sweep(new LearnerWrites(transactions, graph, i), lastSweepMillis).run();
         }
+      }
+    }
+  }
+
+  private List<PropertyGraphDefinition> learningGraphs() {
+    return catalog.get().graphs().values().stream()
+        .filter(PropertyGraphDefinition::learns)
+        .toList();
+  }
+
+  private void gather() {
+    List<Reading> taken = new ArrayList<>();
+    readings.drainTo(taken);
+    List<PropertyGraphDefinition> graphs = learningGraphs();
+    pendingOfGraph.keySet().retainAll(graphs.stream().map(PropertyGraphDefinition::id).toList());
+    for (PropertyGraphDefinition graph : graphs) {
+      List<Reading> own = taken.stream().filter(each -> each.graphId() == graph.id()).toList();
+      if (!own.isEmpty()) {
+        List<PendingUses> tables = pendingOfGraph.computeIfAbsent(graph.id(), _ -> pending(graph));
+        for (Reading reading : own) {
+          reading
+              .edges()
+              .forEach(edge -> tables.get(edge.edgeTable()).add(edge, reading.atMillis()));
+          reading.missing().forEach(edge -> tables.get(edge.edgeTable()).add(edge));
+        }
+        prefetch(graph, own);
+      }
+    }
+  }
+
+  private List<PendingUses> pending(PropertyGraphDefinition graph) {
+    return IntStream.range(0, graph.edgeTables().size())
+        .mapToObj(i -> new PendingUses(new LearnerWrites(transactions, graph, i)))
+        .toList();
+  }
+
+  private void prefetch(PropertyGraphDefinition graph, List<Reading> read) {
+    try (Transaction transaction = transactions.begin(true)) {
+      if (graph.equals(transaction.catalog().graph(graph.name()))) {
+        read.reversed().forEach(new NeighbourPrefetch(transaction, graph)::around);
       }
       transaction.commit();
-      return uses.size();
     }
   }
 
-  /** Deletes as many useless counts as one transaction takes, and returns their number. */
-  private int forget(PropertyGraphDefinition graph) {
-    int deleted = 0;
-    for (int i = 0; i < graph.edgeTables().size(); i++) {
-      if (graph.edgeTables().get(i).isLearned()) {
-        try (Transaction transaction = transactions.begin(false)) {
-          if (graph.equals(transaction.catalog().graph(graph.name()))
-              && transaction.catalog().table(graph.edgeTables().get(i).learnedTableId())
-                  instanceof TableDefinition table) {
-            long[] rows =
-                forgotten(
-                    transaction.read(table),
-                    transaction.read(graph).learnedEdges(i, clock.millis()));
-            if (rows.length > 0) {
-              transaction.delete(table, rows, rows.length);
-            }
-            deleted += rows.length;
-          }
-          transaction.commit();
-        }
-      }
-    }
-    return deleted;
-  }
-
-  private long[] forgotten(TableReader table, LearnedEdges edges) {
-    long now = clock.millis();
-    long[] rows = new long[16];
-    int count = 0;
-    int[] columns = LearnedRows.columns();
-    int[] all = Arrays.copyOf(columns, columns.length + 3);
-    all[columns.length] = ScanRequest.ROW_ID;
-    all[columns.length + 1] = LearnedTable.SOURCE;
-    all[columns.length + 2] = LearnedTable.DESTINATION;
-    try (BatchCursor cursor = table.scan(ScanRequest.of(all), new ScanStatistics())) {
-      for (Batch batch = cursor.next(); batch != null; batch = cursor.next()) {
-        for (int row = 0; row < batch.size() && count < MAX_FORGOTTEN; row++) {
-          EdgeUse use = LearnedRows.use(batch, row);
-          byte[] source = ((BytesColumn) batch.column(columns.length + 1)).get(row);
-          byte[] destination = ((BytesColumn) batch.column(columns.length + 2)).get(row);
-          if (use.times() > 0
-              && (use.isForgotten(now) || !edges.hasVertices(source, destination))) {
-            rows = count == rows.length ? Arrays.copyOf(rows, 2 * count) : rows;
-            rows[count++] = ((LongColumn) batch.column(columns.length)).get(row);
-          }
-        }
-      }
-    }
-    return Arrays.copyOf(rows, count);
-  }
-
-  /** Releases row versions that are kept. */
   @Override
-  public synchronized void close() {
-    Transaction held = keeper;
-    keeper = null;
-    if (held != null) {
-      held.commit();
+  public void reinforce(
+      Transaction transaction, EdgeEnd edges, long[] rowIds, double amount, long atMillis) {
+    EdgeCounts counts = new EdgeCounts(transaction, edges.graph(), edges.edgeTable());
+    for (long rowId : rowIds) {
+      if (!transaction.lockRow(counts.edges(), rowId, RowLockMode.KEY_SHARE, true)) {
+        throw new DatabaseException(
+            SqlState.SERIALIZATION_FAILURE,
+            "another transaction has deleted the edge; run the transaction again");
+      }
     }
+    counts.change(rowIds, (_, before) -> before.used(amount, atMillis));
+  }
+
+  @Override
+  public void forget(Transaction transaction, EdgeEnd edges, long[] rowIds, boolean halfLives) {
+    EdgeCounts counts = new EdgeCounts(transaction, edges.graph(), edges.edgeTable());
+    if (halfLives) {
+      LearnedEdges learned = transaction.read(edges.graph()).learnedEdges(edges.edgeTable(), 0);
+      counts.remove(
+          Arrays.stream(learned.tenants(rowIds)).mapToObj(CountKey::ofHalfLives).toList());
+    }
+    EdgeUse[] uses = counts.of(rowIds);
+    long[] shortcuts =
+        IntStream.range(0, uses.length)
+            .filter(i -> uses[i].isShortcut())
+            .mapToLong(i -> rowIds[i])
+            .toArray();
+    counts.forget(rowIds);
+    Shortcuts.delete(transaction, counts.edges(), shortcuts);
+  }
+
+  @Override
+  public List<byte[]> export(Transaction transaction, EdgeEnd edges) {
+    return CountsFormat.write(new EdgeCounts(transaction, edges.graph(), edges.edgeTable()));
+  }
+
+  @Override
+  public void restore(Transaction transaction, EdgeEnd edges, byte[] piece) {
+    new EdgeCounts(transaction, edges.graph(), edges.edgeTable()).put(CountsFormat.read(piece));
   }
 }

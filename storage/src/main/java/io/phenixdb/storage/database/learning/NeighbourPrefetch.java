@@ -3,12 +3,14 @@ package io.phenixdb.storage.database.learning;
 import io.phenixdb.storage.catalog.PropertyGraphDefinition;
 import io.phenixdb.storage.catalog.TableDefinition;
 import io.phenixdb.storage.column.batch.Batch;
+import io.phenixdb.storage.engine.EdgeLearning;
 import io.phenixdb.storage.engine.Transaction;
 import io.phenixdb.storage.engine.read.GraphReader;
 import io.phenixdb.storage.engine.read.ScanStatistics;
 import io.phenixdb.storage.engine.read.TableReader;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.index.pgm.EdgeFilter;
+import io.phenixdb.storage.index.pgm.EdgeFilter.Direction;
 import io.phenixdb.storage.index.pgm.Expansion;
 import java.util.Arrays;
 import java.util.HashSet;
@@ -32,20 +34,28 @@ final class NeighbourPrefetch {
   private final EdgeFilter outgoing;
   private final Set<Integer> fetched = new HashSet<>();
 
-  NeighbourPrefetch(
-      Transaction transaction,
-      PropertyGraphDefinition graph,
-      GraphReader reader,
-      EdgeFilter outgoing) {
+  NeighbourPrefetch(Transaction transaction, PropertyGraphDefinition graph) {
     this.transaction = transaction;
     this.graph = graph;
-    this.reader = reader;
-    this.outgoing = outgoing;
+    this.reader = transaction.read(graph);
+    this.outgoing =
+        EdgeFilter.of(
+            Direction.OUT,
+            IntStream.range(0, graph.edgeTables().size())
+                .filter(table -> graph.edgeTables().get(table).isLearned())
+                .boxed()
+                .toArray(Integer[]::new));
   }
 
-  void around(int[] vertices) {
-    for (int vertex : vertices) {
-      if (fetched.size() < MAX_ROWS && reader.topology().edgesAt(vertex, outgoing) <= MAX_DEGREE) {
+  void around(EdgeLearning.Reading reading) {
+    // The vertices have other ids after the adjacency was rebuilt.
+    if (!reading.vertexIdSpace().equals(reader.vertexIdSpace())) {
+      return;
+    }
+    for (int vertex : reading.vertices()) {
+      if (fetched.size() < MAX_ROWS
+          && vertex < reader.vertexLimit()
+          && reader.topology().edgesAt(vertex, outgoing) <= MAX_DEGREE) {
         Expansion found = new Expansion();
         reader.expand(new int[] {vertex}, 1, outgoing, found);
         for (int i = 0; i < found.count() && fetched.size() < MAX_ROWS; i++) {

@@ -1,8 +1,7 @@
 /**
- * What edges learn from use: the edges that led sessions from one row to the next, and the learner,
- * which takes what transactions have read and counts uses in transactions of its own; the rule is
- * in {@code pgm}. Uses the contract in {@code engine}, {@code catalog}, {@code pgm}, the rows of
- * {@code derived} and {@code journal}'s recorder of reads.
+ * What edges learn from use: the learner, which counts the uses that sessions report, inserts and
+ * prunes shortcuts, and exports the counts. The rule is in {@code pgm}. Uses the contract in {@code
+ * engine}, {@code catalog}, {@code pgm} and {@code table.learned}.
  *
  * <p>Internal: not part of the public API.
  */

@@ -1,5 +1,7 @@
 package io.phenixdb.storage.engine.read;
 
+import io.phenixdb.storage.catalog.Catalog;
+import io.phenixdb.storage.catalog.CatalogVersion;
 import java.util.Set;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -15,11 +17,15 @@ public interface RowSource {
 
   /**
    * The {@link io.phenixdb.storage.catalog.LearnedTable} with an id under the transaction, or null
-   * when none is in use. What is learned meanwhile is no reason for a serializable transaction to
-   * fail.
+   * when it is gone. What is learned meanwhile is no reason for a serializable transaction to fail.
    */
   default @Nullable TableReader learnedReader(long tableId) {
     return null;
+  }
+
+  /** The catalog of the transaction. A source without learned tables needs none. */
+  default Catalog catalog() {
+    return CatalogVersion.empty();
   }
 
   /** Own uncommitted rows of a table; an empty batch when there are none. */

@@ -1,8 +1,8 @@
 package io.phenixdb.storage.index.pgm;
 
 /**
- * Measures how well each half-life of {@link LearningRule} has predicted the uses of an edge table.
- * Immutable.
+ * Measures how well each half-life of {@link LearningRule} has predicted the uses of one tenant's
+ * edges. Immutable.
  *
  * @param bits the surprise of each half-life over about the last thousand uses; not to be changed
  */

@@ -1,5 +1,6 @@
 package io.phenixdb.storage.index.pgm;
 
+import java.util.Arrays;
 import java.util.concurrent.TimeUnit;
 
 /**
@@ -11,7 +12,8 @@ import java.util.concurrent.TimeUnit;
  *   <li>Each count predicts a use before it is added. The one with the best recent predictions is
  *       read ({@link HalfLives}).
  *   <li>The probability of an edge among those of its vertex is proportional to its count plus one
- *       half (Krichevsky and Trofimov, 1981), so an unused edge keeps a chance.
+ *       half (Krichevsky and Trofimov, 1981), so an unused edge keeps a chance. Negative feedback
+ *       can take a count below 0, which divides that half.
  *   <li>An edge is forgotten when its count with the half-life of a year decays below 0.01.
  * </ol>
  *
@@ -47,24 +49,17 @@ public final class LearningRule {
 
   /** Whether an edge is forgotten, by what is left of the year's count. */
   public static boolean isForgotten(double yearCount) {
-    return yearCount < LEAST_COUNT;
+    return Math.abs(yearCount) < LEAST_COUNT;
   }
 
-  /**
-   * How the edges of one vertex share its probability.
-   *
-   * @param counts the sum of their counts
-   * @param edges how many there are, at least one
-   */
-  public record Shares(double counts, int edges) {
-    /** The probability of an edge. */
-    public double probability(double count) {
-      return (count + PRIOR) / (counts + PRIOR * edges);
-    }
+  /** The positive number to which the probability of an edge with a count is proportional. */
+  public static double strength(double count) {
+    return count >= 0 ? count + PRIOR : PRIOR / (1 - count);
+  }
 
-    /** The part of the probability that use has made. */
-    public double weight(double count) {
-      return count / (counts + PRIOR * edges);
-    }
+  /** The probabilities of the edges of one vertex, from their counts. */
+  public static double[] probabilities(double[] counts) {
+    double total = Arrays.stream(counts).map(LearningRule::strength).sum();
+    return Arrays.stream(counts).map(count -> strength(count) / total).toArray();
   }
 }

@@ -6,13 +6,11 @@ import io.phenixdb.storage.catalog.Catalog;
 import io.phenixdb.storage.catalog.CatalogVersion;
 import io.phenixdb.storage.catalog.ShardLayout;
 import io.phenixdb.storage.column.batch.ColumnVector;
-import io.phenixdb.storage.engine.AccessEvent;
 import io.phenixdb.storage.engine.LockInfo;
 import io.phenixdb.storage.engine.NodeCalls;
 import io.phenixdb.storage.engine.ShardHosting;
 import io.phenixdb.storage.engine.ShardNodes;
 import io.phenixdb.storage.engine.ShardTask;
-import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.runtime.schedule.Scheduler;
 import io.phenixdb.storage.shard.ShardCoordinator;
 import io.phenixdb.storage.table.state.HybridClock;
@@ -22,9 +20,7 @@ import io.phenixdb.storage.transaction.SequenceUse;
 import io.phenixdb.storage.transaction.ShardAccess;
 import io.phenixdb.storage.transaction.ShardDirectory;
 import io.phenixdb.storage.transaction.TransactionSystem;
-import io.phenixdb.storage.transaction.journal.AccessRecorder;
 import java.time.Clock;
-import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -49,8 +45,6 @@ public final class ClusterNode implements ShardDirectory, AutoCloseable {
   private static final long POLL_NANOS = TimeUnit.MICROSECONDS.toNanos(500);
 
   private static final long TRUSTED_SKEW_MILLIS = 250;
-  private static final Duration READS_PAUSE = Duration.ofMillis(250);
-  private static final Duration NO_READS_PAUSE = Duration.ofSeconds(2);
 
   private final ShardNodes nodes;
   private final LocalReplica.Source replicas;
@@ -118,30 +112,8 @@ public final class ClusterNode implements ShardDirectory, AutoCloseable {
     background.repeat("shard-heartbeats", NodeCalls.HEARTBEAT_MILLIS, rpc::beat);
     recovery.start(background);
     background.repeat("shard-horizon", SnapshotHorizon.INTERVAL_MILLIS, this::advanceHorizon);
-    background.schedule(
-        "shard-reads",
-        READS_PAUSE,
-        _ -> {
-          forwardReads();
-          return home().learning() == null ? NO_READS_PAUSE : READS_PAUSE;
-        });
     background.repeat(
         "shard-stale-reads", ClusterSnapshots.REFRESH_MILLIS, snapshots::refreshShared);
-  }
-
-  /** Sends the reads that graphs learn from to the leader of shard 0, which runs the learner. */
-  private void forwardReads() {
-    if (!home().isCoordinated()
-        || first.leads()
-        || !(home().learning() instanceof AccessRecorder recorder)) {
-      return;
-    }
-    List<AccessEvent> reads = recorder.take();
-    try {
-      var unused = !reads.isEmpty() && peers.askLeader(0, leader -> leader.learnFrom(reads));
-    } catch (DatabaseException e) {
-      // The reads are a sample, so those during a failover may be dropped.
-    }
   }
 
   /** Asks all nodes for their oldest snapshots, so that older row versions can be dropped. */

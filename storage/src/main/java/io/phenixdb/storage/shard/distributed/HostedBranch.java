@@ -163,8 +163,7 @@ final class HostedBranch implements BranchService, Conversation.Owned {
     if (commitsUnder == null
         || result.output().isEmpty()
         || !status.writes()
-        || status.constrained()
-        || status.traced()) {
+        || status.constrained()) {
       return result;
     }
     return tryCommit(commitsUnder) instanceof Long timestamp

@@ -13,7 +13,6 @@ import io.phenixdb.storage.transaction.LocalBranch;
 import io.phenixdb.storage.transaction.PointLookup;
 import io.phenixdb.storage.transaction.SequenceUse;
 import io.phenixdb.storage.transaction.SnapshotRead;
-import io.phenixdb.storage.transaction.journal.AccessRecorder;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -101,7 +100,7 @@ interface PeerService {
   @MethodId(2510)
   List<@Nullable List<Batch>> runShort(List<ShortTasks.Request> requests);
 
-  /** Takes reads that graphs learn from, as the leader of shard 0, and returns true. */
+  /** Ignores the reads of a node of revision 5 during an upgrade, and returns true. */
   @MethodId(-1210508170)
   boolean learnFrom(List<AccessEvent> reads);
 
@@ -176,9 +175,6 @@ interface PeerService {
 
     @Override
     public boolean learnFrom(List<AccessEvent> reads) {
-      if (node.home().learning() instanceof AccessRecorder recorder) {
-        reads.forEach(recorder::add);
-      }
       return true;
     }
 

@@ -63,6 +63,8 @@ final class GraphMaintainer implements GraphIndex {
   private final boolean convertsKeys;
 
   /** Identifies the directory without keeping it from the garbage collector. */
+  private final PropertyGraphDefinition definition;
+
   private final Object vertexIdSpace = new Object();
 
   private final DenseGraphs denseGraphs = new DenseGraphs();
@@ -84,6 +86,7 @@ final class GraphMaintainer implements GraphIndex {
    *     they refer to
    */
   GraphMaintainer(PropertyGraphDefinition definition, Catalog catalog, GraphMemory memory) {
+    this.definition = definition;
     for (VertexTable vertexTable : definition.vertexTables()) {
       List<DataType> types = types(catalog, vertexTable.tableId(), vertexTable.keyColumns());
       vertexSides.add(
@@ -157,6 +160,10 @@ final class GraphMaintainer implements GraphIndex {
 
   Object vertexIdSpace() {
     return vertexIdSpace;
+  }
+
+  PropertyGraphDefinition definition() {
+    return definition;
   }
 
   VertexDirectory directory() {

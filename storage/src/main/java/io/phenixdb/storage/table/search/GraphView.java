@@ -1,6 +1,6 @@
 package io.phenixdb.storage.table.search;
 
-import io.phenixdb.storage.catalog.PropertyGraphDefinition.EdgeTable;
+import io.phenixdb.storage.catalog.PropertyGraphDefinition;
 import io.phenixdb.storage.column.batch.Batch;
 import io.phenixdb.storage.column.batch.ColumnBuilder;
 import io.phenixdb.storage.column.batch.LongColumn;
@@ -23,7 +23,6 @@ import io.phenixdb.storage.index.pgm.dense.DenseGraph;
 import io.phenixdb.storage.index.vector.RowFilter;
 import io.phenixdb.storage.index.vector.SearchCancellation;
 import io.phenixdb.storage.table.search.UncommittedGraph.OwnEdge;
-import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.List;
 import java.util.stream.Stream;
@@ -423,14 +422,11 @@ final class GraphView implements GraphReader, GraphTopology {
 
   @Override
   public LearnedEdgeReader learnedEdges(int edgeTable, long atMillis) {
-    EdgeTable definition = graph.edgeSides().get(edgeTable).definition();
-    return new LearnedEdgeReader(
-        this,
-        edgeTable,
-        definition,
-        edgeReaders[edgeTable],
-        definition.isLearned() ? source.learnedReader(definition.learnedTableId()) : null,
-        atMillis);
+    return new LearnedEdgeReader(this, edgeTable, source, atMillis);
+  }
+
+  PropertyGraphDefinition definition() {
+    return graph.definition();
   }
 
   /** The vertex with the key in some columns of a row, or -1 when there is none. */
@@ -439,28 +435,16 @@ final class GraphView implements GraphReader, GraphTopology {
     return vertex >= 0 && isVisible(vertex) ? vertex : -1;
   }
 
-  /** The committed vertex with an {@link #encodedKey}, or -1 when there is none. */
+  /** The committed vertex whose key begins some bytes of a {@link CountKey}, or -1. */
   int visibleVertex(int vertexTable, byte[] encoded) {
     KeyColumns key = graph.vertexSides().get(vertexTable).key();
+    if (!key.isPrefixOf(encoded)) {
+      return -1;
+    }
     List<ColumnBuilder> builders = key.builders();
     KeyColumns.append(builders, encoded);
     int vertex = graph.find(vertexTable, KeyColumns.build(builders, 1), key.positions(), 0);
     return vertex >= 0 && vertex < own.committedLimit() && isVisible(vertex) ? vertex : -1;
-  }
-
-  /** The key of a visible vertex as bytes, whatever its columns are; not to be written. */
-  byte[] encodedKey(int vertex) {
-    int table = vertexTable(vertex);
-    KeyColumns key = graph.vertexSides().get(table).key();
-    boolean committed = vertex < own.committedLimit();
-    if (key.singleLong()) {
-      long value = committed ? directory.longKey(vertex) : (Long) own.localKey(vertex);
-      return ByteBuffer.allocate(Long.BYTES).putLong(value).array();
-    }
-    if (key.isCollated()) {
-      return key.spelledKey(vertexKeys(table, new int[] {vertex}, 1), key.positions(), 0);
-    }
-    return committed ? directory.byteKey(vertex) : ((VertexKey) own.localKey(vertex)).bytes();
   }
 
   @Override

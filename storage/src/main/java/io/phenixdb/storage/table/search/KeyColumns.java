@@ -186,6 +186,22 @@ final class KeyColumns {
     return bytes;
   }
 
+  /** Whether some bytes begin with an encoded key, so that {@link #append} can read them. */
+  boolean isPrefixOf(byte[] bytes) {
+    ByteBuffer in = ByteBuffer.wrap(bytes);
+    for (DataType type : types) {
+      int length =
+          type.layout() != Layout.BYTES
+              ? Long.BYTES
+              : in.remaining() < Integer.BYTES ? -1 : in.getInt();
+      if (length < 0 || length > in.remaining()) {
+        return false;
+      }
+      in.position(in.position() + length);
+    }
+    return true;
+  }
+
   /** Builders of the key columns, for {@link #append}. */
   List<ColumnBuilder> builders() {
     return types.stream().map(ColumnBuilder::new).toList();

@@ -1,15 +1,11 @@
 package io.phenixdb.storage.table.search;
 
-import io.phenixdb.storage.catalog.LearnedTable;
+import static java.util.Objects.requireNonNull;
+
 import io.phenixdb.storage.catalog.PropertyGraphDefinition.EdgeTable;
 import io.phenixdb.storage.column.batch.Batch;
-import io.phenixdb.storage.column.batch.BatchCursor;
-import io.phenixdb.storage.column.batch.BytesColumn;
-import io.phenixdb.storage.column.batch.ColumnBuilder;
-import io.phenixdb.storage.column.type.DataType;
 import io.phenixdb.storage.engine.read.LearnedEdges;
-import io.phenixdb.storage.engine.read.ScanRequest;
-import io.phenixdb.storage.engine.read.ScanStatistics;
+import io.phenixdb.storage.engine.read.RowSource;
 import io.phenixdb.storage.engine.read.TableReader;
 import io.phenixdb.storage.index.pgm.EdgeFilter;
 import io.phenixdb.storage.index.pgm.EdgeFilter.Direction;
@@ -17,117 +13,134 @@ import io.phenixdb.storage.index.pgm.EdgeUse;
 import io.phenixdb.storage.index.pgm.Expansion;
 import io.phenixdb.storage.index.pgm.HalfLives;
 import io.phenixdb.storage.index.pgm.LearningRule;
-import io.phenixdb.storage.index.pgm.LearningRule.Shares;
 import java.util.Arrays;
 import java.util.HashMap;
-import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads a snapshot of the learned state of one edge table, which is kept for pairs of vertices.
- * Probabilities are computed on demand, so that they match the edges that the transaction sees.
- * Confined to the view's thread.
+ * Reads a snapshot of the learned state of one edge table. Probabilities are computed on demand, so
+ * that they match the edges that the transaction sees. Confined to the view's thread.
  */
 final class LearnedEdgeReader implements LearnedEdges {
-  /** Vertices whose shares are remembered. */
-  private static final int MAX_SHARES = 1 << 16;
+  /** Edges whose probabilities are remembered. */
+  private static final int MAX_KNOWN = 1 << 18;
 
-  private static final int VERTICES_AT_ONCE = 1024;
-  private static final int UNKNOWN = -1;
+  private static final int VERTICES_AT_ONCE = 256;
+
   private final GraphView graph;
   private final int edgeTable;
   private final EdgeTable definition;
   private final TableReader edges;
   private final @Nullable TableReader learned;
+  private final EdgeKeys keys;
+  private final EdgeTenants tenants;
   private final long atMillis;
-  private final Map<Integer, Shares> sharesOf = new HashMap<>();
-  private int halfLife = UNKNOWN;
+  private final Map<Long, Double> known = new HashMap<>();
+  private final Map<Long, Integer> halfLifeOfTenant = new HashMap<>();
 
   /**
    * A reader.
    *
-   * @param edges the edge table's rows
-   * @param learned what is learned of them; null when that is nothing
    * @param atMillis the moment, in milliseconds since 1970
    */
-  LearnedEdgeReader(
-      GraphView graph,
-      int edgeTable,
-      EdgeTable definition,
-      TableReader edges,
-      @Nullable TableReader learned,
-      long atMillis) {
+  LearnedEdgeReader(GraphView graph, int edgeTable, RowSource source, long atMillis) {
     this.graph = graph;
     this.edgeTable = edgeTable;
-    this.definition = definition;
-    this.edges = edges;
-    this.learned = learned;
+    this.definition = graph.definition().edgeTables().get(edgeTable);
+    this.edges = source.reader(definition.tableId());
+    this.learned =
+        definition.isLearned() ? source.learnedReader(definition.learnedTableId()) : null;
+    this.keys = new EdgeKeys(graph.definition(), edgeTable, source.catalog());
+    this.tenants = new EdgeTenants(graph, definition, keys, source);
     this.atMillis = atMillis;
   }
 
-  /** Whether anything is known. */
-  boolean knowsAnything() {
-    return learned != null && learned.estimatedRows() > 0;
+  @Override
+  public double[] probabilities(long[] edgeRows) {
+    if (known.size() > MAX_KNOWN) {
+      known.clear();
+    }
+    long[] unknown = Arrays.stream(edgeRows).filter(row -> !known.containsKey(row)).toArray();
+    if (unknown.length > 0) {
+      Expansion out = leaving(sourcesOf(unknown));
+      double[] found = probabilities(out, 0, counts(rows(out, 0)));
+      for (int edge = 0; edge < found.length; edge++) {
+        known.put(out.edgeRows()[edge], found[edge]);
+      }
+    }
+    return Arrays.stream(edgeRows)
+        .mapToDouble(row -> known.getOrDefault(row, Double.NaN))
+        .toArray();
+  }
+
+  /** The visible vertices that some edges leave, each once. */
+  private int[] sourcesOf(long[] edgeRows) {
+    Batch ends = keys.ends(edges, edgeRows);
+    return IntStream.range(0, ends.size())
+        .map(row ->
+            graph.visibleVertex(definition.sourceVertexTable(), ends, keys.positions(true), row))
+        .filter(vertex -> vertex >= 0)
+        .distinct()
+        .toArray();
+  }
+
+  private Expansion leaving(int[] vertices) {
+    Expansion out = new Expansion();
+    graph.expand(vertices, vertices.length, EdgeFilter.of(Direction.OUT, edgeTable), out);
+    return out;
+  }
+
+  private static long[] rows(Expansion out, int first) {
+    return Arrays.copyOfRange(out.edgeRows(), first, out.count());
+  }
+
+  /** The probabilities of the last edges of an expansion, among those of the same vertex. */
+  private static double[] probabilities(Expansion out, int first, double[] counts) {
+    double[] all = new double[counts.length];
+    forEachVertex(
+        out,
+        first,
+        (from, to) -> {
+          double[] own = LearningRule.probabilities(Arrays.copyOfRange(counts, from, to));
+          System.arraycopy(own, 0, all, from, own.length);
+        });
+    return all;
   }
 
   @Override
-  public double[] probabilities(long[] edgeRows, int count) {
-    int[] sourceColumns = IntStream.range(0, definition.sourceColumns().size()).toArray();
-    int[] destinationColumns =
-        IntStream.range(sourceColumns.length, 2 * sourceColumns.length)
-            .limit(definition.destinationColumns().size())
-            .toArray();
-    int[] columns =
-        IntStream.concat(
-                definition.sourceColumns().stream().mapToInt(Integer::intValue),
-                definition.destinationColumns().stream().mapToInt(Integer::intValue))
-            .toArray();
-    Batch ends = edges.fetch(edgeRows, count, columns, new ScanStatistics());
-    int[] places = new int[count];
-    int[] sources = new int[count];
-    int[] destinations = new int[count];
-    int complete = 0;
-    for (int row = 0; row < count; row++) {
-      sources[complete] =
-          graph.visibleVertex(definition.sourceVertexTable(), ends, sourceColumns, row);
-      destinations[complete] =
-          graph.visibleVertex(definition.destinationVertexTable(), ends, destinationColumns, row);
-      if (sources[complete] >= 0 && destinations[complete] >= 0) {
-        places[complete++] = row;
-      }
+  public double[] counts(long[] edgeRows) {
+    if (learned == null) {
+      return new double[edgeRows.length];
     }
-    learnShares(Arrays.copyOf(sources, complete));
-    double[] counts = counts(uses(sources, destinations, complete));
-    double[] probabilities = new double[count];
-    Arrays.fill(probabilities, Double.NaN);
-    for (int i = 0; i < complete; i++) {
-      Shares shares = sharesOf.get(sources[i]);
-      if (shares != null) {
-        probabilities[places[i]] = shares.probability(counts[i]);
-      }
-    }
-    return probabilities;
+    Batch ends = keys.ends(edges, edgeRows);
+    return counts(ends, uses(ends));
   }
 
-  /** Finds out how the edges of vertices share their probability. */
-  private void learnShares(int[] vertices) {
-    if (sharesOf.size() > MAX_SHARES) {
-      sharesOf.clear();
+  private double[] counts(Batch ends, EdgeUse[] uses) {
+    double[] counts = new double[uses.length];
+    int[] used =
+        IntStream.range(0, uses.length).filter(i -> !uses[i].equals(EdgeUse.NONE)).toArray();
+    long[] owners = tenants.of(ends.select(used, used.length));
+    for (int i = 0; i < used.length; i++) {
+      int halfLife =
+          halfLifeOfTenant.computeIfAbsent(owners[i], tenant -> halfLives(tenant).best());
+      counts[used[i]] = uses[used[i]].count(halfLife, atMillis);
     }
-    int[] unknown =
-        Arrays.stream(vertices)
-            .distinct()
-            .filter(vertex -> !sharesOf.containsKey(vertex))
-            .toArray();
-    Expansion out = new Expansion();
-    graph.expand(unknown, unknown.length, EdgeFilter.of(Direction.OUT, edgeTable), out);
-    double[] counts = counts(uses(unknown, out, 0, true));
-    forEachVertex(
-        out, 0, (from, to) -> sharesOf.put(unknown[out.origins()[from]], shares(counts, from, to)));
+    return counts;
+  }
+
+  private EdgeUse[] uses(Batch ends) {
+    EdgeUse[] uses = LearnedRows.read(requireNonNull(learned), keys, ends);
+    for (int i = 0; i < uses.length; i++) {
+      if (!uses[i].equals(EdgeUse.NONE) && !uses[i].isShortcut() && uses[i].isForgotten(atMillis)) {
+        uses[i] = EdgeUse.NONE;
+      }
+    }
+    return uses;
   }
 
   @Override
@@ -136,82 +149,72 @@ final class LearnedEdgeReader implements LearnedEdges {
     for (int first = 0; first < vertices.length; first += VERTICES_AT_ONCE) {
       int[] some =
           Arrays.copyOfRange(vertices, first, Math.min(vertices.length, first + VERTICES_AT_ONCE));
-      Expansion out = new Expansion();
-      graph.expand(some, some.length, EdgeFilter.of(Direction.OUT, edgeTable), out);
-      EdgeUse[] uses = uses(some, out, 0, true);
-      double[] counts = counts(uses);
+      Expansion out = leaving(some);
+      Batch ends = keys.ends(edges, rows(out, 0));
+      EdgeUse[] uses = uses(ends);
+      double[] counts = counts(ends, uses);
+      double[] probabilities = probabilities(out, 0, counts);
       forEachVertex(
           out,
           0,
           (from, to) -> {
-            boolean forgotten = Arrays.stream(uses, from, to).allMatch(use -> use == EdgeUse.NONE);
-            Shares shares = shares(counts, from, to);
+            boolean forgotten = Arrays.stream(uses, from, to).allMatch(EdgeUse.NONE::equals);
             for (int edge = from; !forgotten && edge < to; edge++) {
+              double ofUse = Math.max(0, counts[edge]) / LearningRule.strength(counts[edge]);
               consumer.accept(
                   new LearnedEdge(
                       some[out.origins()[edge]],
                       out.neighbors()[edge],
-                      shares.probability(counts[edge]),
-                      shares.weight(counts[edge]),
-                      uses[edge].times(),
-                      uses[edge].lastMillis()));
+                      probabilities[edge],
+                      probabilities[edge] * ofUse,
+                      uses[edge]));
             }
           });
     }
   }
 
   @Override
-  public boolean hasVertices(byte[] source, byte[] destination) {
-    return graph.visibleVertex(definition.sourceVertexTable(), source) >= 0
-        && graph.visibleVertex(definition.destinationVertexTable(), destination) >= 0;
+  public long[] edgesBetween(byte[] source, byte[] destination) {
+    int from = graph.visibleVertex(definition.sourceVertexTable(), source);
+    int to = graph.visibleVertex(definition.destinationVertexTable(), destination);
+    Expansion out = leaving(from < 0 || to < 0 ? new int[0] : new int[] {from});
+    out.retain(0, edge -> out.neighbors()[edge] == to);
+    return rows(out, 0);
   }
 
   /** The visible vertices with an edge that was used. */
   private int[] learnedVertices() {
-    Set<Integer> vertices = new LinkedHashSet<>();
+    IntStream.Builder vertices = IntStream.builder();
     if (learned != null) {
-      try (BatchCursor cursor =
-          learned.scan(ScanRequest.of(LearnedTable.SOURCE), new ScanStatistics())) {
-        for (Batch batch = cursor.next(); batch != null; batch = cursor.next()) {
-          BytesColumn keys = (BytesColumn) batch.column(0);
-          for (int row = 0; row < batch.size(); row++) {
-            int vertex =
-                keys.length(row) == 0
-                    ? -1
-                    : graph.visibleVertex(definition.sourceVertexTable(), keys.get(row));
-            if (vertex >= 0) {
-              vertices.add(vertex);
+      LearnedRows.forEach(
+          learned,
+          (key, _) -> {
+            if (key.isOfEdge()) {
+              vertices.add(graph.visibleVertex(definition.sourceVertexTable(), key.source()));
             }
-          }
-        }
-      }
+          });
     }
-    return vertices.stream().mapToInt(Integer::intValue).toArray();
+    return vertices.build().filter(vertex -> vertex >= 0).distinct().toArray();
   }
 
   /**
    * How likely edges are compared with the others of their vertex in an expansion: 1 on average.
    *
-   * @param vertices that were expanded along this edge table, in one direction
-   * @param first where their edges begin, which are the last of the expansion
-   * @param forward whether the edges leave the vertices
+   * @param first where the edges of this table begin, which are the last of the expansion
    */
-  double[] likelihoods(int[] vertices, Expansion out, int first, boolean forward) {
-    double[] likelihoods = counts(uses(vertices, out, first, forward));
+  double[] likelihoods(Expansion out, int first) {
+    double[] counts = counts(rows(out, first));
+    double[] likelihoods = probabilities(out, first, counts);
     forEachVertex(
         out,
         first,
         (from, to) -> {
-          Shares shares = shares(likelihoods, from - first, to - first);
-          for (int edge = from - first; edge < to - first; edge++) {
-            likelihoods[edge] = (to - from) * shares.probability(likelihoods[edge]);
+          boolean unused = Arrays.stream(counts, from, to).allMatch(count -> count == 0);
+          for (int edge = from; edge < to; edge++) {
+            likelihoods[edge] = unused ? 1 : likelihoods[edge] * (to - from);
           }
         });
     return likelihoods;
-  }
-
-  private static Shares shares(double[] counts, int from, int to) {
-    return new Shares(Arrays.stream(counts, from, to).sum(), to - from);
   }
 
   @FunctionalInterface
@@ -219,101 +222,48 @@ final class LearnedEdgeReader implements LearnedEdges {
     void accept(int from, int to);
   }
 
-  /** Visits the edges of an expansion by the vertex that they were found at. */
+  /** Visits the last edges of an expansion by their vertex. Positions count from the first. */
   private static void forEachVertex(Expansion out, int first, EdgesOfVertex visitor) {
     int from = first;
     for (int edge = first + 1; edge <= out.count(); edge++) {
       if (edge == out.count() || out.origins()[edge] != out.origins()[from]) {
-        visitor.accept(from, edge);
+        visitor.accept(from - first, edge - first);
         from = edge;
       }
     }
   }
 
-  private EdgeUse[] uses(int[] vertices, Expansion out, int first, boolean forward) {
-    int count = out.count() - first;
-    int[] near = new int[count];
-    for (int i = 0; i < count; i++) {
-      near[i] = vertices[out.origins()[first + i]];
-    }
-    int[] far = Arrays.copyOfRange(out.neighbors(), first, first + count);
-    return forward ? uses(near, far, count) : uses(far, near, count);
+  @Override
+  public long[] tenants(long[] edgeRows) {
+    return tenants.of(keys.ends(edges, edgeRows));
   }
 
   @Override
-  public EdgeUse[] uses(int[] sources, int[] destinations, int count) {
-    EdgeUse[] uses = new EdgeUse[count];
-    Arrays.fill(uses, EdgeUse.NONE);
-    TableReader table = learned;
-    if (table == null || count == 0 || !knowsAnything()) {
-      return uses;
-    }
-    long[] rowIds = new long[count];
-    table.lookup(0, keys(sources, destinations, count), rowIds);
-    int[] places = IntStream.range(0, count).filter(i -> rowIds[i] != TableReader.NO_ROW).toArray();
-    long[] found = Arrays.stream(places).mapToLong(place -> rowIds[place]).toArray();
-    Batch rows = table.fetch(found, found.length, LearnedRows.columns(), new ScanStatistics());
-    for (int i = 0; i < found.length; i++) {
-      EdgeUse use = LearnedRows.use(rows, i);
-      uses[places[i]] = use.isForgotten(atMillis) ? EdgeUse.NONE : use;
-    }
-    return uses;
-  }
-
-  /** What the half-life that does best has left of each count. */
-  private double[] counts(EdgeUse[] uses) {
-    if (halfLife == UNKNOWN) {
-      halfLife = halfLives().best();
-    }
-    return counts(uses, halfLife);
-  }
-
-  private double[] counts(EdgeUse[] uses, int which) {
-    return Arrays.stream(uses).mapToDouble(use -> use.count(which, atMillis)).toArray();
-  }
-
-  @Override
-  public HalfLives halfLives() {
-    TableReader table = learned;
-    long[] row = {TableReader.NO_ROW};
-    if (table != null) {
-      table.lookup(0, LearnedRows.keyOfHalfLives(), row);
-    }
-    return table == null || row[0] == TableReader.NO_ROW
+  public HalfLives halfLives(long tenant) {
+    return learned == null
         ? HalfLives.NONE
-        : LearnedRows.halfLives(
-            table.fetch(row, 1, LearnedRows.columns(), new ScanStatistics()), 0);
+        : new HalfLives(
+            LearnedRows.read(learned, List.of(CountKey.ofHalfLives(tenant)))[0].counts());
   }
 
   @Override
-  public double[] told(int source, int destination) {
-    int[] vertex = {source};
-    Expansion out = new Expansion();
-    graph.expand(vertex, 1, EdgeFilter.of(Direction.OUT, edgeTable), out);
-    EdgeUse[] uses = uses(vertex, out, 0, true);
-    int edge = 0;
-    while (edge < out.count() && out.neighbors()[edge] != destination) {
-      edge++;
+  public double[] predictions(long edgeRow) {
+    long[] rows = rows(leaving(sourcesOf(new long[] {edgeRow})), 0);
+    int edge = Arrays.stream(rows).boxed().toList().indexOf(edgeRow);
+    double[] predictions = new double[LearningRule.HALF_LIVES];
+    Arrays.fill(predictions, 1);
+    if (edge >= 0) {
+      Batch ends = keys.ends(edges, rows);
+      long[] owners = tenants.of(ends);
+      EdgeUse[] uses = uses(ends);
+      int[] own = IntStream.range(0, rows.length).filter(i -> owners[i] == owners[edge]).toArray();
+      Arrays.setAll(
+          predictions,
+          halfLife ->
+              LearningRule.probabilities(
+                  Arrays.stream(own).mapToDouble(i -> uses[i].count(halfLife, atMillis)).toArray())[
+                  Arrays.binarySearch(own, edge)]);
     }
-    double[] probabilities = new double[LearningRule.HALF_LIVES];
-    Arrays.fill(probabilities, 1);
-    for (int i = 0; edge < out.count() && i < probabilities.length; i++) {
-      double[] counts = counts(uses, i);
-      probabilities[i] = shares(counts, 0, counts.length).probability(counts[edge]);
-    }
-    return probabilities;
-  }
-
-  @Override
-  public Batch keys(int[] sources, int[] destinations, int count) {
-    ColumnBuilder from = new ColumnBuilder(DataType.VARBINARY, count);
-    ColumnBuilder to = new ColumnBuilder(DataType.VARBINARY, count);
-    for (int i = 0; i < count; i++) {
-      byte[] source = graph.encodedKey(sources[i]);
-      byte[] destination = graph.encodedKey(destinations[i]);
-      from.appendBytes(source, 0, source.length);
-      to.appendBytes(destination, 0, destination.length);
-    }
-    return Batch.of(count, from.build(), to.build());
+    return predictions;
   }
 }

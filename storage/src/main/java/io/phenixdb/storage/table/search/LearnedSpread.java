@@ -27,13 +27,12 @@ final class LearnedSpread implements EdgeSource {
     this.learned = learned;
   }
 
-  /** The edges of a subgraph that a filter follows; without weights if nothing is learned. */
+  /** The edges of a subgraph that a filter follows; without weights if none of them learn. */
   static EdgeSource of(GraphView graph, GraphTopology subgraph, EdgeFilter filter, long atMillis) {
     Map<Integer, LearnedEdgeReader> learned = new TreeMap<>();
     for (int edgeTable : filter.edgeTables()) {
-      LearnedEdgeReader reader = graph.learnedEdges(edgeTable, atMillis);
-      if (reader.knowsAnything()) {
-        learned.put(edgeTable, reader);
+      if (graph.definition().edgeTables().get(edgeTable).isLearned()) {
+        learned.put(edgeTable, graph.learnedEdges(edgeTable, atMillis));
       }
     }
     return learned.isEmpty()
@@ -67,7 +66,7 @@ final class LearnedSpread implements EdgeSource {
     if (reader == null) {
       Arrays.fill(all, first, all.length, 1);
     } else {
-      double[] own = reader.likelihoods(vertices, out, first, forward);
+      double[] own = reader.likelihoods(out, first);
       System.arraycopy(own, 0, all, first, own.length);
     }
     for (int edge = first; !forward && edge < all.length; edge++) {

@@ -21,13 +21,8 @@ public final class AccessRecorder {
 
   /** Nothing recorded yet, with room for what the journal takes. */
   public AccessRecorder(Clock clock) {
-    this(clock, CAPACITY);
-  }
-
-  /** Nothing recorded yet, with room for this many events. */
-  public AccessRecorder(Clock clock, int capacity) {
     this.clock = clock;
-    this.events = new ArrayBlockingQueue<>(capacity);
+    this.events = new ArrayBlockingQueue<>(CAPACITY);
   }
 
   /** The time, in milliseconds since 1970. */

@@ -4,7 +4,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.phenixdb.storage.index.pgm.LearningRule.Shares;
 import java.util.Arrays;
 import java.util.Random;
 import java.util.concurrent.TimeUnit;
@@ -48,20 +47,16 @@ class LearningRuleTest {
     for (int round = 0; round < 1000; round++) {
       double[] counts = new double[1 + random.nextInt(50)];
       for (int i = 0; i < counts.length; i++) {
-        counts[i] = random.nextBoolean() ? 0 : 100 * random.nextDouble();
+        counts[i] = random.nextBoolean() ? 0 : random.nextDouble(-100, 100);
       }
-      Shares shares = new Shares(Arrays.stream(counts).sum(), counts.length);
-      double sum = 0;
-      for (double count : counts) {
-        double probability = shares.probability(count);
-        assertTrue(probability > 0);
-        assertTrue(count == 0 || probability > shares.probability(0));
-        assertEquals(probability, shares.weight(count) + shares.probability(0), 1e-9);
-        sum += probability;
+      double[] probabilities = LearningRule.probabilities(counts);
+      for (int i = 0; i < counts.length; i++) {
+        assertTrue(probabilities[i] > 0);
+        assertEquals(counts[i] > counts[0], probabilities[i] > probabilities[0]);
       }
-      assertEquals(1, sum, 1e-9);
+      assertEquals(1, Arrays.stream(probabilities).sum(), 1e-9);
     }
-    assertEquals(0.25, new Shares(0, 4).probability(0));
+    assertEquals(0.25, LearningRule.probabilities(new double[4])[0]);
   }
 
   @Test

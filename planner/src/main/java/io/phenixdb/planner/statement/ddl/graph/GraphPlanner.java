@@ -16,6 +16,7 @@ import io.phenixdb.storage.catalog.CatalogChange;
 import io.phenixdb.storage.catalog.ColumnDefinition;
 import io.phenixdb.storage.catalog.ForeignKeyDefinition;
 import io.phenixdb.storage.catalog.KeyDefinition;
+import io.phenixdb.storage.catalog.LearnedTable;
 import io.phenixdb.storage.catalog.Lineage;
 import io.phenixdb.storage.catalog.PropertyGraphDefinition;
 import io.phenixdb.storage.catalog.QualifiedName;
@@ -39,6 +40,9 @@ import org.jspecify.annotations.Nullable;
  * Plans CREATE PROPERTY GRAPH: element tables, keys and end points; labels by {@link GraphLabels}.
  */
 public final class GraphPlanner {
+  static final String PROBABILITY = "probability";
+  static final String SHORTCUTS = "shortcuts";
+
   private final DdlScope scope;
   private final GraphLabels labels;
   private final Set<String> aliases = new HashSet<>();
@@ -49,6 +53,7 @@ public final class GraphPlanner {
   private final List<String> obstacles = new ArrayList<>();
 
   private @Nullable PropertyGraphDefinition replaced;
+  private @Nullable String withoutShortcuts;
 
   /** Plans with the catalog and the names of a statement. */
   public GraphPlanner(DdlScope scope) {
@@ -102,6 +107,9 @@ public final class GraphPlanner {
           "learned probabilities need an indexed graph, but " + obstacles.getFirst(),
           null);
     }
+    edges.stream()
+        .filter(PropertyGraphDefinition.EdgeTable::shortcuts)
+        .forEach(this::checkShortcuts);
     PropertyGraphDefinition graph =
         new PropertyGraphDefinition(
             scope.newId(),
@@ -114,10 +122,18 @@ public final class GraphPlanner {
     return graph.with(name, new GraphText(scope.catalog()).of(graph));
   }
 
-  /** Tells why the graph that was defined has no index; null if it has one. */
+  /** An obstacle is no error, because a later statement may remove it, as in a dump. */
+  private void checkShortcuts(PropertyGraphDefinition.EdgeTable edges) {
+    scope.requireOwner(Objects.requireNonNull(scope.catalog().table(edges.tableId())));
+    if (LearnedTable.obstacleToShortcuts(edges, scope.catalog()) instanceof String obstacle) {
+      withoutShortcuts = "edge table " + edges.alias() + " gets no shortcuts while " + obstacle;
+    }
+  }
+
+  /** Tells why the graph that was defined has no index or gets no shortcuts; else null. */
   @Nullable String notice() {
     return obstacles.isEmpty()
-        ? null
+        ? withoutShortcuts
         : "the graph has no index, because "
             + obstacles.getFirst()
             + "; each search for paths will read all its tables";
@@ -229,6 +245,7 @@ public final class GraphPlanner {
     String alias = alias(element);
     End source = end(node.source, table, "SOURCE");
     End destination = end(node.destination, table, "DESTINATION");
+    Set<String> learned = learnedOptions(node);
     return new PropertyGraphDefinition.EdgeTable(
         alias,
         table.id(),
@@ -238,25 +255,26 @@ public final class GraphPlanner {
         destination.columns(),
         destination.vertexTable(),
         labels.of(element, table, alias),
-        isLearned(node) ? learnedTable(alias, table, source, destination) : 0,
+        learned.isEmpty() ? 0 : learnedTable(alias, table, source, destination),
         source.targets(),
-        destination.targets());
+        destination.targets(),
+        learned.contains(SHORTCUTS));
   }
 
-  /** Reads the options: PROBABILITY LEARNED is the only one. */
-  private static boolean isLearned(EdgeTable node) {
-    boolean learned = false;
+  /** The names of the options, whose only value is LEARNED. */
+  private static Set<String> learnedOptions(EdgeTable node) {
+    Set<String> learned = new HashSet<>();
     for (SqlNode entry : node.options) {
       OptionEntry option = (OptionEntry) entry;
-      if (!Options.name(option).equals("probability")
+      if (!Set.of(PROBABILITY, SHORTCUTS).contains(Options.name(option))
           || !Options.text(option).equalsIgnoreCase("learned")) {
         throw StatementErrors.at(
             entry,
             SqlState.INVALID_ARGUMENT,
             "an edge table has no option " + option,
-            "write WITH (PROBABILITY LEARNED), or leave WITH out");
+            "write WITH (PROBABILITY LEARNED) or WITH (SHORTCUTS LEARNED), or leave WITH out");
       }
-      learned = true;
+      learned.add(Options.name(option));
     }
     return learned;
   }

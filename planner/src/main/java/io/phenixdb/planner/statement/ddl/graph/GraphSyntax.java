@@ -46,7 +46,11 @@ record GraphSyntax(PropertyGraphDefinition graph, Catalog catalog) {
         endPoint(new EdgeEnd(graph, position, true)),
         endPoint(new EdgeEnd(graph, position, false)),
         edge.isLearned()
-            ? SqlNodeList.of(new OptionEntry(ZERO, name("probability"), name("learned")))
+            ? SqlNodeList.of(
+                new OptionEntry(
+                    ZERO,
+                    name(edge.shortcuts() ? GraphPlanner.SHORTCUTS : GraphPlanner.PROBABILITY),
+                    name("learned")))
             : SqlNodeList.EMPTY);
   }
 

@@ -42,10 +42,14 @@ public final class GraphText {
 
   private String edge(PropertyGraphDefinition graph, int position) {
     EdgeTable edge = graph.edgeTables().get(position);
-    return element(edge)
-        + ends(graph, position)
-        + labels(edge)
-        + (edge.isLearned() ? " WITH (PROBABILITY = LEARNED)" : "");
+    return element(edge) + ends(graph, position) + labels(edge) + options(edge);
+  }
+
+  /** The options of an edge table after a blank, or nothing. */
+  public static String options(PropertyGraphDefinition.EdgeTable edge) {
+    return edge.shortcuts()
+        ? " WITH (SHORTCUTS = LEARNED)"
+        : edge.isLearned() ? " WITH (PROBABILITY = LEARNED)" : "";
   }
 
   /** The SOURCE and DESTINATION clauses of an edge table, after a blank. */

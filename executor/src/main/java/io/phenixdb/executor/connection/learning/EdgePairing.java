@@ -1,0 +1,229 @@
+package io.phenixdb.executor.connection.learning;
+
+import static java.util.Objects.requireNonNull;
+
+import io.phenixdb.executor.expression.Selection;
+import io.phenixdb.executor.operator.ExecutionContext;
+import io.phenixdb.storage.catalog.PropertyGraphDefinition;
+import io.phenixdb.storage.catalog.PropertyGraphDefinition.EdgeTable;
+import io.phenixdb.storage.column.batch.Batch;
+import io.phenixdb.storage.engine.EdgeLearning;
+import io.phenixdb.storage.engine.EdgeLearning.MissingEdge;
+import io.phenixdb.storage.engine.EdgeLearning.UsedEdge;
+import io.phenixdb.storage.engine.Transaction;
+import io.phenixdb.storage.engine.read.GraphReader;
+import io.phenixdb.storage.engine.read.ScanStatistics;
+import io.phenixdb.storage.index.pgm.EdgeFilter;
+import io.phenixdb.storage.index.pgm.EdgeFilter.Direction;
+import io.phenixdb.storage.index.pgm.Expansion;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.IntPredicate;
+
+/**
+ * Finds the learned edges that one statement has used, among those that its user may see. Used
+ * once.
+ *
+ * <ul>
+ *   <li>A statement uses every edge between the vertices that it returns.
+ *   <li>A vertex is assumed to come from the latest vertex of its context that is adjacent,
+ *       preferably by a forward edge. The time between does not matter.
+ *   <li>In a table of shortcuts, it also uses the edges from the last two vertices, or misses them.
+ * </ul>
+ */
+final class EdgePairing {
+  /** Edges that are looked at for one statement; the rest is skipped. */
+  private static final int MAX_LOOKS = 1 << 14;
+
+  /** How many steps of a path a shortcut may span. */
+  private static final int SHORTCUT_STEPS = 2;
+
+  /** The vertices of a statement are used together if they are no more than these. */
+  private static final int MAX_TOGETHER = 8;
+
+  private final PropertyGraphDefinition graph;
+  private final Map<Long, TracedPlan.Policy> policies;
+  private final ExecutionContext execution;
+  private final GraphReader reader;
+  private final Integer[] learned;
+  private final Set<UsedEdge> used = new LinkedHashSet<>();
+  private final Set<MissingEdge> missing = new LinkedHashSet<>();
+  private final Expansion found = new Expansion();
+  private int looks;
+
+  EdgePairing(
+      PropertyGraphDefinition graph,
+      Map<Long, TracedPlan.Policy> policies,
+      ExecutionContext execution) {
+    this.graph = graph;
+    this.policies = policies;
+    this.execution = execution;
+    this.reader = execution.transaction().read(graph);
+    List<Integer> tables = new ArrayList<>();
+    for (int table = 0; table < graph.edgeTables().size(); table++) {
+      if (graph.edgeTables().get(table).isLearned()) {
+        tables.add(table);
+      }
+    }
+    this.learned = tables.toArray(Integer[]::new);
+  }
+
+  /**
+   * What the statement has used.
+   *
+   * @param trail the earlier vertices of its context, the latest first
+   */
+  EdgeLearning.Reading of(List<Vertex> returned, List<Vertex> trail) {
+    int[] own = ids(returned);
+    int[] earlier = ids(trail);
+    useAllBetween(own);
+    for (int vertex : own) {
+      // To read the same row again is no step.
+      if (earlier.length > 0 && earlier[0] != vertex) {
+        useLatest(earlier, vertex);
+      }
+    }
+    for (int table : learned) {
+      if (graph.edgeTables().get(table).shortcuts() && own.length <= MAX_TOGETHER) {
+        useShortcuts(table, own, earlier);
+      }
+    }
+    // The transaction's own rows get other ids when it commits.
+    used.removeIf(edge -> edge.rowId() < 0);
+    return new EdgeLearning.Reading(
+        graph.id(),
+        execution.statementStart().toEpochMilli(),
+        reader.vertexIdSpace(),
+        own,
+        List.copyOf(used),
+        List.copyOf(missing));
+  }
+
+  /** The ids of those vertices that still exist, each once. */
+  private int[] ids(List<Vertex> vertices) {
+    int[] ids = new int[vertices.size()];
+    int count = 0;
+    for (Vertex vertex : vertices) {
+      ids[count] = vertex.idIn(reader);
+      int first = 0;
+      while (ids[first] != ids[count]) {
+        first++;
+      }
+      count += ids[count] >= 0 && first == count ? 1 : 0;
+    }
+    return Arrays.copyOf(ids, count);
+  }
+
+  private void useAllBetween(int[] vertices) {
+    int[] sorted = vertices.clone();
+    Arrays.sort(sorted);
+    for (int i = 0; vertices.length > 1 && i < vertices.length; i++) {
+      int vertex = vertices[i];
+      if (expand(vertex, EdgeFilter.of(Direction.OUT, learned))) {
+        use(neighbor -> neighbor != vertex && Arrays.binarySearch(sorted, neighbor) >= 0);
+      }
+    }
+  }
+
+  private void useLatest(int[] earlier, int vertex) {
+    for (int other : earlier) {
+      if (other != vertex
+          && isPermitted(other)
+          && (useBetween(other, vertex, learned) || useBetween(vertex, other, learned))) {
+        return;
+      }
+    }
+  }
+
+  private void useShortcuts(int table, int[] own, int[] earlier) {
+    for (int vertex : own) {
+      for (int i = 0; i < Math.min(SHORTCUT_STEPS, earlier.length) && earlier[0] != vertex; i++) {
+        useOrMiss(table, earlier[i], vertex);
+      }
+      for (int other : own) {
+        useOrMiss(table, other, vertex);
+      }
+    }
+  }
+
+  private void useOrMiss(int table, int source, int destination) {
+    EdgeTable edges = graph.edgeTables().get(table);
+    if (source != destination
+        && reader.vertexTable(source) == edges.sourceVertexTable()
+        && reader.vertexTable(destination) == edges.destinationVertexTable()
+        && isPermitted(source)
+        && !useBetween(source, destination, learned)
+        && rowOf(source) > 0
+        && rowOf(destination) > 0) {
+      missing.add(new MissingEdge(table, rowOf(source), rowOf(destination)));
+    }
+  }
+
+  /** Uses the edges from vertex to vertex, looked for at the end that has fewer. */
+  private boolean useBetween(int source, int destination, Integer... tables) {
+    EdgeFilter outgoing = EdgeFilter.of(Direction.OUT, tables);
+    EdgeFilter incoming = EdgeFilter.of(Direction.IN, tables);
+    boolean atSource =
+        reader.topology().edgesAt(source, outgoing)
+            <= reader.topology().edgesAt(destination, incoming);
+    int other = atSource ? destination : source;
+    return expand(atSource ? source : destination, atSource ? outgoing : incoming)
+        && use(neighbor -> neighbor == other);
+  }
+
+  private boolean expand(int vertex, EdgeFilter filter) {
+    int edges = reader.topology().edgesAt(vertex, filter);
+    if (edges > MAX_LOOKS - looks) {
+      return false;
+    }
+    looks += edges;
+    found.clear();
+    reader.expand(new int[] {vertex}, 1, filter, found);
+    return true;
+  }
+
+  /**
+   * Uses the visible edges of the last expansion that lead to some neighbours, if there are any.
+   */
+  private boolean use(IntPredicate neighbors) {
+    boolean any = false;
+    for (int i = 0; i < found.count(); i++) {
+      int table = found.edgeTables()[i];
+      if (neighbors.test(found.neighbors()[i])
+          && isPermitted(graph.edgeTables().get(table).tableId(), found.edgeRows()[i])) {
+        used.add(new UsedEdge(table, found.edgeRows()[i]));
+        any = true;
+      }
+    }
+    return any;
+  }
+
+  /** An earlier vertex may have been hidden since, or its key given to another tenant's row. */
+  private boolean isPermitted(int vertex) {
+    return policies.isEmpty()
+        || isPermitted(
+            graph.vertexTables().get(reader.vertexTable(vertex)).tableId(), rowOf(vertex));
+  }
+
+  private boolean isPermitted(long tableId, long rowId) {
+    if (!(policies.get(tableId) instanceof TracedPlan.Policy policy)) {
+      return true;
+    }
+    Transaction transaction = execution.transaction();
+    Batch row =
+        transaction
+            .read(requireNonNull(transaction.catalog().table(tableId)))
+            .peek(new long[] {rowId}, 1, policy.columns(), new ScanStatistics());
+    return Selection.positions(policy.condition(), row, new int[1], execution) > 0;
+  }
+
+  private long rowOf(int vertex) {
+    long[] row = new long[1];
+    reader.vertexRows(new int[] {vertex}, 1, row);
+    return row[0];
+  }
+}

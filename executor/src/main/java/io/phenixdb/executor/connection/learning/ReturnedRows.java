@@ -1,0 +1,83 @@
+package io.phenixdb.executor.connection.learning;
+
+import io.phenixdb.planner.plan.command.TracedQuery;
+import io.phenixdb.storage.catalog.PropertyGraphDefinition;
+import io.phenixdb.storage.column.batch.Batch;
+import io.phenixdb.storage.column.batch.BytesColumn;
+import io.phenixdb.storage.column.batch.ColumnBuilder;
+import io.phenixdb.storage.column.batch.ColumnVector;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.BiConsumer;
+import org.jspecify.annotations.Nullable;
+
+/** The vertices that one execution of a {@link TracedPlan} returns. Confined to the session. */
+public final class ReturnedRows {
+  /** A query that returns more rows loads data, and shows no interest in any one of them. */
+  private static final int MAX_ROWS = 256;
+
+  /** A longer key is not remembered, which bounds the memory of contexts. */
+  private static final int MAX_KEY_BYTES = 512;
+
+  private final TracedPlan plan;
+  private final BiConsumer<PropertyGraphDefinition, List<Vertex>> learner;
+  private final List<List<Vertex>> bySource = new ArrayList<>();
+  private long rows;
+
+  ReturnedRows(TracedPlan plan, BiConsumer<PropertyGraphDefinition, List<Vertex>> learner) {
+    this.plan = plan;
+    this.learner = learner;
+    plan.sources().forEach(_ -> bySource.add(new ArrayList<>()));
+  }
+
+  /** Notes the vertices of some rows, and returns the columns that the client has asked for. */
+  public Batch take(Batch traced) {
+    rows += traced.size();
+    for (int i = 0; rows <= MAX_ROWS && i < bySource.size(); i++) {
+      TracedQuery.Source source = plan.sources().get(i);
+      for (int row = 0; row < traced.size(); row++) {
+        if (key(traced, source.key(), row) instanceof Batch key) {
+          bySource.get(i).add(new Vertex(source.vertexTable(), key));
+        }
+      }
+    }
+    ColumnVector[] columns = new ColumnVector[plan.width()];
+    Arrays.setAll(columns, traced::column);
+    return Batch.of(traced.size(), columns);
+  }
+
+  /** A copy, which does not keep the batch alive. */
+  private static @Nullable Batch key(Batch rows, List<Integer> positions, int row) {
+    ColumnVector[] key = new ColumnVector[positions.size()];
+    for (int i = 0; i < key.length; i++) {
+      ColumnVector column = rows.column(positions.get(i));
+      if (column.isNull(row)
+          || (column instanceof BytesColumn bytes && bytes.length(row) > MAX_KEY_BYTES)) {
+        return null;
+      }
+      ColumnBuilder copy = new ColumnBuilder(column.type(), 1);
+      copy.appendFrom(column, row);
+      key[i] = copy.build();
+    }
+    return Batch.of(1, key);
+  }
+
+  /** Learns from the rows. Called once, while the statement still has its snapshot. */
+  public void end() {
+    Map<Long, List<Vertex>> byGraph = new HashMap<>();
+    for (int i = 0; rows <= MAX_ROWS && i < bySource.size(); i++) {
+      byGraph
+          .computeIfAbsent(plan.sources().get(i).graph().id(), _ -> new ArrayList<>())
+          .addAll(bySource.get(i));
+    }
+    for (TracedQuery.Source source : plan.sources()) {
+      if (byGraph.remove(source.graph().id()) instanceof List<Vertex> vertices
+          && !vertices.isEmpty()) {
+        learner.accept(source.graph(), vertices);
+      }
+    }
+  }
+}

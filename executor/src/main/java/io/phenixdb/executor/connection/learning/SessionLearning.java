@@ -1,0 +1,136 @@
+package io.phenixdb.executor.connection.learning;
+
+import io.phenixdb.executor.connection.learning.NamedContexts.Key;
+import io.phenixdb.executor.operator.ExecutionContext;
+import io.phenixdb.executor.session.transaction.TransactionEffects;
+import io.phenixdb.storage.engine.EdgeLearning;
+import io.phenixdb.storage.engine.StorageEngine;
+import io.phenixdb.storage.error.DatabaseException;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+
+/**
+ * What one session teaches graphs by reading. A read continues the trail of its context: the named
+ * one, else the transaction block, else the session. Until its transaction commits, only that
+ * transaction knows of it. Confined to the session, except for {@link #reassign}.
+ */
+public final class SessionLearning {
+  /** The vertices that a context is remembered by. */
+  private static final int TRAIL_LENGTH = 8;
+
+  /** The reads of a transaction that count. */
+  private static final int MAX_PENDING = 1024;
+
+  private final StorageEngine engine;
+  private final NamedContexts named;
+  private final TransactionEffects effects;
+  private final List<Read> pending = new ArrayList<>();
+  private final Map<Key, List<Vertex>> ofSession = new HashMap<>();
+  private String lastOwner = "";
+  private volatile boolean reassigned;
+
+  private enum Scope {
+    NAMED,
+    TRANSACTION,
+    SESSION
+  }
+
+  /** A session that has read nothing. */
+  public SessionLearning(StorageEngine engine, NamedContexts named, TransactionEffects effects) {
+    this.engine = engine;
+    this.named = named;
+    this.effects = effects;
+  }
+
+  /** Notes that the connection serves somebody else from now on. */
+  public void reassign() {
+    reassigned = true;
+  }
+
+  /**
+   * Begins to note what a query returns.
+   *
+   * @param inBlock whether it is part of a transaction that the client ends
+   */
+  public ReturnedRows begin(
+      TracedPlan plan, ExecutionContext execution, Reader reader, boolean inBlock) {
+    Scope scope =
+        !reader.context().isEmpty() ? Scope.NAMED : inBlock ? Scope.TRANSACTION : Scope.SESSION;
+    String identity = reader.digest();
+    if (reassigned || !identity.equals(lastOwner)) {
+      reassigned = false;
+      lastOwner = identity;
+      ofSession.clear();
+    }
+    return new ReturnedRows(
+        plan,
+        (graph, vertices) -> {
+          try {
+            learn(
+                scope,
+                new Key(identity, graph.id()),
+                vertices,
+                new EdgePairing(graph, plan.policies(), execution));
+          } catch (DatabaseException e) {
+            // The query has succeeded. A policy of another table or a lost shard must not fail it.
+          }
+        });
+  }
+
+  private void learn(Scope scope, Key key, List<Vertex> vertices, EdgePairing pairing) {
+    if (pending.size() < MAX_PENDING) {
+      List<Vertex> before = trail(scope, key);
+      List<Vertex> after =
+          Stream.concat(vertices.reversed().stream(), before.stream()).limit(TRAIL_LENGTH).toList();
+      pending.add(new Read(scope, key, after, pairing.of(vertices, before)));
+      effects.add(pending.getLast());
+    }
+  }
+
+  private List<Vertex> trail(Scope scope, Key key) {
+    for (Read read : pending.reversed()) {
+      if (read.scope == scope && read.key.equals(key)) {
+        return read.trail;
+      }
+    }
+    return switch (scope) {
+      case NAMED -> named.get(key);
+      case TRANSACTION -> List.of();
+      case SESSION -> ofSession.getOrDefault(key, List.of());
+    };
+  }
+
+  /** A statement's read of one graph, which waits for the commit. */
+  private final class Read implements TransactionEffects.Effect {
+    private final Scope scope;
+    private final Key key;
+    private final List<Vertex> trail;
+    private final EdgeLearning.Reading reading;
+
+    Read(Scope scope, Key key, List<Vertex> trail, EdgeLearning.Reading reading) {
+      this.scope = scope;
+      this.key = key;
+      this.trail = trail;
+      this.reading = reading;
+    }
+
+    @Override
+    public void commit() {
+      switch (scope) {
+        case NAMED -> named.put(key, trail);
+        case TRANSACTION -> {}
+        case SESSION -> ofSession.put(key, trail);
+      }
+      engine.learning().offer(reading);
+    }
+
+    /** Effects end in reverse order. */
+    @Override
+    public void end() {
+      pending.removeLast();
+    }
+  }
+}

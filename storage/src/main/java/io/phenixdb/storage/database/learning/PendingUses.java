@@ -1,0 +1,106 @@
+package io.phenixdb.storage.database.learning;
+
+import io.phenixdb.storage.database.learning.LearnerWrites.Turn;
+import io.phenixdb.storage.engine.EdgeLearning.MissingEdge;
+import io.phenixdb.storage.engine.EdgeLearning.UsedEdge;
+import io.phenixdb.storage.engine.RowLockMode;
+import io.phenixdb.storage.engine.read.LearnedEdges;
+import io.phenixdb.storage.engine.read.TableReader;
+import io.phenixdb.storage.index.pgm.EdgeUse;
+import io.phenixdb.storage.index.pgm.HalfLives;
+import io.phenixdb.storage.table.learned.EdgeCounts;
+import io.phenixdb.storage.table.search.CountKey;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * The uses of one edge table that are not written yet. They name row versions, so an edge that
+ * takes the key of a deleted one gets none of them. Confined to the learner.
+ */
+final class PendingUses {
+  /** Edges that wait for a turn; the uses of more are dropped. */
+  private static final int MAX_EDGES = 1 << 17;
+
+  /** Uses of a tenant that the half-lives predict in one turn; more cost more than they show. */
+  private static final int MAX_PREDICTED = 16;
+
+  private final LearnerWrites writes;
+  private final Shortcuts shortcuts;
+  private final Map<Long, Use> uses = new LinkedHashMap<>();
+
+  /** How often an edge was used, and when last, in milliseconds since 1970. */
+  private record Use(long rowId, int times, long lastMillis) {
+    Use and(Use other) {
+      return new Use(rowId, times + other.times, Math.max(lastMillis, other.lastMillis));
+    }
+  }
+
+  PendingUses(LearnerWrites writes) {
+    this.writes = writes;
+    this.shortcuts = new Shortcuts(writes);
+  }
+
+  void add(UsedEdge edge, long atMillis) {
+    if (uses.size() < MAX_EDGES || uses.containsKey(edge.rowId())) {
+      uses.merge(edge.rowId(), new Use(edge.rowId(), 1, atMillis), Use::and);
+    }
+  }
+
+  void add(MissingEdge edge) {
+    shortcuts.add(edge);
+  }
+
+  /** Writes the uses and returns the number of their edges. Those of locked edges stay pending. */
+  long write(long nowMillis) {
+    List<Use> taken = List.copyOf(uses.values());
+    uses.clear();
+    Map<Long, Integer> predicted = new HashMap<>();
+    writes
+        .write(taken, (turn, some) -> write(turn, some, predicted, nowMillis))
+        .forEach(use -> uses.put(use.rowId, use));
+    shortcuts.insert(nowMillis);
+    return taken.size() - uses.size();
+  }
+
+  private static void write(
+      Turn turn, List<Use> some, Map<Long, Integer> predicted, long nowMillis) {
+    EdgeCounts counts = turn.counts();
+    TableReader edges = turn.transaction().read(counts.edges());
+    List<Use> standing = some.stream().filter(use -> edges.visible(use.rowId)).toList();
+    long[] rows = standing.stream().mapToLong(Use::rowId).toArray();
+    // A transaction that deletes an edge either finds its count or is seen here.
+    if (turn.transaction().lockFreeRows(counts.edges(), rows, RowLockMode.SHARE).cardinality()
+        < rows.length) {
+      throw LearnerWrites.busy();
+    }
+    counts.put(halfLives(turn.learned(nowMillis), rows, predicted, nowMillis));
+    counts.change(
+        rows, (i, before) -> before.used(standing.get(i).times, standing.get(i).lastMillis));
+  }
+
+  /**
+   * The rows that tell how well the half-lives of each tenant have predicted, up to these uses.
+   *
+   * @param predicted counts the uses of each tenant that were predicted in this turn
+   */
+  private static Map<CountKey, EdgeUse> halfLives(
+      LearnedEdges learned, long[] rows, Map<Long, Integer> predicted, long nowMillis) {
+    long[] tenants = learned.tenants(rows);
+    Map<Long, HalfLives> scores = new LinkedHashMap<>();
+    for (int i = 0; i < rows.length; i++) {
+      if (tenants[i] != LearnedEdges.UNKNOWN_TENANT
+          && predicted.merge(tenants[i], 1, Integer::sum) <= MAX_PREDICTED) {
+        HalfLives before = scores.computeIfAbsent(tenants[i], learned::halfLives);
+        scores.put(tenants[i], before.told(learned.predictions(rows[i])));
+      }
+    }
+    Map<CountKey, EdgeUse> written = new LinkedHashMap<>();
+    scores.forEach((tenant, score) ->
+        written.put(
+            CountKey.ofHalfLives(tenant),
+            new EdgeUse(score.bits(), 0, nowMillis, EdgeUse.NO_SHORTCUT)));
+    return written;
+  }
+}
