@@ -1,26 +1,15 @@
 package io.phenixdb.executor.system;
 
-import io.phenixdb.executor.monitor.health.AccessClusters;
 import io.phenixdb.executor.monitor.health.TableHealth;
 import io.phenixdb.executor.monitor.health.VectorColumns;
 import io.phenixdb.executor.monitor.health.VectorHealth;
-import io.phenixdb.executor.value.codec.ValueText;
-import io.phenixdb.storage.catalog.KeyDefinition;
 import io.phenixdb.storage.catalog.TableDefinition;
 import io.phenixdb.storage.catalog.VectorIndexDefinition;
-import io.phenixdb.storage.column.batch.Batch;
 import io.phenixdb.storage.engine.StorageEngine;
 import io.phenixdb.storage.engine.TableStorage;
-import io.phenixdb.storage.engine.Transaction;
-import io.phenixdb.storage.engine.read.ScanStatistics;
-import io.phenixdb.storage.engine.read.TableReader;
 import io.phenixdb.storage.engine.report.ClusteringAdvice;
 import io.phenixdb.storage.engine.report.ColumnProfile;
-import java.time.ZoneId;
 import java.util.List;
-import java.util.stream.Collectors;
-import java.util.stream.IntStream;
-import org.jspecify.annotations.Nullable;
 
 /** The rows about the health of committed data. */
 record HealthRows(StorageEngine engine) {
@@ -103,44 +92,5 @@ record HealthRows(StorageEngine engine) {
           health.searches().searches() == 0 ? null : health.searches().mean(),
           health.searches().searches());
     }
-  }
-
-  void accessClusters(SystemRows.Reading reading, RowSink sink) {
-    List<List<AccessClusters.Member>> clusters =
-        AccessClusters.of(engine.journal(), reading.execution()::checkCancelled);
-    try (Transaction transaction = engine.beginUnrecorded()) {
-      for (int i = 0; i < clusters.size(); i++) {
-        for (AccessClusters.Member member : clusters.get(i)) {
-          AccessClusters.Item item = member.item();
-          if (transaction.catalog().table(item.tableId()) instanceof TableDefinition table) {
-            sink.add(
-                i + 1,
-                item.isTable() ? "tables" : "rows",
-                table.name().schema(),
-                table.name().name(),
-                item.isTable()
-                    ? null
-                    : key(transaction.read(table), item.rowId(), reading.execution().zone()),
-                member.transactions(),
-                member.affinity());
-          }
-        }
-      }
-    }
-  }
-
-  /** The primary key of a row; null if there is none, or the row has changed since it was read. */
-  private static @Nullable String key(TableReader table, long rowId, ZoneId zone) {
-    KeyDefinition key = table.table().primaryKey();
-    if (key == null || !table.visible(rowId)) {
-      return null;
-    }
-    int[] columns = key.columns().stream().mapToInt(Integer::intValue).toArray();
-    Batch row = table.peek(new long[] {rowId}, 1, columns, new ScanStatistics());
-    String text =
-        IntStream.range(0, columns.length)
-            .mapToObj(i -> ValueText.standard(row.column(i), 0, zone))
-            .collect(Collectors.joining(","));
-    return columns.length == 1 ? text : "(" + text + ")";
   }
 }

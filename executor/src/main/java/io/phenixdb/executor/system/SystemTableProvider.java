@@ -234,7 +234,6 @@ public final class SystemTableProvider implements SystemTables {
     own("table_health", health::tables);
     own("vector_health", health::vectors);
     own("tenant_drift", health::tenantDrift);
-    own("access_clusters", health::accessClusters);
     own("costs", costs::costs);
     own("tenant_costs", costs::tenants);
     own("cost_forecast", costs::forecast);

@@ -25,7 +25,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Entropy, unread data, clustering and co-access. */
+/** Entropy, unread data and clustering. */
 @Tag("long")
 class TableHealthTest {
   private static final String SUM = "SELECT COUNT(*), SUM(id), SUM(tenant), MAX(note) FROM event";
@@ -235,33 +235,6 @@ class TableHealthTest {
   }
 
   @Test
-  void rowsAndTablesThatAreReadTogetherFormClusters() {
-    db.execute(
-        "CREATE TABLE other (id INT PRIMARY KEY)",
-        "INSERT INTO other VALUES (1), (2)",
-        "ALTER SYSTEM SET access_events = on");
-    db.reopen();
-    for (int i = 0; i < 10; i++) {
-      db.execute("BEGIN");
-      db.query("SELECT * FROM event WHERE id = 7");
-      db.query("SELECT * FROM other WHERE id = 1");
-      db.query("SELECT * FROM event WHERE id = " + (i < 9 ? 8 : 100));
-      db.query("SELECT * FROM event WHERE id = " + (i < 6 ? 9 : 200 + i));
-      db.execute("COMMIT");
-    }
-    assertEquals(
-        List.of(
-            Arrays.asList(1, "tables", "event", null, 10L, 1.0),
-            Arrays.asList(1, "tables", "other", null, 10L, 1.0),
-            List.of(2, "rows", "event", "7", 10L, 1.0),
-            List.of(2, "rows", "other", "1", 10L, 1.0),
-            List.of(2, "rows", "event", "8", 9L, 0.9)),
-        db.query(
-            "SELECT cluster_id, kind, table_name, row_key, transactions, affinity"
-                + " FROM sys.access_clusters"));
-  }
-
-  @Test
   void otherUsersSeeNeitherHealthNorCostsAndCannotClusterATable() {
     db.execute("CREATE USER boss SUPERUSER", "CREATE USER ann", "GRANT SELECT ON event TO ann");
     try (Session ann = db.database.connect("ann")) {
@@ -270,7 +243,6 @@ class TableHealthTest {
                       "segment_health",
                       "table_health",
                       "vector_health",
-                      "access_clusters",
                       "costs",
                       "cost_forecast",
                       "tenant_costs",

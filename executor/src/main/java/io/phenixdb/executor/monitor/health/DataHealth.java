@@ -79,7 +79,6 @@ public final class DataHealth {
                 return 1;
               });
     }
-    int clusters = AccessClusters.of(engine.journal(), check).size();
-    meters.show(new HealthMeters.Findings(tables, vectors.run(check), clusters));
+    meters.show(new HealthMeters.Findings(tables, vectors.run(check)));
   }
 }

@@ -21,7 +21,7 @@ final class HealthMeters {
   private final List<Consumer<Findings>> updates = new ArrayList<>();
 
   /** What an inspection has found. */
-  record Findings(List<TableHealth> tables, List<VectorHealth> vectors, int accessClusters) {
+  record Findings(List<TableHealth> tables, List<VectorHealth> vectors) {
     List<ColumnProfile> columns() {
       return tables.stream().flatMap(table -> table.columns().stream()).toList();
     }
@@ -31,7 +31,6 @@ final class HealthMeters {
     this.registry = registry;
     tables();
     vectors();
-    gauge("access.clusters", "Groups that are read together", Findings::accessClusters);
   }
 
   void show(Findings findings) {

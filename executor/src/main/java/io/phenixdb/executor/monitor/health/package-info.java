@@ -1,7 +1,7 @@
 /**
- * The health of stored data: compression, unread rows, embedding drift, near-duplicates and rows
- * that are read together. {@link io.phenixdb.executor.monitor.health.DataHealth} checks it in the
- * background, retrains vector indexes and clusters tables.
+ * The health of stored data: compression, unread rows, embedding drift and near-duplicates. {@link
+ * io.phenixdb.executor.monitor.health.DataHealth} checks it in the background, retrains vector
+ * indexes and clusters tables.
  *
  * <p>Internal: not part of the public API.
  */

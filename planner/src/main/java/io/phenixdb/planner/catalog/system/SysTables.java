@@ -138,8 +138,6 @@ final class SysTables {
         baseline text, mixed_models bool, search_recall float8, checked_searches int4
       tenant_drift: schema_name text, table_name text, column_name text, tenant text,
         row_count int8, drift float8, drifted bool, mixed_models bool, warning text
-      access_clusters: cluster_id int4, kind text, schema_name text, table_name text,
-        row_key text, transactions int8, affinity float8
       """;
 
   private static final String COSTS =
