@@ -6,6 +6,7 @@ import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.composite.CompositeMeterRegistry;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import io.phenixdb.executor.command.Commands;
+import io.phenixdb.executor.command.ConsolidationRun;
 import io.phenixdb.executor.command.MigrationRun;
 import io.phenixdb.executor.command.ShardCommands;
 import io.phenixdb.executor.command.TierPolicyRun;
@@ -368,6 +369,15 @@ public final class EmbeddedDatabase implements Database {
       }
     }
     if (options.storage().background() && !options.storage().readOnly()) {
+      ConsolidationRun consolidation = new ConsolidationRun(engine, this::connect);
+      aggregates.poll(
+          "consolidation",
+          ConsolidationRun.PAUSE,
+          registry.activity(),
+          _ -> {
+            consolidation.run();
+            return ConsolidationRun.PAUSE;
+          });
       aggregates.poll(
           "aggregates",
           BackgroundRefresh.LOOK_WITHOUT_VIEWS,

@@ -46,6 +46,7 @@ public class PlainSqlTest {
               scenario("frames", new WindowFrames()),
               scenario("periods", Periods::run),
               scenario("ranks", new HybridRanks()),
+              scenario("feedback", new FeedbackRanks()),
               scenario("entities", new Entities()),
               scenario("copy", new CopyRoundTrips()),
               scenario("keywords", new KeywordColumns()),

@@ -163,10 +163,13 @@ public final class RoutineRunner implements Routines {
         arguments = Row.values(requireNonNull(cursor.next()), 0);
       }
     }
-    long id = call.procedure().definition().id();
+    FunctionDefinition definition = call.procedure().definition();
+    // A built-in procedure has no id either, but its body tells its plans apart.
+    boolean isBlock = definition.id() == 0 && !definition.traits().procedure();
     List<Row> rows =
         invoke(
-            new Frame(call.procedure(), id == 0 ? cache.anonymousOwner() : id, topLevel),
+            new Frame(
+                call.procedure(), isBlock ? cache.anonymousOwner() : definition.id(), topLevel),
             arguments,
             i -> requireNonNull(call.arguments()).columns().get(i).type());
     if (call.columns().isEmpty()) {

@@ -128,11 +128,12 @@ final class SpecialCalls {
         SqlIdentifier column = Trees.name(HiddenColumns.MERGE_ACTION);
         yield call.operandCount() == 0 && scope.knows(column) ? binder.bind(column, scope) : null;
       }
-      case "HYBRID_RANK" ->
+      case "HYBRID_RANK", "HYBRID_EXPLANATION" ->
           throw StatementErrors.at(
               call,
               SqlState.SYNTAX_ERROR,
-              "HYBRID_RANK is only allowed in the select list and in ORDER BY",
+              call.getOperator().getName().toUpperCase(Locale.ROOT)
+                  + " is only allowed in the select list and in ORDER BY",
               "give it a name in a subquery, and use that");
       default -> null;
     };

@@ -86,7 +86,7 @@ final class FusedRanks {
     arguments =
         new NamedArguments(
             call,
-            Set.of("MODE", "K", "WEIGHTS", "CANDIDATES"),
+            Set.of("MODE", "K", "WEIGHTS", "CANDIDATES", "ANSWERS", "STRENGTH"),
             "write HYBRID_RANK(MATCH (text) AGAINST (?), embedding <=> ?, WEIGHTS => ARRAY[0.6,"
                 + " 0.4], K => 5, CANDIDATES => 100)");
     int rankings = arguments.placed().size();
@@ -156,8 +156,51 @@ final class FusedRanks {
   }
 
   /** The score of a row, from aggregates of its parts and of its values in the tail. */
-  private SqlNode score(SqlNode parts, SqlNode tail) {
+  SqlNode score(SqlNode parts, SqlNode tail) {
     return depth == null ? parts : call("coalesce", parts, tail);
+  }
+
+  List<SqlNode> rankings() {
+    return arguments.placed();
+  }
+
+  boolean hasTail() {
+    return depth != null;
+  }
+
+  /** The part of the last candidate of the lightest ranking; the tail is below it. */
+  SqlNode leastScore() {
+    return divided(leastWeight(), plus(k(), candidates));
+  }
+
+  /** The arguments that weigh feedback, without the literal 0. */
+  List<SqlNode> weightsOfTerms() {
+    return Stream.of("ANSWERS", "STRENGTH")
+        .map(arguments::get)
+        .filter(given -> given != null && !isZero(given))
+        .map(Objects::requireNonNull)
+        .toList();
+  }
+
+  /** What a term of feedback adds at most: its weight in first places. Null for the literal 0. */
+  @Nullable SqlNode weightOfTerm(String term, BigDecimal otherwise) {
+    SqlNode weight = Objects.requireNonNullElse(arguments.get(term), number(otherwise));
+    return isZero(weight) ? null : divided(cast(weight, DataType.DOUBLE), plus(k(), number(1)));
+  }
+
+  private static boolean isZero(SqlNode value) {
+    return value instanceof SqlNumericLiteral literal
+        && literal.getValueAs(BigDecimal.class).signum() == 0;
+  }
+
+  private SqlNode k() {
+    return cast(Objects.requireNonNullElse(arguments.get("K"), number(DEFAULT_K)), DataType.DOUBLE);
+  }
+
+  private SqlNode leastWeight() {
+    return weights.isEmpty()
+        ? cast(number(1), DataType.DOUBLE)
+        : call("least", weights.stream().map(each -> cast(each, DataType.DOUBLE)).toList());
   }
 
   /**
@@ -232,12 +275,11 @@ final class FusedRanks {
   }
 
   /** The keys of the first rows of a ranking, and their {@code $part} of the score. */
-  private SelectBuilder candidates(int position, Rows rows) {
+  SelectBuilder candidates(int position, Rows rows) {
     SqlNode ranking = arguments.placed().get(position);
-    SqlNode k = Objects.requireNonNullElse(arguments.get("K"), number(DEFAULT_K));
     SqlNode weight = cast(weights.isEmpty() ? number(1) : weights.get(position), DataType.DOUBLE);
     SqlNode rank = over(call("rank"), List.of(), List.of(order(ranking)));
-    SqlNode part = divided(weight, plus(cast(k, DataType.DOUBLE), rank));
+    SqlNode part = divided(weight, plus(k(), rank));
     SelectBuilder best =
         select(names(numbered("$key", rows.keys().size())))
             .from(best(ranking, rows), "b")
@@ -246,12 +288,8 @@ final class FusedRanks {
       return best.item(part, "$part");
     }
     SqlNode place = over(call("row_number"), List.of(), placeOrder(ranking, rows));
-    SqlNode leastWeight =
-        weights.isEmpty()
-            ? weight
-            : call("least", weights.stream().map(each -> cast(each, DataType.DOUBLE)).toList());
     return best.item(when(atMost(place, candidates), part, null), "$part")
-        .item(divided(leastWeight, plus(cast(k, DataType.DOUBLE), place)), "$tail");
+        .item(divided(leastWeight(), plus(k(), place)), "$tail");
   }
 
   /** The first rows of a ranking. */
@@ -285,7 +323,7 @@ final class FusedRanks {
         : apply(SqlStdOperatorTable.NULLS_LAST, apply(SqlStdOperatorTable.DESC, value));
   }
 
-  private static boolean isDistance(SqlNode ranking) {
+  static boolean isDistance(SqlNode ranking) {
     return ranking instanceof SqlCall call
         && (call.getOperator() instanceof DistanceOperator
             || call.getOperator().getName().toLowerCase(Locale.ROOT).endsWith("_distance"));

@@ -17,6 +17,7 @@ import io.phenixdb.planner.syntax.Trees;
 import io.phenixdb.planner.syntax.error.StatementErrors;
 import io.phenixdb.storage.catalog.KeyDefinition;
 import io.phenixdb.storage.catalog.TableDefinition;
+import io.phenixdb.storage.error.SqlState;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -62,6 +63,9 @@ public final class HybridRanks extends SqlShuttle {
   /** The limit by which the query takes the best rows of its first call, or null. */
   private @Nullable Page page;
 
+  /** A call of {@code HYBRID_EXPLANATION} in the query, or null. */
+  private @Nullable SqlCall explanation;
+
   /** The OFFSET and LIMIT of a query. */
   public record Page(@Nullable SqlNode offset, @Nullable SqlNode limit) {}
 
@@ -70,9 +74,13 @@ public final class HybridRanks extends SqlShuttle {
     this.isRank = isRank;
   }
 
-  /** Whether a call has its name. */
+  /** Whether a call has its name, or that of its explanation. */
   static boolean isCalled(SqlCall call) {
-    return call.getOperator().getName().equalsIgnoreCase("HYBRID_RANK");
+    return call.getOperator().getName().equalsIgnoreCase("HYBRID_RANK") || explains(call);
+  }
+
+  private static boolean explains(SqlCall call) {
+    return call.getOperator().getName().equalsIgnoreCase("HYBRID_EXPLANATION");
   }
 
   /** Replaces the calls in a query and in its ORDER BY. */
@@ -86,12 +94,13 @@ public final class HybridRanks extends SqlShuttle {
     SqlNode from = select.getFrom();
     boolean isDerived = from != null && !(from instanceof SqlJoin) && table(from, tables) == null;
     HybridRanks ranks = new HybridRanks(isRank, isDerived ? from : null);
-    if (leadingKey(select, order) instanceof SqlCall call && isRank.test(call)) {
+    if (leadingKey(select, order) instanceof SqlCall call && isRank.test(call) && !explains(call)) {
       ranks.calls.add(call);
       ranks.page = page;
     }
     ranks.replace(select.getSelectList());
     ranks.replace(order);
+    ranks.checkExplanation();
     List<SqlNode> tieBreakers = List.of();
     if (ranks.calls.size() == 1 && ranks.derived != null) {
       ranks.replaceFrom(select, ranks.derived, tables);
@@ -105,6 +114,18 @@ public final class HybridRanks extends SqlShuttle {
         && !select.isDistinct()
         && select.getGroup() == null) {
       order.addAll(tieBreakers);
+    }
+  }
+
+  private void checkExplanation() {
+    if (explanation != null && (calls.size() != 1 || explanation.operandCount() > 0)) {
+      throw StatementErrors.at(
+          explanation,
+          SqlState.UNDEFINED_FUNCTION,
+          "HYBRID_EXPLANATION takes no arguments, and needs one HYBRID_RANK in its query");
+    } else if (explanation != null && derived != null) {
+      throw StatementErrors.unsupported(
+          explanation, "the rank of a view or a subquery cannot be explained", "rank its table");
     }
   }
 
@@ -139,7 +160,7 @@ public final class HybridRanks extends SqlShuttle {
   private void replace(List<SqlNode> items) {
     for (int i = 0; i < items.size(); i++) {
       SqlNode replaced = Objects.requireNonNull(items.get(i).accept(this));
-      if (!calls.isEmpty()) {
+      if (!calls.isEmpty() || explanation != null) {
         items.set(i, replaced);
       }
     }
@@ -151,6 +172,9 @@ public final class HybridRanks extends SqlShuttle {
       return call;
     } else if (!isRank.test(call)) {
       return super.visit(call);
+    } else if (explains(call)) {
+      explanation = call;
+      return new SqlIdentifier(List.of("$fused0", "$explanation"), call.getParserPosition());
     }
     int number = 0;
     while (number < calls.size() && !calls.get(number).equalsDeep(call, Litmus.IGNORE)) {
@@ -166,8 +190,14 @@ public final class HybridRanks extends SqlShuttle {
 
   private void replaceFrom(SqlSelect select, SqlNode from, TableNames tables) {
     List<String> columns = tables.columns(SelectBuilder.select(Trees.star()).from(from).build());
-    SqlNode ranked =
-        new FusedRanks(calls.getFirst(), page).wholeRows(from, select.getWhere(), columns);
+    FusedRanks fusion = new FusedRanks(calls.getFirst(), page);
+    if (!fusion.weightsOfTerms().isEmpty()) {
+      throw StatementErrors.unsupported(
+          fusion.weightsOfTerms().getFirst(),
+          "a view or a subquery is ranked without feedback",
+          "rank its table");
+    }
+    SqlNode ranked = fusion.wholeRows(from, select.getWhere(), columns);
     select.setFrom(as(ranked, alias(from).isEmpty() ? "$fused" : alias(from)));
     select.setWhere(null);
   }
@@ -198,7 +228,7 @@ public final class HybridRanks extends SqlShuttle {
           SelectBuilder.joined(
               joined,
               JoinType.INNER,
-              as(new FusedRanks(call, i == 0 ? page : null).query(rows), fused),
+              as(scores(new FusedRanks(call, i == 0 ? page : null), rows, table, tables), fused),
               pairwise(Trees::equal, keys, fusedKeys.getLast()));
     }
     expandStars(select, items);
@@ -207,6 +237,17 @@ public final class HybridRanks extends SqlShuttle {
       select.setWhere(null);
     }
     return fusedKeys.getFirst().stream().map(key -> key.clone(key.getParserPosition())).toList();
+  }
+
+  private SqlNode scores(
+      FusedRanks fusion, FusedRanks.Rows rows, TableDefinition table, TableNames tables) {
+    if (FeedbackTable.of(table, tables.context().catalog()) instanceof FeedbackTable feedback) {
+      FeedbackTerms terms = new FeedbackTerms(feedback, table, rows, fusion.rankings());
+      return new FusedScores(fusion, rows, terms).query(explanation != null);
+    }
+    return explanation == null && fusion.weightsOfTerms().isEmpty()
+        ? fusion.query(rows)
+        : new FusedScores(fusion, rows, null).query(explanation != null);
   }
 
   /** Keeps the columns of the fusion out of {@code *}. */

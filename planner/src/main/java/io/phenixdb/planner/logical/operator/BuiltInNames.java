@@ -32,7 +32,7 @@ public final class BuiltInNames {
       aclexplode pg_input_is_valid pg_partition_tree skeys svals _pg_truetypid _pg_truetypmod xmlagg
       pg_sleep_for generate_dates standard_array_to_string standard_interval standard_json standard_round
       standard_row_to_json standard_texts standard_to_char standard_trunc standard_typeof standard_array_to_json
-      standard_overlaps
+      standard_overlaps hybrid_explanation
       """;
 
   private static final Set<String> NAMES =

@@ -37,6 +37,10 @@ public final class CallPlanner {
     InterpretedCalls calls = new InterpretedCalls(scope.context(), scope.queries());
     List<FunctionDefinition> candidates = UserFunctionNames.candidates(call, scope.context());
     String name = call.getOperator().getName();
+    if (candidates.isEmpty()
+        && FeedbackProcedures.find(call, scope) instanceof FunctionDefinition builtIn) {
+      candidates = List.of(builtIn);
+    }
     if (candidates.isEmpty()) {
       throw StatementErrors.at(
           call, SqlState.UNDEFINED_FUNCTION, "procedure " + name + " does not exist");
@@ -55,7 +59,10 @@ public final class CallPlanner {
             .toList();
     return new Command.RunProcedure(
         statement.title(),
-        calls.function(procedure, InterpretedFunction.Shape.ROWS),
+        // Everybody may call a built-in procedure, which has no id. Its statements are checked.
+        procedure.id() == 0
+            ? new InterpretedFunction(procedure, InterpretedFunction.Shape.ROWS, null)
+            : calls.function(procedure, InterpretedFunction.Shape.ROWS),
         arguments.isEmpty() ? null : scope.queries().query(select(arguments)),
         new RoutineTypes(scope.context(), scope.queries()).result(procedure)
                 instanceof DeclaredType.Row row
