@@ -53,7 +53,7 @@ final class SourceConnections implements Connections {
     }
   }
 
-  private static boolean hasChangedRows(Connection connection) throws SQLException {
+  static boolean hasChangedRows(Connection connection) throws SQLException {
     try (Statement statement = connection.createStatement();
         ResultSet row =
             statement.executeQuery(

@@ -23,6 +23,13 @@ record Arguments(@Nullable Map<String, Object> values) {
     return value == null ? "" : value.toString();
   }
 
+  boolean truth(String name) throws SQLException {
+    if (value(name) instanceof Boolean truth) {
+      return truth;
+    }
+    throw new SQLException(name + " must be true or false", "22023");
+  }
+
   long number(String name, long otherwise) throws SQLException {
     Object value = value(name);
     if (value == null) {

@@ -5,48 +5,79 @@ import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
+import java.util.Arrays;
 import java.util.List;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
 
 /**
- * An assistant's persistent notes: a table of texts with full-text search. A note belongs to the
- * user who stored it. A row policy hides it from the others, and the statements here repeat that
- * condition, because policies do not apply to superusers.
+ * An assistant's persistent notes: the memory {@code assistant_note}, whose functions {@code CALL
+ * create_memory} defines. A note belongs to the user who stored it. A row policy hides it from the
+ * others, and the statements repeat that condition, because policies do not apply to superusers.
  */
 final class Notes {
-  private static final String TABLE =
-      "CREATE TABLE assistant_note ("
-          + "id BIGINT GENERATED ALWAYS AS IDENTITY PRIMARY KEY,"
-          + " body VARCHAR NOT NULL,"
-          + " noted_by VARCHAR DEFAULT CURRENT_USER,"
-          + " noted_at TIMESTAMP WITH TIME ZONE DEFAULT CURRENT_TIMESTAMP NOT NULL)";
+  private static final int RECALLED = 20;
+  private static final String ERASE = "VACUUM FULL assistant_note, assistant_note_feedback";
 
   /** The empty name in a stored note stands for the bootstrap superuser. */
   private static final String OWN = "COALESCE(NULLIF(noted_by, ''), 'phenix') = CURRENT_USER";
 
   private final Reading reading;
 
-  private Notes(Reading reading) {
+  /** Whether the database has an embedding model whose vectors fit the memory. */
+  private final boolean embeds;
+
+  private Notes(Reading reading, boolean embeds) {
     this.reading = reading;
+    this.embeds = embeds;
   }
 
-  /** The notes of a database. Creates their table, and its policy if the user may. */
+  /**
+   * The notes of a database. Creates their memory, around the notes that exist.
+   *
+   * @throws SQLException 42501 if that is necessary and the user may not
+   */
   static Notes in(Connection connection, Reading reading) throws SQLException {
-    connection.setAutoCommit(false); // There is no table without its index and its policy.
     try (Statement statement = connection.createStatement()) {
-      if (holds(statement, "to_regclass('assistant_note') IS NULL")) {
-        statement.execute(TABLE);
-        statement.execute("CREATE FULLTEXT INDEX assistant_note_words ON assistant_note (body)");
+      int dimensions = modelDimensions(statement);
+      if (holds(statement, "to_regproc('assistant_note_recall') IS NULL")) {
+        create(statement, dimensions);
       }
-      if (lacksPolicy(statement, "pg_has_role(relowner, 'USAGE')")) {
-        statement.execute("DROP POLICY IF EXISTS own_notes ON assistant_note");
-        statement.execute("CREATE POLICY own_notes ON assistant_note USING (" + OWN + ")");
-        statement.execute("ALTER TABLE assistant_note ENABLE ROW LEVEL SECURITY");
-        statement.execute("ALTER TABLE assistant_note FORCE ROW LEVEL SECURITY");
-      }
-      connection.commit();
+      return new Notes(
+          reading,
+          holds(
+              statement,
+              "EXISTS (SELECT FROM pg_catalog.pg_attribute WHERE attrelid = 'assistant_note'::regclass"
+                  + " AND attname = 'embedding' AND atttypmod = "
+                  + dimensions
+                  + ")"));
     }
-    connection.setAutoCommit(true);
-    return new Notes(reading);
+  }
+
+  private static void create(Statement statement, int dimensions) throws SQLException {
+    try {
+      statement.execute(
+          "CALL create_memory('assistant_note', %sforce_row_security => TRUE)"
+              .formatted(dimensions == 0 ? "" : dimensions + ", "));
+    } catch (SQLException e) {
+      throw "42501".equals(e.getSQLState())
+          ? new SQLException(
+              "a superuser must run ./phenix mcp --notes once: " + e.getMessage(), "42501", e)
+          : e;
+    }
+  }
+
+  /** The length of the vectors of {@code EMBED}, or 0 without a model. */
+  private static int modelDimensions(Statement statement) throws SQLException {
+    try (ResultSet row = statement.executeQuery("SELECT vector_dims(EMBED('note'))")) {
+      row.next();
+      return row.getInt(1);
+    } catch (SQLException e) {
+      if ("0A000".equals(e.getSQLState())) {
+        return 0;
+      }
+      throw e;
+    }
   }
 
   /**
@@ -84,45 +115,85 @@ final class Notes {
     }
   }
 
-  /** Keeps a text; returns the number of the note. */
-  long remember(String text) throws SQLException {
-    try (Connection connection = reading.connect();
-        PreparedStatement insert =
-            connection.prepareStatement(
-                "INSERT INTO assistant_note (body) VALUES (?) RETURNING id")) {
-      insert.setString(1, text);
-      insert.setQueryTimeout(reading.timeoutSeconds());
-      try (ResultSet id = insert.executeQuery()) {
-        id.next();
-        return id.getLong(1);
-      }
-    }
+  /** Keeps a text about a subject, which may be empty; returns the number of the note. */
+  long remember(String text, String subject) throws SQLException {
+    return Long.parseLong(
+        Objects.requireNonNull(
+            value(
+                "SELECT assistant_note_remember(?, CAST(? AS vector), about => NULLIF(?, ''))",
+                text,
+                meaning(subject.isEmpty() ? text : subject + ": " + text),
+                subject)));
   }
 
   /** The notes that fit some words best, or the latest for none, as JSON. */
   String recall(String words) throws SQLException {
     if (words.isBlank()) {
       return reading.answer(
-          "SELECT id, body, noted_at FROM assistant_note WHERE "
-              + OWN
-              + " ORDER BY id DESC LIMIT 20",
-          List.of());
+          "SELECT id, body, noted_at FROM assistant_note"
+              + " WHERE noted_by = CURRENT_USER AND superseded_at IS NULL ORDER BY id DESC LIMIT ?",
+          List.of(RECALLED));
     }
     return reading.answer(
-        "SELECT id, body, noted_at FROM assistant_note WHERE MATCH (body) AGAINST (?) AND "
-            + OWN
-            + " ORDER BY MATCH (body) AGAINST (?) DESC LIMIT 20",
-        List.of(words, words));
+        "SELECT id, body, noted_at FROM assistant_note_recall(?, CAST(? AS vector), top => ?)",
+        Arrays.asList(words, meaning(words), RECALLED));
+  }
+
+  /** States feedback, on the answer to a question unless that is empty; false without the note. */
+  boolean reinforce(long id, boolean useful, String question) throws SQLException {
+    return value(
+            "SELECT NULLIF(assistant_note_reinforce(?, ?, NULLIF(?, ''), CAST(? AS vector)), FALSE)",
+            id,
+            useful ? 1 : -1,
+            question,
+            meaning(question))
+        != null;
+  }
+
+  /** Replaces a note; returns the number of the new one, or null if there is no such note. */
+  @Nullable String supersede(long id, String text) throws SQLException {
+    return value(
+        "SELECT assistant_note_supersede(?, ?, CAST(? AS vector))", id, text, meaning(text));
   }
 
   /** Deletes a note; tells whether there was one of this number. */
   boolean forget(long id) throws SQLException {
+    return value(
+            "DELETE FROM assistant_note WHERE id = ? AND noted_by = CURRENT_USER RETURNING id", id)
+        != null;
+  }
+
+  /** Deletes all notes of the user, erases them if the user may, and says what it has done. */
+  String forgetAll() throws SQLException {
+    String deleted = "deleted " + value("SELECT assistant_note_forget(CURRENT_USER)") + " notes";
+    if (value(
+            "SELECT 1 FROM pg_catalog.pg_class"
+                + " WHERE oid = 'assistant_note'::regclass AND pg_has_role(relowner, 'USAGE')")
+        == null) {
+      return deleted + "; they stay in the files until the owner runs " + ERASE;
+    }
     try (Connection connection = reading.connect();
-        PreparedStatement delete =
-            connection.prepareStatement("DELETE FROM assistant_note WHERE id = ? AND " + OWN)) {
-      delete.setLong(1, id);
-      delete.setQueryTimeout(reading.timeoutSeconds());
-      return delete.executeUpdate() > 0;
+        Statement statement = connection.createStatement()) {
+      statement.execute(ERASE);
+    }
+    return deleted + ", and erased them from the files";
+  }
+
+  private @Nullable String meaning(String text) throws SQLException {
+    return embeds ? value("SELECT CAST(EMBED(?) AS text)", text) : null;
+  }
+
+  /** The first value that a statement returns, or null. */
+  private @Nullable String value(String sql, @Nullable Object... values) throws SQLException {
+    try (Connection connection = reading.connect();
+        PreparedStatement statement = connection.prepareStatement(sql)) {
+      for (int i = 0; i < values.length; i++) {
+        statement.setObject(i + 1, values[i]);
+      }
+      statement.setQueryTimeout(reading.timeoutSeconds());
+      try (ResultSet row = statement.executeQuery()) {
+        return row.next() ? row.getString(1) : null;
+      }
     }
   }
 }

@@ -17,6 +17,8 @@ import org.jspecify.annotations.Nullable;
  * can learn.
  */
 final class Tools {
+  private static final String NO_NOTE = "no such note";
+
   private final Reading reading;
   private final Tables tables;
   private final @Nullable Notes notes;
@@ -94,24 +96,63 @@ final class Tools {
   }
 
   private static List<SyncToolSpecification> ofNotes(Notes notes) {
+    Parameter id = new Parameter("id", "integer", "its number, as recall tells");
+    Parameter text = new Parameter("text", "string", "one fact, that can be understood alone");
+    ToolAnnotations adds = new ToolAnnotations(null, false, false, false, false, null);
+    ToolAnnotations deletes = new ToolAnnotations(null, false, true, true, false, null);
     return List.of(
         tool(
             "remember",
             "Keeps a note for later conversations.",
-            List.of(new Parameter("text", "string", "one fact, that can be understood alone")),
-            new ToolAnnotations(null, false, false, false, false, null),
-            arguments -> "note " + notes.remember(arguments.text("text"))),
+            List.of(
+                text,
+                new Parameter(
+                    "subject", "string", "Optional: the name of whom or what it is about")),
+            adds,
+            arguments ->
+                "note " + notes.remember(arguments.text("text"), arguments.textOrEmpty("subject"))),
         reader(
             "recall",
-            "Finds notes by their words.",
+            "Finds the notes that fit some words or a question best.",
             List.of(new Parameter("words", "string", "Optional: the latest notes without it")),
             arguments -> notes.recall(arguments.textOrEmpty("words"))),
         tool(
             "forget",
-            "Deletes a note that is wrong or out of date.",
-            List.of(new Parameter("id", "integer", "its number, as recall tells")),
-            new ToolAnnotations(null, false, true, true, false, null),
-            arguments -> notes.forget(arguments.number("id", -1)) ? "forgotten" : "no such note"));
+            "Deletes a note that is wrong.",
+            List.of(id),
+            deletes,
+            arguments -> notes.forget(arguments.number("id", -1)) ? "forgotten" : NO_NOTE),
+        tool(
+            "give_feedback",
+            "Says whether a recalled note was useful, so that recall gets better.",
+            List.of(
+                id,
+                new Parameter("useful", "boolean", "false if it did not help"),
+                new Parameter("question", "string", "Optional: the words it was recalled for")),
+            adds,
+            arguments ->
+                notes.reinforce(
+                        arguments.number("id", -1),
+                        arguments.truth("useful"),
+                        arguments.textOrEmpty("question"))
+                    ? "noted"
+                    : NO_NOTE),
+        tool(
+            "supersede",
+            "Replaces a note that is out of date. The old one is kept, but no longer recalled.",
+            List.of(id, text),
+            adds,
+            arguments ->
+                notes.supersede(arguments.number("id", -1), arguments.text("text"))
+                        instanceof String next
+                    ? "note " + next
+                    : NO_NOTE),
+        tool(
+            "forget_everything",
+            "Deletes all notes of this user for good. Use it only when the user asks for that.",
+            List.of(),
+            deletes,
+            arguments -> notes.forgetAll()));
   }
 
   private static SyncToolSpecification reader(

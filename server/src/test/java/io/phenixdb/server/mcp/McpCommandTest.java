@@ -84,7 +84,7 @@ class McpCommandTest {
     assertEquals(0, command.get(), "it ends with its input");
     threads.shutdown();
     run("DROP TABLE city");
-    run("DROP TABLE assistant_note");
+    run("DROP TABLE assistant_note, assistant_note_feedback CASCADE");
     database.close();
   }
 
@@ -135,9 +135,19 @@ class McpCommandTest {
         .path("tools")
         .forEach(tool -> names.add(tool.path("name").asText()));
     assertEquals(
-        List.of("list_tables", "describe_table", "query", "search", "remember", "recall", "forget"),
+        List.of(
+            "list_tables",
+            "describe_table",
+            "query",
+            "search",
+            "remember",
+            "recall",
+            "forget",
+            "give_feedback",
+            "supersede",
+            "forget_everything"),
         names);
-    assertTrue(answer("list_tables", Map.of()).contains("[\"main\",\"city\",\"TABLE\""));
+    assertTrue(answer("list_tables", Map.of()).contains("[\"main\",\"assistant_note\",\"TABLE\""));
     String made = answer("describe_table", Map.of("table", "main.City"));
     assertTrue(made.contains("PRIMARY KEY (id)"), made);
     assertTrue(made.contains("CREATE FULLTEXT INDEX city_story ON main.city (story)"), made);
@@ -259,6 +269,22 @@ class McpCommandTest {
       String rows = answers.get("" + id).at("/result/content/0/text").asText();
       assertTrue(rows.contains("[[" + id + "]]"), rows);
     }
+  }
+
+  @Test
+  void notesTakeFeedbackAndAreSupersededAndForgotten() throws IOException {
+    answer("remember", Map.of("text", "I am vegetarian", "subject", "Ann"));
+    Map<String, Object> question = Map.of("words", "Which food is fine?");
+    assertFalse(answer("recall", question).contains("vegetarian"));
+    assertEquals(
+        "noted", answer("give_feedback", Map.of("id", 1, "useful", true, "question", "fine food")));
+    assertEquals("no such note", answer("give_feedback", Map.of("id", 9, "useful", false)));
+    assertTrue(answer("recall", question).contains("vegetarian"));
+    assertEquals("note 2", answer("supersede", Map.of("id", 1, "text", "I am vegan")));
+    assertEquals("no such note", answer("supersede", Map.of("id", 1, "text", "I eat fish")));
+    assertFalse(answer("recall", Map.of("words", "Ann")).contains("vegetarian"));
+    assertEquals(
+        "deleted 2 notes, and erased them from the files", answer("forget_everything", Map.of()));
   }
 
   @Test

@@ -42,29 +42,39 @@ class NotesTest {
       for (String user : List.of("admin SUPERUSER", "ann", "bob")) {
         statement.execute("CREATE USER " + user);
       }
-      notes("admin");
-      statement.execute("GRANT SELECT, INSERT, DELETE ON assistant_note TO ann, bob");
       if (earlier) {
-        statement.execute("DROP POLICY own_notes ON assistant_note");
-        statement.execute("ALTER TABLE assistant_note DISABLE ROW LEVEL SECURITY");
+        statement.execute(
+            "CREATE TABLE assistant_note (id BIGINT GENERATED ALWAYS AS IDENTITY PRIMARY KEY,"
+                + " body VARCHAR NOT NULL, noted_by VARCHAR DEFAULT CURRENT_USER,"
+                + " noted_at TIMESTAMP WITH TIME ZONE DEFAULT CURRENT_TIMESTAMP NOT NULL)");
+        statement.execute("CREATE FULLTEXT INDEX assistant_note_words ON assistant_note (body)");
+        statement.execute("INSERT INTO assistant_note (body, noted_by) VALUES ('old idea', 'ann')");
+      } else {
+        notes("admin");
       }
-      long secret = notes("ann").remember("a secret plan");
-      notes("bob").remember("an open plan");
+      statement.execute("GRANT SELECT, INSERT, DELETE ON assistant_note TO ann, bob");
       if (earlier) {
         assertEquals(
             "42501",
             assertThrows(SQLException.class, () -> Notes.requirePrivate(as("bob"))).getSQLState());
+        assertEquals("42501", assertThrows(SQLException.class, () -> notes("ann")).getSQLState());
+        notes("admin");
+        assertTrue(notes("ann").recall("ideas").contains("old idea"));
       }
+      long secret = notes("ann").remember("a secret plan", "");
+      notes("bob").remember("an open plan", "");
       for (String user : List.of("bob", "admin")) {
         Notes notes = notes(user);
         assertFalse((notes.recall("") + notes.recall("plan")).contains("secret"), user);
         assertFalse(notes.forget(secret), user);
+        assertFalse(notes.reinforce(secret, true, "plan"), user);
       }
       Notes.requirePrivate(as("bob"));
       assertEquals(
           "{\"columns\":[\"body\"],\"rows\":[[\"an open plan\"]]}",
           as("bob").answer(ALL, List.of()));
       assertTrue(notes("ann").recall("plan").contains("secret"));
+      assertTrue(notes("bob").forgetAll().startsWith("deleted 1 notes; they stay"));
       assertTrue(notes("ann").forget(secret));
     }
   }

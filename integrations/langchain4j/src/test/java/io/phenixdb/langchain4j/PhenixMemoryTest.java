@@ -1,0 +1,63 @@
+package io.phenixdb.langchain4j;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.langchain4j.data.embedding.Embedding;
+import dev.langchain4j.model.embedding.EmbeddingModel;
+import dev.langchain4j.model.output.Response;
+import dev.langchain4j.rag.query.Query;
+import io.phenixdb.integrations.testing.Placement;
+import io.phenixdb.integrations.testing.TestDatabase;
+import io.phenixdb.jdbc.PhenixDataSource;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+
+@Tag("long")
+class PhenixMemoryTest {
+  private static final EmbeddingModel MODEL =
+      new EmbeddingModel() {
+        @Override
+        public Response<Embedding> embed(String text) {
+          return Response.from(Embedding.from(new float[] {1, 0}));
+        }
+      };
+
+  private static List<String> texts(PhenixMemory memory, String question) {
+    return memory.retrieve(Query.from(question)).stream()
+        .map(each -> each.textSegment().text())
+        .toList();
+  }
+
+  @ParameterizedTest
+  @EnumSource
+  void aUsersNotesAreRecalledReinforcedSupersededAndForgotten(Placement placement)
+      throws Exception {
+    try (TestDatabase database = placement.open()) {
+      PhenixMemory ann =
+          PhenixMemory.open(new PhenixDataSource(database.url()), "note", MODEL, "ann");
+      PhenixMemory bob =
+          PhenixMemory.open(new PhenixDataSource(database.url()), "note", MODEL, "bob");
+      Instant then = Instant.parse("2020-01-01T00:00:00Z");
+      long tea = ann.remember("I drink tea", Map.of("speaker", "Ann", "time", then));
+      long chess = ann.remember("I play chess");
+      bob.remember("I drink milk");
+      assertEquals("I drink tea", texts(ann, "drink").getFirst());
+      assertFalse(bob.reinforce(chess, 1));
+      assertTrue(ann.reinforce(chess, "drink", 1));
+      assertEquals(List.of("I play chess", "I drink tea"), texts(ann, "drink"));
+      assertTrue(bob.supersede(tea, "I drink rum").isEmpty());
+      assertTrue(ann.supersede(tea, "I drink coffee").isPresent());
+      assertEquals(List.of("I play chess", "I drink coffee"), texts(ann, "drink"));
+      assertEquals(1, ann.recall("drink", 5, then).size());
+      assertEquals(3, ann.forgetUser());
+      assertEquals(List.of(), texts(ann, "drink"));
+      assertEquals(List.of("I drink milk"), texts(ann.forUser("bob"), "drink"));
+    }
+  }
+}

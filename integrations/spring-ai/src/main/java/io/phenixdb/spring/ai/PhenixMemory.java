@@ -1,0 +1,119 @@
+package io.phenixdb.spring.ai;
+
+import io.phenixdb.documents.MemoryTable;
+import io.phenixdb.documents.SpringConnections;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.OptionalLong;
+import javax.sql.DataSource;
+import org.jspecify.annotations.Nullable;
+import org.springframework.ai.document.Document;
+import org.springframework.ai.embedding.EmbeddingModel;
+import org.springframework.ai.vectorstore.SearchRequest;
+import org.springframework.ai.vectorstore.VectorStoreRetriever;
+
+/**
+ * The long-term memory of one user. It finds notes by words, meaning, context, links, time and
+ * feedback, in one statement.
+ *
+ * <pre>
+ * PhenixMemory ann = PhenixMemory.open(dataSource, "note", embeddingModel, "ann");
+ * long id = ann.remember("I am vegetarian");
+ * ann.reinforce(id, "What do I eat?", 1);
+ * </pre>
+ *
+ * <p>Thread-safe. Errors are as in {@link PhenixVectorStore}.
+ */
+public final class PhenixMemory implements VectorStoreRetriever {
+  private final MemoryTable table;
+  private final EmbeddingModel model;
+
+  private PhenixMemory(MemoryTable table, EmbeddingModel model) {
+    this.table = table;
+    this.model = model;
+  }
+
+  /** The notes of a user in the memory of a name, which is created when it is missing. */
+  public static PhenixMemory open(
+      DataSource source, String name, EmbeddingModel model, String user) {
+    MemoryTable table = new MemoryTable(new SpringConnections(source), name, user);
+    return DatabaseWork.run(() -> {
+      table.create(model.dimensions());
+      return new PhenixMemory(table, model);
+    });
+  }
+
+  /** The notes of another user in the same memory. It runs no statement. */
+  public PhenixMemory forUser(String user) {
+    return new PhenixMemory(table.of(user), model);
+  }
+
+  /** Stores a note, and returns its id. */
+  public long remember(String text) {
+    return remember(text, Map.of());
+  }
+
+  /**
+   * Stores a note, and returns its id.
+   *
+   * @param metadata any of {@code subject}, {@code speaker}, {@code thread} and {@code time}
+   */
+  public long remember(String text, Map<String, Object> metadata) {
+    float[] embedding = embed(MemoryTable.embeddedText(text, metadata));
+    return DatabaseWork.run(() -> table.remember(text, embedding, metadata));
+  }
+
+  /** Recalls {@code topK} notes. A request must have no filter and no threshold. */
+  @Override
+  public List<Document> similaritySearch(SearchRequest request) {
+    if (request.hasFilterExpression() || request.getSimilarityThreshold() > 0) {
+      throw new UnsupportedOperationException("a memory takes no filter and no threshold");
+    }
+    return recall(request.getQuery(), request.getTopK(), null);
+  }
+
+  /**
+   * The notes that fit a question best, with their {@code id} among the metadata.
+   *
+   * @param asOf a time at which they were valid, or null for the current notes
+   */
+  public List<Document> recall(String question, int count, @Nullable Instant asOf) {
+    return DatabaseWork.run(() -> table.recall(question, embed(question), count, asOf)).stream()
+        .map(note ->
+            Document.builder()
+                .id(String.valueOf(note.id()))
+                .text(note.text())
+                .metadata(note.metadata())
+                .score(note.score())
+                .build())
+        .toList();
+  }
+
+  /** States that a note was useful (1) or not (-1); tells whether the user has that note. */
+  public boolean reinforce(long id, double amount) {
+    return DatabaseWork.run(() -> table.reinforce(id, amount, null, null));
+  }
+
+  /** States that a note answers a question (1) or not (-1); tells whether the user has it. */
+  public boolean reinforce(long id, String question, double amount) {
+    return DatabaseWork.run(() -> table.reinforce(id, amount, question, embed(question)));
+  }
+
+  /** Replaces a note, and returns the new id. It is empty if the user has no such current note. */
+  public OptionalLong supersede(long id, String text) {
+    return DatabaseWork.run(() -> {
+      Long next = table.supersede(id, text, embed(text));
+      return next == null ? OptionalLong.empty() : OptionalLong.of(next);
+    });
+  }
+
+  /** Deletes all notes of the user and erases them from the files; returns their number. */
+  public long forgetUser() {
+    return DatabaseWork.run(table::forget);
+  }
+
+  private float[] embed(String text) {
+    return model.embed(text);
+  }
+}
