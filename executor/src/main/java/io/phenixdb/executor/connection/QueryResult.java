@@ -68,9 +68,8 @@ final class QueryResult implements Result, TransactionBound {
 
   /** Learns from the rows that were returned so far, and from no later ones. */
   private void learn() {
-    if (returned instanceof ReturnedRows rows) {
-      returned = null;
-      rows.end();
+    if (returned != null) {
+      returned.end();
     }
   }
 
@@ -198,13 +197,14 @@ final class QueryResult implements Result, TransactionBound {
     }
     statement.time().resume();
     try {
+      learn();
       MaterializedRows rows =
           new MaterializedRows(this, columns.stream().map(ResultColumn::type).toList(), context);
       for (Batch batch = read(); batch != null; batch = read()) {
         rows.add(batch);
       }
       cursor.close();
-      learn();
+      returned = null;
       cursor = rows.read();
       materialized = true;
       limit = new RowLimit(0);

@@ -41,6 +41,7 @@ final class SessionEnvironment {
   private final SessionLearning learning;
   private SessionView view;
   private long views;
+  private @Nullable Reader reader;
   private ValueConversion values;
 
   SessionEnvironment(
@@ -114,6 +115,13 @@ final class SessionEnvironment {
 
   /** Begins to note the rows that a query returns. */
   ReturnedRows trace(TracedPlan plan, ExecutionContext execution) {
+    if (reader == null) {
+      reader = newReader();
+    }
+    return learning.begin(plan, execution, reader, transactions.isInBlock());
+  }
+
+  private Reader newReader() {
     List<String> owner = new ArrayList<>(List.of(role.user(), role.current()));
     settings
         .own()
@@ -122,11 +130,7 @@ final class SessionEnvironment {
             owner.add(name + "=" + value);
           }
         });
-    return learning.begin(
-        plan,
-        execution,
-        new Reader(owner, options.get(SettingDefinition.LEARNING_CONTEXT)),
-        transactions.isInBlock());
+    return Reader.of(owner, options.get(SettingDefinition.LEARNING_CONTEXT));
   }
 
   SessionView view() {
@@ -165,6 +169,7 @@ final class SessionEnvironment {
   private void renewView() {
     view = newView();
     views++;
+    reader = null;
   }
 
   /** The defaults of transactions change without a new view. */

@@ -193,4 +193,30 @@ class EdgeCountsTest extends LearningDatabase {
     script("CALL forget_edges('g')");
     assertEquals("1>2 1>4 2>3", text(rows(session, links)));
   }
+
+  @Test
+  void learningIsNoReasonForAnUpdateOfAnEdgeOrVertexToFail() {
+    createStar("all");
+    script("ALTER TABLE link ADD COLUMN label TEXT");
+    try (Session other = database.connect("me")) {
+      for (String level : List.of("REPEATABLE READ", "SERIALIZABLE")) {
+        script(other, "BEGIN ISOLATION LEVEL " + level + "; SELECT count(*) FROM link");
+        script("SELECT body FROM note WHERE id IN (1, 2)");
+        database.engine().learnFromReads();
+        script(other, "UPDATE link SET label = 'x'; UPDATE note SET body = 'y'; COMMIT");
+      }
+    }
+    assertEquals("1>2:2", used());
+  }
+
+  @Test
+  void aBranchStartsWithTheCountsAndKeepsItsOwn() {
+    createStar("all");
+    script("CALL reinforce_edge('g', 1, 2); CREATE DATABASE copy TEMPLATE " + database.name());
+    try (Session branch = database.databases().get("copy").connect("me")) {
+      script(branch, "CALL reinforce_edge('g', 1, 2, 2)");
+      assertEquals(3L, value(branch, "SELECT max(times_used) FROM sys.learned_edges"));
+    }
+    assertEquals("1>2:1", used());
+  }
 }

@@ -125,4 +125,32 @@ class ImplicitUseTest extends LearningDatabase {
     script(reads(1, 3) + "DELETE FROM link; INSERT INTO link VALUES (1, 2), (1, 3)");
     assertEquals("", used());
   }
+
+  @Test
+  void theCandidatesOfASearchTeachNothing() {
+    createStar("all");
+    script(
+        """
+        ALTER TABLE note ADD COLUMN v VECTOR(2);
+        UPDATE note SET v = CAST('[' || id || ',1]' AS VECTOR(2));
+        CREATE FULLTEXT INDEX ON note (body);
+        CREATE INDEX ON note USING hnsw (v vector_l2_ops)
+        """);
+    assertUses(
+        "1>3:1",
+        "SELECT body FROM note ORDER BY v <-> '[3,1]' LIMIT 1",
+        "SELECT body FROM note ORDER BY HYBRID_RANK(MATCH (body) AGAINST ('n3'), v <-> '[3,1]') DESC LIMIT 1");
+  }
+
+  @Test
+  void rowsThatWereNotFetchedBeforeTheCommitTeachNothing() {
+    createStar("all");
+    script("BEGIN");
+    try (var statement = session.prepare("SELECT body FROM note WHERE id IN (1, 3)");
+        var result = statement.execute(List.of(), 0, 0)) {
+      session.commit();
+      assertEquals(1, result.next().width());
+    }
+    assertEquals("", used());
+  }
 }

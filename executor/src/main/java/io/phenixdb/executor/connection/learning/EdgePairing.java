@@ -49,7 +49,8 @@ final class EdgePairing {
   private final Map<Long, TracedPlan.Policy> policies;
   private final ExecutionContext execution;
   private final GraphReader reader;
-  private final Integer[] learned;
+  private final EdgeFilter outgoing;
+  private final EdgeFilter incoming;
   private final Set<UsedEdge> used = new LinkedHashSet<>();
   private final Set<MissingEdge> missing = new LinkedHashSet<>();
   private final Expansion found = new Expansion();
@@ -69,7 +70,8 @@ final class EdgePairing {
         tables.add(table);
       }
     }
-    this.learned = tables.toArray(Integer[]::new);
+    this.outgoing = new EdgeFilter(tables, Direction.OUT, Map.of());
+    this.incoming = new EdgeFilter(tables, Direction.IN, Map.of());
   }
 
   /**
@@ -87,7 +89,7 @@ final class EdgePairing {
         useLatest(earlier, vertex);
       }
     }
-    for (int table : learned) {
+    for (int table : outgoing.edgeTables()) {
       if (graph.edgeTables().get(table).shortcuts() && own.length <= MAX_TOGETHER) {
         useShortcuts(table, own, earlier);
       }
@@ -123,7 +125,8 @@ final class EdgePairing {
     Arrays.sort(sorted);
     for (int i = 0; vertices.length > 1 && i < vertices.length; i++) {
       int vertex = vertices[i];
-      if (expand(vertex, EdgeFilter.of(Direction.OUT, learned))) {
+      if (mayLookAt(reader.topology().edgesAt(vertex, outgoing))) {
+        reader.expand(new int[] {vertex}, 1, outgoing, found);
         use(neighbor -> neighbor != vertex && Arrays.binarySearch(sorted, neighbor) >= 0);
       }
     }
@@ -133,7 +136,7 @@ final class EdgePairing {
     for (int other : earlier) {
       if (other != vertex
           && isPermitted(other)
-          && (useBetween(other, vertex, learned) || useBetween(vertex, other, learned))) {
+          && (useBetween(other, vertex) || useBetween(vertex, other))) {
         return;
       }
     }
@@ -156,7 +159,7 @@ final class EdgePairing {
         && reader.vertexTable(source) == edges.sourceVertexTable()
         && reader.vertexTable(destination) == edges.destinationVertexTable()
         && isPermitted(source)
-        && !useBetween(source, destination, learned)
+        && !useBetween(source, destination)
         && rowOf(source) > 0
         && rowOf(destination) > 0) {
       missing.add(new MissingEdge(table, rowOf(source), rowOf(destination)));
@@ -164,25 +167,26 @@ final class EdgePairing {
   }
 
   /** Uses the edges from vertex to vertex, looked for at the end that has fewer. */
-  private boolean useBetween(int source, int destination, Integer... tables) {
-    EdgeFilter outgoing = EdgeFilter.of(Direction.OUT, tables);
-    EdgeFilter incoming = EdgeFilter.of(Direction.IN, tables);
-    boolean atSource =
-        reader.topology().edgesAt(source, outgoing)
-            <= reader.topology().edgesAt(destination, incoming);
-    int other = atSource ? destination : source;
-    return expand(atSource ? source : destination, atSource ? outgoing : incoming)
-        && use(neighbor -> neighbor == other);
+  private boolean useBetween(int source, int destination) {
+    int leaving = reader.topology().edgesAt(source, outgoing);
+    int arriving = reader.topology().edgesAt(destination, incoming);
+    if (!mayLookAt(Math.min(leaving, arriving))) {
+      return false;
+    } else if (leaving <= arriving) {
+      reader.expandTo(source, destination, outgoing, found);
+    } else {
+      reader.expandTo(destination, source, incoming, found);
+    }
+    return use(_ -> true);
   }
 
-  private boolean expand(int vertex, EdgeFilter filter) {
-    int edges = reader.topology().edgesAt(vertex, filter);
+  /** Takes some edges from the statement's budget, and makes room for them. */
+  private boolean mayLookAt(int edges) {
+    found.clear();
     if (edges > MAX_LOOKS - looks) {
       return false;
     }
     looks += edges;
-    found.clear();
-    reader.expand(new int[] {vertex}, 1, filter, found);
     return true;
   }
 

@@ -26,6 +26,7 @@ public final class ReturnedRows {
   private final BiConsumer<PropertyGraphDefinition, List<Vertex>> learner;
   private final List<List<Vertex>> bySource = new ArrayList<>();
   private long rows;
+  private boolean ended;
 
   ReturnedRows(TracedPlan plan, BiConsumer<PropertyGraphDefinition, List<Vertex>> learner) {
     this.plan = plan;
@@ -36,7 +37,7 @@ public final class ReturnedRows {
   /** Notes the vertices of some rows, and returns the columns that the client has asked for. */
   public Batch take(Batch traced) {
     rows += traced.size();
-    for (int i = 0; rows <= MAX_ROWS && i < bySource.size(); i++) {
+    for (int i = 0; !ended && rows <= MAX_ROWS && i < bySource.size(); i++) {
       TracedQuery.Source source = plan.sources().get(i);
       for (int row = 0; row < traced.size(); row++) {
         if (key(traced, source.key(), row) instanceof Batch key) {
@@ -65,8 +66,12 @@ public final class ReturnedRows {
     return Batch.of(1, key);
   }
 
-  /** Learns from the rows. Called once, while the statement still has its snapshot. */
+  /** Learns from the rows so far, and from no later ones. The statement still has its snapshot. */
   public void end() {
+    if (ended) {
+      return;
+    }
+    ended = true;
     Map<Long, List<Vertex>> byGraph = new HashMap<>();
     for (int i = 0; rows <= MAX_ROWS && i < bySource.size(); i++) {
       byGraph

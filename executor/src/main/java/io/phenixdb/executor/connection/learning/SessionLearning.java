@@ -57,9 +57,8 @@ public final class SessionLearning {
    */
   public ReturnedRows begin(
       TracedPlan plan, ExecutionContext execution, Reader reader, boolean inBlock) {
-    Scope scope =
-        !reader.context().isEmpty() ? Scope.NAMED : inBlock ? Scope.TRANSACTION : Scope.SESSION;
-    String identity = reader.digest();
+    Scope scope = reader.named() ? Scope.NAMED : inBlock ? Scope.TRANSACTION : Scope.SESSION;
+    String identity = reader.identity();
     if (reassigned || !identity.equals(lastOwner)) {
       reassigned = false;
       lastOwner = identity;

@@ -22,6 +22,7 @@ import org.apache.calcite.rel.core.Project;
 import org.apache.calcite.rel.core.Sort;
 import org.apache.calcite.rel.core.TableScan;
 import org.apache.calcite.rel.core.Union;
+import org.apache.calcite.rel.logical.LogicalJoin;
 import org.apache.calcite.rel.type.RelDataType;
 import org.apache.calcite.rex.RexBuilder;
 import org.apache.calcite.rex.RexInputRef;
@@ -73,7 +74,7 @@ record VertexLineage(RelNode rel, List<Shown> vertices) {
             yield new VertexLineage(
                 rel.copy(rel.getTraitSet(), List.of(input.rel)), input.vertices);
           }
-          case Join join when join.getJoinType().projectsRight() -> ofPair(rel, catalog);
+          case LogicalJoin join when join.getJoinType().projectsRight() -> ofPair(rel, catalog);
           case Correlate correlate when correlate.getJoinType().projectsRight() ->
               ofPair(rel, catalog);
           case Union union when union.all -> ofUnion(union, catalog);

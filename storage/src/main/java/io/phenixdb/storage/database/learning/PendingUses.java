@@ -3,13 +3,13 @@ package io.phenixdb.storage.database.learning;
 import io.phenixdb.storage.database.learning.LearnerWrites.Turn;
 import io.phenixdb.storage.engine.EdgeLearning.MissingEdge;
 import io.phenixdb.storage.engine.EdgeLearning.UsedEdge;
-import io.phenixdb.storage.engine.RowLockMode;
 import io.phenixdb.storage.engine.read.LearnedEdges;
 import io.phenixdb.storage.engine.read.TableReader;
 import io.phenixdb.storage.index.pgm.EdgeUse;
 import io.phenixdb.storage.index.pgm.HalfLives;
 import io.phenixdb.storage.table.learned.EdgeCounts;
 import io.phenixdb.storage.table.search.CountKey;
+import java.util.Arrays;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -64,20 +64,22 @@ final class PendingUses {
     return taken.size() - uses.size();
   }
 
-  private static void write(
-      Turn turn, List<Use> some, Map<Long, Integer> predicted, long nowMillis) {
+  private void write(Turn turn, List<Use> some, Map<Long, Integer> predicted, long nowMillis) {
     EdgeCounts counts = turn.counts();
     TableReader edges = turn.transaction().read(counts.edges());
     List<Use> standing = some.stream().filter(use -> edges.visible(use.rowId)).toList();
     long[] rows = standing.stream().mapToLong(Use::rowId).toArray();
-    // A transaction that deletes an edge either finds its count or is seen here.
-    if (turn.transaction().lockFreeRows(counts.edges(), rows, RowLockMode.SHARE).cardinality()
-        < rows.length) {
-      throw LearnerWrites.busy();
-    }
     counts.put(halfLives(turn.learned(nowMillis), rows, predicted, nowMillis));
     counts.change(
         rows, (i, before) -> before.used(standing.get(i).times, standing.get(i).lastMillis));
+    // A later deletion of an edge waits for the lock of its count. An earlier one is seen here. A
+    // lock
+    // of the edge itself would make transactions fail that update it above READ COMMITTED.
+    writes.read(now -> {
+      if (!Arrays.stream(rows).allMatch(now.transaction().read(counts.edges())::visible)) {
+        throw LearnerWrites.busy();
+      }
+    });
   }
 
   /**

@@ -55,6 +55,13 @@ public interface GraphReader {
    */
   void expand(int[] vertices, int count, EdgeFilter filter, Expansion out);
 
+  /** As {@link #expand} for one vertex, with only the edges that lead to one neighbour. */
+  default void expandTo(int vertex, int neighbor, EdgeFilter filter, Expansion out) {
+    int first = out.count();
+    expand(new int[] {vertex}, 1, filter, out);
+    out.retain(first, edge -> out.neighbors()[edge] == neighbor);
+  }
+
   /** The graph as path searches over patterns see it. */
   GraphTopology topology();
 

@@ -91,6 +91,9 @@ public record CountCascade(Transaction transaction, TableDefinition table) {
 
   /** The steps must see what the running statement has written. */
   private void atLatest(List<Runnable> steps) {
+    if (steps.isEmpty()) {
+      return;
+    }
     int position = transaction.readPosition();
     transaction.readAt(Transaction.LATEST);
     try {

@@ -215,6 +215,16 @@ final class GraphView implements GraphReader, GraphTopology {
     }
   }
 
+  @Override
+  public void expandTo(int vertex, int neighbor, EdgeFilter filter, Expansion out) {
+    int first = out.count();
+    if (isVisible(vertex)) {
+      addEdges(vertex, 0, filter, out);
+    }
+    out.retain(first, edge -> out.neighbors()[edge] == neighbor);
+    retainVisible(filter, out, first);
+  }
+
   /** The edges of some vertices, visible or not, without the recent and the uncommitted ones. */
   private long mergedEdges(int[] vertices, int from, int to, EdgeFilter filter) {
     long edges = 0;

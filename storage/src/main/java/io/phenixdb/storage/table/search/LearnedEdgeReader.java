@@ -177,8 +177,10 @@ final class LearnedEdgeReader implements LearnedEdges {
   public long[] edgesBetween(byte[] source, byte[] destination) {
     int from = graph.visibleVertex(definition.sourceVertexTable(), source);
     int to = graph.visibleVertex(definition.destinationVertexTable(), destination);
-    Expansion out = leaving(from < 0 || to < 0 ? new int[0] : new int[] {from});
-    out.retain(0, edge -> out.neighbors()[edge] == to);
+    Expansion out = new Expansion();
+    if (from >= 0 && to >= 0) {
+      graph.expandTo(from, to, EdgeFilter.of(Direction.OUT, edgeTable), out);
+    }
     return rows(out, 0);
   }
 

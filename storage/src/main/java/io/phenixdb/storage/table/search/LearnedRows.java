@@ -26,17 +26,28 @@ import org.jspecify.annotations.Nullable;
  * well the half-lives did for a tenant: its counts are their bits. Stateless.
  */
 public final class LearnedRows {
-  private static final int[] COLUMNS =
-      IntStream.rangeClosed(0, LearnedTable.UNLIKELY_SINCE).toArray();
+  /** The columns of what a row remembers. The counts come first, by their half-lives. */
+  private static final int[] VALUES = {
+    LearnedTable.DAY,
+    LearnedTable.MONTH,
+    LearnedTable.YEAR,
+    LearnedTable.USES,
+    LearnedTable.LAST_USED,
+    LearnedTable.UNLIKELY_SINCE
+  };
 
   private LearnedRows() {}
 
   /** Gives every row to a consumer. */
   public static void forEach(TableReader table, BiConsumer<CountKey, EdgeUse> consumer) {
-    try (BatchCursor cursor = table.scan(ScanRequest.of(COLUMNS), new ScanStatistics())) {
+    int[] columns =
+        IntStream.concat(
+                IntStream.of(VALUES), IntStream.of(LearnedTable.SOURCE, LearnedTable.DESTINATION))
+            .toArray();
+    try (BatchCursor cursor = table.scan(ScanRequest.of(columns), new ScanStatistics())) {
       for (Batch rows = cursor.next(); rows != null; rows = cursor.next()) {
-        BytesColumn sources = (BytesColumn) rows.column(LearnedTable.SOURCE);
-        BytesColumn destinations = (BytesColumn) rows.column(LearnedTable.DESTINATION);
+        BytesColumn sources = (BytesColumn) rows.column(VALUES.length);
+        BytesColumn destinations = (BytesColumn) rows.column(VALUES.length + 1);
         for (int row = 0; row < rows.size(); row++) {
           consumer.accept(new CountKey(sources.get(row), destinations.get(row)), use(rows, row));
         }
@@ -55,7 +66,7 @@ public final class LearnedRows {
   public static EdgeUse[] read(TableReader table, List<? extends @Nullable CountKey> keys) {
     long[] rowIds = find(table, keys);
     long[] found = Arrays.stream(rowIds).filter(id -> id != TableReader.NO_ROW).toArray();
-    Batch rows = table.peek(found, found.length, COLUMNS, new ScanStatistics());
+    Batch rows = table.peek(found, found.length, VALUES, new ScanStatistics());
     EdgeUse[] uses = new EdgeUse[rowIds.length];
     for (int i = 0, row = 0; i < uses.length; i++) {
       uses[i] = rowIds[i] == TableReader.NO_ROW ? EdgeUse.NONE : use(rows, row++);
@@ -75,18 +86,19 @@ public final class LearnedRows {
     return uses;
   }
 
+  /** Decodes a row that begins with the {@link #VALUES}. */
   private static EdgeUse use(Batch rows, int row) {
-    long times = ((LongColumn) rows.column(LearnedTable.USES)).get(row);
-    int[] ordinals = {LearnedTable.DAY, LearnedTable.MONTH, LearnedTable.YEAR};
-    double[] counts = new double[ordinals.length];
-    // Rows of earlier releases counted without half-lives.
-    boolean decays = !rows.column(LearnedTable.DAY).isNull(row);
-    Arrays.setAll(counts, i -> decays ? ((DoubleColumn) rows.column(ordinals[i])).get(row) : times);
-    ColumnVector unlikely = rows.column(LearnedTable.UNLIKELY_SINCE);
+    long times = ((LongColumn) rows.column(3)).get(row);
+    double[] counts = new double[LearningRule.HALF_LIVES];
+    for (int i = 0; i < counts.length; i++) {
+      // Rows of earlier releases counted without half-lives.
+      counts[i] = rows.column(0).isNull(row) ? times : ((DoubleColumn) rows.column(i)).get(row);
+    }
+    ColumnVector unlikely = rows.column(5);
     return new EdgeUse(
         counts,
         times,
-        ((LongColumn) rows.column(LearnedTable.LAST_USED)).get(row),
+        ((LongColumn) rows.column(4)).get(row),
         unlikely.isNull(row) ? EdgeUse.NO_SHORTCUT : ((LongColumn) unlikely).get(row));
   }
 
