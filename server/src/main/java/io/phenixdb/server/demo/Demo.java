@@ -66,6 +66,9 @@ public final class Demo {
       new AdviceDemo(connection, checks, out).run();
     }
     reopen(data, answers, checks);
+    try (Connection connection = DriverManager.getConnection(url())) {
+      new FeedbackDemo(connection, answers, checks, out).run();
+    }
     return conclude(checks, start);
   }
 
