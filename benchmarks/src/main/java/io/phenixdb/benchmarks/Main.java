@@ -7,6 +7,7 @@ import io.phenixdb.benchmarks.catalog.CatalogCommand;
 import io.phenixdb.benchmarks.conformance.ConformanceCommand;
 import io.phenixdb.benchmarks.forecast.ForecastCommand;
 import io.phenixdb.benchmarks.live.LiveCommand;
+import io.phenixdb.benchmarks.recall.RecallCommand;
 import io.phenixdb.benchmarks.regress.RegressCommand;
 import io.phenixdb.benchmarks.retrieval.RetrievalCommand;
 import io.phenixdb.benchmarks.selective.SelectiveCommand;
@@ -46,6 +47,7 @@ public final class Main {
       case "retrieval" -> new RetrievalCommand();
       case "selective" -> new SelectiveCommand();
       case "series" -> new SeriesCommand();
+      case "recall" -> new RecallCommand();
       case "text" -> new TextCommand();
       case "time" -> new TimeCommand();
       default -> null;

@@ -23,6 +23,7 @@ class HelpTest {
         "embeddings",
         "forecast",
         "live",
+        "recall",
         "regress",
         "series",
         "slt",

@@ -1,11 +1,11 @@
 package io.phenixdb.benchmarks.text;
 
+import io.phenixdb.benchmarks.measure.Ndcg;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -22,8 +22,6 @@ import java.util.stream.IntStream;
  */
 record Cranfield(
     List<List<String>> documents, List<String> questions, List<Map<Integer, Integer>> gains) {
-  private static final int DEPTH = 10;
-
   /** A judgment runs from 1, a complete answer, to this. Other values mean no relevance. */
   private static final int LEAST_RELEVANT = 4;
 
@@ -102,13 +100,7 @@ record Cranfield(
   }
 
   private static double ndcg(List<Integer> ranking, Map<Integer, Integer> gains) {
-    return dcg(ranking.stream().map(document -> gains.getOrDefault(document, 0)).toList())
-        / dcg(gains.values().stream().sorted(Comparator.reverseOrder()).toList());
-  }
-
-  private static double dcg(List<Integer> gains) {
-    return IntStream.range(0, Math.min(DEPTH, gains.size()))
-        .mapToDouble(place -> gains.get(place) * Math.log(2) / Math.log(place + 2))
-        .sum();
+    return Ndcg.of(
+        ranking.stream().map(document -> gains.getOrDefault(document, 0)).toList(), gains.values());
   }
 }
