@@ -11,6 +11,7 @@ Statement CreateTableStatement(Span s, boolean temporary) :
     TieringClause tiering = null;
     VersioningClause versioning = null;
     DistributionClause distribution = null;
+    final SqlNodeList options = new SqlNodeList(s.pos());
     SqlNode query = null;
     boolean withData = true;
     CreateTable.CommitAction onCommit = CreateTable.CommitAction.PRESERVE_ROWS;
@@ -29,9 +30,9 @@ Statement CreateTableStatement(Span s, boolean temporary) :
     [ LOOKAHEAD(2) partitioning = Partitioning() ]
     [ LOOKAHEAD(1) tiering = Tiering() ]
     [ LOOKAHEAD(2) <WITH> versioning = VersioningClause() ]
-    ( LOOKAHEAD({ storageClauseAhead() }) StorageClause() )*
+    ( LOOKAHEAD({ storageClauseAhead() }) StorageClause(options) )*
     [ LOOKAHEAD(2, { temporary }) onCommit = OnCommitClause() ]
-    ( LOOKAHEAD({ storageClauseAhead() }) StorageClause() )*
+    ( LOOKAHEAD({ storageClauseAhead() }) StorageClause(options) )*
     [ LOOKAHEAD({ wordAhead("DISTRIBUTED") }) distribution = Distribution() ]
     [
         <AS> ( query = ExecuteStatement() | query = QueryOnly() )
@@ -39,7 +40,7 @@ Statement CreateTableStatement(Span s, boolean temporary) :
     ]
     {
         return TableElementRules.check(new CreateTable(s.end(this),
-            new CreateTable.Clauses(name, temporary, ifNotExists, elements, partitioning, tiering, versioning, distribution, query, withData, onCommit)));
+            new CreateTable.Clauses(name, temporary, ifNotExists, elements, partitioning, tiering, versioning, options, distribution, query, withData, onCommit)));
     }
 }
 
@@ -80,12 +81,12 @@ CreateTable.CommitAction OnCommitClause() :
 }
 
 /** WITH (fillfactor = 70), WITHOUT OIDS, TABLESPACE name, USING method: how PostgreSQL keeps the rows. */
-void StorageClause() :
+void StorageClause(SqlNodeList all) :
 {
     final SqlNodeList options;
 }
 {
-    <WITH> options = OptionList() { PastTables.refuseOption(options); }
+    <WITH> options = OptionList() { PastTables.refuseOption(options); all.addAll(options); }
 |
     <WITHOUT> SimpleIdentifier()
 |

@@ -27,6 +27,18 @@ FunctionOperator FunctionOperatorSymbol() :
 |   LOOKAHEAD(2) <GT> <GT> { return FunctionOperator.SHIFT_RIGHT; }
 }
 
+/** period CONTAINS moment. Before anything but an expression, the word is an alias. */
+void Contains(List<Object> list, ExprContext exprContext, Span s) :
+{
+}
+{
+    <CONTAINS> {
+        checkNonQueryExpression(exprContext);
+        list.add(new SqlParserUtil.ToTreeListItem(SqlStdOperatorTable.CONTAINS, getPos()));
+    }
+    AddExpression2b(list, ExprContext.ACCEPT_SUB_QUERY)
+}
+
 /** a -> b and other operators that are calls of functions. */
 void FunctionOperation(List<Object> list, ExprContext exprContext, Span s) :
 {

@@ -123,7 +123,7 @@ Statement CreateForeignTableTail(Span s) :
     {
         final CreateTable table = new CreateTable(s.end(this),
             new CreateTable.Clauses(name, false, ifNotExists, new SqlNodeList(elements, s.pos()),
-                null, null, null, null, null, true, CreateTable.CommitAction.PRESERVE_ROWS));
+                null, null, null, SqlNodeList.EMPTY, null, null, true, CreateTable.CommitAction.PRESERVE_ROWS));
         TableElementRules.check(table);
         return new CreateForeignTable(s.end(this), table, columnOptions, server, options);
     }

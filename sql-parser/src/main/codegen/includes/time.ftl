@@ -323,7 +323,7 @@ Statement PartitionOfTail(Span s, SqlIdentifier name, boolean ifNotExists, boole
     [ <LPAREN> AddColumnOptions(constraints) ( <COMMA> AddColumnOptions(constraints) )* <RPAREN> ]
     bound = PartitionBound()
     [ partitioning = Partitioning() ]
-    ( LOOKAHEAD({ storageClauseAhead() }) StorageClause() )*
+    ( LOOKAHEAD({ storageClauseAhead() }) StorageClause(new SqlNodeList(getPos())) )*
     {
         return new PartitionStatement(s.end(this),
             ifNotExists ? PartitionStatement.Action.CREATE_IF_ABSENT : PartitionStatement.Action.CREATE,

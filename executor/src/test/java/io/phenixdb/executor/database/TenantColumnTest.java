@@ -2,6 +2,7 @@ package io.phenixdb.executor.database;
 
 import static io.phenixdb.executor.database.Sessions.assertState;
 import static io.phenixdb.executor.database.Sessions.run;
+import static io.phenixdb.executor.database.Sessions.value;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.phenixdb.executor.EmbeddedDatabase;
@@ -73,7 +74,12 @@ class TenantColumnTest {
   void theDeclaredColumnOutlastsARestartAndFollowsItsChanges() {
     try (Database database = EmbeddedDatabase.open(DatabaseOptions.at(folder));
         Session session = database.connect("me")) {
-      run(session, TABLE);
+      run(session, TABLE + " WITH (fillfactor = 70, tenant_column = id)");
+      assertEquals("id", tenant(database));
+      String definition = (String) value(session, "SHOW CREATE TABLE t");
+      run(session, "DROP TABLE t");
+      run(session, definition);
+      assertEquals("id", tenant(database));
       run(session, "CREATE POLICY own ON t USING (owner = current_user)");
       run(session, "ALTER TABLE t ENABLE ROW LEVEL SECURITY");
       run(session, "ALTER TABLE t SET (fillfactor = 70, tenant_column = org)");

@@ -33,6 +33,7 @@ public final class CreateTable extends Statement {
    *     columns, or empty where the query names them
    * @param partitioning what its partitions go by, or null
    * @param versioning how the table keeps its history, or null
+   * @param options those of {@code WITH (...)}, each an {@link io.phenixdb.parser.tree.OptionEntry}
    * @param withData whether {@code AS query} also fills the table
    * @param onCommit what happens to a temporary table at the end of a transaction
    */
@@ -44,6 +45,7 @@ public final class CreateTable extends Statement {
       @Nullable PartitionClause partitioning,
       @Nullable TieringClause tiering,
       @Nullable VersioningClause versioning,
+      SqlNodeList options,
       @Nullable DistributionClause distribution,
       @Nullable SqlNode query,
       boolean withData,
@@ -78,6 +80,7 @@ public final class CreateTable extends Statement {
             null,
             null,
             null,
+            SqlNodeList.EMPTY,
             null,
             null,
             true,
@@ -184,6 +187,7 @@ public final class CreateTable extends Statement {
     clause(writer, "", clauses.partitioning());
     clause(writer, "", clauses.tiering());
     clause(writer, "WITH", clauses.versioning());
+    listClause(writer, "WITH", clauses.options().isEmpty() ? null : clauses.options());
     wordsIf(
         clauses.onCommit() != CommitAction.PRESERVE_ROWS,
         writer,

@@ -45,6 +45,7 @@ record SelectInto(SqlParserPos select, SqlIdentifier table, boolean temporary) {
             null,
             null,
             null,
+            SqlNodeList.EMPTY,
             null,
             query,
             true,

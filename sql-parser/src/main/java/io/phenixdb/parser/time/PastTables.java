@@ -1,10 +1,13 @@
 package io.phenixdb.parser.time;
 
+import static java.util.Objects.requireNonNull;
+
 import io.phenixdb.parser.error.ParseError;
 import io.phenixdb.parser.graph.GraphTable;
 import io.phenixdb.parser.tree.OptionEntry;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import org.apache.calcite.sql.SqlCall;
 import org.apache.calcite.sql.SqlIdentifier;
 import org.apache.calcite.sql.SqlJoin;
@@ -17,6 +20,9 @@ import org.jspecify.annotations.Nullable;
 
 /** Puts FOR SYSTEM_TIME to the tables that it is about. */
 public final class PastTables {
+
+  /** The argument by which a graph algorithm reads the past. */
+  public static final String AS_OF = "AS_OF";
 
   private PastTables() {}
 
@@ -38,19 +44,43 @@ public final class PastTables {
       return withFirst(
           (SqlCall) reference, of(((SqlCall) reference).operand(0), range, first, last, position));
     }
-    if (reference instanceof GraphTable pattern) {
+    SqlCall algorithm = algorithm(reference);
+    if (reference instanceof GraphTable || algorithm != null) {
       if (range != PastTable.Range.AS_OF) {
         throw ParseError.unsupported(
             position,
             "a graph is read as of one moment: its vertices and edges of several do not fit together",
             "write FOR SYSTEM_TIME AS OF moment");
       }
-      return new PastGraph(pattern, new PastTable(position, pattern.graph, range, first, null));
+      return reference instanceof GraphTable pattern
+          ? new PastGraph(pattern, new PastTable(position, pattern.graph, range, first, null))
+          : withFirst((SqlCall) reference, asOf(requireNonNull(algorithm), requireNonNull(first)));
     }
     throw ParseError.unsupported(
         position,
         "FOR SYSTEM_TIME must follow a table",
         "write it after each table inside, as in table FOR SYSTEM_TIME AS OF moment");
+  }
+
+  /** The call in a table function that has the argument GRAPH, or null. */
+  private static @Nullable SqlCall algorithm(SqlNode reference) {
+    return reference.getKind() == SqlKind.COLLECTION_TABLE
+            && ((SqlCall) reference).operand(0) instanceof SqlCall call
+            && call.getOperandList().stream()
+                .anyMatch(argument ->
+                    argument.getKind() == SqlKind.ARGUMENT_ASSIGNMENT
+                        && ((SqlCall) argument).operand(1).toString().equalsIgnoreCase("GRAPH"))
+        ? call
+        : null;
+  }
+
+  private static SqlNode asOf(SqlCall algorithm, SqlNode moment) {
+    SqlParserPos position = moment.getParserPosition();
+    List<SqlNode> arguments = new ArrayList<>(algorithm.getOperandList());
+    arguments.add(
+        SqlStdOperatorTable.ARGUMENT_ASSIGNMENT.createCall(
+            position, moment, new SqlIdentifier(AS_OF.toLowerCase(Locale.ROOT), position)));
+    return algorithm.getOperator().createCall(algorithm.getParserPosition(), arguments);
   }
 
   /** Returns a FROM clause of which every table is read as of a moment. */
@@ -92,9 +122,9 @@ public final class PastTables {
     }
   }
 
-  private static SqlNode withFirst(SqlCall alias, SqlNode first) {
-    List<SqlNode> operands = new ArrayList<>(alias.getOperandList());
+  private static SqlNode withFirst(SqlCall call, SqlNode first) {
+    List<SqlNode> operands = new ArrayList<>(call.getOperandList());
     operands.set(0, first);
-    return SqlStdOperatorTable.AS.createCall(alias.getParserPosition(), operands);
+    return call.getOperator().createCall(call.getParserPosition(), operands);
   }
 }

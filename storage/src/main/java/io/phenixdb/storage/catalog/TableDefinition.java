@@ -148,6 +148,15 @@ public record TableDefinition(
     return -1;
   }
 
+  /** The names of the start and the end of its period of a name; empty if it has none. */
+  public List<String> periodColumns(String period) {
+    return validTime == null || !validTime.name().equals(period)
+        ? List.of()
+        : Stream.of(validTime.startColumnId(), validTime.endColumnId())
+            .map(columnId -> columns.get(ordinalOf(columnId)).name())
+            .toList();
+  }
+
   /** The check of a name, or null. */
   public @Nullable CheckDefinition check(String checkName) {
     return checks.stream().filter(check -> check.name().equals(checkName)).findFirst().orElse(null);

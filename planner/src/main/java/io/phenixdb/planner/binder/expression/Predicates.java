@@ -25,6 +25,7 @@ import org.apache.calcite.rex.RexLiteral;
 import org.apache.calcite.rex.RexNode;
 import org.apache.calcite.rex.RexUtil;
 import org.apache.calcite.sql.SqlCall;
+import org.apache.calcite.sql.SqlIdentifier;
 import org.apache.calcite.sql.SqlKind;
 import org.apache.calcite.sql.SqlNode;
 import org.apache.calcite.sql.SqlNodeList;
@@ -84,6 +85,7 @@ final class Predicates {
       case EXISTS -> subqueries.exists(call.operand(0), scope);
       case LIKE, SIMILAR -> like(call, scope);
       case POSIX_REGEX_CASE_SENSITIVE, POSIX_REGEX_CASE_INSENSITIVE -> regex(call, scope);
+      case CONTAINS -> binder.bind(PeriodPredicates.contains(call, scope), scope);
       case OVERLAPS ->
           binder
               .functions()
@@ -91,7 +93,7 @@ final class Predicates {
                   new Call(
                       "OVERLAPS",
                       call.getOperandList().stream()
-                          .flatMap(period -> values(period, scope).stream())
+                          .flatMap(period -> periodValues(period, scope).stream())
                           .toList(),
                       call));
       default ->
@@ -100,6 +102,13 @@ final class Predicates {
               ? jsonTest(call, scope)
               : null;
     };
+  }
+
+  private List<RexNode> periodValues(SqlNode period, Scope scope) {
+    return period instanceof SqlIdentifier
+            && PeriodPredicates.ends(period, scope) instanceof List<SqlNode> ends
+        ? binder.bind(ends, scope)
+        : values(period, scope);
   }
 
   /** The name of the operator ends with the kind of value. */

@@ -2,6 +2,8 @@ package io.phenixdb.planner.binder.graph;
 
 import static java.util.Objects.requireNonNull;
 
+import io.phenixdb.parser.time.PastTable;
+import io.phenixdb.parser.time.PastTables;
 import io.phenixdb.parser.tree.Identifiers;
 import io.phenixdb.planner.binder.expression.ExpressionBinder;
 import io.phenixdb.planner.binder.scope.Algebra;
@@ -17,6 +19,7 @@ import io.phenixdb.planner.rewrite.graph.ElementTables;
 import io.phenixdb.planner.rewrite.graph.GraphAlgorithmFunction;
 import io.phenixdb.planner.rewrite.graph.GraphAlgorithmFunction.Column;
 import io.phenixdb.planner.security.access.AccessCheck;
+import io.phenixdb.planner.syntax.Trees;
 import io.phenixdb.planner.syntax.error.StatementErrors;
 import io.phenixdb.storage.catalog.ColumnDefinition;
 import io.phenixdb.storage.catalog.PropertyGraphDefinition;
@@ -90,8 +93,17 @@ public final class AlgorithmBinder {
     PropertyGraphDefinition graph = graph(call, written.remove(GRAPH), algorithm, planning);
     new AccessCheck(planning).requireGraph(graph);
     requireArgument(call, algorithm, written.keySet());
+    PastTable past =
+        written.remove(PastTables.AS_OF) instanceof SqlNode moment
+            ? new PastTable(
+                moment.getParserPosition(),
+                Trees.name(graph.name()),
+                PastTable.Range.AS_OF,
+                moment,
+                null)
+            : null;
     ElementTables tables =
-        new GraphSource(graph, null, call, binder.relations())
+        new GraphSource(graph, past, call, binder.relations())
             .forSearch(UsedProperties.ofArguments(call));
     SubgraphBinder elements =
         new SubgraphBinder(
@@ -160,12 +172,15 @@ public final class AlgorithmBinder {
             "write " + algorithm + "(GRAPH => 'name', ...)");
       }
       String name = name(operand);
-      if (!name.equals(GRAPH) && !algorithm.arguments().containsKey(name)) {
+      if (!name.equals(GRAPH)
+          && !name.equals(PastTables.AS_OF)
+          && !algorithm.arguments().containsKey(name)) {
         throw StatementErrors.at(
             operand,
             SqlState.UNDEFINED_FUNCTION,
             algorithm + " has no argument " + name,
-            "the arguments are GRAPH and " + String.join(", ", algorithm.arguments().keySet()));
+            "the arguments are GRAPH, AS_OF and "
+                + String.join(", ", algorithm.arguments().keySet()));
       }
       if (arguments.put(name, ((SqlCall) operand).operand(0)) != null) {
         throw StatementErrors.at(

@@ -1,6 +1,6 @@
 package io.phenixdb.planner.binder.graph;
 
-import io.phenixdb.parser.time.PastGraph;
+import io.phenixdb.parser.time.PastTable;
 import io.phenixdb.parser.tree.CopyingShuttle;
 import io.phenixdb.planner.binder.scope.Relations;
 import io.phenixdb.planner.rewrite.graph.ElementTables;
@@ -36,7 +36,7 @@ import org.jspecify.annotations.Nullable;
  * @param past the FOR SYSTEM_TIME clause, or null
  */
 record GraphSource(
-    PropertyGraphDefinition graph, @Nullable PastGraph past, SqlNode place, Relations relations) {
+    PropertyGraphDefinition graph, @Nullable PastTable past, SqlNode place, Relations relations) {
   GraphSource {
     // A search reads the graph's index, and scans no table that would make this check.
     for (long tableId : graph.tableIds()) {

@@ -61,7 +61,9 @@ public final class PatternBinder {
     PlanningContext planning = binder.relations().context();
     PropertyGraphDefinition graph = new CatalogNames(planning).graph(written.graph);
     new AccessCheck(planning).requireGraph(graph);
-    GraphSource source = new GraphSource(graph, past, item, binder.relations());
+    GraphSource source =
+        new GraphSource(
+            graph, past == null ? null : past.of(written.graph), item, binder.relations());
     Predicate<String> properties = UsedProperties.of(written);
     ElementTables tables = source.forJoins(properties);
     GraphPattern pattern = new PatternReader(tables, OuterNames.of(written, outer)).read(written);

@@ -8,13 +8,17 @@ import io.phenixdb.planner.binder.scope.Column;
 import io.phenixdb.planner.binder.scope.Namespace;
 import io.phenixdb.planner.binder.scope.Scope;
 import io.phenixdb.planner.binder.scope.Source;
+import io.phenixdb.planner.rewrite.graph.ElementKind;
 import io.phenixdb.planner.syntax.Calls;
 import io.phenixdb.planner.syntax.error.StatementErrors;
+import io.phenixdb.storage.catalog.Catalog;
+import io.phenixdb.storage.catalog.PropertyGraphDefinition;
 import io.phenixdb.storage.error.SqlState;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.apache.calcite.rex.RexNode;
 import org.apache.calcite.sql.SqlCall;
 import org.apache.calcite.sql.SqlIdentifier;
@@ -152,6 +156,33 @@ final class PatternScope implements Scope.Variables {
           "write variable." + name + " for a property");
     }
     return null;
+  }
+
+  @Override
+  public @Nullable List<String> period(SqlIdentifier name, Scope scope) {
+    String variable = name.names.getFirst();
+    Catalog catalog = context.binder().relations().context().catalog();
+    // The tables of a past graph are copies without periods.
+    if (!declares(variable, name, scope)
+        || !(context.pattern().element(variable) instanceof ElementVariable element)
+        || !(catalog.graph(context.tables().graph().id())
+            instanceof PropertyGraphDefinition graph)) {
+      return null;
+    }
+    List<? extends PropertyGraphDefinition.ElementTable> tables =
+        element.kind == ElementKind.VERTEX ? graph.vertexTables() : graph.edgeTables();
+    List<List<String>> periods =
+        element.labelled.stream()
+            .flatMap(position -> Stream.ofNullable(catalog.table(tables.get(position).tableId())))
+            .map(table -> table.periodColumns(name.names.getLast()))
+            .filter(columns -> !columns.isEmpty())
+            .distinct()
+            .toList();
+    if (periods.size() > 1) {
+      throw StatementErrors.unsupported(
+          name, "the tables of " + variable + " have other columns in that period", "name a label");
+    }
+    return periods.isEmpty() ? null : periods.getFirst();
   }
 
   @Override

@@ -2,6 +2,7 @@ package io.phenixdb.planner.binder.graph;
 
 import io.phenixdb.parser.graph.GraphTable;
 import io.phenixdb.planner.syntax.Calls;
+import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
 import java.util.Set;
@@ -39,10 +40,13 @@ final class UsedProperties {
     return readsAll(call) ? _ -> true : named(call).or(texts::contains);
   }
 
+  /** The name of a period stands for properties that the text does not name. */
   private static boolean readsAll(SqlNode tree) {
-    return Calls.within(tree, SqlCall.class).stream()
-        .flatMap(UsedProperties::arguments)
-        .anyMatch(UsedProperties::mayBeVariable);
+    List<SqlCall> calls = Calls.within(tree, SqlCall.class);
+    return calls.stream().anyMatch(call -> call.isA(Set.of(SqlKind.CONTAINS, SqlKind.OVERLAPS)))
+        || calls.stream()
+            .flatMap(UsedProperties::arguments)
+            .anyMatch(UsedProperties::mayBeVariable);
   }
 
   private static Predicate<String> named(SqlNode tree) {

@@ -58,6 +58,11 @@ public record Scope(
      */
     @Nullable Column property(SqlIdentifier name, Scope scope);
 
+    /** The properties with the ends of the period that a qualified name means, or null. */
+    default @Nullable List<String> period(SqlIdentifier name, Scope scope) {
+      return null;
+    }
+
     /** The value of a call; null unless it is a function or an aggregate of these variables. */
     @Nullable RexNode call(SqlCall call, Scope scope);
 

@@ -388,7 +388,9 @@ public final class DumpScript {
           }
         }
       }
-      statements.tenant().forEach(statement -> add(table, statement));
+      if (table.query() != null) {
+        statements.tenant().forEach(statement -> add(table, statement));
+      }
       statements.tiering().forEach(statement -> add(table, statement));
       if (table.tiering() instanceof TieringDefinition tiering && !statements.hasAge(tiering)) {
         steps.add(

@@ -6,6 +6,7 @@ import static io.phenixdb.planner.syntax.Trees.and;
 import static io.phenixdb.planner.syntax.Trees.as;
 import static io.phenixdb.planner.syntax.Trees.call;
 import static io.phenixdb.planner.syntax.Trees.cast;
+import static io.phenixdb.planner.syntax.Trees.defaultValue;
 import static io.phenixdb.planner.syntax.Trees.equal;
 import static io.phenixdb.planner.syntax.Trees.greater;
 import static io.phenixdb.planner.syntax.Trees.integers;
@@ -16,6 +17,7 @@ import static io.phenixdb.planner.syntax.Trees.names;
 import static io.phenixdb.planner.syntax.Trees.number;
 import static io.phenixdb.planner.syntax.Trees.numbered;
 import static io.phenixdb.planner.syntax.Trees.or;
+import static io.phenixdb.planner.syntax.Trees.truth;
 import static io.phenixdb.planner.syntax.Trees.when;
 
 import io.phenixdb.parser.dml.Assignment;
@@ -30,12 +32,14 @@ import io.phenixdb.planner.logical.table.HiddenColumns;
 import io.phenixdb.planner.statement.query.StatementScope;
 import io.phenixdb.planner.syntax.error.StatementErrors;
 import io.phenixdb.storage.catalog.ColumnDefinition;
+import io.phenixdb.storage.catalog.IdentityKind;
 import io.phenixdb.storage.catalog.TableDefinition;
 import io.phenixdb.storage.catalog.ValidTime;
 import io.phenixdb.storage.error.SqlState;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.regex.Pattern;
 import org.apache.calcite.sql.SqlIdentifier;
 import org.apache.calcite.sql.SqlNode;
 import org.apache.calcite.sql.SqlNodeList;
@@ -45,7 +49,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * Rewrites UPDATE and DELETE with FOR PORTION OF as a MERGE. A row that overlaps the portion is
  * split into up to three: the part within it changes, and the parts before and after it are
- * inserted.
+ * inserted. A key without the period cannot be copied. If the table generates its values, a further
+ * part gets new ones.
  *
  * <pre>{@code
  * UPDATE t FOR PORTION OF p FROM f TO u SET v = 1 WHERE id = 7
@@ -65,6 +70,11 @@ final class PortionChanges {
 
   private static final int BEFORE = 1;
   private static final int BEHIND = 2;
+
+  /** The functions that give each row another key. */
+  private static final Pattern GENERATOR =
+      Pattern.compile(
+          "(?i)\\b(nextval|gen_random_uuid|uuidv\\d|uuid_generate_v\\w+)\\(|\\bNEXT VALUE FOR ");
 
   private final TableDefinition table;
   private final String alias;
@@ -162,6 +172,19 @@ final class PortionChanges {
             list(assignments),
             null,
             SqlNodeList.EMPTY);
+    List<SqlNode> actions = new ArrayList<>(List.of(matched));
+    List<ColumnDefinition> renewed = generatedKeyColumns();
+    if (!renewed.isEmpty()) {
+      boolean keepsKey =
+          change == MergeAction.Kind.UPDATE
+              && assignments.stream().noneMatch(each -> assignsAny((Assignment) each, renewed));
+      SqlNode isSecond =
+          and(
+              isPiece("$s", BEHIND),
+              less(name("$s", numbered("$c", stored.size()).get(stored.indexOf(start))), from));
+      actions.add(remainder(stored, renewed, keepsKey ? truth(true) : isSecond));
+    }
+    actions.add(remainder(stored, List.of(), null));
     return new MergeStatement(
         ZERO,
         new MergeStatement.Clauses(
@@ -171,8 +194,26 @@ final class PortionChanges {
             and(
                 isPiece("$s", WITHIN),
                 equal(name("$s", "$row"), name(alias, HiddenColumns.ROW_ID))),
-            SqlNodeList.of(matched, remainder(stored)),
+            list(actions),
             returning == null ? null : list(returning.stream().map(this::ofTarget).toList())));
+  }
+
+  /** The columns with a generated default in the keys that two parts of one row would violate. */
+  private List<ColumnDefinition> generatedKeyColumns() {
+    return table.keys().stream()
+        .map(key -> key.columns().stream().map(table.columns()::get).toList())
+        .filter(key -> !key.contains(start) && !key.contains(end))
+        .flatMap(List::stream)
+        .filter(column ->
+            column.identity() != IdentityKind.NONE
+                || (column.defaultSql() instanceof String sql && GENERATOR.matcher(sql).find()))
+        .distinct()
+        .toList();
+  }
+
+  private static boolean assignsAny(Assignment assignment, List<ColumnDefinition> columns) {
+    return columns.stream()
+        .anyMatch(each -> each.name().equals(CatalogNames.last(assignment.column)));
   }
 
   /** In a MERGE, {@code *} would also stand for the columns of the source. */
@@ -200,17 +241,21 @@ final class PortionChanges {
         .build();
   }
 
-  /** Inserts the pieces outside the portion with their old values. */
-  private MergeAction remainder(List<ColumnDefinition> stored) {
+  /**
+   * Inserts the pieces outside the portion with their old values, or with defaults in some columns.
+   */
+  private MergeAction remainder(
+      List<ColumnDefinition> stored, List<ColumnDefinition> renewed, @Nullable SqlNode when) {
     List<SqlNode> values = new ArrayList<>(names(numbered("$c", stored.size())));
     int first = stored.indexOf(start);
     int last = stored.indexOf(end);
     values.set(first, when(isPiece("$s", BEHIND), to, values.get(first)));
     values.set(last, when(isPiece("$s", BEFORE), from, values.get(last)));
+    renewed.forEach(column -> values.set(stored.indexOf(column), defaultValue()));
     return new MergeAction(
         ZERO,
         MergeAction.Match.NOT_MATCHED,
-        null,
+        when,
         MergeAction.Kind.REMAINDER,
         SqlNodeList.EMPTY,
         list(names(stored.stream().map(ColumnDefinition::name).toList())),

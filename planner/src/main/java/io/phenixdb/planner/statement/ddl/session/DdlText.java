@@ -140,6 +140,7 @@ public record DdlText(Catalog catalog) {
         + partitioning(table)
         + (tiering == null ? "" : ' ' + tiering(table, tiering))
         + (versioning == null ? "" : " WITH SYSTEM VERSIONING" + ages(versioning))
+        + (tenantOption(table) instanceof String option ? " WITH " + option : "")
         + (distribution(table) instanceof String clause ? ' ' + clause : "");
   }
 

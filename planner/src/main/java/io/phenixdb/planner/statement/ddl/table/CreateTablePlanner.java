@@ -87,7 +87,7 @@ public final class CreateTablePlanner {
         TieringPlanner.inherit(
             draft, new Inheritance(scope.catalog()).parents(draft.definition()), scope.catalog()));
     new VersioningPlanner(scope).add(draft, statement);
-    draft.onCommit = onCommit(statement);
+    addOptions(draft, statement);
     CompanionKeys.reconcile(scope, draft);
     new GenerationPlanner(scope).check(statement, draft.definition());
     changes.add(new CatalogChange.CreateTable(draft.definition()));
@@ -95,6 +95,12 @@ public final class CreateTablePlanner {
     changes.addAll(after);
     draft.newIndexes.forEach(index -> changes.add(new CatalogChange.CreateIndex(index)));
     return DdlScope.changed(statement.title(), changes);
+  }
+
+  private static void addOptions(TableDraft draft, CreateTable statement) {
+    draft.onCommit = onCommit(statement);
+    TenantOption.apply(draft, statement.clauses.options(), false);
+    TenantOption.requireType(draft, statement);
   }
 
   private static @Nullable OnCommit onCommit(CreateTable statement) {
@@ -166,7 +172,7 @@ public final class CreateTablePlanner {
     addPartitioning(draft, statement);
     addTiering(draft, statement);
     new VersioningPlanner(scope).add(draft, statement);
-    draft.onCommit = onCommit(statement);
+    addOptions(draft, statement);
     List<CatalogChange> changes = schema(statement);
     changes.add(new CatalogChange.CreateTable(draft.definition()));
     changes.addAll(DistributionPlanner.ofNew(draft.definition(), statement.clauses.distribution()));
