@@ -73,6 +73,7 @@ import io.phenixdb.benchmarks.vector.EmbeddingsBenchmark;
 import io.phenixdb.benchmarks.vector.FilteredSearchBenchmark;
 import io.phenixdb.benchmarks.vector.GpuBenchmark;
 import io.phenixdb.benchmarks.vector.GrowingIndexBenchmark;
+import io.phenixdb.benchmarks.vector.LocalityBenchmark;
 import io.phenixdb.benchmarks.vector.NearestNeighbourBenchmark;
 import io.phenixdb.benchmarks.vector.RecallSpeedBenchmark;
 import io.phenixdb.benchmarks.vector.SimilarityShardsBenchmark;
@@ -172,7 +173,8 @@ public final class BenchmarkSuites {
                 new FilteredSearchBenchmark(),
                 new ChangingVectorsBenchmark(),
                 new GpuBenchmark(),
-                new GrowingIndexBenchmark())),
+                new GrowingIndexBenchmark(),
+                new LocalityBenchmark())),
         new BenchmarkSuite(
             "tuning",
             "automatic indexes against indexes chosen by hand; plans that learn; the cost of statistics",

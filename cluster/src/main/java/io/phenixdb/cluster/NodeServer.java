@@ -48,7 +48,7 @@ final class NodeServer implements AutoCloseable {
   static final int MAX_ENTRY_BYTES = 1 << 20;
 
   /** The size of a file of the log, which is deleted as a whole. */
-  private static final SizeInBytes FILE = SizeInBytes.valueOf("8MB");
+  static final SizeInBytes FILE = SizeInBytes.valueOf("8MB");
 
   /** After so long without an answer a node is reported. */
   private static final TimeDuration SILENCE = TimeDuration.valueOf(10, TimeUnit.SECONDS);

@@ -353,7 +353,7 @@ final class RaftLog implements SharedLog, Recovery.Subject {
     switch (remedy) {
       case NONE -> {}
       case APPEND_EMPTY_ENTRY -> {
-        ByteString empty = ByteString.copyFrom(Objects.requireNonNull(reading).emptyEntry());
+        ByteString empty = ByteString.copyFrom(Objects.requireNonNull(reading).emptyEntry(0, 0));
         var unused = log().write(Message.valueOf(empty));
       }
       case STEP_DOWN -> stepDown();
@@ -382,6 +382,20 @@ final class RaftLog implements SharedLog, Recovery.Subject {
         throw new CompletionException(refused);
       }
     });
+  }
+
+  @Override
+  public boolean erase(Runnable check) {
+    try {
+      return new LogErasure(log(), Objects.requireNonNull(reading), check).run();
+    } catch (IOException e) {
+      return false; // It is being closed.
+    }
+  }
+
+  @Override
+  public void discardBefore(long index) {
+    Objects.requireNonNull(reading).discardBefore(index);
   }
 
   /** Retries until there is a leader, or the caller stops waiting. */

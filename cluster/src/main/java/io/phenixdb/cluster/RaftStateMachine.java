@@ -17,6 +17,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Stream;
 import org.apache.ratis.io.MD5Hash;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
@@ -64,6 +65,8 @@ final class RaftStateMachine extends BaseStateMachine {
   private static final int MOST_NOTICES = 10;
 
   private static final long SNAPSHOT_TIMEOUT_MILLIS = 10_000;
+  private static final int DISCARD_ATTEMPTS = 100;
+  private static final long DISCARD_PAUSE_NANOS = 100_000_000;
 
   private final SimpleStateMachineStorage notes = new SimpleStateMachineStorage();
   private final SharedLog.Reader reader;
@@ -83,7 +86,7 @@ final class RaftStateMachine extends BaseStateMachine {
   private final RetainedEntries retention;
 
   /** What Ratis takes for the index of the latest snapshot, which must not fall. */
-  private long purgeIndex = RaftLog.INVALID_LOG_INDEX;
+  private volatile long purgeIndex = RaftLog.INVALID_LOG_INDEX;
 
   private volatile String nodes = "";
 
@@ -174,8 +177,22 @@ final class RaftStateMachine extends BaseStateMachine {
     return inUse;
   }
 
-  ByteBuffer emptyEntry() {
-    return reader.emptyEntry();
+  ByteBuffer emptyEntry(long claimedTerm, int paddingBytes) {
+    return reader.emptyEntry(claimedTerm, paddingBytes);
+  }
+
+  /**
+   * Retains no entry before the one that is being applied. A snapshot is refused in the middle of a
+   * commit, so it is asked for until it has been taken.
+   */
+  void discardBefore(long index) {
+    retention.discardUpTo(index - 1);
+    Thread.startVirtualThread(() -> {
+      for (int i = 0; i < DISCARD_ATTEMPTS && purgeIndex < index - 1 && !failed; i++) {
+        LockSupport.parkNanos(DISCARD_PAUSE_NANOS);
+        requestSnapshot();
+      }
+    });
   }
 
   AppliedTimes times() {

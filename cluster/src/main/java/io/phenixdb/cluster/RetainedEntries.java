@@ -21,6 +21,7 @@ final class RetainedEntries {
   private final Deque<Long> stepEnds = new ArrayDeque<>();
 
   private long beyondKeptBytes = -1;
+  private long discarded = -1;
   private long bytesOfStep;
   private long snapshotIndex;
 
@@ -43,8 +44,13 @@ final class RetainedEntries {
     return true;
   }
 
+  /** Keeps no entry up to an index, whatever the limits allow. */
+  void discardUpTo(long index) {
+    discarded = index;
+  }
+
   /** The last entry that need not be kept; negative if there is none. */
   long lastDispensable(long lastIndex) {
-    return Math.max(beyondKeptBytes, lastIndex - keptEntries);
+    return Math.max(Math.max(beyondKeptBytes, discarded), lastIndex - keptEntries);
   }
 }

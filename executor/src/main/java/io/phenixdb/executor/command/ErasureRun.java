@@ -12,6 +12,7 @@ import io.phenixdb.storage.catalog.TableDefinition;
 import io.phenixdb.storage.column.batch.Batch;
 import io.phenixdb.storage.column.batch.BatchCursor;
 import io.phenixdb.storage.column.batch.LongColumn;
+import io.phenixdb.storage.engine.SharedLog.MemberRole;
 import io.phenixdb.storage.engine.Transaction;
 import io.phenixdb.storage.engine.read.ScanRequest;
 import io.phenixdb.storage.engine.read.ScanStatistics;
@@ -64,7 +65,13 @@ final class ErasureRun {
     return List.copyOf(places);
   }
 
+  /** A follower builds the index again when its leader does. */
   private void reindex(SearchIndexDefinition index) {
+    if (context.engine().members().stream()
+        .anyMatch(member -> member.self() && member.role() != MemberRole.LEADER)) {
+      places.add("search indexes, unless it has run on the leader before");
+      return;
+    }
     String name =
         Identifiers.text(index.name().schema()) + "." + Identifiers.text(index.name().name());
     try (PreparedStatement statement = context.session().prepareOnce("REINDEX INDEX " + name)) {

@@ -31,6 +31,7 @@ import io.phenixdb.storage.transaction.CommitSequencer;
 import io.phenixdb.storage.transaction.TransactionSystem;
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -505,11 +506,10 @@ final class Checkpointer {
           }
           List<Segment> added = new ArrayList<>();
           for (Map.Entry<Placement, List<long[]>> entry : rows.entrySet()) {
-            long[] rowIds =
-                entry.getValue().stream()
-                    .flatMapToLong(java.util.Arrays::stream)
-                    .sorted()
-                    .toArray();
+            long[] rowIds = entry.getValue().stream().flatMapToLong(Arrays::stream).toArray();
+            if (replaced.stream().noneMatch(Segment::isClustered)) {
+              Arrays.sort(rowIds);
+            }
             added.addAll(
                 new SegmentRewrite(depot, store, table, segmentRows).write(rowIds, entry.getKey()));
           }

@@ -5,6 +5,7 @@ import io.phenixdb.storage.catalog.ContinuousAggregate;
 import io.phenixdb.storage.catalog.PropertyGraphDefinition;
 import io.phenixdb.storage.catalog.SystemVersioning;
 import io.phenixdb.storage.catalog.TableDefinition;
+import io.phenixdb.storage.engine.SharedLog;
 import io.phenixdb.storage.log.manifest.DatabaseDirectory;
 import io.phenixdb.storage.table.TableStore;
 import io.phenixdb.storage.table.segment.Segment;
@@ -28,6 +29,7 @@ import java.util.function.BooleanSupplier;
  *
  * <ol>
  *   <li>Delete the learned counts of vertices that are gone, and wait for older snapshots.
+ *   <li>As a leader, have all nodes delete the entries of the Raft log and end their log files.
  *   <li>End the log file, and make a checkpoint that releases it and the files of graphs.
  *   <li>Rewrite each segment that has deleted rows or dropped columns, and the key files.
  *   <li>Wait until no statement reads the replaced segments, which deletes their files and objects.
@@ -80,6 +82,13 @@ final class Erasure {
       if (graph.tableIds().stream().anyMatch(ids::contains)) {
         parts.checkpointer().stopSaving(graph.id());
         graph.edgeTables().forEach(edges -> ids.add(edges.learnedTableId()));
+      }
+    }
+    if (parts.options().shared() instanceof SharedLog shared) {
+      places.add("the other nodes, until it has run on each of them");
+      if (!shared.erase(check)) {
+        places.add(
+            "the Raft log and the commit log, until it has run on the leader while all nodes follow");
       }
     }
     parts.log().endFile();
@@ -196,9 +205,6 @@ final class Erasure {
         && parts.directory() instanceof DatabaseDirectory directory
         && directory.disk().exists(JournalFolders.changes(directory.path()))) {
       places.add("the change feed that was switched off; delete journal/changes");
-    }
-    if (parts.log().isShared()) {
-      places.add("the Raft log and the other nodes");
     }
     if (parts.checkpointer().isLogHeld()) {
       places.add("the log that a running backup or a replica still reads");

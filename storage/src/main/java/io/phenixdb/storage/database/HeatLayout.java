@@ -123,6 +123,7 @@ final class HeatLayout {
         Segment segment = segments.get(choice.segment().segmentId());
         if (segment != null
             && segment.place().equals(TierPlace.of(tier))
+            && !segment.isClustered()
             && segment.rows() <= room) {
           room -= segment.rows();
           some.add(choice);

@@ -11,6 +11,7 @@ import io.phenixdb.storage.table.TableStore;
 import io.phenixdb.storage.table.segment.Segment;
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 
 /**
@@ -39,14 +40,15 @@ final class SegmentRewrite {
   /**
    * Writes segments.
    *
-   * @param rowIds ascending
+   * @param rowIds ascending; or clustered, and then a block ends wherever they descend
    */
   List<Segment> write(long[] rowIds, Placement placement) {
     List<Segment> segments = new ArrayList<>();
+    boolean clustered = ascendingEnd(rowIds, 0, rowIds.length) < rowIds.length;
     try {
       int from = 0;
       while (from < rowIds.length) {
-        from = writeOne(rowIds, from, placement, segments);
+        from = writeOne(rowIds, from, clustered, placement, segments);
       }
     } catch (IOException e) {
       throw DiskFailure.of("cannot write a segment of table " + table.name(), e);
@@ -54,24 +56,56 @@ final class SegmentRewrite {
     return segments;
   }
 
-  private int writeOne(long[] rowIds, int start, Placement placement, List<Segment> segments)
+  private int writeOne(
+      long[] rowIds, int start, boolean clustered, Placement placement, List<Segment> segments)
       throws IOException {
     TableDefinition written = store.columns().toWrite(table);
     ColumnSelection all = ColumnSelection.all(written);
     long kept = placement.tier() == Tier.HOT && !BulkWork.bypassesCache() ? depot.keptBytes() : 0;
     int end = Math.min(rowIds.length, start + segmentRows);
-    int blockBytes = placement.tier() == Tier.COLD ? COLD_BLOCK_BYTES : Batch.TARGET_BYTES;
+    while (clustered
+        && end < rowIds.length
+        && end > start + 1 + segmentRows / 2
+        && rowIds[end - 1] < rowIds[end]) {
+      end--; // The segment does not divide a cell.
+    }
+    int blockBytes =
+        placement.tier() == Tier.COLD ? (clustered ? 2 : 1) * COLD_BLOCK_BYTES : Batch.TARGET_BYTES;
     int from = start;
-    try (SegmentDraft draft = new SegmentDraft(depot, written, placement, kept)) {
+    try (SegmentDraft draft = new SegmentDraft(depot, written, placement, kept, clustered)) {
       while (from < end && !draft.isFull()) {
-        CopiedRows block =
-            CopiedRows.readBlock(store, all, rowIds, from, blockEnd(rowIds, from, end), blockBytes);
+        int to =
+            clustered
+                ? ascendingEnd(rowIds, from, Math.min(end, from + DeltaChunk.ROWS))
+                : blockEnd(rowIds, from, end);
+        CopiedRows block = CopiedRows.readBlock(store, all, rowIds, from, to, blockBytes);
         draft.add(block);
         from += block.size();
       }
       segments.add(draft.finish());
     }
     return from;
+  }
+
+  private static int ascendingEnd(long[] rowIds, int from, int limit) {
+    int to = from + 1;
+    while (to < limit && rowIds[to - 1] < rowIds[to]) {
+      to++;
+    }
+    return to;
+  }
+
+  /**
+   * The most rows like some ascending ones that a cell of near vectors should have. Cells are about
+   * two thirds full, so they are then as many as the blocks of the COLD tier would be.
+   */
+  int cellRows(long[] rowIds) {
+    int count = Math.min(rowIds.length, DeltaChunk.ROWS);
+    long[] sample = new long[count];
+    Arrays.setAll(sample, i -> rowIds[(int) ((long) i * rowIds.length / count)]);
+    ColumnSelection all = ColumnSelection.all(table);
+    int rows = CopiedRows.readBlock(store, all, sample, 0, count, COLD_BLOCK_BYTES).size();
+    return Math.min(count, Math.ceilDiv(rows * 3, 2));
   }
 
   /** A block ends with its page, so that the locator of rows in their order needs no memory. */

@@ -224,7 +224,8 @@ final class SegmentStores {
   }
 
   /** Begins a segment; the caller closes the writer. */
-  SegmentWriter writer(TableDefinition table, int[] columnIds, DataType[] types, Tier tier)
+  SegmentWriter writer(
+      TableDefinition table, int[] columnIds, DataType[] types, Tier tier, boolean clustered)
       throws IOException {
     NewFile home = directory;
     String name = "/segment-" + nextTemporary.getAndIncrement() + ".tmp";
@@ -235,7 +236,7 @@ final class SegmentStores {
                 home.disk(),
                 // Not elsewhere: the folder tells which key it is encrypted with.
                 home.path().resolve(folder("tables", table.name(), table.id()) + name));
-    return new SegmentWriter(table.id(), columnIds, types, tier == Tier.COLD, temporary);
+    return new SegmentWriter(table.id(), columnIds, types, tier == Tier.COLD, temporary, clustered);
   }
 
   /** Stores a finished segment, verifies what was stored, and opens it. */

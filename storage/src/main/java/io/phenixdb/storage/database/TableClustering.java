@@ -4,6 +4,7 @@ import io.phenixdb.storage.catalog.ColumnDefinition;
 import io.phenixdb.storage.catalog.TableDefinition;
 import io.phenixdb.storage.catalog.Tier;
 import io.phenixdb.storage.column.batch.ColumnVector;
+import io.phenixdb.storage.column.type.Layout;
 import io.phenixdb.storage.delta.DeltaChunk;
 import io.phenixdb.storage.engine.report.ClusteringAdvice;
 import io.phenixdb.storage.engine.report.ClusteringTrial;
@@ -68,6 +69,9 @@ record TableClustering(StorageDatabase.Parts parts, MoveLog moves, TableStore st
   }
 
   long cluster(ColumnDefinition column, LongConsumer progress) {
+    if (column.type().layout() == Layout.VECTOR) {
+      return new VectorClustering(parts, moves, store).cluster(column, progress);
+    }
     parts.checkpointer().freezeTable(store);
     long rows = 0;
     for (SegmentGroup group : groups()) {

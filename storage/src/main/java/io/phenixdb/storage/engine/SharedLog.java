@@ -16,6 +16,9 @@ import org.jspecify.annotations.Nullable;
  */
 public interface SharedLog extends AutoCloseable {
 
+  /** What an empty entry claims as its term to have all machines discard the entries before it. */
+  long DISCARDING_TERM = -1;
+
   /** Tells this log from all others, also from later ones of the same database. */
   long id();
 
@@ -45,6 +48,19 @@ public interface SharedLog extends AutoCloseable {
    * end of the log cannot be determined.
    */
   CompletableFuture<?> catchUp();
+
+  /**
+   * Has all machines delete the entries so far, if this one leads and all of them have those.
+   *
+   * @param check throws when the caller is cancelled
+   * @return whether this machine has deleted them
+   */
+  default boolean erase(Runnable check) {
+    return false;
+  }
+
+  /** Called by the reader: no machine needs the entries before an index any more. */
+  default void discardBefore(long index) {}
 
   /** The automatic recovery of this node; null if it must be reopened manually. */
   @Nullable NodeRecovery recovery();
@@ -171,8 +187,12 @@ public interface SharedLog extends AutoCloseable {
     /** This machine does not lead any more. */
     void follow();
 
-    /** An entry that every reader ignores, wherever it stands in the log. */
-    ByteBuffer emptyEntry();
+    /**
+     * An entry that holds no commit, wherever it stands in the log.
+     *
+     * @param claimedTerm 0 or {@link #DISCARDING_TERM}, which no leader has
+     */
+    ByteBuffer emptyEntry(long claimedTerm, int paddingBytes);
 
     /** The index of the last entry that the database has applied; -1 for none. */
     long appliedIndex();

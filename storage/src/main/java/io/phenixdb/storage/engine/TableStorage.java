@@ -28,9 +28,9 @@ public interface TableStorage extends MovableSegments {
 
   /**
    * Rewrites the HOT and WARM rows into segments that each hold a narrow range of a column.
-   * Segments that would gain little stay as they are.
+   * Segments that would gain little stay as they are. For a vector column, near rows share blocks.
    *
-   * @param columnId of a column whose layout is LONG, DOUBLE or BYTES
+   * @param columnId of a column whose layout is not ARRAY
    * @param progress receives the rows so far, and may throw to cancel the work
    * @return rows rewritten
    */

@@ -107,7 +107,7 @@ final class ContentsEditor {
     }
     @Nullable RowPage[] pages = Arrays.copyOf(oldPages, length);
     changed.forEach((page, builder) -> pages[page] = builder.build());
-    segments.sort(Comparator.comparingLong(place -> place.segment().firstRowId()));
+    segments.sort(Comparator.comparingLong(SegmentPlace::firstRowId));
     return new TableContents(pages, List.copyOf(segments));
   }
 }

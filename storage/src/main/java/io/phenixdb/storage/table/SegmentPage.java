@@ -9,18 +9,29 @@ import org.jspecify.annotations.Nullable;
 /**
  * A page whose rows are in segments. Blocks are sorted by row id, so a page's rows in a block are
  * contiguous: a bitmap marks them, and a bit's rank gives the position. Rows with consecutive ids
- * need no bitmap.
+ * need no bitmap. A page with rows in many blocks has a {@link ScatteredPage} instead.
  */
 final class SegmentPage implements RowPage {
   private static final int WORDS = DeltaChunk.ROWS / Long.SIZE;
 
+  /** More parts would take more memory than a {@link ScatteredPage}, and a long search. */
+  private static final int MAX_PARTS = 32;
+
   private final Part[] parts;
+  private final @Nullable ScatteredPage scattered;
 
   /** The block that has exactly the page's rows, or null. Reading it saves two cache misses. */
   private final @Nullable SegmentBlock whole;
 
+  private SegmentPage(ScatteredPage scattered) {
+    this.parts = new Part[0];
+    this.scattered = scattered;
+    this.whole = null;
+  }
+
   private SegmentPage(Part[] parts) {
     this.parts = parts;
+    this.scattered = null;
     this.whole =
         parts[0].rows() == DeltaChunk.ROWS && parts[0].first() == 0 ? parts[0].block() : null;
   }
@@ -64,12 +75,17 @@ final class SegmentPage implements RowPage {
     private int start;
     private int rows;
     private long @Nullable [] present;
+    private @Nullable ScatteredPage scattered;
 
     /** Says where a row is; the rows of a block come one after the other. */
     void put(long rowId, SegmentBlock of, int offset) {
       int position = DeltaPage.position(rowId);
       if (block != of) {
         finish();
+        if (scattered != null) {
+          scattered.put(position, of, offset);
+          return;
+        }
         block = of;
         first = offset;
         start = position;
@@ -102,6 +118,22 @@ final class SegmentPage implements RowPage {
             new Part(block, first, start, rows, present, present == null ? null : ranks(present)));
         block = null;
       }
+      if (scattered != null || parts.size() > MAX_PARTS) {
+        scatterParts();
+      }
+    }
+
+    private void scatterParts() {
+      ScatteredPage places = scattered == null ? new ScatteredPage() : scattered;
+      for (Part part : parts) {
+        for (int position = 0; position < DeltaChunk.ROWS; position++) {
+          if (part.offset(position) >= 0) {
+            places.put(position, part.block(), part.offset(position));
+          }
+        }
+      }
+      parts.clear();
+      scattered = places;
     }
 
     private static short[] ranks(long[] bits) {
@@ -115,6 +147,13 @@ final class SegmentPage implements RowPage {
     /** Takes over the blocks of another page that are not of these segments. */
     void keep(SegmentPage other, List<?> goneSegments) {
       finish();
+      for (int position = 0; other.scattered != null && position < DeltaChunk.ROWS; position++) {
+        if (other.scattered.block(position) instanceof SegmentBlock kept
+            && !goneSegments.contains(kept.segment())) {
+          scattered = scattered == null ? new ScatteredPage() : scattered;
+          scattered.put(position, kept, other.scattered.offset(position));
+        }
+      }
       for (Part part : other.parts) {
         if (!goneSegments.contains(part.block().segment())) {
           parts.add(part);
@@ -125,6 +164,9 @@ final class SegmentPage implements RowPage {
     /** The page, or null when it has no row. */
     @Nullable SegmentPage build() {
       finish();
+      if (scattered != null) {
+        return new SegmentPage(scattered);
+      }
       return parts.isEmpty() ? null : new SegmentPage(parts.toArray(Part[]::new));
     }
   }
@@ -143,6 +185,9 @@ final class SegmentPage implements RowPage {
     if (whole != null) {
       return whole;
     }
+    if (scattered != null) {
+      return scattered.block(DeltaPage.position(rowId));
+    }
     Part part = part(DeltaPage.position(rowId));
     return part == null ? null : part.block();
   }
@@ -153,6 +198,9 @@ final class SegmentPage implements RowPage {
     if (whole != null) {
       return position;
     }
+    if (scattered != null) {
+      return scattered.offset(position);
+    }
     Part part = part(position);
     return part == null ? -1 : part.offset(position);
   }
@@ -162,6 +210,9 @@ final class SegmentPage implements RowPage {
     int position = DeltaPage.position(rowId);
     if (whole != null) {
       return whole.visible(position, snapshot);
+    }
+    if (scattered != null && scattered.block(position) instanceof SegmentBlock block) {
+      return block.visible(scattered.offset(position), snapshot);
     }
     for (Part part : parts) {
       int offset = part.offset(position);
@@ -174,16 +225,12 @@ final class SegmentPage implements RowPage {
 
   @Override
   public long end(long rowId) {
-    int position = DeltaPage.position(rowId);
-    Part part = part(position);
-    return part == null ? 0 : part.block().end(part.offset(position));
+    return block(rowId) instanceof SegmentBlock found ? found.end(offset(rowId)) : 0;
   }
 
   @Override
   public long begin(long rowId) {
-    int position = DeltaPage.position(rowId);
-    Part part = part(position);
-    return part == null ? Long.MAX_VALUE : part.block().begin(part.offset(position));
+    return block(rowId) instanceof SegmentBlock found ? found.begin(offset(rowId)) : Long.MAX_VALUE;
   }
 
   @Override
@@ -195,8 +242,7 @@ final class SegmentPage implements RowPage {
 
   @Override
   public boolean markEnd(long rowId, long timestamp, long oldest) {
-    int position = DeltaPage.position(rowId);
-    Part part = part(position);
-    return part != null && part.block().mark(part.offset(position), timestamp, oldest);
+    return block(rowId) instanceof SegmentBlock found
+        && found.mark(offset(rowId), timestamp, oldest);
   }
 }

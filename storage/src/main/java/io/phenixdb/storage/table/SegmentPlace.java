@@ -21,10 +21,12 @@ import org.jspecify.annotations.Nullable;
 /** A segment as part of a table: its blocks as units of scanning. */
 final class SegmentPlace {
   private final Segment segment;
+  private final long firstRowId;
   private final List<SegmentBlock> blocks = new ArrayList<>();
 
   SegmentPlace(Segment segment) {
     this.segment = segment;
+    this.firstRowId = segment.firstRowId();
     for (int i = 0; i < segment.blockCount(); i++) {
       blocks.add(new SegmentBlock(segment, i));
     }
@@ -32,6 +34,10 @@ final class SegmentPlace {
 
   Segment segment() {
     return segment;
+  }
+
+  long firstRowId() {
+    return firstRowId;
   }
 
   List<SegmentBlock> blocks() {

@@ -171,8 +171,7 @@ public final class TableColumns {
   synchronized void endRewrite(List<Segment> added, TableContents after) {
     for (StoredPatch patch : Objects.requireNonNullElse(sinceRewrite, List.<StoredPatch>of())) {
       if (added.stream()
-          .anyMatch(segment ->
-              patch.overlaps(segment.firstRowId(), segment.lastRowId(segment.blockCount() - 1)))) {
+          .anyMatch(segment -> patch.overlaps(segment.firstRowId(), segment.lastRowId()))) {
         attach(patch, after);
       }
     }

@@ -640,7 +640,7 @@ public final class TableStore {
     return ids.toArray();
   }
 
-  /** The rows of a segment that some snapshot from {@code oldest} on may see, ascending. */
+  /** The rows of a segment that some snapshot from {@code oldest} on may see, in its order. */
   public long[] segmentRowIds(Segment segment, long oldest) {
     RowIdList ids = new RowIdList();
     for (int block = 0; block < segment.blockCount(); block++) {

@@ -129,7 +129,12 @@ public final class Replica implements SharedLog.Reader {
   public void accept(long term, long index, ByteBuffer stored) {
     log.begin(term);
     ByteBuffer entry = log.open(stored);
-    if (EntryReader.term(entry) != term) {
+    long claimedTerm = EntryReader.term(entry);
+    if (claimedTerm == SharedLog.DISCARDING_TERM) {
+      shared.discardBefore(index);
+      log.endFile(); // The leader's next checkpoint releases it.
+    }
+    if (claimedTerm != term) {
       return; // Written by a leader of before, who was told that it will not count.
     }
     if (term != streamTerm) {
@@ -377,8 +382,8 @@ public final class Replica implements SharedLog.Reader {
   }
 
   @Override
-  public ByteBuffer emptyEntry() {
-    return log.emptyEntry();
+  public ByteBuffer emptyEntry(long claimedTerm, int paddingBytes) {
+    return log.emptyEntry(claimedTerm, paddingBytes);
   }
 
   @Override

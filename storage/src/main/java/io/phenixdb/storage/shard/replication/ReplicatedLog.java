@@ -12,6 +12,7 @@ import io.phenixdb.storage.log.LogRecordType;
 import io.phenixdb.storage.log.effects.CommitParts;
 import io.phenixdb.storage.tier.encryption.SharedLogCipher;
 import java.nio.ByteBuffer;
+import java.nio.ByteOrder;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -330,10 +331,13 @@ public final class ReplicatedLog implements CommitLog {
     return sealing.open(entry);
   }
 
-  /** An entry without records. It claims term 0, which no leader has, so readers ignore it. */
-  ByteBuffer emptyEntry() {
+  /** An entry without records. It claims a term that no leader has, so readers ignore it. */
+  ByteBuffer emptyEntry(long claimedTerm, int paddingBytes) {
     return sealing.seal(
-        ByteBuffer.allocate(EntryWriter.HEADER_BYTES).put(0, EntryWriter.FORMAT_VERSION));
+        ByteBuffer.allocate(EntryWriter.HEADER_BYTES + paddingBytes)
+            .order(ByteOrder.LITTLE_ENDIAN)
+            .put(0, EntryWriter.FORMAT_VERSION)
+            .putLong(1, claimedTerm));
   }
 
   /** This machine may append from now on. */

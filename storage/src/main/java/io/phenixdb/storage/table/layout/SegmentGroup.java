@@ -48,7 +48,7 @@ public record SegmentGroup(List<Segment> segments, int segmentRows) {
         groups.add(new SegmentGroup(segments.subList(first, next), segmentRows));
         first = next;
       }
-      lastRowId = Math.max(lastRowId, segment.lastRowId(segment.blockCount() - 1));
+      lastRowId = Math.max(lastRowId, segment.lastRowId());
     }
     groups.add(new SegmentGroup(segments.subList(first, segments.size()), segmentRows));
     groups.removeIf(group -> group.ranges(group.rows()) < 2);

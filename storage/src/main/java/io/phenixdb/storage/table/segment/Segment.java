@@ -273,9 +273,24 @@ public final class Segment {
     return footer.blocks().get(block).rows();
   }
 
-  /** The smallest row id. */
+  /** The smallest row id, or 0. Linear in the number of blocks, as are the next two. */
   public long firstRowId() {
-    return footer.blocks().isEmpty() ? 0 : footer.blocks().getFirst().firstRowId();
+    return footer.blocks().stream().mapToLong(SegmentFooter.Block::firstRowId).min().orElse(0);
+  }
+
+  /** The largest row id, or 0. */
+  public long lastRowId() {
+    return footer.blocks().stream().mapToLong(SegmentFooter.Block::lastRowId).max().orElse(0);
+  }
+
+  /** Whether its rows are clustered by a vector, so that their ids ascend only within a block. */
+  public boolean isClustered() {
+    for (int block = 1; block < blockCount(); block++) {
+      if (firstRowId(block) < lastRowId(block - 1)) {
+        return true;
+      }
+    }
+    return false;
   }
 
   /** The smallest row id of a block. */
@@ -627,8 +642,8 @@ public final class Segment {
    */
   public long verify() {
     long verified = 0;
-    long lastRowId = 0;
     for (int block = 0; block < blockCount(); block++) {
+      long lastRowId = 0;
       fetchAhead(footer.blocks().get(block).parts().stream().map(BlockPart::span).toList());
       for (int position = 0; position < footer.columns().size(); position++) {
         ColumnVector column = reader.decode(block, position);

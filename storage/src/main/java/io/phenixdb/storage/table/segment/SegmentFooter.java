@@ -36,7 +36,12 @@ record SegmentFooter(
 
   static final int MAGIC = 0x47535850;
   static final int END_MAGIC = 0x45535850;
-  static final int FORMAT_VERSION = 5;
+  static final int FORMAT_VERSION = 6;
+
+  /**
+   * The version of a segment whose row ids ascend through all blocks; in version 6 they need not.
+   */
+  static final int FIFTH_VERSION = 5;
 
   /** The version of a segment that omits no NULL vectors, which came with version 5. */
   static final int FOURTH_VERSION = 4;
@@ -102,10 +107,10 @@ record SegmentFooter(
   }
 
   /** The header of a segment file. */
-  static byte[] header(long tableId, boolean omitsNullVectors) {
+  static byte[] header(long tableId, boolean omitsNullVectors, boolean clustered) {
     ByteWriter out = new ByteWriter(HEADER_BYTES);
     out.putInt(MAGIC);
-    out.putInt(omitsNullVectors ? FORMAT_VERSION : FOURTH_VERSION);
+    out.putInt(clustered ? FORMAT_VERSION : omitsNullVectors ? FIFTH_VERSION : FOURTH_VERSION);
     out.putLong(tableId);
     return out.toByteArray();
   }

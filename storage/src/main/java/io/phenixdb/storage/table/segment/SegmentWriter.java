@@ -42,6 +42,18 @@ public final class SegmentWriter implements AutoCloseable {
   public SegmentWriter(
       long tableId, int[] columnIds, DataType[] types, boolean heavy, @Nullable NewFile temporary)
       throws IOException {
+    this(tableId, columnIds, types, heavy, temporary, false);
+  }
+
+  /** Begins a segment whose row ids may descend from one block to the next if it is clustered. */
+  public SegmentWriter(
+      long tableId,
+      int[] columnIds,
+      DataType[] types,
+      boolean heavy,
+      @Nullable NewFile temporary,
+      boolean clustered)
+      throws IOException {
     this.tableId = tableId;
     this.heavy = heavy;
     this.omitsNullVectors = Arrays.stream(types).anyMatch(type -> type.layout() == Layout.VECTOR);
@@ -52,7 +64,7 @@ public final class SegmentWriter implements AutoCloseable {
       columns.add(new SegmentColumn(columnIds[i], types[i]));
     }
     this.out = new ImageOutput(temporary);
-    out.write(SegmentFooter.header(tableId, omitsNullVectors));
+    out.write(SegmentFooter.header(tableId, omitsNullVectors, clustered));
   }
 
   /** A finished segment: its bytes, their checksum and a digest for its name. */
@@ -61,7 +73,7 @@ public final class SegmentWriter implements AutoCloseable {
   /**
    * Adds a block of at most 4096 rows.
    *
-   * @param rowIds ascending, and above those of the blocks before
+   * @param rowIds ascending, and above those of the blocks before unless it is clustered
    * @param begins begin timestamps
    * @param values stay as they are until {@link #finish}
    */

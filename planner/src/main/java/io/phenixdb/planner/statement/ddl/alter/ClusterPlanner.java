@@ -9,6 +9,7 @@ import io.phenixdb.storage.catalog.ColumnDefinition;
 import io.phenixdb.storage.catalog.IndexDefinition;
 import io.phenixdb.storage.catalog.KeyDefinition;
 import io.phenixdb.storage.catalog.TableDefinition;
+import io.phenixdb.storage.catalog.VectorIndexDefinition;
 import io.phenixdb.storage.column.type.Layout;
 import io.phenixdb.storage.error.SqlState;
 import java.util.stream.Stream;
@@ -24,11 +25,11 @@ public final class ClusterPlanner {
     CatalogNames.requireLocal(table, statement.table, "be clustered");
     ColumnDefinition column = table.columns().get(ordinal(statement, table, scope));
     Layout layout = column.type().layout();
-    if (layout == Layout.VECTOR || layout == Layout.ARRAY) {
+    if (layout == Layout.ARRAY) {
       throw StatementErrors.unsupported(
           statement,
           "a table cannot be clustered by a column of type " + column.type(),
-          "choose a column of numbers, times or texts");
+          "choose a column of numbers, times, texts or vectors");
     }
     return new Command.Cluster(table, column.id());
   }
@@ -44,6 +45,11 @@ public final class ClusterPlanner {
           "add BY (column) or USING index");
     }
     String name = CatalogNames.last(index);
+    for (VectorIndexDefinition vectors : scope.catalog().vectorIndexesOf(table.id())) {
+      if (vectors.name().name().equals(name)) {
+        return vectors.column();
+      }
+    }
     return Stream.concat(
             table.keys().stream()
                 .filter(key -> key.name().equals(name))
@@ -56,7 +62,7 @@ public final class ClusterPlanner {
             StatementErrors.at(
                 index,
                 SqlState.UNDEFINED_OBJECT,
-                "table " + table.name() + " has no ordered index \"" + name + "\""))
+                "table " + table.name() + " has no ordered or vector index \"" + name + "\""))
         .getFirst();
   }
 }
