@@ -51,14 +51,12 @@ public final class LocalityBenchmark implements Benchmark {
   public List<Measurement> run(Workbench bench) throws Exception {
     boolean quick = bench.scale().isQuick();
     int queries = quick ? 20 : 100;
-    TopicEmbeddings topics = new TopicEmbeddings(128);
-    List<Measurement> all =
-        new ArrayList<>(
-            compare(
-                "topics",
-                topics.draw(quick ? 5_000 : 100_000, 43),
-                topics.draw(queries, 44),
-                bench));
+    List<Measurement> all = new ArrayList<>();
+    if (bench.data() == null) {
+      TopicEmbeddings topics = new TopicEmbeddings(128);
+      float[][] vectors = topics.draw(quick ? 5_000 : 100_000, 43);
+      all.addAll(compare("topics", vectors, topics.draw(queries, 44), bench));
+    }
     Path folder = Objects.requireNonNullElse(bench.data(), VectorData.FASHION_FOLDER);
     if (!quick && Files.exists(folder.resolve(TRAINING))) {
       float[][] test = VectorData.images(folder.resolve("t10k-images-idx3-ubyte.gz"));
