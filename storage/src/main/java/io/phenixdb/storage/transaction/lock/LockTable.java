@@ -27,6 +27,9 @@ import java.util.function.ToLongFunction;
 public final class LockTable {
   private static final int ALL_MODES = -1;
 
+  /** How long another thread has to continue a transaction that the waiting thread ran last. */
+  private static final long HANDOVER_MILLIS = 1_000;
+
   private final ReentrantLock mutex = new ReentrantLock();
   private final LockEntries entries = new LockEntries(mutex);
   private final AtomicInteger advisoryCount = new AtomicInteger();
@@ -43,6 +46,8 @@ public final class LockTable {
     YIELDING,
     TENTATIVE,
     EXPLICIT,
+    /** A tentative wait for a transaction of the same caller. */
+    HANDOVER,
     INSTANT
   }
 
@@ -80,12 +85,19 @@ public final class LockTable {
   }
 
   /**
-   * Takes a lock that the transaction must not continue without.
+   * Takes a lock that the transaction must not continue without. Workers of a pool take turns on a
+   * connection, so a holder that this caller ran last first gets some time to go on without it.
    *
    * @throws DatabaseException 55P03 instead of an endless wait for a transaction of the same caller
    */
   public void takeExplicit(Claim claim, LockHolder holder, LockMode mode, LockWait wait) {
-    take(claim, holder, mode, wait, Request.EXPLICIT);
+    if (!take(claim, holder, mode, wait, Request.EXPLICIT)
+        && !takeWithin(claim, holder, mode, wait, HANDOVER_MILLIS, Request.HANDOVER)
+        && !take(claim, holder, mode, wait, Request.EXPLICIT)) {
+      throw new DatabaseException(
+          SqlState.LOCK_NOT_AVAILABLE,
+          "the statement would wait for a lock that its own thread holds on another connection; end that transaction first, or set lock_timeout");
+    }
   }
 
   /**
@@ -141,6 +153,11 @@ public final class LockTable {
   /** Returns false if the wait has taken too long, or would be part of a deadlock. */
   public boolean takeTentatively(
       Claim claim, LockHolder holder, LockMode mode, LockWait wait, long millis) {
+    return takeWithin(claim, holder, mode, wait, millis, Request.TENTATIVE);
+  }
+
+  private boolean takeWithin(
+      Claim claim, LockHolder holder, LockMode mode, LockWait wait, long millis, Request request) {
     LockWait limited =
         granted -> {
           Waiter waiter = holder.waiting;
@@ -150,7 +167,7 @@ public final class LockTable {
           wait.await(granted);
         };
     try {
-      take(claim, holder, mode, limited, Request.TENTATIVE);
+      take(claim, holder, mode, limited, request);
       return true;
     } catch (DatabaseException e) {
       if (e.state() != SqlState.DEADLOCK_DETECTED) {
@@ -191,7 +208,7 @@ public final class LockTable {
         return true;
       }
       waiter = new Waiter(holder, mode, queue);
-      waiter.isTentative = request == Request.TENTATIVE;
+      waiter.isTentative = request == Request.TENTATIVE || request == Request.HANDOVER;
       WaitForGraph.Obstacles obstacles = waits.obstacles(waiter);
       if (obstacles.ownCaller() && !waitsForOwnCaller(claim, waiter, wait, request)) {
         return false;
@@ -242,8 +259,8 @@ public final class LockTable {
    */
   private static boolean waitsForOwnCaller(
       Claim claim, Waiter waiter, LockWait wait, Request request) {
-    if (request == Request.INSTANT) {
-      return false;
+    if (request == Request.INSTANT || request == Request.HANDOVER) {
+      return request == Request.HANDOVER;
     }
     boolean ends = wait instanceof LockWait.Timed timed && timed.hasTimeout();
     if (request != Request.EXPLICIT
@@ -253,12 +270,7 @@ public final class LockTable {
       waiter.holder.goOnWithout(claim);
       return false;
     }
-    if (ends) {
-      return true;
-    }
-    throw new DatabaseException(
-        SqlState.LOCK_NOT_AVAILABLE,
-        "the statement would wait for a lock that its own thread holds on another connection; end that transaction first, or set lock_timeout");
+    return ends;
   }
 
   private static void after(long millis, Runnable step) {

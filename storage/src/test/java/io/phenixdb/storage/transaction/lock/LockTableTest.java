@@ -136,8 +136,39 @@ class LockTableTest {
         SqlState.LOCK_NOT_AVAILABLE,
         assertThrows(
                 DatabaseException.class,
-                () -> table.takeExplicit(ROW, transaction("a"), ACCESS_EXCLUSIVE, this::giveUp))
+                () ->
+                    table.takeExplicit(
+                        ROW, transaction("a"), ACCESS_EXCLUSIVE, CompletableFuture::join))
             .state());
+  }
+
+  @Test
+  void anotherWorkerCanEndATransactionThatTheWaiterRanLast() {
+    LockHolder first = transaction("a");
+    LockHolder second = transaction("a");
+    table.tryTake(ROW, first, ACCESS_EXCLUSIVE);
+    table.takeExplicit(ROW, second, ACCESS_EXCLUSIVE, _ -> table.release(first));
+    assertTrue(table.holds(ROW, second));
+  }
+
+  @Test
+  void aWaitHasNoLimitOnceAnotherWorkerHasContinuedTheHolder() {
+    LockHolder first = transaction("a");
+    LockHolder second = transaction("a");
+    table.tryTake(ROW, first, ACCESS_EXCLUSIVE);
+    table.takeExplicit(
+        ROW,
+        second,
+        ACCESS_EXCLUSIVE,
+        granted -> {
+          if (first.caller().equals("a")) {
+            first.setCaller("b");
+          } else {
+            table.release(first);
+          }
+          granted.join();
+        });
+    assertTrue(table.holds(ROW, second));
   }
 
   @Test
