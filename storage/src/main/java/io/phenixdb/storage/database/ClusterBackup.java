@@ -13,6 +13,7 @@ import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
 import io.phenixdb.storage.log.effects.CommitTimestamp;
 import io.phenixdb.storage.log.manifest.DatabaseDirectory;
+import io.phenixdb.storage.log.manifest.DurableFiles;
 import io.phenixdb.storage.log.manifest.ManifestFile;
 import io.phenixdb.storage.runtime.file.Disk;
 import io.phenixdb.storage.runtime.file.DiskFailure;
@@ -195,7 +196,7 @@ record ClusterBackup(ClusterShardSet shards) {
         sendFiles(disk, folder, "", sink);
         return report;
       } finally {
-        ShardFiles.delete(disk, folder);
+        DurableFiles.delete(disk, folder);
       }
     } catch (IOException e) {
       throw DiskFailure.of("cannot send the backup of shard " + shard, e);

@@ -95,7 +95,7 @@ record ShardFiles(StorageDatabase.Parts first) {
     DatabaseDirectory root = requireNonNull(first.directory());
     Path folder = Sharding.folder(root.path(), number);
     try {
-      delete(root.disk(), folder);
+      DurableFiles.delete(root.disk(), folder);
       root.disk().createFolders(folder);
       root.disk().syncFolder(root.path().resolve(Sharding.FOLDER));
       root.disk().syncFolder(root.path());
@@ -143,7 +143,7 @@ record ShardFiles(StorageDatabase.Parts first) {
   private static void continueArchive(Disk disk, StorageOptions options) {
     if (!options.readOnly() && options.operations().logArchive() instanceof Path archive) {
       try {
-        delete(disk, archive.resolve(BackupRestore.END_OF_LOG));
+        DurableFiles.delete(disk, archive.resolve(BackupRestore.END_OF_LOG));
       } catch (IOException e) {
         throw DiskFailure.of("cannot write to " + archive, e);
       }
@@ -188,29 +188,13 @@ record ShardFiles(StorageDatabase.Parts first) {
     if (first.directory() instanceof DatabaseDirectory root) {
       requireNonNull(group.parts().directory()).mappings().close();
       try {
-        delete(root.disk(), Sharding.folder(root.path(), number));
+        DurableFiles.delete(root.disk(), Sharding.folder(root.path(), number));
         if (folder(first.options().coldDirectory(), number) instanceof Path cold) {
-          delete(root.disk(), cold);
+          DurableFiles.delete(root.disk(), cold);
         }
       } catch (IOException e) {
         throw DiskFailure.of("cannot delete the files of group " + number, e);
       }
-    }
-  }
-
-  /**
-   * Deletes a file, or a folder with all that it holds. A power failure brings none of a folder's
-   * files back, where a later group would take an old log for its own.
-   */
-  static void delete(Disk disk, Path path) throws IOException {
-    if (disk.isFolder(path)) {
-      for (Path entry : disk.entries(path)) {
-        delete(disk, entry);
-      }
-      disk.syncFolder(path);
-    }
-    if (disk.exists(path)) {
-      disk.delete(path);
     }
   }
 

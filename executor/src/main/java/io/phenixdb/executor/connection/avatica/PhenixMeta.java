@@ -449,7 +449,6 @@ public final class PhenixMeta extends StandardMeta implements DatabaseMeta {
     return connection != null && connection.session().isOpen();
   }
 
-  /** There is no network between the driver and this database. */
   @Override
   public void reassign(ConnectionHandle handle) {
     if (connections.get(handle.id) instanceof MetaConnection connection) {
@@ -457,6 +456,7 @@ public final class PhenixMeta extends StandardMeta implements DatabaseMeta {
     }
   }
 
+  /** There is no network between the driver and this database. */
   @Override
   public void setNetworkTimeout(int millis) {
     // The embedded driver waits for the engine, which has statement timeouts of its own.

@@ -72,9 +72,8 @@ final class PendingUses {
     counts.put(halfLives(turn.learned(nowMillis), rows, predicted, nowMillis));
     counts.change(
         rows, (i, before) -> before.used(standing.get(i).times, standing.get(i).lastMillis));
-    // A later deletion of an edge waits for the lock of its count. An earlier one is seen here. A
-    // lock
-    // of the edge itself would make transactions fail that update it above READ COMMITTED.
+    // A later deletion of an edge waits for the lock of its count. An earlier one is seen here.
+    // A lock of the edge itself would make transactions fail that update it above READ COMMITTED.
     writes.read(now -> {
       if (!Arrays.stream(rows).allMatch(now.transaction().read(counts.edges())::visible)) {
         throw LearnerWrites.busy();

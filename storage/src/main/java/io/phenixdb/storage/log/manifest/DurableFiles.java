@@ -49,4 +49,20 @@ public final class DurableFiles {
     disk.rename(from, to);
     disk.syncFolder(Objects.requireNonNull(to.getParent()));
   }
+
+  /**
+   * Deletes a file, or a folder with all that it holds. A power failure brings none of the folder's
+   * files back into a later one of its name.
+   */
+  public static void delete(Disk disk, Path path) throws IOException {
+    if (disk.isFolder(path)) {
+      for (Path entry : disk.entries(path)) {
+        delete(disk, entry);
+      }
+      disk.syncFolder(path);
+    }
+    if (disk.exists(path)) {
+      disk.delete(path);
+    }
+  }
 }

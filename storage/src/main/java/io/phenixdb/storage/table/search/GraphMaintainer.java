@@ -62,9 +62,9 @@ final class GraphMaintainer implements GraphIndex {
   /** Whether an edge can name a vertex by other bytes than those of its key. */
   private final boolean convertsKeys;
 
-  /** Identifies the directory without keeping it from the garbage collector. */
   private final PropertyGraphDefinition definition;
 
+  /** Identifies the directory without keeping it from the garbage collector. */
   private final Object vertexIdSpace = new Object();
 
   private final DenseGraphs denseGraphs = new DenseGraphs();

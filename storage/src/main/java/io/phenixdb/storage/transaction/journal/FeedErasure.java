@@ -5,6 +5,7 @@ import io.phenixdb.storage.catalog.TableDefinition;
 import io.phenixdb.storage.column.codec.ByteReader;
 import io.phenixdb.storage.engine.EventJournal.ChangedRows;
 import io.phenixdb.storage.engine.EventJournal.TableChanges;
+import io.phenixdb.storage.log.manifest.DurableFiles;
 import io.phenixdb.storage.runtime.file.Disk;
 import io.phenixdb.storage.tier.encryption.Encryption;
 import io.phenixdb.storage.transaction.journal.ErasedChanges.Mark;
@@ -232,15 +233,6 @@ public final class FeedErasure {
 
   /** Deletes the copies that an erasure of the feed in a folder has left. */
   static void deleteCopies(Disk disk, Path folder) throws IOException {
-    deleteTree(disk, copies(folder));
-  }
-
-  private static void deleteTree(Disk disk, Path path) throws IOException {
-    if (disk.isFolder(path)) {
-      for (Path entry : disk.entries(path)) {
-        deleteTree(disk, entry);
-      }
-    }
-    disk.delete(path);
+    DurableFiles.delete(disk, copies(folder));
   }
 }
