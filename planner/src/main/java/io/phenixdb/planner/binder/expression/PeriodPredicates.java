@@ -1,10 +1,13 @@
 package io.phenixdb.planner.binder.expression;
 
 import io.phenixdb.planner.binder.scope.Column;
+import io.phenixdb.planner.binder.scope.Origin;
 import io.phenixdb.planner.binder.scope.Scope;
 import io.phenixdb.planner.binder.scope.Source;
 import io.phenixdb.planner.syntax.Trees;
 import io.phenixdb.planner.syntax.error.StatementErrors;
+import io.phenixdb.storage.catalog.Catalog;
+import io.phenixdb.storage.catalog.QualifiedName;
 import io.phenixdb.storage.catalog.TableDefinition;
 import io.phenixdb.storage.error.SqlState;
 import java.util.List;
@@ -16,13 +19,11 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Restates {@code period CONTAINS moment} and {@code period CONTAINS period} as comparisons. A
- * period is the name of a table's period, or a start and an end in parentheses. Stateless.
+ * period is the name of a table's period, or a start and an end in parentheses.
  */
-final class PeriodPredicates {
-  private PeriodPredicates() {}
-
+record PeriodPredicates(Catalog catalog) {
   /** The comparisons for a call of CONTAINS. */
-  static SqlNode contains(SqlCall call, Scope scope) {
+  SqlNode contains(SqlCall call, Scope scope) {
     if (!(ends(call.operand(0), scope) instanceof List<SqlNode> outer)) {
       throw StatementErrors.at(
           call.operand(0),
@@ -39,7 +40,7 @@ final class PeriodPredicates {
   }
 
   /** The start and the end of a period; null for any other expression. */
-  static @Nullable List<SqlNode> ends(SqlNode period, Scope scope) {
+  @Nullable List<SqlNode> ends(SqlNode period, Scope scope) {
     if (period instanceof SqlCall row && row.getKind() == SqlKind.ROW && row.operandCount() == 2) {
       return row.getOperandList();
     }
@@ -73,8 +74,8 @@ final class PeriodPredicates {
     return null;
   }
 
-  private static @Nullable List<SqlNode> ends(@Nullable Source source, SqlIdentifier period) {
-    if (source == null || !(source.table() instanceof TableDefinition table)) {
+  private @Nullable List<SqlNode> ends(@Nullable Source source, SqlIdentifier period) {
+    if (source == null || !(tableOf(source) instanceof TableDefinition table)) {
       return null;
     }
     List<String> columns =
@@ -86,5 +87,22 @@ final class PeriodPredicates {
             .map(Column::name)
             .toList();
     return columns.size() == 2 ? Trees.columns(source.alias(), columns) : null;
+  }
+
+  /** The table of an item, or the one whose whole rows it shows, as FOR SYSTEM_TIME does. */
+  private @Nullable TableDefinition tableOf(Source source) {
+    List<Column> shown = source.visible();
+    if (source.table() != null
+        || shown.isEmpty()
+        || !(shown.getFirst().origin() instanceof Origin first)
+        || !(catalog.table(new QualifiedName(first.schema(), first.table()))
+            instanceof TableDefinition table)) {
+      return source.table();
+    }
+    List<Origin> whole =
+        table.visibleColumns().stream()
+            .map(column -> new Origin(first.schema(), first.table(), column.name()))
+            .toList();
+    return whole.equals(shown.stream().map(Column::origin).toList()) ? table : null;
   }
 }

@@ -85,7 +85,7 @@ final class Predicates {
       case EXISTS -> subqueries.exists(call.operand(0), scope);
       case LIKE, SIMILAR -> like(call, scope);
       case POSIX_REGEX_CASE_SENSITIVE, POSIX_REGEX_CASE_INSENSITIVE -> regex(call, scope);
-      case CONTAINS -> binder.bind(PeriodPredicates.contains(call, scope), scope);
+      case CONTAINS -> binder.bind(periods().contains(call, scope), scope);
       case OVERLAPS ->
           binder
               .functions()
@@ -104,9 +104,13 @@ final class Predicates {
     };
   }
 
+  private PeriodPredicates periods() {
+    return new PeriodPredicates(binder.relations().context().catalog());
+  }
+
   private List<RexNode> periodValues(SqlNode period, Scope scope) {
     return period instanceof SqlIdentifier
-            && PeriodPredicates.ends(period, scope) instanceof List<SqlNode> ends
+            && periods().ends(period, scope) instanceof List<SqlNode> ends
         ? binder.bind(ends, scope)
         : values(period, scope);
   }

@@ -267,9 +267,12 @@ public final class ModificationBinder {
     for (int i = 0; i < ordinals.size(); i++) {
       SqlNode value = values.get(i);
       // What is left of a row keeps its values, whatever an INSERT may give.
-      if (action.kind == MergeAction.Kind.REMAINDER
-          || (value.getKind() != SqlKind.DEFAULT
-              && target.takes(ordinals.get(i), action.overriding(), value))) {
+      boolean isRemainder = action.kind == MergeAction.Kind.REMAINDER;
+      if (value.getKind() == SqlKind.DEFAULT) {
+        if (isRemainder) {
+          bound.defaults().add(ordinals.get(i));
+        }
+      } else if (isRemainder || target.takes(ordinals.get(i), action.overriding(), value)) {
         bound.values().put(ordinals.get(i), assigned(ordinals.get(i), value, scope));
       }
     }
