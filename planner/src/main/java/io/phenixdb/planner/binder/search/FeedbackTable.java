@@ -7,6 +7,7 @@ import io.phenixdb.storage.catalog.KeyDefinition;
 import io.phenixdb.storage.catalog.TableDefinition;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -15,7 +16,8 @@ import org.jspecify.annotations.Nullable;
  * with a question says how well the subject row answers it. Only the first such row of a subject
  * row and a question has the question's vector and words.
  *
- * <p>The table is recognized by the name of its foreign key, which survives renaming and dumps.
+ * <p>The table is recognized by its columns and the name of its foreign key, which survive renaming
+ * and dumps.
  *
  * @param keys its columns that hold the primary key of the subject, in the order of that key
  * @param tenant the name of the subject's tenant column if this table has a copy of it, by which a
@@ -38,6 +40,8 @@ public record FeedbackTable(TableDefinition table, List<String> keys, @Nullable 
       for (ForeignKeyDefinition key : child.foreignKeysTo(subject.id()).toList()) {
         if (primary != null
             && key.name().equals(CONSTRAINT)
+            && Stream.of("amount", "given_at", "given_by", "question", "words")
+                .allMatch(column -> child.columnOrdinal(column) >= 0)
             && key.referencedColumns().equals(primary.columns())) {
           ColumnDefinition tenant = tenantOf(subject, catalog);
           return new FeedbackTable(
