@@ -85,7 +85,7 @@ BEGIN
         make_date(m[4]::integer, strpos('  janfebmaraprmayjunjulaugsepoctnovdec', left(m[2], 3)) / 3, 1)
           + (COALESCE(m[1], m[3], '1')::integer - 1) AS first_day,
         CASE WHEN COALESCE(m[1], m[3]) IS NULL THEN 34 ELSE 4 END AS days
-      FROM (SELECT CASE WHEN translate(question, '12', '') <> question
+      FROM (SELECT CASE WHEN strpos(translate(question, '123456789,', '000000000 '), ' 0000') > 0
         THEN regexp_match(lower(question), '\m(?:(\d\d?)(?:st|nd|rd|th)? (?:of )?)?'
         || '(january|february|march|april|may|june|july|august|september|october|november|december)'
         || ',? ?(?:(\d\d?)(?:st|nd|rd|th)?,? ?)?([12]\d\d\d)\M') END AS m) AS named),
