@@ -1,5 +1,8 @@
 package io.phenixdb.benchmarks;
 
+import io.phenixdb.benchmarks.adaptive.LearningCostBenchmark;
+import io.phenixdb.benchmarks.adaptive.NextClickBenchmark;
+import io.phenixdb.benchmarks.adaptive.ShortcutsBenchmark;
 import io.phenixdb.benchmarks.analytics.ColumnScanBenchmark;
 import io.phenixdb.benchmarks.analytics.CsvCopyBenchmark;
 import io.phenixdb.benchmarks.analytics.JavaFunctionBenchmark;
@@ -175,6 +178,11 @@ public final class BenchmarkSuites {
                 new GpuBenchmark(),
                 new GrowingIndexBenchmark(),
                 new LocalityBenchmark())),
+        new BenchmarkSuite(
+            "edges",
+            "edges that learn: the next click through a pool, the cost of learning, shortcuts and pruning",
+            List.of(
+                new NextClickBenchmark(), new LearningCostBenchmark(), new ShortcutsBenchmark())),
         new BenchmarkSuite(
             "tuning",
             "automatic indexes against indexes chosen by hand; plans that learn; the cost of statistics",

@@ -49,6 +49,7 @@ class ImplicitUseTest extends LearningDatabase {
         "SELECT count(*) FROM note WHERE id = 3",
         "SELECT 1 FROM note WHERE id = 3",
         "SELECT * FROM note",
+        "SELECT body FROM (VALUES (3)) v (k) ASOF JOIN note MATCH_CONDITION k >= id ON TRUE LIMIT 1",
         "EXPLAIN ANALYZE SELECT body FROM note WHERE id = 3",
         "UPDATE note SET body = body WHERE id = 3",
         "DELETE FROM link WHERE b = 3; INSERT INTO link VALUES (1, 3)",
