@@ -85,6 +85,24 @@ class RemoteTierTest {
   }
 
   @Test
+  void anErasureReplacesTheObjectsOfDeletedRowsAndTheirLocalCopies() throws IOException {
+    database.run("ALTER TABLE event SET TIER archive");
+    reopen();
+    assertEquals("note 7", database.value("SELECT note FROM event WHERE id = 7"));
+    List<String> before = segments();
+    database.run("DELETE FROM event WHERE id = 7", "VACUUM FULL event");
+    List<String> after = segments();
+    List<String> deleted = before.stream().filter(object -> !after.contains(object)).toList();
+    assertEquals(before.size(), after.size());
+    assertEquals(1, deleted.size());
+    String name = deleted.getFirst().substring(deleted.getFirst().lastIndexOf('/') + 1);
+    try (Stream<Path> files = Files.walk(folder.resolve("db"))) {
+      assertEquals(List.of(), files.filter(file -> file.toString().contains(name)).toList());
+    }
+    assertEquals(19_999L, database.value("SELECT COUNT(*) FROM event"));
+  }
+
+  @Test
   void aDatabaseThatIsOnlyReadChangesNothingThere() {
     database.run("ALTER TABLE event SET TIER archive WHERE kind = 1");
     List<List<Object>> all = database.rows(TIERS);
