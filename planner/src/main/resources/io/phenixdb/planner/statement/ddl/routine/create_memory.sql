@@ -160,7 +160,7 @@ BEGIN
     DELETE FROM {notes} AS n WHERE n.noted_by = owner;
     GET DIAGNOSTICS deleted = ROW_COUNT;
     BEGIN
-      DELETE HISTORY FROM {notes} WHERE noted_by = owner;
+      EXECUTE format('DELETE HISTORY FROM %s WHERE noted_by = %L', '{schema_text}.{name}', owner);
     EXCEPTION WHEN wrong_object_type THEN
       NULL; -- The table keeps no history.
     END;
