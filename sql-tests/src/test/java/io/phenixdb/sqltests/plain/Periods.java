@@ -6,8 +6,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Keys WITHOUT OVERLAPS and FOR PORTION OF. PostgreSQL has an exclusion constraint, and deletes a
- * row and inserts its pieces. Used once.
+ * Keys WITHOUT OVERLAPS, FOR PORTION OF and CONTAINS. PostgreSQL has an exclusion constraint, and
+ * deletes a row and inserts its pieces. Used once.
  */
 final class Periods {
   private final Trial trial;
@@ -30,13 +30,36 @@ final class Periods {
       scenario.change(i < 5 ? 0 : trial.draw().number(0, 9));
       trial.compare("SELECT * FROM stay", "SELECT * FROM stay");
     }
+    for (int i = 0; i < 4; i++) {
+      scenario.comparePredicates();
+    }
+  }
+
+  private void comparePredicates() {
+    List<Constant> period = period();
+    String from = period.getFirst().plain();
+    String to = period.getLast().plain();
+    trial.compare(
+        """
+        SELECT *, during CONTAINS %1$s, during CONTAINS PERIOD (%1$s, %2$s),
+          during OVERLAPS PERIOD (%1$s, %2$s) FROM stay
+        """
+            .formatted(from, to),
+        """
+        SELECT *, %3$s(since, till) @> %3$s(%1$s, %1$s, '[]'), %3$s(since, till) @> %3$s(%1$s, %2$s),
+          %3$s(since, till) && %3$s(%1$s, %2$s) FROM stay
+        """
+            .formatted(from, to, range()));
+  }
+
+  private String range() {
+    return times.hasZone() ? "tstzrange" : times.isOfTimestamps() ? "tsrange" : "daterange";
   }
 
   private void create() {
     trial.setZone(draw.of(Timeline.ZONES));
     String columns =
         "room int, price int, since %1$s NOT NULL, till %1$s NOT NULL".formatted(times.type());
-    String range = times.hasZone() ? "tstzrange" : times.isOfTimestamps() ? "tsrange" : "daterange";
     trial.define(
         "CREATE TABLE stay (%s, PERIOD FOR during (since, till), %s (room, during WITHOUT OVERLAPS))%s"
             .formatted(
@@ -48,7 +71,7 @@ final class Periods {
           EXCLUDE USING gist (int4range(room, room, '[]') WITH &&, %s(since, till) WITH &&)
             WHERE (room IS NOT NULL) DEFERRABLE)
         """
-            .formatted(columns, range));
+            .formatted(columns, range()));
   }
 
   /** Two times in order, which are often those of other periods. */
