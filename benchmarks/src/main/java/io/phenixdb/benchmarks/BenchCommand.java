@@ -84,7 +84,7 @@ final class BenchCommand implements Callable<Integer> {
       names = "--data",
       paramLabel = "FOLDER",
       description =
-          "for the tuning suite, Sakila's schema and data for PostgreSQL (default: generated rows)")
+          "real data in place of generated: Sakila for tuning, Wikispeedia for edges, Fashion-MNIST for vector")
   private @Nullable Path data;
 
   @Option(
