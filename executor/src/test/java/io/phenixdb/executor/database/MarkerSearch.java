@@ -13,6 +13,7 @@ import java.io.InputStream;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.Set;
@@ -42,15 +43,28 @@ final class MarkerSearch {
   static Set<Path> files(Path root) throws IOException {
     Encryption encryption = Encryption.found(new LocalDisk(), root, "", false);
     Set<Path> found = new TreeSet<>();
-    try (Stream<Path> paths = Files.walk(root)) {
-      for (Path file : paths.filter(Files::isRegularFile).toList()) {
-        if (holdsMarker(
-            encryption.isOn() ? decrypted(file, encryption) : Files.readAllBytes(file))) {
-          found.add(file);
+    search(root, encryption, found);
+    return found;
+  }
+
+  /** Background work may delete a file meanwhile, which then holds nothing. */
+  private static void search(Path path, Encryption encryption, Set<Path> found) throws IOException {
+    try {
+      if (Files.isDirectory(path)) {
+        try (Stream<Path> entries = Files.list(path)) {
+          for (Path entry : entries.toList()) {
+            search(entry, encryption, found);
+          }
         }
+      } else if (holdsMarker(
+          encryption.isOn() ? decrypted(path, encryption) : Files.readAllBytes(path))) {
+        found.add(path);
+      }
+    } catch (NoSuchFileException e) {
+      if (Files.exists(path)) {
+        throw e;
       }
     }
-    return found;
   }
 
   /** The stored bytes, followed by all that can be decrypted in them. */
