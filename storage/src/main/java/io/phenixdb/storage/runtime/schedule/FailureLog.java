@@ -1,5 +1,6 @@
 package io.phenixdb.storage.runtime.schedule;
 
+import io.phenixdb.storage.error.DatabaseException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -23,10 +24,10 @@ final class FailureLog {
       if (Long.bitCount(repeated) != 1) {
         return;
       }
-      if (failure instanceof Error) {
-        LOGGER.error("{} failed {} times and will be tried again", name, repeated, failure);
-      } else {
+      if (failure instanceof DatabaseException) {
         LOGGER.warn("{} failed {} times and will be tried again: {}", name, repeated, reason);
+      } else { // A defect cannot be found without its stack.
+        LOGGER.error("{} failed {} times and will be tried again", name, repeated, failure);
       }
     } catch (Throwable outOfMemory) {
       last = ""; // The failure is counted, and the next one is logged.
