@@ -115,13 +115,13 @@ final class PostgresObjects {
     if (cursor.take("ALTER", "TABLE")) {
       StorageProperties properties = new StorageProperties(sql);
       mentions.addAll(properties.columns());
-      return properties.areAllActions() ? unusedProperty() : null;
+      return properties.areAllActions() ? unusedProperty("ALTER TABLE") : null;
     }
     if (cursor.take("ALTER", "VIEW")) {
       refuseDefaultOfView();
       cursor.reset(0);
     }
-    if (cursor.take("ALTER", "SEQUENCE") || cursor.take("ALTER", "INDEX")) {
+    if (cursor.takeAny("ALTER SEQUENCE", "ALTER INDEX") instanceof String title) {
       String name = cursor.writtenName();
       if (cursor.take("ALTER", "COLUMN")) {
         if (cursor.seesInteger()) {
@@ -131,7 +131,7 @@ final class PostgresObjects {
                   Identifiers.folded(name),
                   Long.toString(cursor.integer())));
         }
-        return unusedProperty();
+        return unusedProperty(title);
       }
       return cursor.takeAny(
                   "SET LOGGED",
@@ -142,7 +142,7 @@ final class PostgresObjects {
                   "RESET (")
               == null
           ? null
-          : unusedProperty();
+          : unusedProperty(title);
     }
     if (OwnerParser.parse(cursor) instanceof Statement ownership) {
       return ownership;
@@ -206,11 +206,9 @@ final class PostgresObjects {
     }
     boolean conditional = cursor.takeAny("IF EXISTS", "IF NOT EXISTS") != null;
     String name = cursor.writtenName();
-    if (kind.equals("EXTENSION") || kind.equals("LANGUAGE")) {
-      if (!verb.equals("CREATE")
-          || BUILT_IN.contains(name.replace("\"", "").toLowerCase(Locale.ROOT))) {
-        return noEffect(title, name + " is built in");
-      }
+    if ((kind.equals("EXTENSION") || kind.equals("LANGUAGE"))
+        && BUILT_IN.contains(name.replace("\"", "").toLowerCase(Locale.ROOT))) {
+      return noEffect(title, name + " is built in");
     } else if (kind.equals("FOREIGN DATA WRAPPER")
         && name.equals("jdbc")
         && (cursor.atEnd() || cursor.sees(";") || cursor.sees("OWNER", "TO"))) {
@@ -279,8 +277,8 @@ final class PostgresObjects {
     return ofDomain;
   }
 
-  private Statement unusedProperty() {
-    return noEffect("ALTER", "nothing here depends on that property");
+  private Statement unusedProperty(String title) {
+    return noEffect(title, "nothing here depends on that property");
   }
 
   private Statement noEffect(String title, String reason) {

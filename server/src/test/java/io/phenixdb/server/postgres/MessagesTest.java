@@ -313,6 +313,30 @@ class MessagesTest {
     }
   }
 
+  @ParameterizedTest
+  @CsvSource({
+    "RESET ROLE, RESET",
+    "RESET SESSION AUTHORIZATION, RESET",
+    "RESET search_path, RESET",
+    "SET lock_timeout TO DEFAULT, SET",
+    "START TRANSACTION READ ONLY, START TRANSACTION",
+    "BEGIN TRANSACTION, BEGIN",
+    "DISCARD PLANS, DISCARD PLANS",
+    "DISCARD SEQUENCES, DISCARD SEQUENCES",
+    "DISCARD TEMPORARY, DISCARD TEMP",
+    "ALTER TABLE t ALTER id SET STORAGE PLAIN, ALTER TABLE"
+  })
+  void aCommandTagIsThatOfPostgres(String sql, String tag) throws IOException {
+    try (WireClient client = client()) {
+      assertEquals(
+          List.of(List.of(tag)),
+          client.query(sql).stream()
+              .filter(message -> message.type() == 'C')
+              .map(WireClient.Message::strings)
+              .toList());
+    }
+  }
+
   @Test
   void discardAllRunsBeforeALateSync() throws IOException {
     try (WireClient client = client()) {

@@ -9,6 +9,8 @@ import io.phenixdb.planner.catalog.builtin.Parameters;
 import io.phenixdb.planner.syntax.Trees;
 import io.phenixdb.planner.syntax.error.StatementErrors;
 import io.phenixdb.storage.column.type.DataType;
+import io.phenixdb.storage.column.type.TypeKind;
+import io.phenixdb.storage.error.SqlState;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -56,12 +58,37 @@ record PartAssignments(ExpressionBinder binder, Scope scope, SqlNode place) {
           position(slice.get(1)),
           binder.casts().assigned(value, type, scope));
     }
+    checkSubscripts(type, rest);
     RexNode subscript = type.component() == null ? binder.bind(step, scope) : position(step);
     RexNode element =
         rest.isEmpty() && type.component() == null
             ? binder.bind(value, scope)
             : changed(binder.call("ITEM", place, old, subscript), rest, value);
     return binder.call("ARRAY_SET", place, old, subscript, element);
+  }
+
+  /** Checks that a type takes a subscript, and that its elements take the next one. */
+  private void checkSubscripts(DataType type, List<SqlNode> rest) {
+    if (!takesSubscript(type)) {
+      throw StatementErrors.at(
+          place, SqlState.DATATYPE_MISMATCH, "cannot subscript type " + type, null);
+    }
+    if (type.component() instanceof DataType element
+        && !takesSubscript(element)
+        && !rest.isEmpty()
+        && PartAssignment.fieldOf(rest.getFirst()) == null) {
+      throw StatementErrors.unsupported(
+          place,
+          "an element can be set only within the dimensions of an array's type",
+          "declare each dimension, as in INT[][]");
+    }
+  }
+
+  private static boolean takesSubscript(DataType type) {
+    return type.component() != null
+        || type.kind() == TypeKind.JSON
+        || type.equals(DataType.POINT)
+        || type.equals(DataType.HSTORE);
   }
 
   /** Beside a slice, a subscript n stands for 1:n. The new elements may have any dimensions. */

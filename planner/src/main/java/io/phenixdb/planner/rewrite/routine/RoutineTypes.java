@@ -6,6 +6,7 @@ import io.phenixdb.parser.routine.TypeReference;
 import io.phenixdb.parser.tree.Selects;
 import io.phenixdb.planner.catalog.context.PlanningContext;
 import io.phenixdb.planner.catalog.system.PostgresType;
+import io.phenixdb.planner.catalog.system.SystemTableDefinitions;
 import io.phenixdb.planner.logical.lookup.CatalogNames;
 import io.phenixdb.planner.rewrite.spi.QueryPlanning;
 import io.phenixdb.planner.syntax.DomainValue;
@@ -146,12 +147,18 @@ public record RoutineTypes(PlanningContext context, QueryPlanning queries) {
   }
 
   private DeclaredType.Row requiredRow(List<String> names) {
-    DeclaredType.Row row = row(names);
-    if (row == null) {
-      throw new DatabaseException(
-          SqlState.UNDEFINED_TABLE, "relation \"" + String.join(".", names) + "\" does not exist");
+    if (row(names) instanceof DeclaredType.Row row) {
+      return row;
     }
-    return row;
+    String name = String.join(".", names);
+    String schema =
+        names.size() == 1 ? SystemTableDefinitions.PG_CATALOG : names.get(names.size() - 2);
+    throw SystemTableDefinitions.find(schema, names.getLast()) == null
+        ? new DatabaseException(
+            SqlState.UNDEFINED_TABLE, "relation \"" + name + "\" does not exist")
+        : new DatabaseException(
+            SqlState.FEATURE_NOT_SUPPORTED,
+            "a type cannot be taken from the system table " + name + "; name the type, or record");
   }
 
   private DeclaredType.@Nullable Row row(List<String> names) {

@@ -192,7 +192,7 @@ final class ProtocolStatements {
   }
 
   /** A cursor at the last word of a valid DEALLOCATE or DISCARD, which names what it applies to. */
-  private static TokenCursor target(PreparedStatement statement) {
+  static TokenCursor target(PreparedStatement statement) {
     TokenCursor cursor = new TokenCursor(statement.sql());
     int last = cursor.mark();
     while (cursor.seesAnyName()) {

@@ -5,6 +5,7 @@ import io.phenixdb.executor.session.PreparedStatement;
 import io.phenixdb.executor.session.Result;
 import io.phenixdb.executor.session.transaction.CursorStatement;
 import io.phenixdb.executor.session.transaction.RequestRules;
+import io.phenixdb.parser.text.TokenCursor;
 import io.phenixdb.planner.plan.command.PlannedStatement.ResultColumn;
 import io.phenixdb.planner.plan.command.StatementTag;
 import io.phenixdb.server.postgres.message.ServerOutput;
@@ -131,11 +132,25 @@ final class StatementRunner {
     ResultWriter.describe(out, columns, formats, rules.catalog().get());
   }
 
-  /** Connection poolers watch for the tags DISCARD ALL and DEALLOCATE ALL. */
+  /**
+   * The tag of a statement whose spelling decides it. Connection poolers watch for DISCARD ALL and
+   * DEALLOCATE ALL.
+   */
   private static String named(Portal portal, String tag) {
-    return ProtocolStatements.forgetsAll(Objects.requireNonNull(portal.prepared().statement()))
-        ? tag + " ALL"
-        : tag;
+    PreparedStatement statement = Objects.requireNonNull(portal.prepared().statement());
+    return switch (tag) {
+      case StatementTag.BEGIN ->
+          new TokenCursor(statement.sql()).sees("START") ? "START TRANSACTION" : tag;
+      case StatementTag.SET, StatementTag.RESET ->
+          new TokenCursor(statement.sql()).sees("RESET") ? StatementTag.RESET : StatementTag.SET;
+      case StatementTag.DISCARD ->
+          tag
+              + " "
+              + Objects.requireNonNullElse(
+                  ProtocolStatements.target(statement).takeAny("ALL", "PLANS", "SEQUENCES"),
+                  "TEMP");
+      default -> ProtocolStatements.forgetsAll(statement) ? tag + " ALL" : tag;
+    };
   }
 
   private static String told(String tag, long rows) {

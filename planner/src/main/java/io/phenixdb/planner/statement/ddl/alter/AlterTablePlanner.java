@@ -176,7 +176,10 @@ public record AlterTablePlanner(DdlScope scope) {
       if (inherited) {
         throw StatementErrors.at(
             action,
-            SqlState.INVALID_TABLE_DEFINITION,
+            // PostgreSQL can switch a trigger without those of the partitions.
+            action instanceof NamedAction
+                ? SqlState.FEATURE_NOT_SUPPORTED
+                : SqlState.INVALID_TABLE_DEFINITION,
             "this changes the partitions of " + table.name() + " too",
             "remove ONLY");
       }
