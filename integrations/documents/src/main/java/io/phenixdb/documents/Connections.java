@@ -18,18 +18,11 @@ public interface Connections {
     void run(Connection connection) throws SQLException;
   }
 
-  /**
-   * The connections of a data source, in a program that may lack Spring. Only Spring can tell
-   * whether a connection of its proxy is in a transaction.
-   */
+  /** The connections of a data source. Those of Spring's proxy join its transactions. */
   static Connections of(DataSource source) {
-    for (Class<?> type = source.getClass(); type != null; type = type.getSuperclass()) {
-      if (type.getName()
-          .equals("org.springframework.jdbc.datasource.TransactionAwareDataSourceProxy")) {
-        return new SpringConnections(source);
-      }
-    }
-    return new SourceConnections(source);
+    return SpringConnections.isProxy(source)
+        ? new SpringConnections(source)
+        : new SourceConnections(source);
   }
 
   <T> T read(Work<T> work) throws SQLException;

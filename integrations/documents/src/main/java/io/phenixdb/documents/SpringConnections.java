@@ -1,28 +1,48 @@
 package io.phenixdb.documents;
 
+import java.lang.reflect.Method;
 import java.sql.Connection;
 import java.sql.SQLException;
-import java.util.Objects;
 import javax.sql.DataSource;
-import org.springframework.jdbc.datasource.DataSourceUtils;
-import org.springframework.jdbc.datasource.TransactionAwareDataSourceProxy;
-import org.springframework.transaction.support.TransactionSynchronizationManager;
 
 /**
- * Joins the thread's Spring transaction on a data source, if there is one. Only this class needs
- * {@code spring-jdbc}. Thread-safe.
+ * The connections of Spring's {@code TransactionAwareDataSourceProxy}, which join the thread's
+ * transaction if there is one. Only Spring can tell that. It is asked by reflection, because
+ * programs that use LangChain4j may lack it. Thread-safe.
  */
-public final class SpringConnections implements Connections {
-  private final DataSource source;
-  private final Connections own;
+final class SpringConnections implements Connections {
+  private static final String PROXY =
+      "org.springframework.jdbc.datasource.TransactionAwareDataSourceProxy";
+  private static final String TRANSACTIONS =
+      "org.springframework.transaction.support.TransactionSynchronizationManager";
 
-  public SpringConnections(DataSource given) {
-    // Transaction managers bind their connection to the proxy's target.
-    this.source =
-        given instanceof TransactionAwareDataSourceProxy proxy
-            ? Objects.requireNonNull(proxy.getTargetDataSource())
-            : given;
-    this.own = new SourceConnections(source);
+  private final DataSource proxy;
+  private final DataSource target;
+  private final Connections own;
+  private final Method isActive;
+  private final Method isBound;
+
+  SpringConnections(DataSource proxy) {
+    this.proxy = proxy;
+    try {
+      Class<?> type = proxy.getClass();
+      Class<?> transactions = Class.forName(TRANSACTIONS, true, type.getClassLoader());
+      this.target = (DataSource) type.getMethod("getTargetDataSource").invoke(proxy);
+      this.isActive = transactions.getMethod("isActualTransactionActive");
+      this.isBound = transactions.getMethod("hasResource", Object.class);
+    } catch (ReflectiveOperationException e) {
+      throw unsupported(e);
+    }
+    this.own = new SourceConnections(target);
+  }
+
+  static boolean isProxy(DataSource source) {
+    for (Class<?> type = source.getClass(); type != null; type = type.getSuperclass()) {
+      if (type.getName().equals(PROXY)) {
+        return true;
+      }
+    }
+    return false;
   }
 
   @Override
@@ -30,11 +50,8 @@ public final class SpringConnections implements Connections {
     if (!inTransaction()) {
       return own.read(work);
     }
-    Connection connection = DataSourceUtils.doGetConnection(source);
-    try {
+    try (Connection connection = proxy.getConnection()) {
       return work.run(connection);
-    } finally {
-      DataSourceUtils.doReleaseConnection(connection, source);
     }
   }
 
@@ -50,8 +67,16 @@ public final class SpringConnections implements Connections {
     }
   }
 
+  /** Transaction managers bind their connection to the proxy's target. */
   private boolean inTransaction() {
-    return TransactionSynchronizationManager.isActualTransactionActive()
-        && TransactionSynchronizationManager.hasResource(source);
+    try {
+      return (Boolean) isActive.invoke(null) && (Boolean) isBound.invoke(null, target);
+    } catch (ReflectiveOperationException e) {
+      throw unsupported(e);
+    }
+  }
+
+  private static LinkageError unsupported(ReflectiveOperationException cause) {
+    return new LinkageError("this version of Spring is not supported", cause);
   }
 }

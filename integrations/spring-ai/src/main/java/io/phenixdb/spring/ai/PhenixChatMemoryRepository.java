@@ -1,7 +1,6 @@
 package io.phenixdb.spring.ai;
 
 import io.phenixdb.documents.ConversationTable;
-import io.phenixdb.documents.SpringConnections;
 import io.phenixdb.documents.StoredMessage;
 import java.util.List;
 import javax.sql.DataSource;
@@ -28,7 +27,8 @@ public final class PhenixChatMemoryRepository implements ChatMemoryRepository {
 
   /** A repository in a table, which is created when it is missing. */
   public static PhenixChatMemoryRepository open(DataSource source, String table) {
-    ConversationTable conversations = new ConversationTable(new SpringConnections(source), table);
+    ConversationTable conversations =
+        new ConversationTable(DatabaseWork.connections(source), table);
     return DatabaseWork.run(() -> {
       conversations.create();
       return new PhenixChatMemoryRepository(conversations);

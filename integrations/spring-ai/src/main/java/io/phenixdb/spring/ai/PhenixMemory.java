@@ -1,7 +1,6 @@
 package io.phenixdb.spring.ai;
 
 import io.phenixdb.documents.MemoryTable;
-import io.phenixdb.documents.SpringConnections;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -37,7 +36,7 @@ public final class PhenixMemory implements VectorStoreRetriever {
   /** The notes of a user in the memory of a name, which is created when it is missing. */
   public static PhenixMemory open(
       DataSource source, String name, EmbeddingModel model, String user) {
-    MemoryTable table = new MemoryTable(new SpringConnections(source), name, user);
+    MemoryTable table = new MemoryTable(DatabaseWork.connections(source), name, user);
     return DatabaseWork.run(() -> {
       table.create(model.dimensions());
       return new PhenixMemory(table, model);

@@ -4,7 +4,6 @@ import io.phenixdb.documents.DocumentTable;
 import io.phenixdb.documents.FoundDocument;
 import io.phenixdb.documents.GraphExpansion;
 import io.phenixdb.documents.MetadataFilter;
-import io.phenixdb.documents.SpringConnections;
 import io.phenixdb.documents.StoredDocument;
 import java.sql.SQLException;
 import java.util.ArrayList;
@@ -46,7 +45,7 @@ public final class PhenixVectorStore extends AbstractObservationVectorStore {
     this.table = builder.table;
     String language = builder.language;
     this.hybrid = language != null;
-    this.documents = new DocumentTable(new SpringConnections(builder.source), table);
+    this.documents = new DocumentTable(DatabaseWork.connections(builder.source), table);
     DatabaseWork.run(() -> {
       documents.create(embeddingModel.dimensions());
       if (language != null) {
