@@ -406,7 +406,7 @@ public final class RpiIndex implements VectorIndex {
       editor.mergeUnderfull();
       publish(0, NO_SLOTS);
     }
-    if (state.fresh().live() == store.size()) {
+    if (allAreFresh()) {
       return null; // There is nothing to make a tree of.
     }
     if (isComplete() && filling) {
@@ -418,6 +418,16 @@ public final class RpiIndex implements VectorIndex {
             || damaged
             || (retrainingDue && isComplete());
     return due ? rebuilding() : null;
+  }
+
+  /** The lock waits for an insertion, whose rows are in the store before they count as fresh. */
+  private boolean allAreFresh() {
+    writeLock.lock();
+    try {
+      return state.fresh().live() == store.size();
+    } finally {
+      writeLock.unlock();
+    }
   }
 
   private boolean isComplete() {
