@@ -15,14 +15,17 @@ public final class SubqueryPlans {
   /** The plans of subqueries in the expressions of one operator. */
   public static List<PhysicalPlan> of(PhysicalPlan plan) {
     SubqueryPlans plans = new SubqueryPlans();
-    expressions(plan).forEach(plans::visit);
+    computed(plan).forEach(plans::visit);
     return plans.found;
   }
 
-  /** As {@link #expressions}, with the checks and the ON CONFLICT clause of a modification. */
+  /**
+   * The expressions of one operator, with the checks and the ON CONFLICT clause of a modification.
+   * The constants of VALUES are left out.
+   */
   public static Stream<@Nullable Expression> withRules(PhysicalPlan plan) {
     if (!(plan instanceof ModifyPlan.OfTable change)) {
-      return expressions(plan);
+      return computed(plan);
     }
     List<@Nullable Expression> rules = new ArrayList<>();
     change.checks().forEach(check -> rules.add(check.condition()));
@@ -34,6 +37,22 @@ public final class SubqueryPlans {
       rules.add(conflict.reachable());
     }
     return Stream.concat(expressions(plan), rules.stream());
+  }
+
+  /** A plan is searched many times, and the VALUES of a dump have thousands of constants. */
+  private static Stream<@Nullable Expression> computed(PhysicalPlan plan) {
+    if (!(plan instanceof PhysicalPlan.Values values)) {
+      return expressions(plan);
+    }
+    List<@Nullable Expression> computed = new ArrayList<>();
+    for (List<Expression> row : values.rows()) {
+      for (Expression value : row) {
+        if (!(value instanceof Expression.Constant)) {
+          computed.add(value);
+        }
+      }
+    }
+    return computed.stream();
   }
 
   /** All expressions of one operator; null for those that it may have and has not. */

@@ -200,9 +200,13 @@ final class InsertPlanner {
   private @Nullable PhysicalPlan rows(SqlCall rows) {
     ScalarList scalars = new ScalarList(scope);
     List<List<Integer>> slots = new ArrayList<>();
+    int checkedWidth = -1;
     for (SqlNode row : rows.getOperandList()) {
       List<SqlNode> items = DefaultFlags.items(row);
-      checkCount(items.size(), row);
+      if (items.size() != checkedWidth) {
+        checkCount(items.size(), row);
+        checkedWidth = items.size();
+      }
       noteSources(items);
       List<Integer> rowSlots = new ArrayList<>();
       for (int i = 0; i < columns.size(); i++) {
