@@ -12,11 +12,25 @@ import io.phenixdb.storage.column.type.DataType;
 import io.phenixdb.storage.column.type.RowType;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
+import java.util.IdentityHashMap;
 import java.util.List;
+import java.util.Map;
 
 /** Declares variables and gives them values. Confined to one call. */
-record Assignments(Statements statements) {
+final class Assignments {
   private static final int MAX_SUBSCRIPT = 1 << 24;
+
+  private final Statements statements;
+
+  /** What the assignments that have run assign to, so that a loop looks each name up once. */
+  private final Map<Step.Assign, Found> targets = new IdentityHashMap<>(2);
+
+  /** The variable that a name means in a scope. */
+  private record Found(Scope scope, Variable variable) {}
+
+  Assignments(Statements statements) {
+    this.statements = statements;
+  }
 
   void declare(Block.Declaration declaration, Scope scope) {
     switch (declaration) {
@@ -73,7 +87,7 @@ record Assignments(Statements statements) {
   }
 
   void assign(Step.Assign assign, Scope scope) {
-    Variable target = scope.require(assign.target().names());
+    Variable target = target(assign, scope);
     if (assign.element() instanceof Step.Element element
         && target instanceof Variable.Scalar array
         && array.type().type().component() instanceof DataType component) {
@@ -83,6 +97,19 @@ record Assignments(Statements statements) {
     } else {
       assign(target, assign.value(), scope);
     }
+  }
+
+  private Variable target(Step.Assign assign, Scope scope) {
+    if (targets.get(assign) instanceof Found found && found.scope() == scope) {
+      return found.variable();
+    }
+    List<String> names = assign.target().names();
+    Variable variable = scope.require(names);
+    // A record gets new fields when its type changes, so they are looked up each time.
+    if (names.size() == 1) {
+      targets.put(assign, new Found(scope, variable));
+    }
+    return variable;
   }
 
   private void assign(Variable target, Sql value, Scope scope) {
