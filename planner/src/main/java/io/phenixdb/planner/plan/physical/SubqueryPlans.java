@@ -21,7 +21,7 @@ public final class SubqueryPlans {
 
   /**
    * The expressions of one operator, with the checks and the ON CONFLICT clause of a modification.
-   * The constants of VALUES are left out.
+   * The literals of VALUES, which are constants or casts of them, are left out.
    */
   public static Stream<@Nullable Expression> withRules(PhysicalPlan plan) {
     if (!(plan instanceof ModifyPlan.OfTable change)) {
@@ -39,7 +39,7 @@ public final class SubqueryPlans {
     return Stream.concat(expressions(plan), rules.stream());
   }
 
-  /** A plan is searched many times, and the VALUES of a dump have thousands of constants. */
+  /** A plan is searched many times, and the VALUES of a dump have thousands of literals. */
   private static Stream<@Nullable Expression> computed(PhysicalPlan plan) {
     if (!(plan instanceof PhysicalPlan.Values values)) {
       return expressions(plan);
@@ -47,7 +47,8 @@ public final class SubqueryPlans {
     List<@Nullable Expression> computed = new ArrayList<>();
     for (List<Expression> row : values.rows()) {
       for (Expression value : row) {
-        if (!(value instanceof Expression.Constant)) {
+        if (!((value instanceof Expression.Cast cast ? cast.operand() : value)
+            instanceof Expression.Constant)) {
           computed.add(value);
         }
       }
