@@ -37,11 +37,12 @@ class FeedbackTest {
       }
       both.forEach(session -> run(session, "COMMIT"));
       assertEquals(List.of(List.of(8L)), rows(first, "SELECT count(*) FROM note_feedback"));
-      // Both have stored the vector, and the question still counts once.
+      // Both have stored the vector, and the question still counts once: 1 for the rank, 5 for the
+      // answer, and 1.3 for the other row that answers it.
       String shares =
           "SELECT DISTINCT CAST(round(CAST(HYBRID_RANK(embedding <=> '[1, 1]', K => 0,"
               + " STRENGTH => 0) AS numeric)) AS bigint) FROM note";
-      assertEquals(List.of(List.of(6L)), rows(first, shares));
+      assertEquals(List.of(List.of(7L)), rows(first, shares));
     }
   }
 

@@ -36,7 +36,7 @@ final class FeedbackRanks implements Scenario {
           row + (embedded ? "'[" + vector + "]')" : "NULL)"),
           row + (embedded ? "'{" + vector + "}')" : "NULL)"));
     }
-    for (int i = draw.number(0, 20); i > 0; i--) {
+    for (int i = draw.number(0, 45); i > 0; i--) {
       reinforce(trial, draw.number(1, count), draw);
     }
     trial.change("DELETE FROM note WHERE id = " + draw.number(1, 20));
@@ -58,10 +58,11 @@ final class FeedbackRanks implements Scenario {
           "CALL reinforce_row('note', %s, %s, %s)".formatted(id, amount, time), plain + ")");
     } else {
       String vector = draw.of(VECTORS);
+      String question = draw.of("p", "q", "q") + VECTORS.indexOf(vector);
       trial.define(
-          "CALL reinforce_answer('note', %s, 'q%s', '[%2$s]', %s, %s)"
-              .formatted(id, vector, amount, time),
-          plain + ", 'q%s', '{%1$s}')".formatted(vector));
+          "CALL reinforce_answer('note', %s, '%s', '[%s]', %s, %s)"
+              .formatted(id, question, vector, amount, time),
+          plain + ", '%s', '{%s}')".formatted(question, vector));
     }
   }
 
@@ -82,9 +83,23 @@ final class FeedbackRanks implements Scenario {
             .formatted(String.join(", ", arguments), where),
         """
         WITH kept AS (SELECT *, %s AS near FROM note WHERE %s),
-        parts (id, part) AS (
+        ranked (id, part) AS (
           SELECT id, 1::float8 / (6 + (SELECT count(*) FROM kept WHERE stars > k.stars)) FROM kept k WHERE stars > 0
-          UNION ALL SELECT id, 1::float8 / (6 + (SELECT count(*) FROM kept WHERE near > k.near)) FROM kept k WHERE e IS NOT NULL
+          UNION ALL SELECT id, 1::float8 / (6 + (SELECT count(*) FROM kept WHERE near > k.near)) FROM kept k WHERE e IS NOT NULL),
+        pairs AS (
+          SELECT id, question, coalesce((SELECT (3 * sum(part)) ^ 2 FROM ranked WHERE id = f.id), 0) AS share
+          FROM note_feedback f WHERE question IS NOT NULL AND id IN (SELECT id FROM kept)
+          GROUP BY id, question HAVING sum(amount) > 0),
+        asked AS (
+          SELECT question, count(*)::float8 AS size FROM pairs
+          GROUP BY question ORDER BY round(sum(share) * 1e9) DESC, question LIMIT 5),
+        related AS (
+          SELECT p.id, sum(other.share / size ^ 0.75) AS given
+          FROM pairs p JOIN asked USING (question) JOIN pairs other USING (question)
+          WHERE other.id <> p.id GROUP BY p.id),
+        parts (id, part) AS (
+          SELECT * FROM ranked
+          UNION ALL SELECT id, %3$s::float8 / 6 * 0.4 * given / (0.3 + (SELECT max(given) FROM related)) FROM related
           UNION ALL SELECT id, %s::float8 / 6 * (2 * max(cosine) - 1) ^ 2 * greatest(-1, least(1, sum(amount)))
             FROM (SELECT *, %s AS cosine FROM note_feedback) f
             WHERE cosine > 0.5 AND id IN (SELECT id FROM kept) GROUP BY id, question),

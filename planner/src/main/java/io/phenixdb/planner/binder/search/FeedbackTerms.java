@@ -53,6 +53,9 @@ final class FeedbackTerms {
   /** The cosine distance at which an earlier question stops counting. */
   private static final BigDecimal FARTHEST_QUESTION = new BigDecimal("0.5");
 
+  /** The earlier questions that count because hits have answered them. */
+  private static final int SUPPORTED_QUESTIONS = 5;
+
   private static final int SECONDS_A_DAY = 86_400;
 
   private final FeedbackTable feedback;
@@ -116,20 +119,22 @@ final class FeedbackTerms {
     return ordinal < 0 ? null : subject.columns().get(ordinal);
   }
 
+  /** Whether the call asks a question, in words or as a vector. */
+  boolean hasQuestion() {
+    return text != null || vector != null;
+  }
+
   /**
    * A query without items over the earlier questions {@code a} that resemble this one: the key of a
-   * row, {@code $question}, and {@code $vote} from -1 to 1. Null if the call asks no question.
+   * row, {@code $question}, and {@code $vote} from -1 to 1. The call must have a question.
    */
-  @Nullable SelectBuilder answers() {
+  SelectBuilder answers() {
     List<SqlNode> searches = new ArrayList<>();
     if (vector != null) {
       searches.add(byMeaning(vector));
     }
     if (text != null) {
       searches.add(byWords(cast(text, DataType.VARCHAR)));
-    }
-    if (searches.isEmpty()) {
-      return null;
     }
     List<SqlNode> pair = new ArrayList<>(columns("n", keys));
     pair.add(name("n", "$question"));
@@ -154,6 +159,64 @@ final class FeedbackTerms {
             .groupBy(pair)
             .build();
     return select().from(votes, "a");
+  }
+
+  /**
+   * The answers to the earlier questions that some hits have answered, however those were worded:
+   * the key of a row, {@code $question} and its {@code $support}.
+   *
+   * @param hits the keys of rows with their {@code $share}. The shares of a question's answers add
+   *     up to its support.
+   */
+  SqlNode answersBeside(SqlNode hits) {
+    List<SqlNode> pair = new ArrayList<>(names(keys));
+    pair.add(name("$question"));
+    SqlNode answered =
+        select(columns("h", keys))
+            .item(name("e", "question"), "$question")
+            .item(name("e", "amount"), "$amount")
+            .item(name("h", "$share"), "$support")
+            .from(hits, "h")
+            .join(
+                as(name(feedback.table().name()), "e"),
+                Trees.and(isAbout("h"), isNotNull(name("e", "question"))))
+            .build();
+    SqlNode supported =
+        select(name("$question"))
+            .item(call("sum", name("$support")), "$support")
+            .from(confirmed(answered, pair), "c")
+            .groupBy(List.of(name("$question")))
+            .build();
+    // Rounding keeps the order of the additions from deciding a tie.
+    SqlNode rounded = call("round", times(name("$support"), number(1_000_000_000)));
+    SqlNode best =
+        new SqlOrderBy(
+            hits.getParserPosition(),
+            select(Trees.star()).from(supported, "s").build(),
+            Trees.list(List.of(apply(SqlStdOperatorTable.DESC, rounded), name("$question"))),
+            null,
+            number(SUPPORTED_QUESTIONS));
+    SelectBuilder all =
+        select(name("q", "$support"))
+            .item(name("e", "amount"), "$amount")
+            .from(best, "q")
+            .join(
+                as(name(feedback.table().name()), "e"),
+                equal(name("e", "question"), name("q", "$question")));
+    return confirmed(
+        earlier(all).items(columns("$f", List.of("$amount", "$support"))).build(), pair);
+  }
+
+  /** The pairs of a row and a question whose amounts have a positive sum, with their support. */
+  private static SqlNode confirmed(SqlNode feedback, List<SqlNode> pair) {
+    SqlNode sums =
+        select(pair)
+            .item(call("max", name("$support")), "$support")
+            .item(call("sum", name("$amount")), "$verdict")
+            .from(feedback, "f")
+            .groupBy(pair)
+            .build();
+    return select(Trees.star()).from(sums, "v").where(greater(name("$verdict"), number(0))).build();
   }
 
   private SqlNode byMeaning(SqlNode question) {
@@ -205,11 +268,15 @@ final class FeedbackTerms {
 
   /** The feedback on the ranked rows. Its columns get names that cannot hide the query's own. */
   private SelectBuilder earlier() {
-    SelectBuilder renamed =
-        select(aliased(columns("e", feedback.keys()), numbered("$subject", keys.size())))
-            .item(name("e", "question"), "$asked")
-            .item(name("e", "words"), "$words")
-            .from(name(feedback.table().name()), "e");
+    return earlier(select().from(name(feedback.table().name()), "e"));
+  }
+
+  /** A part of {@link #earlier()}, from a query that calls the feedback table {@code e}. */
+  private SelectBuilder earlier(SelectBuilder renamed) {
+    renamed
+        .items(aliased(columns("e", feedback.keys()), numbered("$subject", keys.size())))
+        .item(name("e", "question"), "$asked")
+        .item(name("e", "words"), "$words");
     if (feedback.embedding() != null) {
       SqlNode embedding = name("e", "embedding");
       renamed.item(embedding, "$embedding").item(isNull(embedding), "$lacks_vector");

@@ -173,6 +173,16 @@ final class FusedRanks {
     return divided(leastWeight(), plus(k(), candidates));
   }
 
+  /** The score of a row that is the first of every ranking. */
+  SqlNode greatestScore() {
+    SqlNode total =
+        weights.stream()
+            .map(each -> cast(each, DataType.DOUBLE))
+            .reduce(Trees::plus)
+            .orElse(number(rankings().size()));
+    return divided(total, plus(k(), number(1)));
+  }
+
   /** The arguments that weigh feedback, without the literal 0. */
   List<SqlNode> weightsOfTerms() {
     return Stream.of("ANSWERS", "STRENGTH")

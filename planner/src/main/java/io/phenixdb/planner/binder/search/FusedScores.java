@@ -32,8 +32,9 @@ import org.jspecify.annotations.Nullable;
  * Confined to one call.
  *
  * <pre>{@code
- * SELECT key, sum + strength(key) FROM (
- *   SELECT key, SUM(part) AS sum FROM (rankings UNION ALL answers to similar questions) GROUP BY key)
+ * SELECT key, sum + related + strength(key) FROM (
+ *   SELECT key, SUM(part) AS sum, ... AS related
+ *   FROM (rankings UNION ALL answers to similar questions UNION ALL related rows) GROUP BY key)
  * }</pre>
  */
 final class FusedScores {
@@ -47,11 +48,20 @@ final class FusedScores {
   private final @Nullable FeedbackTerms feedback;
   private final List<SqlNode> keys;
 
+  /** Null unless answers to earlier questions count. */
+  private final @Nullable RelatedRows related;
+
   FusedScores(FusedRanks ranks, FusedRanks.Rows rows, @Nullable FeedbackTerms feedback) {
     this.ranks = ranks;
     this.rows = rows;
     this.feedback = feedback;
     this.keys = names(numbered("$key", rows.keys().size()));
+    this.related =
+        feedback != null
+                && feedback.hasQuestion()
+                && ranks.weightOfTerm("ANSWERS", DEFAULT_ANSWERS) instanceof SqlNode weight
+            ? new RelatedRows(ranks, rows, feedback, weight)
+            : null;
   }
 
   /** The columns {@code $key0}, {@code $key1}, ..., {@code $rank} and {@code $explanation}. */
@@ -62,7 +72,15 @@ final class FusedScores {
     kept.add("$sum");
     kept.addAll(ranks.hasTail() ? List.of("$tail") : List.of());
     kept.addAll(explained ? List.of("$rankings", "$answers") : List.of());
-    SelectBuilder found = select(names(kept)).from(sums(explained), "g").where(name("$found"));
+    SelectBuilder scaled =
+        select(names(kept))
+            .item(
+                related == null ? nullOf(DataType.DOUBLE) : related.term(name("$given")),
+                "$related")
+            .from(sums(explained), "s")
+            .where(name("$found"));
+    kept.add("$related");
+    SelectBuilder found = select(names(kept)).from(scaled.build(), "g");
     SqlNode strength = none;
     if (feedback != null && weight != null) {
       strength = times(weight, feedback.joinStrength(found.groupBy(names(kept)), "g"));
@@ -73,12 +91,14 @@ final class FusedScores {
     }
     SqlNode terms = found.item(strength, "$strength").build();
     // Feedback puts no candidate behind the tail, which would break the pages of a result.
-    SqlNode sum = plus(name("$sum"), name("$strength"));
+    SqlNode parts =
+        call("coalesce", plus(name("$sum"), name("$related")), name("$sum"), name("$related"));
+    SqlNode sum = plus(parts, name("$strength"));
     SqlNode score =
         ranks.score(
             feedback == null
                 ? sum
-                : when(isNotNull(name("$sum")), call("greatest", sum, ranks.leastScore()), null),
+                : when(isNotNull(parts), call("greatest", sum, ranks.leastScore()), null),
             name("$tail"));
     SelectBuilder scores = select(keys).item(score, "$rank").from(terms, "t");
     if (explained) {
@@ -89,8 +109,10 @@ final class FusedScores {
               name("$rankings"),
               text("answers"),
               name("$answers"),
+              text("related"),
+              call("coalesce", name("$related"), none),
               text("strength"),
-              when(isNotNull(name("$sum")), name("$strength"), none));
+              when(isNotNull(parts), name("$strength"), none));
       scores.item(explanation, "$explanation");
     }
     return scores.build();
@@ -106,6 +128,9 @@ final class FusedScores {
             .item(call("bool_or", finds), "$found")
             .from(unionAll(parts()), "p")
             .groupBy(keys);
+    if (related != null) {
+      sums.item(related.sum(call("sum", when(Trees.not(isAnswer), name("$part"), null))), "$given");
+    }
     if (ranks.hasTail()) {
       sums.item(call("max", name("$tail")), "$tail");
     }
@@ -126,23 +151,30 @@ final class FusedScores {
   }
 
   private List<SqlNode> parts() {
-    List<SqlNode> parts = new ArrayList<>();
+    List<SelectBuilder> parts = new ArrayList<>();
+    SqlNode noQuestion = nullOf(DataType.VARCHAR);
     for (int i = 0; i < ranks.rankings().size(); i++) {
       parts.add(
-          ranks
-              .candidates(i, rows)
-              .item(number(i), "$ranking")
-              .item(nullOf(DataType.VARCHAR), "$question")
-              .build());
+          ranks.candidates(i, rows).item(number(i), "$ranking").item(noQuestion, "$question"));
     }
-    SqlNode weight = ranks.weightOfTerm("ANSWERS", DEFAULT_ANSWERS);
-    if (weight != null && feedback != null && feedback.answers() instanceof SelectBuilder answers) {
-      answers.items(keys).item(times(weight, name("$vote")), "$part");
-      if (ranks.hasTail()) {
-        answers.item(nullOf(DataType.DOUBLE), "$tail");
+    if (related != null) {
+      SqlNode vote = times(related.weight(), name("$vote"));
+      parts.add(asPart(related.feedback().answers(), vote, name("$question")));
+      for (SelectBuilder part : parts) {
+        RelatedRows.COLUMNS.forEach(column -> part.item(nullOf(DataType.DOUBLE), column));
       }
-      parts.add(answers.item(number(-1), "$ranking").items(List.of(name("$question"))).build());
+      parts.add(
+          RelatedRows.addColumns(asPart(related.answers(), nullOf(DataType.DOUBLE), noQuestion)));
     }
-    return parts;
+    return parts.stream().<SqlNode>map(SelectBuilder::build).toList();
+  }
+
+  /** Gives a query of feedback the columns of a ranking. */
+  private SelectBuilder asPart(SelectBuilder query, SqlNode part, SqlNode question) {
+    query.items(keys).item(part, "$part");
+    if (ranks.hasTail()) {
+      query.item(nullOf(DataType.DOUBLE), "$tail");
+    }
+    return query.item(number(-1), "$ranking").item(question, "$question");
   }
 }
