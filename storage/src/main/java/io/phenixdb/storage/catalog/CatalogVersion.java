@@ -8,8 +8,10 @@ import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
@@ -54,6 +56,9 @@ public final class CatalogVersion implements Catalog {
 
   /** Computed on first use. */
   private @Nullable Boolean hasVectorExpressions;
+
+  /** The results of {@link #tenantColumn} for tables that exist, by their ids. */
+  private final Map<Long, Optional<ColumnDefinition>> tenantColumns = new ConcurrentHashMap<>();
 
   private final int migration;
 
@@ -338,6 +343,15 @@ public final class CatalogVersion implements Catalog {
   /** Whether an id is that of a {@link StaleTable}. */
   public boolean isStaleTable(long tableId) {
     return !tables.linked(Link.Kind.STALE_TABLE, tableId).isEmpty();
+  }
+
+  @Override
+  public @Nullable ColumnDefinition tenantColumn(long tableId) {
+    return table(tableId) instanceof TableDefinition table
+        ? tenantColumns
+            .computeIfAbsent(tableId, _ -> Optional.ofNullable(TenantColumns.of(table, this)))
+            .orElse(null)
+        : null;
   }
 
   /** The continuous aggregates that follow a table. */

@@ -61,7 +61,10 @@ final class IndexTextReader implements TextReader {
     TableReader table = source.reader(definition.tableId());
     RowFilter counts =
         filter == null ? table::visible : rowId -> filter.accepts(rowId) && table.visible(rowId);
-    TextMatches committed = index.best(query.query(), query.weights(), limit, counts);
+    TextMatches committed =
+        filter != null && filter.size() <= TextIndex.FEW_ROWS
+            ? index.bestAmong(query.query(), query.weights(), limit, counts, filter.toArray())
+            : index.best(query.query(), query.weights(), limit, counts);
     return withOwn(committed, query, limit, filter == null ? RowFilter.ALL : filter);
   }
 

@@ -98,8 +98,9 @@ final class TenantTexts {
   }
 
   private CorpusStatistics statistics(Counted counted) {
-    return new CorpusStatistics(
-        counted.rows().size(), counted.words(), index.countsAmong(counted.rows()));
+    RowIdSet rows = counted.rows();
+    long[] few = rows.size() <= TextIndex.FEW_ROWS ? rows.toArray() : null;
+    return new CorpusStatistics(rows.size(), counted.words(), index.countsAmong(rows, few));
   }
 
   private static List<Prefix> prefixes(Map<String, Rows> rows, QueryText.Tenants tenants) {

@@ -135,6 +135,14 @@ final class IndexSegment implements PartView {
     return lookup.document(rowId);
   }
 
+  long leastRowId() {
+    return lookup.least();
+  }
+
+  long greatestRowId() {
+    return lookup.greatest();
+  }
+
   @Override
   public byte[] lengths() {
     return lengths;

@@ -44,7 +44,7 @@ final class MaxScoreSearch {
 
   private MaxScoreSearch(List<String> words, QueryWeights weights) {
     this.words = words;
-    this.wordScores = WordScore.of(words, weights);
+    this.wordScores = WordScore.of(words, weights, Integer.MAX_VALUE);
     this.sparse = new SparseSearch(wordScores);
     this.cursors = new BlockCursor[words.size()];
     this.bounds = new double[words.size()];

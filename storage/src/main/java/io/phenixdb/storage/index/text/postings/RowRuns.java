@@ -137,6 +137,16 @@ record RowRuns(long[] rowIds, int[] documents, int count, int size) {
       this.order = runs.ordered();
     }
 
+    /** The least row id; 0 if there is none. */
+    long least() {
+      return order.length == 0 ? 0 : runs.rowIds[order[0]];
+    }
+
+    /** The greatest row id; -1 if there is none. */
+    long greatest() {
+      return order.length == 0 ? -1 : runs.rowId(runs.end(order[order.length - 1]) - 1);
+    }
+
     /** The document of a row id, or -1. O(log runs). */
     int document(long rowId) {
       int from = 0;

@@ -15,6 +15,7 @@ import java.util.BitSet;
 import java.util.List;
 import java.util.function.BiConsumer;
 import java.util.function.Function;
+import java.util.function.ToLongFunction;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -24,6 +25,9 @@ import org.jspecify.annotations.Nullable;
  * look up those of a query, not while texts are taken apart or scored.
  */
 public final class TextIndex {
+  /** Up to this many rows are looked up in the posting lists, instead of testing each entry. */
+  public static final int FEW_ROWS = 4_096;
+
   private static final long SMALL_MERGE_BYTES = 1 << 20;
 
   private final TextAnalyzer analyzer;
@@ -120,22 +124,39 @@ public final class TextIndex {
     return new CorpusStatistics(texts, length, counts);
   }
 
-  /** How many of some rows have each word. A count reads the word's posting lists. */
-  public QueryWeights.Counts countsAmong(RowFilter rows) {
+  /**
+   * How many of some rows have each word.
+   *
+   * @param few the ids of those rows if they are no more than {@link #FEW_ROWS}, so that a count
+   *     skips through the word's posting lists; else null. The array is kept and reordered.
+   */
+  public QueryWeights.Counts countsAmong(RowFilter rows, long @Nullable [] few) {
+    FewRows listed = few == null ? null : new FewRows(few);
     return new QueryWeights.Counts() {
       @Override
       public long textsWith(String word) {
-        return count(part -> Stream.ofNullable(part.find(word, false)).toList(), rows);
+        return count(
+            part -> Stream.ofNullable(part.find(word, false)).toList(),
+            rows,
+            listed instanceof FewRows known ? part -> known.count(part, word) : null);
       }
 
       @Override
       public long textsWith(Spellings spellings) {
-        return count(part -> part.spelt(spellings), rows);
+        return count(part -> part.spelt(spellings), rows, null);
       }
     };
   }
 
-  private long count(Function<PartView, List<WordPostings>> words, RowFilter filter) {
+  /**
+   * Counts the entries of some posting lists that pass a filter.
+   *
+   * @param skipping counts in a frozen part; null to read its lists completely
+   */
+  private long count(
+      Function<PartView, List<WordPostings>> words,
+      RowFilter filter,
+      @Nullable ToLongFunction<IndexSegment> skipping) {
     List<Part> frozen;
     RowRuns latestRows;
     List<WordPostings> latest;
@@ -146,7 +167,10 @@ public final class TextIndex {
     }
     long count = latestRows.count(latest, filter);
     for (Part part : frozen) {
-      count += part.rows.rows().count(words.apply(part.rows), filter);
+      count +=
+          skipping == null
+              ? part.rows.rows().count(words.apply(part.rows), filter)
+              : skipping.applyAsLong(part.rows);
     }
     return count;
   }
@@ -226,6 +250,27 @@ public final class TextIndex {
         query,
         weights,
         skipping == null ? null : skipping::run,
+        rows -> new Best(rows, filter, best));
+    return best.drain();
+  }
+
+  /**
+   * As {@link #best}, for a filter that accepts only some of up to {@link #FEW_ROWS} rows.
+   *
+   * @param few their ids; the array is reordered
+   */
+  public TextMatches bestAmong(
+      TextQuery query, QueryWeights weights, int limit, RowFilter filter, long[] few) {
+    if (!(MaxScoreSearch.words(query) instanceof List<String> words)) {
+      return best(query, weights, limit, filter);
+    }
+    HighestScores best = new HighestScores(limit);
+    FewRows listed = new FewRows(few);
+    List<WordScore> scores = WordScore.of(words, weights, few.length);
+    search(
+        query,
+        weights,
+        (part, hits) -> listed.search(part, words, scores, hits),
         rows -> new Best(rows, filter, best));
     return best.drain();
   }

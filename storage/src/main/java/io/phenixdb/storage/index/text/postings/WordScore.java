@@ -9,6 +9,9 @@ import java.util.List;
  * division is slow. Confined to one thread.
  */
 final class WordScore {
+  /** For a cursor whose scores nobody reads. It keeps nothing, so threads can share it. */
+  static final WordScore ZERO = new WordScore(new Bm25(1), 0, 0);
+
   private static final int MOST_KEPT_FREQUENCY = 2;
 
   private final Bm25 bm25;
@@ -29,10 +32,10 @@ final class WordScore {
     this.weight = weight;
   }
 
-  /** The scores of some words of a query, for any number of documents. */
-  static List<WordScore> of(List<String> words, QueryWeights weights) {
+  /** The scores of some words of a query, for up to a number of documents. */
+  static List<WordScore> of(List<String> words, QueryWeights weights, int documents) {
     return words.stream()
-        .map(word -> new WordScore(weights.bm25(), weights.of(word), Integer.MAX_VALUE))
+        .map(word -> new WordScore(weights.bm25(), weights.of(word), documents))
         .toList();
   }
 

@@ -19,6 +19,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -85,6 +86,33 @@ class SkippingSearchTest {
               .toList(),
           hits(INDEX.best(query, weights, limit, filter)),
           words);
+    }
+  }
+
+  @Test
+  void fewRowsHaveTheMatchesAndCountsThatAFilterFinds() {
+    Random random = new Random(4);
+    for (int i = 0; i < 100; i++) {
+      int first = random.nextInt(-10, ROWS);
+      Set<Long> rows =
+          random
+              .longs(
+                  random.nextInt(600), first, first + 1L + random.nextInt(i % 2 == 0 ? 900 : ROWS))
+              .boxed()
+              .collect(Collectors.toSet());
+      long[] ids = rows.stream().mapToLong(Long::longValue).toArray();
+      String words = text(random, 1 + random.nextInt(8));
+      TextQuery query = QueryReader.read(new QueryText(QueryMode.NATURAL, words), INDEX.analyzer());
+      QueryWeights weights = INDEX.statistics().weights(query);
+      assertEquals(
+          hits(INDEX.best(query, weights, 20, rows::contains)),
+          hits(INDEX.bestAmong(query, weights, 20, rows::contains, ids)),
+          words);
+      String word = word(random);
+      assertEquals(
+          INDEX.countsAmong(rows::contains, null).textsWith(word),
+          INDEX.countsAmong(rows::contains, ids).textsWith(word),
+          word);
     }
   }
 
