@@ -141,7 +141,7 @@ public final class CandidateFilter {
   }
 
   /** A set that includes the rows that pass, if one is known or cheap to find. Else null. */
-  @Nullable RowIdSet superset() {
+  public @Nullable RowIdSet superset() {
     if (filter.condition() == null || !allTiers || condition.perInputRow()) {
       return null;
     }

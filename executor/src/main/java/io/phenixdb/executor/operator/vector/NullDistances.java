@@ -28,6 +28,9 @@ record NullDistances(
     Supplier<RowIdSet> withoutVector,
     ExecutionContext context) {
 
+  /** So few rows are tested faster than an index finds those of the filter. */
+  private static final int FEW_ROWS = 64;
+
   /** A matcher that puts such rows behind those of another, up to a count. */
   VectorMatcher after(VectorMatcher ranked, int count) {
     return (input, queries) -> {
@@ -58,7 +61,7 @@ record NullDistances(
         }
       }
     } else {
-      long[] rowIds = withoutVector.get().toArray();
+      long[] rowIds = candidates().toArray();
       for (int from = 0; passing.missing > 0 && from < rowIds.length; from += Batch.TARGET_ROWS) {
         context.checkCancelled();
         passing.add(
@@ -68,6 +71,14 @@ record NullDistances(
       }
     }
     return passing.found.build().toArray();
+  }
+
+  /** The rows without a vector, less those that the filter is known to reject. */
+  private RowIdSet candidates() {
+    RowIdSet all = withoutVector.get();
+    return all.size() > FEW_ROWS && filter.superset() instanceof RowIdSet passing
+        ? all.intersection(passing)
+        : all;
   }
 
   static long[] concat(long[] first, long[] second) {
