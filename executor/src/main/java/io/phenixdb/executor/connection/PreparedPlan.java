@@ -202,7 +202,15 @@ record PreparedPlan(
     return !(body instanceof CommandBody command)
         || boundsTransaction(command.command())
         || command.command() instanceof Command.TeachEdges
+        || isPlainCall(command.command())
         || isSetting(command.command());
+  }
+
+  /** A CALL plans only its arguments. The procedure's statements are planned as they run. */
+  private static boolean isPlainCall(Command command) {
+    return command instanceof Command.RunProcedure call
+        && !(call.arguments() instanceof PlannedStatement.Query query
+            && (Effects.readsTables(query.plan()) || FileReads.in(query.plan())));
   }
 
   private static boolean isSetting(Command command) {
