@@ -16,6 +16,7 @@ import io.phenixdb.storage.table.ColumnSelection;
 import io.phenixdb.storage.table.TableScan;
 import io.phenixdb.storage.table.TableStore;
 import io.phenixdb.storage.table.state.DatabaseState;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -24,7 +25,6 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** A transaction's reader for each table. Confined to the transaction's thread. */
@@ -171,8 +171,12 @@ final class TransactionReaders implements RowSource {
   public <T extends OwnRowIndex> T indexOwnRows(
       Object owner, Set<Long> tableIds, Class<T> type, Supplier<T> empty) {
     WriteSet writes = transaction.writeSet();
-    List<TableWriteSet> written =
-        tableIds.stream().flatMap(id -> Stream.ofNullable(writes.find(id))).toList();
+    List<TableWriteSet> written = new ArrayList<>();
+    for (long id : tableIds) {
+      if (writes.find(id) instanceof TableWriteSet rows) {
+        written.add(rows);
+      }
+    }
     if (written.isEmpty()) {
       return empty.get();
     } else if (command() instanceof CommandSnapshot command && command.isBehind()) {

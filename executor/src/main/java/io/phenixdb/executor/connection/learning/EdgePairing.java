@@ -21,6 +21,7 @@ import java.util.Arrays;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.SequencedSet;
 import java.util.Set;
 import java.util.function.IntPredicate;
 
@@ -51,9 +52,9 @@ final class EdgePairing {
   private final GraphReader reader;
   private final EdgeFilter outgoing;
   private final EdgeFilter incoming;
-  private final Set<UsedEdge> used = new LinkedHashSet<>();
+  private final SequencedSet<UsedEdge> used = new LinkedHashSet<>();
   private final Set<MissingEdge> missing = new LinkedHashSet<>();
-  private final Expansion found = new Expansion();
+  private final Expansion found = new Expansion(2);
   private int looks;
 
   EdgePairing(
@@ -71,7 +72,7 @@ final class EdgePairing {
       }
     }
     this.outgoing = new EdgeFilter(tables, Direction.OUT, Map.of());
-    this.incoming = new EdgeFilter(tables, Direction.IN, Map.of());
+    this.incoming = outgoing.reversed();
   }
 
   /**
@@ -80,12 +81,14 @@ final class EdgePairing {
    * @param trail the earlier vertices of its context, the latest first
    */
   EdgeLearning.Reading of(List<Vertex> returned, List<Vertex> trail) {
-    int[] own = ids(returned);
-    int[] earlier = ids(trail);
-    useAllBetween(own);
+    int[] own = new VertexIds(returned, reader).all();
+    VertexIds earlier = new VertexIds(trail, reader);
+    if (own.length > 1) {
+      useAllBetween(own);
+    }
     for (int vertex : own) {
       // To read the same row again is no step.
-      if (earlier.length > 0 && earlier[0] != vertex) {
+      if (earlier.has(0) && earlier.get(0) != vertex) {
         useLatest(earlier, vertex);
       }
     }
@@ -94,37 +97,19 @@ final class EdgePairing {
         useShortcuts(table, own, earlier);
       }
     }
-    // The transaction's own rows get other ids when it commits.
-    used.removeIf(edge -> edge.rowId() < 0);
     return new EdgeLearning.Reading(
         graph.id(),
         execution.statementStart().toEpochMilli(),
         reader.vertexIdSpace(),
         own,
-        List.copyOf(used),
-        List.copyOf(missing));
-  }
-
-  /** The ids of those vertices that still exist, each once. */
-  private int[] ids(List<Vertex> vertices) {
-    int[] ids = new int[vertices.size()];
-    int count = 0;
-    for (Vertex vertex : vertices) {
-      ids[count] = vertex.idIn(reader);
-      int first = 0;
-      while (ids[first] != ids[count]) {
-        first++;
-      }
-      count += ids[count] >= 0 && first == count ? 1 : 0;
-    }
-    return Arrays.copyOf(ids, count);
+        used.size() == 1 ? List.of(used.getFirst()) : List.copyOf(used),
+        missing.isEmpty() ? List.of() : List.copyOf(missing));
   }
 
   private void useAllBetween(int[] vertices) {
     int[] sorted = vertices.clone();
     Arrays.sort(sorted);
-    for (int i = 0; vertices.length > 1 && i < vertices.length; i++) {
-      int vertex = vertices[i];
+    for (int vertex : vertices) {
       if (mayLookAt(reader.topology().edgesAt(vertex, outgoing))) {
         reader.expand(new int[] {vertex}, 1, outgoing, found);
         use(neighbor -> neighbor != vertex && Arrays.binarySearch(sorted, neighbor) >= 0);
@@ -132,8 +117,9 @@ final class EdgePairing {
     }
   }
 
-  private void useLatest(int[] earlier, int vertex) {
-    for (int other : earlier) {
+  private void useLatest(VertexIds earlier, int vertex) {
+    for (int i = 0; earlier.has(i); i++) {
+      int other = earlier.get(i);
       if (other != vertex
           && isPermitted(other)
           && (useBetween(other, vertex) || useBetween(vertex, other))) {
@@ -142,10 +128,10 @@ final class EdgePairing {
     }
   }
 
-  private void useShortcuts(int table, int[] own, int[] earlier) {
+  private void useShortcuts(int table, int[] own, VertexIds earlier) {
     for (int vertex : own) {
-      for (int i = 0; i < Math.min(SHORTCUT_STEPS, earlier.length) && earlier[0] != vertex; i++) {
-        useOrMiss(table, earlier[i], vertex);
+      for (int i = 0; i < SHORTCUT_STEPS && earlier.has(i) && earlier.get(0) != vertex; i++) {
+        useOrMiss(table, earlier.get(i), vertex);
       }
       for (int other : own) {
         useOrMiss(table, other, vertex);
@@ -199,7 +185,10 @@ final class EdgePairing {
       int table = found.edgeTables()[i];
       if (neighbors.test(found.neighbors()[i])
           && isPermitted(graph.edgeTables().get(table).tableId(), found.edgeRows()[i])) {
-        used.add(new UsedEdge(table, found.edgeRows()[i]));
+        // The transaction's own rows get other ids when it commits.
+        if (found.edgeRows()[i] >= 0) {
+          used.add(new UsedEdge(table, found.edgeRows()[i]));
+        }
         any = true;
       }
     }

@@ -8,9 +8,7 @@ import io.phenixdb.storage.column.batch.ColumnBuilder;
 import io.phenixdb.storage.column.batch.ColumnVector;
 import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 
@@ -72,16 +70,17 @@ public final class ReturnedRows {
       return;
     }
     ended = true;
-    Map<Long, List<Vertex>> byGraph = new HashMap<>();
-    for (int i = 0; rows <= MAX_ROWS && i < bySource.size(); i++) {
-      byGraph
-          .computeIfAbsent(plan.sources().get(i).graph().id(), _ -> new ArrayList<>())
-          .addAll(bySource.get(i));
-    }
-    for (TracedQuery.Source source : plan.sources()) {
-      if (byGraph.remove(source.graph().id()) instanceof List<Vertex> vertices
-          && !vertices.isEmpty()) {
-        learner.accept(source.graph(), vertices);
+    List<TracedQuery.Source> sources = plan.sources();
+    for (int i = 0; rows <= MAX_ROWS && i < sources.size(); i++) {
+      List<Vertex> vertices = bySource.get(i);
+      for (int later = i + 1; later < sources.size(); later++) {
+        if (sources.get(later).graph().id() == sources.get(i).graph().id()) {
+          vertices.addAll(bySource.get(later));
+          bySource.get(later).clear();
+        }
+      }
+      if (!vertices.isEmpty()) {
+        learner.accept(sources.get(i).graph(), vertices);
       }
     }
   }

@@ -10,7 +10,6 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Stream;
 
 /**
  * What one session teaches graphs by reading. A read continues the trail of its context: the named
@@ -82,15 +81,21 @@ public final class SessionLearning {
   private void learn(Scope scope, Key key, List<Vertex> vertices, EdgePairing pairing) {
     if (pending.size() < MAX_PENDING) {
       List<Vertex> before = trail(scope, key);
-      List<Vertex> after =
-          Stream.concat(vertices.reversed().stream(), before.stream()).limit(TRAIL_LENGTH).toList();
+      List<Vertex> after = new ArrayList<>(TRAIL_LENGTH);
+      for (int i = 0; i < Math.min(TRAIL_LENGTH, vertices.size() + before.size()); i++) {
+        after.add(
+            i < vertices.size()
+                ? vertices.get(vertices.size() - 1 - i)
+                : before.get(i - vertices.size()));
+      }
       pending.add(new Read(scope, key, after, pairing.of(vertices, before)));
       effects.add(pending.getLast());
     }
   }
 
   private List<Vertex> trail(Scope scope, Key key) {
-    for (Read read : pending.reversed()) {
+    for (int i = pending.size() - 1; i >= 0; i--) {
+      Read read = pending.get(i);
       if (read.scope == scope && read.key.equals(key)) {
         return read.trail;
       }

@@ -49,7 +49,7 @@ final class NeighbourPrefetch {
 
   void around(EdgeLearning.Reading reading) {
     // The vertices have other ids after the adjacency was rebuilt.
-    if (!reading.vertexIdSpace().equals(reader.vertexIdSpace())) {
+    if (fetched.size() >= MAX_ROWS || !reading.vertexIdSpace().equals(reader.vertexIdSpace())) {
       return;
     }
     for (int vertex : reading.vertices()) {

@@ -8,11 +8,24 @@ import java.util.function.IntPredicate;
  * between calls.
  */
 public final class Expansion {
-  private int[] origins = new int[64];
-  private int[] neighbors = new int[64];
-  private int[] edgeTables = new int[64];
-  private long[] edgeRows = new long[64];
+  private int[] origins;
+  private int[] neighbors;
+  private int[] edgeTables;
+  private long[] edgeRows;
   private int count;
+
+  /** No edges. */
+  public Expansion() {
+    this(64);
+  }
+
+  /** No edges, and room for this many at first. */
+  public Expansion(int capacity) {
+    origins = new int[capacity];
+    neighbors = new int[capacity];
+    edgeTables = new int[capacity];
+    edgeRows = new long[capacity];
+  }
 
   /** Forgets everything. */
   public void clear() {

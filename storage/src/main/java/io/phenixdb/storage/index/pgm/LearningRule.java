@@ -44,7 +44,9 @@ public final class LearningRule {
    * @param idleMillis since the last use; less than 0 counts as 0
    */
   public static double left(double count, int halfLife, long idleMillis) {
-    return count * Math.pow(0.5, Math.max(0, idleMillis) / HALF_LIFE_MILLIS[halfLife]);
+    return count == 0 || idleMillis <= 0
+        ? count
+        : count * Math.pow(0.5, idleMillis / HALF_LIFE_MILLIS[halfLife]);
   }
 
   /** Whether an edge is forgotten, by what is left of the year's count. */

@@ -4,6 +4,7 @@ import static java.util.Objects.requireNonNull;
 
 import io.phenixdb.storage.catalog.Catalog;
 import io.phenixdb.storage.catalog.EdgeEnd;
+import io.phenixdb.storage.catalog.LearnedTable;
 import io.phenixdb.storage.catalog.PropertyGraphDefinition;
 import io.phenixdb.storage.catalog.TableDefinition;
 import io.phenixdb.storage.column.batch.Batch;
@@ -16,6 +17,7 @@ import io.phenixdb.storage.table.search.EdgeKeys;
 import io.phenixdb.storage.table.search.LearnedRows;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
+import java.util.BitSet;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -88,14 +90,31 @@ public final class EdgeCounts {
   public void change(long[] edgeRows, BiFunction<Integer, EdgeUse, EdgeUse> change) {
     Batch ends = ends(edgeRows);
     List<@Nullable CountKey> all = keys.of(ends);
-    EdgeUse[] before = LearnedRows.read(transaction.read(learned), keys, ends);
-    Map<CountKey, EdgeUse> after = new LinkedHashMap<>();
-    for (int i = 0; i < before.length; i++) {
+    long[] rows = lock(all);
+    EdgeUse[] before = LearnedRows.read(transaction.read(learned), keys, ends, rows);
+    Map<CountKey, EdgeUse> added = new LinkedHashMap<>();
+    Map<CountKey, EdgeUse> updated = LinkedHashMap.newLinkedHashMap(rows.length);
+    for (int i = 0; i < rows.length; i++) {
       if (all.get(i) instanceof CountKey key) {
-        after.putIfAbsent(key, change.apply(i, before[i]));
+        EdgeUse after = change.apply(i, before[i]);
+        if (rows[i] == TableReader.NO_ROW) {
+          added.putIfAbsent(key, after);
+        } else if (updated.putIfAbsent(key, after) == null) {
+          rows[updated.size() - 1] = rows[i];
+        }
       }
     }
-    put(after);
+    if (!updated.isEmpty()) {
+      // The keys stay as they are, so they need no check.
+      BitSet values = new BitSet();
+      values.set(LearnedTable.DESTINATION + 1, learned.columns().size());
+      var _ =
+          transaction.update(
+              learned, Arrays.copyOf(rows, updated.size()), LearnedRows.rows(updated), values);
+    }
+    if (!added.isEmpty()) {
+      transaction.insert(learned, LearnedRows.rows(added));
+    }
   }
 
   /** Writes rows in the place of those that have the same keys. */
@@ -108,18 +127,23 @@ public final class EdgeCounts {
 
   /** Deletes the rows of some keys, of which each may be given several times or be null. */
   public void remove(List<? extends @Nullable CountKey> some) {
-    List<? extends CountKey> distinct = some.stream().filter(Objects::nonNull).distinct().toList();
-    if (distinct.isEmpty()) {
-      return;
-    }
-    transaction.lockKeys(learned, 0, LearnedRows.keys(distinct), DuplicateAction.UPDATE);
     long[] rows =
-        Arrays.stream(LearnedRows.find(transaction.read(learned), distinct))
+        Arrays.stream(lock(some.stream().filter(Objects::nonNull).distinct().toList()))
             .filter(row -> row != TableReader.NO_ROW)
             .toArray();
     if (rows.length > 0) {
       transaction.delete(learned, rows, rows.length);
     }
+  }
+
+  /** Locks some keys, and returns the row of each or {@link TableReader#NO_ROW}. */
+  private long[] lock(List<? extends @Nullable CountKey> some) {
+    if (some.isEmpty()) {
+      return new long[0];
+    }
+    Batch values = LearnedRows.keys(some);
+    transaction.lockKeys(learned, 0, values, DuplicateAction.UPDATE);
+    return LearnedRows.find(transaction.read(learned), values);
   }
 
   /** Deletes the counts of some edges. */

@@ -21,7 +21,6 @@ import io.phenixdb.storage.index.vector.StructureReader;
 import io.phenixdb.storage.index.vector.StructureWriter;
 import java.io.IOException;
 import java.util.ArrayList;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -57,6 +56,7 @@ final class GraphMaintainer implements GraphIndex {
 
   private final List<VertexSide> vertexSides = new ArrayList<>();
   private final List<EdgeSide> edgeSides = new ArrayList<>();
+  private final Set<Long> tableIds;
   private final VertexDirectory directory;
 
   /** Whether an edge can name a vertex by other bytes than those of its key. */
@@ -103,6 +103,7 @@ final class GraphMaintainer implements GraphIndex {
               new Adjacency(memory),
               new LongAdder()));
     }
+    this.tableIds = Set.copyOf(definition.tableIds());
     this.directory = new VertexDirectory(vertexSides.size(), memory);
     this.convertsKeys =
         vertexSides.stream().anyMatch(side -> side.key().isCollated())
@@ -180,10 +181,7 @@ final class GraphMaintainer implements GraphIndex {
 
   @Override
   public Set<Long> tableIds() {
-    Set<Long> ids = new HashSet<>();
-    vertexSides.forEach(side -> ids.add(side.definition().tableId()));
-    edgeSides.forEach(side -> ids.add(side.definition().tableId()));
-    return ids;
+    return tableIds;
   }
 
   @Override

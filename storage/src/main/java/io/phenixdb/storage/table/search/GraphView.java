@@ -47,6 +47,7 @@ final class GraphView implements GraphReader, GraphTopology {
   private static final int COST_OF_FEW_EDGES = 8;
 
   private static final int GROUP_VERTICES = 256;
+  private static final int ANY_NEIGHBOR = -1;
 
   private final GraphMaintainer graph;
   private final RowSource source;
@@ -66,14 +67,14 @@ final class GraphView implements GraphReader, GraphTopology {
     this.source = source;
     this.directory = graph.directory();
     this.own = new UncommittedGraph(graph, source);
-    this.vertexReaders =
-        graph.vertexSides().stream()
-            .map(side -> source.reader(side.definition().tableId()))
-            .toArray(TableReader[]::new);
-    this.edgeReaders =
-        graph.edgeSides().stream()
-            .map(side -> source.reader(side.definition().tableId()))
-            .toArray(TableReader[]::new);
+    this.vertexReaders = new TableReader[graph.vertexSides().size()];
+    for (int i = 0; i < vertexReaders.length; i++) {
+      vertexReaders[i] = source.reader(graph.vertexSides().get(i).definition().tableId());
+    }
+    this.edgeReaders = new TableReader[graph.edgeSides().size()];
+    for (int i = 0; i < edgeReaders.length; i++) {
+      edgeReaders[i] = source.reader(graph.edgeSides().get(i).definition().tableId());
+    }
     this.sharedVersions = versions(vertexReaders);
     this.visibility =
         graph.visibleVertices().pages(sharedVersions, (own.limit() >> PAGE_SHIFT) + 1);
@@ -208,7 +209,7 @@ final class GraphView implements GraphReader, GraphTopology {
       out.reserve(Math.toIntExact(mergedEdges(vertices, from, to, filter)));
       for (int position = from; position < to; position++) {
         if (isVisible(vertices[position])) {
-          addEdges(vertices[position], position, filter, out);
+          addEdges(vertices[position], position, ANY_NEIGHBOR, filter, out);
         }
       }
       retainVisible(filter, out, first);
@@ -218,10 +219,9 @@ final class GraphView implements GraphReader, GraphTopology {
   @Override
   public void expandTo(int vertex, int neighbor, EdgeFilter filter, Expansion out) {
     int first = out.count();
-    if (isVisible(vertex)) {
-      addEdges(vertex, 0, filter, out);
+    if (neighbor >= 0 && isVisible(vertex)) {
+      addEdges(vertex, 0, neighbor, filter, out);
     }
-    out.retain(first, edge -> out.neighbors()[edge] == neighbor);
     retainVisible(filter, out, first);
   }
 
@@ -240,15 +240,15 @@ final class GraphView implements GraphReader, GraphTopology {
     return edges;
   }
 
-  /** Appends the edges of a vertex, visible or not. */
-  private void addEdges(int vertex, int position, EdgeFilter filter, Expansion out) {
+  /** Appends the edges of a vertex to one neighbour or to {@link #ANY_NEIGHBOR}, visible or not. */
+  private void addEdges(int vertex, int position, int wanted, EdgeFilter filter, Expansion out) {
     for (int edgeTable : filter.edgeTables()) {
       if (filter.direction() != Direction.IN) {
-        addEdges(vertex, position, edgeTable, true, out);
+        addEdges(vertex, position, wanted, edgeTable, true, out);
       }
       int incoming = out.count();
       if (filter.direction() != Direction.OUT) {
-        addEdges(vertex, position, edgeTable, false, out);
+        addEdges(vertex, position, wanted, edgeTable, false, out);
       }
       if (filter.direction() == Direction.ANY) { // A loop is among the outgoing edges.
         out.retain(incoming, edge -> out.neighbors()[edge] != vertex);
@@ -256,22 +256,29 @@ final class GraphView implements GraphReader, GraphTopology {
     }
   }
 
-  private void addEdges(int vertex, int position, int edgeTable, boolean forward, Expansion out) {
+  private void addEdges(
+      int vertex, int position, int wanted, int edgeTable, boolean forward, Expansion out) {
     if (vertex < own.committedLimit()) {
       Adjacency.Snapshot snapshot = graph.edgeSides().get(edgeTable).adjacency().snapshot();
       EdgeRows base = forward ? snapshot.out() : snapshot.in();
       for (int edge = base.start(vertex), end = base.end(vertex); edge < end; edge++) {
-        out.add(position, base.neighbor(edge), edgeTable, base.rowId(edge));
+        if (wanted == ANY_NEIGHBOR || wanted == base.neighbor(edge)) {
+          out.add(position, base.neighbor(edge), edgeTable, base.rowId(edge));
+        }
       }
       EdgeTail tail = snapshot.tail();
       for (int recent = findRecent(tail, vertex, forward); recent > 0; recent--) {
         int edge = tailEdges[recent - 1];
         int neighbor = forward ? tail.destination(edge) : tail.source(edge);
-        out.add(position, neighbor, edgeTable, tail.rowId(edge));
+        if (wanted == ANY_NEIGHBOR || wanted == neighbor) {
+          out.add(position, neighbor, edgeTable, tail.rowId(edge));
+        }
       }
     }
     for (OwnEdge edge : own.edges(edgeTable, vertex, forward)) {
-      out.add(position, edge.neighbor(), edgeTable, edge.rowId());
+      if (wanted == ANY_NEIGHBOR || wanted == edge.neighbor()) {
+        out.add(position, edge.neighbor(), edgeTable, edge.rowId());
+      }
     }
   }
 

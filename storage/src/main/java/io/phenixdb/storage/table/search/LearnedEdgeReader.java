@@ -251,20 +251,26 @@ final class LearnedEdgeReader implements LearnedEdges {
   @Override
   public double[] predictions(long edgeRow) {
     long[] rows = rows(leaving(sourcesOf(new long[] {edgeRow})), 0);
-    int edge = Arrays.stream(rows).boxed().toList().indexOf(edgeRow);
+    int edge = rows.length - 1;
+    while (edge >= 0 && rows[edge] != edgeRow) {
+      edge--;
+    }
     double[] predictions = new double[LearningRule.HALF_LIVES];
-    Arrays.fill(predictions, 1);
-    if (edge >= 0) {
-      Batch ends = keys.ends(edges, rows);
-      long[] owners = tenants.of(ends);
-      EdgeUse[] uses = uses(ends);
-      int[] own = IntStream.range(0, rows.length).filter(i -> owners[i] == owners[edge]).toArray();
-      Arrays.setAll(
-          predictions,
-          halfLife ->
-              LearningRule.probabilities(
-                  Arrays.stream(own).mapToDouble(i -> uses[i].count(halfLife, atMillis)).toArray())[
-                  Arrays.binarySearch(own, edge)]);
+    if (edge < 0) {
+      Arrays.fill(predictions, 1);
+      return predictions;
+    }
+    Batch ends = keys.ends(edges, rows);
+    long[] owners = tenants.of(ends);
+    EdgeUse[] uses = uses(ends);
+    for (int halfLife = 0; halfLife < predictions.length; halfLife++) {
+      double total = 0;
+      for (int i = 0; i < rows.length; i++) {
+        if (owners[i] == owners[edge]) {
+          total += LearningRule.strength(uses[i].count(halfLife, atMillis));
+        }
+      }
+      predictions[halfLife] = LearningRule.strength(uses[edge].count(halfLife, atMillis)) / total;
     }
     return predictions;
   }

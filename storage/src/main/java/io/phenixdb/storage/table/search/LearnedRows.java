@@ -57,16 +57,29 @@ public final class LearnedRows {
 
   /** The id of the row of each key, or {@link TableReader#NO_ROW}. */
   public static long[] find(TableReader table, List<? extends @Nullable CountKey> keys) {
+    return find(table, keys(keys));
+  }
+
+  /** The id of the row of each of some {@link #keys}, or {@link TableReader#NO_ROW}. */
+  public static long[] find(TableReader table, Batch keys) {
     long[] rowIds = new long[keys.size()];
-    table.lookup(0, keys(keys), rowIds);
+    table.lookup(0, keys, rowIds);
     return rowIds;
   }
 
   /** What the rows of some keys remember; {@link EdgeUse#NONE} where there is no row. */
   public static EdgeUse[] read(TableReader table, List<? extends @Nullable CountKey> keys) {
-    long[] rowIds = find(table, keys);
-    long[] found = Arrays.stream(rowIds).filter(id -> id != TableReader.NO_ROW).toArray();
-    Batch rows = table.peek(found, found.length, VALUES, new ScanStatistics());
+    return read(table, find(table, keys));
+  }
+
+  private static EdgeUse[] read(TableReader table, long[] rowIds) {
+    long[] found = new long[rowIds.length];
+    int count = 0;
+    for (long id : rowIds) {
+      found[count] = id;
+      count += id == TableReader.NO_ROW ? 0 : 1;
+    }
+    Batch rows = table.peek(found, count, VALUES, new ScanStatistics());
     EdgeUse[] uses = new EdgeUse[rowIds.length];
     for (int i = 0, row = 0; i < uses.length; i++) {
       uses[i] = rowIds[i] == TableReader.NO_ROW ? EdgeUse.NONE : use(rows, row++);
@@ -78,7 +91,12 @@ public final class LearnedRows {
    * What is remembered of some edges. A count without a tenant serves until the edge has its own.
    */
   public static EdgeUse[] read(TableReader table, EdgeKeys keys, Batch ends) {
-    EdgeUse[] uses = read(table, keys.of(ends));
+    return read(table, keys, ends, find(table, keys.of(ends)));
+  }
+
+  /** What is remembered of some edges whose rows were already {@link #find found}. */
+  public static EdgeUse[] read(TableReader table, EdgeKeys keys, Batch ends, long[] rowIds) {
+    EdgeUse[] uses = read(table, rowIds);
     if (keys.includeTenant()) {
       EdgeUse[] shared = read(table, keys.withoutTenant(ends));
       Arrays.setAll(uses, i -> uses[i].equals(EdgeUse.NONE) ? shared[i] : uses[i]);
