@@ -2,13 +2,16 @@ package io.phenixdb.executor.function.regex;
 
 import io.phenixdb.executor.function.Arguments;
 import io.phenixdb.executor.function.LastValue;
+import io.phenixdb.executor.function.RowFunction;
 import io.phenixdb.executor.value.Errors;
 import io.phenixdb.storage.column.batch.ColumnBuilder;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Function;
 import java.util.function.IntFunction;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The REGEXP_* functions of one batch. The first argument is the text and the second the pattern.
@@ -18,15 +21,36 @@ public final class RegexpFunctions {
   private record Source(String pattern, String flags) {}
 
   private final Arguments args;
-  private final LastValue<Source, Regex> patterns =
-      new LastValue<>(source -> Regex.compile(source.pattern(), source.flags()));
+  private final LastValue<Source, Regex> patterns;
 
   /** The text arguments by their positions; a constant one is decoded once. */
   private final List<IntFunction<String>> texts = new ArrayList<>();
 
-  /** The functions over the arguments of a batch. */
-  public RegexpFunctions(Arguments args) {
+  private record Compiled(Source source, Regex regex) {}
+
+  /**
+   * One call in a plan. It keeps the pattern that it compiled last for the next batch and the next
+   * execution.
+   *
+   * @param function chooses one of the functions over the arguments of a batch
+   */
+  public static RowFunction.Factory call(Function<RegexpFunctions, RowFunction> function) {
+    AtomicReference<@Nullable Compiled> latest = new AtomicReference<>();
+    Function<Source, Regex> compiler =
+        source -> {
+          if (latest.get() instanceof Compiled known && known.source().equals(source)) {
+            return known.regex();
+          }
+          Regex regex = Regex.compile(source.pattern(), source.flags());
+          latest.set(new Compiled(source, regex));
+          return regex;
+        };
+    return args -> function.apply(new RegexpFunctions(args, compiler));
+  }
+
+  private RegexpFunctions(Arguments args, Function<Source, Regex> compiler) {
     this.args = args;
+    this.patterns = new LastValue<>(compiler);
     for (int i = 0; i < args.count(); i++) {
       texts.add(args.meaning(i, Function.identity()));
     }

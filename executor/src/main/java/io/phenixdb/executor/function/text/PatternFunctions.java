@@ -40,15 +40,15 @@ public final class PatternFunctions {
                   out.appendString(
                       SimilarPattern.expression(args.string(0, row), escape(args, 1, row)));
       case MATCHES_PATTERNS -> QuantifiedPatterns::of;
-      case REGEXP_LIKE -> args -> new RegexpFunctions(args)::like;
-      case REGEXP_REPLACE -> args -> new RegexpFunctions(args)::replace;
-      case REGEXP_REPLACE_DOLLARS -> args -> new RegexpFunctions(args)::replaceWithDollars;
-      case REGEXP_SUBSTR -> args -> new RegexpFunctions(args)::substring;
-      case REGEXP_COUNT -> args -> new RegexpFunctions(args)::count;
-      case REGEXP_INSTR -> args -> new RegexpFunctions(args)::position;
-      case REGEXP_MATCH -> args -> new RegexpFunctions(args)::match;
-      case REGEXP_MATCH_ROWS -> args -> new RegexpFunctions(args)::matches;
-      case REGEXP_SPLIT_TO_ARRAY -> args -> new RegexpFunctions(args)::split;
+      case REGEXP_LIKE -> RegexpFunctions.call(batch -> batch::like);
+      case REGEXP_REPLACE -> RegexpFunctions.call(batch -> batch::replace);
+      case REGEXP_REPLACE_DOLLARS -> RegexpFunctions.call(batch -> batch::replaceWithDollars);
+      case REGEXP_SUBSTR -> RegexpFunctions.call(batch -> batch::substring);
+      case REGEXP_COUNT -> RegexpFunctions.call(batch -> batch::count);
+      case REGEXP_INSTR -> RegexpFunctions.call(batch -> batch::position);
+      case REGEXP_MATCH -> RegexpFunctions.call(batch -> batch::match);
+      case REGEXP_MATCH_ROWS -> RegexpFunctions.call(batch -> batch::matches);
+      case REGEXP_SPLIT_TO_ARRAY -> RegexpFunctions.call(batch -> batch::split);
       case STRING_TO_ARRAY -> args -> (row, out) -> SplitFunctions.split(args, row, out);
     };
   }
