@@ -9,7 +9,4 @@
   <artifactId>phenix-documents</artifactId>
   <name>PhenixDB documents with embeddings</name>
   <description>The table behind the vector stores of LangChain4j and Spring AI; it needs JDBC alone.</description>
-  <dependencies>
-    <dependency><groupId>org.springframework</groupId><artifactId>spring-jdbc</artifactId><version>${spring-ai.spring.version}</version><optional>true</optional></dependency>
-  </dependencies>
 </project>
