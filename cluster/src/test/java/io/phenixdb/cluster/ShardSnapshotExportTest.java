@@ -69,6 +69,29 @@ class ShardSnapshotExportTest extends ShardedClusterFixture {
     }
   }
 
+  /** With a recent lease, a node takes a snapshot without a message that would carry its clock. */
+  @Test
+  void aCommitAfterTheExportIsNotInTheSnapshotOfANodeWhoseClockIsAhead() {
+    cluster.createAccounts("ahead");
+    int exporting = cluster.leadingNone(0);
+    try {
+      for (int round = 1; round <= 5; round++) {
+        cluster.skew(exporting, Duration.ofSeconds(round));
+        cluster.connect(exporting, "SELECT COUNT(*) FROM ahead").close();
+        cluster.skew(exporting, Duration.ofSeconds(round).plusMillis(50));
+        try (Session exporter = cluster.connect(exporting, BEGIN)) {
+          String adopt = export(exporter);
+          nodes.write("UPDATE ahead SET balance = " + round);
+          try (Session importer = cluster.connect(0, BEGIN, adopt)) {
+            assertEquals(0, run(importer, "SELECT COUNT(*) FROM ahead WHERE balance = " + round));
+          }
+        }
+      }
+    } finally {
+      cluster.skew(exporting, Duration.ZERO);
+    }
+  }
+
   @Test
   void anImporterOutlivesTheExporterAndConflictsWithLaterWrites() {
     cluster.createAccounts("kept");

@@ -39,6 +39,7 @@ public final class ExportedSnapshots {
     Transaction holder = engine.begin(IsolationLevel.SNAPSHOT, true);
     try {
       holder.adoptSnapshot(exporter.snapshotTimestamp(), exporter.committedCatalog());
+      engine.exchangeClocks(); // A shard that the exporter has not read may be behind the snapshot.
       return register(newId(engine), new Export(holder, exporter.isolation(), exporter.readOnly()));
     } catch (RuntimeException e) {
       holder.close();

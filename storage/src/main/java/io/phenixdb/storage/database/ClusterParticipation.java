@@ -108,6 +108,12 @@ final class ClusterParticipation {
     }
   }
 
+  void exchangeClocks() {
+    if (shardedNode() instanceof ClusterNode part) {
+      part.exchangeClocks();
+    }
+  }
+
   @Nullable ExportedSnapshot findSnapshot(String exporter, String id) {
     return shardedNode() instanceof ClusterNode part ? part.exports().find(exporter, id) : null;
   }

@@ -382,6 +382,11 @@ abstract class ForwardingEngine implements StorageEngine {
   }
 
   @Override
+  public void exchangeClocks() {
+    run(StorageEngine::exchangeClocks);
+  }
+
+  @Override
   public AdvisoryLocks advisoryLocks(long sessionId) {
     return call(engine -> engine.advisoryLocks(sessionId));
   }

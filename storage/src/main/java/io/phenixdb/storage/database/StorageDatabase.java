@@ -270,6 +270,11 @@ final class StorageDatabase implements StorageEngine, ShardEngine {
   }
 
   @Override
+  public void exchangeClocks() {
+    cluster.exchangeClocks();
+  }
+
+  @Override
   public AdvisoryLocks advisoryLocks(long sessionId) {
     return transactions.locks().advisoryLocks(sessionId);
   }

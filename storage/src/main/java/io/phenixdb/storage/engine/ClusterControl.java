@@ -108,6 +108,12 @@ public interface ClusterControl {
   void offerSnapshots(ExportedSnapshot.Source snapshots);
 
   /**
+   * With shards in a cluster, tells this node's clock to the nodes that answer soon. Their later
+   * commits are then in no snapshot that this node has taken so far.
+   */
+  void exchangeClocks();
+
+  /**
    * With shards in a cluster, the snapshot that a node has exported under an identifier; else null.
    */
   @Nullable ExportedSnapshot findSnapshot(String node, String id);

@@ -150,13 +150,17 @@ public final class ClusterNode implements ShardDirectory, AutoCloseable {
 
   /**
    * Raises the clock above a timestamp that a client has from another node. A client is trusted
-   * only up to a small distance from the wall clock. Beyond that the nodes are asked; their replies
-   * carry their clocks.
+   * only up to a small distance from the wall clock. Beyond that the nodes are asked.
    */
   public void observeClient(long timestamp) {
     if (!clock.observeWithin(timestamp, TRUSTED_SKEW_MILLIS)) {
-      peers.askAll(PeerService::oldestSnapshot);
+      exchangeClocks();
     }
+  }
+
+  /** Asks all nodes something, because each request and each reply carries its sender's clock. */
+  public void exchangeClocks() {
+    peers.askAll(PeerService::oldestSnapshot);
   }
 
   /**
