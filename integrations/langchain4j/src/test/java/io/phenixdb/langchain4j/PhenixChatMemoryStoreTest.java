@@ -52,7 +52,7 @@ class PhenixChatMemoryStoreTest {
       store.updateMessages("ann", window);
       assertEquals(window, PhenixChatMemoryStore.open(source, "chat").getMessages("ann"));
       assertEquals(
-          List.of("SYSTEM|Be brief.|true", "AI|It rains.|true", "USER|And \"tomorrow\"?\n|false"),
+          List.of("SYSTEM|Be brief.|t", "AI|It rains.|t", "USER|And \"tomorrow\"?\n|f"),
           database.query(
               "SELECT kind, text, said_at < TIMESTAMP '2026-02-01 00:00:00' FROM chat"
                   + " WHERE conversation = 'ann' ORDER BY place LIMIT 3"));
