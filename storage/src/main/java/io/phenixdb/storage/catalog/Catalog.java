@@ -331,7 +331,7 @@ public interface Catalog {
    * The column that tells to which tenant a row of a table belongs, or null if there is none. It is
    * the one that the option {@code tenant_column} names. Without the option, and with row security
    * enabled, it is the first column that a policy for reading compares with a setting or the user.
-   * Restrictive policies come first, then the names decide. Each call reads the policies anew.
+   * Restrictive policies come first, then the names decide.
    */
   default @Nullable ColumnDefinition tenantColumn(long tableId) {
     return table(tableId) instanceof TableDefinition table ? TenantColumns.of(table, this) : null;
