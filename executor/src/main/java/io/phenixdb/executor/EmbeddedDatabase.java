@@ -10,6 +10,7 @@ import io.phenixdb.executor.command.ConsolidationRun;
 import io.phenixdb.executor.command.MigrationRun;
 import io.phenixdb.executor.command.ShardCommands;
 import io.phenixdb.executor.command.TierPolicyRun;
+import io.phenixdb.executor.command.TimedWork;
 import io.phenixdb.executor.command.embedding.EmbeddingBacklog;
 import io.phenixdb.executor.command.statistics.SampledStatistics;
 import io.phenixdb.executor.command.time.BackgroundRefresh;
@@ -140,6 +141,7 @@ public final class EmbeddedDatabase implements Database {
   private record Shared(
       Databases databases,
       SessionRegistry sessions,
+      SystemSettings settings,
       MemoryBudget memory,
       WorkerPool workers,
       PowerSampler power) {}
@@ -234,7 +236,8 @@ public final class EmbeddedDatabase implements Database {
             engine, () -> connect(AccessControl.NO_USER), values, options.storage().clock());
     SessionDefaults defaults =
         new SessionDefaults(options.storage().durability(), !engine.settings().approximateJoins());
-    SystemSettings settings = DatabaseSettings.of(engine.settings(), defaults);
+    SystemSettings settings =
+        DatabaseSettings.of(engine.settings(), defaults, ofMain == null ? null : ofMain.settings());
     settings.add(ShardCommands.setting());
     StatementStatistics statements =
         new StatementStatistics(options.storage().clock(), StatementStatistics.CAPACITY);
@@ -281,7 +284,7 @@ public final class EmbeddedDatabase implements Database {
         ofMain == null ? new DatabaseGroup(this, registry, options, this::openOther) : null;
     this.shared =
         ofMain == null
-            ? new Shared(requireNonNull(group), registry, memory, workers, power)
+            ? new Shared(requireNonNull(group), registry, settings, memory, workers, power)
             : ofMain;
     SystemTableProvider systemTables =
         new SystemTableProvider(
@@ -340,6 +343,10 @@ public final class EmbeddedDatabase implements Database {
     EngineMeters.bindCluster(meters, engine);
     engine.answerCalls(channel -> new ForwardedSession(this, channel, followers));
     this.migrations = new MigrationRun(engine, planner, sessions);
+    settings.joinServer();
+    if (group != null) {
+      group.start();
+    }
     if (options.storage().shared() == null) {
       migrations.run();
     } else if (migrations.isPending()) {
@@ -404,7 +411,12 @@ public final class EmbeddedDatabase implements Database {
     return name;
   }
 
-  /** A line for each thing that opening the database for writing will change or cannot keep. */
+  @Override
+  public boolean hasTimedWork() {
+    return TimedWork.isIn(engine);
+  }
+
+  @Override
   public List<String> pendingMigrations() {
     return migrations.preview();
   }
@@ -565,6 +577,7 @@ public final class EmbeddedDatabase implements Database {
     if (group != null) {
       group.close();
     }
+    services.settings().leaveServer();
     embeddings.close();
     services.registry().sessions().forEach(SessionRegistry.SessionInfo::close);
     aggregates.close();

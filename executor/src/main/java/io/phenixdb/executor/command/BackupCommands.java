@@ -32,6 +32,7 @@ final class BackupCommands {
 
   Outcome backup(Command.BackupDatabase backup, CommandContext context) {
     String behind = catchUp(context);
+    context.databases().storeRoles(context.engine());
     BackupReport report = context.engine().backup(backup.folder(), progress(context));
     context
         .engine()

@@ -66,7 +66,7 @@ final class Definition {
   /** Changes the transaction's catalog. */
   void apply(List<CatalogChange> changes) {
     changes.forEach(context.activity()::begins);
-    context.lockRoles(changes);
+    context.lockRoles(changes).forEach(this::add);
     changes.forEach(this::add);
 
     ShardCommands.follow(changes, context);

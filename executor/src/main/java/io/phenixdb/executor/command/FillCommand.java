@@ -50,7 +50,7 @@ final class FillCommand {
   /** Existing rows hold NULL until they are filled, so a NOT NULL column is nullable in between. */
   void run(Command.ChangeAndFill command) {
     command.changes().forEach(context.activity()::begins);
-    context.lockRoles(command.changes());
+    context.lockRoles(command.changes()).forEach(definition::add);
     if (command.constants().isEmpty() || !addWithoutFilling(command)) {
       boolean relaxed = false;
       for (CatalogChange each : command.changes()) {

@@ -4,6 +4,7 @@ import io.phenixdb.executor.session.CommandContext;
 import io.phenixdb.executor.session.Outcome;
 import io.phenixdb.executor.session.Session;
 import io.phenixdb.executor.setting.SettingDefinition;
+import io.phenixdb.executor.setting.SystemSettings;
 import io.phenixdb.parser.text.SecretMasking;
 import io.phenixdb.planner.plan.command.Command;
 import io.phenixdb.planner.plan.command.PlannedStatement.ResultColumn;
@@ -75,13 +76,13 @@ public final class SettingCommands {
           alter.title() + " cannot run inside a transaction; end it first");
     }
     if (alter.database() instanceof String database) {
-      requireSessionDefault(database, alter.name(), context);
+      requirePerDatabase(database, alter.name(), context);
     }
     String name = alter.name();
     String value = alter.value();
     List<String> notices;
     if (name != null && alter.database() != null) {
-      notices = context.systemSettings().setForNewSessions(name, value);
+      notices = context.systemSettings().setForDatabase(name, value);
     } else if (name == null || value == null) {
       notices = context.systemSettings().reset(name);
     } else {
@@ -94,8 +95,8 @@ public final class SettingCommands {
             "SETTING",
             context.session().user(),
             value == null
-                ? "ALTER SYSTEM RESET " + (name == null ? "ALL" : name)
-                : SecretMasking.ofSetting("ALTER SYSTEM SET", name, value));
+                ? alter.title() + " RESET " + (name == null ? "ALL" : name)
+                : SecretMasking.ofSetting(alter.title() + " SET", name, value));
     return new Outcome(0, List.of(), notices);
   }
 
@@ -145,14 +146,18 @@ public final class SettingCommands {
         .toList();
   }
 
-  private static void requireSessionDefault(
+  private static void requirePerDatabase(
       String database, @Nullable String setting, CommandContext context) {
     if (!database.equals(context.databaseName())) {
       throw new DatabaseException(
           SqlState.FEATURE_NOT_SUPPORTED,
           "ALTER DATABASE changes only the current database, which is " + context.databaseName());
     }
-    if (setting == null || !SettingDefinition.of(setting).hasSystemValue()) {
+    SystemSettings settings = context.systemSettings();
+    if (setting == null || !settings.isPerDatabase(setting)) {
+      if (setting != null && settings.find(setting) == null) {
+        var _ = SettingDefinition.of(setting); // Raises 42704 for an unknown one.
+      }
       throw new DatabaseException(
           SqlState.FEATURE_NOT_SUPPORTED,
           "ALTER DATABASE cannot change the default of "

@@ -137,7 +137,7 @@ final class TokenCommands {
   }
 
   private static void change(CatalogChange change, CommandContext context) {
-    context.lockRoles(List.of(change));
+    context.lockRoles(List.of(change)).forEach(context.transaction()::change);
     context.transaction().change(change);
   }
 

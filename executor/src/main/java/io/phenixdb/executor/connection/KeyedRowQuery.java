@@ -135,7 +135,9 @@ final class KeyedRowQuery implements PointQuery {
                       lookup.columns(),
                       environment.sessionId());
     }
+    // The reader notices a change of its own database's catalog, but not one of the server's roles.
     return now != null
+            && now.catalog().version() == services.engine().catalog().version()
             && now.schema().equals(environment.schema())
             && now.user().equals(environment.role())
         ? reader

@@ -94,7 +94,7 @@ record SessionCommandContext(
 
   @Override
   public void changeAfterCommit(String database, List<CatalogChange> changes) {
-    lockRoles(changes);
+    var _ = lockRoles(changes); // This database stores nothing that names the roles.
     transactions.afterCommit(() -> databases().change(database, changes));
   }
 
@@ -236,12 +236,17 @@ record SessionCommandContext(
   }
 
   @Override
-  public void lockRoles(List<CatalogChange> changes) {
+  public List<CatalogChange> lockRoles(List<CatalogChange> changes) {
     LockWait wait = session.resources().lockWaits().ofRunning(activity().cancellation());
-    if (databases().lockRoles(databaseName(), session.id(), changes, wait)
-        instanceof Databases.RoleLock lock) {
-      transactions.kept().onRelease(lock::release);
-      transactions.afterCommit(lock::share);
-    }
+    return databases()
+        .lockRoles(
+            new Databases.RoleUser(
+                databaseName(),
+                session.id(),
+                engine(),
+                transaction(),
+                wait,
+                transactions.kept()::onRelease),
+            changes);
   }
 }

@@ -46,10 +46,11 @@ public interface CommandContext {
   void afterCommit(Runnable step);
 
   /**
-   * Locks the roles that some changes alter or use until the transaction ends. Its commit repeats
-   * the changes of roles in the other databases of the server.
+   * Locks the roles that some changes alter or use until the transaction ends.
+   *
+   * @return the changes that must precede them, as {@link Databases#lockRoles} says
    */
-  void lockRoles(List<CatalogChange> changes);
+  List<CatalogChange> lockRoles(List<CatalogChange> changes);
 
   /** What is set for all sessions. */
   SystemSettings systemSettings();

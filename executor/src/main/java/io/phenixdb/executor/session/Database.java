@@ -6,6 +6,7 @@ import io.phenixdb.executor.udf.FunctionRegistry;
 import io.phenixdb.storage.engine.StorageEngine;
 import java.nio.file.Path;
 import java.time.InstantSource;
+import java.util.List;
 import java.util.function.Consumer;
 
 /**
@@ -28,11 +29,10 @@ public interface Database extends AutoCloseable {
    * The database of its server that a client names; itself for an empty name. 3D000 when there is
    * none.
    */
-  @SuppressWarnings("ReferenceEquality")
   default Database sibling(String name) {
     Database found = name.isEmpty() ? this : databases().get(name);
     // What stands before a database, as on a node of a cluster, stays before it.
-    return found.engine() == engine() ? this : found;
+    return found.name().equals(name()) ? this : found;
   }
 
   /** A new session. */
@@ -74,6 +74,16 @@ public interface Database extends AutoCloseable {
    * that ends, so it must be quick.
    */
   void onNotedStatement(Consumer<PastStatement> listener);
+
+  /** A line for each thing that opening the database for writing will change or cannot keep. */
+  default List<String> pendingMigrations() {
+    return List.of();
+  }
+
+  /** Whether work becomes due in it with time alone, such as the expiry of rows. */
+  default boolean hasTimedWork() {
+    return false;
+  }
 
   /** Ends all sessions and closes the engine. */
   @Override

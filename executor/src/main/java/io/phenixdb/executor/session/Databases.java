@@ -2,7 +2,10 @@ package io.phenixdb.executor.session;
 
 import io.phenixdb.storage.catalog.CatalogChange;
 import io.phenixdb.storage.engine.LockWait;
+import io.phenixdb.storage.engine.StorageEngine;
+import io.phenixdb.storage.engine.Transaction;
 import java.util.List;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -13,7 +16,7 @@ public interface Databases {
   /** The names of all, the main one first. */
   List<String> names();
 
-  /** The database of a name, which is opened if need be; 3D000 when there is none. */
+  /** The database of a name, which opens when it is used; 3D000 when there is none. */
   Database get(String name);
 
   /**
@@ -35,15 +38,30 @@ public interface Databases {
   void drop(String name, boolean force, Runnable check);
 
   /**
-   * Locks the roles that some catalog changes of a session alter or use, against the sessions of
-   * other databases.
+   * Locks the roles that some catalog changes of a transaction alter or use, against the sessions
+   * of other databases.
    *
-   * @return null if the changes concern no role
+   * @return what the transaction must change first, so that its database has stored those roles
    * @throws DatabaseException 55P03 when the wait is too long, 2BP01 when another database needs a
-   *     role that is dropped
+   *     role that is dropped, 40001 when the statement was planned with outdated roles
    */
-  @Nullable RoleLock lockRoles(
-      String database, long sessionId, List<CatalogChange> changes, LockWait wait);
+  List<CatalogChange> lockRoles(RoleUser user, List<CatalogChange> changes);
+
+  /**
+   * A transaction that alters or uses roles.
+   *
+   * @param atEnd takes a step for the moment when the changes are committed or undone
+   */
+  record RoleUser(
+      String database,
+      long sessionId,
+      StorageEngine engine,
+      Transaction transaction,
+      LockWait lockWait,
+      Consumer<Runnable> atEnd) {}
+
+  /** Stores the roles of the server in one of its databases, so that a backup has them. */
+  void storeRoles(StorageEngine engine);
 
   /**
    * Applies the changes that a committed transaction of another database has for this one.
@@ -51,15 +69,6 @@ public interface Databases {
    * @throws DatabaseException 08007 if that fails
    */
   void change(String name, List<CatalogChange> changes);
-
-  /** The roles that a transaction has locked. */
-  interface RoleLock {
-    /** Repeats the changes of roles in all other databases, once they are committed. */
-    void share();
-
-    /** Releases the roles. Called once, when the changes are shared or undone. */
-    void release();
-  }
 
   /**
    * Has the newest master key take over in a database, and in all others with the same master keys.

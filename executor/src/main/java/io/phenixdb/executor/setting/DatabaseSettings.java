@@ -5,16 +5,27 @@ import io.phenixdb.executor.setting.SystemSetting.Given;
 import io.phenixdb.storage.engine.EngineSettings;
 import io.phenixdb.storage.engine.OperationOptions;
 import io.phenixdb.storage.engine.OperationSetting;
+import org.jspecify.annotations.Nullable;
 
 /** The system settings that every database has: its engine's and the defaults of its sessions. */
 public final class DatabaseSettings {
   private DatabaseSettings() {}
 
-  /** Makes them; what was kept for them is in force then. */
-  public static SystemSettings of(EngineSettings engine, SessionDefaults sessions) {
-    SystemSettings settings = new SystemSettings(engine, sessions::announce);
+  /**
+   * Makes them; what was kept for them is in force then.
+   *
+   * @param server those of the main database; null for that one
+   */
+  public static SystemSettings of(
+      EngineSettings engine, SessionDefaults sessions, @Nullable SystemSettings server) {
+    SystemSettings settings = new SystemSettings(engine, sessions::announce, server);
     for (OperationSetting setting : OperationSetting.values()) {
-      settings.add(ofEngine(setting, engine));
+      // Without an audit trail of its own, a database shows the server's setting.
+      if (server == null
+          || setting != OperationSetting.AUDIT
+          || engine.current().journal().audit()) {
+        settings.add(ofEngine(setting, engine));
+      }
     }
     for (SettingDefinition setting : SettingDefinition.all().values()) {
       if (setting.hasSystemValue()) {

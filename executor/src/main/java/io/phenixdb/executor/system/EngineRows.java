@@ -143,7 +143,10 @@ record EngineRows(
           event.kind(),
           event.actor(),
           event.detail(),
-          event.hash());
+          event.hash(),
+          event.database().isEmpty()
+              ? reading.execution().sessions().databases().getFirst()
+              : event.database());
     }
   }
 

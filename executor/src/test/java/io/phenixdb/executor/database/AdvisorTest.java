@@ -165,7 +165,7 @@ class AdvisorTest {
     run(session, "CREATE DATABASE other");
     Session other = database.databases().get("other").connect("");
     run(session, "SELECT id FROM t WHERE owner = 7");
-    run(other, "ALTER SYSTEM SET auto_tune = on");
+    run(other, "ALTER DATABASE other SET auto_tune = on");
     assertEquals(0L, value(other, "SELECT COUNT(*) FROM sys.advice"));
     assertEquals(List.of(OWNER_INDEX), advice());
     assertEquals("off", value(session, "SHOW auto_tune"));

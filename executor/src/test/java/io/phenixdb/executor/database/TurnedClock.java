@@ -6,8 +6,8 @@ import java.time.ZoneId;
 import java.time.ZoneOffset;
 
 /** A clock that stands still until a test turns it. */
-final class TurnedClock extends Clock {
-  volatile Instant now = Instant.parse("2026-01-01T00:00:00Z");
+public final class TurnedClock extends Clock {
+  public volatile Instant now = Instant.parse("2026-01-01T00:00:00Z");
 
   @Override
   public ZoneId getZone() {

@@ -302,7 +302,6 @@ public final class ServerCommand implements Callable<Integer> {
         enrolment.auditTo(
             (actor, event) -> database.engine().journal().audit("ENROLMENT", actor, event));
       }
-      openOthers(database);
       boolean sharded = database.engine().writesOnEveryNode();
       if (sharded) {
         WarmUp.run();
@@ -334,20 +333,6 @@ public final class ServerCommand implements Callable<Integer> {
     }
     LOG.info("the server has stopped");
     removeHook(hook);
-  }
-
-  /**
-   * A database does its background work while it is open. One that cannot be opened keeps no other
-   * from being served.
-   */
-  private static void openOthers(Database main) {
-    for (String name : main.databases().names()) {
-      try {
-        var unused = main.sibling(name);
-      } catch (DatabaseException e) {
-        LOG.warning("database " + name + " cannot be opened: " + e.getMessage());
-      }
-    }
   }
 
   /** Where the value of an option comes from, by its name in the configuration file. */

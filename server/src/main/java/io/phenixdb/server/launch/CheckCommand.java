@@ -53,7 +53,8 @@ final class CheckCommand {
       CheckReport report = database.engine().check();
       for (String name : database.databases().names()) {
         String prefix = name.equals(database.name()) ? "" : "database " + name + ": ";
-        ((EmbeddedDatabase) database.sibling(name))
+        database
+            .sibling(name)
             .pendingMigrations()
             .forEach(line -> System.out.println(prefix + line));
       }

@@ -38,8 +38,14 @@ public interface Catalog {
   /** The number of the last migration that was applied to it. */
   int migration();
 
-  /** The catalog as the files have it: this one, unless migrations were applied in memory. */
+  /**
+   * The catalog as the files have it: this one, unless migrations were applied in memory or it
+   * shows the roles of a server with several databases.
+   */
   Catalog stored();
+
+  /** Whether it is the catalog of a transaction that has created, altered or dropped a role. */
+  boolean changesRoles();
 
   /** The change of {@link #stored} that has the effect of a change of this catalog. */
   CatalogChange storable(CatalogChange change);

@@ -118,6 +118,25 @@ public sealed interface CatalogChange {
   @WireName("DropRole")
   record DropRole(String name) implements CatalogChange {}
 
+  /**
+   * Replaces all roles by those of the server. A role that the database still uses stays, without
+   * its attributes. The tokens of the other missing roles are dropped.
+   */
+  @WireName("SetRoles")
+  record SetRoles(List<RoleDefinition> roles) implements CatalogChange {
+    public SetRoles {
+      roles = List.copyOf(roles);
+    }
+  }
+
+  /** Adds a role without attributes for each name that is no role yet. */
+  @WireName("AddMissingRoles")
+  record AddMissingRoles(List<String> names) implements CatalogChange {
+    public AddMissingRoles {
+      names = List.copyOf(names);
+    }
+  }
+
   /** Adds a token. */
   @WireName("PutToken")
   record PutToken(TokenDefinition token) implements CatalogChange {}

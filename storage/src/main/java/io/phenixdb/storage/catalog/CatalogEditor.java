@@ -57,6 +57,7 @@ final class CatalogEditor {
   RowPolicies rowPolicies = RowPolicies.NONE;
   Sharding sharding = Sharding.NONE;
   int migration = Catalog.LAST_MIGRATION;
+  boolean changesRoles;
 
   /** The ids of the objects that the current change has altered, or has given or taken a part. */
   private final Set<Long> touched = new HashSet<>();
@@ -93,6 +94,13 @@ final class CatalogEditor {
     rowPolicies = base.rowPolicies;
     sharding = base.sharding;
     migration = base.migration();
+    changesRoles = base.changesRoles();
+  }
+
+  /** As {@link CatalogChange.SetRoles}. */
+  void setRoles(AccessControl source) {
+    access =
+        access.withRolesOf(source).withMissingRoles(UsedRoles.of(access, rowPolicies, servers));
   }
 
   void apply(CatalogChange change) {
@@ -258,7 +266,12 @@ final class CatalogEditor {
         graphs = remove(graphs, drop.graphId(), "property graph");
         forget(SecuredObject.Kind.GRAPH, drop.graphId());
       }
-      case CatalogChange.PutRole put -> access = access.withRole(put.role());
+      case CatalogChange.PutRole put -> {
+        access = access.withRole(put.role());
+        changesRoles = true;
+      }
+      case CatalogChange.SetRoles set -> setRoles(AccessControl.of(set.roles()));
+      case CatalogChange.AddMissingRoles add -> access = access.withMissingRoles(add.names());
       case CatalogChange.PutDefaultPrivileges put -> access = access.withDefaults(put.defaults());
       case CatalogChange.PutToken put -> access = access.withToken(put.token());
       case CatalogChange.DropToken drop -> access = access.withoutToken(drop.name());
@@ -268,6 +281,7 @@ final class CatalogEditor {
         }
         // The log of an earlier release may drop an inferred owner. DROP ROLE refuses any owner.
         access = access.withoutInferredOwner(drop.name()).withoutRole(drop.name());
+        changesRoles = true;
       }
       case CatalogChange.GrantPrivilege grant -> access = access.withGrant(grant.grant());
       case CatalogChange.RevokePrivilege revoke -> access = access.withoutGrant(revoke.grant());

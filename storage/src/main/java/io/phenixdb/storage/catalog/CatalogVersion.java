@@ -3,6 +3,7 @@ package io.phenixdb.storage.catalog;
 import io.phenixdb.storage.catalog.access.AccessControl;
 import io.phenixdb.storage.catalog.access.RowPolicies;
 import io.phenixdb.storage.catalog.access.SecuredObject;
+import io.phenixdb.storage.catalog.access.ServerRoles;
 import io.phenixdb.storage.runtime.collection.PersistentMap;
 import java.util.Collection;
 import java.util.Comparator;
@@ -62,11 +63,18 @@ public final class CatalogVersion implements Catalog {
 
   private final int migration;
 
-  /** Null unless this is the result of migrations in memory. */
+  private final boolean changesRoles;
+
+  /** Null unless this is the result of {@link #migrated} or {@link #withRoles}. */
   private final @Nullable Origin origin;
 
   /** The result of {@link #migrated}. Computed on first use. */
   private volatile @Nullable CatalogVersion migrated;
+
+  /** The latest result of {@link #withRoles}. */
+  private volatile @Nullable WithRoles withRoles;
+
+  private record WithRoles(long rolesNumber, CatalogVersion catalog) {}
 
   private record Origin(CatalogVersion stored, UnaryOperator<CatalogChange> storable) {}
 
@@ -77,6 +85,7 @@ public final class CatalogVersion implements Catalog {
   private CatalogVersion(long version, CatalogEditor from, @Nullable Origin origin) {
     this.origin = origin;
     this.migration = from.migration;
+    this.changesRoles = version < 0 && from.changesRoles;
     this.version = version;
     this.schemas = from.schemas;
     this.tables = from.tables;
@@ -192,6 +201,37 @@ public final class CatalogVersion implements Catalog {
         new CatalogVersion(version, editor, new Origin(this, pending.storable()));
     migrated = result;
     return result;
+  }
+
+  /**
+   * This version with the roles of its server, and with a number that tells it from the same
+   * version with other roles. A transaction that changes roles sees its own.
+   *
+   * @param roles null for a server with one database, whose catalog has the roles
+   */
+  public CatalogVersion withRoles(@Nullable ServerRoles roles) {
+    if (roles == null || changesRoles) {
+      return this;
+    }
+    if (withRoles instanceof WithRoles known && known.rolesNumber() == roles.number()) {
+      return known.catalog();
+    }
+    CatalogEditor editor = new CatalogEditor(this);
+    if (!access.hasRolesOf(roles.source())) {
+      editor.setRoles(roles.source());
+    }
+    CatalogVersion result =
+        new CatalogVersion(
+            version < 0 ? version : version + (roles.number() << Integer.SIZE),
+            editor,
+            origin == null ? new Origin(this, UnaryOperator.identity()) : origin);
+    withRoles = new WithRoles(roles.number(), result);
+    return result;
+  }
+
+  @Override
+  public boolean changesRoles() {
+    return changesRoles;
   }
 
   @Override

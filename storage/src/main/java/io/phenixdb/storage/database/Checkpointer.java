@@ -252,7 +252,7 @@ final class Checkpointer {
 
   /** Makes a checkpoint, unless the one that the caller had to wait for was enough. */
   synchronized void checkpointIf(BooleanSupplier due) {
-    if (due.getAsBoolean()) {
+    if (!closing && due.getAsBoolean()) {
       checkpoint();
     }
   }

@@ -37,6 +37,7 @@ import io.phenixdb.storage.tier.encryption.PlainFileWork;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.UUID;
 
 /** Opens and creates databases. Stateless. */
@@ -72,7 +73,8 @@ public final class DatabaseFiles {
     Encryption encryption = encryption(options, directory, disk(options));
 
     OperationOptions set =
-        SettingsFile.read(disk(options), directory, options.operations()).current();
+        SettingsFile.read(disk(options), directory, options.operations(), options.serverSettings())
+            .current();
 
     return open(options, new DerivedIndexes(accelerators(set)), directory, encryption, origin);
   }
@@ -131,9 +133,11 @@ public final class DatabaseFiles {
 
   /** A database in memory that starts from an image. */
   static StorageEngine inMemory(
-      StorageOptions options, DerivedIndexFactory factory, MemoryImage image, Origin origin) {
-    LiveSettings settings =
-        new LiveSettings(options, null, SettingsFile.Settings.of(options.operations()), true);
+      StorageOptions given, DerivedIndexFactory factory, MemoryImage image, Origin origin) {
+    SettingsFile.Settings read =
+        SettingsFile.Settings.of(given.operations(), given.serverSettings());
+    StorageOptions options = given.with(read.current());
+    LiveSettings settings = new LiveSettings(options, null, read, true);
     Shard first =
         new Shard(
             0,
@@ -206,10 +210,14 @@ public final class DatabaseFiles {
     try {
       ZstdLibrary.prepare(options.readOnly() ? null : directory.path());
       encryption.requireCurrent(path);
+      Map<String, String> server = options.serverSettings();
       SettingsFile.Settings read =
           options.readOnly()
-              ? SettingsFile.forReading(disk, directory.path(), options.operations())
-              : SettingsFile.read(disk, directory.path(), options.operations());
+              ? SettingsFile.forReading(disk, directory.path(), options.operations(), server)
+              : SettingsFile.read(disk, directory.path(), options.operations(), server);
+      if (!options.readOnly()) {
+        directory.markInUse();
+      }
       StorageOptions wanted = options.with(read.current());
       if (options.shared() == null) {
         ShardFiles.requireNoReplicas(directory, options.readOnly());

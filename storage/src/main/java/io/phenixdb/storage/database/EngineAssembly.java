@@ -5,6 +5,8 @@ import io.phenixdb.storage.catalog.Tier;
 import io.phenixdb.storage.database.DatabaseFiles.Shard;
 import io.phenixdb.storage.database.learning.EdgeLearner;
 import io.phenixdb.storage.engine.JournalOptions;
+import io.phenixdb.storage.engine.ServerAudit;
+import io.phenixdb.storage.engine.ServerHome;
 import io.phenixdb.storage.engine.SharedLog;
 import io.phenixdb.storage.engine.StorageOptions;
 import io.phenixdb.storage.engine.spi.DerivedIndexFactory;
@@ -23,6 +25,7 @@ import io.phenixdb.storage.transaction.CommitSequencer;
 import io.phenixdb.storage.transaction.TransactionIds;
 import io.phenixdb.storage.transaction.TransactionSystem;
 import io.phenixdb.storage.transaction.journal.JournalFolders;
+import java.util.Objects;
 import java.util.concurrent.ThreadLocalRandom;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -184,7 +187,9 @@ final class EngineAssembly {
       StorageOptions options, Opened opened, LogRetention retention) {
     DatabaseDirectory directory = opened.directory();
     JournalOptions wanted = options.operations().journal();
-    if (directory == null || !wanted.any()) {
+    ServerHome home = options.home();
+    ServerAudit server = home == null ? null : home.audit();
+    if (directory == null || (!wanted.any() && server == null)) {
       return null;
     }
     if (!JournalFolders.supported()) {
@@ -199,7 +204,15 @@ final class EngineAssembly {
         () -> opened.settings().current().journal(),
         options.clock(),
         new JournalFeeder.Place(
-            opened.encryption(), directory.path(), retention.folders(), opened.shard().number()),
+            opened.encryption(),
+            directory.path(),
+            retention.folders(),
+            opened.shard().number(),
+            server,
+            home == null
+                ? ServerAudit.Source.OWN
+                : new ServerAudit.Source(
+                    home.database(), Objects.requireNonNull(opened.manifest().databaseId()))),
         new JournalFeeder.Start(
             opened.manifest().applied(), opened.manifest().timestamp(), opened.catalog()));
   }

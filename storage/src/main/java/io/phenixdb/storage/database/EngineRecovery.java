@@ -51,6 +51,13 @@ final class EngineRecovery {
     SharedLog shared = options.shared();
     LiveSettings settings = shard.settings();
     Encryption encryption = shard.encryption();
+    // A manifest of an early release has no id, and gets a new one at each opening until it is
+    // written.
+    if (shared == null
+        && directory.manifest() instanceof Manifest stored
+        && stored.databaseId() instanceof String id) {
+      new LogOwner(encryption.stored(), id).requireOwn(directory.path().resolve("wal"));
+    }
     HotBudget hotBudget =
         new HotBudget(options.hotMemory().budgetBytes(), options.hotMemory().share());
     SegmentStores depot =

@@ -5,6 +5,7 @@ import io.phenixdb.storage.catalog.PendingMigrations;
 import io.phenixdb.storage.catalog.TableDefinition;
 import io.phenixdb.storage.catalog.TierDefinition;
 import io.phenixdb.storage.catalog.TierPlace;
+import io.phenixdb.storage.catalog.access.ServerRoles;
 import io.phenixdb.storage.engine.AdvisoryLocks;
 import io.phenixdb.storage.engine.BranchSource;
 import io.phenixdb.storage.engine.EdgeLearning;
@@ -68,6 +69,16 @@ abstract class ForwardingEngine implements StorageEngine {
   @Override
   public Catalog catalog() {
     return call(engine -> engine.catalog());
+  }
+
+  @Override
+  public Catalog storedCatalog() {
+    return call(StorageEngine::storedCatalog);
+  }
+
+  @Override
+  public void takeRolesFrom(Supplier<ServerRoles> server) {
+    register(engine -> engine.takeRolesFrom(server));
   }
 
   @Override

@@ -31,6 +31,11 @@ record ForwardingSettings(Supplier<EngineSettings> target) implements EngineSett
   }
 
   @Override
+  public Map<String, String> stored() {
+    return target.get().stored();
+  }
+
+  @Override
   public void keep(Map<String, String> values) {
     target.get().keep(values);
   }

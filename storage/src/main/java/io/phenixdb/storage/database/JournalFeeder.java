@@ -7,6 +7,8 @@ import io.phenixdb.storage.engine.AccessEvent;
 import io.phenixdb.storage.engine.EventJournal;
 import io.phenixdb.storage.engine.FeedRequest;
 import io.phenixdb.storage.engine.JournalOptions;
+import io.phenixdb.storage.engine.ServerAudit;
+import io.phenixdb.storage.engine.ServerAudit.Source;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
 import io.phenixdb.storage.log.CommitLog;
@@ -20,8 +22,6 @@ import io.phenixdb.storage.log.effects.CommitParts;
 import io.phenixdb.storage.log.effects.EarlyRows;
 import io.phenixdb.storage.log.effects.TableEffects;
 import io.phenixdb.storage.runtime.file.DiskFailure;
-import io.phenixdb.storage.runtime.json.JsonText;
-import io.phenixdb.storage.runtime.json.RecordJson;
 import io.phenixdb.storage.table.TableStore;
 import io.phenixdb.storage.table.state.DatabaseState;
 import io.phenixdb.storage.table.state.SnapshotRegistry;
@@ -37,9 +37,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.ReadWriteLock;
@@ -84,6 +82,8 @@ final class JournalFeeder implements EventJournal, AutoCloseable {
   private final LogCursor cursor;
   private final CommitParts parts;
   private final EarlyRows early;
+  private final SharedAudit shared;
+  private final Runnable feedCommitted = this::feedCommitted;
 
   /** Commits up to here may predate this feed, so that no pin has kept their removed rows. */
   private final long recoveredTimestamp;
@@ -134,6 +134,7 @@ final class JournalFeeder implements EventJournal, AutoCloseable {
     this.retention = retention;
     this.clock = clock;
     this.place = place;
+    this.shared = new SharedAudit(this, clock);
     this.checkpoint = start.applied();
     this.checkpointTimestamp = start.timestamp();
     this.recorder = options.accesses() ? new AccessRecorder(clock) : null;
@@ -151,8 +152,19 @@ final class JournalFeeder implements EventJournal, AutoCloseable {
   /** What the manifest holds, from which on the log is read. */
   record Start(LogPosition applied, long timestamp, CatalogVersion catalog) {}
 
-  /** The engine's directory, the folders of its log, and the number of its shard. */
-  record Place(Encryption encryption, Path directory, List<Path> log, int shard) {}
+  /**
+   * The engine's directory, the folders of its log, and the number of its shard.
+   *
+   * @param server the audit trail of its server, if another database keeps one
+   * @param source what that trail calls the database
+   */
+  record Place(
+      Encryption encryption,
+      Path directory,
+      List<Path> log,
+      int shard,
+      @Nullable ServerAudit server,
+      Source source) {}
 
   /**
    * Opens the queues and notes where they stand; on a full disk they are opened later. The caller
@@ -182,6 +194,9 @@ final class JournalFeeder implements EventJournal, AutoCloseable {
             e);
       }
       LOGGER.warn("nothing is written to the journal until there is room: {}", e.getMessage());
+    }
+    if (place.server() instanceof ServerAudit server) {
+      server.join(feeder.feedCommitted);
     }
     return feeder;
   }
@@ -403,19 +418,25 @@ final class JournalFeeder implements EventJournal, AutoCloseable {
     for (CatalogChange change : effects.catalogChanges()) {
       after = after.apply(change, effects.catalogVersion());
     }
-    AuditTrail trail = to.audit();
-    if (trail != null) {
-      long millis = effects.commitTimestamp() >> COUNTER_BITS;
-      // A crash or a full disk may have come between two of them.
-      effects.catalogChanges().stream()
-          .skip(trail.eventsOf(index))
-          .forEach(change -> trail.append(millis, index, "DEFINITION", "", text(change)));
+    if (to.audit() != null || place.server() != null) {
+      audit(index, effects, to);
     }
     ChangeFeed changes = to.feed();
     if (changes != null && index > changes.lastLogIndex()) {
       feedRows(index, effects, after, changes);
     }
     catalog = after;
+  }
+
+  private void audit(long index, CommitEffects effects, JournalQueues to) {
+    long millis = effects.commitTimestamp() >> COUNTER_BITS;
+    List<String> details = AuditedDefinitions.of(effects.catalogChanges());
+    if (to.audit() instanceof AuditTrail trail) {
+      trail.appendDefinitions(Source.OWN, millis, index, details);
+    }
+    if (place.server() instanceof ServerAudit server && !details.isEmpty()) {
+      server.appendDefinitions(place.source(), millis, index, details);
+    }
   }
 
   private void feedRows(
@@ -447,21 +468,6 @@ final class JournalFeeder implements EventJournal, AutoCloseable {
     changes.append(index, effects.commitTimestamp(), tables, fedTimestamp);
   }
 
-  private static String text(CatalogChange change) {
-    CatalogChange shown =
-        switch (change) {
-          case CatalogChange.PutRole put -> new CatalogChange.PutRole(put.role().withoutPassword());
-          case CatalogChange.PutToken put ->
-              new CatalogChange.PutToken(put.token().withoutVerifiers());
-          case CatalogChange.PutServer put ->
-              new CatalogChange.PutServer(put.server().withoutSecrets());
-          default -> change;
-        };
-    Map<String, Object> json = new LinkedHashMap<>();
-    json.put(shown.getClass().getSimpleName(), RecordJson.toJson((Record) shown));
-    return JsonText.write(json).replaceAll("\\s*\\n\\s*", " ").strip();
-  }
-
   /** Feeds and forces everything up to a position, which is durable already. */
   void catchUp(LogPosition position) {
     UninterruptibleCall.run(() -> feedUpTo(position));
@@ -487,9 +493,16 @@ final class JournalFeeder implements EventJournal, AutoCloseable {
       // The last record need not be a commit: the feed has to tell how far it goes.
       to.feed().append(position.index(), state.published().timestamp(), List.of(), fedTimestamp);
     }
-    to.force();
+    force(to);
     caughtUp = position.index();
     early.releaseBefore(position);
+  }
+
+  private void force(JournalQueues own) {
+    own.force();
+    if (place.server() instanceof ServerAudit server) {
+      server.force();
+    }
   }
 
   /** Forces what has been fed. It cannot be fed again once compaction has dropped its rows. */
@@ -537,20 +550,53 @@ final class JournalFeeder implements EventJournal, AutoCloseable {
 
   @Override
   public void audit(String kind, String actor, String detail) {
-    if (options.audit()) {
-      // Definitions that are durable by now come before it.
-      UninterruptibleCall.run(() ->
-          Objects.requireNonNull(fed().audit()).append(clock.millis(), 0, kind, actor, detail));
+    if (options.audit() || place.server() != null) {
+      UninterruptibleCall.run(() -> {
+        // Definitions that are durable by now come before it.
+        if (fed().audit() instanceof AuditTrail trail) {
+          trail.append(Source.OWN, clock.millis(), 0, kind, actor, detail);
+        }
+        if (place.server() instanceof ServerAudit server) {
+          server.append(place.source(), kind, actor, detail);
+        }
+      });
     }
   }
 
+  /** A database with a trail of its own shows that one. */
   @Override
   public List<AuditEvent> auditTrail() {
-    if (!options.audit()) {
-      return List.of();
-    }
+    ServerAudit trail = options.audit() ? shared : place.server();
+    return trail == null ? List.of() : trail.events();
+  }
+
+  @Override
+  public @Nullable ServerAudit serverAudit() {
+    return options.audit() ? shared : null;
+  }
+
+  /** The events of its own trail, with the definitions that it has committed. */
+  List<AuditEvent> ownEvents() {
     log.sync();
     return UninterruptibleCall.call(() -> Objects.requireNonNull(fed().audit()).events());
+  }
+
+  /** Writes to its own trail for another database. */
+  synchronized void withTrail(Consumer<AuditTrail> work) {
+    if (closed) {
+      throw new DatabaseException(SqlState.SHUTTING_DOWN, "the main database has been closed");
+    }
+    work.accept(Objects.requireNonNull(queues().audit()));
+  }
+
+  /** A database that fails or closes must not keep the trail of its server from being read. */
+  private void feedCommitted() {
+    try {
+      log.sync();
+      UninterruptibleCall.run(this::feed);
+    } catch (DatabaseException e) {
+      LOGGER.warn("the audit trail lags behind {}: {}", place.directory(), e.getMessage());
+    }
   }
 
   @Override
@@ -608,9 +654,12 @@ final class JournalFeeder implements EventJournal, AutoCloseable {
     }
     try {
       feed();
-      queues().force();
+      force(queues());
     } finally {
       closed = true;
+      if (place.server() instanceof ServerAudit server) {
+        server.leave(feedCommitted);
+      }
       unpin();
       unmapLog();
       JournalQueues open = queues;

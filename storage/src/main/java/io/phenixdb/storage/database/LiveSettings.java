@@ -32,7 +32,7 @@ final class LiveSettings implements EngineSettings {
   private final SettingsFile.Settings read;
   private final boolean approximateJoins;
   private volatile OperationOptions current;
-  private volatile Map<String, String> kept;
+  private volatile Map<String, String> stored;
   private volatile int engines = 1;
 
   /**
@@ -51,7 +51,7 @@ final class LiveSettings implements EngineSettings {
     this.directory = directory;
     this.read = read;
     this.current = options.operations();
-    this.kept = Map.copyOf(read.kept());
+    this.stored = Map.copyOf(read.kept());
   }
 
   @Override
@@ -81,18 +81,25 @@ final class LiveSettings implements EngineSettings {
 
   @Override
   public Map<String, String> kept() {
-    return kept;
+    return KeptSettings.effective(options.serverSettings(), stored);
+  }
+
+  @Override
+  public Map<String, String> stored() {
+    return stored;
   }
 
   /**
-   * What the files of the directory set, for a restored copy. It must not write to this database's
+   * What its files and its server set, for a restored copy. It must not write to this database's
    * archive, and its encryption names the master keys itself.
    */
   Map<String, String> ofCopy() {
     Map<String, String> values = new HashMap<>();
     written().forEach(setting -> values.put(setting.label(), setting.get(given())));
-    values.putAll(kept);
+    values.putAll(options.serverSettings());
+    values.putAll(stored);
     values.remove(OperationSetting.LOG_ARCHIVE.label());
+    values.remove(OF_DATABASE + OperationSetting.LOG_ARCHIVE.label());
     values.remove(OperationSetting.ENCRYPTION_KEY.label());
     return values;
   }
@@ -105,7 +112,7 @@ final class LiveSettings implements EngineSettings {
     if (directory != null) {
       KeptSettings.write(directory.disk(), directory.path(), values);
     }
-    kept = Map.copyOf(values);
+    stored = Map.copyOf(values);
   }
 
   @Override

@@ -3,10 +3,12 @@ package io.phenixdb.storage.database;
 import io.phenixdb.storage.engine.AccessEvent;
 import io.phenixdb.storage.engine.EventJournal;
 import io.phenixdb.storage.engine.FeedRequest;
+import io.phenixdb.storage.engine.ServerAudit;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
 import java.util.List;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The journal of a database that keeps none.
@@ -33,6 +35,11 @@ record NoJournal(String reason) implements EventJournal {
   @Override
   public List<AuditEvent> auditTrail() {
     return List.of();
+  }
+
+  @Override
+  public @Nullable ServerAudit serverAudit() {
+    return null;
   }
 
   @Override

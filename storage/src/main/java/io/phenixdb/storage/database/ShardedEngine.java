@@ -141,7 +141,7 @@ final class ShardedEngine extends ForwardingEngine {
       return readers.apply(0);
     }
     CatalogVersion published = first.state().published().catalog();
-    return published.version() == catalog.version()
+    return published.version() == catalog.stored().version()
         ? shards.coordinator().pointReader(published, table, keyColumns, columns, readers)
         : null;
   }

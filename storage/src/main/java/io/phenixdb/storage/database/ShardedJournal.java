@@ -4,6 +4,7 @@ import io.phenixdb.storage.catalog.Catalog;
 import io.phenixdb.storage.engine.AccessEvent;
 import io.phenixdb.storage.engine.EventJournal;
 import io.phenixdb.storage.engine.FeedRequest;
+import io.phenixdb.storage.engine.ServerAudit;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
 import java.util.List;
@@ -47,6 +48,11 @@ record ShardedJournal(EventJournal first, Supplier<Catalog> catalog, ShardFeeds 
   @Override
   public List<AuditEvent> auditTrail() {
     return first.auditTrail();
+  }
+
+  @Override
+  public @Nullable ServerAudit serverAudit() {
+    return first.serverAudit();
   }
 
   @Override

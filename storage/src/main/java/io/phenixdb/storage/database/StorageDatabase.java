@@ -5,6 +5,7 @@ import io.phenixdb.storage.catalog.PendingMigrations;
 import io.phenixdb.storage.catalog.TableDefinition;
 import io.phenixdb.storage.catalog.TierDefinition;
 import io.phenixdb.storage.catalog.TierPlace;
+import io.phenixdb.storage.catalog.access.ServerRoles;
 import io.phenixdb.storage.database.learning.EdgeLearner;
 import io.phenixdb.storage.engine.AdvisoryLocks;
 import io.phenixdb.storage.engine.BranchSource;
@@ -429,7 +430,17 @@ final class StorageDatabase implements StorageEngine, ShardEngine {
 
   @Override
   public Catalog catalog() {
-    return transactions.migrated(state.published().catalog());
+    return transactions.migrated(state.published().catalog()).withRoles(transactions.serverRoles());
+  }
+
+  @Override
+  public Catalog storedCatalog() {
+    return state.published().catalog();
+  }
+
+  @Override
+  public void takeRolesFrom(Supplier<ServerRoles> server) {
+    transactions.takeRolesFrom(server);
   }
 
   @Override

@@ -46,6 +46,7 @@ public final class HotBudget {
   private volatile long toldBytes;
   private volatile long keysAfterFreeze;
   private volatile Consumer<BooleanSupplier> freeze = due -> {};
+  private volatile boolean canFreeze;
   private volatile Runnable freezeSoon = () -> {};
   private volatile Runnable growth = () -> {};
   private volatile BooleanSupplier pressure = () -> false;
@@ -103,6 +104,7 @@ public final class HotBudget {
   public void onOverflow(Consumer<BooleanSupplier> freezeDelta, Runnable hurry) {
     freeze = freezeDelta;
     freezeSoon = hurry;
+    canFreeze = true;
   }
 
   /**
@@ -135,6 +137,9 @@ public final class HotBudget {
    * @throws DatabaseException 53200 when the budget is used up, and stays so after a freeze
    */
   public void reserve(long bytes) {
+    if (share != null && isCrowded()) {
+      share.fullestElsewhere().ifPresent(other -> other.freezeFor(this::isCrowded));
+    }
     if (isPressed()) {
       freeze.accept(this::isPressed);
     }
@@ -149,7 +154,7 @@ public final class HotBudget {
       freeze.accept(() -> isFreezable() && full.getAsBoolean());
     }
     for (HotBudget other : others()) {
-      other.freeze.accept(() -> other.freezable.get() > 0 && full.getAsBoolean());
+      other.freezeFor(full);
     }
     if (used.addAndGet(bytes) + usedByOthers() > limitBytes) {
       long now = used.addAndGet(-bytes) + usedByOthers();
@@ -164,6 +169,31 @@ public final class HotBudget {
               + " more are needed; commit in smaller transactions, or give the JVM a larger heap (-Xmx),"
               + " half of which is for new rows");
     }
+  }
+
+  /**
+   * Whether the deltas of other databases are in the way. Each may be too small for a freeze of its
+   * own, so they are measured together.
+   */
+  private boolean isCrowded() {
+    long elsewhere = share == null ? 0 : share.freezableElsewhere();
+    return elsewhere > targetBytes / MIN_FREEZABLE_SHARE
+        && (elsewhere + freezable.get() > targetBytes / FULL_DELTA_SHARE
+            || pressure.getAsBoolean());
+  }
+
+  /** Freezes the delta for a writer of another engine, which must not fail because of this one. */
+  private void freezeFor(BooleanSupplier needed) {
+    try {
+      freeze.accept(() -> freezable.get() > 0 && needed.getAsBoolean());
+    } catch (DatabaseException e) {
+      freezeSoon.run(); // The background task reports the failure.
+    }
+  }
+
+  /** The bytes of the delta, or 0 where it cannot move into files. */
+  long freezableBytes() {
+    return canFreeze ? freezable.get() : 0;
   }
 
   private boolean isPressed() {

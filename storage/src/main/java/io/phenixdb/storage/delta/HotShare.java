@@ -2,33 +2,49 @@ package io.phenixdb.storage.delta;
 
 import static java.util.Objects.requireNonNull;
 
+import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CopyOnWriteArraySet;
 import org.jspecify.annotations.Nullable;
 
-/** The part of one engine in the memory for new rows that several engines share. Thread-safe. */
+/**
+ * The part of one engine in the memory for new rows, which all databases of a server and their
+ * shards share. Thread-safe.
+ */
+@SuppressWarnings("ReferenceEquality")
 public final class HotShare {
   private final Set<HotShare> all;
+
+  /** The same object for the shards of one database. */
+  private final Object database;
+
   private volatile @Nullable HotBudget budget;
 
   /** The part of the first engine. */
   public HotShare() {
-    this(new CopyOnWriteArraySet<>());
+    this(new CopyOnWriteArraySet<>(), new Object());
   }
 
-  private HotShare(Set<HotShare> all) {
+  private HotShare(Set<HotShare> all, Object database) {
     this.all = all;
+    this.database = database;
   }
 
-  /** A part for another engine. */
+  /** A part for another shard of the same database. */
   public HotShare sibling() {
-    return new HotShare(all);
+    return new HotShare(all, database);
   }
 
-  /** The engine has closed; its memory counts no more. */
+  /** A part for another database. */
+  public HotShare ofAnotherDatabase() {
+    return new HotShare(all, new Object());
+  }
+
+  /** The database has closed; the memory of its shards counts no more. */
   public void leave() {
-    all.remove(this);
+    all.removeIf(share -> share.database == database);
   }
 
   void join(HotBudget own) {
@@ -36,24 +52,38 @@ public final class HotShare {
     all.add(this);
   }
 
+  private HotBudget budget() {
+    return requireNonNull(budget);
+  }
+
   /** The bytes that the other engines use. */
-  @SuppressWarnings("ReferenceEquality")
   long usedByOthers() {
     long bytes = 0;
     for (HotShare share : all) {
-      bytes += share == this ? 0 : requireNonNull(share.budget).usedBytes();
+      bytes += share == this ? 0 : share.budget().usedBytes();
     }
     return bytes;
   }
 
+  /** The bytes that the other databases would give back at a checkpoint. */
+  long freezableElsewhere() {
+    long bytes = 0;
+    for (HotShare share : all) {
+      bytes += share.database == database ? 0 : share.budget().freezableBytes();
+    }
+    return bytes;
+  }
+
+  /** The engine of another database that would give back the most. */
+  Optional<HotBudget> fullestElsewhere() {
+    return all.stream()
+        .filter(share -> share.database != database)
+        .map(HotShare::budget)
+        .max(Comparator.comparingLong(HotBudget::freezableBytes));
+  }
+
   /** The budgets of the other engines. */
-  @SuppressWarnings("ReferenceEquality")
   List<HotBudget> others() {
-    return all.size() < 2
-        ? List.of()
-        : all.stream()
-            .filter(share -> share != this)
-            .map(share -> requireNonNull(share.budget))
-            .toList();
+    return all.stream().filter(share -> share != this).map(HotShare::budget).toList();
   }
 }

@@ -9,6 +9,9 @@ import java.util.Set;
  */
 public interface EngineSettings {
 
+  /** What the stored name of a value begins with that holds for one database alone. */
+  String OF_DATABASE = "database.";
+
   /** What is in force. */
   OperationOptions current();
 
@@ -20,11 +23,20 @@ public interface EngineSettings {
   /** Those of them that {@code settings.properties} names. */
   Set<OperationSetting> written();
 
-  /** The values that are kept, by their names; not only those of {@link OperationSetting}. */
+  /**
+   * The values that ALTER SYSTEM and ALTER DATABASE have set for this database, by their names; not
+   * only those of {@link OperationSetting}.
+   */
   Map<String, String> kept();
 
   /**
-   * Keeps these values in place of those before, durably; changes nothing else.
+   * The values that the database stores itself. Those of ALTER DATABASE have {@link #OF_DATABASE}
+   * before their names, and take precedence. The others of a main database are the server's.
+   */
+  Map<String, String> stored();
+
+  /**
+   * Replaces the {@link #stored} values, durably; changes nothing else.
    *
    * @throws io.phenixdb.storage.error.DatabaseException 25006 when the database is only read, 58030
    *     or 53100 when they cannot be written; those before are kept then

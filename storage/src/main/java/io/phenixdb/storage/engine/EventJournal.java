@@ -3,6 +3,7 @@ package io.phenixdb.storage.engine;
 import io.phenixdb.storage.column.batch.Batch;
 import java.util.List;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The optional journals of a database: the audit trail, the change feed and the access log.
@@ -23,6 +24,9 @@ public interface EventJournal {
 
   /** The audit trail, oldest first; definitions committed before the call are in it. */
   List<AuditEvent> auditTrail();
+
+  /** The audit trail as the other databases of the server write to it; null if there is none. */
+  @Nullable ServerAudit serverAudit();
 
   /**
    * Gives every commit that changed a table to the consumer, oldest first; those before the call
@@ -60,9 +64,16 @@ public interface EventJournal {
    *
    * @param number from 1 on, without gaps
    * @param hash SHA-256 of the entry in hexadecimal; the next entry contains it
+   * @param database where it happened; empty for the main database
    */
   record AuditEvent(
-      long number, long atMillis, String kind, String actor, String detail, String hash) {}
+      long number,
+      long atMillis,
+      String kind,
+      String actor,
+      String detail,
+      String hash,
+      String database) {}
 
   /** Receives commits in order. */
   @FunctionalInterface

@@ -169,6 +169,11 @@ public enum OperationSetting {
     return description;
   }
 
+  /** Whether the main database applies it for its whole server, so that no other inherits it. */
+  public boolean isOfServer() {
+    return this == AUDIT || this == ENCRYPTION_KEY;
+  }
+
   /** Whether an open database follows a change; else the next opening does. */
   public boolean atOnce() {
     return when == When.AT_ONCE;

@@ -3,8 +3,10 @@ package io.phenixdb.storage.engine;
 import io.phenixdb.storage.catalog.Catalog;
 import io.phenixdb.storage.catalog.PendingMigrations;
 import io.phenixdb.storage.catalog.TableDefinition;
+import io.phenixdb.storage.catalog.access.ServerRoles;
 import java.util.List;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -21,6 +23,15 @@ public interface StorageEngine
     extends ClusterControl, TierControl, EngineMaintenance, EngineStatus, AutoCloseable {
   /** The latest committed catalog. */
   Catalog catalog();
+
+  /** The {@link Catalog#stored} form of {@link #catalog}, without asking the server for roles. */
+  Catalog storedCatalog();
+
+  /**
+   * From now on, {@link #catalog} and each statement of a transaction see the newest roles of a
+   * server, whichever roles the database has stored.
+   */
+  void takeRolesFrom(Supplier<ServerRoles> server);
 
   /**
    * From now on, {@link #catalog} and transactions show a catalog with the migrations that its

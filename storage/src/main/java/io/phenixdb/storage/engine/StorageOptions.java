@@ -4,6 +4,7 @@ import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
 import java.nio.file.Path;
 import java.time.Clock;
+import java.util.Map;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -27,6 +28,7 @@ import org.jspecify.annotations.Nullable;
  *     change is refused with 25006
  * @param shared the log of a database that several machines keep, closed with the engine; null for
  *     one of this machine alone
+ * @param home null for the main database of a server
  */
 public record StorageOptions(
     @Nullable Path directory,
@@ -40,7 +42,8 @@ public record StorageOptions(
     OperationOptions operations,
     HotMemory hotMemory,
     boolean readOnly,
-    @Nullable SharedLog shared) {
+    @Nullable SharedLog shared,
+    @Nullable ServerHome home) {
 
   public StorageOptions {
     if (shared != null && (directory == null || readOnly)) {
@@ -97,6 +100,7 @@ public record StorageOptions(
         operations,
         hotMemory,
         readOnly,
+        null,
         null);
   }
 
@@ -123,8 +127,7 @@ public record StorageOptions(
         clock,
         operations,
         hotMemory,
-        false,
-        null);
+        false);
   }
 
   /** With defaults for operations and the memory of new rows. */
@@ -177,6 +180,11 @@ public record StorageOptions(
     return changed(copy -> copy.shared = log);
   }
 
+  /** What ALTER SYSTEM has set in the main database, if that is another one. */
+  public Map<String, String> serverSettings() {
+    return home == null ? Map.of() : home.settings().get();
+  }
+
   /** Defaults for a database in memory. */
   public static StorageOptions inMemory() {
     return new StorageOptions(
@@ -212,6 +220,7 @@ public record StorageOptions(
         copy.operations,
         copy.hotMemory,
         copy.readOnly,
-        copy.shared);
+        copy.shared,
+        home);
   }
 }

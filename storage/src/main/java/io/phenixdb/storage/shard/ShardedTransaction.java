@@ -11,6 +11,7 @@ import io.phenixdb.storage.catalog.PropertyGraphDefinition;
 import io.phenixdb.storage.catalog.TableDefinition;
 import io.phenixdb.storage.catalog.TextIndexDefinition;
 import io.phenixdb.storage.catalog.VectorIndexDefinition;
+import io.phenixdb.storage.catalog.access.ServerRoles;
 import io.phenixdb.storage.column.batch.Batch;
 import io.phenixdb.storage.column.batch.BatchCursor;
 import io.phenixdb.storage.column.batch.LongColumn;
@@ -64,6 +65,7 @@ final class ShardedTransaction implements Transaction {
   private final ShardAccess access;
   private final ShardedWrites writes;
   private RowRules rowRules = RowRules.NONE;
+  private @Nullable ServerRoles roles;
 
   ShardedTransaction(
       ShardCoordinator coordinator, IsolationLevel isolation, boolean readOnly, boolean recorded) {
@@ -77,6 +79,11 @@ final class ShardedTransaction implements Transaction {
             new Branches.Mode(isolation, readOnly, recorded),
             shard -> new ShardScope(shard, new ShardedRows(this, shard), routing::of, null));
     this.writes = new ShardedWrites(branches, routing, coordinator.shards().probing());
+    renewRoles();
+  }
+
+  private void renewRoles() {
+    roles = coordinator.shards().home().serverRoles();
   }
 
   Branches branches() {
@@ -385,11 +392,13 @@ final class ShardedTransaction implements Transaction {
   @Override
   public void startStatement() {
     branches.startStatement(routing::validate);
+    renewRoles();
   }
 
   @Override
   public void renewSnapshot() {
     branches.renewSnapshot(routing::validate);
+    renewRoles();
   }
 
   @Override
@@ -410,6 +419,7 @@ final class ShardedTransaction implements Transaction {
   @Override
   public void startAgain() {
     branches.startAgain();
+    renewRoles();
     routing.clear();
   }
 
@@ -536,7 +546,7 @@ final class ShardedTransaction implements Transaction {
 
   @Override
   public Catalog committedCatalog() {
-    return branches.committedCatalog();
+    return branches.committedCatalog().withRoles(roles);
   }
 
   @Override
@@ -562,7 +572,7 @@ final class ShardedTransaction implements Transaction {
 
   @Override
   public Catalog catalog() {
-    return coordinator.shards().home().migrated(branches.catalog());
+    return coordinator.shards().home().migrated(branches.catalog()).withRoles(roles);
   }
 
   @Override

@@ -55,7 +55,7 @@ record CatalogChecks(TransactionSystem system) {
       case CatalogChange.DropType ignored -> {}
       case CatalogChange.DropGraph ignored -> {}
       case CatalogChange.PutRole _, CatalogChange.PutDefaultPrivileges _ -> {}
-      case CatalogChange.DropRole ignored -> {}
+      case CatalogChange.DropRole _, CatalogChange.SetRoles _, CatalogChange.AddMissingRoles _ -> {}
       case CatalogChange.PutToken _, CatalogChange.DropToken _ -> {}
       case CatalogChange.GrantPrivilege grant -> checkKnown(grant.grant().object());
       case CatalogChange.RevokePrivilege revoke -> checkKnown(revoke.grant().object());

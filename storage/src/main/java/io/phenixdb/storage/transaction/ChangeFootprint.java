@@ -122,6 +122,8 @@ final class ChangeFootprint {
           readName("schema", defaults.schema());
         }
       }
+      case CatalogChange.SetRoles _ -> {} // The server's lock on its roles orders these.
+      case CatalogChange.AddMissingRoles add -> add.names().forEach(role -> readName("role", role));
       case CatalogChange.DropRole drop -> writeName("role", drop.name());
       case CatalogChange.PutToken put -> writeName("token", put.token().name());
       case CatalogChange.DropToken drop -> writeName("token", drop.name());

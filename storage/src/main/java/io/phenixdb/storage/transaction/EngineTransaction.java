@@ -8,6 +8,7 @@ import io.phenixdb.storage.catalog.PropertyGraphDefinition;
 import io.phenixdb.storage.catalog.TableDefinition;
 import io.phenixdb.storage.catalog.TextIndexDefinition;
 import io.phenixdb.storage.catalog.VectorIndexDefinition;
+import io.phenixdb.storage.catalog.access.ServerRoles;
 import io.phenixdb.storage.column.batch.Batch;
 import io.phenixdb.storage.engine.CommitWait;
 import io.phenixdb.storage.engine.DuplicateAction;
@@ -78,6 +79,7 @@ final class EngineTransaction implements Transaction, LockingTransaction {
   private final Participation participation = new Participation();
   private @Nullable ConstraintScope scope;
   private @Nullable PendingDefinitions definitions;
+  private @Nullable ServerRoles roles;
   private boolean branch;
   private boolean ended;
   private int lockMarks;
@@ -98,6 +100,7 @@ final class EngineTransaction implements Transaction, LockingTransaction {
     this.system = system;
     this.state = system.state();
     this.pin = pin;
+    this.roles = system.serverRoles();
     this.writes = new WriteSet(catalog, state.hotBudget(), system.files());
     this.sequences = new TransactionSequences(writes, state, this::lockSequence);
     this.snapshot = new TransactionSnapshot(this, pin);
@@ -366,6 +369,7 @@ final class EngineTransaction implements Transaction, LockingTransaction {
       pin.moveTo(newest.timestamp());
       startAgain(newest.catalog());
     });
+    roles = system.serverRoles();
   }
 
   private void newSnapshot(Runnable take) {
@@ -381,6 +385,7 @@ final class EngineTransaction implements Transaction, LockingTransaction {
     checkActive();
     reads.clear();
     newSnapshot(snapshot::renew);
+    roles = system.serverRoles();
   }
 
   @Override
@@ -428,7 +433,7 @@ final class EngineTransaction implements Transaction, LockingTransaction {
 
   @Override
   public Catalog committedCatalog() {
-    return writes.base();
+    return writes.base().withRoles(roles);
   }
 
   /** Forgets all work, after the snapshot has moved. */
@@ -447,6 +452,7 @@ final class EngineTransaction implements Transaction, LockingTransaction {
     if (isolation.hasStatementSnapshots()) {
       snapshot.renew();
     }
+    roles = system.serverRoles();
   }
 
   /** Called before the snapshot moves, so that a lost row cannot be won by asking once more. */
@@ -465,7 +471,7 @@ final class EngineTransaction implements Transaction, LockingTransaction {
 
   @Override
   public Catalog catalog() {
-    return system.migrated(writes.catalog());
+    return system.migrated(writes.catalog()).withRoles(roles);
   }
 
   @Override

@@ -150,7 +150,7 @@ final class PublishedRowReader implements PointReader {
   @SuppressWarnings("ReferenceEquality")
   private boolean readsCommitted(Transaction transaction) {
     return transaction instanceof EngineTransaction own
-        && own.catalog() == catalog
+        && own.writeSet().catalog() == catalog
         && own.readers().hasNoWrites(tableId)
         && system.recorder() == null;
   }

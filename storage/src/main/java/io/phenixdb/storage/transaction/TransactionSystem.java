@@ -4,6 +4,7 @@ import io.phenixdb.storage.catalog.Catalog;
 import io.phenixdb.storage.catalog.CatalogVersion;
 import io.phenixdb.storage.catalog.PendingMigrations;
 import io.phenixdb.storage.catalog.TableDefinition;
+import io.phenixdb.storage.catalog.access.ServerRoles;
 import io.phenixdb.storage.engine.Durability;
 import io.phenixdb.storage.engine.IsolationLevel;
 import io.phenixdb.storage.engine.PointReader;
@@ -27,6 +28,7 @@ import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -55,6 +57,7 @@ public final class TransactionSystem {
   private volatile @Nullable Coordinator standby;
 
   private volatile @Nullable Function<Catalog, PendingMigrations> migrations;
+  private volatile @Nullable Supplier<ServerRoles> roles;
   private volatile boolean closed;
   private volatile boolean retired;
 
@@ -225,7 +228,9 @@ public final class TransactionSystem {
     TableStore store = state.table(table.id());
     CatalogVersion published = state.published().catalog();
     // A catalog of the same version is that of a database whose place this one has taken.
-    if (store == null || catalog.version() < 0 || published.version() != catalog.version()) {
+    if (store == null
+        || catalog.version() < 0
+        || published.version() != catalog.stored().version()) {
       return null;
     }
     for (int column : columns) {
@@ -381,8 +386,19 @@ public final class TransactionSystem {
     migrations = pending;
   }
 
-  /** A catalog as statements see it. */
-  public Catalog migrated(CatalogVersion stored) {
+  /** Sets where {@link #serverRoles} come from. */
+  public void takeRolesFrom(Supplier<ServerRoles> server) {
+    roles = server;
+  }
+
+  /** The roles that a statement gets if it starts now; null for those of its catalog. */
+  public @Nullable ServerRoles serverRoles() {
+    Supplier<ServerRoles> server = roles;
+    return server == null ? null : server.get();
+  }
+
+  /** A catalog with the migrations that it lacks. */
+  public CatalogVersion migrated(CatalogVersion stored) {
     Function<Catalog, PendingMigrations> pending = migrations;
     return pending == null ? stored : stored.migrated(pending);
   }

@@ -27,11 +27,11 @@ import org.slf4j.LoggerFactory;
  * Immutable.
  */
 record DatabaseFolders(Path root) {
-  /**
-   * What the names of folders begin with that are being filled or deleted; no database has such a
-   * name.
-   */
+  /** What the names of folders begin with that are being deleted; no database has such a name. */
   private static final String WORK = ".";
+
+  /** The ending of the empty file that stands beside the folder of a database in the making. */
+  private static final String UNFINISHED = ".new";
 
   private static final Logger LOGGER = LoggerFactory.getLogger(DatabaseFolders.class);
 
@@ -54,59 +54,118 @@ record DatabaseFolders(Path root) {
 
   /** The names of the databases. */
   List<String> names() {
-    return entries().stream()
+    return entries(root).stream()
         .filter(folder -> !isWork(folder) && Files.exists(folder.resolve(ManifestFile.NAME)))
+        .filter(folder -> !Files.exists(markOf(folder)))
         .map(folder -> URLDecoder.decode(folder.getFileName().toString(), StandardCharsets.UTF_8))
         .toList();
   }
 
-  /** Raises 42P04 if the folder of a name has a database, such as one that was restored into it. */
-  void requireUnused(String name) {
-    if (Files.exists(of(name).resolve(ManifestFile.NAME))) {
+  /** Raises 58P01 if the files of a database are gone, so that no empty one takes their place. */
+  void requireDatabase(String name) {
+    if (!Files.exists(of(name).resolve(ManifestFile.NAME))) {
+      throw new DatabaseException(
+          SqlState.UNDEFINED_FILE,
+          "the files of database \"%s\" are missing from %s; put them back, or drop it"
+              .formatted(name, of(name)));
+    }
+  }
+
+  /**
+   * Marks the folder of a name as unfinished, so that {@link #clear} deletes it.
+   *
+   * @throws DatabaseException 42P04 if the folder holds anything, such as a restored database
+   */
+  void beginCreation(String name) {
+    if (Files.exists(markOf(of(name)))) {
+      clear();
+    }
+    if (Files.isRegularFile(of(name)) || !entries(of(name)).isEmpty()) {
       throw new DatabaseException(
           SqlState.DUPLICATE_DATABASE,
-          "%s holds a database already; restart the server to open it, or remove the folder"
+          "%s is not empty; restart the server if it holds a restored database, or remove it"
               .formatted(of(name)));
     }
+    try {
+      LocalDisk disk = new LocalDisk();
+      disk.createFolders(root);
+      disk.create(markOf(of(name))).close();
+      disk.syncFolder(root);
+    } catch (IOException e) {
+      throw DiskFailure.of("cannot create a database in " + root, e);
+    }
+  }
+
+  /** Makes the folder of {@link #beginCreation} a database, durably. */
+  void endCreation(String name) {
+    try {
+      Files.delete(markOf(of(name)));
+      sync();
+    } catch (IOException e) {
+      throw DiskFailure.of("cannot create a database in " + root, e);
+    }
+  }
+
+  private static Path markOf(Path folder) {
+    return folder.resolveSibling(folder.getFileName() + UNFINISHED);
   }
 
   private static boolean isWork(Path folder) {
     return folder.getFileName().toString().startsWith(WORK);
   }
 
-  private List<Path> entries() {
-    if (!Files.isDirectory(root)) {
+  private static List<Path> entries(Path folder) {
+    if (!Files.isDirectory(folder)) {
       return List.of();
     }
-    try (Stream<Path> all = Files.list(root)) {
+    try (Stream<Path> all = Files.list(folder)) {
       return all.toList();
     } catch (IOException e) {
-      throw DiskFailure.of("cannot list " + root, e);
+      throw DiskFailure.of("cannot list " + folder, e);
     }
   }
 
-  /** A new name for a folder that {@link #clear} deletes. */
-  Path work() {
-    return root.resolve(WORK + UUID.randomUUID());
-  }
-
-  /** Renames a folder, durably and all at once. */
-  void move(Path from, Path to) {
+  /** Takes the folder of a database away, durably and all at once, and then deletes it. */
+  void delete(String name) {
     try {
-      Files.move(from, to, StandardCopyOption.ATOMIC_MOVE);
-      new LocalDisk().syncFolder(root);
-      new LocalDisk().syncFolder(requireNonNull(root.toAbsolutePath().getParent()));
+      discard(of(name));
     } catch (IOException e) {
-      throw DiskFailure.of("cannot rename " + from, e);
+      throw DiskFailure.of("cannot rename " + of(name), e);
     }
+    clear();
+  }
+
+  private void discard(Path folder) throws IOException {
+    if (Files.exists(folder)) {
+      Files.move(folder, root.resolve(WORK + UUID.randomUUID()), StandardCopyOption.ATOMIC_MOVE);
+      sync();
+    }
+  }
+
+  private void sync() throws IOException {
+    new LocalDisk().syncFolder(root);
+    new LocalDisk().syncFolder(requireNonNull(root.toAbsolutePath().getParent()));
   }
 
   /**
-   * Deletes the folders of {@link #work}, also those that a crash or an earlier call has left. A
-   * failure is no error: Windows may refuse to delete a file that a branch has mapped.
+   * Deletes the folders of unfinished and dropped databases, also those that a crash or an earlier
+   * call has left. A failure is no error: Windows may refuse to delete a file that a branch has
+   * mapped.
    */
   void clear() {
-    for (Path folder : entries().stream().filter(DatabaseFolders::isWork).toList()) {
+    for (Path entry : entries(root)) {
+      String name = entry.getFileName().toString();
+      if (name.endsWith(UNFINISHED) && Files.isRegularFile(entry)) {
+        try {
+          discard(root.resolve(name.substring(0, name.length() - UNFINISHED.length())));
+          Files.delete(entry);
+          sync();
+        } catch (IOException e) {
+          LOGGER.warn("{} is deleted later: {}", entry, e.toString());
+        }
+      }
+    }
+    for (Path folder : entries(root).stream().filter(DatabaseFolders::isWork).toList()) {
       try {
         FileTrees.delete(folder);
       } catch (IOException | UncheckedIOException e) {

@@ -19,8 +19,7 @@ import org.jspecify.annotations.Nullable;
  * The locks on the roles that the databases of a server share. Thread-safe.
  *
  * <ul>
- *   <li>One transaction of the server changes roles at a time, until all databases have its
- *       changes.
+ *   <li>One transaction of the server changes roles at a time.
  *   <li>A role is not changed while a transaction of another database grants to it or otherwise
  *       uses it. Within one database, the locks of the engine ensure that.
  * </ul>
@@ -57,6 +56,8 @@ final class RoleLocks {
           case CatalogChange.PutDefaultPrivileges(var defaults) -> used.addAll(defaults.roles());
           case CatalogChange.PutPolicy(var policy) -> used.addAll(policy.roles());
           case CatalogChange.PutToken(var token) -> used.add(token.role());
+          case CatalogChange.PutServer(var server) ->
+              server.mappings().forEach(mapping -> used.add(mapping.role()));
           default -> {}
         }
       }
@@ -125,6 +126,11 @@ final class RoleLocks {
     return bothChange
         || request.changed().stream().anyMatch(held.used()::containsKey)
         || request.used().stream().anyMatch(held.changed()::containsKey);
+  }
+
+  /** Whether any transaction has locked roles for a change. */
+  synchronized boolean isChanging() {
+    return owners.values().stream().anyMatch(held -> !held.changed().isEmpty());
   }
 
   synchronized void release(Owner owner, Request request) {

@@ -1,5 +1,5 @@
 /**
- * Several databases in one process: where they are kept, and what they share.
+ * Several databases in one process: where they are kept, when they are open, and what they share.
  *
  * <p>Internal: not part of the public API.
  */

@@ -72,7 +72,7 @@ final class SysTables {
         started_at timestamp, elapsed_micros int8, sql_state text, message text, plan text
       metrics open: name text, tags text, statistic text, metric_value float8
       audit: event_number int8, happened_at timestamp, kind text, actor text, detail text,
-        hash text
+        hash text, database_name text
       access_events: happened_at timestamp, elapsed_micros int8, session_id int8,
         transaction_id int8, schema_name text, table_name text, hot_rows int8, warm_rows int8,
         cold_rows int8, row_ids text

@@ -370,6 +370,7 @@ public final class StatementAuthorization {
       case CatalogChange.PutRole _, CatalogChange.PutDefaultPrivileges _ -> {}
       case CatalogChange.DropRole ignored -> {}
       case CatalogChange.Bind _, CatalogChange.SetMigration _ -> {}
+      case CatalogChange.SetRoles _, CatalogChange.AddMissingRoles _ -> {}
       case CatalogChange.PutToken _, CatalogChange.DropToken _ -> {}
       case CatalogChange.GrantPrivilege ignored -> {}
       case CatalogChange.RevokePrivilege ignored -> {}

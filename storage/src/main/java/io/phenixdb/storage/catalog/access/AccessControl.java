@@ -5,6 +5,7 @@ import io.phenixdb.storage.error.SqlState;
 import io.phenixdb.storage.runtime.collection.PersistentMap;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Deque;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
@@ -80,6 +81,11 @@ public final class AccessControl {
     this.byRole = byRole;
     this.tokens = List.copyOf(tokens);
     this.observer = observer;
+  }
+
+  /** Roles without any grants. */
+  public static AccessControl of(List<RoleDefinition> roles) {
+    return of(roles, List.of(), List.of(), List.of(), List.of());
   }
 
   /** From the lists of a manifest. */
@@ -419,6 +425,34 @@ public final class AccessControl {
       all.add(changed);
     }
     return new AccessControl(roles, lists, byRole, tokens, all, observer);
+  }
+
+  /** Whether another one has equal roles. O(1) if they were never apart. */
+  @SuppressWarnings("ReferenceEquality")
+  public boolean hasRolesOf(AccessControl other) {
+    return roles == other.roles || roles.equals(other.roles);
+  }
+
+  /** The roles that own something, or that a grant or a default privilege names. */
+  public Stream<String> usedRoles() {
+    return Stream.concat(
+        byRole.keySet().stream(), defaults.stream().flatMap(each -> each.roles().stream()));
+  }
+
+  /** With the roles of another one, and without the tokens of the roles that it lacks. */
+  public AccessControl withRolesOf(AccessControl other) {
+    List<TokenDefinition> valid =
+        tokens.stream().filter(token -> other.role(token.role()) != null).toList();
+    return new AccessControl(other.roles, lists, byRole, valid, defaults, observer);
+  }
+
+  /** With a plain role for each name that is no role yet. */
+  public AccessControl withMissingRoles(Collection<String> names) {
+    AccessControl all = this;
+    for (String name : names) {
+      all = all.role(name) == null ? all.withRole(RoleDefinition.plain(name)) : all;
+    }
+    return all;
   }
 
   /** With a role made or replaced. Once one role turns authentication on, all do. */

@@ -5,6 +5,7 @@ import io.phenixdb.storage.error.SqlState;
 import io.phenixdb.storage.log.manifest.DatabaseDirectory;
 import io.phenixdb.storage.log.manifest.DurableFiles;
 import io.phenixdb.storage.runtime.file.Disk;
+import io.phenixdb.storage.runtime.file.DiskFailure;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
@@ -55,6 +56,24 @@ public record LogOwner(Disk disk, String databaseId) {
       write(wal);
     } catch (IOException e) {
       LOGGER.warn("the next opening records the owner of {}: {}", wal, e.toString());
+    }
+  }
+
+  /**
+   * Checks a folder before the database replays its log from there.
+   *
+   * @throws DatabaseException XX001 if it names another database
+   */
+  public void requireOwn(Path wal) {
+    try {
+      if (of(wal) instanceof String owner && owner.matches(ID) && !owner.equals(databaseId)) {
+        throw new DatabaseException(
+            SqlState.DATA_CORRUPTED,
+            "%s holds the log of another database (%s, not %s); put this database's own log back, or restore it from a backup"
+                .formatted(wal, owner, databaseId));
+      }
+    } catch (IOException e) {
+      throw DiskFailure.of("cannot read the owner of " + wal, e);
     }
   }
 

@@ -31,6 +31,12 @@ public final class DatabaseDirectory implements AutoCloseable {
   /** The file in a folder of log files that names their database. */
   public static final String LOG_OWNER = ".owner";
 
+  /** What a server has noted about one of its databases while that is closed. */
+  public static final String CLOSED = "CLOSED.json";
+
+  /** The file of a main database that names the database in which roles are being changed. */
+  public static final String ROLES = "ROLES.json";
+
   private static final String LOCK = "LOCK";
   private static final String README = "README.txt";
 
@@ -71,6 +77,8 @@ public final class DatabaseDirectory implements AutoCloseable {
       heat.bin       how often rows are read on this machine. Losing it costs speed alone.
       usage.bin      past sizes of the database. Losing it restarts the forecasts of its costs.
       tuning.json    what the advisor and auto_tune have learned. Losing it costs speed alone.
+      CLOSED.json    (only below databases/) lets the server leave this database closed.
+      ROLES.json     (only during a change of roles) names the database that has the newest ones.
       LOCK           held by the process that has the database open.
       settings.properties  (only if you write one) settings for whoever opens the database.
       settings.auto.properties  (only if needed) settings that ALTER SYSTEM has set.
@@ -188,6 +196,18 @@ public final class DatabaseDirectory implements AutoCloseable {
   /** Writes README.txt into a database directory. */
   public static void explain(Disk disk, Path path) throws IOException {
     DurableFiles.replace(disk, path.resolve(README), README_TEXT.getBytes(StandardCharsets.UTF_8));
+  }
+
+  /** Deletes {@link #CLOSED}, which changes of the database would outdate. */
+  public void markInUse() {
+    try {
+      if (disk.exists(path.resolve(CLOSED))) {
+        disk.delete(path.resolve(CLOSED));
+        disk.syncFolder(path);
+      }
+    } catch (IOException e) {
+      throw DiskFailure.of("cannot open the database in " + path, e);
+    }
   }
 
   /** The disk that it is on. */

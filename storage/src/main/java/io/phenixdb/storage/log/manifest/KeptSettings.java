@@ -1,5 +1,6 @@
 package io.phenixdb.storage.log.manifest;
 
+import io.phenixdb.storage.engine.EngineSettings;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
 import io.phenixdb.storage.runtime.file.Disk;
@@ -30,6 +31,20 @@ public final class KeptSettings {
   static Map<String, String> read(Disk disk, Path directory) {
     Map<String, String> values = new TreeMap<>();
     SettingsFile.lines(disk, directory.resolve(NAME), values::put);
+    return values;
+  }
+
+  /** The values that hold for a database, from those of its server and those that it stores. */
+  public static Map<String, String> effective(
+      Map<String, String> server, Map<String, String> stored) {
+    Map<String, String> values = new TreeMap<>(server);
+    values.putAll(stored);
+    stored.forEach((name, value) -> {
+      if (name.startsWith(EngineSettings.OF_DATABASE)) {
+        values.remove(name);
+        values.put(name.substring(EngineSettings.OF_DATABASE.length()), value);
+      }
+    });
     return values;
   }
 

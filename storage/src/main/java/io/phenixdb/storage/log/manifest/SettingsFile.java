@@ -1,5 +1,6 @@
 package io.phenixdb.storage.log.manifest;
 
+import io.phenixdb.storage.engine.EngineSettings;
 import io.phenixdb.storage.engine.OperationOptions;
 import io.phenixdb.storage.engine.OperationSetting;
 import io.phenixdb.storage.error.DatabaseException;
@@ -37,7 +38,7 @@ public final class SettingsFile {
    *
    * @param given the options with what people have written
    * @param written the settings that they have written
-   * @param kept what ALTER SYSTEM has set
+   * @param kept the values of {@link KeptSettings}
    * @param current the options with both
    */
   public record Settings(
@@ -46,9 +47,9 @@ public final class SettingsFile {
       Map<String, String> kept,
       OperationOptions current) {
 
-    /** Those of a database without files. */
-    public static Settings of(OperationOptions options) {
-      return new Settings(options, Set.of(), Map.of(), options);
+    /** Those of a database without files, on a server with some values. */
+    public static Settings of(OperationOptions options, Map<String, String> server) {
+      return new Settings(options, Set.of(), Map.of(), inherit(options, server, Path.of("")));
     }
   }
 
@@ -59,6 +60,12 @@ public final class SettingsFile {
    * @throws DatabaseException 22023 naming file and line for a name or value that means nothing
    */
   public static Settings read(Disk disk, Path directory, OperationOptions options) {
+    return read(disk, directory, options, Map.of());
+  }
+
+  /** Reads the settings of a database that inherits what ALTER SYSTEM has set on its server. */
+  public static Settings read(
+      Disk disk, Path directory, OperationOptions options, Map<String, String> server) {
     Reader given = new Reader(options, directory);
     Set<OperationSetting> written = EnumSet.noneOf(OperationSetting.class);
     lines(
@@ -68,25 +75,39 @@ public final class SettingsFile {
           given.set(name, unquoted(value));
           written.add(OperationSetting.named(name));
         });
-    Reader current = new Reader(given.options, directory);
-    lines(
-        disk,
-        directory.resolve(KeptSettings.NAME),
-        (name, value) -> {
-          if (OPERATIONS.contains(name)) {
-            current.set(name, value);
-          }
-        });
+    Reader current = new Reader(inherit(given.options, server, directory), directory);
+    for (String prefix : List.of("", EngineSettings.OF_DATABASE)) {
+      lines(
+          disk,
+          directory.resolve(KeptSettings.NAME),
+          (name, value) -> {
+            if (name.startsWith(prefix) && OPERATIONS.contains(name.substring(prefix.length()))) {
+              current.set(name.substring(prefix.length()), value);
+            }
+          });
+    }
     return new Settings(
         given.options, written, KeptSettings.read(disk, directory), current.options);
+  }
+
+  private static OperationOptions inherit(
+      OperationOptions options, Map<String, String> server, Path directory) {
+    Reader reader = new Reader(options, directory);
+    for (OperationSetting setting : OperationSetting.values()) {
+      if (!setting.isOfServer() && server.get(setting.label()) instanceof String value) {
+        reader.set(setting.label(), value);
+      }
+    }
+    return reader.options;
   }
 
   /**
    * The options as they are, but for what reading needs to know, with what ALTER SYSTEM has set for
    * others than the engine.
    */
-  public static Settings forReading(Disk disk, Path directory, OperationOptions options) {
-    Settings all = read(disk, directory, options);
+  public static Settings forReading(
+      Disk disk, Path directory, OperationOptions options, Map<String, String> server) {
+    Settings all = read(disk, directory, options, server);
     OperationOptions heeded =
         options.withRemote(all.current().remote()).withEncryptionKey(all.current().encryptionKey());
     return new Settings(heeded, Set.of(), all.kept(), heeded);

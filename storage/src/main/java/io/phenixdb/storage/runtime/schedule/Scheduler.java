@@ -269,6 +269,11 @@ public final class Scheduler implements AutoCloseable {
     }
   }
 
+  /** Whether the calling thread runs a task of any scheduler. */
+  public static boolean isInTask() {
+    return BackgroundThreads.isCurrent();
+  }
+
   /** Waits for a thread to end, even if the caller is interrupted. */
   public static void join(Thread thread) {
     boolean interrupted = false;

@@ -18,6 +18,8 @@ final class PlainFiles {
           "UNFINISHED",
           "BACKUP.json",
           DatabaseDirectory.LOG_OWNER,
+          DatabaseDirectory.CLOSED,
+          DatabaseDirectory.ROLES,
           EncryptionFile.NAME,
           SettingsFile.NAME,
           KeptSettings.NAME);

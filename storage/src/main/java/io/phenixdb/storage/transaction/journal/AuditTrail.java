@@ -3,6 +3,7 @@ package io.phenixdb.storage.transaction.journal;
 import io.phenixdb.storage.column.codec.ByteReader;
 import io.phenixdb.storage.column.codec.ByteWriter;
 import io.phenixdb.storage.engine.EventJournal.AuditEvent;
+import io.phenixdb.storage.engine.ServerAudit.Source;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.runtime.file.Sha256;
 import io.phenixdb.storage.tier.encryption.Encryption;
@@ -23,7 +24,8 @@ import java.util.Map;
  * one that is changed or taken out in the middle is noticed. Thread-safe.
  *
  * <p>An entry: 32 bytes hash of the entry before (zeros for the first), u64 number, u64
- * milliseconds since 1970, u64 log index or 0, three strings: kind, actor, detail.
+ * milliseconds since 1970, u64 log index or 0, three strings: kind, actor, detail. An event of
+ * another database of the server has two more: its name and its id.
  */
 public final class AuditTrail extends Journal {
   private static final int HASH_BYTES = 32;
@@ -33,25 +35,35 @@ public final class AuditTrail extends Journal {
 
   private byte[] lastHash;
   private long lastNumber;
-  private long lastLogIndex;
-  private int eventsOfLastIndex;
+  private final Map<Source, LastCommit> lastCommits;
 
-  private record Entry(byte[] before, byte[] hash, long logIndex, AuditEvent event) {}
+  private record Entry(
+      byte[] before, byte[] hash, Source source, long logIndex, AuditEvent event) {}
+
+  /** The last commit of a database that has events in the trail, and how many it has. */
+  private record LastCommit(long logIndex, int events) {
+    static final LastCommit NONE = new LastCommit(0, 0);
+
+    static void count(Map<Source, LastCommit> all, Source source, long logIndex) {
+      LastCommit last = all.getOrDefault(source, NONE);
+      if (logIndex > 0 && logIndex >= last.logIndex) {
+        all.put(source, new LastCommit(logIndex, logIndex == last.logIndex ? last.events + 1 : 1));
+      }
+    }
+  }
 
   private AuditTrail(JournalQueue queue, Ends ends) {
     super(queue);
     this.lastHash = ends.hash;
     this.lastNumber = ends.number;
-    this.lastLogIndex = ends.logIndex;
-    this.eventsOfLastIndex = ends.eventsOfIndex;
+    this.lastCommits = ends.commits;
   }
 
   /** What is learned while everything is read at opening. */
   private static final class Ends {
     byte[] hash = new byte[HASH_BYTES];
     long number;
-    long logIndex;
-    int eventsOfIndex;
+    final Map<Source, LastCommit> commits = new HashMap<>();
     boolean unordered;
 
     boolean see(Entry entry) {
@@ -61,11 +73,7 @@ public final class AuditTrail extends Journal {
         hash = entry.hash();
         number = entry.event().number();
       }
-      if (entry.logIndex() > logIndex) {
-        logIndex = entry.logIndex();
-        eventsOfIndex = 0;
-      }
-      eventsOfIndex += entry.logIndex() == logIndex && logIndex > 0 ? 1 : 0;
+      LastCommit.count(commits, entry.source(), entry.logIndex());
       return true;
     }
   }
@@ -81,11 +89,18 @@ public final class AuditTrail extends Journal {
     return new AuditTrail(queue, ends);
   }
 
-  /** How many events of a commit are in the trail: all, but for the last one that it tells of. */
-  public synchronized int eventsOf(long logIndex) {
-    return logIndex < lastLogIndex
-        ? Integer.MAX_VALUE
-        : logIndex == lastLogIndex ? eventsOfLastIndex : 0;
+  /**
+   * Appends the definitions of a commit, except those that the trail has: a crash or a full disk
+   * may have come between two of them.
+   */
+  public synchronized void appendDefinitions(
+      Source source, long atMillis, long logIndex, List<String> details) {
+    LastCommit last = lastCommits.getOrDefault(source, LastCommit.NONE);
+    if (logIndex >= last.logIndex()) {
+      details.stream()
+          .skip(logIndex == last.logIndex() ? last.events() : 0)
+          .forEach(detail -> append(source, atMillis, logIndex, "DEFINITION", "", detail));
+    }
   }
 
   /**
@@ -94,7 +109,7 @@ public final class AuditTrail extends Journal {
    * @param logIndex of the commit that it tells of, or 0
    */
   public synchronized void append(
-      long atMillis, long logIndex, String kind, String actor, String detail) {
+      Source source, long atMillis, long logIndex, String kind, String actor, String detail) {
     ByteWriter out = new ByteWriter(256);
     out.putBytes(lastHash, 0, HASH_BYTES);
     out.putLong(lastNumber + 1);
@@ -103,15 +118,15 @@ public final class AuditTrail extends Journal {
     out.putString(kind);
     out.putString(actor);
     out.putString(bounded(detail));
+    if (!source.equals(Source.OWN)) {
+      out.putString(source.database());
+      out.putString(source.id());
+    }
     byte[] content = out.toByteArray();
     queue.append(content);
     lastHash = hash(content);
     lastNumber++;
-    if (logIndex > lastLogIndex) {
-      lastLogIndex = logIndex;
-      eventsOfLastIndex = 0;
-    }
-    eventsOfLastIndex += logIndex > 0 ? 1 : 0;
+    LastCommit.count(lastCommits, source, logIndex);
   }
 
   private static String bounded(String detail) {
@@ -135,18 +150,25 @@ public final class AuditTrail extends Journal {
     long number = fields.getLong();
     long atMillis = fields.getLong();
     long logIndex = fields.getLong();
+    String kind = fields.getString();
+    String actor = fields.getString();
+    String detail = fields.getString();
+    Source source =
+        fields.remaining() == 0 ? Source.OWN : new Source(fields.getString(), fields.getString());
     byte[] hash = hash(content);
     return new Entry(
         before,
         hash,
+        source,
         logIndex,
         new AuditEvent(
             number,
             atMillis,
-            fields.getString(),
-            fields.getString(),
-            fields.getString(),
-            HexFormat.of().formatHex(hash)));
+            kind,
+            actor,
+            detail,
+            HexFormat.of().formatHex(hash),
+            source.database()));
   }
 
   /** All entries that are kept, oldest first. */
