@@ -2,6 +2,7 @@ package io.phenixdb.executor.expression;
 
 import io.phenixdb.executor.value.codec.DatetimeInput;
 import io.phenixdb.executor.value.codec.TextOutput;
+import io.phenixdb.storage.column.batch.ColumnVector;
 import io.phenixdb.storage.engine.SequencePlace;
 import io.phenixdb.storage.engine.read.LearnedEdges;
 import io.phenixdb.storage.engine.read.TextReader;
@@ -109,8 +110,8 @@ public interface EvaluationContext {
   /** A query of the full-text index with an id, the same for all of the statement. */
   TextReader.Prepared textQuery(long indexId, QueryText text);
 
-  /** The tenants of an index's table that are in all of some arrays; null without arrays. */
-  QueryText.@Nullable Tenants tenants(long indexId, List<List<@Nullable String>> arrays);
+  /** The rows of an index's table that some arrays of tenants or row ids leave; null for all. */
+  QueryText.@Nullable Tenants tenants(long indexId, List<ColumnVector> arrays);
 
   /** How likely edges of a graph's edge table are to lead on, by the id of the graph. */
   LearnedEdges learnedEdges(long graphId, int edgeTable);

@@ -23,6 +23,7 @@ import io.phenixdb.storage.catalog.Catalog;
 import io.phenixdb.storage.catalog.SequenceDefinition;
 import io.phenixdb.storage.catalog.Tier;
 import io.phenixdb.storage.catalog.access.AccessControl;
+import io.phenixdb.storage.column.batch.ColumnVector;
 import io.phenixdb.storage.column.type.DataType;
 import io.phenixdb.storage.engine.IsolationLevel;
 import io.phenixdb.storage.engine.SequencePlace;
@@ -615,8 +616,10 @@ public final class ExecutionContext implements EvaluationContext {
   }
 
   @Override
-  public QueryText.@Nullable Tenants tenants(long indexId, List<List<@Nullable String>> arrays) {
-    return TextQueries.tenants(indexId, arrays, transaction.catalog());
+  public QueryText.@Nullable Tenants tenants(long indexId, List<ColumnVector> arrays) {
+    return arrays.isEmpty()
+        ? null
+        : TextQueries.of(this).tenants(indexId, arrays, transaction.catalog());
   }
 
   @Override

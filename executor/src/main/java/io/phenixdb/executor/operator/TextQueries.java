@@ -4,19 +4,23 @@ import io.phenixdb.storage.catalog.Catalog;
 import io.phenixdb.storage.catalog.ColumnDefinition;
 import io.phenixdb.storage.catalog.TableDefinition;
 import io.phenixdb.storage.catalog.TextIndexDefinition;
+import io.phenixdb.storage.column.batch.ArrayColumn;
+import io.phenixdb.storage.column.batch.BytesColumn;
+import io.phenixdb.storage.column.batch.ColumnVector;
+import io.phenixdb.storage.column.batch.LongColumn;
 import io.phenixdb.storage.engine.Transaction;
 import io.phenixdb.storage.engine.read.TextReader;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
 import io.phenixdb.storage.index.text.CorpusStatistics;
 import io.phenixdb.storage.index.text.QueryText;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -28,6 +32,9 @@ public final class TextQueries {
   private static final int MOST = 1_000;
 
   private final Map<Query, TextReader.Prepared> queries = new ConcurrentHashMap<>();
+
+  /** One array of ids for each value of a subquery, so that all batches ask the same query. */
+  private final Map<ColumnVector, long[]> shownRows = new ConcurrentHashMap<>();
 
   /** The fields of a search mostly have the same text and analyzer, so that is read once. */
   private volatile @Nullable Analyzed latest;
@@ -68,21 +75,37 @@ public final class TextQueries {
   }
 
   /**
-   * The tenants that are in all of some arrays; null if there are no arrays.
+   * The rows that are in all of some arrays; null if no array restricts them.
    *
    * @param indexId of an index of their table
+   * @param arrays columns of one row, with the names of tenants or with row ids
    */
-  public static QueryText.@Nullable Tenants tenants(
-      long indexId, List<List<@Nullable String>> arrays, Catalog catalog) {
-    if (arrays.isEmpty()
-        || !(catalog.tenantColumn(index(indexId, catalog).tableId())
-            instanceof ColumnDefinition column)) {
-      return null;
+  QueryText.@Nullable Tenants tenants(long indexId, List<ColumnVector> arrays, Catalog catalog) {
+    Set<String> names = null;
+    long[] rowIds = null;
+    for (ColumnVector array : arrays) {
+      if (array.isNull(0)) {
+        continue;
+      }
+      ArrayColumn values = (ArrayColumn) array;
+      IntStream elements =
+          IntStream.range(values.offsets()[0], values.offsets()[1])
+              .filter(i -> !values.elements().isNull(i));
+      if (values.elements() instanceof LongColumn ids) {
+        rowIds = shownRows.computeIfAbsent(array, _ -> elements.mapToLong(ids::get).toArray());
+      } else {
+        Set<String> listed = new TreeSet<>();
+        elements.mapToObj(((BytesColumn) values.elements())::string).forEach(listed::add);
+        listed.retainAll(Objects.requireNonNullElse(names, listed));
+        names = listed;
+      }
     }
-    Set<String> names = new TreeSet<>();
-    arrays.getFirst().stream().filter(Objects::nonNull).forEach(names::add);
-    arrays.forEach(array -> names.retainAll(new HashSet<>(array)));
-    return new QueryText.Tenants(column.id(), List.copyOf(names));
+    if (names != null
+        && catalog.tenantColumn(index(indexId, catalog).tableId())
+            instanceof ColumnDefinition column) {
+      return new QueryText.Tenants(column.id(), List.copyOf(names), rowIds);
+    }
+    return rowIds == null ? null : new QueryText.Tenants(QueryText.Tenants.ANY, List.of(), rowIds);
   }
 
   /** Takes a query that was prepared with the weights of all shards. */

@@ -9,6 +9,7 @@ import io.phenixdb.executor.value.codec.DatetimeInput;
 import io.phenixdb.parser.datetime.DateOrder;
 import io.phenixdb.planner.plan.physical.Expression;
 import io.phenixdb.storage.column.batch.Batch;
+import io.phenixdb.storage.column.batch.ColumnVector;
 import io.phenixdb.storage.engine.SequencePlace;
 import io.phenixdb.storage.engine.read.LearnedEdges;
 import io.phenixdb.storage.engine.read.TextReader;
@@ -62,7 +63,7 @@ final class ExpressionTester {
       }
 
       @Override
-      public QueryText.Tenants tenants(long indexId, List<List<String>> arrays) {
+      public QueryText.Tenants tenants(long indexId, List<ColumnVector> arrays) {
         throw new UnsupportedOperationException();
       }
 

@@ -2,6 +2,7 @@ package io.phenixdb.storage.shard;
 
 import io.phenixdb.storage.catalog.TextIndexDefinition;
 import io.phenixdb.storage.engine.read.RowIdSet;
+import io.phenixdb.storage.engine.read.ShardRowIds;
 import io.phenixdb.storage.engine.read.TextReader;
 import io.phenixdb.storage.index.text.CorpusStatistics;
 import io.phenixdb.storage.index.text.QueryReader;
@@ -52,9 +53,11 @@ final class ShardedTextReader implements TextReader {
 
   @Override
   public CorpusStatistics statisticsFor(QueryText text) {
-    if (text.tenants() != null) {
+    if (text.tenants() instanceof QueryText.Tenants tenants) {
       return CorpusStatistics.sum(
-          Arrays.stream(shards).mapToObj(shard -> on(shard).statisticsFor(text)).toList());
+          Arrays.stream(shards)
+              .mapToObj(shard -> on(shard).statisticsFor(text.among(partOf(shard, tenants))))
+              .toList());
     }
     List<String> words = QueryWeights.wordsOf(QueryReader.read(text, index.analyzer()));
     List<SnapshotRead.@Nullable Answer> answers =
@@ -71,6 +74,18 @@ final class ShardedTextReader implements TextReader {
               : on(shards[i]).statisticsFor(text));
     }
     return CorpusStatistics.sum(parts);
+  }
+
+  private static QueryText.Tenants partOf(int shard, QueryText.Tenants tenants) {
+    return tenants.rowIds() instanceof long[] all
+        ? new QueryText.Tenants(
+            tenants.columnId(),
+            tenants.names(),
+            Arrays.stream(all)
+                .filter(rowId -> ShardRowIds.shard(rowId) == shard)
+                .map(ShardRowIds::local)
+                .toArray())
+        : tenants;
   }
 
   private CorpusStatistics counted(int shard, List<String> words, long[] numbers) {

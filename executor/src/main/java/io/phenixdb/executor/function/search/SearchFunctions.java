@@ -136,8 +136,10 @@ public final class SearchFunctions {
             .tenants(
                 indexId,
                 Arrays.stream(arrays)
-                    .filter(i -> !args.isNull(i, row))
-                    .mapToObj(i -> args.strings(i, row))
+                    .mapToObj(i ->
+                        args.constant(i)
+                            ? args.column(i)
+                            : args.column(i).gather(new int[] {row}, 1))
                     .toList()));
   }
 }

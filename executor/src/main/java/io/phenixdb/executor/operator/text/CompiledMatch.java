@@ -12,10 +12,7 @@ import io.phenixdb.storage.index.text.QueryMode;
 import io.phenixdb.storage.index.text.QueryText;
 import io.phenixdb.storage.index.text.TsQueries;
 import java.nio.charset.StandardCharsets;
-import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
@@ -65,21 +62,8 @@ public record CompiledMatch(
             query,
             plan.query().typos(),
             value(synonyms, context),
-            context.tenants(plan.index().id(), tenantArrays(context))));
-  }
-
-  private List<List<@Nullable String>> tenantArrays(ExecutionContext context) {
-    List<List<@Nullable String>> arrays = new ArrayList<>();
-    for (Evaluator array : tenants) {
-      if (array.value(context) instanceof Object[] names) {
-        arrays.add(
-            Arrays.stream(names)
-                .filter(Objects::nonNull)
-                .<@Nullable String>map(name -> new String((byte[]) name, StandardCharsets.UTF_8))
-                .toList());
-      }
-    }
-    return arrays;
+            context.tenants(
+                plan.index().id(), tenants.stream().map(array -> array.single(context)).toList())));
   }
 
   private static String value(@Nullable Evaluator constant, ExecutionContext context) {

@@ -56,7 +56,8 @@ final class QueryPipeline {
   }
 
   PhysicalPlan plan(RelNode bound) {
-    RelNode query = Passes.visit(Rule.MATCHED_COLUMN, bound, new MatchedColumns(context.catalog()));
+    RelNode query =
+        Passes.visit(Rule.MATCHED_COLUMN, bound, new MatchedColumns(context.catalog(), subqueries));
     if (services.substitute() instanceof QuerySubstitute substitute) {
       return substitute.plan(query, lowering());
     }

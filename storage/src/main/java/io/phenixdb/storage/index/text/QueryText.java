@@ -18,12 +18,16 @@ public record QueryText(
     String synonyms,
     @NotSent @Nullable Tenants tenants) {
   /**
-   * Some tenants of a table.
+   * Some tenants of a table, or the rows that its policies show, or the rows that are in both.
    *
-   * @param columnId that of the tenant column
+   * @param columnId that of the tenant column, or {@link #ANY}
    * @param names sorted and distinct
+   * @param rowIds null for all rows of the tenants. It is compared by identity, and not written.
    */
-  public record Tenants(int columnId, List<String> names) {}
+  public record Tenants(int columnId, List<String> names, long @Nullable [] rowIds) {
+    /** The column id with which only the row ids count. */
+    public static final int ANY = -1;
+  }
 
   /** A query whose words are weighed by all texts. */
   public QueryText(QueryMode mode, String text, boolean typos, String synonyms) {

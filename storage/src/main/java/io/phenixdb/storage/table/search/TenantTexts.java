@@ -75,6 +75,22 @@ final class TenantTexts {
 
   /** The statistics of the rows of some tenants that a reader sees. */
   CorpusStatistics statistics(TableReader table, QueryText.Tenants tenants) {
+    if (!(tenants.rowIds() instanceof long[] shown)) {
+      return statistics(ofNames(table, tenants));
+    }
+    RowIdSet named =
+        tenants.columnId() == QueryText.Tenants.ANY ? null : ofNames(table, tenants).rows();
+    Rows rows = new Rows();
+    for (long rowId : shown) {
+      int words = rowId > 0 && (named == null || named.accepts(rowId)) ? index.words(rowId) : -1;
+      if (words >= 0) {
+        rows.add(rowId, words);
+      }
+    }
+    return statistics(count(List.of(rows.prefix()), table));
+  }
+
+  private Counted ofNames(TableReader table, QueryText.Tenants tenants) {
     long seen = table.version();
     List<Prefix> parts;
     long firstUnknown;
@@ -82,7 +98,7 @@ final class TenantTexts {
       catchUp(table, seen, tenants.columnId());
       boolean isCurrent = seen == version && seen != TableReader.NO_VERSION;
       if (isCurrent && ofVersion.get(tenants.names()) instanceof Counted known) {
-        return statistics(known);
+        return known;
       }
       parts = prefixes(byTenant, tenants);
       firstUnknown = isCurrent ? Long.MAX_VALUE : nextRowId;
@@ -94,7 +110,7 @@ final class TenantTexts {
     }
     Counted counted = count(parts, table);
     remember(tenants, seen, counted);
-    return statistics(counted);
+    return counted;
   }
 
   private CorpusStatistics statistics(Counted counted) {

@@ -3,6 +3,7 @@ package io.phenixdb.planner.optimizer.adapter.text;
 import io.phenixdb.planner.catalog.builtin.SearchFunction;
 import io.phenixdb.planner.logical.rel.OptimizerBarrier;
 import io.phenixdb.planner.optimizer.estimate.ColumnOrigins;
+import io.phenixdb.planner.optimizer.fact.SubqueryParameters;
 import io.phenixdb.planner.optimizer.selectivity.KnownColumn;
 import io.phenixdb.storage.catalog.Catalog;
 import io.phenixdb.storage.catalog.ColumnDefinition;
@@ -12,8 +13,10 @@ import io.phenixdb.storage.catalog.TextIndexDefinition;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Collectors;
 import org.apache.calcite.rel.RelHomogeneousShuttle;
 import org.apache.calcite.rel.RelNode;
@@ -38,10 +41,19 @@ import org.jspecify.annotations.Nullable;
  */
 public final class MatchedColumns extends RelHomogeneousShuttle {
   private final Catalog catalog;
+  private final SubqueryParameters subqueries;
 
-  /** Looks for indexes in a catalog. */
-  public MatchedColumns(Catalog catalog) {
+  /** Equal calls must stay equal, so that one search serves a condition and an order. */
+  private final Map<RexSubQuery, RexNode> parameters = new HashMap<>();
+
+  /**
+   * Looks for indexes in a catalog.
+   *
+   * @param subqueries gets those that find the rows whose texts weigh the words
+   */
+  public MatchedColumns(Catalog catalog, SubqueryParameters subqueries) {
     this.catalog = catalog;
+    this.subqueries = subqueries;
   }
 
   @Override
@@ -90,11 +102,18 @@ public final class MatchedColumns extends RelHomogeneousShuttle {
             index.id(), builder.getTypeFactory().createSqlType(SqlTypeName.BIGINT)));
     operands.addAll(call.getOperands().subList(1, SearchFunction.BEFORE_TEXTS));
     index.columns().forEach(column -> operands.add(texts.get(ordinals.indexOf(column))));
-    if (catalog.tenantColumn(table.id()) instanceof ColumnDefinition tenant) {
-      int field = ((RexInputRef) texts.getFirst()).getIndex();
-      operands.addAll(MatchedTenants.of(rel, field, table.ordinalOf(tenant.id())));
-    }
+    ColumnDefinition tenant = catalog.tenantColumn(table.id());
+    operands.addAll(
+        MatchedTenants.of(
+            rel,
+            ((RexInputRef) texts.getFirst()).getIndex(),
+            tenant == null ? -1 : table.ordinalOf(tenant.id()),
+            this::parameter));
     return call.clone(call.getType(), operands);
+  }
+
+  private RexNode parameter(RexSubQuery subquery) {
+    return parameters.computeIfAbsent(subquery, _ -> subqueries.add(subquery, subquery.getType()));
   }
 
   private static @Nullable KnownColumn origin(RelNode rel, RexInputRef reference) {

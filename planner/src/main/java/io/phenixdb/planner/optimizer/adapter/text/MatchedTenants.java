@@ -1,17 +1,22 @@
 package io.phenixdb.planner.optimizer.adapter.text;
 
 import io.phenixdb.planner.catalog.builtin.ArrayFunction;
+import io.phenixdb.planner.logical.convention.Plans;
+import io.phenixdb.planner.logical.operator.AggregateOperator;
 import io.phenixdb.planner.logical.operator.BuiltinOperator;
 import io.phenixdb.planner.logical.rel.OptimizerBarrier;
+import io.phenixdb.planner.logical.table.HiddenColumns;
 import io.phenixdb.planner.logical.type.PhenixTypeFactory;
 import io.phenixdb.planner.optimizer.estimate.ColumnOrigins;
 import io.phenixdb.planner.optimizer.fact.Dependence;
 import io.phenixdb.planner.optimizer.selectivity.KnownColumn;
+import io.phenixdb.planner.plan.physical.AggregateFunction;
 import io.phenixdb.planner.security.policy.SecuredScan;
 import io.phenixdb.storage.column.type.DataType;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.function.IntPredicate;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -25,6 +30,7 @@ import org.apache.calcite.rel.core.Project;
 import org.apache.calcite.rel.core.Sort;
 import org.apache.calcite.rel.core.TableScan;
 import org.apache.calcite.rel.core.Union;
+import org.apache.calcite.rel.logical.LogicalAggregate;
 import org.apache.calcite.rel.type.RelDataType;
 import org.apache.calcite.rex.RexBuilder;
 import org.apache.calcite.rex.RexCall;
@@ -33,33 +39,46 @@ import org.apache.calcite.rex.RexNode;
 import org.apache.calcite.rex.RexSubQuery;
 import org.apache.calcite.rex.RexUtil;
 import org.apache.calcite.sql.SqlKind;
+import org.apache.calcite.sql.fun.SqlQuantifyOperator;
 import org.apache.calcite.sql.fun.SqlStdOperatorTable;
+import org.apache.calcite.util.ImmutableBitSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds the tenants whose rows a MATCH scores, so that only their texts weigh its words. Each row
- * policy and each condition between the table and the MATCH that compares the tenant column with
- * constants gives one array of texts. The tenants are those in all arrays that are not NULL. Used
- * once.
+ * Finds the rows whose texts weigh the words of a MATCH. Each row policy and each condition between
+ * the table and the MATCH that compares the tenant column with constants or with an uncorrelated
+ * subquery gives one array of texts. Policies that hide rows in another way give the array of the
+ * ids of the rows that they show. A row counts if it is in all arrays that are not NULL. Used once.
  */
 final class MatchedTenants {
   private final int tenantOrdinal;
   private final RexBuilder builder;
+  private final Function<RexSubQuery, RexNode> parameters;
+  private final PhenixTypeFactory types;
   private final RelDataType text;
   private final RelDataType texts;
   private final List<RexNode> arrays = new ArrayList<>();
 
-  private MatchedTenants(int tenantOrdinal, RexBuilder builder) {
-    PhenixTypeFactory types = (PhenixTypeFactory) builder.getTypeFactory();
+  private MatchedTenants(
+      int tenantOrdinal, RexBuilder builder, Function<RexSubQuery, RexNode> parameters) {
     this.tenantOrdinal = tenantOrdinal;
     this.builder = builder;
+    this.parameters = parameters;
+    this.types = (PhenixTypeFactory) builder.getTypeFactory();
     this.text = types.of(DataType.VARCHAR, true);
     this.texts = types.of(DataType.array(DataType.VARCHAR), true);
   }
 
-  /** The arrays for a text that an operator reads from a field of its inputs. */
-  static List<RexNode> of(RelNode rel, int field, int tenantOrdinal) {
-    MatchedTenants finder = new MatchedTenants(tenantOrdinal, rel.getCluster().getRexBuilder());
+  /**
+   * The arrays for a text that an operator reads from a field of its inputs.
+   *
+   * @param tenantOrdinal -1 if the table has no tenant column
+   * @param parameters gives the parameter that stands for a scalar subquery
+   */
+  static List<RexNode> of(
+      RelNode rel, int field, int tenantOrdinal, Function<RexSubQuery, RexNode> parameters) {
+    MatchedTenants finder =
+        new MatchedTenants(tenantOrdinal, rel.getCluster().getRexBuilder(), parameters);
     var _ = finder.throughInputs(rel, field);
     return finder.arrays.stream().distinct().toList();
   }
@@ -75,7 +94,7 @@ final class MatchedTenants {
                     ColumnOrigins.of(scan, each) instanceof KnownColumn column
                         && column.ordinal() == tenantOrdinal);
         if (scan instanceof SecuredScan secured) {
-          collect(secured.condition(), fields, true);
+          collectPolicies(secured, secured.condition(), fields);
         }
         yield fields;
       }
@@ -86,7 +105,7 @@ final class MatchedTenants {
       case OptimizerBarrier barrier
           when !barrier.isMaterialized() && barrier.getInput() instanceof Filter policies -> {
         Set<Integer> fields = tenantFields(policies.getInput(), field);
-        collect(policies.getCondition(), fields, true);
+        collectPolicies(policies, policies.getCondition(), fields);
         yield fields;
       }
       case Filter _, Join _, Correlate _, Sort _, OptimizerBarrier _, Union _ ->
@@ -107,11 +126,11 @@ final class MatchedTenants {
                 .map(each -> each + offset)
                 .collect(Collectors.toSet());
         if (rel instanceof Filter filter) {
-          collect(filter.getCondition(), fields, false);
+          collect(filter.getCondition(), fields);
         } else if (rel instanceof Join join
             && (join.getJoinType() == JoinRelType.INNER
                 || (join.getJoinType() == JoinRelType.LEFT && offset > 0))) {
-          collect(join.getCondition(), fields, false);
+          collect(join.getCondition(), fields);
         }
         return fields;
       }
@@ -132,12 +151,55 @@ final class MatchedTenants {
     return RexUtil.removeCast(node) instanceof RexInputRef field ? field.getIndex() : -1;
   }
 
-  private void collect(RexNode condition, Set<Integer> fields, boolean isPolicy) {
+  private void collect(RexNode condition, Set<Integer> fields) {
     for (RexNode conjunct : RelOptUtil.conjunctions(condition)) {
-      if (ofAlternatives(conjunct, fields, isPolicy) instanceof RexNode array) {
+      if (ofAlternatives(conjunct, fields, false) instanceof RexNode array) {
         arrays.add(array);
       }
     }
+  }
+
+  /**
+   * Collects the tenants that policies name. If they can hide rows without that, the rows that they
+   * show are read.
+   *
+   * @param shown the operator that has the condition
+   */
+  private void collectPolicies(RelNode shown, RexNode condition, Set<Integer> fields) {
+    boolean namesTenants = false;
+    boolean hidesOthers = false;
+    for (RexNode conjunct : RelOptUtil.conjunctions(condition)) {
+      if (ofAlternatives(conjunct, fields, true) instanceof RexNode array) {
+        arrays.add(array);
+        namesTenants |= !array.isA(SqlKind.CASE);
+      } else {
+        hidesOthers |= !isConstant(conjunct);
+      }
+    }
+    int rowId = shown.getRowType().getFieldNames().indexOf(HiddenColumns.ROW_ID);
+    if (hidesOthers && !namesTenants && rowId >= 0 && !Dependence.readsOuterRow(shown)) {
+      arrays.add(arrayOf(shown, rowId, DataType.BIGINT));
+    }
+  }
+
+  /** The values of a field of a plan. They are computed once for the statement. */
+  private RexNode arrayOf(RelNode rows, int field, DataType element) {
+    RelDataType type = types.of(DataType.array(element), true);
+    RexNode value = cast(builder.makeInputRef(rows, field), types.of(element, true));
+    RelNode all =
+        LogicalAggregate.create(
+            Plans.project(rows, List.of(value), List.of("value")),
+            List.of(),
+            ImmutableBitSet.of(),
+            null,
+            List.of(AggregateOperator.call(AggregateFunction.ARRAY_AGG, type, List.of(0))));
+    RexNode empty =
+        builder.makeCall(
+            type,
+            new BuiltinOperator(ArrayFunction.ARRAY_OR_EMPTY, type),
+            List.of(Plans.columns(all).getFirst()));
+    return parameters.apply(
+        RexSubQuery.scalar(Plans.project(all, List.of(empty), List.of("value"))));
   }
 
   /**
@@ -174,6 +236,19 @@ final class MatchedTenants {
       return null;
     }
     List<RexNode> operands = call.getOperands();
+    if (call instanceof RexSubQuery query) {
+      boolean isIn =
+          query.isA(SqlKind.IN)
+              || (query.isA(SqlKind.SOME)
+                  && ((SqlQuantifyOperator) query.getOperator()).comparisonKind == SqlKind.EQUALS);
+      return isIn
+              && operands.size() == 1
+              && fields.contains(fieldOf(operands.getFirst()))
+              && Dependence.isRepeatable(query.rel)
+              && !Dependence.readsOuterRow(query.rel)
+          ? arrayOf(query.rel, 0, DataType.VARCHAR)
+          : null;
+    }
     if (call.isA(SqlKind.AND)) {
       for (RexNode conjunct : operands) {
         if (ofAlternatives(conjunct, fields, isPolicy) instanceof RexNode array) {
