@@ -7,6 +7,7 @@ import static io.phenixdb.executor.database.Sessions.rows;
 import static io.phenixdb.executor.database.Sessions.run;
 import static io.phenixdb.executor.database.Sessions.value;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.phenixdb.executor.EmbeddedDatabase;
@@ -221,6 +222,50 @@ class ErasureTest {
       run(reader, "COMMIT");
       assertEquals(ONLY_COPIES, vacuum(session, "note"));
       assertErased(session);
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"", "DISTRIBUTED BY (id)"})
+  void theLogArchiveServesRecoveryUntilTheNextBackupErasesIt(String place) throws Exception {
+    Path archive = folder.resolve("archive");
+    Files.createDirectories(directory());
+    Files.writeString(directory().resolve("settings.properties"), "log_archive = " + archive);
+    String restore = "RESTORE DATABASE FROM '%s' TO '%s' WITH (log_archive = '%s', log = '%s')";
+    Path wal = directory().resolve("wal");
+    try (Database database = open();
+        Session session = database.connect("me")) {
+      if (!place.isEmpty()) {
+        run(session, "ALTER DATABASE ADD SHARDS 2");
+      }
+      runAll(
+          session,
+          """
+          CREATE TABLE note (id INT PRIMARY KEY, body TEXT) %s; BACKUP DATABASE TO '%s';
+          INSERT INTO note VALUES (1, 'SECRET'), (2, 'tea'), (3, 'SECRET'); DELETE FROM note WHERE id <> 2\
+          """
+              .formatted(place, folder.resolve("old")));
+      assertTrue(vacuum(session, "note").contains("the log archive, until the next BACKUP"));
+      run(session, restore.formatted(folder.resolve("old"), folder.resolve("1"), archive, wal));
+      assertState(
+          SqlState.INVALID_ARGUMENT,
+          () -> run(session, "BACKUP DATABASE TO '" + directory().resolve("inside") + "'"));
+      assertFalse(holders(archive).isEmpty());
+    }
+    try (Database database = open();
+        Session session = database.connect("me")) {
+      assertErased(session);
+      assertEquals(Set.of(), holders(archive));
+      runAll(session, "INSERT INTO note VALUES (4, 'chess'); CHECKPOINT");
+      run(session, "BACKUP DATABASE TO '" + folder.resolve("other") + "'");
+      run(session, restore.formatted(folder.resolve("backup"), folder.resolve("2"), archive, wal));
+    }
+    for (int rows = 1; rows <= 2; rows++) {
+      try (Database database =
+              EmbeddedDatabase.open(DatabaseOptions.at(folder.resolve("" + rows)));
+          Session session = database.connect("me")) {
+        assertEquals((long) rows, value(session, "SELECT count(*) FROM note"));
+      }
     }
   }
 

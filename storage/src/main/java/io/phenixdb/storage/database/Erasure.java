@@ -6,6 +6,7 @@ import io.phenixdb.storage.catalog.PropertyGraphDefinition;
 import io.phenixdb.storage.catalog.SystemVersioning;
 import io.phenixdb.storage.catalog.TableDefinition;
 import io.phenixdb.storage.engine.SharedLog;
+import io.phenixdb.storage.log.LogPosition;
 import io.phenixdb.storage.log.manifest.DatabaseDirectory;
 import io.phenixdb.storage.table.TableStore;
 import io.phenixdb.storage.table.segment.Segment;
@@ -31,6 +32,7 @@ import java.util.function.BooleanSupplier;
  *   <li>Delete the learned counts of vertices that are gone, and wait for older snapshots.
  *   <li>As a leader, have all nodes delete the entries of the Raft log and end their log files.
  *   <li>End the log file, and make a checkpoint that releases it and the files of graphs.
+ *   <li>Mark the log archive, for {@link ArchiveErasure}.
  *   <li>Rewrite each segment that has deleted rows or dropped columns, and the key files.
  *   <li>Wait until no statement reads the replaced segments, which deletes their files and objects.
  *   <li>Rewrite the days of the change feed that have such rows.
@@ -91,8 +93,13 @@ final class Erasure {
             "the Raft log and the commit log, until it has run on the leader while all nodes follow");
       }
     }
+    LogPosition last = parts.log().last();
     parts.log().endFile();
     parts.checkpointer().checkpointAndDeleteLog();
+    if (ArchiveErasure.of(parts) instanceof ArchiveErasure archive) {
+      archive.mark(last);
+      places.add("the log archive, until the next BACKUP DATABASE has completed");
+    }
     for (long id : ids) {
       if (state.table(id) instanceof TableStore store) {
         rewrite(store, start);
@@ -194,9 +201,6 @@ final class Erasure {
   }
 
   private void addOtherCopies() {
-    if (parts.options().operations().logArchive() != null) {
-      places.add("the log archive");
-    }
     if (parts.depot().places() instanceof RemotePlaces remote && remote.keepsDeleted()) {
       places.add(
           "an object store that is unreachable, or whose objects a copy of the database shares");

@@ -242,7 +242,7 @@ final class ShardedEngine extends ForwardingEngine {
 
   @Override
   public BackupReport backup(String location, BackupProgress progress) {
-    return shards.backup(location, progress);
+    return ArchiveErasure.around(shards.engines(), () -> shards.backup(location, progress));
   }
 
   @Override
