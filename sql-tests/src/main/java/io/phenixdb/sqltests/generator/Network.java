@@ -46,9 +46,12 @@ record Network(Grammar grammar, Draw draw) {
   /** The CREATE statement, with the edges of a table or view. */
   String definition(String edgeRows) {
     String key = key();
+    // A query that may teach a graph runs by a second plan, which must give the same answer.
+    boolean learns = edgeRows.equals(edges().name()) && edges().fields().size() % 2 == 0;
+    String options = learns ? " WITH (PROBABILITY LEARNED)" : "";
     if (!isDoubled()) {
       return "CREATE PROPERTY GRAPH net VERTEX TABLES (t0 KEY (%s)) EDGE TABLES (%s %s)"
-          .formatted(key, edgeRows, ends("t0", "t0"));
+          .formatted(key, edgeRows, ends("t0", "t0") + options);
     }
     IntFunction<String> vertices =
         side ->
@@ -61,7 +64,7 @@ record Network(Grammar grammar, Draw draw) {
                     edgeRows,
                     side,
                     ends("side" + side, "side" + (1 - side)),
-                    properties(edges(), side));
+                    properties(edges(), side) + options);
     return "CREATE PROPERTY GRAPH net VERTEX TABLES (%s, %s) EDGE TABLES (%s, %s)"
         .formatted(vertices.apply(0), vertices.apply(1), edges.apply(0), edges.apply(1));
   }

@@ -47,6 +47,7 @@ public class PlainSqlTest {
               scenario("periods", Periods::run),
               scenario("ranks", new HybridRanks()),
               scenario("feedback", new FeedbackRanks()),
+              scenario("edges", new LearnedEdges()),
               scenario("entities", new Entities()),
               scenario("copy", new CopyRoundTrips()),
               scenario("keywords", new KeywordColumns()),
