@@ -34,7 +34,8 @@ BEGIN
           SELECT {copied_keys}, {tenant} AS "$tenant", {vector} AS "$vector",
             row_number() OVER (PARTITION BY {tenant} ORDER BY {subject_keys}) AS "$number",
             COALESCE((SELECT sum(f.amount
-                / sqrt(1 + greatest(date_part('epoch', now()) - date_part('epoch', f.given_at), 0) / 86400))
+                * power(0.5::double precision, least(500,
+                  greatest(date_part('epoch', now()) - date_part('epoch', f.given_at), 0) / (180 * 86400))))
               FROM {feedback} AS f WHERE {is_about} AND (f.question IS NULL OR f.amount > 0)), 0)
               + 0.1 * ln(CAST(1 + {references} AS double precision)) AS "$worth"
           FROM {subject} AS s),
