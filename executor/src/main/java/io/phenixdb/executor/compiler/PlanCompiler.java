@@ -15,6 +15,7 @@ import io.phenixdb.executor.operator.Operator;
 import io.phenixdb.executor.operator.PlanRunner;
 import io.phenixdb.executor.operator.ProfiledOperator;
 import io.phenixdb.executor.operator.ProjectOperator;
+import io.phenixdb.executor.operator.TenantProbe;
 import io.phenixdb.executor.operator.UnionAllOperator;
 import io.phenixdb.executor.operator.adaptive.SearchJoins;
 import io.phenixdb.executor.operator.aggregate.AggregateOperator;
@@ -37,6 +38,7 @@ import io.phenixdb.executor.operator.join.AsofFilter;
 import io.phenixdb.executor.operator.join.AsofJoinOperator;
 import io.phenixdb.executor.operator.join.HashJoinOperator;
 import io.phenixdb.executor.operator.join.KeyLookupJoinOperator;
+import io.phenixdb.executor.operator.modify.ChargedModification;
 import io.phenixdb.executor.operator.modify.LockOperator;
 import io.phenixdb.executor.operator.modify.RoutedModification;
 import io.phenixdb.executor.operator.program.ApplyOperator;
@@ -58,6 +60,7 @@ import io.phenixdb.executor.operator.verification.PerturbedOperator;
 import io.phenixdb.executor.operator.window.WindowOperator;
 import io.phenixdb.executor.value.Errors;
 import io.phenixdb.planner.catalog.context.OptimizerSettings;
+import io.phenixdb.planner.lowering.distribute.PlanTenant;
 import io.phenixdb.planner.plan.command.PlannedStatement;
 import io.phenixdb.planner.plan.physical.AdaptivePlan;
 import io.phenixdb.planner.plan.physical.Effects;
@@ -184,7 +187,17 @@ public final class PlanCompiler implements PlanRunner {
             && Effects.callsRoutine(plan, FunctionDefinition::isVolatile)
             && (Effects.readsTables(plan)
                 || Effects.callsRoutine(plan, function -> !function.isVolatile()));
-    return new CompiledPlan(plan, hidesWrites ? new CommandOperator(root) : root);
+    return new CompiledPlan(
+        plan,
+        hidesWrites ? new CommandOperator(root) : root,
+        repeated == null ? tenantOf(plan) : TenantProbe.NONE);
+  }
+
+  private TenantProbe tenantOf(PhysicalPlan plan) {
+    return new TenantProbe(catalog ->
+        PlanTenant.of(plan, catalog) instanceof PlanTenant found
+            ? new TenantProbe.Source(found.tableId(), expressions.compile(found.value()))
+            : null);
   }
 
   @Override
@@ -206,6 +219,10 @@ public final class PlanCompiler implements PlanRunner {
 
   @Override
   public CompiledModification compile(PlannedStatement.Modification statement) {
+    return new ChargedModification(routed(statement), tenantOf(statement.plan()));
+  }
+
+  private CompiledModification routed(PlannedStatement.Modification statement) {
     CompiledModification atCoordinator = compile(statement.plan());
     if (!(statement.inShard() instanceof ShardGather gather)) {
       return atCoordinator;

@@ -112,7 +112,12 @@ final class RunningStatement {
     SessionCounters own = counters;
     if (own != null) {
       long cpuNanos = time.endCpu();
-      own.add(calls, rows, elapsedNanos, cpuNanos < 0 ? -1 : cpuNanos + activity.helperCpuNanos());
+      long counted =
+          own.add(
+              calls, rows, elapsedNanos, cpuNanos < 0 ? -1 : cpuNanos + activity.helperCpuNanos());
+      if (activity.tenant() instanceof StatementActivity.Tenant tenant) {
+        services.statements().tenants().charge(tenant, counted);
+      }
       if (reads != null) {
         own.add(reads);
       }

@@ -11,10 +11,15 @@ import org.jspecify.annotations.Nullable;
  * @param plan what it was compiled from
  * @param root the operator that yields the result
  */
-public record CompiledPlan(PhysicalPlan plan, Operator root) {
+public record CompiledPlan(PhysicalPlan plan, Operator root, TenantProbe tenant) {
+  /** A plan that names no tenant. */
+  public CompiledPlan(PhysicalPlan plan, Operator root) {
+    this(plan, root, TenantProbe.NONE);
+  }
 
   /** Starts a run; the caller closes the cursor. */
   public BatchCursor open(ExecutionContext context) {
+    tenant.tell(context);
     return root.open(context);
   }
 

@@ -16,6 +16,14 @@ public interface StatementProgress {
   /** Tells that a helping thread has spent CPU time on the statement. */
   default void helped(long cpuNanos) {}
 
+  /** Whether the statement would be charged to a tenant, and knows none yet. */
+  default boolean wantsTenant() {
+    return false;
+  }
+
+  /** Tells for which tenant of a table the statement works. */
+  default void worksFor(long tableId, String tenant) {}
+
   /** Reports that a scan will read about this many rows. */
   default void scans(long rows) {}
 

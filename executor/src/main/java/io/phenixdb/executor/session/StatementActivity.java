@@ -25,6 +25,10 @@ public final class StatementActivity implements StatementProgress {
   private final LongAdder rowsScanned = new LongAdder();
 
   private volatile @Nullable IndexBuild indexBuild;
+  private volatile @Nullable Tenant tenant;
+
+  /** A value of the tenant column of a table. */
+  public record Tenant(long tableId, String name) {}
 
   /** An index that a statement builds. */
   public record IndexBuild(long tableId, long indexId) {}
@@ -99,6 +103,21 @@ public final class StatementActivity implements StatementProgress {
               new IndexBuild(index.tableId(), index.id());
           default -> indexBuild;
         };
+  }
+
+  /** The tenant that it works for; null if none of its plans has named one. */
+  public @Nullable Tenant tenant() {
+    return tenant;
+  }
+
+  @Override
+  public boolean wantsTenant() {
+    return tenant == null;
+  }
+
+  @Override
+  public void worksFor(long tableId, String name) {
+    tenant = new Tenant(tableId, name);
   }
 
   /** The CPU time that other threads have spent on it. */

@@ -58,6 +58,7 @@ record CostRows(Monitor monitor) {
           share.usage().memoryBytes(),
           share.usage().diskBytes(),
           share.usage().objectBytes(),
+          share.usage().cores(),
           monitor.prices().hourly(share.usage()));
     }
   }

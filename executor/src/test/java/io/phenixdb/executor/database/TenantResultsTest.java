@@ -6,6 +6,7 @@ import static io.phenixdb.executor.database.Sessions.value;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
+import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.phenixdb.executor.EmbeddedDatabase;
@@ -244,6 +245,51 @@ class TenantResultsTest {
               session,
               "SELECT sum(hot_rows_read + warm_rows_read)::bigint FROM pg_stat_statements WHERE query LIKE '%GRAPH =>%'");
       assertTrue((Long) read <= 1_500, read + " rows were read");
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"", "DISTRIBUTED BY (id)"})
+  void aStatementChargesItsCpuTimeToItsTenant(String place) {
+    String statements =
+        """
+        SELECT count(*) FROM note WHERE OWN
+        SELECT body FROM note WHERE id = 17 AND OWN
+        SELECT id FROM note WHERE OWN ORDER BY MATCH (body) AGAINST ('word') DESC LIMIT 3
+        SELECT id FROM note WHERE OWN ORDER BY e <-> '[1,2,3,4]' LIMIT 3
+        SELECT (SELECT max(title) FROM link JOIN note ON a = id WHERE OWN)
+        UPDATE note SET title = 'new' WHERE OWN
+        DELETE FROM note WHERE id < 0 AND OWN
+        INSERT INTO note (id, tenant) VALUES (nextval('ids'), current_setting('app.tenant'))
+        SELECT notes_of('t2')
+        """;
+    String charged = "SELECT string_agg(tenant, ' ') FROM sys.tenant_costs WHERE cpu_cores > 0";
+    try (Database database = EmbeddedDatabase.open(DatabaseOptions.inMemory());
+        Session session = database.connect("me")) {
+      if (!place.isEmpty()) {
+        run(session, "ALTER DATABASE ADD SHARDS 2");
+      }
+      runAll(session, SCHEMA.replace("PLACE", place));
+      runAll(
+          session,
+          """
+          INSERT INTO note SELECT n, 't' || n % 5, '', 'word', '[0,0,0,1]' FROM generate_series(1, 500) AS n;
+          CREATE SEQUENCE ids START 1000; GRANT ALL ON ids TO app; GRANT ALL ON note TO app; SET app.tenant = 't2'\
+          """);
+      run(
+          session,
+          "CREATE FUNCTION notes_of(t TEXT) RETURNS BIGINT LANGUAGE plpgsql"
+              + " AS 'BEGIN RETURN (SELECT count(*) FROM note WHERE tenant = t); END'");
+      for (String sql : statements.lines().toList()) {
+        for (String role : List.of("NONE", "app")) {
+          runAll(session, "SELECT pg_stat_statements_reset(); SELECT count(*) FROM note");
+          assertNull(value(session, charged));
+          run(session, "SET ROLE " + role);
+          run(session, sql.replace("OWN", role.equals("app") ? "true" : "tenant = 't2'"));
+          run(session, "RESET ROLE");
+          assertEquals("t2", value(session, charged), role + ": " + sql);
+        }
+      }
     }
   }
 

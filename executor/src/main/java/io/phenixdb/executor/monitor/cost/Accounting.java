@@ -20,6 +20,7 @@ import io.phenixdb.storage.error.SqlState;
 import java.time.Clock;
 import java.util.ArrayList;
 import java.util.EnumSet;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -42,7 +43,7 @@ public record Accounting(StorageEngine engine, StatementStatistics statements, C
       String owner = catalog.access().owner(SecuredObject.of(SecuredObject.Kind.TABLE, table.id()));
       all.merge(account(table.name().schema(), owner), storage(table, catalog), Usage::plus);
     }
-    double hours = Math.max(1, clock.millis() - statements.resetMillis()) / MILLIS_PER_HOUR;
+    double hours = hours();
     statements
         .snapshot()
         .forEach((statement, totals) ->
@@ -54,8 +55,12 @@ public record Accounting(StorageEngine engine, StatementStatistics statements, C
     return all;
   }
 
+  private double hours() {
+    return Math.max(1, clock.millis() - statements.resetMillis()) / MILLIS_PER_HOUR;
+  }
+
   /**
-   * The part of a table's storage that one tenant is charged.
+   * What one tenant of a table is charged.
    *
    * @param tenant null for the rows without one
    */
@@ -63,12 +68,22 @@ public record Accounting(StorageEngine engine, StatementStatistics statements, C
       TableDefinition table, @Nullable String tenant, long rows, Usage usage) {}
 
   /**
-   * Divides the storage of each table with a tenant column by the numbers of its tenants' rows.
+   * Divides the storage of each table with a tenant column by the numbers of its tenants' rows, and
+   * adds the CPU time of their statements.
    *
    * @param check throws when the caller is cancelled
    */
   public List<TenantShare> tenantShares(Runnable check) {
     List<TenantShare> shares = new ArrayList<>();
+    Map<Long, Map<@Nullable String, Double>> cores = new HashMap<>();
+    double nanos = hours() * NANOS_PER_HOUR;
+    statements
+        .tenants()
+        .cpuNanos()
+        .forEach((tenant, used) ->
+            cores
+                .computeIfAbsent(tenant.tableId(), _ -> new HashMap<>())
+                .put(tenant.name(), used / nanos));
     try (Transaction transaction = engine.beginUnrecorded()) {
       Catalog catalog = transaction.catalog();
       for (TableDefinition table : catalog.tables().values()) {
@@ -80,8 +95,11 @@ public record Accounting(StorageEngine engine, StatementStatistics statements, C
                   EnumSet.allOf(Tier.class), (tenant, _) -> counts.merge(tenant, 1L, Long::sum));
           double total = counts.values().stream().mapToLong(Long::longValue).sum();
           Usage whole = storage(table, catalog);
-          counts.forEach((tenant, rows) ->
-              shares.add(new TenantShare(table, tenant, rows, whole.times(rows / total))));
+          Map<@Nullable String, Double> busy = cores.getOrDefault(table.id(), new HashMap<>());
+          counts.forEach((tenant, rows) -> {
+            Usage cpu = new Usage(0, 0, 0, 0, busy.getOrDefault(tenant, 0.0));
+            shares.add(new TenantShare(table, tenant, rows, whole.times(rows / total).plus(cpu)));
+          });
         }
       }
     }

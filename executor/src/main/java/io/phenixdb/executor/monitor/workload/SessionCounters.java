@@ -127,8 +127,9 @@ public final class SessionCounters {
    * Counts an execution, or the executions of a batch.
    *
    * @param cpuNanos negative if it was not measured
+   * @return the CPU time that was counted, which is an estimate in that case
    */
-  public void add(int calls, long rows, long nanos, long cpuNanos) {
+  public long add(int calls, long rows, long nanos, long cpuNanos) {
     addTime(calls, calls == 1 ? nanos : nanos / calls);
     counters.rows += rows;
     if (cpuNanos >= 0) {
@@ -136,7 +137,9 @@ public final class SessionCounters {
       nanosSinceCpuSample = 0;
     }
     nanosSinceCpuSample += nanos;
-    counters.cpuNanos += cpuNanos >= 0 ? cpuNanos : (long) (nanos * cpuShare);
+    long counted = cpuNanos >= 0 ? cpuNanos : (long) (nanos * cpuShare);
+    counters.cpuNanos += counted;
+    return counted;
   }
 
   /** Counts what an execution has read. */

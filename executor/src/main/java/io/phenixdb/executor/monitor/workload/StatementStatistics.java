@@ -28,6 +28,7 @@ public final class StatementStatistics {
   private final Clock clock;
   private final int capacity;
   private final Map<Key, TrackedStatement> statements = new ConcurrentHashMap<>();
+  private final TenantTimes tenants = new TenantTimes();
   private volatile boolean enabled = true;
   private volatile long resetMillis;
 
@@ -112,6 +113,7 @@ public final class StatementStatistics {
   /** Discards all statistics. */
   public synchronized void reset() {
     remove(statement -> true);
+    tenants.reset();
     evictions = 0;
     resetMillis = clock.millis();
   }
@@ -148,6 +150,11 @@ public final class StatementStatistics {
     statements.values().forEach(statement -> totals.put(statement, sums.apply(statement)));
     totals.values().removeIf(counters -> counters.calls() == 0);
     return totals;
+  }
+
+  /** The CPU time of each tenant since the last reset. */
+  public TenantTimes tenants() {
+    return tenants;
   }
 
   /** How often statements were evicted since the last reset. */

@@ -147,7 +147,8 @@ final class SysTables {
         forecast_bytes int8, forecast_hourly_cost float8, disk_full_at timestamp, watts float8,
         energy_source text
       tenant_costs: schema_name text, table_name text, tenant text, row_count int8,
-        memory_bytes int8, disk_bytes int8, object_store_bytes int8, hourly_cost float8
+        memory_bytes int8, disk_bytes int8, object_store_bytes int8, cpu_cores float8,
+        hourly_cost float8
       cost_forecast: as_of timestamp, kind text, memory_bytes int8, disk_bytes int8,
         object_store_bytes int8, disk_free_bytes int8, hourly_cost float8
       tier_prices open: tier text, hourly_price_per_gib float8, price_per_read float8,
