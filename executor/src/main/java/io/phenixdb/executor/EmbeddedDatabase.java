@@ -278,7 +278,7 @@ public final class EmbeddedDatabase implements Database {
     this.monitor = new Monitor(accounting, options.storage(), settings, tuner.log(), power, meters);
     MemoryBudget memory =
         ofMain == null
-            ? new MemoryBudget("the database", options.memoryBytes(), MemoryPool.OF_PROCESS)
+            ? new MemoryBudget(options.memoryBytes(), MemoryPool.OF_PROCESS)
             : ofMain.memory();
     this.group =
         ofMain == null ? new DatabaseGroup(this, registry, options, this::openOther) : null;

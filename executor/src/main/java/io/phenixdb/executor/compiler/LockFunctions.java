@@ -38,7 +38,7 @@ final class LockFunctions {
     return args ->
         (row, out) -> {
           forTaking(args)
-              .take(request(args, row, shared), ofTransaction, args.context()::checkCancelled);
+              .take(request(args, row, shared), ofTransaction, args.context().cancellation());
           out.appendString("");
         };
   }

@@ -16,8 +16,8 @@ import java.time.Instant;
 import java.util.Arrays;
 import java.util.List;
 import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.LockSupport;
 
 /** Session information functions, and random UUIDs. */
 final class SessionFunctions {
@@ -218,12 +218,8 @@ final class SessionFunctions {
   }
 
   private static void sleep(double seconds, EvaluationContext context) {
-    long start = System.nanoTime();
-    for (double left = seconds * 1e9;
-        left > 0;
-        left = seconds * 1e9 - (double) (System.nanoTime() - start)) {
-      context.checkCancelled();
-      LockSupport.parkNanos((long) Math.min(left, SLEEP_STEP_NANOS));
+    if (seconds > 0) {
+      var _ = context.cancellation().await(new CompletableFuture<>(), (long) (seconds * 1e9));
     }
   }
 

@@ -3,6 +3,7 @@ package io.phenixdb.executor.connection;
 import io.phenixdb.executor.operator.Cancellation;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
+import io.phenixdb.storage.runtime.schedule.Waiting;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
@@ -101,7 +102,7 @@ public final class ContentionQueue {
   }
 
   private void enqueue(Cancellation cancellation) {
-    try {
+    try (Waiting _ = Waiting.begin()) {
       while (!queue.tryLock(POLL_MILLIS, TimeUnit.MILLISECONDS)) {
         cancellation.check();
       }

@@ -119,6 +119,7 @@ final class QueryResult implements Result, TransactionBound {
     Batch batch = waiting != null ? waiting : pull();
     if (batch != null) {
       statement.time().pause();
+      context.memory().pause();
     }
     return batch;
   }

@@ -30,7 +30,8 @@ public final class RetentionRowRules implements RowRules {
         new StatementActivity("", now.toEpochMilli(), Cancellation.after(0));
     try (EmbeddedSession session =
             new EmbeddedSession(services, Identity.of(AccessControl.NO_USER), () -> {});
-        StatementResources resources = session.resources().limits().newResources()) {
+        StatementResources resources =
+            session.resources().limits().newResources(activity.cancellation())) {
       ExecutionContext context =
           new ExecutionContext(
               transaction,

@@ -70,7 +70,7 @@ final class RunningStatement {
     this.role = session.environment().role();
     this.recorder = session.resources().recorder();
     this.start = start;
-    this.resources = session.resources().limits().newResources();
+    this.resources = session.resources().limits().newResources(activity.cancellation());
     this.unit = unit;
     this.deferred = session.resources().deferredTriggers();
     session.gate().running().add(activity);

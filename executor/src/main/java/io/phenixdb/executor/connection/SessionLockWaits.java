@@ -1,5 +1,6 @@
 package io.phenixdb.executor.connection;
 
+import io.phenixdb.executor.expression.lock.CancellableWait;
 import io.phenixdb.executor.expression.lock.LockMonitor;
 import io.phenixdb.executor.operator.Cancellation;
 import io.phenixdb.storage.engine.LockInfo;
@@ -28,14 +29,8 @@ final class SessionLockWaits {
   }
 
   /** A further wait of the running statement, which gives up its turn if it has one. */
-  LockWait ofRunning(Cancellation cancellation) {
-    return new StatementLockWait(
-        cancellation::check, cancellation.remainingMillis() > 0, turn, this);
-  }
-
-  /** The same for a function, which knows only how to check for cancellation. */
-  LockWait ofRunning(Runnable checkCancelled) {
-    return new StatementLockWait(checkCancelled, settings.statementTimeoutMillis() > 0, turn, this);
+  LockWait ofRunning(CancellableWait statement) {
+    return new StatementLockWait(statement, turn, this);
   }
 
   /** The setting as it is now, since a routine may change it; 0 for no limit. */

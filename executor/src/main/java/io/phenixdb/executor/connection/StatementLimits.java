@@ -18,7 +18,7 @@ final class StatementLimits {
   }
 
   /** What the next statement may use; the caller closes it. */
-  StatementResources newResources() {
+  StatementResources newResources(Cancellation cancellation) {
     long memoryBytes = services.memory().targetBytes();
     int threads = settings.parallelism(services.workers().threads());
     if (memoryBytes < services.memory().limitBytes() / 2) {
@@ -26,7 +26,7 @@ final class StatementLimits {
       threads = Math.clamp(2 * threads * memoryBytes / services.memory().limitBytes(), 1, threads);
     }
     return new StatementResources(
-        services.memory().child("the statement", Long.MAX_VALUE),
+        services.memory().forStatement(cancellation),
         new SpillFiles(services.temporaryFolder(), settings.temporaryFileLimitBytes()),
         settings.workMemoryBytes(memoryBytes),
         services.workers(),

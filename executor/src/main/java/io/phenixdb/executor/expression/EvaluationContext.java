@@ -1,5 +1,6 @@
 package io.phenixdb.executor.expression;
 
+import io.phenixdb.executor.expression.lock.CancellableWait;
 import io.phenixdb.executor.value.codec.DatetimeInput;
 import io.phenixdb.executor.value.codec.TextOutput;
 import io.phenixdb.storage.column.batch.ColumnVector;
@@ -126,6 +127,9 @@ public interface EvaluationContext {
 
   /** Raises 57014 when the statement was cancelled or ran out of time. */
   void checkCancelled();
+
+  /** How the statement sleeps. */
+  CancellableWait cancellation();
 
   /** A value that need be computed only once in a statement; keys are compared by identity. */
   default <T> T once(Object key, Supplier<T> compute) {

@@ -6,22 +6,23 @@ import io.phenixdb.storage.column.batch.Batch;
 /**
  * Memory that one run of an operator holds: reserved as it grows, given back at once at the end. An
  * operator that can write to temporary files asks with {@link #tryResize}, which also keeps to the
- * work memory; one that cannot takes with {@link #add}, which fails.
+ * work memory; one that cannot takes with {@link #add}, which waits or fails.
  */
 public final class Buffer implements AutoCloseable {
-  private final MemoryBudget budget;
+  private final StatementMemory budget;
   private final long workBytes;
   private long bytes;
 
   /** An empty buffer that counts against a budget. */
-  public Buffer(MemoryBudget budget) {
+  public Buffer(StatementMemory budget) {
     this(budget, Long.MAX_VALUE);
   }
 
   /** An empty buffer of an operator with this much work memory. */
-  public Buffer(MemoryBudget budget, long workBytes) {
+  public Buffer(StatementMemory budget, long workBytes) {
     this.budget = budget;
     this.workBytes = workBytes;
+    budget.noteBuffer();
   }
 
   /** Counts a batch that is kept; 53200 over the budget. */

@@ -1,15 +1,21 @@
 package io.phenixdb.executor.operator;
 
+import io.phenixdb.executor.expression.lock.CancellableWait;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
+import io.phenixdb.storage.runtime.schedule.Waiting;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
  * The cancellation flag and the deadline of a statement. An interrupt of the thread that started it
  * also cancels it. Thread-safe.
  */
-public final class Cancellation {
+public final class Cancellation implements CancellableWait {
   private static final long NO_DEADLINE = Long.MAX_VALUE;
 
   private final long startNanos;
@@ -20,6 +26,11 @@ public final class Cancellation {
       Thread.currentThread().isInterrupted() ? null : Thread.currentThread();
 
   private volatile boolean cancelled;
+  private volatile boolean checked;
+  private volatile @Nullable Runnable beforeWait;
+
+  /** The threads in {@link #sleep}. Guarded by this. */
+  private List<Thread> sleepers = List.of();
 
   private Cancellation(long startNanos, long timeoutNanos) {
     this.startNanos = startNanos;
@@ -38,7 +49,7 @@ public final class Cancellation {
         : new Cancellation(System.nanoTime(), TimeUnit.MILLISECONDS.toNanos(timeoutMillis));
   }
 
-  /** The time that is left, at least 1; 0 if there is no limit. */
+  @Override
   public long remainingMillis() {
     return timeoutNanos == NO_DEADLINE
         ? 0
@@ -46,8 +57,66 @@ public final class Cancellation {
   }
 
   /** Asks the statement to stop; it does at its next batch. */
-  public void cancel() {
+  public synchronized void cancel() {
     cancelled = true;
+    sleepers.forEach(LockSupport::unpark);
+  }
+
+  @Override
+  public boolean await(CompletableFuture<?> event, long nanos) {
+    if (beforeWait instanceof Runnable action) {
+      action.run();
+    }
+    wakeAt(event);
+    try (Waiting _ = Waiting.begin()) {
+      return sleep(event, nanos);
+    }
+  }
+
+  /** Has the calling thread unparked when an event completes. */
+  static void wakeAt(CompletableFuture<?> event) {
+    Thread self = Thread.currentThread();
+    var _ = event.whenComplete((_, _) -> LockSupport.unpark(self));
+  }
+
+  /** The sleep of {@link #await}, after {@link #wakeAt}. The statement gives up nothing. */
+  boolean sleep(CompletableFuture<?> event, long nanos) {
+    Thread self = Thread.currentThread();
+    long start = System.nanoTime();
+    synchronized (this) {
+      sleepers = Stream.concat(sleepers.stream(), Stream.of(self)).toList();
+    }
+    try {
+      while (true) {
+        raiseIfRequested();
+        long left = nanos - (System.nanoTime() - start);
+        if (event.isDone() || left <= 0) {
+          return event.isDone();
+        }
+        if (self.isInterrupted()) {
+          throw new DatabaseException(
+              SqlState.QUERY_CANCELED, "the thread was interrupted while its statement waited");
+        }
+        long untilTimeout = TimeUnit.MILLISECONDS.toNanos(remainingMillis());
+        LockSupport.parkNanos(this, untilTimeout == 0 ? left : Math.min(left, untilTimeout));
+      }
+    } finally {
+      synchronized (this) {
+        sleepers = sleepers.stream().filter(other -> !other.equals(self)).toList();
+      }
+    }
+  }
+
+  /** Names an action that runs before each {@link #await}. */
+  void beforeWait(Runnable action) {
+    beforeWait = action;
+  }
+
+  /** Whether the statement has worked since the last call: it checks for each batch. */
+  boolean takeProgress() {
+    boolean worked = checked;
+    checked = false;
+    return worked;
   }
 
   /** Whether the statement must stop. */
@@ -57,6 +126,13 @@ public final class Cancellation {
 
   /** Raises 57014 when the statement must stop. */
   public void check() {
+    if (!checked) {
+      checked = true;
+    }
+    raiseIfRequested();
+  }
+
+  private void raiseIfRequested() {
     if (isCancelled()) {
       throw new DatabaseException(
           SqlState.QUERY_CANCELED, "the statement was cancelled by the user");
@@ -74,7 +150,7 @@ public final class Cancellation {
   public void noticeInterrupt() {
     // Another thread may read a later page of the result while the first one does other work.
     if (Thread.currentThread().equals(starter) && Thread.currentThread().isInterrupted()) {
-      cancelled = true;
+      cancel();
     }
   }
 

@@ -339,6 +339,7 @@ public final class ExecutionContext implements EvaluationContext {
   }
 
   /** Whether and when the statement must stop. */
+  @Override
   public Cancellation cancellation() {
     return cancellation;
   }
@@ -349,7 +350,7 @@ public final class ExecutionContext implements EvaluationContext {
   }
 
   /** The statement's memory budget. */
-  public MemoryBudget memory() {
+  public StatementMemory memory() {
     return resources.memory();
   }
 
@@ -377,7 +378,8 @@ public final class ExecutionContext implements EvaluationContext {
 
   /** How large the pieces are that operators write to temporary files and read back. */
   public int spillPieceBytes() {
-    return (int) Math.clamp(resources.workMemoryBytes() / 16, 16 * 1024, 1024 * 1024);
+    long bytes = Math.min(resources.workMemoryBytes(), resources.memory().guaranteedBytes());
+    return (int) Math.clamp(bytes / 16, 16 * 1024, 1024 * 1024);
   }
 
   /**

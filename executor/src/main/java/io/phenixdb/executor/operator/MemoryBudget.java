@@ -1,159 +1,117 @@
 package io.phenixdb.executor.operator;
 
-import io.phenixdb.storage.error.DatabaseException;
-import io.phenixdb.storage.error.SqlState;
 import io.phenixdb.storage.runtime.memory.MemoryPool;
 import io.phenixdb.storage.runtime.memory.MemoryUse;
 import java.util.concurrent.atomic.AtomicLong;
-import org.jspecify.annotations.Nullable;
+import java.util.function.LongSupplier;
 
 /**
- * How many bytes a statement, or all statements of a database, may hold in hash tables, sorts and
- * other buffers. Thread-safe.
- *
- * <p>A child counts against its parent as well; closing it gives back what is still reserved.
+ * How many bytes the statements of a server hold in hash tables, sorts and other buffers. The
+ * {@link MemoryQueue} divides it among them. Thread-safe.
  */
-public final class MemoryBudget implements AutoCloseable {
+public final class MemoryBudget {
   private static final int TOLD_SHARE = 128;
-  private static final int GUARANTEED_SHARE = 6;
+  private static final int SHARE_OF_FULL_POOL = 6;
+  private static final int GUARANTEED_SHARE = 64;
+  private static final long MAX_GUARANTEED_BYTES = 16L << 20;
+  private static final int SMALL_SHARE = 16;
 
-  private final String owner;
   private final long limitBytes;
-  private final @Nullable MemoryBudget parent;
+  private final MemoryPool pool;
+  private final MemoryPool.Account account;
+  private final MemoryQueue queue;
   private final AtomicLong reserved = new AtomicLong();
-  private final @Nullable PoolShare share;
 
-  /** A budget without a parent; {@code owner} names it in the error message. */
-  public MemoryBudget(String owner, long limitBytes) {
-    this(owner, limitBytes, null, null);
+  /** A budget with an account in a pool. */
+  public MemoryBudget(long limitBytes, MemoryPool pool) {
+    this(limitBytes, pool, System::nanoTime);
   }
 
-  /** The budget of all statements of a database, with an account in the pool of the process. */
-  public MemoryBudget(String owner, long limitBytes, MemoryPool pool) {
-    this(owner, limitBytes, null, new PoolShare(pool, pool.open(MemoryUse.STATEMENTS)));
-  }
-
-  private record PoolShare(MemoryPool pool, MemoryPool.Account account) {
-    /**
-     * Whether statements may hold this many bytes. Some memory is theirs however full the pool is.
-     */
-    boolean allows(long total, boolean canSpill) {
-      long more = total - account.bytes();
-      return pool.usedBytes(MemoryUse.STATEMENTS) + more <= pool.limitBytes() / GUARANTEED_SHARE
-          || (canSpill ? pool.hasRoom(more) : !pool.isExhausted(more));
-    }
-
-    void report(long total) {
-      if (total == 0 || Math.abs(total - account.bytes()) > pool.limitBytes() / TOLD_SHARE) {
-        account.set(total);
-        if (total > 0) {
-          pool.evict();
-        }
-      }
-    }
-  }
-
-  private MemoryBudget(
-      String owner, long limitBytes, @Nullable MemoryBudget parent, @Nullable PoolShare share) {
+  MemoryBudget(long limitBytes, MemoryPool pool, LongSupplier nanoTime) {
     if (limitBytes < 0) {
       throw new IllegalArgumentException("negative memory limit " + limitBytes);
     }
-    this.owner = owner;
     this.limitBytes = limitBytes;
-    this.parent = parent;
-    this.share = share;
+    this.pool = pool;
+    this.account = pool.open(MemoryUse.STATEMENTS);
+    this.queue = new MemoryQueue(this, nanoTime);
   }
 
-  private void tell() {
-    if (share != null) {
-      share.report(reserved.get());
-    }
+  /** The memory of a new statement, whose waits end with it. The caller closes it. */
+  public StatementMemory forStatement(Cancellation cancellation) {
+    return new StatementMemory(this, cancellation, true);
   }
 
-  /** A budget of at most {@code limitBytes} that also counts against this one. */
-  public MemoryBudget child(String childOwner, long childLimitBytes) {
-    return new MemoryBudget(childOwner, childLimitBytes, this, null);
+  /**
+   * The memory of a part of another node's statement. It needs no admission, because the admitted
+   * statements of two nodes would otherwise wait for each other.
+   */
+  public StatementMemory forFragment(Cancellation cancellation) {
+    return new StatementMemory(this, cancellation, false);
   }
 
-  /** Takes bytes unless that would exceed this budget or its parent's; says whether it did. */
-  public boolean tryReserve(long bytes) {
+  MemoryQueue queue() {
+    return queue;
+  }
+
+  /** Takes bytes if the pool has room. Statements together never get more than twice the limit. */
+  boolean tryTake(long bytes, boolean canSpill) {
     long total = reserved.addAndGet(bytes);
-    if (total > limitBytes || (share != null && !share.allows(total, true))) {
+    if (total - limitBytes > limitBytes || !poolAllows(total - account.bytes(), canSpill)) {
       reserved.addAndGet(-bytes);
       return false;
     }
-    if (parent != null && !parent.tryReserve(bytes)) {
-      reserved.addAndGet(-bytes);
-      return false;
-    }
-    tell();
+    report(total);
     return true;
   }
 
-  /** Takes bytes; 53200 when that would exceed this budget or its parent's. */
-  public void reserve(long bytes) {
-    long total = reserved.addAndGet(bytes);
-    if (total > limitBytes) {
-      reserved.addAndGet(-bytes);
-      throw new DatabaseException(
-          SqlState.OUT_OF_MEMORY,
-          owner
-              + " needs "
-              + total
-              + " bytes of memory, its limit is "
-              + limitBytes
-              + "; narrow the statement or raise the limit");
-    }
-    if (share != null && !share.allows(total, false)) {
-      reserved.addAndGet(-bytes);
-      throw new DatabaseException(
-          SqlState.OUT_OF_MEMORY,
-          "the statement needs "
-              + bytes
-              + " more bytes, and the heap is full (see sys.memory); run it later, or give the JVM a larger heap (-Xmx)");
-    }
-    if (parent != null) {
-      try {
-        parent.reserve(bytes);
-      } catch (DatabaseException e) {
-        reserved.addAndGet(-bytes);
-        throw e;
+  /** Some memory belongs to statements however full the pool is. */
+  private boolean poolAllows(long more, boolean canSpill) {
+    return pool.usedBytes(MemoryUse.STATEMENTS) + more <= pool.limitBytes() / SHARE_OF_FULL_POOL
+        || (canSpill ? pool.hasRoom(more) : !pool.isExhausted(more));
+  }
+
+  /** Counts bytes without asking; a negative number gives them back. */
+  void add(long bytes) {
+    report(reserved.addAndGet(bytes));
+  }
+
+  private void report(long total) {
+    if (total == 0 || Math.abs(total - account.bytes()) > pool.limitBytes() / TOLD_SHARE) {
+      account.set(total);
+      if (total > 0) {
+        pool.evict();
       }
     }
-    tell();
   }
 
-  /** Gives bytes back. */
-  public void release(long bytes) {
-    long total = reserved.addAndGet(-bytes);
-    assert total >= 0 : "released more than was reserved: " + total;
-    if (parent != null) {
-      parent.release(bytes);
-    }
-    tell();
-  }
-
-  /** Bytes that may be reserved at most. */
+  /** Bytes that one statement may reserve at most. */
   public long limitBytes() {
     return limitBytes;
   }
 
   /** The size that operators plan with: the limit, or less while others hold much of the heap. */
   public long targetBytes() {
-    return share == null ? limitBytes : share.pool().target(limitBytes);
+    return pool.target(limitBytes);
   }
 
-  /** Bytes reserved now. */
+  /** What an admitted statement may always hold: enough to spill efficiently. */
+  long guaranteedBytes() {
+    return Math.min(limitBytes / GUARANTEED_SHARE, MAX_GUARANTEED_BYTES);
+  }
+
+  /** What a statement may hold without admission. */
+  long smallBytes() {
+    return guaranteedBytes() / SMALL_SHARE;
+  }
+
+  /** Bytes reserved now, with an allowance for the batches of each admitted statement. */
   public long reservedBytes() {
     return reserved.get();
   }
 
-  /** Gives back everything that is still reserved. */
-  @Override
-  public void close() {
-    long rest = reserved.get() == 0 ? 0 : reserved.getAndSet(0);
-    if (parent != null && rest != 0) {
-      parent.release(rest);
-    }
+  /** The number of statements that wait for memory. */
+  public int waiting() {
+    return queue.waiting();
   }
 }

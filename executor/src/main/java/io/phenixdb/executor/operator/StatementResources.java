@@ -15,7 +15,7 @@ import io.phenixdb.planner.catalog.statistics.Perturbation;
  * @param perturbation forces spills and fallbacks in verification mode
  */
 public record StatementResources(
-    MemoryBudget memory,
+    StatementMemory memory,
     SpillFiles files,
     long workMemoryBytes,
     WorkerPool workers,
@@ -36,7 +36,7 @@ public record StatementResources(
 
   /** The resources of a statement without a seed. */
   public StatementResources(
-      MemoryBudget memory,
+      StatementMemory memory,
       SpillFiles files,
       long workMemoryBytes,
       WorkerPool workers,

@@ -1,5 +1,6 @@
 package io.phenixdb.executor.session;
 
+import io.phenixdb.storage.runtime.schedule.Waiting;
 import java.util.LinkedHashSet;
 import java.util.SequencedSet;
 import java.util.concurrent.TimeUnit;
@@ -79,7 +80,9 @@ public final class TransactionGate {
       for (long left = nanoTime.getAsLong() - System.nanoTime();
           left > 0;
           left = nanoTime.getAsLong() - System.nanoTime()) {
-        var _ = changed.awaitNanos(left);
+        try (Waiting _ = Waiting.begin()) {
+          var _ = changed.awaitNanos(left);
+        }
       }
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();

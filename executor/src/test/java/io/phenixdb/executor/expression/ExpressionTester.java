@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import io.phenixdb.executor.compiler.ExpressionCompiler;
+import io.phenixdb.executor.expression.lock.CancellableWait;
 import io.phenixdb.executor.fixture.Values;
 import io.phenixdb.executor.value.codec.DatetimeInput;
 import io.phenixdb.parser.datetime.DateOrder;
@@ -166,6 +167,11 @@ final class ExpressionTester {
 
       @Override
       public void checkCancelled() {}
+
+      @Override
+      public CancellableWait cancellation() {
+        throw new UnsupportedOperationException();
+      }
     };
   }
 

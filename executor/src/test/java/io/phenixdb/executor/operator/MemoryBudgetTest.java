@@ -16,14 +16,14 @@ class MemoryBudgetTest {
   private static final long MIB = 1 << 20;
   private final MemoryPool pool = new MemoryPool(1_024 * MIB, 1_024 * MIB, _ -> 0);
 
-  private MemoryBudget statementOfNewDatabase() {
-    return new MemoryBudget("the database", 512 * MIB, pool).child("the statement", 512 * MIB);
+  private StatementMemory statementOfNewDatabase() {
+    return new MemoryBudget(512 * MIB, pool).forStatement(Cancellation.withoutDeadline());
   }
 
   @Test
   void aStatementSpillsAndThenFailsWhileAnotherDatabaseHoldsTheHeap() {
-    try (MemoryBudget second = statementOfNewDatabase()) {
-      try (MemoryBudget first = statementOfNewDatabase()) {
+    try (StatementMemory second = statementOfNewDatabase()) {
+      try (StatementMemory first = statementOfNewDatabase()) {
         first.reserve(500 * MIB);
         assertFalse(second.tryReserve(300 * MIB));
         second.reserve(300 * MIB);
@@ -39,7 +39,7 @@ class MemoryBudgetTest {
   @Test
   void smallStatementsRunInAFullPool() {
     try (MemoryPool.Account rows = pool.open(MemoryUse.NEW_ROWS);
-        MemoryBudget statement = statementOfNewDatabase()) {
+        StatementMemory statement = statementOfNewDatabase()) {
       rows.set(900 * MIB);
       assertTrue(statement.tryReserve(MIB));
       assertFalse(statement.tryReserve(128 * MIB));

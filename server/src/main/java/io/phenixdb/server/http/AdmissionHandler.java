@@ -2,12 +2,12 @@ package io.phenixdb.server.http;
 
 import io.phenixdb.server.limit.ClientRates;
 import io.phenixdb.server.limit.RequestMemory;
+import io.phenixdb.server.limit.RequestSlots;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
+import io.phenixdb.storage.runtime.schedule.Waiting;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
-import java.util.concurrent.Semaphore;
-import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Supplier;
 import javax.servlet.ServletException;
 import javax.servlet.http.HttpServletRequest;
@@ -22,19 +22,16 @@ import org.jspecify.annotations.Nullable;
  * takes some short requests, so that clients can cancel, fetch and close.
  */
 final class AdmissionHandler extends HandlerWrapper {
-  /** Places for short requests beside those of the limit. */
-  static final int RESERVED = 16;
-
   private static final int SHORT_BYTES = 128;
   private static final int TOO_MANY_REQUESTS = 429;
 
-  private final AtomicInteger running = new AtomicInteger();
-  private final Semaphore reserve = new Semaphore(RESERVED);
+  private final RequestSlots slots;
   private final Supplier<ServerLimits> limits;
   private final ClientRates rates;
 
   /** A handler that asks for the limits at each request. */
-  AdmissionHandler(Supplier<ServerLimits> limits, ClientRates rates) {
+  AdmissionHandler(Supplier<ServerLimits> limits, ClientRates rates, RequestSlots slots) {
+    this.slots = slots;
     this.limits = limits;
     this.rates = rates;
   }
@@ -47,15 +44,22 @@ final class AdmissionHandler extends HandlerWrapper {
       refuse(base, response, TOO_MANY_REQUESTS, "too many requests from this client");
       return;
     }
-    Runnable leave = enter(request.getContentLengthLong());
-    if (leave == null) {
+    RequestSlots.Slot slot = enter(request.getContentLengthLong());
+    if (slot == null) {
       refuse(base, response, HttpServletResponse.SC_SERVICE_UNAVAILABLE, "the server is busy");
       return;
     }
-    try {
-      handleWithMemory(target, base, request, response);
-    } finally {
-      leave.run();
+    try (slot) {
+      Waiting.holding(
+          slot,
+          () -> {
+            handleWithMemory(target, base, request, response);
+            return null;
+          });
+    } catch (IOException | ServletException | RuntimeException e) {
+      throw e;
+    } catch (Exception e) {
+      throw new ServletException(e);
     }
   }
 
@@ -79,60 +83,41 @@ final class AdmissionHandler extends HandlerWrapper {
   }
 
   /**
-   * Admits a short request if the limits allow it without the reserve. After true, {@link #leave}
-   * must follow. After false, the request has not been counted.
+   * Admits a short request if the limits allow it without the reserve. After null, the request has
+   * not been counted.
    */
-  boolean tryEnter(String clientAddress) {
-    if (!takePlace()) {
-      return false;
+  RequestSlots.@Nullable Slot tryEnter(String clientAddress) {
+    RequestSlots.Slot slot = slots.tryTake();
+    if (slot != null && !rates.take(clientAddress, limits.get().clientRequestsPerSecond())) {
+      slot.close();
+      return null;
     }
-    boolean inTime = rates.take(clientAddress, limits.get().clientRequestsPerSecond());
-    if (!inTime) {
-      leave();
-    }
-    return inTime;
+    return slot;
   }
 
   /**
    * Admits a request of another port.
    *
    * @param control whether it may use the reserve
-   * @return gives the place back
    * @throws DatabaseException 53400 when the client asks too often, 53300 when the server is full
    */
-  Runnable admit(String clientAddress, boolean control) {
+  RequestSlots.Slot admit(String clientAddress, boolean control) {
     if (!rates.take(clientAddress, limits.get().clientRequestsPerSecond())) {
       throw new DatabaseException(
           SqlState.CONFIGURATION_LIMIT_EXCEEDED,
           "too many requests from this client; try again in a second");
     }
-    Runnable leave = enter(control ? 0 : Long.MAX_VALUE);
-    if (leave == null) {
+    RequestSlots.Slot slot = enter(control ? 0 : Long.MAX_VALUE);
+    if (slot == null) {
       throw new DatabaseException(
           SqlState.TOO_MANY_CONNECTIONS, "the server is busy; try again in a second");
     }
-    return leave;
+    return slot;
   }
 
-  private boolean takePlace() {
-    boolean free = running.incrementAndGet() <= limits.get().requests();
-    if (!free) {
-      leave();
-    }
-    return free;
-  }
-
-  /** Gives a place back. */
-  void leave() {
-    running.decrementAndGet();
-  }
-
-  /** Takes a place and returns how to leave it, or null when there is none. */
-  private @Nullable Runnable enter(long lengthBytes) {
-    if (takePlace()) {
-      return this::leave;
-    }
-    return lengthBytes <= SHORT_BYTES && reserve.tryAcquire() ? reserve::release : null;
+  private RequestSlots.@Nullable Slot enter(long lengthBytes) {
+    RequestSlots.Slot slot = slots.tryTake();
+    return slot == null && lengthBytes <= SHORT_BYTES ? slots.tryTakeReserved() : slot;
   }
 
   /** The body is not read, so the connection cannot be used again. */

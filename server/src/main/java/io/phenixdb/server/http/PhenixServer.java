@@ -51,7 +51,6 @@ import org.eclipse.jetty.server.handler.ErrorHandler;
 import org.eclipse.jetty.server.handler.HandlerList;
 import org.eclipse.jetty.server.handler.StatisticsHandler;
 import org.eclipse.jetty.util.ssl.SslContextFactory;
-import org.eclipse.jetty.util.thread.QueuedThreadPool;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -61,9 +60,6 @@ import org.jspecify.annotations.Nullable;
 public final class PhenixServer implements AutoCloseable {
   /** An access token that lists hundreds of groups must fit. */
   private static final int REQUEST_HEADER_BYTES = 64 << 10;
-
-  /** Threads that accept, that serve what is reserved, that refuse, and that wait for input. */
-  private static final int OTHER_THREADS = AdmissionHandler.RESERVED + 32 + InputWait.MAX_THREADS;
 
   /** A client that sends or reads more slowly is cut off; so it cannot keep a thread for long. */
   private static final int MIN_BYTES_PER_SECOND = 1024;
@@ -91,7 +87,7 @@ public final class PhenixServer implements AutoCloseable {
   private final PhenixMeta meta;
   private final Database database;
   private final ServerSettings settings;
-  private final QueuedThreadPool threads;
+  private final HttpThreads threads;
   private final PrometheusMeterRegistry prometheus;
   private final ProcessMeters processMeters;
   private final @Nullable Tracing tracing;
@@ -129,10 +125,8 @@ public final class PhenixServer implements AutoCloseable {
     }
     prometheus.gauge("phenix.server.connections", meta, PhenixMeta::connectionCount);
     this.processMeters = new ProcessMeters(prometheus, database.engine().directory());
-    this.threads = new QueuedThreadPool(threads(options), 4);
-    threads.setName("phenix-http");
-    threads.setDaemon(true);
-    server = new Server(threads);
+    this.threads = new HttpThreads(() -> settings.options().limits());
+    server = new Server(threads.pool());
     HttpConfiguration http = new HttpConfiguration();
     http.setSendServerVersion(false);
     http.setRequestHeaderSize(REQUEST_HEADER_BYTES);
@@ -140,7 +134,8 @@ public final class PhenixServer implements AutoCloseable {
     SslContextFactory.Server context = tls == null ? null : tls.contextFactory();
     this.tlsContext = context;
     StatisticsHandler draining = new StatisticsHandler();
-    this.admission = new AdmissionHandler(() -> settings.options().limits(), rates);
+    this.admission =
+        new AdmissionHandler(() -> settings.options().limits(), rates, threads.slots());
     FrameService frames = new FrameService(meta);
     CallerHandler caller = new CallerHandler();
     caller.setHandler(
@@ -265,12 +260,8 @@ public final class PhenixServer implements AutoCloseable {
 
   /** Hands over what the web server keeps for itself. */
   private void followSettings() {
-    threads.setMaxThreads(threads(settings.options()));
+    threads.resize();
     server.setStopTimeout(drainMillis() + ANSWER_MILLIS);
-  }
-
-  private static int threads(ServerOptions options) {
-    return options.limits().requests() + OTHER_THREADS;
   }
 
   /** How long running statements may take at shutdown, by the current settings. */

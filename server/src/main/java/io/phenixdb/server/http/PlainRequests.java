@@ -3,7 +3,9 @@ package io.phenixdb.server.http;
 import io.phenixdb.executor.connection.avatica.FrameService;
 import io.phenixdb.executor.session.Caller;
 import io.phenixdb.jdbc.wire.PlainHttp;
+import io.phenixdb.server.limit.RequestSlots;
 import io.phenixdb.server.monitoring.RequestObserver;
+import io.phenixdb.storage.runtime.schedule.Waiting;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.concurrent.CompletableFuture;
@@ -57,15 +59,15 @@ final class PlainRequests extends AbstractHandler implements Graceful {
   boolean answer(SteadyConnection link, PlainHttp.Request request) throws IOException {
     running.incrementAndGet();
     try {
-      if (stopping
-          || !allowsLength.test(request.message().length)
-          || !admission.tryEnter(link.clientAddress())) {
+      RequestSlots.Slot slot =
+          stopping || !allowsLength.test(request.message().length)
+              ? null
+              : admission.tryEnter(link.clientAddress());
+      if (slot == null) {
         return false;
       }
-      try {
-        observer.observeFrame(requestId -> respond(link, request, requestId));
-      } finally {
-        admission.leave();
+      try (slot) {
+        observer.observeFrame(requestId -> respond(link, request, requestId, slot));
       }
       return true;
     } finally {
@@ -75,11 +77,15 @@ final class PlainRequests extends AbstractHandler implements Graceful {
     }
   }
 
-  private void respond(SteadyConnection link, PlainHttp.Request request, String requestId)
+  private void respond(
+      SteadyConnection link, PlainHttp.Request request, String requestId, RequestSlots.Slot slot)
       throws IOException {
     byte[] answer =
         Caller.callAs(
-            request.caller(), () -> link.whileWatched(() -> frames.answer(request.message())));
+            request.caller(),
+            () ->
+                link.whileWatched(
+                    () -> Waiting.holding(slot, () -> frames.answer(request.message()))));
     stalled.write(
         link,
         ByteBuffer.wrap(PlainHttp.responseHead(answer.length, requestId)),

@@ -5,6 +5,7 @@ import io.phenixdb.storage.error.SqlState;
 import io.phenixdb.storage.runtime.memory.HeapLimit;
 import io.phenixdb.storage.runtime.memory.MemoryPool;
 import io.phenixdb.storage.runtime.memory.MemoryUse;
+import io.phenixdb.storage.runtime.schedule.Waiting;
 import java.time.Duration;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
@@ -52,7 +53,7 @@ public final class RequestMemory {
       return () -> {};
     }
     int wantedKib = (int) Math.min(capacityKib, (lengthBytes >> 10) * EXPANSION);
-    try {
+    try (Waiting _ = Waiting.begin()) {
       if (freeKib.tryAcquire(wantedKib, patience.toMillis(), TimeUnit.MILLISECONDS)) {
         MemoryPool.Account account = MemoryPool.OF_PROCESS.open(MemoryUse.REQUESTS);
         account.set(lengthBytes * COPIES);

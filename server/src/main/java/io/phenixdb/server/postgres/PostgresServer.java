@@ -58,7 +58,7 @@ public final class PostgresServer implements AutoCloseable {
     SecureRandom random = new SecureRandom();
     this.authentication = new Authentication(login, random);
     this.keys = new CancelKeys(random);
-    this.threads = new ServingThreads(() -> limits().requests());
+    this.threads = new ServingThreads(this::limits);
   }
 
   /**

@@ -1,21 +1,21 @@
 package io.phenixdb.server.postgres;
 
+import io.phenixdb.server.limit.RequestSlots;
+import io.phenixdb.storage.runtime.schedule.Waiting;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.SynchronousQueue;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.Condition;
-import java.util.concurrent.locks.ReentrantLock;
-import java.util.function.IntSupplier;
+import java.util.function.Supplier;
 
 /**
  * Threads for connections that are in use. A connection waits for its client on a virtual thread,
  * which costs next to nothing; statements run on threads of the system, so that a few long ones
  * cannot keep all others from the processors. Thread-safe.
  *
- * <p>As many connections are served at a time as there may be requests, and those beside them whose
- * transaction is open: others may be waiting for its locks.
+ * <p>Each connection that is served holds one of the {@link RequestSlots}. One whose transaction is
+ * open does not queue for it, because others may be waiting for its locks.
  */
 final class ServingThreads implements AutoCloseable {
   private static final int KEPT_SECONDS = 10;
@@ -29,15 +29,12 @@ final class ServingThreads implements AutoCloseable {
           new SynchronousQueue<>(),
           Thread.ofPlatform().daemon().name("phenix-postgres-", 0).factory());
 
-  private final ReentrantLock lock = new ReentrantLock(true);
-  private final Condition left = lock.newCondition();
-  private final IntSupplier most;
-  private int served;
-  private volatile int waiting;
+  private final RequestSlots slots;
 
-  /** Threads for as many requests as {@code most} gives at the time. */
-  ServingThreads(IntSupplier most) {
-    this.most = most;
+  /** Threads for as many requests as the limits allow at the time. */
+  ServingThreads(Supplier<PostgresLimits> limits) {
+    // Each connection has one request, so their limit bounds those that wait.
+    this.slots = new RequestSlots(() -> limits.get().requests(), () -> Integer.MAX_VALUE, () -> {});
   }
 
   /** What a connection does while it is in use. */
@@ -49,7 +46,7 @@ final class ServingThreads implements AutoCloseable {
 
   /** Whether a connection waits for its turn. */
   boolean isWaited() {
-    return waiting > 0;
+    return slots.hasQueue();
   }
 
   /**
@@ -58,38 +55,8 @@ final class ServingThreads implements AutoCloseable {
    * @param atOnce whether it need not wait for its turn
    */
   boolean serve(Service service, boolean atOnce) throws ExecutionException, InterruptedException {
-    enter(atOnce);
-    try {
-      return threads.submit(service::serve).get();
-    } finally {
-      leave();
-    }
-  }
-
-  private void enter(boolean atOnce) throws InterruptedException {
-    lock.lock();
-    try {
-      while (!atOnce && served >= most.getAsInt()) {
-        waiting++;
-        try {
-          left.await();
-        } finally {
-          waiting--;
-        }
-      }
-      served++;
-    } finally {
-      lock.unlock();
-    }
-  }
-
-  private void leave() {
-    lock.lock();
-    try {
-      served--;
-      left.signal();
-    } finally {
-      lock.unlock();
+    try (RequestSlots.Slot slot = atOnce ? slots.takeAtOnce() : slots.take()) {
+      return threads.submit(() -> Waiting.holding(slot, service::serve)).get();
     }
   }
 

@@ -1,6 +1,7 @@
 package io.phenixdb.server.spi;
 
 import io.micrometer.core.instrument.MeterRegistry;
+import io.phenixdb.server.limit.RequestSlots;
 import io.phenixdb.storage.error.DatabaseException;
 import java.net.InetSocketAddress;
 import java.time.Duration;
@@ -81,9 +82,9 @@ public interface FlightProvider {
      * Admits a request.
      *
      * @param control whether it may use the slots that are reserved for cancelling and closing
-     * @return releases the slot; it must run exactly once
+     * @return the slot, which the caller closes
      * @throws DatabaseException 53300 if the server is busy, 53400 above the client's rate
      */
-    Runnable admit(String clientAddress, boolean control);
+    RequestSlots.Slot admit(String clientAddress, boolean control);
   }
 }

@@ -4,6 +4,7 @@ import io.phenixdb.storage.engine.spi.DerivedIndex;
 import io.phenixdb.storage.engine.spi.IndexBuildWait;
 import io.phenixdb.storage.index.vector.VectorIndexStatus;
 import io.phenixdb.storage.runtime.schedule.Scheduler;
+import io.phenixdb.storage.runtime.schedule.Waiting;
 import io.phenixdb.storage.table.state.IndexFollowers;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
@@ -30,7 +31,7 @@ record IndexBuildWaiter(IndexFollowers followers, Scheduler background, LongSupp
         return;
       }
       background.hurry(TASK);
-      try {
+      try (Waiting _ = Waiting.begin()) {
         Thread.sleep(PAUSE_MILLIS);
       } catch (InterruptedException e) {
         Thread.currentThread().interrupt();

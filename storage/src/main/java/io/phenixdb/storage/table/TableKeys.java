@@ -16,6 +16,7 @@ import io.phenixdb.storage.index.key.OrderedIndex;
 import io.phenixdb.storage.log.effects.InsertedRows;
 import io.phenixdb.storage.log.effects.TableEffects;
 import io.phenixdb.storage.runtime.file.ScratchFiles;
+import io.phenixdb.storage.runtime.memory.BuildTurns;
 import io.phenixdb.storage.runtime.schedule.Pacer;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -357,7 +358,9 @@ public final class TableKeys {
     if (!goToFiles(draft.insertedCount())) {
       return PresortedKeys.NONE;
     }
-    PresortedKeys sorted = PresortedKeys.of(draft.inserted(), keys, spill);
+    PresortedKeys sorted =
+        BuildTurns.OF_PROCESS.call(
+            draft.insertedCount(), () -> {}, () -> PresortedKeys.of(draft.inserted(), keys, spill));
     for (StoredIndex index : indexes) {
       if (index.index().isHashed()) {
         spill.moveToFiles(index.index(), store.settledBelow());

@@ -6,6 +6,7 @@ import io.phenixdb.executor.session.CopySource;
 import io.phenixdb.storage.column.codec.ByteWriter;
 import io.phenixdb.storage.engine.NodeChannel;
 import io.phenixdb.storage.engine.StorageEngine;
+import io.phenixdb.storage.runtime.schedule.Waiting;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -13,6 +14,7 @@ import java.util.Queue;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -21,6 +23,8 @@ import org.jspecify.annotations.Nullable;
  * {@link #close} may come from any thread.
  */
 final class LeaderLink implements NodeChannel.Receiver, AutoCloseable {
+  private static final long BRIEF_MILLIS = 100;
+
   private final Inbox inbox;
 
   /** Replies, and an empty one at the end of the channel. */
@@ -101,7 +105,7 @@ final class LeaderLink implements NodeChannel.Receiver, AutoCloseable {
 
   private Message<Reply> take() throws Lost {
     try {
-      Optional<Message<Reply>> reply = replies.take();
+      Optional<Message<Reply>> reply = nextReply();
       if (reply.isEmpty()) {
         replies.add(reply);
         throw new Lost(endReason);
@@ -110,6 +114,17 @@ final class LeaderLink implements NodeChannel.Receiver, AutoCloseable {
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       throw new Lost("the thread was interrupted");
+    }
+  }
+
+  /** A call that takes long may be waiting for a lock at the leader. */
+  private Optional<Message<Reply>> nextReply() throws InterruptedException {
+    if (replies.poll(BRIEF_MILLIS, TimeUnit.MILLISECONDS)
+        instanceof Optional<Message<Reply>> reply) {
+      return reply;
+    }
+    try (Waiting _ = Waiting.begin()) {
+      return replies.take();
     }
   }
 

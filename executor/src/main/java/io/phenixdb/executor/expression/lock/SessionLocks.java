@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
 public final class SessionLocks {
   private final Supplier<AdvisoryLocks> holders;
   private final Ending ending;
-  private final Function<Runnable, LockWait> waits;
+  private final Function<CancellableWait, LockWait> waits;
   private @Nullable AdvisoryLocks locks;
   private BooleanSupplier elsewhere = () -> false;
   private Runnable leaderCheck = () -> {};
@@ -45,7 +45,7 @@ public final class SessionLocks {
 
   /** No locks yet. */
   public SessionLocks(
-      Supplier<AdvisoryLocks> holders, Ending ending, Function<Runnable, LockWait> waits) {
+      Supplier<AdvisoryLocks> holders, Ending ending, Function<CancellableWait, LockWait> waits) {
     this.holders = holders;
     this.ending = ending;
     this.waits = waits;
@@ -65,11 +65,11 @@ public final class SessionLocks {
    * Takes a lock; tells whether it has.
    *
    * @param ofTransaction whether the end of the transaction releases it
-   * @param check called while it waits; null not to wait
+   * @param statement how it waits; null not to wait
    * @throws DatabaseException 55P03 when the wait is longer than lock_timeout
    */
   public boolean take(
-      AdvisoryLocks.Request request, boolean ofTransaction, @Nullable Runnable check) {
+      AdvisoryLocks.Request request, boolean ofTransaction, @Nullable CancellableWait statement) {
     leaderCheck.run();
     if (elsewhere.getAsBoolean()) {
       throw new DatabaseException(
@@ -85,7 +85,7 @@ public final class SessionLocks {
       locks = holders.get(); // The database may have been reopened.
     }
     if (!all.containsKey(request)
-        && !locks.take(request, check == null ? null : waits.apply(check))) {
+        && !locks.take(request, statement == null ? null : waits.apply(statement))) {
       return false;
     }
     all.merge(request, 1, Integer::sum);

@@ -2,6 +2,7 @@ package io.phenixdb.executor.expression.notification;
 
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
+import io.phenixdb.storage.runtime.schedule.Waiting;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
@@ -113,7 +114,7 @@ public final class Inbox {
    */
   public List<Notification> take(long millis, Runnable check) {
     lock.lock();
-    try {
+    try (Waiting _ = Waiting.begin()) {
       long left = TimeUnit.MILLISECONDS.toNanos(millis);
       while (waiting.isEmpty() && left > 0) {
         check.run();

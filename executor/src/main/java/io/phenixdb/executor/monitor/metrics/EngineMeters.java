@@ -162,6 +162,9 @@ public final class EngineMeters {
 
   /** Registers the meters of the memory that running statements share. */
   public static void bindMemory(MeterRegistry registry, MemoryBudget budget) {
+    Gauge.builder("phenix.memory.waiting", budget, MemoryBudget::waiting)
+        .description("Statements that wait for memory")
+        .register(registry);
     Gauge.builder("phenix.memory.bytes", budget, MemoryBudget::reservedBytes)
         .description("Memory that running statements hold")
         .register(registry);

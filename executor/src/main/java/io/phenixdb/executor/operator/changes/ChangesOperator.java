@@ -12,6 +12,7 @@ import io.phenixdb.storage.catalog.TableDefinition;
 import io.phenixdb.storage.column.batch.BatchCursor;
 import io.phenixdb.storage.engine.EventJournal;
 import io.phenixdb.storage.engine.FeedRequest;
+import io.phenixdb.storage.runtime.schedule.Waiting;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
@@ -81,11 +82,17 @@ public final class ChangesOperator implements Operator {
       left = rows.count() > 0 ? 0 : waitNanos - (System.nanoTime() - start);
       while (left > 0
           && lastChangeOfOthers(journal) == seenOfOthers
-          && !journal.awaitChange(plan.table().id(), seen, Math.min(left, LONGEST_SLEEP_NANOS))) {
+          && !awaitChange(journal, seen, Math.min(left, LONGEST_SLEEP_NANOS))) {
         context.checkCancelled();
         left = waitNanos - (System.nanoTime() - start);
       }
     } while (left > 0);
+  }
+
+  private boolean awaitChange(EventJournal journal, long seen, long nanos) {
+    try (Waiting _ = Waiting.begin()) {
+      return journal.awaitChange(plan.table().id(), seen, nanos);
+    }
   }
 
   /** A number that changes with each commit to one of them. */

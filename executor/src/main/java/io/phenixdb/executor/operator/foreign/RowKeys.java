@@ -3,7 +3,7 @@ package io.phenixdb.executor.operator.foreign;
 import static java.util.Objects.requireNonNull;
 
 import io.phenixdb.executor.operator.ExecutionContext;
-import io.phenixdb.executor.operator.MemoryBudget;
+import io.phenixdb.executor.operator.StatementMemory;
 import io.phenixdb.planner.catalog.foreign.ForeignQuery;
 import io.phenixdb.planner.plan.physical.Expression;
 import io.phenixdb.storage.catalog.TableDefinition;
@@ -21,10 +21,10 @@ final class RowKeys {
   /** What a key takes beside its values. */
   private static final int ENTRY_BYTES = 160;
 
-  private final MemoryBudget memory;
+  private final StatementMemory memory;
   private final Map<Long, OfTable> tables = new ConcurrentHashMap<>();
 
-  private RowKeys(MemoryBudget memory) {
+  private RowKeys(StatementMemory memory) {
     this.memory = memory;
   }
 

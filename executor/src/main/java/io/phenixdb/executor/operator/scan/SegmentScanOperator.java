@@ -81,8 +81,11 @@ public final class SegmentScanOperator implements Operator {
       return Cursors.empty();
     }
     TableReader table = context.transaction().read(plan.table());
-    BatchCursor rows = table.scan(request, context.statistics(counted));
     long count = table.estimatedRows();
+    if (count >= LEAST_ROWS) {
+      context.memory().noteLargeInput();
+    }
+    BatchCursor rows = table.scan(request, context.statistics(counted));
     if (count >= LEAST_ROWS) {
       context.progress().scans(count);
       rows = new ScannedRows(rows, count, context.progress());
@@ -100,6 +103,9 @@ public final class SegmentScanOperator implements Operator {
     ScanRequest request = request(context);
     if (request == null) {
       return Morsels.none();
+    }
+    if (splits(context)) {
+      context.memory().noteLargeInput();
     }
     PartitionedScan scan = context.transaction().partition(plan.table(), request, most);
     if (scan == null) {

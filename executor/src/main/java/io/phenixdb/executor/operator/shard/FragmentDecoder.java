@@ -145,7 +145,7 @@ public final class FragmentDecoder implements ShardTask.Decoder {
       long workMemoryBytes =
           Math.min(message.options().workMemoryBytes(), memory.targetBytes() / WORK_MEMORY_SHARE);
       return new StatementResources(
-          memory.child("the plan fragment", Long.MAX_VALUE),
+          memory.forFragment(cancellation),
           new SpillFiles(temporaryFolder, message.temporaryFileLimitBytes()),
           Math.max(StatementResources.MIN_WORK_MEMORY_BYTES, workMemoryBytes),
           workers,

@@ -77,6 +77,9 @@ public final class ShardGatherOperator implements Operator {
   }
 
   private ShardRuns start(ExecutionContext context, boolean readsAhead) {
+    if (splits(context)) {
+      context.memory().noteLargeInput();
+    }
     Transaction transaction = context.transaction();
     @Nullable Object[] parameters = FragmentParameters.of(plan.parameters(), values, context);
     ShardSearch.Run run =

@@ -103,11 +103,18 @@ public final class ExternalSorter implements AutoCloseable {
         (int)
             Math.clamp(
                 context.workMemoryBytes() / context.spillPieceBytes() - 1, MIN_FAN_IN, MAX_FAN_IN);
-    buffer.resize(Math.min(runs.size(), fanIn) * (long) context.spillPieceBytes());
+    while (fanIn > MIN_FAN_IN && !buffer.tryResize(mergeBytes(fanIn))) {
+      fanIn = Math.max(MIN_FAN_IN, Math.min(runs.size(), fanIn) * 3 / 4);
+    }
+    buffer.resize(mergeBytes(fanIn));
     while (runs.size() > fanIn) {
       mergeNeighbours(fanIn);
     }
     return new MergeCursor(runs, comparator, types, context, this::close);
+  }
+
+  private long mergeBytes(int fanIn) {
+    return Math.min(runs.size(), fanIn) * (long) context.spillPieceBytes();
   }
 
   private void mergeNeighbours(int fanIn) {

@@ -5,11 +5,13 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.phenixdb.executor.fixture.Values;
 import io.phenixdb.executor.operator.Buffer;
+import io.phenixdb.executor.operator.Cancellation;
 import io.phenixdb.executor.operator.MemoryBudget;
 import io.phenixdb.executor.value.Columns;
 import io.phenixdb.planner.plan.physical.SortKey;
 import io.phenixdb.storage.column.batch.Batch;
 import io.phenixdb.storage.column.type.DataType;
+import io.phenixdb.storage.runtime.memory.MemoryPool;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
@@ -35,7 +37,10 @@ class TopRowsTest {
       int wanted = 1 + random.nextInt(30);
       int variety = round % 2 == 0 ? 100_000 : 50;
       List<Batch> all = new ArrayList<>();
-      try (Buffer buffer = new Buffer(new MemoryBudget("test", 1L << 40))) {
+      try (Buffer buffer =
+          new Buffer(
+              new MemoryBudget(1L << 40, MemoryPool.OF_PROCESS)
+                  .forStatement(Cancellation.withoutDeadline()))) {
         TopRows top = new TopRows(comparator, TYPES, wanted, buffer);
         for (int i = 0; i < 8; i++) {
           Batch batch =

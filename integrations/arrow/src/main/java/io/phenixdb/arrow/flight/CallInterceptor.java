@@ -10,13 +10,16 @@ import io.grpc.ServerCall;
 import io.grpc.ServerCallHandler;
 import io.grpc.ServerInterceptor;
 import io.grpc.Status;
+import io.phenixdb.server.limit.RequestSlots;
 import io.phenixdb.server.spi.FlightProvider;
 import io.phenixdb.server.spi.SessionHeaders;
 import io.phenixdb.storage.error.DatabaseException;
+import io.phenixdb.storage.runtime.schedule.Waiting;
 import java.net.InetSocketAddress;
 import java.util.Arrays;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
 import org.apache.arrow.flight.grpc.StatusUtils;
 import org.jspecify.annotations.Nullable;
 
@@ -25,6 +28,7 @@ final class CallInterceptor implements ServerInterceptor {
   static final Attributes.Key<Sessions.Link> LINK = Attributes.Key.create("phenix-link");
 
   private static final Context.Key<FlightSession> SESSION = Context.key("phenix-session");
+  private static final Context.Key<RequestSlots.Slot> SLOT = Context.key("phenix-slot");
   private static final String COOKIE = "arrow_flight_session_id=";
   private static final String BEARER = "Bearer ";
 
@@ -41,6 +45,13 @@ final class CallInterceptor implements ServerInterceptor {
     return Objects.requireNonNull(SESSION.get());
   }
 
+  /** Runs work that gives up the slot of the current call, if there is one, while it waits. */
+  static <T extends @Nullable Object> T inSlot(Supplier<T> work) {
+    return SLOT.get() instanceof RequestSlots.Slot slot
+        ? Waiting.holding(slot, work::get)
+        : work.get();
+  }
+
   @Override
   public <Q, R> ServerCall.Listener<Q> interceptCall(
       ServerCall<Q, R> call, Metadata headers, ServerCallHandler<Q, R> next) {
@@ -55,10 +66,9 @@ final class CallInterceptor implements ServerInterceptor {
       InetSocketAddress client =
           (InetSocketAddress)
               Objects.requireNonNull(call.getAttributes().get(Grpc.TRANSPORT_ATTR_REMOTE_ADDR));
-      whenEnded(
-          server
-              .admission()
-              .admit(client.getAddress().getHostAddress(), method.equals("DoAction")));
+      RequestSlots.Slot slot =
+          server.admission().admit(client.getAddress().getHostAddress(), method.equals("DoAction"));
+      whenEnded(slot::close);
       boolean handshake = method.equals("Handshake");
       SessionHeaders given = SessionHeaders.of(name -> headers.get(header(name)));
       Sessions.Entry entry =
@@ -69,7 +79,7 @@ final class CallInterceptor implements ServerInterceptor {
               handshake);
       whenEnded(() -> sessions.leave(entry));
       return Contexts.interceptCall(
-          Context.current().withValue(SESSION, entry.session),
+          Context.current().withValues(SESSION, entry.session, SLOT, slot),
           handshake ? new Handshake<>(call, entry.key) : call,
           headers,
           next);

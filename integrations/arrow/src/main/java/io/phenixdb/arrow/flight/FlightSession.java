@@ -77,7 +77,7 @@ final class FlightSession implements AutoCloseable {
       active = call;
       call.addListener(cancel, Runnable::run);
       try {
-        return Caller.callAs(this, () -> work.apply(session));
+        return Caller.callAs(this, () -> CallInterceptor.inSlot(() -> work.apply(session)));
       } finally {
         call.removeListener(cancel);
         synchronized (this) {

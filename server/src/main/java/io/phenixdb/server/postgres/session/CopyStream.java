@@ -4,6 +4,7 @@ import io.phenixdb.server.postgres.message.ClientInput;
 import io.phenixdb.server.postgres.message.ClientMessage;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
+import io.phenixdb.storage.runtime.schedule.Waiting;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -92,13 +93,21 @@ final class CopyStream extends InputStream {
     return null;
   }
 
-  private @Nullable ClientMessage receive() {
-    try {
-      while (!in.await(ASK_MILLIS)) {
+  private void awaitIdleClient() throws IOException {
+    try (Waiting _ = Waiting.begin()) {
+      do {
         if (cancelled.getAsBoolean()) {
           throw new DatabaseException(
               SqlState.QUERY_CANCELED, "canceling statement due to user request");
         }
+      } while (!in.await(ASK_MILLIS));
+    }
+  }
+
+  private @Nullable ClientMessage receive() {
+    try {
+      if (!in.await(ASK_MILLIS)) {
+        awaitIdleClient();
       }
       return in.next(limits.get().messageBytes());
     } catch (IOException e) {

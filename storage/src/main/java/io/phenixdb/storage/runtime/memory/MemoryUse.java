@@ -9,7 +9,7 @@ public enum MemoryUse {
   KEY_INDEXES("a checkpoint moves large ones to files"),
   SEARCH_INDEXES("they stay"),
   SEGMENT_METADATA("it stays"),
-  STATEMENTS("they spill, or fail with 53200"),
+  STATEMENTS("they spill, or wait for each other"),
   REQUESTS("large ones take turns"),
   SEGMENT_WRITES("they keep fewer blocks for the cache");
 

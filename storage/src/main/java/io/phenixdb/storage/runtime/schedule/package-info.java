@@ -1,5 +1,6 @@
 /**
- * The scheduler of periodic background work. Uses nothing else of the database.
+ * The scheduler of periodic background work, and the ways in which threads yield to each other.
+ * Uses nothing else of the database.
  *
  * <p>Internal: not part of the public API.
  */

@@ -1,10 +1,13 @@
 package io.phenixdb.storage.shard.distributed;
 
+import static java.util.Objects.requireNonNull;
+
 import io.phenixdb.storage.engine.LockWait;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
 import io.phenixdb.storage.table.state.QuorumWait;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.Deque;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -13,7 +16,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
-import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Finds deadlocks that span shards. While a transaction waits for a lock, its coordinator collects
@@ -27,6 +30,11 @@ final class DeadlockDetector {
 
   private final ClusterNode node;
   private volatile long orderedUntilNanos = System.nanoTime();
+
+  /** Guarded by this. */
+  private @Nullable Collected recent;
+
+  private record Collected(long startNanos, Map<String, Set<String>> graph) {}
 
   DeadlockDetector(ClusterNode node) {
     this.node = node;
@@ -63,12 +71,53 @@ final class DeadlockDetector {
   private void watch(String caller, CompletableFuture<Void> over, long delayMillis) {
     CompletableFuture.delayedExecutor(delayMillis, TimeUnit.MILLISECONDS, node.threads())
         .execute(() -> {
-          if (over.isDone() || IntStream.range(0, 2).allMatch(_ -> isVictim(caller, graph()))) {
+          if (over.isDone()
+              || (isVictim(caller, recentGraph(delayMillis))
+                  && isVictim(caller, graph())
+                  && isVictim(caller, graph()))) {
             over.complete(null);
           } else {
             watch(caller, over, Math.min(2 * delayMillis, MAX_INTERVAL_MILLIS));
           }
         });
+  }
+
+  /** Many waiters share one collection of the graph, if it began since their last check. */
+  private Map<String, Set<String>> recentGraph(long ageMillis) {
+    long oldestNanos = System.nanoTime() - TimeUnit.MILLISECONDS.toNanos(ageMillis);
+    synchronized (this) {
+      if (recent == null || recent.startNanos() - oldestNanos < 0) {
+        recent = new Collected(System.nanoTime(), withoutDeadEnds(graph()));
+      }
+      return recent.graph();
+    }
+  }
+
+  /** The part of a graph from which a cycle can be reached. It is usually empty. */
+  static Map<String, Set<String>> withoutDeadEnds(Map<String, Set<String>> graph) {
+    Map<String, Set<String>> rest = new HashMap<>();
+    Map<String, List<String>> waitersOf = new HashMap<>();
+    graph.forEach((waiter, blockers) -> {
+      for (String blocker : blockers) {
+        if (!blocker.equals(waiter)) {
+          rest.computeIfAbsent(waiter, _ -> new HashSet<>()).add(blocker);
+          waitersOf.computeIfAbsent(blocker, _ -> new ArrayList<>()).add(waiter);
+        }
+      }
+    });
+    Deque<String> ends = new ArrayDeque<>(waitersOf.keySet());
+    ends.removeIf(rest::containsKey);
+    while (ends.poll() instanceof String end) {
+      for (String waiter : waitersOf.getOrDefault(end, List.of())) {
+        Set<String> blockers = requireNonNull(rest.get(waiter));
+        blockers.remove(end);
+        if (blockers.isEmpty()) {
+          rest.remove(waiter);
+          ends.add(waiter);
+        }
+      }
+    }
+    return rest;
   }
 
   private Map<String, Set<String>> graph() {

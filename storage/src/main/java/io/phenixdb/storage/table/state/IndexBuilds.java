@@ -7,6 +7,7 @@ import io.phenixdb.storage.catalog.TableDefinition;
 import io.phenixdb.storage.engine.spi.DerivedIndex;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
+import io.phenixdb.storage.runtime.memory.BuildTurns;
 import io.phenixdb.storage.runtime.memory.MemoryPool;
 import io.phenixdb.storage.table.IndexColumns;
 import io.phenixdb.storage.table.StoredIndex;
@@ -175,6 +176,10 @@ public final class IndexBuilds implements AutoCloseable {
     if (pin == null && !tableIds().isEmpty()) {
       pin = state.snapshots().pin(() -> state.published().timestamp());
     }
+    return unbegunRows();
+  }
+
+  private long unbegunRows() {
     LongAdder rows = new LongAdder();
     forEachEager((tableId, index) -> rows.add(begun.contains(index) ? 0 : state.liveRows(tableId)));
     derived.values().forEach(build -> rows.add(build.index == null ? liveRows(build.plan) : 0));
@@ -185,9 +190,19 @@ public final class IndexBuilds implements AutoCloseable {
    * Indexes the rows up to a watermark of {@link #tableIds}. Lookups find no later rows until
    * {@link #removeLimits}.
    *
-   * @throws DatabaseException 53200; after any failure all indexes are gone
+   * @throws DatabaseException 53200; after a failure of the build all indexes are gone
    */
   public void advance(Watermark to, LongConsumer read) {
+    BuildTurns.OF_PROCESS.call(
+        unbegunRows(),
+        () -> read.accept(0),
+        () -> {
+          advanceNow(to, read);
+          return null;
+        });
+  }
+
+  private void advanceNow(Watermark to, LongConsumer read) {
     boolean done = false;
     try {
       forEachEager((tableId, index) -> {
@@ -245,7 +260,7 @@ public final class IndexBuilds implements AutoCloseable {
     CatalogVersion before = state.published().catalog();
     Map<Long, List<StoredIndex>> ofTables = planKeys(before, after);
     planDerived(before, after);
-    advance(state.watermark(tableIds()), _ -> {});
+    advanceNow(state.watermark(tableIds()), _ -> {});
     removeLimits();
     Map<Long, DerivedIndex> built = new HashMap<>();
     derived.forEach((id, build) -> built.put(id, build.handOver()));

@@ -24,6 +24,7 @@ final class LockQueue implements LockTable.Entry {
   private final Deque<Waiter> waiting = new ArrayDeque<>(2);
 
   private Claim claim;
+  private long joined;
 
   /** The version that {@link #claim} is about to replace, as long as others may still find it. */
   private @Nullable Claim replaced;
@@ -95,6 +96,7 @@ final class LockQueue implements LockTable.Entry {
 
   /** Puts a transaction into the line; at its head when it has the lock and wants more of it. */
   void enqueue(Waiter waiter) {
+    waiter.place = ++joined;
     if (holders.containsKey(waiter.holder)) {
       waiting.addFirst(waiter);
     } else {
@@ -173,7 +175,7 @@ final class LockQueue implements LockTable.Entry {
   }
 
   /** A holder that wants a further mode waits only for the other holders. */
-  private boolean skipsLine(Waiter waiter) {
+  boolean skipsLine(Waiter waiter) {
     return waiter.overtakes || holders.containsKey(waiter.holder);
   }
 }

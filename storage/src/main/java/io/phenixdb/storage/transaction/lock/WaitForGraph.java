@@ -1,5 +1,6 @@
 package io.phenixdb.storage.transaction.lock;
 
+import io.phenixdb.storage.engine.LockMode;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.HashMap;
@@ -25,6 +26,9 @@ final class WaitForGraph {
    * @param reached its own wait and all that it depends on
    */
   record Obstacles(boolean ownCaller, Set<Waiter> cycles, Set<Waiter> reached) {}
+
+  /** The waiters of one lock that want the same mode. */
+  private record Line(LockQueue queue, LockMode mode) {}
 
   void add(Waiter waiter) {
     waiter.holder.waiting = waiter;
@@ -58,23 +62,44 @@ final class WaitForGraph {
     Set<Waiter> reached = new HashSet<>(Set.of(joining));
     Set<LockHolder> seen = new HashSet<>();
     Deque<LockHolder> ahead = new ArrayDeque<>(edges.apply(joining));
+    Map<Line, Long> followed = new HashMap<>();
+    if (ahead.stream().noneMatch(other -> arePartners(other, origin))) {
+      noteFollowed(joining, followed);
+    }
     while (!ahead.isEmpty()) {
       LockHolder blocker = ahead.remove();
       if (blocker.caller().equals(origin.caller())) {
         return new Obstacles(true, Set.of(), reached);
       }
       for (Waiter waiter : seen.add(blocker) ? waitsOf(blocker) : List.<Waiter>of()) {
-        if (reached.add(waiter)) {
+        if (reached.add(waiter) && !isCovered(waiter, followed)) {
           List<LockHolder> blockers = edges.apply(waiter);
           if (blockers.stream().anyMatch(other -> other == origin || arePartners(other, origin))) {
             cycles.add(waiter);
           } else {
             ahead.addAll(blockers);
+            noteFollowed(waiter, followed);
           }
         }
       }
     }
     return new Obstacles(false, cycles, reached);
+  }
+
+  private static void noteFollowed(Waiter waiter, Map<Line, Long> followed) {
+    if (!waiter.queue.skipsLine(waiter) && !waiter.granted.isDone()) {
+      followed.merge(new Line(waiter.queue, waiter.mode), waiter.place, Math::max);
+    }
+  }
+
+  /**
+   * Whether the search has followed a later waiter of the same line, whose blockers include this
+   * one's. Skipping it keeps the search linear in the length of a queue.
+   */
+  private static boolean isCovered(Waiter waiter, Map<Line, Long> followed) {
+    return followed.get(new Line(waiter.queue, waiter.mode)) instanceof Long place
+        && waiter.place < place
+        && !waiter.queue.skipsLine(waiter);
   }
 
   /** The waits that keep a holder from going on. */
@@ -114,7 +139,7 @@ final class WaitForGraph {
       if (session != 0) {
         edges.accept("#" + session, from);
       }
-      for (LockHolder blocker : waiter.blockers()) {
+      for (LockHolder blocker : nearestBlockers(waiter)) {
         if (willLetPass(blocker, waiter)) {
           continue;
         }
@@ -124,6 +149,25 @@ final class WaitForGraph {
         }
       }
     }
+  }
+
+  /**
+   * The blockers of a waiter, without those that the last one among them with the same mode waits
+   * for too. A queue then has as many edges as waiters, and the same cycles are found.
+   */
+  private static List<LockHolder> nearestBlockers(Waiter waiter) {
+    List<LockHolder> holders = waiter.queue.conflicting(waiter.holder, waiter.mode);
+    List<LockHolder> all = waiter.blockers();
+    for (int i = all.size() - 1; i > holders.size(); i--) {
+      if (all.get(i).waiting instanceof Waiter ahead
+          && ahead.mode == waiter.mode
+          && !ahead.isTentative
+          && !ahead.queue.skipsLine(ahead)) {
+        holders.addAll(all.subList(i, all.size()));
+        return holders;
+      }
+    }
+    return all;
   }
 
   /** Whether a blocker is a schema change that only stands ahead in the queue. */

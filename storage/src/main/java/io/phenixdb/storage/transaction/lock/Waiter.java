@@ -16,6 +16,9 @@ final class Waiter {
   /** Completes when the lock is the transaction's, or when it is chosen as a victim. */
   final CompletableFuture<Void> granted = new CompletableFuture<>();
 
+  /** Ascends in the order of joining the queue; the largest until it has joined. */
+  long place = Long.MAX_VALUE;
+
   /** Whether it must fail to end a deadlock. */
   volatile boolean isVictim;
 
