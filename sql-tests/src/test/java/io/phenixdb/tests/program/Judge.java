@@ -84,8 +84,6 @@ final class Judge {
     run("ROLLBACK; DROP SCHEMA public CASCADE; CREATE SCHEMA public");
     run("SET enable_indexscan = off; SET enable_bitmapscan = off; SET jit = off");
     run("SET statement_timeout = '1min'");
-    // PhenixDB binds a body that is given as a string when it runs.
-    run("SET check_function_bodies = off");
   }
 
   private void run(String sql) throws SQLException {
@@ -105,6 +103,8 @@ final class Judge {
       Answer expected = Answer.of(connection, sql).in(connection, tables);
       return new Ruling(expected.agreesWith(actual) ? Verdict.RIGHT : Verdict.WRONG, expected);
     }
+    // PhenixDB binds a body that is given as a string when it runs, and any other at once.
+    run("SET check_function_bodies = " + (sql.contains("$$") ? "off" : "on"));
     if (!defersTriggers && sql.startsWith("CREATE CONSTRAINT TRIGGER")) {
       defersTriggers = true;
       run(ROUNDS_OF_A_COMMIT);
