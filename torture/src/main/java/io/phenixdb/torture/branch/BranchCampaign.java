@@ -49,7 +49,7 @@ public final class BranchCampaign implements Campaign {
         setup.encrypted()
             ? Files.writeString(work.resolve("master.key"), "5a".repeat(32)).toString()
             : "";
-    try (Host host = new Host(setup.host(), work, keyFile)) {
+    try (Host host = new Host(setup.host(), work, keyFile, 1024)) {
       host.start();
       BranchSteps run = new BranchSteps(host, setup, new Random(seed), work, tally);
       try {

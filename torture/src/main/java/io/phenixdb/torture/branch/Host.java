@@ -30,11 +30,17 @@ public final class Host implements AutoCloseable {
   private final Kind kind;
   private final Path work;
   private final String keyFile;
+  private final int heapMebibytes;
   private volatile String urlPrefix = "";
   private volatile AutoCloseable running = () -> {};
 
-  /** A host that is not started; it encrypts unless the name of the key file is empty. */
-  Host(Kind kind, Path work, String keyFile) {
+  /**
+   * A host that is not started; it encrypts unless the name of the key file is empty.
+   *
+   * @param heapMebibytes of a server, from which follows how many idle databases it keeps open
+   */
+  Host(Kind kind, Path work, String keyFile, int heapMebibytes) {
+    this.heapMebibytes = heapMebibytes;
     this.kind = kind;
     this.work = work;
     this.keyFile = keyFile;
@@ -66,7 +72,7 @@ public final class Host implements AutoCloseable {
     ChildProcess server =
         ChildProcess.start(
             Host.class,
-            List.of("-XX:TieredStopAtLevel=1", "-Xmx1g"),
+            List.of("-XX:TieredStopAtLevel=1", "-Xmx" + heapMebibytes + "m"),
             work,
             directory.toString(),
             keyFile);

@@ -1,6 +1,7 @@
 package io.phenixdb.torture.sql;
 
 import io.phenixdb.torture.branch.BranchCampaign;
+import io.phenixdb.torture.branch.DatabasesCampaign;
 import io.phenixdb.torture.campaign.Campaign;
 import io.phenixdb.torture.schema.SchemaChangeCampaign;
 import io.phenixdb.torture.tenants.TenantIsolationCampaign;
@@ -19,6 +20,7 @@ public final class SqlCampaigns {
         new ShardsCampaign(),
         new SchemaChangeCampaign(),
         new BranchCampaign(),
+        new DatabasesCampaign(),
         new TenantIsolationCampaign());
   }
 }
