@@ -1,5 +1,6 @@
 package io.phenixdb.storage.catalog;
 
+import io.phenixdb.storage.catalog.access.AccessControl;
 import io.phenixdb.storage.catalog.access.DefaultPrivileges;
 import io.phenixdb.storage.catalog.access.ObjectOwner;
 import io.phenixdb.storage.catalog.access.PrivilegeGrant;
@@ -119,13 +120,26 @@ public sealed interface CatalogChange {
   record DropRole(String name) implements CatalogChange {}
 
   /**
-   * Replaces all roles by those of the server. A role that the database still uses stays, without
-   * its attributes. The tokens of the other missing roles are dropped.
+   * Gives a database the roles that its server has, without any validation. A dropped role loses
+   * its tokens. If the database still uses it, it stays without its attributes.
+   *
+   * @param roles those that are new or different
    */
   @WireName("SetRoles")
-  record SetRoles(List<RoleDefinition> roles) implements CatalogChange {
+  record SetRoles(List<RoleDefinition> roles, List<String> dropped) implements CatalogChange {
     public SetRoles {
       roles = List.copyOf(roles);
+      dropped = List.copyOf(dropped);
+    }
+
+    /** The change that turns some roles into others. */
+    public static SetRoles between(AccessControl before, AccessControl after) {
+      return new SetRoles(
+          after.roles().stream().filter(role -> !role.equals(before.role(role.name()))).toList(),
+          before.roles().stream()
+              .map(RoleDefinition::name)
+              .filter(name -> after.role(name) == null || after.predefined(name) != null)
+              .toList());
     }
   }
 

@@ -97,7 +97,7 @@ final class CatalogEditor {
     changesRoles = base.changesRoles();
   }
 
-  /** As {@link CatalogChange.SetRoles}. */
+  /** Takes over the roles of another catalog, as {@link CatalogChange.SetRoles} does. */
   void setRoles(AccessControl source) {
     access =
         access.withRolesOf(source).withMissingRoles(UsedRoles.of(access, rowPolicies, servers));
@@ -270,7 +270,8 @@ final class CatalogEditor {
         access = access.withRole(put.role());
         changesRoles = true;
       }
-      case CatalogChange.SetRoles set -> setRoles(AccessControl.of(set.roles()));
+      case CatalogChange.SetRoles set ->
+          setRoles(access.withUncheckedRoles(set.roles(), set.dropped()));
       case CatalogChange.AddMissingRoles add -> access = access.withMissingRoles(add.names());
       case CatalogChange.PutDefaultPrivileges put -> access = access.withDefaults(put.defaults());
       case CatalogChange.PutToken put -> access = access.withToken(put.token());

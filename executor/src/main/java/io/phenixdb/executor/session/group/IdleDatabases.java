@@ -7,6 +7,8 @@ import java.time.Duration;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -40,6 +42,10 @@ final class IdleDatabases implements AutoCloseable {
   private final RoleHome roles;
   private final int maxOpen;
   private final Scheduler scheduler;
+
+  /** The databases that were opened for their timed work, and stay open for a whole turn. */
+  private final Set<OtherDatabase> visited = ConcurrentHashMap.newKeySet();
+
   private boolean started;
 
   /** A database and the time of its last use, which must not change while it is sorted. */
@@ -73,7 +79,7 @@ final class IdleDatabases implements AutoCloseable {
 
   /** Called after an opening. The caller closes others itself only if the task falls behind. */
   void makeRoom() {
-    List<OtherDatabase> idle = byLastUse(OtherDatabase::isIdle);
+    List<OtherDatabase> idle = closable();
     if (idle.size() > maxOpen / 4 * 3) {
       hurry();
     }
@@ -90,18 +96,23 @@ final class IdleDatabases implements AutoCloseable {
         }
       }
     }
-    List<OtherDatabase> waiting = byLastUse(this::isDue);
+    String masterKeys = DatabaseOpenings.masterKeys(main.engine());
+    List<OtherDatabase> waiting = byLastUse(other -> isDue(other, masterKeys));
     long idleSince = main.clock().millis() - IDLE_TIME.toMillis();
-    for (OtherDatabase other : byLastUse(OtherDatabase::isIdle)) {
+    visited.removeIf(other -> other.usedMillis() <= idleSince || !other.isIdle());
+    for (OtherDatabase other : closable()) {
       if (other.usedMillis() <= idleSince
           && other.ifOpen() instanceof Database open
           && !(waiting.isEmpty() && open.hasTimedWork())) {
         close(other);
       }
     }
-    closeDownTo(maxOpen / 4 * 3, byLastUse(OtherDatabase::isIdle));
-    long room = maxOpen / 2 - all.stream().filter(OtherDatabase::isIdle).count();
-    waiting.stream().limit(Math.max(0, room)).forEach(this::visit);
+    closeDownTo(maxOpen / 4 * 3, closable());
+    waiting.stream().limit(maxOpen / 2 - visited.size()).forEach(this::visit);
+  }
+
+  private List<OtherDatabase> closable() {
+    return byLastUse(other -> other.isIdle() && !visited.contains(other));
   }
 
   /** So that a restore to a point in time has the roles of that time. */
@@ -114,15 +125,16 @@ final class IdleDatabases implements AutoCloseable {
   }
 
   /** A database that the server's encryption has not reached yet has work to do as well. */
-  private boolean isDue(OtherDatabase other) {
+  private static boolean isDue(OtherDatabase other, String masterKeys) {
     return other.note() instanceof ClosedDatabase note
-        && (note.hasTimedWork()
-            || !note.masterKeys().equals(DatabaseOpenings.masterKeys(main.engine())));
+        && (note.hasTimedWork() || !note.masterKeys().equals(masterKeys));
   }
 
   private void visit(OtherDatabase other) {
     try {
       if (!scheduler.isClosed()) {
+        other.touch(); // If it fails to open, the others come first next time.
+        visited.add(other);
         other.unlessDropped(_ -> {});
       }
     } catch (DatabaseException e) {

@@ -73,7 +73,7 @@ final class RoleChanges {
     // The snapshot of the transaction may be older than the roles.
     return stored.hasRolesOf(roles)
         ? List.of()
-        : List.of(new CatalogChange.SetRoles(roles.roles()));
+        : List.of(CatalogChange.SetRoles.between(stored, roles));
   }
 
   /**

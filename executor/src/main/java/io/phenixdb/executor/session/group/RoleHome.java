@@ -10,6 +10,7 @@ import io.phenixdb.storage.log.manifest.DatabaseDirectory;
 import io.phenixdb.storage.runtime.json.JsonEnvelope;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Objects;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -186,11 +187,23 @@ final class RoleHome {
   }
 
   /** Stores the roles in a database, for its backups and its log. */
-  synchronized void storeIn(StorageEngine engine) {
-    AccessControl roles = current().source();
-    if (!isIn(engine) && engine.mayWrite() && !engine.storedCatalog().access().hasRolesOf(roles)) {
-      CatalogCommit.run(engine, List.of(new CatalogChange.SetRoles(roles.roles())));
+  void storeIn(StorageEngine engine) {
+    // Most calls have nothing to do, and must not wait for the commit of another database.
+    if (isBehind(engine)) {
+      synchronized (this) {
+        if (isBehind(engine)) {
+          AccessControl stored = engine.storedCatalog().access();
+          CatalogCommit.run(
+              engine, List.of(CatalogChange.SetRoles.between(stored, current().source())));
+        }
+      }
     }
+  }
+
+  private boolean isBehind(StorageEngine engine) {
+    return !isIn(engine)
+        && engine.mayWrite()
+        && !engine.storedCatalog().access().hasRolesOf(current().source());
   }
 
   /**
@@ -198,15 +211,15 @@ final class RoleHome {
    * a restore, are created without attributes, so that no new role gets their privileges unnoticed.
    * A failure is logged, since a database must open on a full disk.
    */
-  synchronized void admit(String database, StorageEngine engine) {
+  void admit(String database, StorageEngine engine) {
     AccessControl roles = current().source();
     List<String> missing =
         UsedRoles.of(engine.storedCatalog()).stream()
             .filter(name -> roles.role(name) == null)
             .toList();
     try {
-      if (!missing.isEmpty() && place.engine() instanceof StorageEngine home && home.mayWrite()) {
-        CatalogCommit.run(home, List.of(new CatalogChange.AddMissingRoles(missing)));
+      if (!missing.isEmpty() && main.mayWrite()) {
+        create(missing);
         LOGGER.warn(
             "database {} uses the roles {}, which the server lacked; they are created with NOLOGIN",
             database,
@@ -216,5 +229,13 @@ final class RoleHome {
     } catch (DatabaseException e) {
       LOGGER.warn("database {} stores the roles later: {}", database, e.getMessage());
     }
+  }
+
+  private synchronized void create(List<String> names) {
+    if (place.engine() == null) {
+      bringHome();
+    }
+    CatalogCommit.run(
+        Objects.requireNonNull(place.engine()), List.of(new CatalogChange.AddMissingRoles(names)));
   }
 }

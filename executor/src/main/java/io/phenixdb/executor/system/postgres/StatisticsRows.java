@@ -14,6 +14,7 @@ import io.phenixdb.storage.engine.report.SegmentInfo;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -28,16 +29,18 @@ record StatisticsRows(
     SchemaNames schemas,
     Sizes sizes,
     ExecutionContext context) {
-  /** A row for each open database. */
+  /** A row for each database. The counters of a closed one are 0. */
   void database(CatalogRows rows) {
-    sessions
-        .ofDatabases()
-        .forEach((name, registry) ->
-            addDatabase(
-                rows,
-                name,
-                registry.statistics().entrySet().stream()
-                    .flatMap(each -> Stream.of(each.getKey(), each.getValue()))));
+    Map<String, SessionRegistry> open = sessions.ofDatabases();
+    Set<String> columns = sessions.statistics().keySet();
+    for (String name : context.sessions().databases()) {
+      Map<String, Long> values =
+          open.get(name) instanceof SessionRegistry registry ? registry.statistics() : Map.of();
+      addDatabase(
+          rows,
+          name,
+          columns.stream().flatMap(column -> Stream.of(column, values.getOrDefault(column, 0L))));
+    }
   }
 
   /** Replication cancels no query. */

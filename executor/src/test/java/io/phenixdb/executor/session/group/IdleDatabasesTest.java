@@ -100,6 +100,30 @@ class IdleDatabasesTest {
   }
 
   @Test
+  void clientsOfOtherDatabasesDoNotCutATurnShort() {
+    create(6);
+    server.run(
+        "d0",
+        "CREATE TABLE t (at TIMESTAMPTZ) TIERING ON (at) (HOT, DELETE AFTER INTERVAL '1' DAY)");
+    server.restart();
+    server.idle();
+    for (int n = 1; n < 6; n++) {
+      server.clock.now = server.clock.now.plusSeconds(1);
+      server.run("d" + n);
+    }
+    assertTrue(server.isOpen("d0"));
+  }
+
+  @Test
+  void aClosedDatabaseKeepsItsRowInTheStatistics() {
+    create(1);
+    server.idle();
+    assertEquals(
+        "0", server.value(MAIN, "SELECT numbackends FROM pg_stat_database WHERE datname = 'd0'"));
+    assertEquals(List.of(), server.openDatabases());
+  }
+
+  @Test
   void encryptionReachesTheDatabasesThatNobodyUses() throws IOException {
     create(1, "CREATE TABLE t AS SELECT 1 AS n");
     Path key = Files.writeString(folder.resolve("master.key"), "A".repeat(43) + "=\n");

@@ -446,6 +446,18 @@ public final class AccessControl {
     return new AccessControl(other.roles, lists, byRole, valid, defaults, observer);
   }
 
+  /** With some roles made or replaced and others removed, whatever refers to them. */
+  public AccessControl withUncheckedRoles(List<RoleDefinition> put, List<String> dropped) {
+    PersistentMap<String, RoleDefinition> changed = roles;
+    for (String name : dropped) {
+      changed = changed.without(name);
+    }
+    for (RoleDefinition role : put) {
+      changed = changed.with(role.name(), role);
+    }
+    return new AccessControl(changed, lists, byRole, tokens, defaults, observer);
+  }
+
   /** With a plain role for each name that is no role yet. */
   public AccessControl withMissingRoles(Collection<String> names) {
     AccessControl all = this;
