@@ -79,10 +79,18 @@ final class Balancer {
           nowMillis() - idleMillis < SETTLE_MILLIS
               ? null
               : policy.next(survey.state(null), nowMillis());
-      return step != null && tryStep(step) ? Duration.ZERO : PAUSE;
+      return step != null && !waitsForLoads(step) && tryStep(step) ? Duration.ZERO : PAUSE;
     } finally {
       turn.unlock();
     }
+  }
+
+  /** A change of the leader would abort the shard's open transactions. */
+  private boolean waitsForLoads(Step step) {
+    return step.from() instanceof String from
+        && from.equals(directory.leader(step.shard()))
+        && host.engines().mayHaveLoads(step.shard())
+        && policy.spareLeader(step.shard(), nowMillis());
   }
 
   private boolean tryStep(Step step) {

@@ -31,8 +31,9 @@ import org.jspecify.annotations.Nullable;
  * waiting for Ratis's timers, which can take four election timeouts.
  *
  * <ol>
- *   <li>A leader has failed if its port refuses connections, or if it has sent nothing for an
- *       election timeout and does not answer a request within half of another.
+ *   <li>A leader has failed if its port refuses connections, or if it has sent nothing for longer
+ *       than the {@link LeaderPatience} and does not answer a request within half an election
+ *       timeout.
  *   <li>Each follower asks the other voters for their {@link Ballot}s. This takes the place of the
  *       pre-vote, so a node that is cut off cannot depose a leader.
  *   <li>If a majority has lost the leader, the one with the longest log becomes a candidate.
@@ -97,13 +98,7 @@ final class Failover {
 
     /** The remaining time for which the leader may stay silent. */
     long patienceMillis() {
-      return electionMillis()
-          - division
-              .getInfo()
-              .getRoleInfoProto()
-              .getFollowerInfo()
-              .getLeaderInfo()
-              .getLastRpcElapsedTimeMs();
+      return ((RaftStateMachine) division.getStateMachine()).patienceMillis(division);
     }
 
     boolean hearsNothing() {

@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.BooleanSupplier;
 import java.util.function.LongConsumer;
 import java.util.function.LongPredicate;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto;
@@ -33,7 +34,8 @@ final class Gate implements ServerInterceptor {
 
   private final Map<ByteString, Group> open = new ConcurrentHashMap<>();
 
-  private record Group(LongConsumer notices, LongPredicate isUnsyncedFrom) {}
+  private record Group(
+      LongConsumer notices, LongPredicate isUnsyncedFrom, BooleanSupplier keepsLeader) {}
 
   /**
    * Lets the requests of a group through from now on.
@@ -41,9 +43,14 @@ final class Gate implements ServerInterceptor {
    * @param listener receives each notice, with the first entry of the leader's log
    * @param isUnsyncedFrom whether the log has an entry, at or after an index, that is not on disk
    *     yet
+   * @param keepsLeader whether pre-votes are refused, which only delays an election
    */
-  void open(RaftGroupId group, LongConsumer listener, LongPredicate isUnsyncedFrom) {
-    open.put(group.toByteString(), new Group(listener, isUnsyncedFrom));
+  void open(
+      RaftGroupId group,
+      LongConsumer listener,
+      LongPredicate isUnsyncedFrom,
+      BooleanSupplier keepsLeader) {
+    open.put(group.toByteString(), new Group(listener, isUnsyncedFrom, keepsLeader));
   }
 
   void close(RaftGroupId group) {
@@ -123,6 +130,9 @@ final class Gate implements ServerInterceptor {
     }
     if (!(open.get(request.getRaftGroupId().getId()) instanceof Group group)) {
       return false;
+    }
+    if (message instanceof RequestVoteRequestProto vote && vote.getPreVote()) {
+      return !group.keepsLeader.getAsBoolean();
     }
     if (message instanceof InstallSnapshotRequestProto notice) {
       group.notices.accept(notice.getNotification().getFirstAvailableTermIndex().getIndex());

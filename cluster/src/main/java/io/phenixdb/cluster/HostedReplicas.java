@@ -100,6 +100,10 @@ final class HostedReplicas {
     return keepers.get(shard) instanceof ReplicaKeeper keeper ? keeper.log() : null;
   }
 
+  boolean hasProblem(int shard) {
+    return keepers.get(shard) instanceof ReplicaKeeper keeper && keeper.problem() != null;
+  }
+
   void invite(int shard, GroupState.Invitation invitation) {
     invitations.put(shard, invitation);
   }

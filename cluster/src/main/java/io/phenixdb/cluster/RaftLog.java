@@ -48,6 +48,7 @@ final class RaftLog implements SharedLog, Recovery.Subject {
   private static final long DYING_NANOS = 1_000_000_000;
 
   private final Membership membership;
+  private final LeaderPatience patience = new LeaderPatience(System::nanoTime);
   private final Recovery recovery;
 
   /** Null from shard 1 on. */
@@ -142,7 +143,7 @@ final class RaftLog implements SharedLog, Recovery.Subject {
   @Override
   public void start(Reader reader) {
     Fate fate = new Fate();
-    RaftStateMachine machine = new RaftStateMachine(reader, membership, fate);
+    RaftStateMachine machine = new RaftStateMachine(reader, membership, fate, patience());
     reading = machine;
     LogClient opened;
     try {
@@ -167,6 +168,11 @@ final class RaftLog implements SharedLog, Recovery.Subject {
     }
   }
 
+  /** The groups of a node share it, because a pause of a process affects all that it leads. */
+  private LeaderPatience patience() {
+    return membership.site().host() instanceof ShardHost host ? host.first().patience : patience;
+  }
+
   private LogClient open(RaftStateMachine machine, long appliedIndex) throws IOException {
     NodeServer server = membership.server();
     if (server == null) {
@@ -188,7 +194,9 @@ final class RaftLog implements SharedLog, Recovery.Subject {
     }
     spare.keep();
     membership.restrictLogFiles();
-    server.gate().open(opened.group(), machine::noticed, opened::isUnsyncedFrom);
+    server
+        .gate()
+        .open(opened.group(), machine::noticed, opened::isUnsyncedFrom, machine::awaitsBusyLeader);
     return opened;
   }
 

@@ -122,8 +122,12 @@ final class RaftShards implements ShardHosting {
     }
   }
 
+  ReplicaEngines engines() {
+    return parts().host().engines();
+  }
+
   boolean hasShards() {
-    return parts().host().engines().groupCount() > 0;
+    return engines().groupCount() > 0;
   }
 
   private boolean isActive() {
@@ -171,6 +175,14 @@ final class RaftShards implements ShardHosting {
       return leader.toString();
     }
     return directory.leader(shard);
+  }
+
+  @Override
+  public boolean hasFailed(int group) {
+    // A copy that has failed on a node which never became a member is no replica.
+    return started
+        && parts().replicas().hasProblem(group)
+        && !(directory.group(group) instanceof GroupState known && !known.has(self()));
   }
 
   @Override

@@ -75,6 +75,7 @@ final class RaftStateMachine extends BaseStateMachine {
   private final Map<RaftPeerId, Long> lastTold = new ConcurrentHashMap<>();
   private final EntriesInUse inUse = new EntriesInUse();
   private final AppliedTimes times = new AppliedTimes();
+  private final LeaderPatience patience;
 
   /** Since an entry was last applied. */
   private final AtomicInteger notices = new AtomicInteger();
@@ -115,7 +116,9 @@ final class RaftStateMachine extends BaseStateMachine {
     void notListed();
   }
 
-  RaftStateMachine(SharedLog.Reader reader, Membership membership, Fate fate) {
+  RaftStateMachine(
+      SharedLog.Reader reader, Membership membership, Fate fate, LeaderPatience patience) {
+    this.patience = patience;
     this.reader = reader;
     this.membership = membership;
     this.fate = fate;
@@ -225,6 +228,7 @@ final class RaftStateMachine extends BaseStateMachine {
     }
     notices.set(0);
     times.applied(entry.getIndex());
+    patience.applied(entry.getSerializedSize());
     bytesSinceNote += entry.getSerializedSize();
     updateLastAppliedTermIndex(entry.getTerm(), entry.getIndex());
     if (retention.applied(entry.getIndex(), entry.getSerializedSize())) {
@@ -232,6 +236,27 @@ final class RaftStateMachine extends BaseStateMachine {
     }
     fate.follows();
     return CompletableFuture.completedFuture(Message.EMPTY);
+  }
+
+  /** The time for which the leader of this follower may still be silent. */
+  long patienceMillis(RaftServer.Division follower) {
+    return patience.remainingMillis(
+        membership.options().electionMillis(),
+        follower
+            .getInfo()
+            .getRoleInfoProto()
+            .getFollowerInfo()
+            .getLeaderInfo()
+            .getLastRpcElapsedTimeMs());
+  }
+
+  /** Whether this replica waits for its leader for longer than Ratis's timers would. */
+  boolean awaitsBusyLeader() {
+    return patience.isExtended()
+        && division instanceof RaftServer.Division own
+        && own.getInfo().isFollower()
+        && own.getInfo().getLeaderId() != null
+        && patienceMillis(own) >= 0;
   }
 
   /**

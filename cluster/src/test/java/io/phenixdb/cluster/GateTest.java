@@ -8,6 +8,7 @@ import java.lang.reflect.Proxy;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
+import org.apache.ratis.proto.RaftProtos.RequestVoteRequestProto;
 import org.apache.ratis.protocol.RaftGroupId;
 import org.apache.ratis.server.RaftServer;
 import org.junit.jupiter.api.Test;
@@ -28,17 +29,29 @@ class GateTest {
   void entriesAreNotTakenAgainBeforeTheirSync() {
     Gate gate = new Gate();
     assertFalse(gate.admits(entries()));
-    gate.open(group, _ -> {}, index -> index <= 5);
+    gate.open(group, _ -> {}, index -> index <= 5, () -> false);
     assertFalse(gate.admits(entries(5, 6)));
     assertTrue(gate.admits(entries(6)));
     assertTrue(gate.admits(entries()));
   }
 
   @Test
+  void aFollowerThatAwaitsABusyLeaderRefusesOnlyPreVotes() {
+    RequestVoteRequestProto.Builder vote = RequestVoteRequestProto.newBuilder();
+    vote.getServerRequestBuilder().getRaftGroupIdBuilder().setId(group.toByteString());
+    Gate gate = new Gate();
+    gate.open(group, _ -> {}, _ -> false, () -> true);
+    assertTrue(gate.admits(vote.build()));
+    assertFalse(gate.admits(vote.setPreVote(true).build()));
+    gate.open(group, _ -> {}, _ -> false, () -> false);
+    assertTrue(gate.admits(vote.build()));
+  }
+
+  @Test
   void aRepeatOnAnotherStreamWaitsForTheFirstAppend() throws InterruptedException {
     Gate gate = new Gate();
     AtomicInteger appended = new AtomicInteger();
-    gate.open(group, _ -> {}, _ -> appended.get() > 0);
+    gate.open(group, _ -> {}, _ -> appended.get() > 0, () -> false);
     Thread repeat = new Thread(() -> append(gate, appended::incrementAndGet));
     append(
         gate,

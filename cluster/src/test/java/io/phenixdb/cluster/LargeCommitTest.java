@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.phenixdb.executor.session.Session;
+import io.phenixdb.storage.engine.ReplicaEngines;
 import io.phenixdb.storage.log.LogReader;
 import io.phenixdb.storage.log.effects.EarlyRows;
 import io.phenixdb.storage.runtime.file.LocalDisk;
@@ -24,6 +25,10 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("long")
 class LargeCommitTest extends ShardedClusterFixture {
   private static final int ROWS = 20_000;
+
+  /** Just enough for a large commit. */
+  private static final int FEW_ROWS = 4_500;
+
   private static final int NOTE_CHARACTERS = 1_024;
 
   private void create(String table) {
@@ -114,6 +119,44 @@ class LargeCommitTest extends ShardedClusterFixture {
             .toList();
     assertEquals(
         2 * ROWS, cluster.readRestored(0, folder, logs.reversed(), null, intactRows("event")));
+  }
+
+  @Test
+  void concurrentOnesAcrossShardsTakeTurnsWithoutDeadlock() {
+    create("joint");
+    String accounts =
+        "(VALUES (%s), (%s)) a (id)"
+            .formatted(cluster.idOn("joint_account", 1), cluster.idOn("joint_account", 2));
+    IntStream.range(0, 3)
+        .mapToObj(round ->
+            "INSERT INTO joint SELECT id, x, repeat(md5(x::TEXT), %s) FROM %s, generate_series(%s, %s) g (x)"
+                .formatted(
+                    NOTE_CHARACTERS / 32, accounts, round * FEW_ROWS + 1, (round + 1) * FEW_ROWS))
+        .map(sql -> cluster.connect(0, "BEGIN", sql))
+        .toList()
+        .stream()
+        .map(session ->
+            ShardedCluster.inThread(() -> {
+              try (session) {
+                return state(session, "COMMIT");
+              }
+            }))
+        .toList()
+        .forEach(outcome -> assertEquals("", outcome.join()));
+    assertReplicated("joint", 6 * FEW_ROWS);
+  }
+
+  @Test
+  void everyNodeLearnsOfAnOpenLoadSoThatTheBalancerCanSpareItsLeader() {
+    create("spared");
+    ReplicaEngines engines = nodes.hosting(cluster.leadingNone(1)).engines();
+    try (Session session = cluster.connect(0, "BEGIN", deposit("spared", 1))) {
+      LocalNodes.waitUntil(() -> !engines.mayHaveLoads(1));
+      run(session, load("spared", 0) + " LIMIT 1000");
+      assertTrue(engines.mayHaveLoads(1));
+      run(session, "ROLLBACK");
+      LocalNodes.waitUntil(() -> !engines.mayHaveLoads(1));
+    }
   }
 
   @Test

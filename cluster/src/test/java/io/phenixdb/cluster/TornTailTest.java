@@ -110,6 +110,7 @@ class TornTailTest {
       nodes.openTogether(0);
       LocalNodes.waitUntil(() -> nodes.shards(0).unavailableGroup().isEmpty());
       nodes.waitForCount(0, "t, home WHERE t.body = home.body", 1);
+      assertEquals(OptionalInt.empty(), nodes.shards(0).failedGroup());
 
       nodes.close();
       for (Path file : nodes.files(0, "")) {
@@ -120,6 +121,7 @@ class TornTailTest {
       nodes.openTogether(0);
       LocalNodes.waitUntil(() -> nodes.database(0).engine().isCurrent());
       assertEquals(OptionalInt.of(1), nodes.shards(0).unavailableGroup());
+      LocalNodes.waitUntil(() -> nodes.shards(0).failedGroup().equals(OptionalInt.of(1)));
     }
   }
 

@@ -36,6 +36,7 @@ public final class BalancePolicy {
   private static final long FAILED_SHARD_MILLIS = 5_000;
   private static final long FAILED_TARGET_MILLIS = 30_000;
   private static final long HOLD_MILLIS = 600_000;
+  private static final long SPARE_MILLIS = 5_000;
 
   private final Streaks<Member> outOfService = new Streaks<>();
   private final LoadRules load = new LoadRules();
@@ -43,6 +44,7 @@ public final class BalancePolicy {
   private final Map<Integer, Long> pausedUntil = new HashMap<>();
   private final Map<Integer, Long> heldUntil = new HashMap<>();
   private final Map<Integer, Long> leaderHeldUntil = new HashMap<>();
+  private final Map<Integer, Long> sparedSince = new HashMap<>();
   private final Map<String, Long> avoidedUntil = new HashMap<>();
 
   private record Member(int shard, String node) {}
@@ -145,9 +147,24 @@ public final class BalancePolicy {
     leaderHeldUntil.put(shard, nowMillis + HOLD_MILLIS);
   }
 
+  /**
+   * Holds the leader of a shard for some seconds, and returns whether the step that would move it
+   * is to be dropped. It is not if it was chosen in spite of a hold, as a repair is, or if the
+   * shard has been spared for ten minutes.
+   */
+  public boolean spareLeader(int shard, long nowMillis) {
+    long since = sparedSince.computeIfAbsent(shard, _ -> nowMillis);
+    if (leaderHeldUntil.containsKey(shard) || nowMillis - since >= HOLD_MILLIS) {
+      return false;
+    }
+    leaderHeldUntil.put(shard, nowMillis + SPARE_MILLIS);
+    return true;
+  }
+
   private void observe(ClusterState state, Occupancy occupancy, long nowMillis) {
     Stream.of(pausedUntil, heldUntil, leaderHeldUntil, avoidedUntil)
         .forEach(ends -> ends.values().removeIf(end -> end <= nowMillis));
+    sparedSince.values().removeIf(since -> nowMillis - since >= 2 * HOLD_MILLIS);
     outOfService.observe(
         state.shards().stream()
             .flatMap(shard ->

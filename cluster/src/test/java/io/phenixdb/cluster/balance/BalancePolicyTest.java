@@ -2,6 +2,7 @@ package io.phenixdb.cluster.balance;
 
 import static java.util.Objects.requireNonNull;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -77,6 +78,23 @@ class BalancePolicyTest extends ClusterModel {
     policy.hold(5, now);
     assertEquals(List.of(), after(599));
     assertEquals(2, after(1).size());
+  }
+
+  @Test
+  void leadersWithLoadsAreSparedButNotForEver() {
+    start(3, 3, 6);
+    settle();
+    nodes.add(new NodeState("new", "", true, true, false));
+    List<String> leaders = shards.stream().map(ShardState::leader).toList();
+    shards.forEach(shard -> assertTrue(policy.spareLeader(shard.shard(), now)));
+    assertFalse(policy.spareLeader(1, now), "a step in spite of the hold is a repair");
+    assertEquals(
+        List.of(),
+        after(0).stream().filter(step -> step.action() == Step.Action.MOVE_LEADER).toList());
+    assertEquals(leaders, shards.stream().map(ShardState::leader).toList());
+    after(600);
+    assertFalse(policy.spareLeader(1, now));
+    assertTrue(count(shard -> "new".equals(shard.leader())) > 0);
   }
 
   @Test

@@ -31,8 +31,14 @@ public final class HealthChecks {
 
   /** Why this server does not do its work, whatever the other nodes do. */
   @Nullable String notHealthy() {
-    return engine.health().standstill() instanceof DatabaseException why
-        ? "this node cannot follow its cluster (" + why.state().code() + "); its log says why"
+    if (engine.health().standstill() instanceof DatabaseException why) {
+      return "this node cannot follow its cluster (" + why.state().code() + "); its log says why";
+    }
+    OptionalInt group = engine.shards().failedGroup();
+    return group.isPresent()
+        ? "this node's replica of group "
+            + group.getAsInt()
+            + " is out of service; its log says why"
         : failedLog();
   }
 

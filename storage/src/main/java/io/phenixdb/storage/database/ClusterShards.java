@@ -118,6 +118,11 @@ final class ClusterShards implements ShardControl {
     return IntStream.rangeClosed(1, set.count()).filter(group -> !isAvailable(group)).findFirst();
   }
 
+  @Override
+  public OptionalInt failedGroup() {
+    return IntStream.rangeClosed(1, set.count()).filter(hosting::hasFailed).findFirst();
+  }
+
   private boolean isAvailable(int group) {
     return leader(group) != null
         && (!replicas(group).contains(self())

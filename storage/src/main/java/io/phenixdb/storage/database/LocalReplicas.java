@@ -30,6 +30,9 @@ import org.jspecify.annotations.Nullable;
 final class LocalReplicas implements ReplicaEngines {
   private static final String SEED = "the manifest of a new shard";
 
+  /** The first revision of the protocol in which nodes report their loads. */
+  private static final int LOADS_REVISION = 6;
+
   private final StorageDatabase first;
   private final ShardFiles files;
   private final ClusterShards shards;
@@ -153,6 +156,11 @@ final class LocalReplicas implements ReplicaEngines {
   @Override
   public @Nullable DatabaseException broken(int shard) {
     return get(shard) instanceof StorageDatabase engine ? engine.cluster().broken() : null;
+  }
+
+  @Override
+  public boolean mayHaveLoads(int group) {
+    return first.allNodesHave(LOADS_REVISION) && shards.set().node().mayHaveLoads(group);
   }
 
   @Override

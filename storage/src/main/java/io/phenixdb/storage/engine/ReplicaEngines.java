@@ -59,6 +59,9 @@ public interface ReplicaEngines {
   /** Why an open engine cannot commit until it is opened again, or null. */
   @Nullable DatabaseException broken(int shard);
 
+  /** Whether a change of a group's leader could abort a transaction that has written much. */
+  boolean mayHaveLoads(int group);
+
   /** The size and the load of a replica. */
   ShardUsage usage(int shard);
 

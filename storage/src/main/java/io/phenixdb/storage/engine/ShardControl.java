@@ -77,6 +77,11 @@ public interface ShardControl {
     return OptionalInt.empty();
   }
 
+  /** The first group from 1 on whose replica on this node has failed and is not repaired yet. */
+  default OptionalInt failedGroup() {
+    return OptionalInt.empty();
+  }
+
   /** Asks the nodes for the state of all replicas; none outside a cluster or without shards. */
   default List<ShardReplica> survey() {
     return List.of();

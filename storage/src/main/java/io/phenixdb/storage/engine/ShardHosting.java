@@ -45,4 +45,7 @@ public interface ShardHosting extends ShardNodes, AutoCloseable {
    * @param threads run the calls that arrive
    */
   NodeCalls newCalls(List<Class<?>> services, NodeCalls.MessageClock clock, Executor threads);
+
+  /** Whether this node's replica of a group is out of service because of an error. */
+  boolean hasFailed(int group);
 }

@@ -120,6 +120,14 @@ public interface CommitLog extends AutoCloseable {
   /** Nothing comes from other machines any more, or goes to them. */
   default void stopSharing() {}
 
+  /**
+   * Whether what was appended here will be applied, however long that takes. A leader that loses
+   * its quorum steps down, so only its role and the other shards of a commit can stop that.
+   */
+  default boolean makesProgress() {
+    return isLeading();
+  }
+
   /** Whether {@link #notLeading} would return null. It builds no error. */
   default boolean isLeading() {
     return notLeading() == null;

@@ -45,11 +45,14 @@ public interface Branch {
    * @param position as {@link Transaction#position}
    * @param participates whether it has writes, serializable reads or locks to validate
    * @param constrained whether it has written to a table with constraints that involve other rows
+   * @param large whether its commit logs its rows early
    */
-  record Status(int position, boolean writes, boolean participates, boolean constrained) {
-    /** The status as one number. Its fourth bit is unused. */
+  record Status(
+      int position, boolean writes, boolean participates, boolean constrained, boolean large) {
+    /** The status as one number. */
     public long packed() {
       return (long) position << 4
+          | (large ? 8 : 0)
           | (writes ? 4 : 0)
           | (participates ? 2 : 0)
           | (constrained ? 1 : 0);
@@ -58,7 +61,11 @@ public interface Branch {
     /** The inverse of {@link #packed}. */
     public static Status of(long packed) {
       return new Status(
-          (int) (packed >>> 4), (packed & 4) != 0, (packed & 2) != 0, (packed & 1) != 0);
+          (int) (packed >>> 4),
+          (packed & 4) != 0,
+          (packed & 2) != 0,
+          (packed & 1) != 0,
+          (packed & 8) != 0);
     }
   }
 }

@@ -20,6 +20,7 @@ public final class BranchCommit {
   private final EngineTransaction local;
   private final CommitSequencer sequencer;
   private volatile BulkCommit bulk = BulkCommit.NONE;
+  private volatile boolean hasLoggedRows;
 
   /** Begins the commit of a branch. */
   public BranchCommit(LocalBranch branch) {
@@ -30,22 +31,35 @@ public final class BranchCommit {
   }
 
   /**
-   * Logs the rows of a large branch now, while other commits overtake it. The caller has no place
-   * in the queue yet, and calls {@link #close} once the branch is appended or never will be.
+   * Gets a large branch the turn for {@link #logRowsEarly}. The caller has no place in the queue
+   * yet, and calls {@link #close} once the branch is appended or never will be.
    *
-   * @param waitMillis how long it waits for another large commit, before it does without
+   * @param waits whether it waits for other large commits, or only briefly and then does without
    */
-  public void logRowsEarly(long waitMillis) {
-    if (bulk != BulkCommit.NONE) {
+  public void takeTurn(boolean waits) {
+    if (bulk == BulkCommit.NONE) {
+      bulk = sequencer.takeSharedTurn(local, waits);
+    }
+  }
+
+  /** Logs the rows of a branch that has the turn, once, while other commits overtake it. */
+  public void logRowsEarly() {
+    if (bulk == BulkCommit.NONE || hasLoggedRows) {
       return;
     }
     try {
-      bulk = sequencer.logSharedRows(local, waitMillis);
+      bulk.logRows(sequencer.log());
+      hasLoggedRows = true;
     } catch (DatabaseException e) {
       throw e.state() == SqlState.READ_ONLY_TRANSACTION
               || e.state() == SqlState.TRANSACTION_RESOLUTION_UNKNOWN
           ? leaderChanged()
           : e;
+    } finally {
+      if (!hasLoggedRows) {
+        bulk.close();
+        bulk = BulkCommit.NONE;
+      }
     }
   }
 

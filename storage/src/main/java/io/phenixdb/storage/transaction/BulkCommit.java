@@ -41,6 +41,9 @@ final class BulkCommit implements AutoCloseable {
   /** Rows in the heap from which on a commit is large. */
   private static final long MIN_BYTES = 16L << 20;
 
+  /** The limit in a cluster, where every replica holds copies of a commit that is in one piece. */
+  private static final long MIN_SHARED_BYTES = 4L << 20;
+
   /** Other commits wait at most for about this many bytes to be written. */
   private static final long PIECE_BYTES = 1L << 20;
 
@@ -59,16 +62,13 @@ final class BulkCommit implements AutoCloseable {
   }
 
   /**
-   * Sorts the keys of a transaction if it is large. It must not write afterwards.
+   * Sorts the keys of a large transaction. It must not write afterwards.
    *
    * @param betweenApplies runs an action while no commit is applied
    */
   static BulkCommit of(
       EngineTransaction transaction, DatabaseState state, Consumer<Runnable> betweenApplies) {
     WriteSet writes = transaction.writeSet();
-    if (!isLarge(writes)) {
-      return NONE;
-    }
     List<Draft> drafts = new ArrayList<>();
     int batches = 0;
     for (TableWriteSet own : writes.tables()) {
@@ -92,12 +92,21 @@ final class BulkCommit implements AutoCloseable {
     return new BulkCommit(transaction.id(), drafts);
   }
 
+  /** Rows of a transaction with DDL may need keys that other nodes make only at its commit. */
+  static boolean canLogSharedRows(WriteSet writes) {
+    return bytesOf(writes) >= MIN_SHARED_BYTES && !writes.hasCatalogChanges();
+  }
+
   static boolean isLarge(WriteSet writes) {
+    return bytesOf(writes) >= MIN_BYTES;
+  }
+
+  private static long bytesOf(WriteSet writes) {
     long bytes = 0;
     for (TableWriteSet own : writes.tables()) {
       bytes += own.hasSpilled() ? MIN_BYTES : own.heldBytes();
     }
-    return bytes >= MIN_BYTES;
+    return bytes;
   }
 
   /**
@@ -108,17 +117,22 @@ final class BulkCommit implements AutoCloseable {
   void logRows(CommitLog log, Lock lock) {
     if (!drafts.isEmpty()) {
       lock.lock();
-      logRows(log, lock::unlock);
+      holdTurn(lock::unlock);
+      logRows(log);
     }
   }
 
   /**
-   * The same for a caller that has the right to log early.
+   * Notes that it has the right to log early.
    *
    * @param giveBack runs at {@link #close}
    */
-  void logRows(CommitLog log, Runnable giveBack) {
+  void holdTurn(Runnable giveBack) {
     release.set(giveBack);
+  }
+
+  /** Logs the rows of a commit that holds the turn. */
+  void logRows(CommitLog log) {
     ByteWriter buffer = new ByteWriter(0);
     List<LogRecord> piece = new ArrayList<>();
     long bytes = 0;
@@ -144,7 +158,8 @@ final class BulkCommit implements AutoCloseable {
       piece.stream()
           .map(each -> log.enqueue(List.of(each), Durability.OFF))
           .toList()
-          .forEach(written -> QuorumWait.await(written, "a quorum to store a large commit"));
+          .forEach(written ->
+              QuorumWait.await(written, log::makesProgress, "a quorum to store a large commit"));
       return;
     }
     CompletableFuture<LogPosition> written = log.enqueue(piece, Durability.OFF);

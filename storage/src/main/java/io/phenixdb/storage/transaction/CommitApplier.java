@@ -157,7 +157,7 @@ final class CommitApplier {
   /** A commit in flight may depend on a shard that is unavailable, so this wait is bounded. */
   void awaitPrepared() {
     for (InFlight flight : inFlight) {
-      if (flight.prepared && !QuorumWait.completes(flight.future, QuorumWait.LIMIT_MILLIS)) {
+      if (flight.prepared && !QuorumWait.completes(flight.future, log::makesProgress)) {
         throw QuorumWait.unavailable("an earlier commit across shards");
       }
     }

@@ -14,6 +14,7 @@ import io.phenixdb.storage.log.effects.CommitEffects;
 import io.phenixdb.storage.log.effects.EffectsCodec;
 import io.phenixdb.storage.log.effects.RowBoundaries;
 import io.phenixdb.storage.log.effects.RowMove;
+import io.phenixdb.storage.runtime.schedule.Waiting;
 import io.phenixdb.storage.table.TableStore;
 import io.phenixdb.storage.table.state.DatabaseState;
 import io.phenixdb.storage.table.state.NamedCommits;
@@ -49,6 +50,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class CommitSequencer {
   private static final int MAX_ENCODING_BYTES = 1 << 16;
+  private static final long BRIEF_WAIT_MILLIS = 100;
 
   private final DatabaseState state;
   private final CommitLog log;
@@ -169,8 +171,8 @@ public final class CommitSequencer {
         validator.prepareLarge(transaction, own);
       }
     }
-    // With a shared log, the commit calls logSharedRows.
-    return log.isShared() || !log.keepsRecords()
+    // With a shared log, the commit calls takeSharedTurn.
+    return log.isShared() || !log.keepsRecords() || !BulkCommit.isLarge(writes)
         ? BulkCommit.NONE
         : BulkCommit.of(transaction, state, this::runBetweenApplies);
   }
@@ -183,24 +185,27 @@ public final class CommitSequencer {
   }
 
   /**
-   * Logs the rows of a large commit in a shared log, unless another one does so for too long. Rows
-   * of a transaction with DDL may need keys that other nodes make only at its commit.
+   * Gets a large commit the turn to log its rows in a shared log, which one has at a time.
+   *
+   * @param waits whether it waits for its turn, or only briefly and then does without
    */
-  BulkCommit logSharedRows(EngineTransaction transaction, long waitMillis) {
-    WriteSet writes = transaction.writeSet();
-    if (!log.isShared() || !BulkCommit.isLarge(writes) || writes.hasCatalogChanges()) {
+  BulkCommit takeSharedTurn(EngineTransaction transaction, boolean waits) {
+    if (!log.isShared() || !BulkCommit.canLogSharedRows(transaction.writeSet())) {
       return BulkCommit.NONE;
     }
     BulkCommit bulk = BulkCommit.of(transaction, state, this::runBetweenApplies);
-    if (!acquireEarlyRows(waitMillis)) {
+    if (!(waits ? awaitEarlyRows() : acquireEarlyRows(BRIEF_WAIT_MILLIS))) {
       return BulkCommit.NONE;
     }
-    try {
-      bulk.logRows(log, earlyRowsPermit::release);
-      return bulk;
-    } catch (RuntimeException | Error e) {
-      bulk.close();
-      throw e;
+    bulk.holdTurn(earlyRowsPermit::release);
+    return bulk;
+  }
+
+  private boolean awaitEarlyRows() {
+    try (Waiting _ = Waiting.begin()) {
+      return QuorumWait.patiently(
+          this::acquireEarlyRows,
+          () -> log.makesProgress() && !Thread.currentThread().isInterrupted());
     }
   }
 
@@ -448,7 +453,7 @@ public final class CommitSequencer {
    */
   public CompletableFuture<?> alignChunks(@Nullable RowMove move) {
     // Replay begins here, so it must not lie between early rows and their commit.
-    if (!acquireEarlyRows(QuorumWait.LIMIT_MILLIS)) {
+    if (!awaitEarlyRows()) {
       return CompletableFuture.failedFuture(QuorumWait.unavailable("a large commit"));
     }
     sequencerLock.lock();

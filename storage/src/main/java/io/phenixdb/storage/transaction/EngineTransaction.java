@@ -82,6 +82,7 @@ final class EngineTransaction implements Transaction, LockingTransaction {
   private @Nullable ServerRoles roles;
   private boolean branch;
   private boolean ended;
+  private boolean isLoad;
   private int lockMarks;
 
   /** What a transaction is begun with. */
@@ -852,6 +853,9 @@ final class EngineTransaction implements Transaction, LockingTransaction {
       return;
     }
     ended = true;
+    if (isLoad) {
+      system.countLoads(-1);
+    }
     if (serial != null) {
       serial.end();
     }
@@ -877,5 +881,13 @@ final class EngineTransaction implements Transaction, LockingTransaction {
   @Override
   public void close() {
     end();
+  }
+
+  /** Notes that it has written much; see {@link TransactionSystem#hasLoads}. */
+  void markLoad() {
+    if (!isLoad && !ended) {
+      isLoad = true;
+      system.countLoads(1);
+    }
   }
 }

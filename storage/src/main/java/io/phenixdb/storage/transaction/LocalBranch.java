@@ -196,7 +196,12 @@ public final class LocalBranch implements Branch, BranchOperations {
             || !local.reads().isEmpty()
             || !local.locks().unwritten().isEmpty()
             || local.rowLocks().hasExplicit();
-    return new Status(local.position(), writes, participates, isConstrained());
+    return new Status(
+        local.position(),
+        writes,
+        participates,
+        isConstrained(),
+        writes && BulkCommit.canLogSharedRows(local.writeSet()));
   }
 
   private boolean isConstrained() {

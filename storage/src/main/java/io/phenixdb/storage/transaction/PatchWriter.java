@@ -55,7 +55,7 @@ final class PatchWriter {
     InFlight flight;
     sequencer.queue().close();
     try {
-      if (!sequencer.queue().awaitEmpty(QuorumWait.LIMIT_MILLIS)) {
+      if (!QuorumWait.patiently(sequencer.queue()::awaitEmpty, sequencer.log()::makesProgress)) {
         throw QuorumWait.unavailable("an earlier commit across shards");
       }
       sequencer.lock().lock();
@@ -76,7 +76,8 @@ final class PatchWriter {
   private static void await(CommitSequencer sequencer, InFlight flight) {
     boolean shared = sequencer.log().isShared();
     if (shared) {
-      QuorumWait.await(flight.told, "the log to store a new column");
+      QuorumWait.await(
+          flight.told, sequencer.log()::makesProgress, "the log to store a new column");
     }
     try {
       sequencer.await(flight, CommitWait.SLEEPING);

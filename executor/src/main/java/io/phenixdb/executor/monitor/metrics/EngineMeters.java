@@ -219,8 +219,11 @@ public final class EngineMeters {
     Gauge.builder(
             "phenix.cluster.standstill",
             engine,
-            source -> source.health().standstill() == null ? 0 : 1)
-        .description("1 while this node cannot follow its cluster")
+            source ->
+                source.health().standstill() == null && source.shards().failedGroup().isEmpty()
+                    ? 0
+                    : 1)
+        .description("1 while this node cannot follow its cluster, or a group of shards")
         .register(registry);
     FunctionCounter.builder("phenix.cluster.renewals", engine, source -> source.health().renewals())
         .description("Times that this node has reopened its database to follow its cluster")

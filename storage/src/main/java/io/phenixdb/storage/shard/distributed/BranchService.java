@@ -68,6 +68,18 @@ interface BranchService {
   @MethodId(-2056318074)
   long commitAlone(long catalogVersion, LongConsumer newerCatalog);
 
+  /**
+   * Waits until a large branch may {@link #logRows}. Other large commits of the shard then wait
+   * until this one is logged, so the coordinator asks in the order of the shards. Nodes of release
+   * 0.5.0 report no branch as large.
+   */
+  @MethodId(2702)
+  void takeRowsTurn();
+
+  /** Logs the rows of such a branch before the vote, while other commits overtake it. */
+  @MethodId(2700)
+  void logRows();
+
   /** Enters the shard's {@link CommitQueue}; null while that is closed. */
   @MethodId(2315)
   CommitProtocol.@Nullable Vote propose(long intentId);

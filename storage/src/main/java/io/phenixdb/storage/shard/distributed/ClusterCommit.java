@@ -102,6 +102,9 @@ record ClusterCommit(
 
   private long commitJointly() {
     List<Leader> leaders = leaders(Ordering.LOCKS);
+    if (canQueue()) {
+      logLargeRows(leaders);
+    }
     CommitProtocol.Logging logging = canQueue() ? logThroughQueues() : null;
     if (logging == null) {
       logging = log(leaders, Ordering.LOCKS);
@@ -116,6 +119,23 @@ record ClusterCommit(
     }
     QuorumWait.completes(new CommitProtocol(leaders).commit(intent), QuorumWait.LIMIT_MILLIS);
     return intent.timestamp();
+  }
+
+  /** Taking the turns in the order of the shards prevents deadlocks between large commits. */
+  private void logLargeRows(List<Leader> leaders) {
+    List<Leader> large =
+        leaders.stream().filter(leader -> leader.branch().status().large()).toList();
+    if (!large.isEmpty()) {
+      large.forEach(leader -> leader.service().takeRowsTurn());
+      var _ =
+          node.peers()
+              .inParallel(
+                  large,
+                  leader -> {
+                    leader.service().logRows();
+                    return leader;
+                  });
+    }
   }
 
   private boolean canQueue() {

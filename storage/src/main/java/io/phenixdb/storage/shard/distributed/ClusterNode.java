@@ -387,6 +387,12 @@ public final class ClusterNode implements ShardDirectory, AutoCloseable {
     }
   }
 
+  /** Whether the leader of a shard has a load open, or does not answer soon. */
+  public boolean mayHaveLoads(int shard) {
+    return nodes.leader(shard) instanceof String leader
+        && peers.askAll(peer -> peer.hasLoads(shard)).getOrDefault(leader, true);
+  }
+
   /** The locks on all nodes that answer soon. */
   public List<LockInfo> locks(boolean onlyWaiting) {
     return peers().askAll(peer -> peer.locks(onlyWaiting)).values().stream()

@@ -183,7 +183,9 @@ final class ClusterSnapshots {
       // Followers learn that the decision is committed from the entry after it.
       DistributedCommits log = node.first().commits();
       var unused = log.barrier().thenCompose(_ -> log.barrier());
-      ClusterNode.poll(() -> node.first().isComplete(timestamp), QuorumWait.LIMIT_MILLIS);
+      QuorumWait.patiently(
+          millis -> ClusterNode.poll(() -> node.first().isComplete(timestamp), millis),
+          node.first().commits()::isApplying);
       long version = node.catalog().version();
       node.peers().askAll(peer -> peer.awaitCatalog(version));
       return timestamp;

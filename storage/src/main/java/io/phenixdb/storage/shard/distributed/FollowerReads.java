@@ -96,7 +96,8 @@ final class FollowerReads {
 
   /** Waits until a replica can serve a snapshot; 55000 if it lags too far. */
   void await(ShardParticipant replica, long snapshot) {
-    if (!catchUp(replica, snapshot, QuorumWait.LIMIT_MILLIS)) {
+    if (!QuorumWait.patiently(
+        millis -> catchUp(replica, snapshot, millis), replica.commits()::isApplying)) {
       throw QuorumWait.unavailable("this node's replica of shard " + replica.shard());
     }
   }

@@ -205,6 +205,16 @@ final class HostedBranch implements BranchService, Conversation.Owned {
   }
 
   @Override
+  public void takeRowsTurn() {
+    commit().takeRowsTurn();
+  }
+
+  @Override
+  public void logRows() {
+    commit().logRows();
+  }
+
+  @Override
   public CommitProtocol.@Nullable Vote propose(long intentId) {
     return commit().propose(intentId);
   }

@@ -31,8 +31,6 @@ import org.jspecify.annotations.Nullable;
 final class HostedCommit {
   private static final CompletableFuture<Void> DONE = CompletableFuture.completedFuture(null);
 
-  private static final long BRIEF_WAIT_MILLIS = 100;
-
   private final ClusterNode node;
   private final ShardParticipant participant;
   private final long term;
@@ -109,11 +107,24 @@ final class HostedCommit {
 
   // ---- Through the queue ----
 
+  /** As {@link BranchService#takeRowsTurn}. */
+  void takeRowsTurn() {
+    participant.requireProgress(term);
+    steps.takeTurn(true);
+  }
+
+  /** As {@link BranchService#logRows}. */
+  void logRows() {
+    participant.requireProgress(term);
+    steps.logRowsEarly();
+  }
+
   /** As {@link BranchService#propose}. */
   CommitProtocol.@Nullable Vote propose(long intentId) {
     participant.requireProgress(term);
-    // The other shards of a commit may already hold their queues for it.
-    steps.logRowsEarly(intentId == 0 ? QuorumWait.LIMIT_MILLIS : BRIEF_WAIT_MILLIS);
+    // The other shards of a commit may already hold their queues for it, so it must not wait.
+    steps.takeTurn(intentId == 0);
+    steps.logRowsEarly();
     pending = branch.changesCatalog() ? null : participant.enter(steps, intentId, node.threads());
     // The catalog cannot change while the queue has a ticket.
     return pending == null ? null : vote(participant.state().published().catalog().version());

@@ -85,7 +85,7 @@ final class IntentRecovery {
       List<Intent> undecided = participant.commits().ledger().undecided();
       pause = undecided.isEmpty() ? pause : PAUSE;
       if (undecided.isEmpty() || !participant.commits().isElected()) {
-        participant.setStalled(false);
+        participant.commits().setStalled(false);
         watches.remove(participant.shard());
         continue;
       }
@@ -109,7 +109,7 @@ final class IntentRecovery {
         && known.intentId() == oldest.id()) {
       return known;
     }
-    participant.setStalled(false);
+    participant.commits().setStalled(false);
     Watch fresh = new Watch(oldest.id(), System.nanoTime(), new AtomicBoolean());
     watches.put(participant.shard(), fresh);
     return fresh;
@@ -120,8 +120,10 @@ final class IntentRecovery {
       for (Intent intent : undecided) {
         Finding finding = decide(participant, intent);
         if (intent.id() == watch.intentId()) {
-          participant.setStalled(
-              finding == Finding.UNREACHABLE && watch.ageMillis() >= QuorumWait.LIMIT_MILLIS);
+          participant
+              .commits()
+              .setStalled(
+                  finding == Finding.UNREACHABLE && watch.ageMillis() >= QuorumWait.LIMIT_MILLIS);
         }
         if (finding.isOpen()) {
           return;

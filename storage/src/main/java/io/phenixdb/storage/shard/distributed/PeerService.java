@@ -108,8 +108,17 @@ interface PeerService {
   @MethodId(221333218)
   ClusterExports.@Nullable Export exportedSnapshot(String id);
 
+  /** Whether the node's replica of a shard has an open load. Only from revision 6 on. */
+  @MethodId(2701)
+  boolean hasLoads(int shard);
+
   /** The answers of this node. */
   record Local(ClusterNode node) implements PeerService {
+    @Override
+    public boolean hasLoads(int shard) {
+      return participant(shard).system().hasLoads();
+    }
+
     private ShardParticipant participant(int shard) {
       ShardParticipant participant = node.participant(shard);
       if (participant == null) {

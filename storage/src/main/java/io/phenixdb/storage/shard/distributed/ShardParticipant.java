@@ -50,7 +50,7 @@ final class ShardParticipant {
 
   private final AtomicLong completeThrough = new AtomicLong();
   private volatile long readyTerm;
-  private volatile boolean stalled;
+
   private CompletableFuture<?> ceilingRequest = CompletableFuture.completedFuture(null);
   private volatile long renewalDueNanos;
 
@@ -133,15 +133,10 @@ final class ShardParticipant {
     }
   }
 
-  /** Says whether a commit has long been in doubt, because another participant is unavailable. */
-  void setStalled(boolean value) {
-    stalled = value;
-  }
-
   /** Raises an error if waiting for this shard's commits cannot succeed. */
   void requireProgress(long term) {
     requireTerm(term);
-    if (stalled) {
+    if (commits().isStalled()) {
       throw QuorumWait.unavailable("the other participants of a commit on shard " + shard);
     }
   }
@@ -356,7 +351,7 @@ final class ShardParticipant {
 
   /** Has a quorum confirm that this replica leads, and raises the clock above its commits. */
   void confirmLeadership() {
-    QuorumWait.await(commits().barrier(), "a quorum of shard " + shard);
+    QuorumWait.await(commits().barrier(), commits()::isElected, "a quorum of shard " + shard);
     clock.observe(state().published().timestamp());
   }
 }

@@ -3,6 +3,7 @@ package io.phenixdb.storage.shard.replication;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -12,6 +13,8 @@ import org.jspecify.annotations.Nullable;
 public final class ApplyQueue {
   private final Deque<Unit> units = new ArrayDeque<>();
   private boolean closed;
+  private volatile boolean applying;
+  private volatile long appliedNanos = System.nanoTime();
 
   private static final class Unit {
     final long intentTimestamp;
@@ -76,12 +79,21 @@ public final class ApplyQueue {
   }
 
   private void apply(Unit unit) {
+    applying = true;
     try {
       unit.apply.run();
     } catch (RuntimeException | Error e) {
       closed = true; // Nothing may be applied after something that is missing.
       throw e;
+    } finally {
+      appliedNanos = System.nanoTime();
+      applying = false;
     }
+  }
+
+  /** Whether it applies something now, or has done so recently. It takes no lock. */
+  boolean hasAppliedWithin(long millis) {
+    return applying || System.nanoTime() - appliedNanos < TimeUnit.MILLISECONDS.toNanos(millis);
   }
 
   synchronized boolean isEmpty() {

@@ -28,6 +28,7 @@ public final class DistributedCommits {
   private final Map<Long, CompletableFuture<Void>> awaited = new ConcurrentHashMap<>();
 
   private volatile Runnable onElection = () -> {};
+  private volatile boolean stalled;
 
   DistributedCommits(ReplicatedLog log) {
     this.log = log;
@@ -60,6 +61,21 @@ public final class DistributedCommits {
    */
   public boolean isElected() {
     return log.isElected();
+  }
+
+  /** Says whether a commit has long been in doubt, because another participant is unavailable. */
+  public void setStalled(boolean value) {
+    stalled = value;
+  }
+
+  /** What {@link #setStalled} has said. */
+  public boolean isStalled() {
+    return stalled;
+  }
+
+  /** Whether this replica applies something now, or has done so within the limit of a wait. */
+  public boolean isApplying() {
+    return queue.hasAppliedWithin(QuorumWait.LIMIT_MILLIS);
   }
 
   /** Names an action that runs whenever this replica is elected. It must not wait. */
@@ -111,9 +127,14 @@ public final class DistributedCommits {
     return raiseCeiling(0, true);
   }
 
-  /** Waits until the intents that the log has so far are decided; 55000 if that takes too long. */
+  /**
+   * Waits until the intents that the log has so far are decided; 55000 if that makes no progress.
+   */
   public void awaitDecided() {
-    QuorumWait.await(queue.passed(), "the decision on a commit across shards");
+    QuorumWait.await(
+        queue.passed(),
+        () -> log.makesProgress() || isApplying(),
+        "the decision on a commit across shards");
   }
 
   /** Stops leading and applying, so that nothing waits for a decision while the engine closes. */

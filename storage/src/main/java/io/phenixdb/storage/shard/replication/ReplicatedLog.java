@@ -189,6 +189,11 @@ public final class ReplicatedLog implements CommitLog {
   }
 
   @Override
+  public boolean makesProgress() {
+    return leading && !distributed.isStalled();
+  }
+
+  @Override
   public boolean isLeading() {
     return leading;
   }

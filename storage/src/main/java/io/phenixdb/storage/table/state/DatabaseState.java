@@ -347,7 +347,7 @@ public final class DatabaseState {
   /** In a cluster, waits until a quorum has the ceilings of all sequence values taken so far. */
   public void awaitSharedCeilings() {
     if (log.isShared() && lastCeiling instanceof CompletableFuture<?> logged) {
-      QuorumWait.await(logged, "the sequences of shard 0");
+      QuorumWait.await(logged, log::makesProgress, "the sequences of shard 0");
     }
   }
 

@@ -8,12 +8,16 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.function.BooleanSupplier;
+import java.util.function.LongPredicate;
 import org.jspecify.annotations.Nullable;
 
-/** Bounded waits for work that needs a quorum of nodes. Stateless. */
+/** Waits for work that needs a quorum of nodes, which end when it makes no progress. Stateless. */
 public final class QuorumWait {
   /** How long a statement waits for a shard that is unavailable. */
   public static final long LIMIT_MILLIS = 10_000;
+
+  private static final long RECHECK_MILLIS = 1_000;
 
   private QuorumWait() {}
 
@@ -44,6 +48,37 @@ public final class QuorumWait {
       throw unavailable(what);
     }
     return join(future);
+  }
+
+  /**
+   * The value of a future; 55000 if it has none by the end of {@link #completes(CompletableFuture,
+   * BooleanSupplier)}.
+   */
+  public static <T extends @Nullable Object> T await(
+      CompletableFuture<T> future, BooleanSupplier progresses, String what) {
+    if (!completes(future, progresses)) {
+      throw unavailable(what);
+    }
+    return join(future);
+  }
+
+  /** Waits for a future up to the limit, and beyond it for as long as its work makes progress. */
+  public static boolean completes(CompletableFuture<?> future, BooleanSupplier progresses) {
+    return patiently(millis -> completes(future, millis), progresses);
+  }
+
+  /**
+   * Repeats a timed wait up to the limit, and beyond it for as long as the work makes progress.
+   *
+   * @param wait waits for at most some milliseconds, and returns whether the wait is over
+   * @return whether the wait is over
+   */
+  public static boolean patiently(LongPredicate wait, BooleanSupplier progresses) {
+    boolean over = wait.test(LIMIT_MILLIS);
+    while (!over && progresses.getAsBoolean()) {
+      over = wait.test(RECHECK_MILLIS);
+    }
+    return over;
   }
 
   /** The value of a future, or its own exception. */
