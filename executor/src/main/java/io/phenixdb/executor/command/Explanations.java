@@ -1,6 +1,7 @@
 package io.phenixdb.executor.command;
 
 import io.phenixdb.executor.operator.PlanRunner;
+import io.phenixdb.executor.operator.explain.PlanDetail;
 import io.phenixdb.executor.operator.explain.PlanDocuments;
 import io.phenixdb.executor.operator.explain.PlanText;
 import io.phenixdb.executor.operator.explain.PostgresPlan;
@@ -9,6 +10,7 @@ import io.phenixdb.executor.operator.explain.ShardRemarks;
 import io.phenixdb.executor.session.CommandContext;
 import io.phenixdb.executor.session.Outcome;
 import io.phenixdb.executor.setting.SettingDefinition;
+import io.phenixdb.executor.system.postgres.StatisticsAccess;
 import io.phenixdb.planner.plan.command.Command;
 import io.phenixdb.planner.plan.command.PlannedStatement;
 import io.phenixdb.planner.plan.command.PlannedStatement.ResultColumn;
@@ -56,12 +58,16 @@ final class Explanations {
     long start = System.nanoTime();
     long rows = profile == null ? 0 : execute(explain.statement(), parameters, profile, context);
     long nanos = System.nanoTime() - start;
-    PostgresPlan postgres = new PostgresPlan(profile, explain.verbose());
+    PlanDetail detail =
+        new StatisticsAccess(context.execution(parameters, null)).mayCount(plan)
+            ? PlanDetail.of(profile, explain.verbose())
+            : PlanDetail.withoutFigures(explain.verbose());
+    PostgresPlan postgres = new PostgresPlan(detail);
     List<String> lines =
         new ArrayList<>(
             switch (explain.form()) {
-              case TEXT -> lines(plan, profile, explain.verbose(), context);
-              case JSON -> List.of(PlanText.json(plan, profile, explain.verbose()));
+              case TEXT -> lines(plan, detail, context);
+              case JSON -> List.of(PlanText.json(plan, detail));
               case POSTGRES_JSON -> List.of(PlanDocuments.json(postgres.of(plan, nanos)));
               case POSTGRES_XML -> List.of(PlanDocuments.xml(postgres.of(plan, nanos)));
               case POSTGRES_YAML -> List.of(PlanDocuments.yaml(postgres.of(plan, nanos)));
@@ -74,17 +80,13 @@ final class Explanations {
             columns(explain), lines.stream().<List<@Nullable Object>>map(List::of).toList()));
   }
 
-  private static List<String> lines(
-      PhysicalPlan plan, @Nullable QueryProfile profile, boolean verbose, CommandContext context) {
+  private static List<String> lines(PhysicalPlan plan, PlanDetail detail, CommandContext context) {
     List<String> lines =
         new ArrayList<>(
             PlanText.lines(
-                plan,
-                profile,
-                verbose,
-                new ShardRemarks(context.transaction().catalog().sharding())));
+                plan, detail, new ShardRemarks(context.transaction().catalog().sharding())));
     if (context.session().option(SettingDefinition.APPLICATION_NAME).equals("postgres_fdw")) {
-      lines.set(0, lines.getFirst() + " " + estimates(plan));
+      lines.set(0, lines.getFirst() + " " + estimates(plan, detail.notes(plan).estimatedRows()));
     }
     return lines;
   }
@@ -103,8 +105,8 @@ final class Explanations {
   /**
    * The estimates in PostgreSQL's form, which postgres_fdw reads from the end of the first line.
    */
-  private static String estimates(PhysicalPlan plan) {
-    double rows = plan.notes().estimatedRows() >= 1 ? plan.notes().estimatedRows() : 1;
+  private static String estimates(PhysicalPlan plan, double estimatedRows) {
+    double rows = estimatedRows >= 1 ? estimatedRows : 1;
     return String.format(
         Locale.ROOT,
         "(cost=0.00..%.2f rows=%.0f width=%d)",

@@ -4,6 +4,7 @@ import io.phenixdb.executor.command.time.AggregateRefresh;
 import io.phenixdb.executor.command.time.BackgroundRefresh;
 import io.phenixdb.executor.operator.ExecutionContext;
 import io.phenixdb.executor.system.SystemRows.Reading;
+import io.phenixdb.executor.system.postgres.StatisticsAccess;
 import io.phenixdb.executor.value.codec.DateTimes;
 import io.phenixdb.storage.catalog.ContinuousAggregate;
 import io.phenixdb.storage.catalog.StaleTable;
@@ -56,7 +57,9 @@ final class AggregateRows {
             ? 0
             : Math.max(0, DateTimes.micros(execution.statementStart()) - since) / 1_000,
         refreshed == null ? null : shown(refreshed, TypeKind.TIMESTAMP_TZ, execution),
-        staleness.state()[StaleTable.REFRESH_ROWS],
+        new StatisticsAccess(execution).mayCount(view)
+            ? staleness.state()[StaleTable.REFRESH_ROWS]
+            : null,
         micros == null ? null : Double.valueOf(micros / 1_000.0),
         finalBefore == null ? null : shown(finalBefore, time, execution),
         error);

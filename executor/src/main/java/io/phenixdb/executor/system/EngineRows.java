@@ -14,6 +14,7 @@ import io.phenixdb.executor.session.SessionRegistry;
 import io.phenixdb.executor.session.SessionRegistry.SessionInfo;
 import io.phenixdb.executor.session.StatementActivity;
 import io.phenixdb.executor.system.SystemRows.Reading;
+import io.phenixdb.executor.system.postgres.StatisticsAccess;
 import io.phenixdb.executor.value.codec.DateTimes;
 import io.phenixdb.storage.catalog.Catalog;
 import io.phenixdb.storage.catalog.SystemVersioning;
@@ -35,6 +36,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.StreamSupport;
 
@@ -43,10 +45,13 @@ record EngineRows(
     StorageEngine engine, SessionRegistry sessions, MeterRegistry meters, TierMirrors mirrors) {
   private static final double GIB = 1L << 30;
 
+  /** The metrics that count the rows of all tables. */
+  private static final Pattern ROW_METERS = Pattern.compile("phenix\\.(rows|tier)\\.");
+
   void tiers(Reading reading, RowSink sink) {
     record Row(TierUsage usage, TableDefinition table) {}
     List<Row> rows = new ArrayList<>();
-    for (TableDefinition table : withHistories(reading.catalog())) {
+    for (TableDefinition table : withHistories(reading)) {
       for (TierUsage usage : reading.execution().transaction().read(table).tierUsage()) {
         rows.add(new Row(usage, table));
       }
@@ -69,10 +74,13 @@ record EngineRows(
     }
   }
 
-  /** All tables, each with its history table. */
-  private static List<TableDefinition> withHistories(Catalog catalog) {
+  /** The tables that the user may count, each with its history table. */
+  private static List<TableDefinition> withHistories(Reading reading) {
+    Catalog catalog = reading.catalog();
+    StatisticsAccess access = new StatisticsAccess(reading.execution());
     List<TableDefinition> tables = new ArrayList<>();
-    for (TableDefinition table : catalog.tables().values()) {
+    for (TableDefinition table :
+        catalog.tables().values().stream().filter(access::mayCount).toList()) {
       tables.add(table);
       SystemVersioning versioning = table.versioning();
       if (versioning != null) {
@@ -234,6 +242,9 @@ record EngineRows(
 
   void metrics(Reading reading, RowSink sink) {
     List<Meter> sorted = new ArrayList<>(meters.getMeters());
+    if (!new StatisticsAccess(reading.execution()).mayCountAll()) {
+      sorted.removeIf(meter -> ROW_METERS.matcher(meter.getId().getName()).lookingAt());
+    }
     sorted.sort(
         Comparator.comparing((Meter meter) -> meter.getId().getName())
             .thenComparing(meter -> tags(meter)));

@@ -1,6 +1,7 @@
 package io.phenixdb.executor.system;
 
 import io.phenixdb.executor.system.SystemRows.Reading;
+import io.phenixdb.executor.system.postgres.StatisticsAccess;
 import io.phenixdb.executor.system.postgres.TableIndex;
 import io.phenixdb.storage.catalog.ColumnDefinition;
 import io.phenixdb.storage.catalog.IndexDefinition;
@@ -59,7 +60,9 @@ final class IndexRows {
     TableDefinition table = index.table();
     boolean search = index.vector() != null || index.text() != null;
     @Nullable Long cardinality =
-        index.unique() && reading.catalog().table(table.id()) != null
+        index.unique()
+                && reading.catalog().table(table.id()) != null
+                && new StatisticsAccess(reading.execution()).mayCount(table)
             ? reading.execution().transaction().read(table).estimatedRows()
             : null;
     for (int i = 0; i < index.keys().size(); i++) {
@@ -92,6 +95,7 @@ final class IndexRows {
     for (TableDefinition table : reading.wanted(reading.catalog().tables())) {
       for (VectorIndexDefinition index : reading.catalog().vectorIndexesOf(table.id())) {
         DerivedIndexInfo info = engine.derivedIndex(index.id());
+        boolean counted = new StatisticsAccess(reading.execution()).mayCount(table);
         VectorIndexStatus status = Objects.requireNonNull(info.vectors());
         sink.add(
             table.name().schema(),
@@ -104,8 +108,8 @@ final class IndexRows {
             index.targetAccuracyPercent(),
             InformationSchemaRows.names(table, index.includedColumns()),
             options(index),
-            info.entries(),
-            info.memoryBytes(),
+            counted ? info.entries() : null,
+            counted ? info.memoryBytes() : null,
             info.state(),
             info.entries() == 0 ? 100.0 : 100.0 * status.inStructure() / info.entries(),
             Double.isNaN(status.measuredRecall()) ? null : 100 * status.measuredRecall(),

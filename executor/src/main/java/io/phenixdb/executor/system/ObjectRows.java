@@ -1,6 +1,7 @@
 package io.phenixdb.executor.system;
 
 import io.phenixdb.executor.system.SystemRows.Reading;
+import io.phenixdb.executor.system.postgres.StatisticsAccess;
 import io.phenixdb.planner.catalog.system.SystemTable;
 import io.phenixdb.planner.plan.command.PlannedStatement.ResultColumn;
 import io.phenixdb.storage.catalog.ColumnDefinition;
@@ -29,6 +30,7 @@ final class ObjectRows {
           table.comment(),
           table.id(),
           reading.catalog().table(table.id()) == null
+                  || !new StatisticsAccess(reading.execution()).mayCount(table)
               ? null
               : reading.execution().transaction().read(table).estimatedRows());
     }

@@ -11,17 +11,19 @@ import org.jspecify.annotations.Nullable;
 
 /** Writes a physical plan as JSON, two spaces an indent. */
 final class PlanJson {
+  private final PlanDetail detail;
   private final @Nullable QueryProfile profile;
   private final boolean verbose;
   private final StringBuilder out = new StringBuilder();
 
-  private PlanJson(@Nullable QueryProfile profile, boolean verbose) {
-    this.profile = profile;
-    this.verbose = verbose;
+  private PlanJson(PlanDetail detail) {
+    this.detail = detail;
+    this.profile = detail.profile();
+    this.verbose = detail.verbose();
   }
 
-  static String of(PhysicalPlan plan, @Nullable QueryProfile profile, boolean verbose) {
-    PlanJson json = new PlanJson(profile, verbose);
+  static String of(PhysicalPlan plan, PlanDetail detail) {
+    PlanJson json = new PlanJson(detail);
     json.append(plan, "");
     return json.out.toString();
   }
@@ -35,13 +37,15 @@ final class PlanJson {
     }
     text.details().forEach((key, value) -> field(inner, key.replace(' ', '_'), quote(value)));
     field(
-        inner, "estimated_rows", PlanText.count(plan.notes().estimatedRows()).replace("?", "null"));
+        inner,
+        "estimated_rows",
+        PlanText.count(detail.notes(plan).estimatedRows()).replace("?", "null"));
     if (verbose) {
-      field(inner, "cost", PlanText.count(plan.notes().cost()).replace("?", "null"));
+      field(inner, "cost", PlanText.count(detail.notes(plan).cost()).replace("?", "null"));
       field(inner, "output", strings(OperatorText.names(plan)));
     }
-    if (!plan.notes().remarks().isEmpty()) {
-      field(inner, "remarks", strings(plan.notes().remarks()));
+    if (!detail.notes(plan).remarks().isEmpty()) {
+      field(inner, "remarks", strings(detail.notes(plan).remarks()));
     }
     OperatorProfile measured = profile == null ? null : profile.find(plan);
     if (measured != null) {

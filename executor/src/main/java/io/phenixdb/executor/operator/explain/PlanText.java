@@ -23,38 +23,34 @@ import org.jspecify.annotations.Nullable;
  */
 public final class PlanText {
   private final RepeatedParts repeated;
+  private final PlanDetail detail;
   private final @Nullable QueryProfile profile;
   private final boolean verbose;
   private final List<String> lines = new ArrayList<>();
 
-  private PlanText(PhysicalPlan plan, @Nullable QueryProfile profile, boolean verbose) {
+  private PlanText(PhysicalPlan plan, PlanDetail detail) {
     this.repeated = RepeatedParts.of(plan);
-    this.profile = profile;
-    this.verbose = verbose;
+    this.detail = detail;
+    this.profile = detail.profile();
+    this.verbose = detail.verbose();
   }
 
-  /**
-   * The plan as lines.
-   *
-   * @param profile what a run measured, or null for a plan that was not run
-   * @param verbose whether to show cost and output columns too
-   */
+  /** The plan as lines, with all that is known of it. */
   public static List<String> lines(
       PhysicalPlan plan, @Nullable QueryProfile profile, boolean verbose) {
-    return lines(plan, profile, verbose, ShardRemarks.NONE);
+    return lines(plan, PlanDetail.of(profile, verbose), ShardRemarks.NONE);
   }
 
-  /** The same with the shards that each operator reads. */
-  public static List<String> lines(
-      PhysicalPlan plan, @Nullable QueryProfile profile, boolean verbose, ShardRemarks shards) {
-    PlanText text = new PlanText(plan, profile, verbose);
+  /** The plan as lines, with the shards that each operator reads. */
+  public static List<String> lines(PhysicalPlan plan, PlanDetail detail, ShardRemarks shards) {
+    PlanText text = new PlanText(plan, detail);
     text.append(ModifyPlan.shown(plan), 0, "", shards);
     return text.lines;
   }
 
-  /** The plan as one JSON document; the arguments are those of {@link #lines}. */
-  public static String json(PhysicalPlan plan, @Nullable QueryProfile profile, boolean verbose) {
-    return PlanJson.of(ModifyPlan.shown(plan), profile, verbose);
+  /** The plan as one JSON document. */
+  public static String json(PhysicalPlan plan, PlanDetail detail) {
+    return PlanJson.of(ModifyPlan.shown(plan), detail);
   }
 
   private void append(PhysicalPlan plan, int depth, String label, ShardRemarks shards) {
@@ -64,7 +60,7 @@ public final class PlanText {
     if (verbose) {
       lines.add(deeper + "output: " + String.join(", ", OperatorText.names(plan)));
     }
-    for (String remark : plan.notes().remarks()) {
+    for (String remark : detail.notes(plan).remarks()) {
       lines.add(deeper + "-- " + remark);
     }
     shards.of(plan).ifPresent(remark -> lines.add(deeper + "-- " + remark));
@@ -99,7 +95,7 @@ public final class PlanText {
   }
 
   private String figures(PhysicalPlan plan) {
-    PlanNotes notes = plan.notes();
+    PlanNotes notes = detail.notes(plan);
     StringBuilder out = new StringBuilder("(rows=").append(count(notes.estimatedRows()));
     if (verbose) {
       out.append(" cost=").append(count(notes.cost()));

@@ -24,10 +24,8 @@ import org.jspecify.annotations.Nullable;
  * A physical plan as maps and lists with the keys of PostgreSQL's EXPLAIN, which consoles draw.
  * Each operator has the type of the node that does the same work there, or is a custom scan. The
  * key {@code Operator} has its own name.
- *
- * @param profile what a run measured, or null for a plan that was not run
  */
-public record PostgresPlan(@Nullable QueryProfile profile, boolean verbose) {
+public record PostgresPlan(PlanDetail detail) {
   private static final String TYPE = "Node Type";
   private static final Map<String, String> KEYS =
       Map.of("on", "Hash Cond", "condition", "Join Filter", "key", "Index Cond");
@@ -36,7 +34,7 @@ public record PostgresPlan(@Nullable QueryProfile profile, boolean verbose) {
   public Map<String, Object> of(PhysicalPlan plan, long nanos) {
     Map<String, Object> query = new LinkedHashMap<>();
     query.put("Plan", node(ModifyPlan.shown(plan), null));
-    if (profile != null) {
+    if (detail.profile() != null) {
       query.put("Execution Time", millis(nanos));
     }
     return query;
@@ -51,7 +49,7 @@ public record PostgresPlan(@Nullable QueryProfile profile, boolean verbose) {
     }
     node.put("Parallel Aware", false);
     addFigures(plan, node);
-    if (verbose) {
+    if (detail.verbose()) {
       node.put("Output", OperatorText.names(plan));
     }
     node.put("Operator", (text.name() + " " + text.subject()).strip());
@@ -63,8 +61,8 @@ public record PostgresPlan(@Nullable QueryProfile profile, boolean verbose) {
             node.put(KEYS.getOrDefault(key, title(key)), value);
           }
         });
-    if (!plan.notes().remarks().isEmpty()) {
-      node.put("Remarks", plan.notes().remarks());
+    if (!detail.notes(plan).remarks().isEmpty()) {
+      node.put("Remarks", detail.notes(plan).remarks());
     }
     List<Object> children = children(plan);
     if (!children.isEmpty()) {
@@ -84,7 +82,7 @@ public record PostgresPlan(@Nullable QueryProfile profile, boolean verbose) {
                   : children.isEmpty() ? "Outer" : "Inner"));
     }
     SubqueryPlans.of(plan).forEach(subquery -> children.add(node(subquery, "InitPlan")));
-    PlanText.shownFallbacks(plan, profile, verbose)
+    PlanText.shownFallbacks(plan, detail.profile(), detail.verbose())
         .forEach(fallback -> children.add(node(fallback, "SubPlan")));
     return children;
   }
@@ -164,7 +162,7 @@ public record PostgresPlan(@Nullable QueryProfile profile, boolean verbose) {
   private void ofTable(Map<String, Object> node, String type, TableDefinition table) {
     node.put(TYPE, type);
     node.put("Relation Name", table.name().name());
-    if (verbose) {
+    if (detail.verbose()) {
       node.put(
           "Schema",
           table.name().schema().equals(Catalog.DEFAULT_SCHEMA) ? "public" : table.name().schema());
@@ -185,10 +183,10 @@ public record PostgresPlan(@Nullable QueryProfile profile, boolean verbose) {
   /** As in PostgreSQL, the measured rows and times are those of one run of the operator. */
   private void addFigures(PhysicalPlan plan, Map<String, Object> node) {
     node.put("Startup Cost", rounded(0, 2));
-    node.put("Total Cost", rounded(plan.notes().cost(), 2));
-    node.put("Plan Rows", rounded(plan.notes().estimatedRows(), 0));
+    node.put("Total Cost", rounded(detail.notes(plan).cost(), 2));
+    node.put("Plan Rows", rounded(detail.notes(plan).estimatedRows(), 0));
     node.put("Plan Width", plan.columns().size() * Long.BYTES);
-    if (profile != null) {
+    if (detail.profile() instanceof QueryProfile profile) {
       OperatorProfile measured = profile.find(plan);
       long loops = measured == null ? 0 : Math.max(1, measured.opens());
       node.put("Actual Total Time", millis(measured == null ? 0 : measured.nanos() / loops));

@@ -6,12 +6,9 @@ import io.phenixdb.executor.value.codec.ValueText;
 import io.phenixdb.planner.catalog.statistics.ColumnStatistics;
 import io.phenixdb.planner.catalog.statistics.TableStatistics;
 import io.phenixdb.planner.catalog.system.PostgresType;
-import io.phenixdb.planner.security.policy.RowConditions;
 import io.phenixdb.storage.catalog.Catalog;
 import io.phenixdb.storage.catalog.ColumnDefinition;
 import io.phenixdb.storage.catalog.TableDefinition;
-import io.phenixdb.storage.catalog.access.Privilege;
-import io.phenixdb.storage.catalog.access.SecuredObject;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -30,7 +27,7 @@ record ColumnStatisticsRows(
     for (TableDefinition table : rows.wanted().storedTables()) {
       context.checkCancelled();
       if (!table.isForeign()
-          && isReadable(table)
+          && new StatisticsAccess(context).mayReadAll(table)
           && sampled.table(table.id()) instanceof TableDefinition newest
           && newest.columns().equals(table.columns())) {
         for (ColumnDefinition column : table.visibleColumns()) {
@@ -40,20 +37,6 @@ record ColumnStatisticsRows(
         }
       }
     }
-  }
-
-  private boolean isReadable(TableDefinition table) {
-    Catalog catalog = context.transaction().catalog();
-    String user = context.sessions().rightsOf(context.user());
-    String schema = table.name().schema();
-    return !context.sessions().isNarrowed()
-        && (!schema.startsWith(Catalog.TEMPORARY_SCHEMA_PREFIX)
-            || schemas.searchPath().contains(schema))
-        && catalog.access().has(user, Privilege.USAGE, SecuredObject.schema(schema))
-        && catalog
-            .access()
-            .has(user, Privilege.SELECT, SecuredObject.of(SecuredObject.Kind.TABLE, table.id()))
-        && !RowConditions.bind(user, table, catalog);
   }
 
   private void add(

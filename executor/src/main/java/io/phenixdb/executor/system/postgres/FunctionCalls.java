@@ -211,10 +211,10 @@ final class FunctionCalls implements CatalogCalls {
         @Nullable Object[] all = privileges.withRole(arguments, 3);
         yield privileges.onRole(all[0], present(all[1]), (String) present(all[2]));
       }
-      case PG_RELATION_SIZE, PG_TABLE_SIZE -> ofRelation(first, sizes::bytes);
-      case PG_INDEXES_SIZE -> ofRelation(first, sizes::indexBytes);
+      case PG_RELATION_SIZE, PG_TABLE_SIZE -> size(first, sizes::bytes);
+      case PG_INDEXES_SIZE -> size(first, sizes::indexBytes);
       case PG_TOTAL_RELATION_SIZE ->
-          ofRelation(first, relation -> sizes.bytes(relation) + sizes.indexBytes(relation));
+          size(first, relation -> sizes.bytes(relation) + sizes.indexBytes(relation));
       case PG_DATABASE_SIZE -> sizes.ofDatabase(present(first));
       case PG_TABLESPACE_SIZE -> sizes.all();
       case CURRENT_SCHEMAS -> schemas((Boolean) present(first));
@@ -305,6 +305,11 @@ final class FunctionCalls implements CatalogCalls {
   private @Nullable Object ofRelation(
       @Nullable Object name, Function<Relation, @Nullable Object> property) {
     return names.relation(present(name)) instanceof Relation found ? property.apply(found) : null;
+  }
+
+  /** NULL for a relation whose size the user may not know. */
+  private @Nullable Object size(@Nullable Object name, Function<Relation, Long> bytes) {
+    return ofRelation(name, relation -> sizes.isShown(relation) ? bytes.apply(relation) : null);
   }
 
   private RelationCalls relation(@Nullable Object name) {

@@ -32,6 +32,21 @@ record Sizes(
     ExecutionContext context) {
   private static final int PAGE_BYTES = 8192;
 
+  /** Whether the user may see the figures of a relation. */
+  boolean isShown(Relation relation) {
+    return !(tableOf(relation) instanceof TableDefinition table) || isShown(table);
+  }
+
+  boolean isShown(TableDefinition table) {
+    return new StatisticsAccess(context).mayCount(table);
+  }
+
+  private @Nullable TableDefinition tableOf(Relation relation) {
+    return objects.index(relation.oid()) instanceof TableIndex index
+        ? index.table()
+        : relation.table();
+  }
+
   /** A figure of a stored table, or the share of a partition in it. */
   long share(TableDefinition table, ToLongFunction<TableDefinition> figure) {
     if (objects.partition(table.id()) instanceof PartitionTable partition) {
@@ -46,25 +61,24 @@ record Sizes(
     return share(table, stored -> context.transaction().read(stored).estimatedRows());
   }
 
-  /** {@code reltuples}; -1 where it is not known. */
+  /** {@code reltuples}; -1 where it is not known or not shown. */
   long tuples(Relation relation) {
     if (relation.kind() == Relation.SEQUENCE) {
       return 1;
     }
-    TableDefinition table =
-        objects.index(relation.oid()) instanceof TableIndex index
-            ? index.table()
-            : relation.table();
+    TableDefinition table = tableOf(relation);
     return relation.kind() == Relation.PARTITIONED_INDEX
         ? 0
-        : table == null || table.isForeign() ? -1 : rowCount(table);
+        : table == null || table.isForeign() || !isShown(table) ? -1 : rowCount(table);
   }
 
   /** {@code relpages}. Clients divide by it, so a relation with rows has a page. */
   long pages(Relation relation) {
     return relation.kind() == Relation.PARTITIONED_TABLE
         ? -1
-        : Math.max(Math.ceilDiv(bytes(relation), PAGE_BYTES), tuples(relation) > 0 ? 1 : 0);
+        : !isShown(relation)
+            ? 0
+            : Math.max(Math.ceilDiv(bytes(relation), PAGE_BYTES), tuples(relation) > 0 ? 1 : 0);
   }
 
   /** Bytes of a table's rows at rest, or of an index; 0 for other relations. */

@@ -14,7 +14,6 @@ import io.phenixdb.storage.engine.report.SegmentInfo;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -31,8 +30,12 @@ record StatisticsRows(
     ExecutionContext context) {
   /** A row for each database. The counters of a closed one are 0. */
   void database(CatalogRows rows) {
+    boolean counts = new StatisticsAccess(context).mayCountAll();
     Map<String, SessionRegistry> open = sessions.ofDatabases();
-    Set<String> columns = sessions.statistics().keySet();
+    List<String> columns =
+        sessions.statistics().keySet().stream()
+            .filter(column -> counts || !column.startsWith("tup_"))
+            .toList();
     for (String name : context.sessions().databases()) {
       Map<String, Long> values =
           open.get(name) instanceof SessionRegistry registry ? registry.statistics() : Map.of();
@@ -265,7 +268,14 @@ record StatisticsRows(
             .toArray());
   }
 
+  /** The figures of a table that the user may not count are NULL. Its indexes keep their names. */
   private void addTable(CatalogRows rows, SchemaMember table, @Nullable Object... figures) {
+    boolean shown = !(table instanceof TableDefinition counted) || sizes.isShown(counted);
+    for (int i = 0; i < figures.length && !shown; i += 2) {
+      if (!String.valueOf(figures[i]).startsWith("indexrel")) {
+        figures[i + 1] = null;
+      }
+    }
     rows.add(
         Stream.concat(
                 Stream.of(

@@ -288,6 +288,6 @@ class PlanTextTest {
           }]
         }\
         """,
-        PlanText.json(plan, null, false));
+        PlanText.json(plan, PlanDetail.of(null, false)));
   }
 }
