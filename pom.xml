@@ -43,6 +43,7 @@
     <maven.compiler.testRelease>25</maven.compiler.testRelease>
 
     <!-- The last release of Arrow Java on protobuf 3, which Avatica needs. -->
+    <ace.version>1.44.0</ace.version>
     <arrow.version>18.2.0</arrow.version>
     <netty.version>4.1.141.Final</netty.version>
     <archunit.version>1.5.0</archunit.version>

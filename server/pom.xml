@@ -46,6 +46,23 @@
       <plugin>
         <groupId>org.apache.maven.plugins</groupId><artifactId>maven-dependency-plugin</artifactId>
         <executions>
+          <!-- The web console's editor: 0.7 MB of a jar of 13 MB, which is therefore no dependency. -->
+          <execution>
+            <id>editor</id>
+            <phase>generate-resources</phase>
+            <goals><goal>unpack</goal></goals>
+            <configuration>
+              <artifactItems>
+                <artifactItem>
+                  <groupId>org.webjars.npm</groupId><artifactId>ace-builds</artifactId><version>${ace.version}</version>
+                  <includes>**/src-min-noconflict/ace.js,**/src-min-noconflict/mode-pgsql.js,**/src-min-noconflict/ext-language_tools.js,**/src-min-noconflict/ext-searchbox.js,**/css/ace.css,**/css/main-*,**/LICENSE</includes>
+                  <fileMappers><org.codehaus.plexus.components.io.filemappers.FlattenFileMapper/></fileMappers>
+                </artifactItem>
+              </artifactItems>
+              <outputDirectory>${project.build.outputDirectory}/io/phenixdb/server/web/ace</outputDirectory>
+              <overWriteReleases>true</overWriteReleases>
+            </configuration>
+          </execution>
           <execution>
             <id>class-path</id>
             <phase>package</phase>

@@ -1,6 +1,7 @@
 package io.phenixdb.executor.command;
 
 import io.phenixdb.executor.operator.PlanRunner;
+import io.phenixdb.executor.operator.StatisticsAccess;
 import io.phenixdb.executor.operator.explain.PlanDetail;
 import io.phenixdb.executor.operator.explain.PlanDocuments;
 import io.phenixdb.executor.operator.explain.PlanText;
@@ -10,7 +11,6 @@ import io.phenixdb.executor.operator.explain.ShardRemarks;
 import io.phenixdb.executor.session.CommandContext;
 import io.phenixdb.executor.session.Outcome;
 import io.phenixdb.executor.setting.SettingDefinition;
-import io.phenixdb.executor.system.postgres.StatisticsAccess;
 import io.phenixdb.planner.plan.command.Command;
 import io.phenixdb.planner.plan.command.PlannedStatement;
 import io.phenixdb.planner.plan.command.PlannedStatement.ResultColumn;

@@ -14,6 +14,7 @@ import io.phenixdb.executor.session.Identity;
 import io.phenixdb.executor.session.Preparation;
 import io.phenixdb.executor.session.PreparedStatement;
 import io.phenixdb.executor.session.StatementActivity;
+import io.phenixdb.executor.session.Workspace;
 import io.phenixdb.executor.session.transaction.TransactionMachine;
 import io.phenixdb.executor.session.transaction.TransactionalSession;
 import io.phenixdb.executor.setting.SettingDefinition;
@@ -194,6 +195,15 @@ public final class EmbeddedSession implements TransactionalSession {
   @Override
   public TransactionMachine transaction() {
     return machine;
+  }
+
+  @Override
+  public Workspace workspace() {
+    return ownWorkspace();
+  }
+
+  SessionWorkspace ownWorkspace() {
+    return new SessionWorkspace(services, resources.limits(), environment);
   }
 
   private RoutineRunner newRoutines(RunningStatement statement) {

@@ -4,12 +4,10 @@ import io.phenixdb.executor.operator.Cancellation;
 import io.phenixdb.executor.operator.ExecutionContext;
 import io.phenixdb.executor.operator.StatementResources;
 import io.phenixdb.executor.session.Identity;
-import io.phenixdb.executor.session.StatementActivity;
 import io.phenixdb.storage.catalog.access.AccessControl;
 import io.phenixdb.storage.column.batch.Batch;
 import io.phenixdb.storage.engine.RowRules;
 import io.phenixdb.storage.engine.Transaction;
-import java.time.Instant;
 
 /**
  * The rules of tables for referential actions that retention sets off, outside of any statement.
@@ -25,24 +23,12 @@ public final class RetentionRowRules implements RowRules {
 
   @Override
   public Batch apply(Transaction transaction, Change change, Batch rows) {
-    Instant now = services.clock().instant();
-    StatementActivity activity =
-        new StatementActivity("", now.toEpochMilli(), Cancellation.after(0));
+    Cancellation cancellation = Cancellation.withoutDeadline();
     try (EmbeddedSession session =
             new EmbeddedSession(services, Identity.of(AccessControl.NO_USER), () -> {});
-        StatementResources resources =
-            session.resources().limits().newResources(activity.cancellation())) {
+        StatementResources resources = session.resources().limits().newResources(cancellation)) {
       ExecutionContext context =
-          new ExecutionContext(
-              transaction,
-              new Object[0],
-              now,
-              session.environment().view(),
-              services.systemTables(),
-              activity.cancellation(),
-              activity,
-              resources,
-              null);
+          session.ownWorkspace().context(transaction, resources, cancellation);
       return services.referentialUpdates().within(context).apply(transaction, change, rows);
     }
   }

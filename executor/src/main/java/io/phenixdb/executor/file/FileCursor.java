@@ -7,4 +7,7 @@ public interface FileCursor extends BatchCursor {
 
   /** The file that the last batch comes from. */
   SourceFile file();
+
+  /** The one-based line of a row of the last batch; 0 if the format has no lines. */
+  long line(int row);
 }

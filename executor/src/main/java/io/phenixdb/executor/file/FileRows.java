@@ -19,6 +19,11 @@ public interface FileRows extends AutoCloseable {
    */
   void append(int field, ColumnBuilder column);
 
+  /** The one-based line of the row; 0 if the format has no lines. */
+  default long line() {
+    return 0;
+  }
+
   @Override
   void close();
 }

@@ -45,6 +45,7 @@ public record RowTable(
   private final class Cursor implements FileCursor {
     private final int[] fields;
     private final ZoneId zone;
+    private final long[] lines = new long[Batch.TARGET_ROWS];
     private int part;
     private @Nullable FileRows open;
 
@@ -56,6 +57,11 @@ public record RowTable(
     @Override
     public SourceFile file() {
       return files.get(part);
+    }
+
+    @Override
+    public long line(int row) {
+      return lines[row];
     }
 
     @Override
@@ -82,6 +88,7 @@ public record RowTable(
       for (long bytes = 0;
           count < Batch.TARGET_ROWS && bytes < Batch.TARGET_BYTES && current.next();
           count++) {
+        lines[count] = current.line();
         bytes = 0;
         for (int i = 0; i < fields.length; i++) {
           current.append(fields[i], builders[i]);

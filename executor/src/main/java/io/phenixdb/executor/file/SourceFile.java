@@ -1,6 +1,7 @@
 package io.phenixdb.executor.file;
 
 import com.github.luben.zstd.ZstdInputStream;
+import io.phenixdb.executor.operator.spill.SpillBytes;
 import io.phenixdb.planner.catalog.file.FileOption;
 import io.phenixdb.planner.catalog.file.FileOptions;
 import io.phenixdb.storage.error.DatabaseException;
@@ -14,6 +15,7 @@ import java.io.PushbackInputStream;
 import java.nio.channels.Channels;
 import java.nio.channels.ClosedByInterruptException;
 import java.nio.channels.FileChannel;
+import java.nio.channels.SeekableByteChannel;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
@@ -22,15 +24,26 @@ import java.nio.file.attribute.BasicFileAttributes;
 import java.util.List;
 import java.util.Locale;
 import java.util.zip.GZIPInputStream;
+import org.jspecify.annotations.Nullable;
 
-/** A file of the machine on which the database runs, perhaps compressed. Immutable. */
-public record SourceFile(Path path) {
+/**
+ * A file that is read, perhaps compressed. Immutable.
+ *
+ * @param path on the machine on which the database runs; of an upload, only its name
+ * @param upload the content of a file that a client has sent, or null
+ */
+public record SourceFile(Path path, @Nullable SpillBytes upload) {
   private static final int BUFFER_BYTES = 1 << 16;
   private static final int GZIP_MAGIC = 0x1F8B;
   private static final int ZSTANDARD_MAGIC = 0x28B5;
 
   /** How much larger text is than its compressed form, as a rule. */
   private static final int COMPRESSION = 4;
+
+  /** A file of the machine on which the database runs. */
+  public SourceFile(Path path) {
+    this(path, null);
+  }
 
   /** What EXPLAIN shows of files. */
   public static String describe(String format, List<SourceFile> files) {
@@ -47,6 +60,9 @@ public record SourceFile(Path path) {
 
   /** Its size on disk; 0 for a pipe. */
   public long sizeBytes() {
+    if (upload != null) {
+      return upload.sizeBytes();
+    }
     try {
       return Files.isRegularFile(path) ? Files.size(path) : 0;
     } catch (IOException e) {
@@ -76,7 +92,10 @@ public record SourceFile(Path path) {
   }
 
   /** Opens the file as it is; 58P01 when there is none. */
-  public FileChannel channel() {
+  public SeekableByteChannel channel() {
+    if (upload != null) {
+      return upload.channel();
+    }
     attributes();
     try {
       return FileChannel.open(path, StandardOpenOption.READ);
@@ -100,7 +119,7 @@ public record SourceFile(Path path) {
   }
 
   /** The content behind a channel, which is closed with it. */
-  public InputStream content(FileChannel channel, FileOptions options) {
+  public InputStream content(SeekableByteChannel channel, FileOptions options) {
     try {
       return decompressed(Channels.newInputStream(channel), options);
     } catch (IOException e) {

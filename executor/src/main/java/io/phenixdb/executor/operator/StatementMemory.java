@@ -127,6 +127,11 @@ public final class StatementMemory implements AutoCloseable {
     return budget.guaranteedBytes();
   }
 
+  /** What the statement may hold without being admitted. */
+  public long smallBytes() {
+    return budget.smallBytes();
+  }
+
   /** Bytes reserved now. */
   public long reservedBytes() {
     return reserved.get();

@@ -1,7 +1,7 @@
 package io.phenixdb.executor.system;
 
+import io.phenixdb.executor.operator.StatisticsAccess;
 import io.phenixdb.executor.system.SystemRows.Reading;
-import io.phenixdb.executor.system.postgres.StatisticsAccess;
 import io.phenixdb.executor.system.postgres.TableIndex;
 import io.phenixdb.storage.catalog.ColumnDefinition;
 import io.phenixdb.storage.catalog.IndexDefinition;

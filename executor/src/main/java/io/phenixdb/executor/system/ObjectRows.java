@@ -1,7 +1,7 @@
 package io.phenixdb.executor.system;
 
+import io.phenixdb.executor.operator.StatisticsAccess;
 import io.phenixdb.executor.system.SystemRows.Reading;
-import io.phenixdb.executor.system.postgres.StatisticsAccess;
 import io.phenixdb.planner.catalog.system.SystemTable;
 import io.phenixdb.planner.plan.command.PlannedStatement.ResultColumn;
 import io.phenixdb.storage.catalog.ColumnDefinition;

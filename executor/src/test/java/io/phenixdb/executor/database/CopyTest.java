@@ -348,9 +348,7 @@ class CopyTest {
   @Test
   void anOptionIsAppliedOrRefused() throws IOException {
     String source = file("a.csv", "1.250\n");
-    for (String option :
-        List.of(
-            "ALL_VARCHAR", "NAMES (a)", "SAMPLE_SIZE 5", "ESCAPE_FORMULAS", "FORCE_NULL (nme)")) {
+    for (String option : List.of("ALL_VARCHAR", "NAMES (a)", "SAMPLE_SIZE 5", "FORCE_NULL (nme)")) {
       assertState(
           SqlState.INVALID_ARGUMENT,
           () -> run(session, "COPY thing (id) FROM '" + source + "' (" + option + ")"));

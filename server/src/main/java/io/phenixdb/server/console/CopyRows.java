@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
  * Finds the end of the rows of a COPY FROM STDIN in a script, and collects them in parts. Confined
  * to a thread.
  */
-final class CopyRows {
+public final class CopyRows {
   /** A character has at most three bytes. */
   private static final int PART_CHARACTERS = CopyPart.BYTES / 3;
 
@@ -29,7 +29,7 @@ final class CopyRows {
   }
 
   /** For a statement whose rows follow it; null for any other. */
-  static @Nullable CopyRows of(String statement, int line) {
+  public static @Nullable CopyRows of(String statement, int line) {
     TokenCursor cursor = new TokenCursor(statement);
     return cursor.take("COPY") && cursor.skipPast("FROM", "STDIN")
         ? new CopyRows(statement, cursor, line)
@@ -38,11 +38,9 @@ final class CopyRows {
 
   /** Adds a line; returns a part when there is enough for one, or the rows have ended. */
   ScriptReader.@Nullable Statement add(String text) {
-    boolean ended = text.strip().equals("\\.") && !inQuotes;
+    boolean ended = endsRows(text);
     if (!ended) {
       rows.append(text).append('\n');
-      boolean odd = (csv ? quotes(text) : backslashes(text)) % 2 == 1;
-      inQuotes = csv ? inQuotes ^ odd : odd;
     }
     if (!ended && rows.length() < PART_CHARACTERS) {
       return null;
@@ -52,6 +50,29 @@ final class CopyRows {
         new ScriptReader.Statement(statement, line, kind, rows.toString());
     rows.setLength(0);
     return part;
+  }
+
+  /**
+   * The offset behind the line that ends the rows in a whole script, or else the script's length.
+   *
+   * @param from the offset behind the statement's semicolon
+   */
+  public int endIn(String script, int from) {
+    for (int start = script.indexOf('\n', from) + 1, end; start > 0; start = end + 1) {
+      end = script.indexOf('\n', start);
+      if (end >= 0 && endsRows(script.substring(start, end))) {
+        return end;
+      }
+    }
+    return script.length();
+  }
+
+  /** Takes the next line, and returns whether it is the end marker. */
+  private boolean endsRows(String text) {
+    boolean ended = text.strip().equals("\\.") && !inQuotes;
+    boolean odd = (csv ? quotes(text) : backslashes(text)) % 2 == 1;
+    inQuotes = csv ? inQuotes ^ odd : odd;
+    return ended;
   }
 
   private static long quotes(String text) {

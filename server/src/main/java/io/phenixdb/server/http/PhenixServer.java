@@ -137,12 +137,14 @@ public final class PhenixServer implements AutoCloseable {
     this.admission =
         new AdmissionHandler(() -> settings.options().limits(), rates, threads.slots());
     FrameService frames = new FrameService(meta);
+    ConsoleApi console =
+        new ConsoleApi(
+            database, meta, () -> settings.options().silence(), PhenixServer::watchBrowser);
     CallerHandler caller = new CallerHandler();
     caller.setHandler(
         new HandlerList(
             new FrameHandler(frames),
-            new ConsoleApi(
-                database, meta, () -> settings.options().silence(), PhenixServer::watchBrowser),
+            console,
             new SqlEndpoint(login, timeoutMillis),
             graphQl,
             new AvaticaEndpoint(new LocalService(meta))));
@@ -204,6 +206,8 @@ public final class PhenixServer implements AutoCloseable {
         lasting(flight::check), PRESENCE_MILLIS, PRESENCE_MILLIS, TimeUnit.MILLISECONDS);
     expiry.scheduleWithFixedDelay(
         lasting(clients::check), PRESENCE_MILLIS, PRESENCE_MILLIS, TimeUnit.MILLISECONDS);
+    expiry.scheduleWithFixedDelay(
+        lasting(console::check), PRESENCE_MILLIS, PRESENCE_MILLIS, TimeUnit.MILLISECONDS);
     ServerTls.Files files = tls == null ? null : tls.files();
     certificates = files == null || context == null ? null : new CertificateWatch(files, context);
     expiry.scheduleWithFixedDelay(

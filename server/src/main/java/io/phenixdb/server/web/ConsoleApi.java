@@ -1,41 +1,53 @@
 package io.phenixdb.server.web;
 
-import com.fasterxml.jackson.core.JsonGenerator;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.MissingNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.phenixdb.executor.connection.avatica.PhenixMeta;
 import io.phenixdb.executor.session.Database;
 import io.phenixdb.jdbc.error.ErrorPosition;
-import io.phenixdb.jdbc.error.SqlErrors;
 import io.phenixdb.server.limit.BoundedJson;
-import io.phenixdb.storage.catalog.access.AccessControl;
 import io.phenixdb.storage.error.DatabaseException;
-import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.sql.SQLException;
 import java.time.Duration;
+import java.util.Objects;
+import java.util.UUID;
 import java.util.function.Supplier;
 import javax.servlet.http.HttpServletRequest;
 import javax.servlet.http.HttpServletResponse;
 import org.eclipse.jetty.server.Request;
 import org.eclipse.jetty.server.handler.AbstractHandler;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Answers the calls of the console's page: {@code POST /console/api/NAME} with a JSON object, and a
- * JSON object back. An error of a statement is an answer like others, with the field {@code error};
- * 401 means that a login is needed. Thread-safe.
+ * JSON object back. Only {@code upload} takes bytes, and only {@code export} gives a file. An error
+ * is an answer like others, with the field {@code error}; 401 means that a login is needed.
+ * Thread-safe.
  */
 public final class ConsoleApi extends AbstractHandler {
   private static final String PATH = ConsoleFiles.PATH + "api/";
   private static final String JSON = "application/json";
+  private static final String BYTES = "application/octet-stream";
 
   private final Database database;
-  private final Supplier<AccessControl> access;
   private final ConsoleLogins logins;
   private final BrowserWatch watch;
   private final ObjectMapper mapper = BoundedJson.mapper();
+
+  /** Differs after a restart, which a page can then name as the cause of its lost session. */
+  private final String instance = UUID.randomUUID().toString();
+
+  /** A request with its message. */
+  private record Call(
+      String name, JsonNode message, HttpServletRequest request, HttpServletResponse response) {
+    String text(String field) {
+      return message.path(field).asText();
+    }
+  }
 
   /**
    * The calls of a server.
@@ -44,11 +56,14 @@ public final class ConsoleApi extends AbstractHandler {
    */
   public ConsoleApi(
       Database database, PhenixMeta meta, Supplier<Duration> idle, BrowserWatch watch) {
-
     this.watch = watch;
     this.database = database;
-    this.access = () -> database.engine().catalog().access();
     this.logins = new ConsoleLogins(meta, database, idle);
+  }
+
+  /** Ends the logins that no longer hold, with their transactions. Called regularly. */
+  public void check() {
+    logins.check();
   }
 
   @Override
@@ -59,162 +74,160 @@ public final class ConsoleApi extends AbstractHandler {
       return;
     }
     base.setHandled(true);
-    String contentType = request.getContentType();
-    if (contentType == null || !contentType.startsWith(JSON)) {
-      // Forms of other sites can send text, but no JSON.
-      response.sendError(HttpServletResponse.SC_UNSUPPORTED_MEDIA_TYPE, "send " + JSON);
+    String name = target.substring(PATH.length());
+    String expected = name.equals("upload") ? BYTES : JSON;
+    if (!String.valueOf(request.getContentType()).startsWith(expected)) {
+      // Forms of other sites can send neither type.
+      response.sendError(HttpServletResponse.SC_UNSUPPORTED_MEDIA_TYPE, "send " + expected);
       return;
     }
-    JsonNode message;
-    try {
-      message = mapper.readTree(request.getInputStream());
-    } catch (JsonProcessingException e) {
-      message = MissingNode.getInstance();
-    }
+    JsonNode message = message(request, expected);
     if (!message.isObject()) {
       response.sendError(HttpServletResponse.SC_BAD_REQUEST, "the request is no JSON object");
       return;
     }
-    byte[] answer = answer(target.substring(PATH.length()), message, request, response);
-    response.setContentType(JSON);
     response.setHeader("Cache-Control", "no-store");
-    response.setContentLength(answer.length);
-    response.getOutputStream().write(answer);
+    if (answer(new Call(name, message, request, response)) instanceof ObjectNode answer) {
+      byte[] bytes = mapper.writeValueAsBytes(answer.put("server", instance));
+      response.setContentType(JSON);
+      response.setContentLength(bytes.length);
+      response.getOutputStream().write(bytes);
+    }
   }
 
-  /** The answer as a whole: an error in the middle of the rows replaces them. */
-  private byte[] answer(
-      String call, JsonNode message, HttpServletRequest request, HttpServletResponse response)
-      throws IOException {
-    ByteArrayOutputStream bytes = new ByteArrayOutputStream();
-    try (JsonGenerator out = mapper.createGenerator(bytes)) {
-      out.writeStartObject();
-      if (!answer(call, message, request, response, out)) {
-        response.setStatus(HttpServletResponse.SC_NOT_FOUND);
-      }
-      out.writeEndObject();
+  private JsonNode message(HttpServletRequest request, String contentType) throws IOException {
+    try {
+      return contentType.equals(JSON)
+          ? mapper.readTree(request.getInputStream())
+          : mapper.readTree(Objects.toString(request.getParameter("message"), ""));
+    } catch (JsonProcessingException e) {
+      return MissingNode.getInstance();
+    }
+  }
+
+  /** The answer, or null if the response has been sent. */
+  private @Nullable ObjectNode answer(Call call) throws IOException {
+    try {
+      return switch (call.name()) {
+        case "state" -> state(logins.resume(call.request(), call.response()));
+        case "login" -> logIn(call);
+        case "logout" -> {
+          logins.leave(call.request(), call.response());
+          yield Answers.empty();
+        }
+        default ->
+            logins.find(call.request()) instanceof ConsoleLogin login
+                ? inLogin(login, call)
+                : loginNeeded(logins.whyEnded(call.request()), call);
+      };
     } catch (SQLException e) {
-      return error(e, response);
+      return Answers.error(e);
     } catch (DatabaseException e) {
-      return error(
-          SqlErrors.of(
-              e.code(),
-              ErrorPosition.decorate(
-                  String.valueOf(e.getMessage()), e.line(), e.column(), e.hint()),
-              e),
-          response);
-    }
-    return bytes.toByteArray();
-  }
-
-  private boolean answer(
-      String call,
-      JsonNode message,
-      HttpServletRequest request,
-      HttpServletResponse response,
-      JsonGenerator out)
-      throws SQLException, IOException {
-    switch (call) {
-      case "state" -> {
-        ConsoleLogin login = logins.find(request);
-        if (login == null && logins.isOpen()) {
-          login = logins.enter("", "", request, response);
-        }
-        writeState(login, out);
-        return true;
-      }
-      case "login" -> {
-        String password = message.path("password").asText();
-        writeState(logins.enter(message.path("user").asText(), password, request, response), out);
-        return true;
-      }
-      case "logout" -> {
-        logins.leave(request, response);
-        return true;
-      }
-      default -> {
-        ConsoleLogin login = logins.find(request);
-        if (login == null) {
-          throw SqlErrors.of("28000", "log in first");
-        }
-        return inLogin(login, call, message, out);
-      }
+      return error(e);
     }
   }
 
-  private void writeState(@org.jspecify.annotations.Nullable ConsoleLogin login, JsonGenerator out)
-      throws IOException {
-    out.writeBooleanField("loggedIn", login != null);
-    out.writeBooleanField("open", logins.isOpen());
+  private static ObjectNode error(DatabaseException e) {
+    return Answers.error(
+        e.code(), ErrorPosition.decorate(String.valueOf(e.getMessage()), 0, 0, e.hint()));
+  }
+
+  private static ObjectNode loginNeeded(String reason, Call call) {
+    call.response().setStatus(HttpServletResponse.SC_UNAUTHORIZED);
+    return Answers.error("28000", reason);
+  }
+
+  private ObjectNode logIn(Call call) {
+    try {
+      return state(
+          logins.enter(
+              new ConsoleLogins.Credentials(
+                  call.text("user"), call.text("password"), call.text("database")),
+              call.request(),
+              call.response()));
+    } catch (DatabaseException refused) {
+      call.response().setStatus(HttpServletResponse.SC_UNAUTHORIZED);
+      return error(refused);
+    }
+  }
+
+  private ObjectNode state(@Nullable ConsoleLogin login) {
+    ObjectNode out = Answers.empty().put("loggedIn", login != null).put("open", logins.isOpen());
     if (login != null) {
-      out.writeStringField("user", login.user());
-      out.writeBooleanField("superuser", isSuperuser(login));
+      boolean superuser =
+          login.home().engine().catalog().access().isSuperuser(login.user())
+              && !login.identity().limits().isNarrowed();
+      out.put("user", login.user()).put("superuser", superuser).put("main", database.name());
     }
+    return out;
   }
 
-  private boolean inLogin(ConsoleLogin login, String call, JsonNode message, JsonGenerator out)
+  private @Nullable ObjectNode inLogin(ConsoleLogin login, Call call)
       throws SQLException, IOException {
-    String connection = message.path("connection").asText();
-    int statement = message.path("statement").asInt();
-    switch (call) {
-      case "connect" -> out.writeStringField("connection", login.connect());
-      case "disconnect" -> login.disconnect(connection);
-      case "run", "fetch" -> {
-        ConsoleConnection used = login.connection(connection);
-        int rows = message.path("maxRows").asInt();
-        try (BrowserWatch.Watching watching = watch.begin(connection)) {
-          assert watching != null;
-          if (call.equals("run")) {
-            used.run(statement, message.path("sql").asText(), rows, out);
-          } else {
-            used.fetch(statement, rows, out);
-          }
-        }
-      }
-      case "close" -> login.connection(connection).closeStatement(statement);
-      case "progress" -> login.connection(connection).writeProgress(statement, out);
-      case "cancel" -> login.connection(connection).cancel(statement);
-      case "cancel-session" -> cancelSession(login, message.path("session").asLong());
-      default -> {
-        return false;
-      }
+    if (call.message().has("user") && !call.text("user").equals(login.user())) {
+      return loginNeeded("Another user has logged in with this browser.", call);
     }
-    return true;
+    return switch (call.name()) {
+      case "connect" ->
+          logins.mayConnect(login)
+              ? Answers.empty()
+                  .put("connection", login.connect(database.sibling(call.text("database"))))
+              : loginNeeded("The database now has users.", call);
+      case "disconnect" -> {
+        login.disconnect(call.text("connection"));
+        yield Answers.empty();
+      }
+      case "split" ->
+          Answers.empty().set("statements", mapper.valueToTree(Scripts.split(call.text("sql"))));
+      default ->
+          login.connection(call.text("connection")) instanceof ConsoleConnection connection
+              ? onConnection(connection, call)
+              : Answers.error("08003", "the connection is not open").put("transaction", "ended");
+    };
   }
 
-  private boolean isSuperuser(ConsoleLogin login) {
-    return access.get().isSuperuser(login.user()) && !login.identity().limits().isNarrowed();
+  private @Nullable ObjectNode onConnection(ConsoleConnection connection, Call call)
+      throws IOException {
+    ObjectNode out;
+    try (BrowserWatch.Watching _ =
+        ConnectionCalls.WATCHED.contains(call.name())
+            ? watch.begin(call.text("connection"))
+            : null) {
+      out = dispatch(connection, call);
+    } catch (SQLException e) {
+      out = Answers.error(e);
+    } catch (DatabaseException e) {
+      out = error(e);
+    }
+    if (out != null && call.response().isCommitted()) {
+      // The status has gone out, so only a broken response can tell that rows are missing.
+      throw new IOException("the export has ended early: " + out);
+    }
+    if (out != null) {
+      call.response().resetBuffer();
+      call.response().setHeader("Content-Disposition", null);
+      connection.writeState(out);
+    }
+    return out;
   }
 
-  /** Cancels what another session runs; those are shown to superusers alone. */
-  private void cancelSession(ConsoleLogin login, long session) throws SQLException {
-    if (!isSuperuser(login)) {
-      throw SqlErrors.of("42501", "only a superuser may cancel statements of other sessions");
+  private static @Nullable ObjectNode dispatch(ConsoleConnection connection, Call call)
+      throws SQLException, IOException {
+    int request = call.message().path("statement").asInt();
+    if (call.name().equals("export")) {
+      connection.export(request, ExportFormat.named(call.text("format")), call.response());
+      return null;
     }
-    if (!database.cancel(session)) {
-      throw SqlErrors.of("42704", "there is no session " + session);
+    if (call.name().equals("upload")) {
+      byte[] part = call.request().getInputStream().readAllBytes();
+      long offset = call.message().path("offset").asLong();
+      return connection.answer(request, _ -> connection.upload().append(offset, part));
     }
-  }
-
-  private byte[] error(SQLException failure, HttpServletResponse response) throws IOException {
-    String state = String.valueOf(failure.getSQLState());
-    if (state.startsWith("28")) {
-      response.setStatus(HttpServletResponse.SC_UNAUTHORIZED);
+    if (new ConnectionCalls(connection, call.message()).answer(call.name())
+        instanceof ObjectNode out) {
+      return out;
     }
-    ByteArrayOutputStream bytes = new ByteArrayOutputStream();
-    try (JsonGenerator out = mapper.createGenerator(bytes)) {
-      out.writeStartObject();
-      out.writeObjectFieldStart("error");
-      out.writeStringField("state", state);
-      out.writeStringField("message", failure.getMessage());
-      ErrorPosition position = ErrorPosition.of(failure.getMessage()).orElse(null);
-      if (position != null) {
-        out.writeNumberField("line", position.line());
-        out.writeNumberField("column", position.column());
-      }
-      out.writeEndObject();
-      out.writeEndObject();
-    }
-    return bytes.toByteArray();
+    call.response().setStatus(HttpServletResponse.SC_NOT_FOUND);
+    return Answers.error("0A000", "there is no call " + call.name());
   }
 }

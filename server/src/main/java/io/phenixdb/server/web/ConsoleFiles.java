@@ -24,15 +24,22 @@ public final class ConsoleFiles extends AbstractHandler {
 
   private static final String START = "index.html";
 
-  /** Names of files that exist or may exist: no folder, so nothing outside this package. */
-  private static final Pattern FILE = Pattern.compile("[a-z-]+\\.(html|css|js|svg)");
+  /** Names of files that may exist: in this package, or in its folder with the editor library. */
+  private static final Pattern FILE =
+      Pattern.compile("(?:ace/)?[a-z0-9_-]+\\.(html|css|js|svg|png)");
 
   private static final Map<String, String> CONTENT_TYPES =
       Map.of(
-          "html", "text/html; charset=utf-8",
-          "css", "text/css; charset=utf-8",
-          "js", "text/javascript; charset=utf-8",
-          "svg", "image/svg+xml");
+          "html",
+          "text/html; charset=utf-8",
+          "css",
+          "text/css; charset=utf-8",
+          "js",
+          "text/javascript; charset=utf-8",
+          "png",
+          "image/png",
+          "svg",
+          "image/svg+xml");
 
   private static final String CONTENT_SECURITY_POLICY =
       "default-src 'none'; script-src 'self'; style-src 'self'; img-src 'self' data:;"
@@ -51,7 +58,8 @@ public final class ConsoleFiles extends AbstractHandler {
     if (target.equals("/") || target.equals("/console")) {
       base.setHandled(true);
       response.setStatus(HttpServletResponse.SC_FOUND);
-      response.setHeader("Location", PATH);
+      String query = request.getQueryString();
+      response.setHeader("Location", query == null ? PATH : PATH + "?" + query);
       return;
     }
     Content content = target.startsWith(PATH) ? find(target.substring(PATH.length())) : null;

@@ -1,8 +1,8 @@
 package io.phenixdb.server.web;
 
 import io.phenixdb.executor.connection.avatica.PhenixMeta;
+import io.phenixdb.executor.session.Database;
 import io.phenixdb.executor.session.Identity;
-import io.phenixdb.jdbc.error.SqlErrors;
 import java.sql.SQLException;
 import java.util.Map;
 import java.util.UUID;
@@ -10,12 +10,13 @@ import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A browser that is logged in, and its connections: pages have one for statements and one that
+ * A browser that is logged in, and its connections. A page has one for statements and one that
  * watches the server, so that a long statement does not stop the dashboard. Thread-safe.
  */
 final class ConsoleLogin {
   private final PhenixMeta meta;
   private final Identity identity;
+  private final Database home;
   private final @Nullable String verifier;
   private final Map<String, ConsoleConnection> connections = new ConcurrentHashMap<>();
   private volatile boolean closed;
@@ -24,11 +25,13 @@ final class ConsoleLogin {
    * A login that was checked.
    *
    * @param identity without a user in a database without roles
+   * @param home the database that it was checked for, to which a token is confined
    * @param verifier that of the password it was made with
    */
-  ConsoleLogin(PhenixMeta meta, Identity identity, @Nullable String verifier) {
+  ConsoleLogin(PhenixMeta meta, Identity identity, Database home, @Nullable String verifier) {
     this.meta = meta;
     this.identity = identity;
+    this.home = home;
     this.verifier = verifier;
   }
 
@@ -40,31 +43,33 @@ final class ConsoleLogin {
     return identity;
   }
 
+  Database home() {
+    return home;
+  }
+
   @Nullable String verifier() {
     return verifier;
   }
 
   /** Opens a connection and returns its name. */
-  String connect() throws SQLException {
+  String connect(Database database) throws SQLException {
+    // An ended connection is kept until now, so that its page can ask for its last answer.
+    connections.forEach((id, connection) -> {
+      if (!connection.isOpen()) {
+        disconnect(id);
+      }
+    });
     String id = UUID.randomUUID().toString();
-    connections.put(id, ConsoleConnection.open(meta, id, identity));
+    connections.put(id, new ConsoleConnection(meta, id, identity, database));
     if (closed) {
       disconnect(id);
     }
     return id;
   }
 
-  /**
-   * A connection by its name.
-   *
-   * @throws SQLException 08003 when it does not belong to this login
-   */
-  ConsoleConnection connection(String id) throws SQLException {
-    ConsoleConnection connection = connections.get(id);
-    if (connection == null) {
-      throw SqlErrors.of("08003", "the connection is not open: reload the page for another");
-    }
-    return connection;
+  /** A connection by its name, or null if it does not belong to this login. */
+  @Nullable ConsoleConnection connection(String id) {
+    return connections.get(id);
   }
 
   /** Closes a connection; one that is not open is no error. */
@@ -73,6 +78,11 @@ final class ConsoleLogin {
     if (connection != null) {
       connection.close();
     }
+  }
+
+  /** Deletes the temporary files of sessions that a time limit or another session has ended. */
+  void releaseEnded() {
+    connections.values().stream().filter(one -> !one.isOpen()).forEach(ConsoleConnection::close);
   }
 
   /** Closes all connections. */

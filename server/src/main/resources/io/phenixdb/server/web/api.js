@@ -1,124 +1,83 @@
-/** An error that the server reports: SQLSTATE, message and, where known, its place in the text. */
+/** The waits before the attempts of a call. Every call can be repeated without harm. */
+const ATTEMPT_DELAYS_MILLIS = [0, 250, 1000];
+const PASSING_STATUSES = [429, 502, 503, 504];
+
+/**
+ * An error with its SQLSTATE and, where known, its `offset` in the statement. `answer` is what the
+ * server has sent, if anything. `uncertain` says that an attempt may have arrived unanswered.
+ */
 export class SqlError extends Error {
-  constructor({state, message, line, column}) {
+  constructor({state, message, offset}, answer = null, uncertain = false) {
     super(message);
-    this.state = state;
-    this.line = line;
-    this.column = column;
+    Object.assign(this, {state, offset, answer, uncertain});
   }
 }
 
-let onLoginNeeded = () => {};
+/** The user of this page, and the process of the server that has let it in. */
+let login = {};
+let onLoginEnded = () => {};
 
-/** Says what to do when the server asks for a login. */
-export function whenLoginIsNeeded(action) {
-  onLoginNeeded = action;
+/** Ties the following calls to a login, and says what to do with the reason when that ends. */
+export function useLogin({user, server}, onEnded) {
+  login = {user, server};
+  onLoginEnded = onEnded;
 }
 
-/** Calls the server; throws a SqlError for what it refuses. */
+/** Sends a message once, with bytes if there are any. Returns the response. */
+export function post(name, message, {bytes, ...options} = {}) {
+  const json = JSON.stringify({user: name === 'login' ? undefined : login.user, ...message});
+  return fetch(bytes ? `api/${name}?message=${encodeURIComponent(json)}` : `api/${name}`, {
+    method: 'POST',
+    headers: {'Content-Type': bytes ? 'application/octet-stream' : 'application/json'},
+    body: bytes ?? json,
+    ...options,
+  });
+}
+
+/** Calls the server, and again if no answer comes. Throws a SqlError for what fails. */
 export async function call(name, message = {}, options = {}) {
-  let response;
+  let uncertain = false;
+  let problem;
+  for (const delay of ATTEMPT_DELAYS_MILLIS) {
+    if (delay > 0) {
+      await new Promise(resolve => setTimeout(resolve, delay));
+    }
+    const {status, answer, text} = await attempt(name, message, options);
+    if (answer) {
+      return checked(answer, status === 401 && name !== 'login', uncertain);
+    }
+    problem = text?.slice(0, 500) || 'The server does not answer.';
+    uncertain ||= !status || status >= 500;
+    if (status && !PASSING_STATUSES.includes(status)) {
+      break;
+    }
+  }
+  throw new SqlError({state: '08006', message: problem}, null, uncertain);
+}
+
+async function attempt(name, message, options) {
   try {
-    response = await fetch(`api/${name}`, {
-      method: 'POST',
-      headers: {'Content-Type': 'application/json'},
-      body: JSON.stringify(message),
-      ...options,
-    });
+    const response = await post(name, message, options);
+    return response.headers.get('Content-Type')?.startsWith('application/json')
+      ? {status: response.status, answer: await response.json()}
+      : {status: response.status, text: await response.text()};
   } catch (e) {
-    throw new SqlError({state: '08006', message: 'The server does not answer. Is it running?'});
+    return {};
   }
-  if (!response.headers.get('Content-Type')?.startsWith('application/json')) {
-    throw new SqlError({state: '08006', message: (await response.text()).slice(0, 500)});
+}
+
+function checked(answer, loginEnded, uncertain) {
+  const restarted = login.server !== undefined && answer.server !== login.server;
+  if (restarted && (loginEnded || answer.transaction === 'ended')) {
+    answer.error = {state: '57P01', message: 'The server has restarted.'};
   }
-  const answer = await response.json();
-  if (response.status === 401 && name !== 'login') {
-    onLoginNeeded();
+  if (loginEnded) {
+    answer.transaction = 'ended';
+    // The caller's connection notes its loss first, since it knows the fate of its statement.
+    setTimeout(() => onLoginEnded(answer.error.message));
   }
   if (answer.error) {
-    throw new SqlError(answer.error);
+    throw new SqlError(answer.error, answer, uncertain);
   }
   return answer;
-}
-
-/** A connection to the database, opened when it is first used. */
-export class Connection {
-  #id = null;
-  #queries = 0;
-
-  async #open() {
-    this.#id ??= call('connect').then(answer => answer.connection);
-    try {
-      return await this.#id;
-    } catch (e) {
-      this.#id = null;
-      throw e;
-    }
-  }
-
-  async #call(name, message) {
-    const connection = await this.#open();
-    try {
-      return await call(name, {connection, ...message});
-    } catch (e) {
-      if (e.state === '08003' || e.state === '28000' || e.state === '08006') {
-        this.#id = null;
-      }
-      throw e;
-    }
-  }
-
-  /** Runs a statement: `columns`, `rows`, `more` and `updateCount`, `warnings`, `micros`. */
-  run(sql, maxRows = 1000, statement = 1) {
-    return this.#call('run', {sql, maxRows, statement});
-  }
-
-  /** The next rows of a statement: `rows` and `more`. */
-  fetch(maxRows, statement = 1) {
-    return this.#call('fetch', {maxRows, statement});
-  }
-
-  close(statement) {
-    return this.#call('close', {statement});
-  }
-
-  cancel(statement = 1) {
-    return this.#call('cancel', {statement});
-  }
-
-  /** How far a running statement is: `done` and `total` rows. The total is -1 if it is unknown. */
-  progress(statement) {
-    return this.#call('progress', {statement});
-  }
-
-  /** All rows of a query as objects, up to a limit; an expired connection is opened again. */
-  async rows(sql, most = 10000) {
-    const statement = 1000 + (this.#queries++ % 1000); // Several may run at a time.
-    const read = () => this.run(sql, Math.min(most, 10000), statement);
-    const answer = await read().catch(e => {
-      if (e.state === '08003') {
-        return read();
-      }
-      throw e;
-    });
-    while (answer.more && answer.rows.length < most) {
-      const page = await this.fetch(Math.min(most - answer.rows.length, 10000), statement);
-      answer.rows.push(...page.rows);
-      answer.more = page.more;
-    }
-    if (answer.more) {
-      await this.close(statement);
-    }
-    const names = answer.columns.map(column => column.name);
-    return answer.rows.map(row => Object.fromEntries(names.map((name, i) => [name, row[i]])));
-  }
-
-  /** Tells the server that the page goes away. */
-  async leave() {
-    if (this.#id !== null) {
-      const connection = await this.#id;
-      this.#id = null;
-      await call('disconnect', {connection}, {keepalive: true});
-    }
-  }
 }

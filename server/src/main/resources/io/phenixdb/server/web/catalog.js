@@ -1,4 +1,4 @@
-import {words} from './lexer.js';
+import {quotedName} from './sql.js';
 
 const SYSTEM_SCHEMAS = ['sys', 'information_schema', 'pg_catalog'];
 const OWN = `NOT IN (${SYSTEM_SCHEMAS.map(name => `'${name}'`).join(', ')})`;
@@ -35,7 +35,11 @@ const queries = {
   graphs: `SELECT property_graph_schema AS schema_name, property_graph_name AS name
     FROM information_schema.property_graphs ORDER BY 1, 2`,
   functions: `SELECT DISTINCT LOWER(function_name) AS function_name FROM sys.functions ORDER BY 1`,
+  keywords: 'SELECT word, catcode FROM pg_get_keywords() ORDER BY 1',
 };
+
+/** Key words that PostgreSQL does not have. */
+const ownKeywords = ['destination', 'distance', 'edge', 'graph', 'graph_table', 'properties', 'property', 'shortest', 'tier', 'vector', 'vertex'];
 
 const sized = new Set(['vector', 'char', 'varchar', 'varbinary']);
 
@@ -47,39 +51,38 @@ function typeText({type_name: name, column_size: size, decimal_digits: digits}) 
   return sized.has(type) && Number(size) > 0 && Number(size) < 2 ** 31 - 1 ? `${type}(${size})` : type;
 }
 
-/** A name as SQL text. */
-export function quoted(name) {
-  return /^[a-z_][a-z0-9_]*$/.test(name) ? name : `"${name.replaceAll('"', '""')}"`;
-}
-
-/** An object's name as it is shown, and as a statement names it whatever the search path is. */
-function names(schema, name) {
-  const always = text => `"${text.replaceAll('"', '""')}"`;
-  const needed = text => words.includes(text.toUpperCase()) ? always(text) : quoted(text);
-  return {
+/**
+ * A function that gives an object's names: as it is shown with and without its schema, and as a
+ * statement names it whatever the search path is.
+ */
+function namesBeside(reservedWords) {
+  const shortest = name => (/^[a-z_][a-z0-9_]*$/.test(name) && !reservedWords.has(name) ? name : quotedName(name));
+  return (schema, name) => ({
     schema,
     name,
-    label: (schema === 'main' ? '' : `${needed(schema)}.`) + needed(name),
-    qualified: `${always(schema)}.${always(name)}`,
-  };
+    ownLabel: shortest(name),
+    label: (schema === 'main' ? '' : `${shortest(schema)}.`) + shortest(name),
+    qualified: `${quotedName(schema)}.${quotedName(name)}`,
+  });
 }
 
 /**
  * Reads the objects of the database: `tables`, `graphs`, `sequences`, `routines`, and the names of
- * all `functions`. The `definition` of an object is a function that reads its statements.
+ * all `functions` and `keywords`. The `definition` of an object is a function that reads its statements.
  */
 export async function readCatalog(connection) {
   const read = {};
   for (const [name, sql] of Object.entries(queries)) {
-    read[name] = await connection.rows(sql, Infinity);
+    read[name] = await connection.rows(sql);
   }
+  const names = namesBeside(new Set(read.keywords.filter(row => 'RT'.includes(row.catcode)).map(row => row.word)));
   const text = async sql => Object.values((await connection.rows(sql))[0]).at(-1)?.trimEnd() ?? '';
   const shown = (kind, {schema_name: schema, name}) => {
     const object = names(schema, name);
     return {...object, definition: async () => [await text(`SHOW CREATE ${kind} ${object.qualified}`)]};
   };
   return {
-    tables: tablesOf(read, text),
+    tables: tablesOf(read, names, text),
     graphs: read.graphs.map(row => shown('PROPERTY GRAPH', row)),
     sequences: read.sequences.map(row => shown('SEQUENCE', row)),
     routines: read.routines.map(row => ({
@@ -87,10 +90,11 @@ export async function readCatalog(connection) {
       definition: async () => [await text(`SELECT pg_get_functiondef(${Number(row.oid)})`)],
     })),
     functions: read.functions.map(row => row.function_name),
+    keywords: [...read.keywords.map(row => row.word), ...ownKeywords],
   };
 }
 
-function tablesOf(read, text) {
+function tablesOf(read, names, text) {
   const keyOf = row => names(row.schema_name, row.table_name).qualified;
   const parts = ['columns', 'primaryKeys', 'keys', 'indexes', 'triggers', 'partitions']
     .map(name => Map.groupBy(read[name], keyOf));
@@ -106,6 +110,7 @@ function tablesOf(read, text) {
       parent: partition ? names(partition.parent_schema, partition.parent).qualified : null,
       columns: columns.map(column => ({
         name: column.column_name,
+        label: names(table.schema, column.column_name).ownLabel,
         type: typeText(column),
         key: primaryKey.some(key => key.column_name === column.column_name),
         required: column.nullable === '0',

@@ -3,14 +3,13 @@ import {legendOf} from './canvas.js';
 import {coloursOf, groupingColumn, single} from './colours.js';
 import {h, select} from './dom.js';
 import {restOf} from './rows.js';
-import {companionsOf, millisOf, timeline} from './timeline.js';
+import {companionsOf, isMoment, millisOf, timeline} from './timeline.js';
 
 const MOST_BARS = 60;
-const MOST_LINES = 10;
+const MOST_COLOURS = 10;
 const LEAST_SERIES_ROWS = 8;
 const MARGIN = {left: 64, right: 16, top: 12, bottom: 34};
 
-const isMoment = column => /^(DATE|TIME)/i.test(column.type);
 const isKey = column => /(^|_)id$/i.test(column.name);
 
 /**
@@ -31,20 +30,22 @@ export function findChart(result) {
   return rows.length > 1 && value >= 0 && x >= 0 ? {x, value, colour} : null;
 }
 
-/** The column that names series: a text, or a whole number before the last number, with few values; else -1. */
+/** The column that names series: a text, or a whole number before the last number; else -1. */
 function seriesColumn({columns, rows}, moment) {
   const count = key => new Set(rows.map(key)).size;
   const times = count(row => row[moment]);
   const lastNumber = columns.findLastIndex(column => column.kind === 'number' && !isKey(column));
   return columns.findIndex((column, i) => {
-    const whole = /INT/i.test(column.type) && (isKey(column) || i < lastNumber);
+    const whole = /^(\w*int|integer)$/.test(column.type) && (isKey(column) || i < lastNumber);
     const text = (column.kind === 'text' || column.kind === 'boolean') && !isMoment(column);
     const values = whole || text ? count(row => row[i]) : Infinity;
-    if (values > MOST_LINES) {
-      return false;
+    const points = count(row => `${row[i]} ${row[moment]}`);
+    if (values > MOST_COLOURS) {
+      // So many are series only if each has several rows, at different times.
+      return 2 * values <= rows.length && points === rows.length && points > times;
     }
     // Series share their times as a rule; a single one is named before its time.
-    return count(row => `${row[i]} ${row[moment]}`) > times || (text ? values > 1 : i < moment);
+    return points > times || (text ? values > 1 : i < moment);
   });
 }
 
@@ -84,7 +85,7 @@ function coloursFor({rows}, state) {
 function view(result, state, rebuild) {
   const {columns} = result;
   const {colour, legend} = coloursFor(result, state);
-  const {element, count} = (isMoment(columns[state.x]) ? timeline : bars)(result, state, colour);
+  const {element, count, remark} = (isMoment(columns[state.x]) ? timeline : bars)(result, state, colour);
   const choose = key => value => {
     state[key] = Number(value);
     rebuild();
@@ -95,7 +96,7 @@ function view(result, state, rebuild) {
       select('Value', options(column => column.kind === 'number'), state.value, choose('value')),
       select('Over', options(column => isMoment(column) || column.kind === 'text'), state.x, choose('x')),
       select('Colour', [[-1, 'none'], ...options(column => !isMoment(column) && column.kind !== 'vector')], state.colour, choose('colour')),
-      ...restOf(result, count, rebuild)),
+      ...restOf(result, count, rebuild), remark && h('span', {class: 'remark'}, remark)),
     element,
     legendOf(legend),
   ];

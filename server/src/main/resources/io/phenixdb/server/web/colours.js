@@ -11,8 +11,9 @@ export const second = palette[1];
 export const grey = '#8a8f98';
 
 /**
- * Colours by a column: one a value when there are few, else a scale from blue to red when it holds
- * numbers. Returns `{colour(value), legend: [[text, colour]]}`.
+ * Colours by a column: one a value, or a scale from blue to red for many numbers. The colours of
+ * many other values repeat, and have no legend.
+ * Returns `{colour(value), legend: [[text, colour]]}`.
  */
 export function coloursOf(values, isNumber) {
   const distinct = [...new Set(values.filter(value => value !== null && value !== undefined))];
@@ -21,7 +22,8 @@ export function coloursOf(values, isNumber) {
     return {colour: value => known.get(value) ?? grey, legend: [...known]};
   }
   if (!isNumber) {
-    return {colour: () => palette[0], legend: []};
+    const repeating = new Map(distinct.map((value, i) => [value, palette[i % palette.length]]));
+    return {colour: value => repeating.get(value) ?? grey, legend: []};
   }
   const numbers = distinct.map(Number).filter(Number.isFinite);
   const least = numbers.reduce((a, b) => Math.min(a, b), Infinity);

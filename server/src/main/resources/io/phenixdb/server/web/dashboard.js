@@ -1,9 +1,9 @@
-import {call} from './api.js';
 import {CostPanels} from './costs.js';
 import {DecisionPanel} from './decisions.js';
 import {bytesText, button, countText, h, timeText} from './dom.js';
 import {HealthPanels} from './health.js';
 import {panel, percentText, showFailure, table, total} from './panels.js';
+import {SessionPanels} from './sessions.js';
 import {ShardPanel} from './shards.js';
 
 const PERIOD_MILLIS = 2000;
@@ -28,11 +28,6 @@ const queries = {
   moves: `SELECT moved_at, schema_name, table_name, from_tier, to_tier, row_count, reason,
       expected_saving, observed_saving
     FROM sys.tier_moves ORDER BY moved_at DESC LIMIT 20`,
-  statements: `SELECT session_id, user_name, statement_text, elapsed_millis, rows_done, rows_total
-    FROM sys.statements WHERE statement_text NOT LIKE '%FROM sys.statements%' ORDER BY elapsed_millis DESC`,
-  waits: `SELECT session_id, user_name, application_name, state, in_transaction, waiting_for, blocked_by,
-      TIMESTAMPDIFF(SECOND, waiting_since, LOCALTIMESTAMP) AS seconds
-    FROM sys.sessions ORDER BY waiting_since`,
   top: `SELECT role_name, query, calls, total_exec_time, cpu_time, p50_exec_time, p99_exec_time,
       hot_rows_read + warm_rows_read + cold_rows_read AS rows_read
     FROM pg_catalog.pg_stat_statements WHERE query NOT LIKE '%FROM sys.%'
@@ -77,6 +72,7 @@ function value(name, tags = '', factor = 1) {
 /** What the server does now, read every two seconds while it is looked at. */
 export class Dashboard {
   #connection;
+  #superuser;
   #onOpen;
   #before = null;
   #timer = 0;
@@ -88,10 +84,9 @@ export class Dashboard {
   #tiers = h('div', {class: 'panel-body'});
   #heatMap = h('div', {class: 'panel-body'});
   #moves = h('div', {class: 'panel-body'});
-  #running = h('div', {class: 'panel-body'});
-  #waits = h('div', {class: 'panel-body lock-waits'});
   #top = h('div', {class: 'panel-body'});
   #slow = h('div', {class: 'panel-body'});
+  #sessions = new SessionPanels();
   #shards = new ShardPanel();
   #decisions = new DecisionPanel();
   #costs = new CostPanels();
@@ -100,22 +95,25 @@ export class Dashboard {
   #heat = new Map();
   #heatAt = -Infinity;
 
-  constructor(connection, onOpen) {
+  /** Others than superusers get the panels that they may read, and cause no failed statements. */
+  constructor(connection, superuser, onOpen) {
     this.#connection = connection;
+    this.#superuser = superuser;
     this.#onOpen = onOpen;
     this.element = h('div', {class: 'dashboard'}, this.#cards,
       this.#nodesPanel,
-      this.#shards.element,
+      superuser ? this.#shards.element : null,
       panel('Tables and tiers', this.#tiers),
-      panel('Heat', this.#heatMap),
-      panel('Rows that have moved', this.#moves),
-      panel('Running statements', this.#running),
-      panel('Lock waits', this.#waits),
-      panel('Slow and failed statements', this.#slow),
-      panel('Statements by total time', this.#top),
-      this.#decisions.element,
-      this.#costs.elements,
-      this.#health.elements);
+      ...!superuser ? [h('p', {class: 'hint'}, 'Only superusers see sessions, statements, heat, costs and health.')] : [
+        panel('Heat', this.#heatMap),
+        panel('Rows that have moved', this.#moves),
+        this.#sessions.elements,
+        panel('Slow and failed statements', this.#slow),
+        panel('Statements by total time', this.#top),
+        this.#decisions.element,
+        this.#costs.elements,
+        this.#health.elements,
+      ]);
     document.addEventListener('visibilitychange', () => this.element.isConnected && this.start());
   }
 
@@ -132,22 +130,19 @@ export class Dashboard {
       [this.#tiers, 'tiers', rows => this.#drawTiers(rows)],
       [this.#heatMap, 'heat', rows => this.#drawHeatMap(rows)],
       [this.#moves, 'moves', rows => this.#drawMoves(rows)],
-      [this.#running, 'statements', rows => this.#drawRunning(rows)],
-      [this.#waits, 'waits', rows => this.#drawWaits(rows)],
       [this.#slow, 'slow', rows => this.#drawSlow(rows)],
       [this.#top, 'top', rows => this.#drawTop(rows)],
     ];
-    for (const [element, query, draw] of parts) {
+    for (const [element, query, draw] of parts.filter(([shown]) => shown.isConnected)) {
       try {
         await draw(await this.#connection.rows(queries[query]));
       } catch (e) {
         showFailure(element, e);
       }
     }
-    await this.#shards.refresh(this.#connection);
-    await this.#decisions.refresh(this.#connection);
-    await this.#costs.refresh(this.#connection);
-    await this.#health.refresh(this.#connection);
+    for (const panels of this.#superuser ? [this.#sessions, this.#shards, this.#decisions, this.#costs, this.#health] : []) {
+      await panels.refresh(this.#connection);
+    }
     if (turn === this.#turn) { // Else a later call goes on.
       this.#timer = setTimeout(() => this.start(), PERIOD_MILLIS);
     }
@@ -182,16 +177,16 @@ export class Dashboard {
     const tables = Map.groupBy(rows, row => `${row.schema_name}.${row.table_name}`);
     const most = Math.max(1, ...[...tables.values()].map(tiers => total(tiers, 'bytes')));
     this.#tiers.replaceChildren(tables.size === 0
-      ? h('p', {class: 'hint'}, 'No tables yet.')
-      : table(['Table', 'Rows', 'Size', 'Where it lies', `Rows read in ${HEAT_MINUTES} min`],
+      ? h('p', {class: 'hint'}, 'No tables whose rows you may count.')
+      : table(['Table', 'Rows', 'Size', 'Where it lies', this.#superuser ? `Rows read in ${HEAT_MINUTES} min` : ''],
         [...tables].map(([name, tiers]) => [
           name.replace(/^main\./, ''),
           countText(total(tiers, 'row_count')),
           bytesText(total(tiers, 'bytes')),
           tierBar(tiers, most),
-          heatStrip(this.#heat.get(name) ?? []),
+          this.#superuser ? heatStrip(this.#heat.get(name) ?? []) : '',
         ])));
-    if (this.#heat.size === 0) {
+    if (this.#superuser && this.#heat.size === 0) {
       this.#tiers.append(h('p', {class: 'hint'},
         'Reads are counted once ALTER SYSTEM SET access_events = on has run and the database was opened again.'));
     }
@@ -199,13 +194,13 @@ export class Dashboard {
 
   /** Rows read a minute, by table; what takes too long is not asked for again. */
   async #readHeat() {
-    if (performance.now() - this.#heatAt < HEAT_PERIOD_MILLIS) {
+    if (!this.#superuser || performance.now() - this.#heatAt < HEAT_PERIOD_MILLIS) {
       return;
     }
     this.#heatAt = performance.now();
     try {
-      await this.#connection.run(`SET statement_timeout = ${HEAT_TIMEOUT_MILLIS}`);
-      const rows = await this.#connection.rows(queries.reads);
+      await this.#connection.execute(`SET statement_timeout = ${HEAT_TIMEOUT_MILLIS}`);
+      const rows = await this.#connection.rows(queries.reads).finally(() => this.#connection.execute('RESET statement_timeout'));
       this.#heat = Map.groupBy(rows, row => `${row.schema_name}.${row.table_name}`);
     } catch (e) {
       this.#heatAt = e.state === '57014' ? Infinity : this.#heatAt;
@@ -236,33 +231,6 @@ export class Dashboard {
         row.reason,
         row.expected_saving === null ? '' : `${percentText(Number(row.expected_saving))}, ${
           row.observed_saving === null ? 'not known yet' : percentText(Number(row.observed_saving))}`,
-      ])));
-  }
-
-  #drawRunning(rows) {
-    this.#running.replaceChildren(rows.length === 0
-      ? h('p', {class: 'hint'}, 'Nothing runs.')
-      : table(['Session', 'User', 'For', 'Progress', 'Statement', ''], rows.map(row => [
-        row.session_id,
-        row.user_name || '-',
-        timeText(Number(row.elapsed_millis)),
-        row.rows_total ? `${Math.floor((100 * row.rows_done) / row.rows_total)} %` : countText(row.rows_done ?? 0),
-        h('code', {title: row.statement_text}, row.statement_text.slice(0, 300)),
-        button('Cancel', () => call('cancel-session', {session: Number(row.session_id)}).catch(() => {}),
-          {class: 'danger', 'aria-label': `Cancel the statement of session ${row.session_id}`}),
-      ])));
-  }
-
-  #drawWaits(sessions) {
-    const waiting = sessions.filter(row => row.waiting_for !== null);
-    const byId = new Map(sessions.map(row => [String(row.session_id), row]));
-    this.#waits.replaceChildren(waiting.length === 0
-      ? h('p', {class: 'hint'}, 'No session waits for a lock.')
-      : table(['Session', 'Waits for', 'For', 'Blocked by'], waiting.map(row => [
-        sessionText(row),
-        row.waiting_for,
-        `${Math.max(0, row.seconds)} s`,
-        h('div', {}, row.blocked_by.split(', ').filter(Boolean).map(id => blocker(id, byId.get(id)))),
       ])));
   }
 
@@ -301,22 +269,6 @@ export class Dashboard {
 }
 
 const tierNames = ['hot', 'warm', 'cold'];
-
-function sessionText(row) {
-  const names = [row.user_name, row.application_name].filter(Boolean).join(', ');
-  return names ? `${row.session_id} (${names})` : row.session_id;
-}
-
-/** A blocker that does not wait itself is the head of its chain, and stands out. */
-function blocker(id, row) {
-  if (!row) {
-    return h('div', {}, id === '0' ? 'a commit or background work' : `${id}, on another node`);
-  }
-  const state = row.state === 'idle' && row.in_transaction === 'true' ? 'idle in transaction' : row.state;
-  return h('div', {}, row.waiting_for === null
-    ? h('b', {}, `${sessionText(row)}, ${state}`)
-    : `${sessionText(row)}, waiting`);
-}
 
 /** Only who leads knows how far the others are. */
 function nodeLag(row, followed) {

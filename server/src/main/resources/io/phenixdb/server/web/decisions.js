@@ -40,7 +40,7 @@ export class DecisionPanel {
     const undo = button('Undo', async () => {
       undo.disabled = true;
       try {
-        await connection.run(statement);
+        await connection.execute(statement);
         this.#failure.replaceChildren();
       } catch (e) {
         undo.disabled = false;

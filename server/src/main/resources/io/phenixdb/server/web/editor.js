@@ -1,98 +1,106 @@
 import {h} from './dom.js';
-import {tokens} from './lexer.js';
 
-/** Longer texts are shown without colours: a browser takes too long to lay them out again. */
-const MAX_COLOURED = 200_000;
+const {ace} = window;
+const {Mode} = ace.require('ace/mode/pgsql');
+const {Autocomplete} = ace.require('ace/autocomplete');
 
-/**
- * A text area for SQL: a transparent one over the same text in colours, with the numbers of its
- * lines. Fires `input` on its element when the text changes.
- */
+// The page's security policy forbids inline styles, so it links Ace's style sheet.
+ace.config.set('useStrictCSP', true);
+
+/** The editor Ace, with positions as offsets in its text. */
 export class Editor {
-  #colours = h('pre', {class: 'colours', 'aria-hidden': 'true'});
-  #numbers = h('pre', {class: 'line-numbers', 'aria-hidden': 'true'});
-  #mark = null;
+  element = h('div', {class: 'editor'});
+  #ace;
+  #unmark = () => {};
 
-  constructor(text) {
-    this.area = h('textarea', {
-      'aria-label': 'SQL statements',
-      spellcheck: false,
-      autocapitalize: 'off',
-      autocomplete: 'off',
-      wrap: 'off',
-      value: text,
-      onInput: () => {
-        this.#mark = null;
-        this.#draw();
-      },
-      onScroll: () => this.#follow(),
+  /** @param completer gives Ace the suggestions */
+  constructor(completer) {
+    this.#ace = ace.edit(this.element, {
+      theme: {cssClass: 'ace-phenix'},
+      behavioursEnabled: false,
+      enableBasicAutocompletion: [completer],
+      enableLiveAutocompletion: [completer],
+      liveAutocompletionThreshold: 2,
+      enableKeyboardAccessibility: true,
+      enableMobileMenu: false,
+      showFoldWidgets: false,
+      showPrintMargin: false,
+      textInputAriaLabel: 'SQL statements',
     });
-    this.element = h('div', {class: 'editor'},
-      this.#numbers, h('div', {class: 'editor-text'}, this.#colours, this.area));
-    this.#draw();
+    // These load files that are not served.
+    this.#ace.commands.removeCommands(['showSettingsMenu', 'openCommandPalette', 'gotoline', 'goToNextError', 'goToPreviousError']);
+    this.#ace.renderer.setScrollMargin(6, 6);
+    this.#ace.on('change', () => this.#unmark());
+    Autocomplete.for(this.#ace).exactMatch = true;
+  }
+
+  /** A text with its own history of changes. */
+  newDocument(text, onChange) {
+    const document = ace.createEditSession(text, new Mode());
+    document.setOptions({useWorker: false, newLineMode: 'unix', tabSize: 2});
+    document.on('change', onChange);
+    return document;
+  }
+
+  show(document) {
+    this.#ace.setSession(document);
+  }
+
+  focus() {
+    this.#ace.focus();
+  }
+
+  closeSuggestions() {
+    this.#ace.completer.detach();
   }
 
   get text() {
-    return this.area.value;
+    return this.#ace.getValue();
   }
 
-  set text(text) {
-    this.area.value = text;
-    this.#mark = null;
-    this.#draw();
-    this.area.dispatchEvent(new Event('input'));
+  /** The `{start, end}` of the selection, which are equal for a cursor. */
+  get selection() {
+    const {start, end} = this.#ace.getSelectionRange();
+    const {doc} = this.#ace.session;
+    return {start: doc.positionToIndex(start), end: doc.positionToIndex(end)};
   }
 
-  /** Replaces a part of the text so that the browser can undo it. */
+  #range(start, end) {
+    const {doc} = this.#ace.session;
+    return ace.Range.fromPoints(doc.indexToPosition(start), doc.indexToPosition(end));
+  }
+
   replace(start, end, text) {
-    this.area.focus();
-    this.area.setSelectionRange(start, end);
-    // The only way that keeps the text area's own undo.
-    if (!document.execCommand('insertText', false, text)) {
-      this.area.setRangeText(text, start, end, 'end');
-      this.area.dispatchEvent(new Event('input'));
-    }
+    this.#ace.session.replace(this.#range(start, end), text);
   }
 
-  /** Marks the word at an offset as wrong and shows it; null takes the mark away. */
+  /** Puts the cursor at an offset, and scrolls there. */
+  goTo(offset) {
+    this.#ace.selection.setRange(this.#range(offset, offset));
+    this.#ace.renderer.scrollCursorIntoView();
+    this.focus();
+  }
+
+  /** Marks the word at an offset as wrong until the text changes; null removes the mark. */
   mark(offset) {
-    this.#mark = offset;
-    this.#draw();
-    this.#colours.querySelector('.wrong')?.scrollIntoView({block: 'nearest', inline: 'nearest'});
-    if (offset !== null) {
-      const line = this.text.slice(0, offset).split('\n').length - 1;
-      const height = this.lineHeight;
-      const {scrollTop, clientHeight} = this.area;
-      if (line * height < scrollTop || (line + 2) * height > scrollTop + clientHeight) {
-        this.area.scrollTop = Math.max(0, (line - 2) * height);
-      }
+    this.#unmark();
+    if (offset === null) {
+      return;
     }
-    this.#follow();
+    const {session} = this.#ace;
+    const [word] = this.text.slice(offset).match(/^(?:[\p{L}\p{N}_$]+|.?)/u);
+    const range = this.#range(offset, offset + word.length);
+    const marker = session.addMarker(range, 'wrong', 'text');
+    this.#unmark = () => session.removeMarker(marker);
+    this.#ace.renderer.scrollCursorIntoView(range.start, 0.5);
   }
+}
 
-  get lineHeight() {
-    return parseFloat(getComputedStyle(this.area).lineHeight);
-  }
-
-  #draw() {
-    const text = this.text;
-    const parts = text.length > MAX_COLOURED ? [{type: 'word', start: 0, text}] : tokens(text);
-    this.#colours.replaceChildren(
-      ...parts.map(token => {
-        const wrong = this.#mark !== null && this.#mark >= token.start && this.#mark < token.end;
-        const plain = !wrong && (token.type === 'space' || token.type === 'word');
-        return plain ? token.text : h('span', {class: token.type + (wrong ? ' wrong' : '')}, token.text);
-      }),
-      '\n');
-    const lines = text.split('\n').length;
-    this.#numbers.textContent = Array.from({length: lines}, (_, i) => i + 1).join('\n') + '\n';
-    this.#follow();
-  }
-
-  #follow() {
-    const {scrollTop, scrollLeft} = this.area;
-    this.#colours.scrollTop = scrollTop;
-    this.#colours.scrollLeft = scrollLeft;
-    this.#numbers.scrollTop = scrollTop;
-  }
+/** SQL as elements in the editor's colours. */
+export function highlighted(sql) {
+  const session = ace.createEditSession(sql, new Mode());
+  const lines = Array.from({length: session.getLength()}, (_, row) => session.getTokens(row)
+    .map(({type, value}) => h('span', {class: `ace_${type.split('.').join(' ace_')}`}, value)));
+  session.destroy();
+  return h('span', {class: 'ace-phenix'}, lines.flatMap((line, row) => (row === 0 ? line : ['\n', ...line])));
 }

@@ -1,5 +1,5 @@
+import {separated} from './clipboard.js';
 import {h} from './dom.js';
-import {separated} from './export.js';
 
 const ROW_HEIGHT = 26;
 const LEAST_WIDTH = 7;
@@ -10,10 +10,11 @@ const CELL_CHARACTERS = 300;
 /**
  * Rows of a result as a table that draws only those in view. Arrow keys move, with Shift they
  * select, Ctrl-C copies. `onNeedRows` is called when the end comes near, `onCell(column, text)` when
- * another cell is current, `onSort(column)` when a header is pressed; it returns the new order.
+ * another cell is current, `onSort(column)` when a header is pressed.
  * `onOpen(column, text)` is called for Enter or a double click on a value.
  */
 export class Grid {
+  #result;
   #columns;
   #rows;
   #widths;
@@ -26,7 +27,9 @@ export class Grid {
   #anchor = {row: 0, column: 0};
   #frame = 0;
 
-  constructor(columns, rows, {onNeedRows, onCell, onSort, onOpen}) {
+  constructor(result, {onNeedRows, onCell, onSort, onOpen}) {
+    const {columns, rows} = result;
+    this.#result = result;
     this.#columns = columns;
     this.#rows = rows;
     this.#onNeedRows = onNeedRows;
@@ -58,25 +61,15 @@ export class Grid {
           class: 'cell',
           role: 'columnheader',
           title: `${column.name} ${column.type}; a click sorts`,
-          'aria-sort': 'none',
-          onClick: () => this.#sort(i),
+          onClick: () => this.#onSort(i),
         }, h('b', {}, column.name), h('small', {}, column.type)))));
   }
 
-  async #sort(column) {
-    const headers = this.element.querySelectorAll('.grid-header .cell');
-    headers[column].setAttribute('aria-busy', 'true');
-    try {
-      const order = await this.#onSort(column);
-      headers.forEach((header, i) => header.setAttribute('aria-sort', i === column ? order : 'none'));
-    } finally {
-      headers[column].removeAttribute('aria-busy');
-    }
-    this.refresh();
-  }
-
-  /** Draws again after rows were added. */
+  /** Draws again after rows were added or sorted. */
   refresh() {
+    const {column, descending} = this.#result.order ?? {};
+    this.element.querySelectorAll('.grid-header .cell').forEach((header, i) =>
+      header.setAttribute('aria-sort', i !== column ? 'none' : descending ? 'descending' : 'ascending'));
     this.#body.style.height = `${this.#rows.length * ROW_HEIGHT}px`;
     this.element.setAttribute('aria-rowcount', this.#rows.length);
     this.#draw();
@@ -138,11 +131,18 @@ export class Grid {
     const cell = event.target.closest('[data-row]');
     if (cell) {
       this.#move(Number(cell.dataset.row), Number(cell.dataset.column), extend);
-      // The first click redraws the cell, so the browser reports no dblclick on it.
-      if (event.type === 'mousedown' && event.detail === 2) {
-        event.preventDefault();
-        this.#open();
+      if (event.type === 'mousedown') {
+        window.addEventListener('mousedown', next => this.#pressAgain(next), {capture: true, once: true});
       }
+    }
+  }
+
+  /** The first click redraws the cell and may move or cover it, so the second can land anywhere. */
+  #pressAgain(event) {
+    if (event.detail === 2) {
+      event.preventDefault();
+      event.stopPropagation();
+      this.#open();
     }
   }
 

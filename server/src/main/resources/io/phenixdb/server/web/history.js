@@ -1,29 +1,31 @@
+import {openDialog} from './dialog.js';
 import {button, h} from './dom.js';
-import {recall, remember, withoutPasswords} from './storage.js';
+import {withoutPasswords} from './storage.js';
 
 const MOST = 200;
 const MOST_CHARACTERS = 10_000;
 
-/** The statements that were run in this browser, latest first; passwords are left out. */
+/** The statements that a user has run in this browser, latest first and without passwords. */
 export class History {
-  #entries = recall('history', []);
+  #store;
   #onChoose;
 
-  constructor(onChoose) {
+  constructor(store, onChoose) {
+    this.#store = store;
     this.#onChoose = onChoose;
-    this.element = h('dialog', {class: 'history', 'aria-label': 'History'});
-    this.element.addEventListener('click', event => {
-      if (event.target === this.element) {
-        this.element.close();
-      }
-    });
   }
 
+  /** Read each time, because another tab of the browser may have added some. */
+  get #entries() {
+    return this.#store.get('history', []);
+  }
+
+  /** A long statement is left out: its beginning alone could run, with another meaning. */
   add(sql) {
-    const text = withoutPasswords(sql.slice(0, MOST_CHARACTERS));
-    this.#entries = [{sql: text, at: Date.now()}, ...this.#entries.filter(one => one.sql !== text)]
-      .slice(0, MOST);
-    remember('history', this.#entries);
+    if (sql.length <= MOST_CHARACTERS) {
+      const text = withoutPasswords(sql);
+      this.#store.set('history', [{sql: text, at: Date.now()}, ...this.#entries.filter(one => one.sql !== text)].slice(0, MOST));
+    }
   }
 
   open() {
@@ -31,7 +33,7 @@ export class History {
     const show = wanted => list.replaceChildren(...this.#entries
       .filter(entry => entry.sql.toLowerCase().includes(wanted.toLowerCase()))
       .map(entry => h('li', {}, button(entry.sql, () => {
-        this.element.close();
+        dialog.close();
         this.#onChoose(entry.sql);
       }, {class: 'plain', title: new Date(entry.at).toLocaleString()}))));
     const filter = h('input', {
@@ -41,15 +43,14 @@ export class History {
       onInput: () => show(filter.value),
     });
     show('');
-    this.element.replaceChildren(
+    const dialog = openDialog('history', 'History',
       h('header', {}, filter,
         button('Forget all', () => {
-          this.#entries = [];
-          remember('history', []);
+          this.#store.remove('history');
           show('');
         }),
-        button('Close', () => this.element.close())),
-      this.#entries.length === 0 ? h('p', {class: 'hint'}, 'Nothing was run yet.') : '', list);
-    this.element.showModal();
+        button('Close', () => dialog.close())),
+      this.#entries.length === 0 ? h('p', {class: 'hint'}, 'Nothing was run yet.') : null, list);
+    dialog.addEventListener('click', event => event.target === dialog && dialog.close());
   }
 }

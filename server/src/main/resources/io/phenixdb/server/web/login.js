@@ -1,8 +1,13 @@
 import {call} from './api.js';
+import {chosenDatabase} from './databases.js';
 import {button, h} from './dom.js';
 
-/** Asks for user and password until the server lets somebody in. */
-export function askForLogin(onDone) {
+/**
+ * Asks for user and password until the server lets somebody in, and then loads the page again.
+ *
+ * @param reason why the last login has ended, or empty
+ */
+export function askForLogin(reason) {
   const message = h('p', {class: 'error', role: 'alert', hidden: true});
   const user = h('input', {name: 'user', autocomplete: 'username'});
   const password = h('input', {name: 'password', type: 'password', autocomplete: 'current-password'});
@@ -13,7 +18,8 @@ export function askForLogin(onDone) {
       event.preventDefault();
       enter.disabled = true;
       try {
-        onDone(await call('login', {user: user.value, password: password.value}));
+        await call('login', {user: user.value, password: password.value, database: chosenDatabase()});
+        location.reload();
       } catch (e) {
         message.hidden = false;
         message.textContent = e.message;
@@ -27,5 +33,5 @@ export function askForLogin(onDone) {
   h('img', {src: 'logo.svg', alt: '', width: 48, height: 48}), h('h1', {}, 'PhenixDB'),
   h('label', {}, 'User', user), h('label', {}, 'Password', password), message, enter);
   requestAnimationFrame(() => user.focus());
-  return h('main', {class: 'login-page'}, form);
+  return h('main', {class: 'login-page'}, reason ? h('p', {class: 'notice', role: 'alert'}, reason) : null, form);
 }

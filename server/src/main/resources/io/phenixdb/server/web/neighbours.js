@@ -1,8 +1,7 @@
 import {elementsIn} from './elements.js';
+import {quotedName, quotedText} from './sql.js';
 
 const MOST_EDGES = 600;
-/** The statement of the connection that reads neighbours; results have small numbers. */
-const READING = 901;
 
 const word = '(?:"(?:[^"]|"")+"|[A-Za-z_]\\w*)';
 const graphOf = new RegExp(`\\bGRAPH_TABLE\\s*\\(\\s*(?:(${word})\\s*\\.\\s*)?(${word})`, 'i');
@@ -14,7 +13,6 @@ const graphOf = new RegExp(`\\bGRAPH_TABLE\\s*\\(\\s*(?:(${word})\\s*\\.\\s*)?($
  */
 export class Neighbours {
   #connection;
-  #sql;
   #graph;
   #ends;
   #tables = null;
@@ -22,18 +20,18 @@ export class Neighbours {
   /**
    * Of a result, or null when its statement names no graph.
    *
-   * @param ends the names of the two columns that are ends, or null when vertices are keys
+   * @param ends the `{property, label, kind}` of the two columns that are ends, or null when
+   *     vertices are keys. A `kind` is a part of the names of that end's vertices.
    */
   static of({connection, sql}, ends) {
     const graph = sql.match(graphOf);
-    return graph ? new Neighbours(connection, sql, graph, ends) : null;
+    return graph ? new Neighbours(connection, graph, ends) : null;
   }
 
-  constructor(connection, sql, [, schema, name], ends) {
+  constructor(connection, [, schema, name], ends) {
     this.#connection = connection;
-    this.#sql = sql;
     this.#graph = {schema, name};
-    this.#ends = ends?.map(column => propertyOf(sql, column));
+    this.#ends = ends;
   }
 
   /**
@@ -46,17 +44,14 @@ export class Neighbours {
     if (sql === null) {
       throw new Error(`The vertices of ${this.#graph.name} are not known by what the picture shows of them.`);
     }
-    return this.#read(sql, row => {
-      const names = row.length === 1 ? elements(row[0]) : row;
-      return names.includes(null) ? [] : [chainOf(names)];
-    });
+    return this.#read(sql, row => (row.includes(null) ? [] : [this.#ends ? chainOf(row, this.#ends) : chainOf(elements(row[0]))]));
   }
 
   /** The same as JSON values, for a vertex of which the identifier is known, or also its `element`. */
   async elementsAround({name, element}) {
     this.#tables ??= await this.#readTables();
     const sql = `SELECT * FROM GRAPH_TABLE (${this.#graphName} MATCH (a${this.#lookup(name, element)})-[e]-(b)
-      WHERE a ->> 'id' = ${text(name)} COLUMNS (a, b, e))`;
+      WHERE a ->> 'id' = ${quotedText(name)} COLUMNS (a, b, e))`;
     return this.#read(sql, row => {
       const [a, b, e] = row.map(elementsIn);
       return [{vertices: [...a.vertices, ...b.vertices], edges: e.edges}];
@@ -75,13 +70,12 @@ export class Neighbours {
     };
     const keys = this.#tables.filter(known =>
       known.key_columns.split(',').includes(known.property_expression) && typeof valueOf(known) === 'string');
-    const conditions = keys.map(known => `a.${quoted(known.property_name)} = ${text(valueOf(known))}`);
-    return keys.length === 0 ? '' : ` IS ${quoted(keys[0].label_name)} WHERE ${conditions.join(' AND ')}`;
+    const conditions = keys.map(known => `a.${quotedName(known.property_name)} = ${quotedText(valueOf(known))}`);
+    return keys.length === 0 ? '' : ` IS ${quotedName(keys[0].label_name)} WHERE ${conditions.join(' AND ')}`;
   }
 
   async #read(sql, partsOf) {
-    const answer = await this.#connection.run(`${sql} LIMIT ${MOST_EDGES + 1}`, MOST_EDGES + 1, READING);
-    await this.#connection.close(READING);
+    const answer = await this.#connection.read(`${sql} LIMIT ${MOST_EDGES + 1}`);
     const edges = answer.rows.flatMap(partsOf);
     return {
       edges: edges.slice(0, MOST_EDGES),
@@ -107,59 +101,65 @@ export class Neighbours {
       FROM information_schema.pg_element_tables t JOIN information_schema.pg_properties p
         ON p.property_graph_schema = t.property_graph_schema AND p.property_graph_name = t.property_graph_name
         AND p.element_table_alias = t.element_table_alias
-      WHERE t.element_table_kind = 'VERTEX' AND t.property_graph_name = ${text(plain(name))}
-        AND t.property_graph_schema = ${schema ? text(plain(schema)) : 'CURRENT_SCHEMA'}`);
+      WHERE t.element_table_kind = 'VERTEX' AND t.property_graph_name = ${quotedText(plain(name))}
+        AND t.property_graph_schema = ${schema ? quotedText(plain(schema)) : 'CURRENT_SCHEMA'}`);
   }
 
   /** Both directions from each vertex table that may hold the vertex; null when there is none. */
   #statement(vertex) {
-    const columns = this.#ends
-      ? `a.${quoted(this.#ends[0])} AS a, b.${quoted(this.#ends[1])} AS b`
+    const ends = this.#ends;
+    const several = new Set(this.#tables.map(known => known.element_table_alias)).size > 1;
+    if (several && ends?.some(end => end.label === null)) {
+      throw new Error('The ends may be in any vertex table. Give both a label with IS, or return the path.');
+    }
+    const columns = ends
+      ? `a.${quotedName(ends[0].property)} AS a, b.${quotedName(ends[1].property)} AS b`
       : 'VERTICES(p) AS edge';
-    const match = (from, to) =>
-      `SELECT * FROM GRAPH_TABLE (${this.#graphName} MATCH p = (a${from})-[e]->(b${to}) COLUMNS (${columns}))`;
-    const qualified = !this.#ends && new Set(this.#tables.map(known => known.element_table_alias)).size > 1;
-    const value = known => (qualified ? keyIn(vertex, known.element_table_alias) : vertex);
-    const condition = (variable, known) => ` IS ${quoted(known.label_name)} WHERE ${variable}.${quoted(known.property_name)} = ${text(value(known))}`
-      + (qualified ? ` AND VERTEX_ID(${variable}) = ${text(vertex)}` : '');
-    const isEnd = end => known => (this.#ends
-      ? known.property_name === this.#ends[end]
-      : known.property_expression === known.key_columns);
-    const holds = known => value(known) !== null && (!isNumber(known.data_type) || /^-?\d+(\.\d+)?$/.test(value(known)));
-    const parts = [
-      ...this.#tables.filter(isEnd(0)).filter(holds).map(known => match(condition('a', known), '')),
-      ...this.#tables.filter(isEnd(1)).filter(holds).map(known => match('', condition('b', known))),
-    ];
+    const parts = [0, 1].flatMap(side => this.#tables.flatMap(known => {
+      const kind = ends ? ends[side].kind : several ? known.element_table_alias : null;
+      const value = kind === null ? vertex : keyIn(vertex, kind);
+      const isEnd = ends
+        ? known.property_name === ends[side].property && known.label_name === (ends[side].label ?? known.label_name)
+        : known.property_expression === known.key_columns;
+      if (!isEnd || value === null || (isNumber(known.data_type) && !/^-?\d+(\.\d+)?$/.test(value))) {
+        return [];
+      }
+      const variable = 'ab'[side];
+      const patterns = [0, 1].map(end => (ends?.[end].label ? ` IS ${quotedName(ends[end].label)}` : ''));
+      patterns[side] = ` IS ${quotedName(known.label_name)} WHERE ${variable}.${quotedName(known.property_name)} = ${quotedText(value)}`
+        + (several && !ends ? ` AND VERTEX_ID(${variable}) = ${quotedText(vertex)}` : '');
+      return [`SELECT * FROM GRAPH_TABLE (${this.#graphName} MATCH p = (a${patterns[0]})-[e]->(b${patterns[1]}) COLUMNS (${columns}))`];
+    }));
     return parts.length === 0 ? null : parts.join(' UNION ');
   }
 }
 
-/** The property behind a result's column: `COLUMNS (a.name AS a)`, perhaps renamed outside of it. */
-function propertyOf(sql, column) {
-  let name = column;
+/**
+ * The `property` behind a result's column, as in `COLUMNS (a.name AS a)` and perhaps renamed outside
+ * of it, and the `label` that the pattern gives its variable, or null.
+ */
+export function endOf(sql, column) {
+  const aliases = [...sql.matchAll(new RegExp(`(${word})\\s*\\.\\s*(${word})\\s+(?:AS\\s+)?(${word})`, 'gi'))]
+    .map(match => match.slice(1).map(plain));
+  let [variable, property] = [null, column];
   for (let renamed = 0; renamed < 3; renamed++) {
-    const alias = new RegExp(`\\.\\s*(${word})\\s+(?:AS\\s+)?(${word})`, 'gi');
-    const source = [...sql.matchAll(alias)]
-      .filter(([, from, to]) => plain(to) === name && plain(from) !== name)
-      .map(([, from]) => plain(from))
-      .at(-1);
-    if (source === undefined) {
-      break;
-    }
-    name = source;
+    [variable, property] = aliases.findLast(([, from, to]) => to === property && from !== property) ?? [variable, property];
   }
-  return name;
+  const label = [...sql.matchAll(new RegExp(`\\(\\s*(${word})\\s*(?::|\\sIS\\s)\\s*(${word})\\s*(?:\\)|WHERE\\b)`, 'gi'))]
+    .find(match => plain(match[1]) === variable)?.[2];
+  return {property, label: label ? plain(label) : null};
 }
 
-/** Vertices with some identifiers, and an edge from each to the next. */
-export function chainOf(names) {
+/** Vertices with some values, and an edge from each to the next. A value is named with the kind of its end. */
+export function chainOf(values, ends = []) {
+  const names = values.flatMap((value, i) => (value === null ? [] : [ends[i]?.kind ? `${ends[i].kind}(${value})` : value]));
   return {vertices: names.map(id => ({id})), edges: names.slice(1).map((destination, i) => ({source: names[i], destination}))};
 }
 
 /** The elements of an array's text, those that are texts without their quotes. */
 export function elements(array) {
   return [...(array ?? '').matchAll(/"((?:[^"\\]|\\.)*)"|[^,{}]+/gs)]
-    .map(([all, quotedText]) => quotedText?.replace(/\\(.)/gs, '$1') ?? all);
+    .map(([all, inQuotes]) => inQuotes?.replace(/\\(.)/gs, '$1') ?? all);
 }
 
 /** The key in an identifier such as `person(1)`, or null if it is of another table. */
@@ -173,12 +173,4 @@ function isNumber(type) {
 
 function plain(name) {
   return name.startsWith('"') ? name.slice(1, -1).replaceAll('""', '"') : name.toLowerCase();
-}
-
-function quoted(name) {
-  return `"${name.replaceAll('"', '""')}"`;
-}
-
-function text(value) {
-  return `'${value.replaceAll("'", "''")}'`;
 }

@@ -3,7 +3,7 @@ import {coloursOf, grey, groupingColumn} from './colours.js';
 import {button, countText, h, select} from './dom.js';
 import {captionOf, elementColumns, elementsIn, labelsOf, propertyLines} from './elements.js';
 import {Layout} from './layout.js';
-import {chainOf, elements, Neighbours} from './neighbours.js';
+import {chainOf, elements, endOf, Neighbours} from './neighbours.js';
 import {restOf} from './rows.js';
 import {fitted} from './vectors.js';
 
@@ -19,9 +19,10 @@ const toNames = /^(b|to|target|dst|destination|cited|end|child)(_?id)?$/i;
 
 /**
  * Columns that make a picture: `{values}`, with vertices, edges or paths as JSON, `{path}`, an array
- * of vertices a row, or `{from, to}`; null when the result looks like no graph.
+ * of vertices a row, or `{from, to, apart}`, where `apart` says that the two columns name
+ * different kinds of vertices; null when the result looks like no graph.
  */
-export function findEdges({columns, rows}) {
+export function findEdges({columns, rows, sql}) {
   if (rows.length === 0) {
     return null;
   }
@@ -36,23 +37,38 @@ export function findEdges({columns, rows}) {
   }
   const from = columns.findIndex(column => fromNames.test(column.name));
   const to = columns.findIndex((column, i) => i !== from && toNames.test(column.name));
-  return from >= 0 && to >= 0 ? {from, to} : null;
+  return from >= 0 && to >= 0 ? {from, to, apart: areApart({columns, sql}, from, to)} : null;
+}
+
+/** Whether the statement gives two columns' vertices different labels. */
+function areApart({columns, sql}, from, to) {
+  const labels = [from, to].map(column => endOf(sql, columns[column].name).label);
+  return !labels.includes(null) && labels[0] !== labels[1];
+}
+
+/** The ends of the edges in two columns, as `Neighbours` takes them; null for other columns. */
+function endsOf({columns, sql}, {from, to, apart}) {
+  return from === undefined ? null : [from, to].map(column => {
+    const end = endOf(sql, columns[column].name);
+    return {...end, kind: apart ? end.label ?? columns[column].name : null};
+  });
 }
 
 /** The `{vertices, edges}` of a row. Only JSON values tell more than the identifiers of vertices. */
-function partOf(row, {values, path, from, to}) {
+function partOf(row, {values, path, from, to}, ends) {
   if (values) {
     const parts = values.map(i => elementsIn(row[i])).filter(Boolean);
     return {vertices: parts.flatMap(part => part.vertices), edges: parts.flatMap(part => part.edges)};
   }
-  return chainOf((path === undefined ? [row[from], row[to]] : elements(row[path])).filter(name => name !== null));
+  return ends ? chainOf([row[from], row[to]], ends) : chainOf(elements(row[path]));
 }
 
 /**
  * Nodes by name and the edges between them: of the first rows that have not too many nodes, then of
  * vertices that were expanded, whose edges in the picture are counted.
  */
-function networkOf({rows}, state) {
+function networkOf(result, state) {
+  const ends = endsOf(result, state);
   const nodes = new Map();
   const edges = new Map();
   const namesIn = part => [...part.vertices.map(({id}) => id), ...part.edges.flatMap(edge => [edge.source, edge.destination])].map(String);
@@ -67,14 +83,13 @@ function networkOf({rows}, state) {
       const key = JSON.stringify([start.index, end.index, edge.table, edge.id]);
       if (!edges.has(key)) {
         edges.set(key, [start, end, edge.labels ? labelsOf(edge) : null]);
-        start.degree++;
-        end.degree++;
+        new Set([start, end]).forEach(node => node.degree++);
       }
     }
   };
   let used = 0;
-  for (const row of rows) {
-    const part = partOf(row, state);
+  for (const row of result.rows) {
+    const part = partOf(row, state, ends);
     if (nodes.size + newIn(part).size > MOST_NODES) {
       break;
     }
@@ -125,8 +140,7 @@ function view(result, state, rebuild) {
   let layout = new Layout(network.nodes, network.edges);
   let places = [];
   const size = h('span', {class: 'hint'});
-  const neighbours = Neighbours.of(result,
-    state.from === undefined ? null : [columns[state.from].name, columns[state.to].name]);
+  const neighbours = Neighbours.of(result, endsOf(result, state));
   const expansion = h('span', {class: 'hint expansion', role: 'status'},
     neighbours ? 'A click on a vertex shows its neighbours; so do the keys N, P and Enter.' : null);
   const drawing = new Drawing({
@@ -198,6 +212,7 @@ function view(result, state, rebuild) {
     h('div', {class: 'drawing-bar'},
       state.from === undefined ? null : select('From', all, state.from, choose('from')),
       state.from === undefined ? null : select('To', all, state.to, choose('to')),
+      state.from === undefined ? null : select('They name', [[0, 'one kind of vertex'], [1, 'two kinds']], Number(state.apart), choose('apart')),
       select('Colour', [[-1, state.values ? 'label' : 'none'], ...all], state.colour, choose('colour')),
       size, ...restOf(result, network.rows, rebuild), expansion),
     drawing.element,

@@ -23,6 +23,5 @@ export function percentText(share) {
 
 /** Shows in an element why its query has failed. */
 export function showFailure(element, error) {
-  element.replaceChildren(h('p', {class: 'hint'},
-    error.state === '42501' ? 'Only superusers see this.' : error.message));
+  element.replaceChildren(h('p', {class: 'hint'}, error.message));
 }

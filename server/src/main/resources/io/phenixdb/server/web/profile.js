@@ -1,5 +1,6 @@
 import {countText, h} from './dom.js';
 import {restOf} from './rows.js';
+import {isMoment, millisOf} from './timeline.js';
 
 const BINS = 16;
 const COMMON_VALUES = 5;
@@ -38,21 +39,17 @@ function profileOf(column, all) {
       countText(counts.size),
       points[0]?.text ?? '',
       points.at(-1)?.text ?? '',
-      mean === null ? '' : Math.abs(mean) < 1e6 ? String(Number(mean.toPrecision(6))) : mean.toPrecision(6),
+      mean === null ? '' : String(Math.abs(mean) < 1e6 ? Number(mean.toPrecision(6)) : Number(mean.toFixed(1))),
       counts.size > COMMON_VALUES && finite.at(-1)?.at > finite[0]?.at ? histogram(finite) : commonValues(counts, all.length),
     ].map(content => h('td', {}, content)));
 }
 
 /** The position of a value on an axis; null for types that have none. */
-function scaleOf({kind, type}) {
-  if (kind === 'number') {
+function scaleOf(column) {
+  if (column.kind === 'number') {
     return Number;
   }
-  if (kind !== 'text' || !/^(date|timestamp)\b/.test(type)) {
-    return null;
-  }
-  return text => ({'infinity': Infinity, '-infinity': -Infinity})[text] ??
-    Date.parse(text.replace(' ', 'T').replace(/(:\d\d(?:\.\d+)?[+-]\d\d)$/, '$1:00'));
+  return isMoment(column) ? text => ({'infinity': Infinity, '-infinity': -Infinity})[text] ?? millisOf(text) : null;
 }
 
 function histogram(points) {

@@ -1,19 +1,14 @@
-import {Completion} from './completion.js';
+import {call} from './api.js';
+import {completerOf} from './completion.js';
+import {errorBox} from './dialog.js';
 import {button, h} from './dom.js';
 import {Editor} from './editor.js';
 import {History} from './history.js';
-import {statementAt, statements, tokens} from './lexer.js';
+import {Progress} from './progress.js';
 import {resultView} from './results.js';
 import {Sheets} from './sheets.js';
 
 const FIRST_ROWS = 500;
-const MOST_OPEN_RESULTS = 30;
-/** Each statement has a number of its own, above those of the sidebar's and the counting queries. */
-const FIRST_STATEMENT = 10_000;
-const EXPLAIN_ANALYZE = /^EXPLAIN[ \t]+ANALYZE(?=\s)(?!\s+VERBOSE)/i;
-const AS_TREE = 'EXPLAIN (ANALYZE, FORMAT NATIVE)';
-const PLAN_ONLY = 'EXPLAIN (FORMAT NATIVE)';
-const changesSchema = /^\s*(CREATE|ALTER|DROP|COMMENT)\b/i;
 
 const welcome = `-- Ctrl-Enter runs the statement at the cursor or what is selected, Ctrl-Shift-Enter all.
 SELECT table_name, estimated_rows FROM sys.tables WHERE schema_name = 'main';
@@ -23,29 +18,28 @@ const example = `CREATE TABLE city (id INT PRIMARY KEY, name VARCHAR, country VA
 INSERT INTO city VALUES (1, 'Lagos', 'Nigeria', 15388000, '[3.4, 6.5]'), (2, 'Lima', 'Peru', 10882000, '[-77, -12]'),
   (3, 'Osaka', 'Japan', 2752000, '[135.5, 34.7]'), (4, 'Tokyo', 'Japan', 13960000, '[139.7, 35.7]');
 -- the two cities nearest to Osaka
-SELECT name, people FROM city WHERE id <> 3 ORDER BY place <-> (SELECT place FROM city WHERE id = 3) LIMIT 2;
-`;
+SELECT name, people FROM city WHERE id <> 3 ORDER BY place <-> (SELECT place FROM city WHERE id = 3) LIMIT 2`;
 
 /** The editor with its results. */
 export class Query {
   #connection;
-  #schema;
-  #running = null;
-  #next = FIRST_STATEMENT;
-  /** The numbers of the results that may have rows left, the oldest first. */
-  #open = [];
+  #editor;
+  #history;
+  #progress;
+  /** The requests whose results the server keeps. */
+  #kept = [];
   #results = h('section', {class: 'results', 'aria-label': 'Results'},
     h('p', {class: 'hint empty'}, 'Results appear here.'));
-  #status = h('span', {class: 'status', role: 'status'});
-  #cancel = button('Cancel', () => this.cancel(), {class: 'danger', disabled: true, title: 'Esc'});
 
-  constructor(connection, schema) {
+  /**
+   * @param store has the user's tabs and history
+   * @param fileButton lets the user choose a file to load
+   */
+  constructor(connection, schema, store, fileButton) {
     this.#connection = connection;
-    this.#schema = schema;
-    this.editor = new Editor('');
-    const sheets = new Sheets(this.editor, welcome);
-    this.history = new History(sql => this.insert(sql));
-    const completion = new Completion(this.editor, () => schema);
+    this.#editor = new Editor(completerOf(schema));
+    this.#history = new History(store, sql => this.insert(sql, false));
+    this.#progress = new Progress(connection);
     const divider = h('div', {
       class: 'divider',
       role: 'separator',
@@ -56,207 +50,174 @@ export class Query {
       onPointermove: event => event.buttons === 1 && this.#resize(event.movementY),
       onKeydown: event => this.#resize({ArrowUp: -24, ArrowDown: 24}[event.key] ?? 0),
     });
-    this.element = h('div', {class: 'query', onKeydown: event => this.#key(event, completion)},
+    this.element = h('div', {class: 'query'},
       h('div', {class: 'toolbar'},
-        button('▶ Run', () => this.runCurrent(), {class: 'primary', title: 'Ctrl-Enter'}),
-        button('Run all', () => this.runAll(), {title: 'Ctrl-Shift-Enter'}),
-        button('Explain', () => this.explain(), {title: 'Show the plan of the statement at the cursor without running it'}),
-        this.#cancel,
-        button('History', () => this.history.open(), {title: 'Ctrl-H'}),
-        this.#status),
-      sheets.element, this.editor.element, divider, this.#results, this.history.element);
+        button('▶ Run', () => this.#runCurrent(), {class: 'primary', title: 'Ctrl-Enter'}),
+        button('Run all', () => this.#runAll(), {title: 'Ctrl-Shift-Enter'}),
+        button('Explain', () => this.#explain(), {title: 'Show the plan of the statement at the cursor without running it'}),
+        this.#progress.cancelButton,
+        button('History', () => this.#history.open(), {title: 'Ctrl-H'}),
+        fileButton, this.#progress.status),
+      new Sheets(this.#editor, store, welcome).element, this.#editor.element, divider, this.#results);
+    // These keys are taken before the editor, which has its own use for them.
+    this.element.addEventListener('keydown', event => this.#key(event), {capture: true});
   }
 
-  /** For who finds no table: an example, ready to be run. */
+  /** Called when the view is shown. */
+  start() {
+    this.#editor.focus();
+  }
+
+  /** Offers an example to a user who finds no table. */
   welcomeNewcomer() {
-    if (this.#next === FIRST_STATEMENT && this.#running === null) {
+    if (this.#results.querySelector(':scope > .empty')) {
       this.#results.replaceChildren(h('div', {class: 'hint empty newcomer'},
-        h('p', {}, 'This database has no tables yet.'),
-        button('Make an example', () => {
-          this.editor.replace(0, this.editor.text.length, example);
-          this.runAll();
-        }, {class: 'primary', title: 'Four cities, and which are near one another'})));
+        h('p', {}, 'This database has no tables yet. Drop a CSV, JSON or Parquet file here, or begin with an example.'),
+        button('Make an example', () => this.insert(example, true),
+          {class: 'primary', title: 'Four cities, and which are near one another'})));
     }
   }
 
   #resize(pixels) {
-    const element = this.editor.element;
+    const {element} = this.#editor;
     element.style.flexBasis = `${Math.max(60, element.offsetHeight + pixels)}px`;
   }
 
-  #key(event, completion) {
-    const command = event.ctrlKey || event.metaKey;
-    if (command && event.key === 'Enter') {
+  #key(event) {
+    const action = (event.ctrlKey || event.metaKey) && {
+      Enter: () => (event.shiftKey ? this.#runAll() : this.#runCurrent()),
+      h: () => this.#history.open(),
+    }[event.key];
+    if (action) {
       event.preventDefault();
-      completion.close();
-      event.shiftKey ? this.runAll() : this.runCurrent();
-    } else if (event.key === 'Escape' && this.#running) {
-      this.cancel();
-    } else if (command && event.key === 'h') {
-      event.preventDefault();
-      this.history.open();
+      event.stopPropagation();
+      this.#editor.closeSuggestions();
+      action();
+    } else if (event.key === 'Escape') {
+      this.#progress.cancel();
     }
   }
 
-  /** Puts a statement behind the others, goes there and runs it when asked to. */
-  insert(sql, run = false) {
-    const {text} = this.editor;
+  /** Puts statements behind the others, goes there, and runs them when asked to. */
+  async insert(sql, run) {
+    const editor = this.#editor;
+    const last = (await this.#split(0, editor.text.length).catch(() => [])).at(-1);
+    if (last && !last.text.endsWith('\\.') && !/^\s*;/.test(editor.text.slice(last.end))) {
+      editor.replace(last.end, last.end, ';');
+    }
+    const {text} = editor;
     const gap = text.trim() === '' ? '' : text.endsWith('\n') ? '\n' : '\n\n';
-    this.editor.replace(text.length, text.length, `${gap}${sql};\n`);
     const start = text.length + gap.length;
-    this.editor.area.setSelectionRange(start, start);
+    editor.replace(text.length, text.length, `${gap}${sql}${sql.endsWith('\\.') ? '' : ';'}\n`);
+    editor.goTo(start);
     if (run) {
-      this.runCurrent();
+      await this.#run(() => this.#split(start, editor.text.length));
     }
   }
 
-  #selected() {
-    const {area, text} = this.editor;
-    const {selectionStart: start, selectionEnd: end} = area;
+  /** The statements in a part of the editor's text, as the server finds them: `{start, end, text}`. */
+  async #split(from, to) {
+    const sql = this.#editor.text.slice(from, to);
+    const {statements} = await call('split', {sql});
+    return statements.map(({start, end}) => ({start: from + start, end: from + end, text: sql.slice(start, end)}));
+  }
+
+  /** The selected statements, or else the one around or before the cursor. */
+  async #selected() {
+    const {start, end} = this.#editor.selection;
     if (start !== end) {
-      return statements(text.slice(start, end)).map(one => ({...one, start: one.start + start}));
+      return this.#split(start, end);
     }
-    const current = statementAt(text, start);
-    return current ? [current] : [];
+    const all = await this.#split(0, this.#editor.text.length);
+    return all.length === 0 ? [] : [all.findLast(statement => statement.start <= start) ?? all[0]];
   }
 
-  runCurrent() {
-    return this.#run(this.#selected());
+  #runCurrent() {
+    return this.#run(() => this.#selected());
   }
 
-  runAll() {
-    return this.#run(statements(this.editor.text));
+  #runAll() {
+    return this.#run(() => this.#split(0, this.#editor.text.length));
   }
 
-  explain() {
-    return this.#run(this.#selected().slice(0, 1).map(one => {
-      const offset = afterExplain(one.text);
-      return {...one, start: one.start + offset, text: `${PLAN_ONLY} ${one.text.slice(offset)}`, added: PLAN_ONLY.length + 1};
-    }));
+  #explain() {
+    return this.#run(async () => (await this.#selected()).slice(0, 1), true);
   }
 
-  async cancel() {
-    if (this.#running !== null) {
-      this.#status.textContent = 'Cancelling...';
-      await this.#connection.cancel(this.#running);
-    }
-  }
-
-  /** Runs statements one after the other until one fails. */
-  async #run(chosen) {
-    if (this.#running !== null || chosen.length === 0) {
+  /** Runs the statements that a function chooses, one after the other until one fails. */
+  async #run(choose, explain = false) {
+    if (this.#progress.isBusy) {
       return;
     }
-    this.editor.mark(null);
-    this.#running = this.#next;
-    this.#cancel.disabled = false;
-    const timers = this.#showProgress();
+    this.#editor.mark(null);
     this.#results.replaceChildren();
     this.#results.setAttribute('aria-busy', 'true');
+    let chosen = [];
     let done = 0;
-    try {
-      await this.#closeResults(0);
+    let close = this.#kept.splice(0);
+    await this.#progress.during('Running', async cancelled => {
+      chosen = await choose().catch(e => Promise.reject(new Error(`${e.message} Nothing was run.`)));
+      this.#results.classList.toggle('many', chosen.length > 1);
       for (const statement of chosen) {
-        this.#running = this.#next++;
-        await this.#closeResults(MOST_OPEN_RESULTS - 1);
-        this.#open.push(this.#running);
-        const answer = await this.#execute(statement);
-        if (!answer.more) {
-          this.#open.pop();
-        }
-        this.#show(statement, answer, chosen.length > 1);
+        cancelled.throwIfAborted();
+        this.#show(statement, await this.#execute(statement, {explain, close}));
+        close = [];
         done++;
       }
-      this.#status.textContent = chosen.length > 1 ? `${done} statements done` : '';
-    } catch (e) {
-      this.#fail(chosen[done], e);
-    } finally {
-      timers.forEach(timer => clearInterval(timer));
-      this.#running = null;
-      this.#cancel.disabled = true;
-      this.#results.removeAttribute('aria-busy');
-      if (chosen.slice(0, done).some(one => changesSchema.test(one.text))) {
-        this.#schema.load();
-      }
+    }).catch(e => this.#fail(chosen[done], e));
+    this.#kept.push(...close);
+    this.#results.removeAttribute('aria-busy');
+    if (chosen.length > 1) {
+      this.#progress.tell(done < chosen.length ? `${done} of ${chosen.length} statements done` : `${done} statements done`);
     }
   }
 
-  /** Keeps the time and the rows of the running statement in the status line; returns its timers. */
-  #showProgress() {
-    const begun = performance.now();
-    let rows = '';
-    const ask = async () => {
-      // The statement itself reports a lost connection.
-      const {done, total} = await this.#connection.progress(this.#running).catch(() => ({}));
-      rows = total > 0 ? `, ${Math.floor(100 * done / total)}% of ${total.toLocaleString('en')} rows` : '';
-    };
-    const show = () => {
-      this.#status.textContent = `Running... ${((performance.now() - begun) / 1000).toFixed(1)} s${rows}`;
-    };
-    return [setInterval(ask, 1000), setInterval(show, 100)];
+  #execute(statement, options) {
+    statement.request = this.#connection.nextRequest();
+    this.#kept.push(statement.request);
+    this.#history.add(statement.text);
+    const message = {statement: statement.request, sql: statement.text, maxRows: FIRST_ROWS, ...options};
+    return this.#progress.follow(statement.request, this.#connection.change('run', message));
   }
 
-  /** Closes all but the latest results, because open ones keep old versions of rows alive. */
-  async #closeResults(kept) {
-    for (const statement of this.#open.splice(0, Math.max(0, this.#open.length - kept))) {
-      await this.#connection.close(statement);
-    }
-  }
-
-  #execute(statement) {
-    this.history.add(statement.text.slice(statement.added ?? 0));
-    const sql = statement.text.replace(EXPLAIN_ANALYZE, AS_TREE);
-    if (sql !== statement.text) {
-      statement.added = sql.length - statement.text.length;
-    }
-    return this.#connection.run(sql, FIRST_ROWS, this.#running);
-  }
-
-  #show(statement, answer, many) {
-    const view = resultView(answer, this.#connection, this.#running, statement.text);
-    this.#results.append(many
-      ? h('article', {}, h('h3', {title: statement.text}, statement.text.slice(0, 200)), view)
+  #show({text, request}, answer) {
+    const view = resultView(answer, this.#connection, request, text);
+    this.#results.append(this.#results.classList.contains('many')
+      ? h('article', {}, h('h3', {title: text.slice(0, 2000)}, text.slice(0, 200)), view)
       : view);
-    this.#results.classList.toggle('many', many);
   }
 
   #fail(statement, error) {
-    this.#status.textContent = '';
-    const offset = error.line ? offsetOf(this.editor.text, statement, error) : null;
-    const line = offset === null ? 0 : this.editor.text.slice(0, offset).split('\n').length;
-    const report = h('div', {class: 'error', role: 'alert'},
-      h('b', {}, error.state ?? 'Error'),
-      h('pre', {}, line === 0 ? error.message : `line ${line}: ${error.message}`),
-      offset === null ? null : button('Go to the place', () => {
-        this.editor.area.focus();
-        this.editor.area.setSelectionRange(offset, offset);
-        this.editor.mark(offset);
-      }));
+    const report = error.uncertain && !error.answer ? this.#unanswered(statement, error) : this.#located(statement, error);
     this.#results.append(report);
     report.scrollIntoView({block: 'nearest'});
-    this.editor.mark(offset);
   }
-}
 
-/** Where a statement begins after an EXPLAIN and its options, of which ANALYZE would run it. */
-function afterExplain(text) {
-  const words = tokens(text).filter(token => token.type !== 'space' && token.type !== 'comment');
-  const is = (i, pattern) => pattern.test(words[i]?.text ?? '');
-  let next = 0;
-  while (is(next, /^(EXPLAIN|ANALY[SZ]E|VERBOSE)$/i)) {
-    next++;
-    if (is(next, /^\($/) && !is(next + 1, /^(\(|SELECT|WITH|VALUES|TABLE|FROM)$/i)) {
-      next = Math.max(next, words.findIndex((word, i) => i > next && word.text === ')') + 1);
+  /** The server still knows the outcome of a statement whose answer was lost. */
+  #unanswered(statement, {state, message}) {
+    const findOut = async () => {
+      report.remove();
+      try {
+        this.#show(statement, await this.#connection.outcome(statement.request));
+      } catch (e) {
+        this.#fail(statement, e);
+      }
+    };
+    const transaction = this.#connection.transaction === 'none' ? '' : ' The transaction continues unless the page says that it is lost.';
+    const report = errorBox({state, message: `${message} The statement may or may not have run.${transaction}`}, button('Find out', findOut));
+    return report;
+  }
+
+  #located(statement, error) {
+    if (error.offset === undefined) {
+      return errorBox(error);
     }
+    // An error at the end belongs to the last word.
+    const lastWord = statement.text.search(/(?:[\p{L}\p{N}_$]+|\S)\s*$/u);
+    const offset = statement.start + Math.min(error.offset, Math.max(0, lastWord));
+    const line = this.#editor.text.slice(0, offset).split('\n').length;
+    this.#editor.mark(offset);
+    return errorBox({state: error.state, message: `line ${line}: ${error.message}`},
+      button('Go to the place', () => this.#editor.goTo(offset)));
   }
-  return words[next]?.start ?? text.length;
-}
-
-/** Where in the editor an error lies: its line and column count from the statement's start. */
-function offsetOf(text, {start, added = 0}, {line, column}) {
-  let offset = start;
-  for (let i = 1; i < line; i++) {
-    offset = text.indexOf('\n', offset) + 1;
-  }
-  return Math.max(start, offset + column - 1 - (line === 1 ? added : 0));
 }

@@ -3,140 +3,101 @@ import {button, countText, h} from './dom.js';
 const PAGE_ROWS = 1000;
 const MOST_ROWS = 100_000;
 const MOST_CHARACTERS = 200_000_000;
-/** The statement of the connection that counts; results have small numbers. */
-const COUNTING = 900;
 
-/** The rows of a result as far as they were read; bounded, so that the page stays quick. */
-export class Rows {
+/**
+ * The first rows of a result that the server keeps; bounded, so that the page stays quick. It fires
+ * `change` when rows are added or replaced, or a request has failed.
+ */
+export class Rows extends EventTarget {
+  /** The `{column, descending}` by which the server has sorted the result, or null. */
+  order = null;
+  /** The error of the last request, or null. */
+  failure = null;
+  /** Counts the changes of the rows. */
+  version = 0;
+  /** How many rows the whole result has, once that is known. */
+  total = null;
+  rows = [];
+  #characters = 0;
+  #queue = Promise.resolve();
+
   constructor(answer, connection, statement, sql) {
-    this.sql = sql;
-    /** How many rows the whole result has, once they were counted. */
-    this.total = null;
-    this.sorted = {column: -1, order: 'none'};
-    this.asRead = null;
-    this.columns = answer.columns;
-    this.rows = answer.rows;
-    this.more = answer.more;
-    this.read = answer.rows.length;
-    this.characters = lengthOf(answer.rows);
-    this.connection = connection;
-    this.statement = statement;
-    this.reading = null;
-    /** The pages after the first, for downloads; those that the grid does not keep are blobs. */
-    this.pages = [];
-    this.keptPages = 0;
-    /** Why the rest cannot be read. A page may be lost with a request, so none is read after it. */
-    this.failure = null;
-    /** Called when more rows were read. */
-    this.onChange = () => {};
+    super();
+    Object.assign(this, {columns: answer.columns, connection, statement, sql});
+    this.#add(answer);
   }
 
-  get isFull() {
-    return this.rows.length >= MOST_ROWS || this.characters >= MOST_CHARACTERS;
+  /** Whether more rows exist and may be loaded. */
+  get canLoad() {
+    return this.more && this.rows.length < MOST_ROWS && this.#characters < MOST_CHARACTERS;
   }
 
-  /** Reads the next page; concurrent calls share it. */
+  #add({rows, more, total}) {
+    this.rows.push(...rows);
+    this.#characters += rows.flat().reduce((sum, value) => sum + (value?.length ?? 4), 0);
+    this.more = more;
+    this.total = total ?? this.total;
+    this.version++;
+  }
+
+  /** Makes requests after the earlier ones, so that no page arrives in another order than it was asked for. */
+  #inTurn(work) {
+    const done = this.#queue.then(work);
+    this.#queue = done.then(() => null, error => error).then(failure => {
+      this.failure = failure;
+      this.dispatchEvent(new Event('change'));
+    });
+    return this.#queue.then(() => done);
+  }
+
+  #fetch(order, offset, maxRows = PAGE_ROWS) {
+    return this.connection.call('fetch', {statement: this.statement, order, offset, maxRows});
+  }
+
+  /** Loads the next page. */
   next() {
-    if (this.failure) {
-      return Promise.reject(this.failure);
-    }
-    this.reading ??= this.connection.fetch(PAGE_ROWS, this.statement)
-      .then(page => {
-        if (page.offset !== this.read) {
-          throw new Error('A page was lost.');
-        }
-        this.more = page.more;
-        this.read += page.rows.length;
-        if (this.isFull) {
-          this.pages.push(new Blob([JSON.stringify(page.rows)]));
-        } else {
-          this.keptPages = this.pages.push(page.rows);
-          this.rows.push(...page.rows);
-          this.characters += lengthOf(page.rows);
-        }
-      })
-      .catch(e => {
-        this.failure = new Error(`The result is incomplete: run the statement again. ${e.message}`);
-        throw this.failure;
-      })
-      .finally(() => {
-        this.reading = null;
-      });
-    return this.reading;
+    return this.#inTurn(async () => this.canLoad && this.#add(await this.#fetch(this.order, this.rows.length)));
   }
 
-  /** All rows from the first to the last, in pages. */
-  async *all() {
-    let index = this.keptPages;
-    yield this.rows.slice();
-    while (index < this.pages.length || this.more) {
-      if (index === this.pages.length) {
-        await this.next();
-      }
-      const page = this.pages[index++];
-      yield page instanceof Blob ? JSON.parse(await page.text()) : page;
-    }
-  }
-
-  /** Reads what is left, as far as it is kept. */
-  async readRest() {
-    while (this.more && !this.isFull) {
+  /** Loads what is left, as far as the page keeps rows. */
+  async loadRest() {
+    while (this.canLoad) {
       await this.next();
     }
   }
 
-  get isQuery() {
-    return /^\s*(SELECT|WITH|VALUES|TABLE)\b/i.test(this.sql);
-  }
-
-  /** Counts all rows of the result without reading them. */
-  async count() {
-    const counted = `SELECT COUNT(*) FROM (${this.sql}\n) AS counted`;
-    const answer = await this.connection.run(counted, 1, COUNTING);
-    this.total = Number(answer.rows[0][0]);
-  }
-
-  /**
-   * Sorts the rows that are kept: by a column, the other way round at the second time, as they came
-   * at the third. NULLs are last. Returns "ascending", "descending" or "none".
-   */
-  sortBy(column) {
-    this.asRead ??= this.rows.slice();
-    const again = this.sorted.column === column;
-    const order = !again ? 'ascending' : {ascending: 'descending', descending: 'none', none: 'ascending'}[this.sorted.order];
-    this.sorted = {column, order};
-    const value = this.columns[column].kind === 'number' ? Number : text => text;
-    const sign = order === 'descending' ? -1 : 1;
-    const compare = (a, b) => {
-      if (a[column] === null || b[column] === null) {
-        return (a[column] === null) - (b[column] === null);
-      }
-      const [left, right] = [value(a[column]), value(b[column])];
-      return left < right ? -sign : left > right ? sign : 0;
-    };
-    const rows = order === 'none' ? this.asRead : this.asRead.toSorted(compare);
-    rows.forEach((row, i) => {
-      this.rows[i] = row;
+  /** Has the server read all rows, in the order that is shown. */
+  count() {
+    return this.#inTurn(async () => {
+      await this.#fetch(this.order, this.rows.length, 1);
+      ({total: this.total} = await this.connection.call('count', {statement: this.statement}));
     });
-    return order;
+  }
+
+  /** Has the server sort all rows by a column: descending the second time, and as they came the third. */
+  sortBy(column) {
+    const again = this.order?.column === column;
+    const order = again && this.order.descending ? null : {column, descending: again};
+    return this.#inTurn(async () => {
+      const page = await this.#fetch(order, 0);
+      this.order = order;
+      this.rows.length = 0;
+      this.#characters = 0;
+      this.#add(page);
+    });
   }
 }
 
-function lengthOf(rows) {
-  return rows.reduce((sum, row) => sum + row.reduce((all, value) => all + (value?.length ?? 4), 0), 0);
-}
-
-/** How many rows a picture shows, and a button that reads the rest of them for it. */
+/** How many rows a picture shows, and a button that loads the rest of them for it. */
 export function restOf(result, shown, rebuild) {
-  const all = `${countText(result.read)}${result.more ? '+' : ''}`;
+  const all = result.total === null ? `${countText(result.rows.length)}+` : countText(result.total);
   const load = async event => {
     event.target.disabled = true;
-    await result.readRest();
-    result.onChange();
+    await result.loadRest().catch(() => {}); // The result's toolbar shows the error.
     rebuild();
   };
   return [
     h('span', {class: 'hint'}, `${countText(shown)} of ${all} rows`),
-    result.more && !result.isFull ? button('Load the rest', load) : null,
+    result.canLoad ? button('Load the rest', load) : null,
   ];
 }

@@ -7,6 +7,9 @@ export class Schema {
   tables = [];
   graphs = [];
   functions = [];
+  keywords = [];
+  #loading = Promise.resolve();
+  #waiting = null;
   #connection;
   #onOpen;
   #list = h('div', {class: 'schema-list'});
@@ -27,7 +30,16 @@ export class Schema {
       this.#list);
   }
 
-  async load() {
+  /** Reads the objects again. All calls during one reading share the next. */
+  load() {
+    this.#waiting ??= this.#loading = this.#loading.then(() => {
+      this.#waiting = null;
+      return this.#read();
+    });
+    return this.#waiting;
+  }
+
+  async #read() {
     let catalog;
     try {
       catalog = await readCatalog(this.#connection);
@@ -38,7 +50,11 @@ export class Schema {
     this.tables = catalog.tables;
     this.graphs = catalog.graphs.map(graph => graph.name);
     this.functions = catalog.functions;
+    this.keywords = catalog.keywords;
+    const nameOf = object => object.dataset.name ?? object.className;
+    const open = new Set([...this.#list.querySelectorAll('details[open]')].map(nameOf));
     this.#draw(catalog);
+    this.#list.querySelectorAll('details').forEach(object => object.toggleAttribute('open', open.has(nameOf(object))));
     this.#applyFilter();
   }
 
@@ -56,7 +72,7 @@ export class Schema {
       own.length === 0 ? h('p', {class: 'hint'}, 'No tables yet: CREATE TABLE makes one.') : '',
       ...(byParent.get(null) ?? []).map(table => this.#table(table, byParent)),
       ...graphs.map(graph => this.#query('graph', graph.label,
-        `SELECT * FROM GRAPH_TABLE (${graph.label} MATCH p = (a)-[e]->(b) COLUMNS (VERTICES(p) AS edge)) LIMIT 300`,
+        `SELECT * FROM GRAPH_TABLE (${graph.label} MATCH p = (a)-[e]->(b) COLUMNS (p)) LIMIT 300`,
         definitionButton(graph))),
       group('routine', 'Functions and procedures', routines.map(defined('routine'))),
       group('sequence', 'Sequences', sequences.map(defined('sequence'))),

@@ -1,60 +1,102 @@
 import {button, h} from './dom.js';
-import {recall, remember, withoutPasswords} from './storage.js';
+import {ofBrowser, withoutPasswords} from './storage.js';
 
-const MOST_CHARACTERS = 100_000;
+const PREFIX = 'sheet.';
 
 /**
- * The texts of the editor, one a tab, kept in this browser without passwords: a named tab is a
- * statement that is saved.
+ * The texts of the editor, one a tab. Each is stored on its own, without passwords, so that the
+ * browser's tabs do not overwrite one another's.
  */
 export class Sheets {
-  #sheets;
+  element = h('div', {class: 'sheets', role: 'tablist', 'aria-label': 'Statements'});
+  #warning = h('span', {class: 'warning', role: 'alert'});
+  /** By their stored names: `{name, created, document}`. */
+  #sheets = new Map();
   #current;
   #editor;
+  #store;
+  #reading = false;
 
-  constructor(editor, first) {
+  /** @param first the text for who has stored none */
+  constructor(editor, store, first) {
     this.#editor = editor;
-    this.#sheets = recall('sheets', [{name: 'Query 1', text: recall('draft', first)}]);
-    this.#current = Math.min(recall('sheet', 0), this.#sheets.length - 1);
-    this.element = h('div', {class: 'sheets', role: 'tablist', 'aria-label': 'Statements'});
-    editor.area.addEventListener('input', () => this.#keep());
-    editor.text = this.#sheets[this.#current].text;
-    this.#draw();
+    this.#store = store;
+    adoptSharedSheets(store);
+    store.names().forEach(key => this.#read(key));
+    if (this.#sheets.size === 0) {
+      this.#open(`${PREFIX}0`, {name: 'Query 1', created: 0, text: first});
+    }
+    store.onChange(key => {
+      this.#read(key);
+      this.#show(this.#current);
+    });
+    this.#show(store.get('current'));
   }
 
-  #keep() {
-    const text = withoutPasswords(this.#editor.text.slice(0, MOST_CHARACTERS));
-    this.#sheets[this.#current].text = text;
-    remember('sheets', this.#sheets);
-    remember('sheet', this.#current);
+  #open(key, {name, created, text}) {
+    const document = this.#editor.newDocument(text, () => this.#reading || this.#save(key));
+    this.#sheets.set(key, {name, created, document});
   }
 
-  #choose(index) {
-    this.#current = index;
-    this.#editor.text = this.#sheets[index].text;
-    this.#draw();
-    this.#editor.area.focus();
+  /** Takes over what is stored. A sheet that is deleted elsewhere stays here while it is shown. */
+  #read(key) {
+    const stored = key.startsWith(PREFIX) ? this.#store.get(key) : undefined;
+    const sheet = this.#sheets.get(key);
+    if (stored && sheet) {
+      sheet.name = stored.name;
+      this.#reading = true;
+      if (withoutPasswords(sheet.document.getValue()) !== stored.text) {
+        sheet.document.getDocument().setValue(stored.text);
+      }
+      this.#reading = false;
+    } else if (stored) {
+      this.#open(key, stored);
+    } else if (key !== this.#current) {
+      this.#sheets.delete(key);
+    }
+  }
+
+  #save(key) {
+    const {name, created, document} = this.#sheets.get(key);
+    const saved = this.#store.set(key, {name, created, text: withoutPasswords(document.getValue())});
+    this.#warning.textContent = saved ? '' : `The browser has no room to save ${name}.`;
+  }
+
+  get #keys() {
+    return [...this.#sheets.keys()].sort((a, b) => this.#sheets.get(a).created - this.#sheets.get(b).created);
+  }
+
+  #choose(key) {
+    this.#show(key);
+    this.#store.set('current', this.#current);
+    this.#editor.focus();
   }
 
   #add() {
-    const numbers = this.#sheets.map(sheet => Number(/^Query (\d+)$/.exec(sheet.name)?.[1] ?? 0));
-    this.#sheets.push({name: `Query ${Math.max(...numbers) + 1}`, text: ''});
-    this.#choose(this.#sheets.length - 1);
+    const numbers = [...this.#sheets.values()].map(({name}) => Number(/^Query (\d+)$/.exec(name)?.[1] ?? 0));
+    const key = `${PREFIX}${Date.now()}-${Math.random()}`;
+    this.#save(this.#current);
+    this.#open(key, {name: `Query ${Math.max(...numbers) + 1}`, created: Date.now(), text: ''});
+    this.#save(key);
+    this.#choose(key);
   }
 
-  #remove(index) {
-    this.#sheets.splice(index, 1);
-    this.#choose(Math.max(0, this.#current - (index <= this.#current ? 1 : 0)));
+  #remove(key) {
+    const before = this.#keys[this.#keys.indexOf(key) - 1];
+    this.#sheets.delete(key);
+    this.#store.remove(key);
+    this.#choose(before);
   }
 
-  #rename(index, tab) {
+  #rename(key, tab) {
+    const sheet = this.#sheets.get(key);
     const field = h('input', {
-      value: this.#sheets[index].name,
+      value: sheet.name,
       'aria-label': 'Name of the tab',
       onBlur: () => {
-        this.#sheets[index].name = field.value.trim().slice(0, 60) || this.#sheets[index].name;
-        this.#keep();
-        this.#draw();
+        sheet.name = field.value.trim().slice(0, 60) || sheet.name;
+        this.#save(key);
+        this.#show(key);
       },
       onKeydown: event => event.key === 'Enter' && field.blur(),
     });
@@ -62,20 +104,36 @@ export class Sheets {
     field.select();
   }
 
-  #draw() {
+  /** Shows a sheet, or the first if there is no such one. */
+  #show(wanted) {
+    this.#current = this.#sheets.has(wanted) ? wanted : this.#keys[0];
+    this.#editor.show(this.#sheets.get(this.#current).document);
     this.element.replaceChildren(
-      ...this.#sheets.map((sheet, i) => {
-        const chosen = i === this.#current;
-        const tab = button(sheet.name, () => chosen || this.#choose(i), {
-          role: 'tab',
-          'aria-selected': String(chosen),
-          title: 'A double click gives it a name',
-          onDblclick: () => this.#rename(i, tab),
-        });
-        const close = !chosen || this.#sheets.length === 1 ? null :
-          button('×', () => this.#remove(i), {class: 'plain', title: `Delete ${sheet.name}`, 'aria-label': `Delete ${sheet.name}`});
-        return h('span', {class: 'sheet'}, tab, close);
-      }),
-      button('+', () => this.#add(), {class: 'plain', title: 'Another tab', 'aria-label': 'Another tab'}));
+      ...this.#keys.map(key => this.#tab(key)),
+      button('+', () => this.#add(), {class: 'plain', title: 'Another tab', 'aria-label': 'Another tab'}),
+      this.#warning);
+  }
+
+  #tab(key) {
+    const {name} = this.#sheets.get(key);
+    const chosen = key === this.#current;
+    const tab = button(name, () => chosen || this.#choose(key), {
+      role: 'tab',
+      'aria-selected': String(chosen),
+      title: 'A double click gives it a name',
+      onDblclick: () => this.#rename(key, tab),
+    });
+    const close = !chosen || this.#sheets.size === 1 ? null :
+      button('×', () => this.#remove(key), {class: 'plain', title: `Delete ${name}`, 'aria-label': `Delete ${name}`});
+    return h('span', {class: 'sheet'}, tab, close);
+  }
+}
+
+/** Release 0.5.0 stored one list for all users. It goes to the first who opens the page. */
+function adoptSharedSheets(store) {
+  const adopted = ofBrowser.get('sheets', [])
+    .every(({name, text}, i) => store.set(PREFIX + i, {name, created: i, text: withoutPasswords(text)}));
+  if (adopted) {
+    ['sheets', 'sheet', 'draft', 'history'].forEach(name => ofBrowser.remove(name));
   }
 }

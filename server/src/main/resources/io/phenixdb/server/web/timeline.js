@@ -9,6 +9,11 @@ const MOST_ALARMS = 500;
 /** The score of ANOMALY_SCORE from which a row is marked. */
 const ALARM = 0.5;
 
+/** Whether a column has dates, times or timestamps. */
+export function isMoment({kind, type}) {
+  return kind === 'text' && /^(date|time(stamp)?(tz)?)\b/.test(type);
+}
+
 /** Milliseconds of a date, time or timestamp as the server writes it. */
 export function millisOf(text) {
   const moment = /^\d+:/.test(text) ? `1970-01-01T${text}` : text.replace(' ', 'T');
@@ -30,7 +35,8 @@ export function companionsOf(columns) {
 
 /**
  * Rows as lines over time, a line a group. `chosen` has the columns `x`, `value` and `colour`;
- * `colour(group)` is that of a line. Pointing shows the nearest row. Returns `{element, count}`.
+ * `colour(group)` is that of a line. Pointing shows the nearest row. Returns `{element, count,
+ * remark}`, where the remark warns of a line that joins several series.
  */
 export function timeline({columns, rows}, chosen, colour) {
   const parts = {value: chosen.value, ...companionsOf(columns)};
@@ -61,7 +67,9 @@ export function timeline({columns, rows}, chosen, colour) {
       element.replaceChildren(picture, note);
     }
   }).observe(element);
-  return {element, count: points.length};
+  const repeated = new Set(points.map(({group, time}) => `${time} ${group}`)).size < points.length;
+  const remark = repeated ? 'Several rows of a line have the same time. Choose the column that tells them apart as Colour.' : null;
+  return {element, count: points.length, remark};
 }
 
 const heightsOf = point => [point.value, point.forecast, point.lower, point.upper, point.naive].filter(Number.isFinite);

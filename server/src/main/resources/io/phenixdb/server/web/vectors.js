@@ -100,7 +100,7 @@ function view(result, state, vectorColumns, rebuild) {
     label: `${rows.length} vectors of ${columns[state.vector].name} as points`,
     points: () => placed,
     about: i => rows[i]
-      .flatMap((value, j) => (columns[j].kind === 'vector' ? [] : [`${columns[j].name}: ${value?.slice(0, 60)}`]))
+      .flatMap((value, j) => (columns[j].kind === 'vector' ? [] : [`${columns[j].name}: ${value?.slice(0, 60) ?? 'NULL'}`]))
       .join('\n'),
     paint: (pen, place) => {
       placed.forEach((point, i) => {

@@ -1,6 +1,7 @@
+import {openDialog} from './dialog.js';
 import {button, countText, h} from './dom.js';
-import {download} from './export.js';
-import {tokens} from './lexer.js';
+import {download} from './download.js';
+import {highlighted} from './editor.js';
 
 /** More matches than these are counted but not marked. */
 const MOST_MARKS = 1000;
@@ -48,7 +49,7 @@ export function openViewer(title, text, kind) {
   const draw = () => {
     current = 0;
     if (find.value === '') {
-      content.replaceChildren(...(kind === 'sql' ? highlighted(shown) : [shown]));
+      content.replaceChildren(kind === 'sql' ? highlighted(shown) : shown);
       status.textContent = `${countText(text.length)} characters`;
       return;
     }
@@ -70,25 +71,13 @@ export function openViewer(title, text, kind) {
     },
   });
   const extension = {json: 'json', sql: 'sql'}[kind] ?? 'txt';
-  const dialog = h('dialog', {
-    class: 'viewer',
-    'aria-label': title,
-    onClose: () => dialog.remove(),
-    // Esc and other keys belong to the dialog, not to the page behind it.
-    onKeydown: event => event.stopPropagation(),
-  },
-  h('header', {}, h('b', {}, title), status, find,
-    button('Copy', () => navigator.clipboard.writeText(text)),
-    button('Save', () => download(new Blob([text]), `value.${extension}`)),
-    button('Close', () => dialog.close())),
-  content);
   draw();
-  document.body.append(dialog);
-  dialog.showModal();
-}
-
-function highlighted(sql) {
-  return tokens(sql).map(({type, text}) => h('span', {class: type}, text));
+  const dialog = openDialog('viewer', title,
+    h('header', {}, h('b', {}, title), status, find,
+      button('Copy', () => navigator.clipboard.writeText(text)),
+      button('Save', () => download(new Blob([text]), `value.${extension}`)),
+      button('Close', () => dialog.close())),
+    content);
 }
 
 function marked(text, matches) {

@@ -13,11 +13,11 @@ import java.util.Base64;
 import java.util.List;
 
 /** Keys and certificates made by the JDK's keytool in a test's folder. */
-record TestKeys(Path folder) {
-  static final String PASSWORD = "keystore-password";
+public record TestKeys(Path folder) {
+  public static final String PASSWORD = "keystore-password";
 
   /** Makes a PKCS12 file with a new key under a self-signed certificate. */
-  void store(String name, String... options) throws IOException, InterruptedException {
+  public void store(String name, String... options) throws IOException, InterruptedException {
     generate(name, name, options);
   }
 

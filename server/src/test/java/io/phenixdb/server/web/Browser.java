@@ -22,6 +22,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A headless Chromium that a test drives over the DevTools protocol. It has a new profile, talks to
@@ -38,7 +39,11 @@ public final class Browser implements AutoCloseable {
   private final Map<Integer, CompletableFuture<JsonNode>> calls = new ConcurrentHashMap<>();
   private final AtomicInteger lastCall = new AtomicInteger();
   private final List<String> problems = new ArrayList<>();
-  private final Process process;
+
+  /** Null for a further tab. */
+  private final @Nullable Process process;
+
+  private final String address;
   private final WebSocket socket;
 
   /** The browser's program on the PATH, or none. */
@@ -67,7 +72,7 @@ public final class Browser implements AutoCloseable {
       command.add("--no-sandbox"); // Chromium starts for root in no other way.
     }
     process = new ProcessBuilder(command).redirectErrorStream(true).start();
-    String address = address(process.inputReader(StandardCharsets.UTF_8));
+    address = address(process.inputReader(StandardCharsets.UTF_8));
     HttpRequest list = HttpRequest.newBuilder(URI.create("http://" + address + "/json")).build();
     JsonNode targets =
         mapper.readTree(client.send(list, HttpResponse.BodyHandlers.ofString()).body());
@@ -77,10 +82,36 @@ public final class Browser implements AutoCloseable {
         page = target.path("webSocketDebuggerUrl").asText();
       }
     }
-    socket = client.newWebSocketBuilder().buildAsync(URI.create(page), new Answers()).join();
+    socket = connect(page);
+    listen();
+  }
+
+  private Browser(String address, String tab) throws Exception {
+    this.process = null;
+    this.address = address;
+    this.socket = connect("ws://" + address + "/devtools/page/" + tab);
+    listen();
+  }
+
+  private WebSocket connect(String page) {
+    return client.newWebSocketBuilder().buildAsync(URI.create(page), new Answers()).join();
+  }
+
+  private void listen() throws Exception {
     call("Page.enable", Map.of());
     call("Runtime.enable", Map.of());
     call("Log.enable", Map.of());
+  }
+
+  /** Opens another tab in front, which shares cookies and storage with this one. */
+  public Browser newTab() throws Exception {
+    JsonNode tab = call("Target.createTarget", Map.of("url", "about:blank"));
+    return new Browser(address, tab.path("targetId").asText());
+  }
+
+  /** Makes this tab the one that is shown. */
+  public void toFront() throws Exception {
+    call("Page.bringToFront", Map.of());
   }
 
   private static String address(BufferedReader output) throws IOException {
@@ -253,10 +284,15 @@ public final class Browser implements AutoCloseable {
 
   @Override
   public void close() {
+    if (process == null) {
+      socket.sendText("{\"id\": 0, \"method\": \"Page.close\"}", true).join();
+    }
     socket.abort();
     client.close();
-    process.descendants().forEach(ProcessHandle::destroy);
-    process.destroy();
-    process.onExit().join();
+    if (process != null) {
+      process.descendants().forEach(ProcessHandle::destroy);
+      process.destroy();
+      process.onExit().join();
+    }
   }
 }

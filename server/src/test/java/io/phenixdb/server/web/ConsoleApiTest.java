@@ -17,6 +17,7 @@ import java.sql.DriverManager;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
@@ -79,11 +80,14 @@ class ConsoleApiTest {
     assertEquals("vector(2)", first.at("/columns/2/type").textValue());
     assertEquals("vector", first.at("/columns/2/kind").textValue());
     assertTrue(first.at("/rows/0/3").isNull());
-    assertEquals("11", client.fetch(10).at("/rows/0/0").textValue());
-    JsonNode last = client.fetch(10);
+    assertEquals("11", client.fetch(10, 10).at("/rows/0/0").textValue());
+    JsonNode last = client.fetch(20, 10);
     assertEquals(5, last.path("rows").size());
     assertFalse(last.path("more").asBoolean());
-    assertEquals("24000", ConsoleClient.state(client.fetch(10)));
+    assertEquals(25, last.path("total").asInt());
+    assertEquals("4", client.fetch(3, 1).at("/rows/0/0").textValue());
+    client.onConnection("close", Map.of("close", List.of(1)));
+    assertEquals("24000", ConsoleClient.state(client.fetch(0, 10)));
     assertEquals("22023", ConsoleClient.state(client.run("SELECT 1", 1_000_000)));
   }
 
@@ -101,8 +105,7 @@ class ConsoleApiTest {
     enter();
     JsonNode error = client.run("SELECT 1\n  FROM nowhere").path("error");
     assertEquals("42P01", error.path("state").asText(), error.toString());
-    assertEquals(2, error.path("line").asInt());
-    assertEquals(8, error.path("column").asInt());
+    assertEquals("SELECT 1\n  FROM ".length(), error.path("offset").asInt());
     String late = "SELECT 1 / (x - 50) FROM generate_series(1, 100) AS s (x)";
     assertEquals("22012", ConsoleClient.state(client.run(late)), "no rows before the error");
     assertEquals("1", client.run("SELECT 1").at("/rows/0/0").textValue());
@@ -116,6 +119,21 @@ class ConsoleApiTest {
     assertEquals(2, client.run("INSERT INTO t VALUES (1), (2)").path("updateCount").asInt());
     client.run("ROLLBACK");
     assertEquals("0", client.run("SELECT COUNT(*) FROM t").at("/rows/0/0").textValue());
+  }
+
+  @Test
+  void aRequestThatArrivesAfterALaterOneDoesNotRun() throws Exception {
+    enter();
+    client.run("CREATE TABLE t (id INT)");
+    assertEquals(
+        "08006", ConsoleClient.state(client.onConnection("outcome", Map.of("statement", 9))));
+    for (int late : List.of(9, 8)) {
+      Map<String, ?> insert =
+          Map.of("statement", late, "sql", "INSERT INTO t VALUES (1)", "maxRows", 1);
+      assertTrue(client.onConnection("run", insert).has("error"));
+    }
+    Map<String, ?> count = Map.of("statement", 10, "sql", "SELECT count(*) FROM t", "maxRows", 1);
+    assertEquals("0", client.onConnection("run", count).at("/rows/0/0").asText());
   }
 
   @Test
@@ -190,7 +208,6 @@ class ConsoleApiTest {
     JsonNode rows = client.run("SELECT id FROM invoice").path("rows");
     assertEquals("[[\"1\"]]", rows.toString());
     assertEquals("42501", ConsoleClient.state(client.run("SELECT * FROM sys.statements")));
-    assertEquals("42501", ConsoleClient.state(client.call("cancel-session", Map.of("session", 1))));
   }
 
   @Test
@@ -238,8 +255,10 @@ class ConsoleApiTest {
             .send(client.request("state", "x").POST(HttpRequest.BodyPublishers.noBody()))
             .statusCode());
     client.call("state", Map.of());
-    assertEquals(404, client.send(client.request("nothing", Map.of())).statusCode());
     assertEquals("08003", ConsoleClient.state(client.run("SELECT 1")));
+    client.connect();
+    Map<String, String> message = Map.of("connection", client.connection());
+    assertEquals(404, client.send(client.request("nothing", message)).statusCode());
   }
 
   @Test

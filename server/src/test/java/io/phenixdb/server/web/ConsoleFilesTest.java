@@ -66,7 +66,7 @@ class ConsoleFilesTest {
       String policy = file.headers().firstValue("Content-Security-Policy").orElse("");
       assertTrue(policy.startsWith("default-src 'none'; script-src 'self';"), policy);
       assertFalse(policy.contains("unsafe"), policy);
-      USED.matcher(file.body())
+      USED.matcher(name.startsWith("ace/") ? "" : file.body())
           .results()
           .map(match -> match.group().replaceAll(".*['\"]([^'\"]+)['\"]$", "$1"))
           .map(path -> path.replaceFirst("^\\./", ""))

@@ -9,14 +9,11 @@ import io.phenixdb.executor.session.Database;
 import io.phenixdb.executor.session.DatabaseOptions;
 import io.phenixdb.server.http.PhenixServer;
 import io.phenixdb.server.http.ServerOptions;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.Statement;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
@@ -29,8 +26,6 @@ import org.junit.jupiter.api.io.TempDir;
 /** Definitions, long values and column profiles in a headless Chromium; skipped without one. */
 @Tag("long")
 class ConsoleInspectionTest {
-  private static final int ENTER = 13;
-  private static final int CTRL = 2;
 
   private static final String SCHEMA =
       """
@@ -53,6 +48,7 @@ class ConsoleInspectionTest {
   private static Database database;
   private static PhenixServer server;
   private static Browser browser;
+  private static ConsolePage page;
 
   @BeforeAll
   static void start() throws Exception {
@@ -67,6 +63,7 @@ class ConsoleInspectionTest {
       }
     }
     browser = new Browser(program.get(), folder.resolve("profile"));
+    page = new ConsolePage(browser);
   }
 
   @AfterAll
@@ -81,9 +78,7 @@ class ConsoleInspectionTest {
   @BeforeEach
   void openPage() throws Exception {
     browser.look(1280, 800, false);
-    browser.open("about:blank");
-    browser.open("http://127.0.0.1:" + server.port() + "/");
-    browser.await("document.querySelector('.object.table')");
+    page.open(server);
   }
 
   @AfterEach
@@ -95,15 +90,16 @@ class ConsoleInspectionTest {
   void aTableShowsItsKeysAndTheWholeNamesOfItsColumns() throws Exception {
     browser.evaluate(
         "document.querySelectorAll('.schema details:not(.system)').forEach(one => one.open = true)");
-    keep("objects");
+    page.keepAllLooks("objects");
     assertEquals(
         List.of(
             "id", "email", "created", "customer_pkey", "customer_email_key", "by_email", "kept"),
-        texts("[data-name=customer] li .name"));
+        page.texts("[data-name=customer] li .name"));
     assertEquals(
         List.of("FOREIGN KEY (customer) REFERENCES customer(id)"),
-        texts(".schema-list > [data-name*=order] > ul .constraint small"));
-    assertEquals(List.of("\"Sales\".early"), texts("[data-name*=order] > .object > summary .name"));
+        page.texts(".schema-list > [data-name*=order] > ul .constraint small"));
+    assertEquals(
+        List.of("\"Sales\".early"), page.texts("[data-name*=order] > .object > summary .name"));
     assertTrue(
         browser
             .evaluate(
@@ -113,8 +109,9 @@ class ConsoleInspectionTest {
 
   @Test
   void everyObjectShowsItsDefinition() throws Exception {
-    assertEquals(List.of("keep()", "twice(x integer)", "twice(x text)"), texts(".entry.routine"));
-    assertEquals(List.of("ticket"), texts(".entry.sequence"));
+    assertEquals(
+        List.of("keep()", "twice(x integer)", "twice(x text)"), page.texts(".entry.routine"));
+    assertEquals(List.of("ticket"), page.texts(".entry.sequence"));
     assertDefinition(
         "customer",
         "CREATE TABLE main.customer",
@@ -144,23 +141,10 @@ class ConsoleInspectionTest {
 
   @Test
   void aLongValueIsIndentedWithoutLossAndCanBeSearched() throws Exception {
-    run(
+    page.run(
         "SELECT CAST('{\"id\":12345678901234567890,\"id\":[1.10,{}],\"a, \\\"b\":\"<i>[ID]\"}' AS JSON) AS doc");
-    int x =
-        browser
-            .evaluate("document.querySelector('.grid-row .cell').getBoundingClientRect().x")
-            .asInt();
-    int y =
-        browser
-            .evaluate("document.querySelector('.grid-row .cell').getBoundingClientRect().y")
-            .asInt();
-    for (int clicks = 1; clicks <= 2; clicks++) {
-      for (String type : List.of("mousePressed", "mouseReleased")) {
-        browser.call(
-            "Input.dispatchMouseEvent",
-            Map.of("type", type, "x", x + 9, "y", y + 9, "button", "left", "clickCount", clicks));
-      }
-    }
+    page.await(".grid-row");
+    page.doubleClickOn(".grid-row .cell");
     browser.await("document.querySelector('.viewer')");
     assertEquals(
         List.of(
@@ -174,30 +158,29 @@ class ConsoleInspectionTest {
               "a, \\"b": "<i>[ID]"
             }\
             """),
-        texts(".viewer pre"));
+        page.texts(".viewer pre"));
     browser.type("id");
-    assertEquals(List.of("id", "id", "ID"), texts(".viewer mark"));
-    keep("viewer");
+    assertEquals(List.of("id", "id", "ID"), page.texts(".viewer mark"));
+    page.keepAllLooks("viewer");
     browser.type("]");
-    assertEquals(List.of("1 match"), texts(".viewer .count"));
+    assertEquals(List.of("1 match"), page.texts(".viewer .count"));
     closeViewer();
-    browser.press("Enter", ENTER, 0);
+    browser.press("Enter", ConsolePage.ENTER, 0);
     browser.await("document.querySelector('.viewer')");
   }
 
   @Test
   void theProfileDescribesTheLoadedRows() throws Exception {
-    run(
+    page.run(
         """
         SELECT NULLIF(n, 1) AS n, 9007199254740992 + MOD(n, 2) AS big, DATE '2020-01-01' + n AS seen,
           CASE WHEN n <= 400 THEN 'few' ELSE 'many' END AS kind, CAST(NULL AS INT) AS unset
         FROM generate_series(1, 1600) AS g (n)\
         """);
-    click("Profile");
-    assertEquals(List.of("500 of 500+ rows"), texts(".drawing-bar .hint"));
-    click("Load the rest");
+    page.click("Profile");
+    assertEquals(List.of("500 of 500+ rows"), page.texts(".drawing-bar .hint"));
+    page.click("Load the rest");
     browser.await("document.querySelector('.drawing-bar').textContent === '1,600 of 1,600 rows'");
-    keep("profile");
     assertEquals(List.of("1 (0.1 %)", "1,599", "2", "1600", "801", ""), profile(1));
     assertEquals(List.of("9007199254740992", "9007199254740993"), profile(2).subList(2, 4));
     assertEquals(List.of("0", "1,600", "2020-01-02", "2024-05-19", "", ""), profile(3));
@@ -209,7 +192,7 @@ class ConsoleInspectionTest {
   }
 
   private static List<String> profile(int column) throws Exception {
-    return texts(".profile tbody tr:nth-child(" + column + ") td");
+    return page.texts(".profile tbody tr:nth-child(" + column + ") td");
   }
 
   private static void assertDefinition(String object, String... parts) throws Exception {
@@ -217,7 +200,7 @@ class ConsoleInspectionTest {
         "document.querySelector(`[data-name='%s'] [title^='Show the definition']`).click()"
             .formatted(object));
     browser.await("document.querySelector('.viewer')");
-    String definition = texts(".viewer pre").getFirst();
+    String definition = page.texts(".viewer pre").getFirst();
     for (String part : parts) {
       assertTrue(definition.contains(part), definition);
     }
@@ -225,34 +208,7 @@ class ConsoleInspectionTest {
   }
 
   private static void closeViewer() throws Exception {
-    click("Close");
+    page.click("Close");
     browser.await("!document.querySelector('.viewer')");
-  }
-
-  private static void run(String sql) throws Exception {
-    browser.evaluate("document.querySelector('textarea').select()");
-    browser.type(sql);
-    browser.press("Enter", ENTER, CTRL);
-    browser.await("document.querySelector('.grid-row')");
-  }
-
-  private static void click(String name) throws Exception {
-    browser.evaluate(
-        "[...document.querySelectorAll('button')].find(one => one.textContent === '%s').click()"
-            .formatted(name));
-  }
-
-  private static List<String> texts(String selector) throws Exception {
-    List<String> texts = new ArrayList<>();
-    browser
-        .evaluate(
-            "[...document.querySelectorAll('%s')].map(one => one.textContent)".formatted(selector))
-        .forEach(text -> texts.add(text.asText()));
-    return texts;
-  }
-
-  private static void keep(String name) throws Exception {
-    Path screenshots = Files.createDirectories(Path.of("target", "screenshots"));
-    Files.write(screenshots.resolve(name + ".png"), browser.screenshot());
   }
 }

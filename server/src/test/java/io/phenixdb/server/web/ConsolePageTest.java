@@ -17,7 +17,6 @@ import io.phenixdb.storage.shard.replication.ClusterProvider;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.URL;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.DriverManager;
@@ -45,9 +44,6 @@ import org.junit.jupiter.params.provider.ValueSource;
  */
 @Tag("long")
 class ConsolePageTest {
-  private static final Path SCREENSHOTS = Path.of("target", "screenshots");
-  private static final int ENTER = 13;
-  private static final int CTRL = 2;
 
   private static final String NEAR_AND_CITED =
       """
@@ -65,6 +61,7 @@ class ConsolePageTest {
   private static Database database;
   private static PhenixServer server;
   private static Browser browser;
+  private static ConsolePage page;
 
   @BeforeAll
   static void start() throws Exception {
@@ -76,7 +73,7 @@ class ConsolePageTest {
       loadPapers(connection);
     }
     browser = new Browser(program.get(), folder.resolve("profile"));
-    Files.createDirectories(SCREENSHOTS);
+    page = new ConsolePage(browser);
   }
 
   private static void loadPapers(Connection connection) throws Exception {
@@ -120,31 +117,12 @@ class ConsolePageTest {
   @BeforeEach
   void openPage() throws Exception {
     browser.look(1280, 800, false);
-    browser.open("about:blank");
-    browser.open("http://127.0.0.1:" + server.port() + "/");
-    browser.await("document.querySelector('.place').textContent === 'memory'");
+    page.open(server);
   }
 
   @AfterEach
   void nothingWentWrongInThePage() {
     assertEquals(List.of(), browser.forgetProblems());
-  }
-
-  /** Replaces the editor's text and runs it with Ctrl-Enter. */
-  private static void runInEditor(String sql) throws Exception {
-    browser.evaluate("(document.querySelector('textarea').select(), 1)");
-    browser.type(sql);
-    browser.press("Enter", ENTER, CTRL);
-  }
-
-  private static void click(String name) throws Exception {
-    browser.evaluate(
-        "([...document.querySelectorAll('button, .top a')].find(one => one.textContent === '%s').click(), 1)"
-            .formatted(name));
-  }
-
-  private static void keep(String name) throws Exception {
-    Files.write(SCREENSHOTS.resolve(name + ".png"), browser.screenshot());
   }
 
   /** Pixels of the drawing that something was painted on, in colours other than grey. */
@@ -167,17 +145,17 @@ class ConsolePageTest {
 
   @Test
   void vectorsAndGraphOfOneStatementAreDrawn() throws Exception {
-    runInEditor(NEAR_AND_CITED);
+    page.start(NEAR_AND_CITED);
     browser.await("document.querySelectorAll('.grid-row').length > 5");
-    keep("rows");
-    click("Vectors");
+    page.keepAllLooks("rows");
+    page.click("Vectors");
     browser.await("document.querySelector('canvas').dataset.drawn === '300'");
     assertTrue(colouredPixels() > 2_000);
-    keep("vectors");
-    click("Graph");
+    page.keepAllLooks("vectors");
+    page.click("Graph");
     browser.await("document.querySelector('canvas').dataset.settled === 'true'");
     assertTrue(colouredPixels() > 2_000);
-    keep("graph");
+    page.keepAllLooks("graph");
   }
 
   @Test
@@ -188,21 +166,21 @@ class ConsolePageTest {
     int vertex = number(most);
     int degree = number("SELECT COUNT(*) FROM cites WHERE " + vertex + " IN (citing, cited)");
     assertTrue(degree > 50, "degree " + degree);
-    runInEditor(
+    page.start(
         "SELECT * FROM GRAPH_TABLE (citations MATCH p = (a WHERE a.id = %d)-[e]-(b) COLUMNS (VERTICES(p) AS way)) LIMIT 3"
             .formatted(vertex));
     browser.await("document.querySelector('.grid-row')");
-    click("Graph");
+    page.click("Graph");
     browser.await("document.querySelector('canvas').dataset.drawn === '4'");
     browser.evaluate("(document.querySelector('canvas').focus(), 1)");
     browser.press("n", 'N', 0);
-    browser.press("Enter", ENTER, 0);
+    browser.press("Enter", ConsolePage.ENTER, 0);
     String told = "document.querySelector('.expansion').textContent";
     browser.await(told + ".startsWith('%d: 28 of %d edges')".formatted(vertex, degree));
     browser.await("document.querySelector('canvas').dataset.settled === 'true'");
     assertEquals("29", browser.evaluate("document.querySelector('canvas').dataset.drawn").asText());
-    keep("neighbours");
-    click("More");
+    page.keep("neighbours");
+    page.click("More");
     browser.await(told + ".startsWith('%d: 53 of %d edges')".formatted(vertex, degree));
     browser.await("document.querySelector('canvas').dataset.settled === 'true'");
     browser.press("n", 'N', 0);
@@ -216,17 +194,17 @@ class ConsolePageTest {
   void verticesAreExpandedByThePropertyThatIsShown() throws Exception {
     int cited = number("SELECT COUNT(*) FROM cites WHERE cited = 43 OR citing = 43");
     String name = text("SELECT paper FROM paper WHERE id = 43");
-    runInEditor(
+    page.start(
         """
         SELECT g.a AS source, g.b AS target FROM GRAPH_TABLE (citations MATCH (a)-[e]->(b WHERE b.id = 43)
           COLUMNS (b.paper AS a, a.paper AS b)) AS g LIMIT 1\
         """);
     browser.await("document.querySelector('.grid-row')");
-    click("Graph");
+    page.click("Graph");
     browser.await("document.querySelector('canvas').dataset.drawn === '2'");
     browser.evaluate("(document.querySelector('canvas').focus(), 1)");
     browser.press("n", 'N', 0);
-    browser.press("Enter", ENTER, 0);
+    browser.press("Enter", ConsolePage.ENTER, 0);
     browser.await(
         "document.querySelector('.expansion').textContent.includes('of %d edge')".formatted(cited));
     assertTrue(
@@ -263,7 +241,7 @@ class ConsolePageTest {
         "SELECT * FROM GRAPH_TABLE (club.league MATCH p = (a WHERE a.name = 'Ann')-[e]->(b WHERE b.title = 'Gulls') COLUMNS (%s))";
     String told = "document.querySelector('.expansion').textContent";
     String note = "document.querySelector('.drawing-note').textContent";
-    runInEditor(query.formatted("p"));
+    page.start(query.formatted("p"));
     browser.await("document.querySelector('.grid-row')");
     browser.evaluate(
         """
@@ -277,7 +255,7 @@ class ConsolePageTest {
           return 1;
         })()\
         """);
-    click("Graph");
+    page.click("Graph");
     browser.await("document.querySelector('canvas').dataset.settled === 'true'");
     assertEquals(":plays,Ann,Gulls", browser.evaluate("[...captions].sort().join()").asText());
     assertEquals(
@@ -289,16 +267,16 @@ class ConsolePageTest {
     browser.await(told + ".startsWith('Gulls: 3 of 3 edges')");
     browser.await("captions.has('Bob') && captions.has('Cid')");
     browser.await("document.querySelector('canvas').dataset.settled === 'true'");
-    keep("paths");
+    page.keepAllLooks("paths");
 
     // An edge alone tells only the identifiers of its ends.
-    runInEditor(query.formatted("e"));
+    page.start(query.formatted("e"));
     browser.await("!document.querySelector('canvas') && document.querySelector('.grid-row')");
-    click("Graph");
+    page.click("Graph");
     browser.await("document.querySelector('canvas').dataset.drawn === '2'");
     browser.evaluate("(document.querySelector('canvas').focus(), 1)");
     browser.press("n", 'N', 0);
-    browser.press("Enter", ENTER, 0);
+    browser.press("Enter", ConsolePage.ENTER, 0);
     browser.await(told + ".startsWith('member(9007199254740993): 2 of 2 edges')");
     browser.await("captions.has('Crabs')");
   }
@@ -345,33 +323,21 @@ class ConsolePageTest {
   }
 
   @Test
-  void anErrorIsMarkedInTheText() throws Exception {
-    runInEditor("SELECT id,\n  topc\nFROM paper");
-    browser.await("document.querySelector('.wrong').textContent === 'topc'");
-    browser.await("document.querySelector('.error pre').textContent.startsWith('line 2: ')");
-    assertEquals(
-        "42703", browser.evaluate("document.querySelector('.error b').textContent").asText());
-    runInEditor("EXPLAIN ANALYZE SELECT topc FROM paper");
-    browser.await("document.querySelector('.wrong').textContent === 'topc'");
-  }
-
-  @Test
   void explainShowsATreeWithTimes() throws Exception {
-    runInEditor(
+    page.start(
         "EXPLAIN ANALYZE SELECT topic, COUNT(*) FROM paper WHERE words > 10 GROUP BY topic ORDER BY 2");
     browser.await("document.querySelectorAll('.plan .operator').length >= 3");
     browser.await("document.querySelector('.plan .time').textContent.includes('ms')");
-    keep("plan");
+    page.keepAllLooks("plan");
   }
 
   @ParameterizedTest
   @ValueSource(strings = {"", "EXPLAIN ANALYZE ", "explain /* now */ (ANALYZE, VERBOSE) "})
   void theExplainButtonRunsNothing(String start) throws Exception {
-    browser.evaluate("(document.querySelector('textarea').select(), 1)");
-    browser.type(start + "DELETE FROM cites WHERE citing > 0");
-    click("Explain");
+    page.write(start + "DELETE FROM cites WHERE citing > 0");
+    page.click("Explain");
     browser.await("document.querySelector('.plan .operator')");
-    runInEditor("SELECT COUNT(*) > 0 FROM cites");
+    page.start("SELECT COUNT(*) > 0 FROM cites");
     browser.await("document.querySelector('.grid-row')");
     assertTrue(
         browser
@@ -380,69 +346,9 @@ class ConsolePageTest {
             .endsWith("true"));
   }
 
-  /** Presses the first button of a format; gives the file's text, or the error in its place. */
-  private static String download(String format) throws Exception {
-    browser.evaluate(
-        "(window.saved = null, URL.createObjectURL = blob => (window.saved = blob, '#'),"
-            + " HTMLAnchorElement.prototype.click = () => {}, 1)");
-    click(format);
-    browser.await("!document.querySelector('.count').textContent.startsWith('Reading')");
-    return browser
-        .evaluate("window.saved?.text() ?? document.querySelector('.count').textContent")
-        .asText();
-  }
-
-  @Test
-  void aDownloadKeepsFormulasAsTextAndNumbersAsNumbers() throws Exception {
-    runInEditor(
-        "SELECT '=1+1' AS \"=a\", '@SUM(1)' AS b, '+x' AS c, '-x' AS d, -1 AS e, CAST(-1.5 AS NUMERIC) AS f, 'x;=1' AS g");
-    browser.await("document.querySelector('.grid-row')");
-    assertEquals("'=a,b,c,d,e,f,g\r\n'=1+1,'@SUM(1),'+x,'-x,-1,-1.5,\"x;=1\"\r\n", download("CSV"));
-    assertTrue(download("JSON").contains("\"=a\": \"=1+1\""));
-  }
-
-  @Test
-  void aSecondDownloadIsCompleteToo() throws Exception {
-    runInEditor("SELECT x FROM generate_series(1, 103000) AS s (x)");
-    browser.await("document.querySelector('.grid-row')");
-    String csv = download("CSV");
-    assertEquals(103_001, csv.lines().count());
-    assertEquals(csv, download("CSV"));
-  }
-
-  @ParameterizedTest
-  @ValueSource(
-      strings = {
-        "Promise.reject(new Error())",
-        "real(...request).then(() => Promise.reject(new Error()))",
-        "real(...request).then(() => real(...request))"
-      })
-  void aDownloadAfterALostRequestIsAnError(String loss) throws Exception {
-    runInEditor("SELECT x FROM generate_series(1, 5000) AS s (x)");
-    browser.await("document.querySelector('.grid-row')");
-    browser.evaluate(
-        "(real => window.fetch = (...request) => request[0] === 'api/fetch' ? (window.fetch = real, %s) : real(...request))(window.fetch), 1"
-            .formatted(loss));
-    browser.await(
-        "(document.querySelector('.grid').scrollTop = 1e9, !document.querySelector('.value').hidden)");
-    assertTrue(download("CSV").startsWith("The result is incomplete"));
-  }
-
-  @Test
-  void theResultsOfALongScriptDoNotMix() throws Exception {
-    browser.evaluate("(document.querySelector('textarea').select(), 1)");
-    browser.type(
-        "SELECT x FROM generate_series(1, 600) AS s (x);"
-            + "VALUES 1;".repeat(29)
-            + "SELECT -x FROM generate_series(1, 600) AS s (x)");
-    click("Run all");
-    browser.await("document.querySelectorAll('.results article').length === 31");
-    assertTrue(download("CSV").endsWith("\r\n599\r\n600\r\n"));
-  }
-
   @Test
   void manyRowsAreFetchedAsOneScrolls() throws Exception {
-    runInEditor("SELECT x FROM generate_series(1, 1000000) AS s (x)");
+    page.start("SELECT x FROM generate_series(1, 1000000) AS s (x)");
     browser.await("document.querySelector('.grid-row')");
     browser.await(
         "(document.querySelector('.grid').scrollTop = 1e9,"
@@ -454,30 +360,17 @@ class ConsolePageTest {
       "document.querySelector('.grid-row .cell').textContent === '%s'";
 
   @Test
-  void aHeaderSortsAllRowsAndACountTellsHowManyThereAre() throws Exception {
-    runInEditor("SELECT x FROM generate_series(1, 3000) AS s (x)");
-    browser.await(FIRST_CELL.formatted("1"));
-    click("Count");
-    browser.await("document.querySelector('.count').textContent.includes('of 3,000 rows')");
-    String sort = "(document.querySelector('.grid-header .cell').click(), 1)";
-    browser.evaluate(sort);
-    browser.await("document.querySelector('[aria-sort=ascending]')");
-    browser.evaluate(sort);
-    browser.await(FIRST_CELL.formatted("3000"));
-  }
-
-  @Test
   void numbersOverTimeAndByCategoryAreCharts() throws Exception {
-    runInEditor(
+    page.start(
         "SELECT DATE '2026-01-01' + x AS day, x * x AS visits FROM generate_series(0, 30) AS s (x)");
     browser.await("document.querySelectorAll('.tabs [role=tab]').length === 3");
-    click("Chart");
+    page.click("Chart");
     browser.await("document.querySelectorAll('.chart circle').length === 31");
-    runInEditor("SELECT topic, COUNT(*) AS papers FROM paper GROUP BY topic");
+    page.start("SELECT topic, COUNT(*) AS papers FROM paper GROUP BY topic");
     browser.await("document.querySelector('.grid-row')");
-    click("Chart");
+    page.click("Chart");
     browser.await("document.querySelectorAll('.chart rect').length === 7");
-    keep("chart");
+    page.keepAllLooks("chart");
     assertEquals(
         "[1769846400000,3600000,1769850672000]",
         module(
@@ -491,7 +384,7 @@ class ConsolePageTest {
 
   @Test
   void aSeriesIsDrawnAboveItsRowsWithItsAnomaliesAndItsForecast() throws Exception {
-    runInEditor(
+    page.start(
         """
         WITH load AS (
           SELECT TIMESTAMP '2026-01-05 00:00' + i * INTERVAL '1' HOUR AS at,
@@ -505,8 +398,8 @@ class ConsolePageTest {
         """);
     browser.await(
         "document.querySelector('.preview .band') && document.querySelector('.grid-row')");
-    keep("series-rows");
-    click("Chart");
+    page.keepAllLooks("series-rows");
+    page.click("Chart");
     browser.await("document.querySelector('.drawing-panel .band')");
     assertEquals(List.of(1, 3), List.of(count(".alarm"), count(".chart .line")));
     browser.evaluate(
@@ -517,7 +410,7 @@ class ConsolePageTest {
         """);
     String note = browser.evaluate("document.querySelector('.drawing-note').textContent").asText();
     assertTrue(note.startsWith("at: 2026-01-17 12:00:00\nrequests: 70"), note);
-    keep("series");
+    page.keepAllLooks("series");
   }
 
   @Test
@@ -525,11 +418,11 @@ class ConsolePageTest {
     String rows =
         "SELECT d AS device, DATE '2026-01-01' + i AS day, NULLIF(i, 5) * d AS used"
             + " FROM generate_series(1, 2) AS a (d), generate_series(0, 9) AS b (i) ORDER BY ";
-    runInEditor(rows + "day DESC");
+    page.start(rows + "day DESC");
     browser.await("document.querySelectorAll('.preview .line').length === 2");
     String path = browser.evaluate("document.querySelector('.line').getAttribute('d')").asText();
     assertEquals(2, path.chars().filter(letter -> letter == 'M').count(), path);
-    runInEditor(rows + "MOD(i, 3), device, i");
+    page.start(rows + "MOD(i, 3), device, i");
     browser.await(FIRST_CELL.formatted("1") + " && !document.querySelector('.preview')");
     assertEquals(3, count(".tabs [role=tab]"));
   }
@@ -550,47 +443,16 @@ class ConsolePageTest {
   }
 
   @Test
-  void tabsKeepTheirTextAndName() throws Exception {
-    runInEditor("SELECT 1 AS kept");
-    click("+");
-    browser.await("document.querySelector('textarea').value === ''");
-    browser.type("SELECT 2");
-    browser.evaluate(
-        "(document.querySelector('.sheet [aria-selected=true]').dispatchEvent(new MouseEvent('dblclick')), 1)");
-    browser.type("second");
-    browser.press("Enter", ENTER, 0);
-    browser.open("about:blank");
-    browser.open("http://127.0.0.1:" + server.port() + "/");
-    browser.await(
-        "document.querySelector('.sheet [aria-selected=true]')?.textContent === 'second'");
-    assertEquals("SELECT 2", browser.evaluate("document.querySelector('textarea').value").asText());
-    browser.evaluate("(document.querySelector('.sheet .plain').click(), 1)");
-    browser.await("document.querySelector('textarea').value === 'SELECT 1 AS kept'");
-  }
-
-  @Test
   void whoFindsNoTableGetsAnExample() throws Exception {
     try (Database empty = EmbeddedDatabase.open(DatabaseOptions.inMemory());
         PhenixServer other = PhenixServer.start(empty, ServerOptions.onLoopback(0))) {
-      browser.open("http://127.0.0.1:" + other.port() + "/");
+      page.open(other);
       browser.await("document.querySelector('.newcomer')");
-      click("Make an example");
+      page.click("Make an example");
       browser.await(
           "[...document.querySelectorAll('.grid-row .cell')].some(one => one.textContent === 'Tokyo')");
-      browser.open("about:blank");
+      page.leave();
     }
-  }
-
-  @Test
-  void completionKnowsTheColumnsOfAnAlias() throws Exception {
-    browser.await("document.querySelector('.object.table')");
-    browser.evaluate("(document.querySelector('textarea').select(), 1)");
-    browser.type("SELECT * FROM paper AS p WHERE p.to");
-    browser.press(" ", 32, CTRL);
-    browser.await("document.querySelector('.completion li').textContent.includes('topic')");
-    browser.press("Enter", ENTER, 0);
-    assertTrue(
-        browser.evaluate("document.querySelector('textarea').value").asText().endsWith("p.topic"));
   }
 
   @Test
@@ -600,10 +462,10 @@ class ConsolePageTest {
           connection,
           "CREATE TABLE many AS SELECT n FROM generate_series(1, 200000) AS g (n)",
           "CREATE FUNCTION endless(n INT) RETURNS BOOLEAN IMMUTABLE LANGUAGE plpgsql AS 'BEGIN WHILE n > 20000 LOOP END LOOP; RETURN TRUE; END'");
-      runInEditor("ALTER TABLE many ADD CHECK (endless(n))");
+      page.start("ALTER TABLE many ADD CHECK (endless(n))");
       browser.await(
           "document.querySelector('.query .status').textContent.includes('% of 200,000 rows')");
-      click("Cancel");
+      page.click("Cancel");
       browser.await("document.querySelector('.error b').textContent === '57014'");
       run(connection, "DROP TABLE many");
     }
@@ -611,16 +473,16 @@ class ConsolePageTest {
 
   @Test
   void theDashboardCancelsWhatRuns() throws Exception {
-    runInEditor(
+    page.start(
         "SELECT COUNT(*) FROM generate_series(1, 3000000) AS a (x),"
             + " generate_series(1, 3000000) AS b (y) WHERE a.x + b.y = -1");
-    click("Dashboard");
+    page.click("Dashboard");
     browser.await("document.querySelectorAll('.tier').length >= 3");
     String cancel = "document.querySelector('tr:has(code[title*=\"3000000\"]) .danger')";
     browser.await(cancel);
-    keep("dashboard");
+    page.keepAllLooks("dashboard");
     browser.evaluate("(" + cancel + ".click(), 1)");
-    click("Query");
+    page.click("Query");
     browser.await("document.querySelector('.error b').textContent === '57014'");
   }
 
@@ -637,16 +499,17 @@ class ConsolePageTest {
       while (!statement.executeQuery("SELECT 1 FROM sys.decisions WHERE outcome = 'kept'").next()) {
         run(connection, "SELECT 1 FROM member WHERE lower(mail) = 'm7'");
       }
-      browser.open("http://127.0.0.1:" + other.port() + "/");
-      browser.await("document.querySelector('.place').textContent !== ''");
-      click("Dashboard");
+      page.open(other);
+      page.click("Dashboard");
       browser.await("document.querySelector('.decisions').textContent.includes('times as fast')");
       browser.evaluate("(document.querySelector('.decisions').scrollIntoView(), 1)");
-      keep("decisions");
-      click("Undo");
+      page.keepAllLooks("decisions");
+      page.await(".schema .index");
+      page.click("Undo");
+      browser.await("!document.querySelector('.schema .index')");
       browser.await("document.querySelector('.decisions').textContent.includes('undone')");
       assertFalse(statement.executeQuery("SELECT 1 FROM sys.indexes").next());
-      browser.open("about:blank");
+      page.leave();
     }
   }
 
@@ -654,15 +517,15 @@ class ConsolePageTest {
   void theDashboardShowsWhoBlocksWhom() throws Exception {
     try (Connection holder = DriverManager.getConnection(server.jdbcUrl())) {
       run(holder, "SET application_name = 'billing'", "BEGIN", "DELETE FROM cites");
-      runInEditor("DO 'BEGIN LOCK cites IN SHARE MODE; END'");
-      click("Dashboard");
+      page.start("DO 'BEGIN LOCK cites IN SHARE MODE; END'");
+      page.click("Dashboard");
       browser.await(
           "document.querySelector('.lock-waits b').textContent.endsWith('billing), idle in transaction')");
       browser.await(
           "document.querySelector('.lock-waits').textContent.includes('table main.cites in SHARE mode')");
       browser.evaluate(
           "(document.querySelector('.lock-waits').scrollIntoView({block: 'center'}), 1)");
-      keep("lock-waits");
+      page.keepAllLooks("lock-waits");
     }
     browser.await("document.querySelector('.lock-waits .hint')");
   }
@@ -707,9 +570,8 @@ class ConsolePageTest {
     try (Database sharded = EmbeddedDatabase.open(new DatabaseOptions(storage, 64L << 20));
         PhenixServer other = PhenixServer.start(sharded, ServerOptions.onLoopback(0));
         Connection connection = DriverManager.getConnection(other.jdbcUrl())) {
-      browser.open("http://127.0.0.1:" + other.port() + "/");
-      browser.await("document.querySelector('.place').textContent !== ''");
-      click("Dashboard");
+      page.open(other);
+      page.click("Dashboard");
       browser.await("document.querySelector('.dashboard').textContent.includes('leader')");
       while (!sharded.engine().mayWrite()) {
         sharded.engine().catchUp(0);
@@ -719,42 +581,40 @@ class ConsolePageTest {
       browser.await(
           "document.querySelector('.shard-nodes h3').textContent === 'Node a, zone north'");
       browser.await("document.querySelector('.dashboard').textContent.includes('move leader')");
-      keep("shards");
-      browser.open("about:blank");
+      page.keepAllLooks("shards");
+      page.leave();
     }
   }
 
   private void lookAtCosts(PhenixServer other) throws Exception {
-    browser.open("http://127.0.0.1:" + other.port() + "/");
-    browser.await("document.querySelector('.place')");
-    click("Dashboard");
+    page.open(other);
+    page.click("Dashboard");
     browser.await("document.querySelectorAll('.trends .forecast').length === 3");
-    click("Examine");
+    page.click("Examine");
     for (String text :
         List.of("Power (", "rows from HOT to COLD", "reading.e", " : 1", "disk_sync_micros")) {
       browser.await("document.querySelector('.dashboard').textContent.includes('" + text + "')");
     }
-    browser.look(1280, 1200, false);
     browser.evaluate("(document.querySelector('.costs').parentNode.scrollIntoView(), 1)");
-    keep("costs");
-    browser.open("about:blank");
+    page.keepAllLooks("costs");
+    page.leave();
   }
 
   @Test
   void itFitsANarrowWindowAndDarkColours() throws Exception {
     browser.look(420, 800, true);
-    runInEditor("SELECT id, topic FROM paper");
+    page.start("SELECT id, topic FROM paper");
     browser.await("document.querySelector('.grid-row')");
     for (String view : List.of("Query", "Dashboard")) {
-      click(view);
+      page.click(view);
       assertTrue(
           browser
               .evaluate("document.documentElement.scrollWidth <= window.innerWidth")
               .asBoolean());
     }
     browser.look(1280, 800, true);
-    click("Query");
-    keep("dark");
+    page.click("Query");
+    page.keep("dark");
   }
 
   @Test
@@ -764,32 +624,24 @@ class ConsolePageTest {
       try (Connection connection = DriverManager.getConnection(other.jdbcUrl())) {
         run(connection, "CREATE USER alice PASSWORD 'wonderland'");
       }
-      browser.open("http://127.0.0.1:" + other.port() + "/");
-      browser.await("document.activeElement.name === 'user'");
-      browser.type("alice");
-      enterPassword("wrong");
-      browser.await("document.querySelector('.login .error').textContent.includes('wrong user')");
-      enterPassword("wonderland");
-      browser.await("document.querySelector('.place').textContent === 'alice @ memory'");
-      click("Dashboard");
-      browser.await("document.body.textContent.includes('Only superusers see this.')");
-      click("Query");
-      runInEditor("SELECT CURRENT_USER AS who");
+      page.open(other);
+      page.submitLogin("alice", "wrong");
+      page.awaitText(".login .error", "wrong user");
+      page.logIn("alice", "wonderland");
+      assertEquals("alice", page.text(".user"));
+      page.click("Dashboard");
+      page.awaitText(".dashboard", "Only superusers see");
+      page.click("Query");
+      page.start("SELECT CURRENT_USER AS who");
       browser.await("document.querySelector('.grid-row .cell').textContent === 'alice'");
-      click("Log out");
+      page.click("Log out");
       browser.await("document.querySelector('.login')");
-      browser.open("about:blank"); // The page must make no request after its errors are collected.
+      page.leave(); // The page must make no request after its errors are collected.
       // Chromium notes each answer 401 as an error of the page.
       List<String> problems = browser.forgetProblems();
       assertTrue(
           problems.stream().allMatch(problem -> problem.contains("401")), problems::toString);
     }
-  }
-
-  private static void enterPassword(String password) throws Exception {
-    browser.evaluate("(document.querySelector('[name=password]').focus(), 1)");
-    browser.type(password);
-    browser.evaluate("(document.querySelector('form').requestSubmit(), 1)");
   }
 
   /** What a module's function returns, as JSON. */
@@ -800,28 +652,11 @@ class ConsolePageTest {
   }
 
   @Test
-  void scriptsArePartedAtTheirOwnSemicolonsAlone() throws Exception {
-    String script = "`SELECT ';' -- a;b\\n; /* ; */ SELECT \";\" FROM t;;`";
-    assertEquals(
-        "[\"SELECT ';'\",\"SELECT \\\";\\\" FROM t\"]",
-        module("lexer.js", "statements(" + script + ").map(one => one.text)"));
-  }
-
-  @Test
-  void passwordsAreNotKept() throws Exception {
-    runInEditor("CREATE USER IF NOT EXISTS x\nPASSWORD 'it''s secret' AND MORE");
-    browser.await("document.querySelector('.error')");
-    String kept = browser.evaluate("JSON.stringify(localStorage)").asText();
-    assertTrue(kept.contains("PASSWORD '...' AND MORE"), kept);
-    assertFalse(kept.contains("secret"), kept);
-  }
-
-  @Test
-  void savedRowsKeepEveryCharacter() throws Exception {
+  void copiedRowsKeepEveryCharacter() throws Exception {
     assertEquals(
         "\"\\\"a,b\\\",,\\\"\\\"\\r\\n\\\"say \\\"\\\"x\\\"\\\"\\\",9007199254740993,y\"",
         module(
-            "export.js",
+            "clipboard.js",
             "separated([['a,b', null, ''], ['say \"x\"', '9007199254740993', 'y']], ',')"));
   }
 
@@ -838,13 +673,13 @@ class ConsolePageTest {
   void everyControlHasAName() throws Exception {
     String nameless =
         """
-        [...document.querySelectorAll('button, input, select, textarea, a, [tabindex]')]
+        [...document.querySelectorAll('button, input, select, textarea, a, [tabindex="0"]')]
           .filter(one => !(one.textContent.trim() || one.getAttribute('aria-label')
             || one.labels?.length || one.title))
           .map(one => one.outerHTML).join('\\n')\
         """;
     assertEquals("", browser.evaluate(nameless).asText());
-    click("Dashboard");
+    page.click("Dashboard");
     browser.await("document.querySelector('.tier')");
     assertEquals("", browser.evaluate(nameless).asText());
   }

@@ -170,6 +170,11 @@ public final class PhenixMeta extends StandardMeta implements DatabaseMeta {
     }
   }
 
+  /** What connections may take now. */
+  public ConnectionLimits limits() {
+    return limits.get();
+  }
+
   /** The authentication of new connections. */
   public Login login() {
     return login;
@@ -195,17 +200,36 @@ public final class PhenixMeta extends StandardMeta implements DatabaseMeta {
   /**
    * Opens a connection for a user whom the caller has let in by {@link #login}.
    *
+   * @param chosen this database or one of its siblings
+   * @return its session, which only {@link #withSession} may use for statements
    * @throws SQLException 53300 when there are as many connections as there may be
    */
-  public void openChecked(ConnectionHandle handle, Identity identity) throws SQLException {
+  public Session openChecked(ConnectionHandle handle, Identity identity, Database chosen)
+      throws SQLException {
     try {
       requirePlace();
-      open(
-          handle,
-          new MetaConnection(
-              database.connect(identity), database, DriverLogin.DEFAULT, limits, nanoClock));
+      Session session = chosen.connect(identity);
+      open(handle, new MetaConnection(session, chosen, DriverLogin.DEFAULT, limits, nanoClock));
+      return session;
     } catch (RuntimeException e) {
       throw SqlFailures.sql(e);
+    }
+  }
+
+  /**
+   * Gives a caller the session of a connection for one request, which {@link #cancelStatement} and
+   * {@link #progress} know by its handle.
+   */
+  public <T> T withSession(StatementHandle handle, Supplier<T> request) throws SQLException {
+    MetaConnection connection = requireConnection(handle.connectionId);
+    connection.lock(handle.id);
+    try {
+      return request.get();
+    } catch (RuntimeException e) {
+      throw connection.failure(e);
+    } finally {
+      connection.touch();
+      connection.unlock();
     }
   }
 

@@ -15,6 +15,7 @@ import io.phenixdb.executor.session.Preparation;
 import io.phenixdb.executor.session.PreparedStatement;
 import io.phenixdb.executor.session.StatementActivity;
 import io.phenixdb.executor.session.ValueConversion;
+import io.phenixdb.executor.session.Workspace;
 import io.phenixdb.executor.session.transaction.TransactionMachine;
 import io.phenixdb.executor.session.transaction.TransactionalSession;
 import io.phenixdb.executor.setting.SettingDefinition;
@@ -89,6 +90,11 @@ final class ForwardingSession implements TransactionalSession {
   @Override
   public TransactionMachine transaction() {
     return local.transaction();
+  }
+
+  @Override
+  public Workspace workspace() {
+    return local.workspace();
   }
 
   LeaderTransaction onLeader() {

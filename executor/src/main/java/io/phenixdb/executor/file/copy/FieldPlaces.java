@@ -185,7 +185,8 @@ record FieldPlaces(Command.CopyFrom copy, List<Integer> columns) {
                   Nulls.of(copy.options(), names.get(i)),
                   false,
                   null),
-              datetimes));
+              datetimes,
+              copy.options()));
     }
     return values;
   }

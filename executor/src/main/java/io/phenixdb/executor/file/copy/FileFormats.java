@@ -55,7 +55,7 @@ public final class FileFormats {
    *
    * @param name its name, or empty
    */
-  static FileFormat ofCopy(String name, SourceFile file) {
+  public static FileFormat ofCopy(String name, SourceFile file) {
     if (!name.isEmpty()) {
       return named(name);
     }

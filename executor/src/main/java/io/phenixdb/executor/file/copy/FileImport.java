@@ -1,5 +1,6 @@
 package io.phenixdb.executor.file.copy;
 
+import io.phenixdb.executor.file.FileCursor;
 import io.phenixdb.executor.file.FileFormat;
 import io.phenixdb.executor.file.FileNames;
 import io.phenixdb.executor.file.ReadableFile;
@@ -117,12 +118,19 @@ public final class FileImport {
       for (Batch batch = rows.next(); batch != null; batch = rows.next()) {
         long before = read;
         context.activity().cancellation().check();
-        inserter.insert(batch, row -> "row " + (before + row + 1) + " of " + name);
+        inserter.insert(batch, row -> place(rows, row, before, name));
         read += batch.size();
         context.activity().tell(read, total < 0 ? total : Math.max(read, total));
       }
     }
     return inserter.inserted();
+  }
+
+  /** Where a row of the last batch stands: by its line, if it comes from a file that has lines. */
+  private static String place(BatchCursor rows, int row, long rowsBefore, String name) {
+    return rows instanceof FileCursor file && file.line(row) > 0
+        ? "line " + file.line(row) + " of " + file.file().name()
+        : "row " + (rowsBefore + row + 1) + " of " + name;
   }
 
   private TextImport text(

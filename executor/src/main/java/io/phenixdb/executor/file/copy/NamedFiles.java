@@ -47,6 +47,11 @@ record NamedFiles(ReadableFile files) implements ReadableFile {
       }
 
       @Override
+      public long line(int row) {
+        return rows.line(row);
+      }
+
+      @Override
       public @Nullable Batch next() {
         Batch batch = rows.next();
         return batch == null ? null : named(batch, fields, name, rows.file());

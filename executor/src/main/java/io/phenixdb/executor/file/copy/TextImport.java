@@ -32,7 +32,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.Reader;
 import java.io.StringReader;
-import java.nio.channels.FileChannel;
+import java.nio.channels.SeekableByteChannel;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
@@ -65,7 +65,7 @@ final class TextImport {
   /** Inserts the records of files. */
   Outcome run(List<SourceFile> files) {
     for (SourceFile file : files) {
-      try (FileChannel channel = file.channel();
+      try (SeekableByteChannel channel = file.channel();
           Reader text = new TextInput(file.content(channel, options), Encodings.of(options))) {
         insertAll(text, file.name(), channel);
       } catch (UnreadableTextException e) {
@@ -110,7 +110,7 @@ final class TextImport {
     return new Outcome(inserted, List.of(), skipped == null ? List.of() : skipped.warnings());
   }
 
-  private void insertAll(Reader source, String name, @Nullable FileChannel channel)
+  private void insertAll(Reader source, String name, @Nullable SeekableByteChannel channel)
       throws IOException {
     BufferedReader text = new BufferedReader(source, HeaderLine.MOST_CHARACTERS);
     RecordReader records = open(text, name);
@@ -163,7 +163,8 @@ final class TextImport {
     return reader;
   }
 
-  private static long estimatedTotal(long rows, @Nullable FileChannel channel) throws IOException {
+  private static long estimatedTotal(long rows, @Nullable SeekableByteChannel channel)
+      throws IOException {
     return channel == null || channel.position() == 0
         ? -1
         : Math.max(rows, (long) (rows * ((double) channel.size() / channel.position())));

@@ -68,6 +68,11 @@ final class JsonRows implements FileRows {
     return record != null;
   }
 
+  @Override
+  public long line() {
+    return records.line();
+  }
+
   private void requireKnown(String member, Set<String> columns) {
     if (!columns.contains(member)) {
       throw new DatabaseException(

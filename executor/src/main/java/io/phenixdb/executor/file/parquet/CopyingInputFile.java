@@ -6,7 +6,7 @@ import io.phenixdb.storage.runtime.file.ScratchFiles;
 import java.io.EOFException;
 import java.io.IOException;
 import java.nio.ByteBuffer;
-import java.nio.channels.FileChannel;
+import java.nio.channels.SeekableByteChannel;
 
 /**
  * A file whose ranges are copies. The library's own mapping lasts until a garbage collection, and
@@ -17,7 +17,7 @@ final class CopyingInputFile implements InputFile {
   private static final int MAX_HEAP_BYTES = 1 << 18;
 
   private final String name;
-  private final FileChannel channel;
+  private final SeekableByteChannel channel;
 
   CopyingInputFile(SourceFile file) {
     this.name = file.name();
@@ -38,12 +38,17 @@ final class CopyingInputFile implements InputFile {
         length <= MAX_HEAP_BYTES
             ? ByteBuffer.allocate(length)
             : ScratchFiles.allocate(length).asByteBuffer();
+    fill(range, offset);
+    return range.flip();
+  }
+
+  private synchronized void fill(ByteBuffer range, long offset) throws IOException {
+    channel.position(offset);
     while (range.hasRemaining()) {
-      if (channel.read(range, offset + range.position()) < 0) {
-        throw missing(offset, length);
+      if (channel.read(range) < 0) {
+        throw missing(offset, range.limit());
       }
     }
-    return range.flip();
   }
 
   private static EOFException missing(long offset, int length) {

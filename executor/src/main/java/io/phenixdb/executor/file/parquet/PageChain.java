@@ -1,5 +1,6 @@
 package io.phenixdb.executor.file.parquet;
 
+import dev.hardwood.InputFile;
 import dev.hardwood.metadata.ColumnChunk;
 import dev.hardwood.metadata.ColumnMetaData;
 import dev.hardwood.metadata.CompressionCodec;
@@ -7,7 +8,6 @@ import dev.hardwood.metadata.FileMetaData;
 import dev.hardwood.metadata.RowGroup;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
-import io.phenixdb.storage.runtime.file.FileContent;
 import io.phenixdb.storage.runtime.library.OptionalLibrary;
 import java.io.IOException;
 import java.nio.BufferUnderflowException;
@@ -24,20 +24,22 @@ public final class PageChain {
   /** Page headers are small, but statistics in them can hold long texts. */
   private static final int MAX_HEADER_BYTES = 16 << 20;
 
+  private static final int USUAL_HEADER_BYTES = 1 << 12;
+
   /** PAR1, with which a file begins. */
   private static final int MARK_BYTES = 4;
 
   /** The metadata's length, and PAR1 again. */
   private static final int END_BYTES = 8;
 
-  private final FileContent file;
+  private final InputFile file;
 
-  private PageChain(FileContent file) {
+  private PageChain(InputFile file) {
     this.file = file;
   }
 
   /** Checks all pages of an open file; 22P04 for one that does not fit. */
-  public static void check(FileContent file, FileMetaData metadata) throws IOException {
+  public static void check(InputFile file, FileMetaData metadata) throws IOException {
     PageChain chain = new PageChain(file);
     long rows = 0;
     for (RowGroup group : metadata.rowGroups()) {
@@ -64,21 +66,20 @@ public final class PageChain {
 
   /** Whether there is anything between the mark at the beginning and the metadata at the end. */
   private boolean holdsData() throws IOException {
-    ByteBuffer end = file.range(file.sizeBytes() - END_BYTES, END_BYTES);
+    ByteBuffer end = file.readRange(file.length() - END_BYTES, END_BYTES);
     int metadataBytes = end.order(ByteOrder.LITTLE_ENDIAN).getInt(end.position());
-    return file.sizeBytes() > MARK_BYTES + metadataBytes + END_BYTES;
+    return file.length() > MARK_BYTES + metadataBytes + END_BYTES;
   }
 
   private void check(ColumnMetaData column, long start) throws IOException {
     long end = start + column.totalCompressedSize();
-    if (start < 0 || end < start || end > file.sizeBytes()) {
+    if (start < 0 || end < start || end > file.length()) {
       throw damaged(column, start, "the column does not lie in the file");
     }
     long position = start;
     long values = 0;
     while (position < end && values < column.numValues()) {
-      ByteBuffer bytes = file.range(position, (int) Math.min(end - position, MAX_HEADER_BYTES));
-      PageHeader page = page(column, position, end, bytes);
+      PageHeader page = page(column, position, end, USUAL_HEADER_BYTES);
       values += page.values();
       position += page.length() + page.bytes();
     }
@@ -87,7 +88,10 @@ public final class PageChain {
     }
   }
 
-  private static PageHeader page(ColumnMetaData column, long position, long end, ByteBuffer bytes) {
+  /** Reads a header from the first bytes of its page, and from more if those do not hold it. */
+  private PageHeader page(ColumnMetaData column, long position, long end, int wantedBytes)
+      throws IOException {
+    ByteBuffer bytes = file.readRange(position, (int) Math.min(end - position, wantedBytes));
     try {
       PageHeader page = new PageHeader(bytes);
       if (!page.fits(end - position)) {
@@ -104,6 +108,9 @@ public final class PageChain {
       }
       return page;
     } catch (BufferUnderflowException | IllegalArgumentException e) {
+      if (wantedBytes < Math.min(end - position, MAX_HEADER_BYTES)) {
+        return page(column, position, end, 16 * wantedBytes);
+      }
       throw damaged(column, position, "the header of a page cannot be read");
     }
   }

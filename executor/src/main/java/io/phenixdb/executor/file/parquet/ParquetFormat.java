@@ -18,8 +18,6 @@ import io.phenixdb.storage.column.type.DataType;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
 import io.phenixdb.storage.kernel.VectorModule;
-import io.phenixdb.storage.runtime.file.FileMapping;
-import io.phenixdb.storage.runtime.file.LocalDisk;
 import io.phenixdb.storage.runtime.memory.JdkModules;
 import java.io.Closeable;
 import java.io.IOException;
@@ -145,10 +143,10 @@ public final class ParquetFormat implements FileFormat {
     boolean unusedSimd = VectorModule.load(); // the library uses it if it is there by now
     InputFile input = new CopyingInputFile(file);
     Closeable opened = input;
-    try (FileMapping pages = new LocalDisk().map(file.path())) {
+    try {
       ParquetFileReader reader = ParquetFileReader.open(input);
       opened = reader::close;
-      PageChain.check(pages, reader.getFileMetaData());
+      PageChain.check(input, reader.getFileMetaData());
       return reader;
     } catch (IOException | RuntimeException e) {
       opened.close();

@@ -38,11 +38,7 @@ public final class CsvFormat implements FileFormat {
   @Override
   public Set<FileOption> options() {
     return EnumSet.complementOf(
-        EnumSet.of(
-            FileOption.FORMAT,
-            FileOption.FORCE_QUOTE,
-            FileOption.ESCAPE_FORMULAS,
-            FileOption.FILE_NAME));
+        EnumSet.of(FileOption.FORMAT, FileOption.FORCE_QUOTE, FileOption.FILE_NAME));
   }
 
   @Override

@@ -13,6 +13,7 @@ import io.phenixdb.storage.error.SqlState;
 import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -71,7 +72,7 @@ record CsvTable(
     for (int field : fields) {
       TextColumn column = textColumns.get(field);
       int place = names.get(part).indexOf(column.name());
-      values.add(new FieldValues(column.at(place), DatetimeInput.in(zone)));
+      values.add(new FieldValues(column.at(place), DatetimeInput.in(zone), options));
     }
     return values;
   }
@@ -92,6 +93,11 @@ record CsvTable(
     @Override
     public SourceFile file() {
       return parts.get(part).file();
+    }
+
+    @Override
+    public long line(int row) {
+      return Objects.requireNonNull(batches).line(row);
     }
 
     @Override

@@ -7,6 +7,7 @@ import io.phenixdb.planner.catalog.file.FileOption;
 import io.phenixdb.planner.catalog.file.FileOptions;
 import io.phenixdb.storage.column.batch.Batch;
 import io.phenixdb.storage.column.batch.ColumnVector;
+import io.phenixdb.storage.column.type.DataType;
 import java.time.ZoneId;
 import java.util.EnumSet;
 import java.util.List;
@@ -28,9 +29,6 @@ final class CsvText implements RecordText {
           FileOption.COMPRESSION,
           FileOption.FORCE_QUOTE,
           FileOption.ESCAPE_FORMULAS);
-
-  /** What a spreadsheet takes for the beginning of a formula. */
-  private static final String FORMULAS = "=+-@\t\r";
 
   private final List<FileColumn> columns;
   private final CsvDialect dialect;
@@ -63,11 +61,7 @@ final class CsvText implements RecordText {
     return header
         ? columns.stream()
             .map(column ->
-                field(
-                    escapesFormulas && isFormula(column.name())
-                        ? "'" + column.name()
-                        : column.name(),
-                    false))
+                field(escapesFormulas ? Formulas.escaped(column.name()) : column.name(), false))
             .collect(Collectors.joining(String.valueOf(dialect.delimiter())))
         : null;
   }
@@ -83,14 +77,15 @@ final class CsvText implements RecordText {
       if (text == null) {
         out.append(dialect.nullTexts().getFirst());
       } else {
-        boolean formula = escapesFormulas && column.type().isCharacter() && isFormula(text);
-        out.append(field(formula ? "'" + text : text, quoted[i]));
+        boolean escaped = escapesFormulas && !isNumber(column.type(), text);
+        out.append(field(escaped ? Formulas.escaped(text) : text, quoted[i]));
       }
     }
   }
 
-  private static boolean isFormula(String text) {
-    return !text.isEmpty() && FORMULAS.indexOf(text.charAt(0)) >= 0;
+  /** A spreadsheet takes -Infinity for a formula. */
+  private static boolean isNumber(DataType type, String text) {
+    return type.isNumeric() && Character.isDigit(text.charAt(text.length() - 1));
   }
 
   private String field(String text, boolean always) {
@@ -112,7 +107,9 @@ final class CsvText implements RecordText {
       char character = text.charAt(i);
       if (character == dialect.delimiter()
           || character == dialect.quote()
-          || CsvDialect.isLineEnd(character)) {
+          || CsvDialect.isLineEnd(character)
+          // A spreadsheet may split at these, and find a formula behind one.
+          || (escapesFormulas && (character == ';' || character == '\t'))) {
         return true;
       }
     }

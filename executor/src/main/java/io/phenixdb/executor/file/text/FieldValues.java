@@ -2,6 +2,8 @@ package io.phenixdb.executor.file.text;
 
 import io.phenixdb.executor.value.codec.DatetimeInput;
 import io.phenixdb.executor.value.codec.TextValues;
+import io.phenixdb.planner.catalog.file.FileOption;
+import io.phenixdb.planner.catalog.file.FileOptions;
 import io.phenixdb.storage.column.batch.ColumnBuilder;
 import io.phenixdb.storage.column.type.DataType;
 import io.phenixdb.storage.column.type.TypeKind;
@@ -11,6 +13,7 @@ import io.phenixdb.storage.error.DatabaseException;
 public final class FieldValues {
   private final TextColumn column;
   private final TextValues values;
+  private final boolean escapedFormulas;
   private final boolean plain;
   private final boolean takesNumbers;
 
@@ -18,7 +21,8 @@ public final class FieldValues {
   private final int longestText;
 
   /** Values of a column. */
-  public FieldValues(TextColumn column, DatetimeInput datetimes) {
+  public FieldValues(TextColumn column, DatetimeInput datetimes, FileOptions options) {
+    this.escapedFormulas = options.flag(FileOption.ESCAPE_FORMULAS, false);
     this.column = column;
     this.values = new TextValues(column.type(), datetimes);
     this.plain = column.style().isPlain(column.type());
@@ -56,6 +60,10 @@ public final class FieldValues {
       return;
     }
     TextRecord record = reader.record();
+    if (escapedFormulas && Formulas.isEscaped(record.view(field))) {
+      values.append(record.text(field).substring(1), out);
+      return;
+    }
     if (record.length(field) <= longestText) {
       record.appendTo(out, field);
       return;

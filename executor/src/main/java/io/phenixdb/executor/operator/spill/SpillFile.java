@@ -120,11 +120,20 @@ public final class SpillFile implements AutoCloseable {
 
   /** The rows from the first on; closing the cursor does not close the file. */
   public BatchCursor read() {
-    return new Reader();
+    return readFrom(0);
+  }
+
+  /** The rows that were written after the file had this size. */
+  BatchCursor readFrom(long offsetBytes) {
+    return new Reader(offsetBytes);
   }
 
   private final class Reader implements BatchCursor {
     private long position;
+
+    Reader(long position) {
+      this.position = position;
+    }
 
     @Override
     public @Nullable Batch next() {

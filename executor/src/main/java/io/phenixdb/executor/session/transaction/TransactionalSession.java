@@ -3,6 +3,7 @@ package io.phenixdb.executor.session.transaction;
 import io.phenixdb.executor.session.Preparation;
 import io.phenixdb.executor.session.PreparedStatement;
 import io.phenixdb.executor.session.PreparingSession;
+import io.phenixdb.executor.session.Workspace;
 
 /** A session whose {@link TransactionMachine} a port can reach. */
 public interface TransactionalSession extends PreparingSession {
@@ -21,6 +22,9 @@ public interface TransactionalSession extends PreparingSession {
         ? new CursorStatement(this, sql, command, how)
         : plan(sql, how);
   }
+
+  /** Its memory and temporary files on this node. */
+  Workspace workspace();
 
   /** Whether the open transaction runs on another node, which has the cursors of its routines. */
   default boolean isForwarded() {

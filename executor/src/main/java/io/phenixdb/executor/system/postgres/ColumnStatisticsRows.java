@@ -1,6 +1,7 @@
 package io.phenixdb.executor.system.postgres;
 
 import io.phenixdb.executor.operator.ExecutionContext;
+import io.phenixdb.executor.operator.StatisticsAccess;
 import io.phenixdb.executor.value.codec.TextOutput;
 import io.phenixdb.executor.value.codec.ValueText;
 import io.phenixdb.planner.catalog.statistics.ColumnStatistics;

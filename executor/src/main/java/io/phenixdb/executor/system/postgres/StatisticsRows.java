@@ -2,6 +2,7 @@ package io.phenixdb.executor.system.postgres;
 
 import io.phenixdb.executor.monitor.workload.StatementStatistics;
 import io.phenixdb.executor.operator.ExecutionContext;
+import io.phenixdb.executor.operator.StatisticsAccess;
 import io.phenixdb.executor.session.SessionRegistry;
 import io.phenixdb.planner.advisor.Footprint;
 import io.phenixdb.planner.catalog.system.ObjectIds;

@@ -65,7 +65,7 @@ public enum FileOption {
   FORCE_NOT_NULL("force_not_null"),
   /** Columns whose values are always quoted. */
   FORCE_QUOTE("force_quote"),
-  /** Whether texts that a spreadsheet would compute are written with an apostrophe before them. */
+  /** Whether texts that a spreadsheet would compute have an apostrophe before them in the file. */
   ESCAPE_FORMULAS("escape_formulas");
 
   private final List<String> names;

@@ -1,6 +1,5 @@
-package io.phenixdb.executor.system.postgres;
+package io.phenixdb.executor.operator;
 
-import io.phenixdb.executor.operator.ExecutionContext;
 import io.phenixdb.planner.advisor.Footprint;
 import io.phenixdb.planner.plan.physical.PhysicalPlan;
 import io.phenixdb.planner.plan.physical.TableReads;
@@ -20,7 +19,7 @@ import java.util.stream.Stream;
  */
 public record StatisticsAccess(ExecutionContext context) {
   /** Whether the user may read every row of a table. A partition counts as its whole table. */
-  boolean mayReadAll(TableDefinition named) {
+  public boolean mayReadAll(TableDefinition named) {
     Catalog catalog = context.transaction().catalog();
     TableDefinition table = Objects.requireNonNullElse(catalog.partitioned(named.id()), named);
     String user = user();
