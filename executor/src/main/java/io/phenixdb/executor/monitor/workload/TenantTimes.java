@@ -1,8 +1,8 @@
 package io.phenixdb.executor.monitor.workload;
 
 import com.github.benmanes.caffeine.cache.Cache;
-import com.github.benmanes.caffeine.cache.Caffeine;
 import io.phenixdb.executor.session.StatementActivity.Tenant;
+import io.phenixdb.storage.runtime.memory.Caches;
 import java.util.Map;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.stream.Collectors;
@@ -16,7 +16,7 @@ public final class TenantTimes {
   private static final int ENTRY_BYTES = 200;
 
   private final Cache<Tenant, LongAdder> nanos =
-      Caffeine.newBuilder()
+      Caches.builder()
           .maximumWeight(MAX_BYTES)
           .<Tenant, LongAdder>weigher((tenant, _) -> ENTRY_BYTES + tenant.name().length())
           .executor(Runnable::run)
