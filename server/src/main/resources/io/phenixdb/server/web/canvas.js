@@ -46,6 +46,8 @@ export class Drawing {
       this.#canvas.setAttribute('aria-keyshortcuts', 'N P Enter');
     }
     new ResizeObserver(() => this.draw()).observe(this.element);
+    // A canvas has to be drawn again in other colours. Its style makes their change a transition.
+    this.#canvas.addEventListener('transitionend', () => this.draw());
   }
 
   /** Takes a point for the one that was found, as after its index has changed. */

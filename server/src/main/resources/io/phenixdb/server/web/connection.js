@@ -7,7 +7,7 @@ const NO_SESSION = ['08003', '28000', '57P01'];
 
 /**
  * A session in a database, opened when it is first used. It fires `transaction` when the state of
- * its transaction changes, `catalog` when definitions have changed, and `lost` when it has ended.
+ * its transaction changes, `catalog` when definitions may have changed, and `lost` when it has ended.
  */
 export class Connection extends EventTarget {
   /** As the server has last reported it: none, open or failed. It is `lost` until `resume`. */
@@ -74,9 +74,8 @@ export class Connection extends EventTarget {
     if (this.transaction !== 'lost') {
       this.#setTransaction(transaction);
     }
-    const changed = this.#catalog !== null && catalog !== this.#catalog;
-    this.#catalog = catalog;
-    if (changed) {
+    if (catalog !== this.#catalog) {
+      this.#catalog = catalog;
       this.dispatchEvent(new Event('catalog'));
     }
   }

@@ -177,7 +177,7 @@ export class Dashboard {
     const tables = Map.groupBy(rows, row => `${row.schema_name}.${row.table_name}`);
     const most = Math.max(1, ...[...tables.values()].map(tiers => total(tiers, 'bytes')));
     this.#tiers.replaceChildren(tables.size === 0
-      ? h('p', {class: 'hint'}, 'No tables whose rows you may count.')
+      ? h('p', {class: 'hint'}, this.#superuser ? 'No tables yet.' : 'No tables whose rows you may count.')
       : table(['Table', 'Rows', 'Size', 'Where it lies', this.#superuser ? `Rows read in ${HEAT_MINUTES} min` : ''],
         [...tables].map(([name, tiers]) => [
           name.replace(/^main\./, ''),

@@ -120,7 +120,7 @@ function toolbar(rows, answer, progress) {
     await readAll().catch(() => Promise.reject(new Error('Nothing was saved.')));
     const blob = await exported(rows, format, progress, cancelled);
     download(blob, `result.${format}`);
-    return `${bytesText(blob.size)} saved`;
+    return `Saved all rows (${bytesText(blob.size)})`;
   });
   const copy = () => onAllRows('Copying', progress, async () => {
     await navigator.clipboard.writeText(separated([rows.columns.map(({name}) => name), ...rows.rows], ','));

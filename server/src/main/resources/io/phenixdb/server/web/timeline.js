@@ -63,6 +63,7 @@ export function timeline({columns, rows}, chosen, colour) {
       const label = `${columns[chosen.value].name} by ${columns[chosen.x].name}, ${points.length} values`;
       const picture = svg('svg', {role: 'img', 'aria-label': label, width, height}, ...scales.marks,
         ...[...Map.groupBy(points, point => point.group)].flatMap(([group, line]) => painted(line, colour(group), scales)));
+      note.hidden = true;
       follow(picture, note, points, scales, about);
       element.replaceChildren(picture, note);
     }

@@ -90,6 +90,7 @@ class ConsoleInspectionTest {
   void aTableShowsItsKeysAndTheWholeNamesOfItsColumns() throws Exception {
     browser.evaluate(
         "document.querySelectorAll('.schema details:not(.system)').forEach(one => one.open = true)");
+    page.click("☰");
     page.keepAllLooks("objects");
     assertEquals(
         List.of(

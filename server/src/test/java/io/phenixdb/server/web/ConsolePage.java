@@ -259,7 +259,14 @@ record ConsolePage(Browser browser) {
       for (boolean dark : List.of(true, false)) {
         browser.look(width, 800, dark);
         browser.evaluate(
-            "new Promise(done => requestAnimationFrame(() => requestAnimationFrame(done))).then(() => Promise.allSettled(document.getAnimations().filter(one => one instanceof CSSTransition).map(one => one.finished))).then(() => 1)");
+            """
+            (async () => {
+              const frames = () => new Promise(done => requestAnimationFrame(() => requestAnimationFrame(done)));
+              await frames();
+              await Promise.allSettled(document.getAnimations().filter(one => one instanceof CSSTransition).map(one => one.finished));
+              await frames();
+            })()\
+            """);
         keep(name + "-" + width + (dark ? "-dark" : "-light"));
         String cut =
             """
