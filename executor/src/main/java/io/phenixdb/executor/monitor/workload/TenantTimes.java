@@ -19,7 +19,6 @@ public final class TenantTimes {
       Caches.builder()
           .maximumWeight(MAX_BYTES)
           .<Tenant, LongAdder>weigher((tenant, _) -> ENTRY_BYTES + tenant.name().length())
-          .executor(Runnable::run)
           .build();
 
   /** Adds the time of a statement. */
