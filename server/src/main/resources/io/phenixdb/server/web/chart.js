@@ -1,7 +1,7 @@
 import {svg, valueAxis} from './axes.js';
 import {legendOf} from './canvas.js';
 import {coloursOf, groupingColumn, single} from './colours.js';
-import {h, select} from './dom.js';
+import {h, select, shortText} from './dom.js';
 import {restOf} from './rows.js';
 import {companionsOf, isMoment, millisOf, timeline} from './timeline.js';
 
@@ -130,7 +130,7 @@ function painted(points, colour, box) {
   const x = i => box.left + (i + 0.5) * step;
   const every = Math.ceil(90 / step);
   const names = points.flatMap((point, i) => (i % every === 0
-    ? [svg('text', {x: x(i), y: box.bottom + 20, 'text-anchor': 'middle'}, point.name.slice(0, Math.floor((step * every) / 7.5)))]
+    ? [svg('text', {x: x(i), y: box.bottom + 20, 'text-anchor': 'middle'}, shortText(point.name, Math.floor((step * every) / 7.5)))]
     : []));
   const title = point => svg('title', {}, `${point.name}: ${point.y.toLocaleString('en')}${point.group === null ? '' : ` (${point.group})`}`);
   return [...marks, ...names, ...points.map((point, i) => svg('rect', {

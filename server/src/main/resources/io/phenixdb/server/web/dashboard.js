@@ -1,6 +1,6 @@
 import {CostPanels} from './costs.js';
 import {DecisionPanel} from './decisions.js';
-import {bytesText, button, countText, h, timeText} from './dom.js';
+import {button, bytesText, countText, h, shortText, timeText} from './dom.js';
 import {HealthPanels} from './health.js';
 import {panel, percentText, showFailure, table, total} from './panels.js';
 import {SessionPanels} from './sessions.js';
@@ -243,7 +243,7 @@ export class Dashboard {
         countText(row.calls),
         ...times.map(name => timeText(Number(row[name]))),
         countText(row.rows_read),
-        h('code', {title: row.query}, row.query.slice(0, 200)),
+        h('code', {title: row.query}, shortText(row.query, 200)),
       ])));
   }
 
@@ -260,7 +260,7 @@ export class Dashboard {
         timeText(Number(row.elapsed_micros) / 1000),
         h('details', {},
           h('summary', {}, row.sql_state ? h('b', {class: 'failed'}, row.sql_state) : null,
-            h('code', {}, row.statement_text.slice(0, 200))),
+            h('code', {}, shortText(row.statement_text, 200))),
           row.message ? h('p', {}, row.message) : null,
           row.plan ? h('pre', {}, row.plan) : null),
         button('Open', () => this.#onOpen(row.statement_text), {title: 'Put it into the editor'}),

@@ -1,4 +1,4 @@
-import {button, h, timeText} from './dom.js';
+import {button, h, shortText, timeText} from './dom.js';
 import {panel, showFailure, table} from './panels.js';
 
 /** What automatic tuning has decided, with the measured gain and a way to undo it. */
@@ -29,9 +29,9 @@ export class DecisionPanel {
       : table(['When', 'Outcome', 'Statement', 'Measured', 'Why', ''], rows.map(row => [
         row.decided_at.slice(0, 19).replace('T', ' '),
         row.outcome,
-        h('code', {title: row.statement}, row.statement.slice(0, 200)),
+        h('code', {title: row.statement}, shortText(row.statement, 200)),
         row.millis_with === null ? '' : gainText(Number(row.millis_without), Number(row.millis_with)),
-        row.reason.slice(0, 300),
+        shortText(row.reason, 300),
         row.undo === null ? '' : this.#undoButton(row.undo, connection),
       ])));
   }

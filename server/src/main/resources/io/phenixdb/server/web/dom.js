@@ -46,6 +46,11 @@ export function bytesText(bytes) {
   return `${value >= 100 || unit === 0 ? Math.round(value) : value.toFixed(1)}\u00a0${units[unit]}`;
 }
 
+/** A text that ends in an ellipsis if it has more than `most` characters. */
+export function shortText(text, most) {
+  return text.length > most ? `${text.slice(0, Math.max(0, most - 1))}…` : text;
+}
+
 /** A whole number with its thousands parted. */
 export function countText(count) {
   return Math.round(Number(count)).toLocaleString('en');

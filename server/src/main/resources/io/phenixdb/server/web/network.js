@@ -1,6 +1,6 @@
 import {Drawing, legendOf} from './canvas.js';
 import {coloursOf, grey, groupingColumn} from './colours.js';
-import {button, countText, h, select} from './dom.js';
+import {button, countText, h, select, shortText} from './dom.js';
 import {captionOf, elementColumns, elementsIn, labelsOf, propertyLines} from './elements.js';
 import {Layout} from './layout.js';
 import {chainOf, elements, endOf, Neighbours} from './neighbours.js';
@@ -254,7 +254,7 @@ function paint(pen, places, {nodes, edges}, colour, found, expanded) {
     arrow(pen, places[a.index], places[b.index], radiusOf(b));
     if (caption && (touched || edges.length <= MOST_CAPTIONED_EDGES)) {
       const [[x1, y1], [x2, y2]] = [places[a.index], places[b.index]];
-      pen.fillText(caption.slice(0, 24), x1 + 0.6 * (x2 - x1), y1 + 0.6 * (y2 - y1) + 12);
+      pen.fillText(shortText(caption, 24), x1 + 0.6 * (x2 - x1), y1 + 0.6 * (y2 - y1) + 12);
     }
   }
   nodes.forEach((node, i) => {
@@ -270,7 +270,7 @@ function paint(pen, places, {nodes, edges}, colour, found, expanded) {
     }
     if (nodes.length <= MOST_NAMED || near.has(i)) {
       pen.fillStyle = style.getPropertyValue('--text');
-      pen.fillText(node.caption.slice(0, 24), x, y - radiusOf(node) - 4);
+      pen.fillText(shortText(node.caption, 24), x, y - radiusOf(node) - 4);
     }
   });
 }

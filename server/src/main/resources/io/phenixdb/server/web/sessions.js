@@ -1,5 +1,5 @@
 import {confirmAction} from './dialog.js';
-import {button, countText, h, timeText} from './dom.js';
+import {button, countText, h, shortText, timeText} from './dom.js';
 import {panel, showFailure, table} from './panels.js';
 
 const queries = {
@@ -38,7 +38,7 @@ function running(rows, connection) {
       row.user_name || '-',
       timeText(Number(row.elapsed_millis)),
       row.rows_total ? `${Math.floor((100 * row.rows_done) / row.rows_total)} %` : countText(row.rows_done ?? 0),
-      h('code', {title: row.statement_text}, row.statement_text.slice(0, 300)),
+      h('code', {title: row.statement_text}, shortText(row.statement_text, 300)),
       button('Cancel', () => cancel(row.session_id),
         {class: 'danger', 'aria-label': `Cancel the statement of session ${row.session_id}`}),
     ]));

@@ -1,6 +1,6 @@
 import {Drawing, legendOf} from './canvas.js';
 import {coloursOf, groupingColumn} from './colours.js';
-import {h, select} from './dom.js';
+import {h, select, shortText} from './dom.js';
 import {restOf} from './rows.js';
 
 const MOST_POINTS = 3000;
@@ -100,7 +100,7 @@ function view(result, state, vectorColumns, rebuild) {
     label: `${rows.length} vectors of ${columns[state.vector].name} as points`,
     points: () => placed,
     about: i => rows[i]
-      .flatMap((value, j) => (columns[j].kind === 'vector' ? [] : [`${columns[j].name}: ${value?.slice(0, 60) ?? 'NULL'}`]))
+      .flatMap((value, j) => (columns[j].kind === 'vector' ? [] : [`${columns[j].name}: ${shortText(value ?? 'NULL', 60)}`]))
       .join('\n'),
     paint: (pen, place) => {
       placed.forEach((point, i) => {
