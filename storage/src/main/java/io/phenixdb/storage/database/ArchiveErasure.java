@@ -9,6 +9,7 @@ import io.phenixdb.storage.runtime.file.Disk;
 import io.phenixdb.storage.runtime.file.DiskFailure;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.HexFormat;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -56,7 +57,9 @@ record ArchiveErasure(Disk disk, Path archive) {
     try {
       disk.createFolders(archive);
       DurableFiles.replace(
-          disk, archive.resolve("ERASE-%016x".formatted(last.index() + 1)), new byte[0]);
+          disk,
+          archive.resolve("ERASE-" + HexFormat.of().toHexDigits(last.index() + 1)),
+          new byte[0]);
     } catch (IOException e) {
       throw DiskFailure.of("cannot write to " + archive, e);
     }
