@@ -83,6 +83,11 @@ final class PlanningFacts implements SessionFacts {
   }
 
   @Override
+  public boolean checksFunctionBodies() {
+    return environment.options().get(SettingDefinition.CHECK_FUNCTION_BODIES).equals("on");
+  }
+
+  @Override
   public long moment(String text) {
     return (Long) requireNonNull(environment.values().toLayout(text, DataType.TIMESTAMP_TZ));
   }

@@ -7,7 +7,7 @@ import java.util.stream.Stream;
 final class IgnoredSettings {
   private static final String DEFAULTS =
       """
-      check_function_bodies=on constraint_exclusion=partition cpu_index_tuple_cost=0.005
+      constraint_exclusion=partition cpu_index_tuple_cost=0.005
       cpu_operator_cost=0.0025 cpu_tuple_cost=0.01 cursor_tuple_fraction=0.1 deadlock_timeout=1s
       default_statistics_target=100 default_table_access_method=heap default_tablespace=
       default_toast_compression=pglz default_with_oids=off effective_cache_size=4GB

@@ -73,6 +73,7 @@ public record SettingDefinition(
   public static final String IMPLICIT_LEARNING = "implicit_learning";
   public static final String LEARNING_CONTEXT = "learning_context";
   public static final String ROW_SECURITY = "row_security";
+  public static final String CHECK_FUNCTION_BODIES = "check_function_bodies";
   public static final String ENABLE_REWRITES = "enable_rewrites";
   public static final String VERIFICATION = "verification";
   public static final String VERIFICATION_SEED = "verification_seed";
@@ -395,6 +396,11 @@ public record SettingDefinition(
             "on",
             "Whether policies filter rows; off makes a statement that they would filter fail.",
             bool(ROW_SECURITY)),
+        new SettingDefinition(
+            CHECK_FUNCTION_BODIES,
+            "on",
+            "Whether the triggers and keys that a BEGIN ATOMIC body needs must exist when it is created.",
+            bool(CHECK_FUNCTION_BODIES)),
         accepted(
             "max_identifier_length",
             "63",

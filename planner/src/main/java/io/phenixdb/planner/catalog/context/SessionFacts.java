@@ -49,6 +49,11 @@ public interface SessionFacts {
     return ZoneOffset.UTC;
   }
 
+  /** Whether a body of BEGIN ATOMIC that cannot run yet is an error. */
+  default boolean checksFunctionBodies() {
+    return true;
+  }
+
   /** The microseconds since 1970 of a text, as the session reads a timestamp with time zone. */
   default long moment(String text) {
     throw withoutSession();

@@ -20,7 +20,6 @@ import io.phenixdb.planner.syntax.Trees;
 import io.phenixdb.storage.catalog.FunctionDefinition;
 import io.phenixdb.storage.catalog.Reference;
 import io.phenixdb.storage.error.DatabaseException;
-import io.phenixdb.storage.error.SqlState;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -53,11 +52,21 @@ record AtomicBody(FunctionDefinition function, DdlScope scope, Set<Reference> us
           ? function.body()
           : explicit(statements);
     } catch (DatabaseException error) {
-      if (error.state() != SqlState.INSUFFICIENT_PRIVILEGE) {
+      if (!countsWhenRun(error)) {
         throw error;
       }
-      return function.body(); // Privileges count when it runs.
+      return function.body();
     }
+  }
+
+  /** Privileges always do. A dump creates the triggers and keys for a write after the routines. */
+  private boolean countsWhenRun(DatabaseException error) {
+    return switch (error.state()) {
+      case INSUFFICIENT_PRIVILEGE -> true;
+      case OBJECT_NOT_IN_PREREQUISITE_STATE, FEATURE_NOT_SUPPORTED, INVALID_COLUMN_REFERENCE ->
+          !scope.context().session().checksFunctionBodies();
+      default -> false;
+    };
   }
 
   private String explicit(List<SqlNode> statements) {
