@@ -116,12 +116,12 @@ final class SessionEnvironment {
   /** Begins to note the rows that a query returns. */
   ReturnedRows trace(TracedPlan plan, ExecutionContext execution) {
     if (reader == null) {
-      reader = newReader();
+      reader = learning.reader(owner(), options.get(SettingDefinition.LEARNING_CONTEXT));
     }
     return learning.begin(plan, execution, reader, transactions.isInBlock());
   }
 
-  private Reader newReader() {
+  private List<String> owner() {
     List<String> owner = new ArrayList<>(List.of(role.user(), role.current()));
     settings
         .own()
@@ -130,7 +130,7 @@ final class SessionEnvironment {
             owner.add(name + "=" + value);
           }
         });
-    return Reader.of(owner, options.get(SettingDefinition.LEARNING_CONTEXT));
+    return owner;
   }
 
   SessionView view() {

@@ -10,6 +10,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /**
  * What one session teaches graphs by reading. A read continues the trail of its context: the named
@@ -30,6 +31,9 @@ public final class SessionLearning {
   private final Map<Key, List<Vertex>> ofSession = new HashMap<>();
   private String lastOwner = "";
   private volatile boolean reassigned;
+  private @Nullable Known last;
+
+  private record Known(List<String> owner, String context, Reader reader) {}
 
   private enum Scope {
     NAMED,
@@ -47,6 +51,14 @@ public final class SessionLearning {
   /** Notes that the connection serves somebody else from now on. */
   public void reassign() {
     reassigned = true;
+  }
+
+  /** As {@link Reader#of}. Most transactions have the reader of the one before. */
+  public Reader reader(List<String> owner, String context) {
+    if (last == null || !last.owner().equals(owner) || !last.context().equals(context)) {
+      last = new Known(owner, context, Reader.of(owner, context));
+    }
+    return last.reader();
   }
 
   /**

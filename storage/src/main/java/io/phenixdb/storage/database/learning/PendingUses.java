@@ -23,8 +23,14 @@ final class PendingUses {
   /** Edges that wait for a turn; the uses of more are dropped. */
   private static final int MAX_EDGES = 1 << 17;
 
-  /** Uses of a tenant that the half-lives predict in one turn; more cost more than they show. */
-  private static final int MAX_PREDICTED = 16;
+  /**
+   * The edges that are read in one turn to predict the uses of a tenant. More cost more than they
+   * show.
+   */
+  private static final int PREDICTION_BUDGET = 64;
+
+  /** A prediction costs at least as much as reading so many edges. */
+  private static final int LEAST_PREDICTION_COST = 4;
 
   private final LearnerWrites writes;
   private final Shortcuts shortcuts;
@@ -70,7 +76,7 @@ final class PendingUses {
     List<Use> standing = some.stream().filter(use -> edges.visible(use.rowId)).toList();
     long[] rows = standing.stream().mapToLong(Use::rowId).toArray();
     counts.put(halfLives(turn.learned(nowMillis), rows, predicted, nowMillis));
-    counts.change(
+    counts.tryChange(
         rows, (i, before) -> before.used(standing.get(i).times, standing.get(i).lastMillis));
     // A later deletion of an edge waits for the lock of its count. An earlier one is seen here.
     // A lock of the edge itself would make transactions fail that update it above READ COMMITTED.
@@ -84,7 +90,7 @@ final class PendingUses {
   /**
    * The rows that tell how well the half-lives of each tenant have predicted, up to these uses.
    *
-   * @param predicted counts the uses of each tenant that were predicted in this turn
+   * @param predicted what each tenant has spent of the budget of this turn
    */
   private static Map<CountKey, EdgeUse> halfLives(
       LearnedEdges learned, long[] rows, Map<Long, Integer> predicted, long nowMillis) {
@@ -92,9 +98,12 @@ final class PendingUses {
     Map<Long, HalfLives> scores = new LinkedHashMap<>();
     for (int i = 0; i < rows.length; i++) {
       if (tenants[i] != LearnedEdges.UNKNOWN_TENANT
-          && predicted.merge(tenants[i], 1, Integer::sum) <= MAX_PREDICTED) {
+          && predicted.getOrDefault(tenants[i], 0) < PREDICTION_BUDGET) {
         HalfLives before = scores.computeIfAbsent(tenants[i], learned::halfLives);
-        scores.put(tenants[i], before.told(learned.predictions(rows[i])));
+        LearnedEdges.Prediction prediction = learned.predict(rows[i]);
+        scores.put(tenants[i], before.told(prediction.probabilities()));
+        predicted.merge(
+            tenants[i], Math.max(LEAST_PREDICTION_COST, prediction.among()), Integer::sum);
       }
     }
     Map<CountKey, EdgeUse> written = new LinkedHashMap<>();

@@ -39,8 +39,15 @@ public interface LearnedEdges {
   /** How well the half-lives have predicted the uses of a tenant so far. */
   HalfLives halfLives(long tenant);
 
-  /** How likely each half-life thinks an edge among those of its vertex and tenant. */
-  double[] predictions(long edgeRow);
+  /**
+   * How likely each half-life thinks an edge.
+   *
+   * @param among the number of edges of its vertex and tenant, all of which were read
+   */
+  record Prediction(double[] probabilities, int among) {}
+
+  /** The prediction for one edge. */
+  Prediction predict(long edgeRow);
 
   /**
    * An edge.

@@ -88,9 +88,24 @@ public final class EdgeCounts {
    * @param change gets the position of an edge and what is remembered of it
    */
   public void change(long[] edgeRows, BiFunction<Integer, EdgeUse, EdgeUse> change) {
+    change(edgeRows, change, this::lock);
+  }
+
+  /**
+   * As {@link #change}, but the keys are locked only by the writes, which saves their lookups. A
+   * count that another transaction has inserted meanwhile gives 23505.
+   */
+  public void tryChange(long[] edgeRows, BiFunction<Integer, EdgeUse, EdgeUse> change) {
+    change(edgeRows, change, some -> LearnedRows.find(transaction.read(learned), some));
+  }
+
+  private void change(
+      long[] edgeRows,
+      BiFunction<Integer, EdgeUse, EdgeUse> change,
+      Function<List<@Nullable CountKey>, long[]> finder) {
     Batch ends = ends(edgeRows);
     List<@Nullable CountKey> all = keys.of(ends);
-    long[] rows = lock(all);
+    long[] rows = finder.apply(all);
     EdgeUse[] before = LearnedRows.read(transaction.read(learned), keys, ends, rows);
     Map<CountKey, EdgeUse> added = new LinkedHashMap<>();
     Map<CountKey, EdgeUse> updated = LinkedHashMap.newLinkedHashMap(rows.length);

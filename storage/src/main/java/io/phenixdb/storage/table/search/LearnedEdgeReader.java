@@ -249,7 +249,7 @@ final class LearnedEdgeReader implements LearnedEdges {
   }
 
   @Override
-  public double[] predictions(long edgeRow) {
+  public Prediction predict(long edgeRow) {
     long[] rows = rows(leaving(sourcesOf(new long[] {edgeRow})), 0);
     int edge = rows.length - 1;
     while (edge >= 0 && rows[edge] != edgeRow) {
@@ -258,7 +258,7 @@ final class LearnedEdgeReader implements LearnedEdges {
     double[] predictions = new double[LearningRule.HALF_LIVES];
     if (edge < 0) {
       Arrays.fill(predictions, 1);
-      return predictions;
+      return new Prediction(predictions, 0);
     }
     Batch ends = keys.ends(edges, rows);
     long[] owners = tenants.of(ends);
@@ -272,6 +272,8 @@ final class LearnedEdgeReader implements LearnedEdges {
       }
       predictions[halfLife] = LearningRule.strength(uses[edge].count(halfLife, atMillis)) / total;
     }
-    return predictions;
+    long owner = owners[edge];
+    return new Prediction(
+        predictions, (int) Arrays.stream(owners).filter(each -> each == owner).count());
   }
 }
