@@ -2,6 +2,7 @@ package io.phenixdb.executor.database;
 
 import static io.phenixdb.executor.database.Sessions.rows;
 import static io.phenixdb.executor.database.Sessions.run;
+import static io.phenixdb.executor.database.Sessions.value;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.phenixdb.executor.EmbeddedDatabase;
@@ -60,6 +61,23 @@ class FeedbackTest {
       run(session, "UPDATE note_score SET scored_at = scored_at - INTERVAL '2' DAY");
       pass.run();
       assertEquals(List.of(List.of(2L)), rows(session, strong));
+    }
+  }
+
+  @Test
+  void aQuestionWithManyAnswersDividesFiveVotesAmongThem() {
+    try (Database database = EmbeddedDatabase.open(DatabaseOptions.inMemory());
+        Session session = database.connect("me")) {
+      run(session, "CREATE TABLE paper (id INT PRIMARY KEY, e VECTOR(2))");
+      run(session, "INSERT INTO paper SELECT n, '[0,1]' FROM generate_series(1, 10) AS n");
+      run(session, "CALL enable_feedback('paper')");
+      String share =
+          "SELECT (HYBRID_EXPLANATION() -> 'answers' ->> 'broad')::float8 FROM paper"
+              + " ORDER BY HYBRID_RANK(e <=> '[1,0]', K => 4) DESC, id LIMIT 1";
+      for (int id = 1; id <= 10; id++) {
+        run(session, "CALL reinforce_answer('paper', " + id + ", 'broad', '[1,0]')");
+        assertEquals(Math.min(1, 5.0 / id), (Double) value(session, share), 1e-9);
+      }
     }
   }
 }

@@ -101,6 +101,7 @@ final class FeedbackRanks implements Scenario {
           SELECT * FROM ranked
           UNION ALL SELECT id, %3$s::float8 / 6 * 0.4 * given / (0.3 + (SELECT max(given) FROM related)) FROM related
           UNION ALL SELECT id, %s::float8 / 6 * (2 * max(cosine) - 1) ^ 2 * greatest(-1, least(1, sum(amount)))
+              / greatest(1, (SELECT count(*)::float8 / 5 FROM pairs WHERE question = f.question))
             FROM (SELECT *, %s AS cosine FROM note_feedback) f
             WHERE cosine > 0.5 AND id IN (SELECT id FROM kept) GROUP BY id, question),
         used AS (

@@ -56,6 +56,9 @@ final class FeedbackTerms {
   /** The earlier questions that count because hits have answered them. */
   private static final int SUPPORTED_QUESTIONS = 5;
 
+  /** An earlier question with more answers divides this many votes among them. */
+  private static final int FULL_VOTES = 5;
+
   private static final int SECONDS_A_DAY = 86_400;
 
   private final FeedbackTable feedback;
@@ -158,7 +161,23 @@ final class FeedbackTerms {
                 Trees.and(isAbout("n"), equal(name("e", "question"), name("n", "$question"))))
             .groupBy(pair)
             .build();
-    return select().from(votes, "a");
+    return select().from(dividedAmongAnswers(votes), "a");
+  }
+
+  /**
+   * In a collection on one subject, all questions resemble each other. The many answers of broad
+   * ones would then displace the search's own hits.
+   */
+  private SqlNode dividedAmongAnswers(SqlNode votes) {
+    SqlNode positive = Trees.when(greater(name("$vote"), number(0)), number(1), null);
+    SqlNode answers = Trees.over(call("count", positive), List.of(name("$question")), List.of());
+    SqlNode divisor =
+        call("greatest", divided(cast(answers, DataType.DOUBLE), number(FULL_VOTES)), number(1));
+    return select(names(keys))
+        .items(List.of(name("$question")))
+        .item(divided(name("$vote"), divisor), "$vote")
+        .from(votes, "v")
+        .build();
   }
 
   /**
