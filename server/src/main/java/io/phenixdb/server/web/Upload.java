@@ -89,7 +89,7 @@ final class Upload implements AutoCloseable {
   private DatabaseException incomplete() {
     return new DatabaseException(
         SqlState.OBJECT_NOT_IN_PREREQUISITE_STATE,
-        "%d of the %d bytes of %s have arrived; send the file again"
+        "%s of the %s bytes of %s have arrived; send the file again"
             .formatted(bytes.sizeBytes(), sizeBytes, file.name()));
   }
 
