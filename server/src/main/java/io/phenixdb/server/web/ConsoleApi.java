@@ -177,6 +177,10 @@ public final class ConsoleApi extends AbstractHandler {
         login.disconnect(call.text("connection"));
         yield Answers.empty();
       }
+      case "disconnect-idle" -> {
+        login.disconnectIdle(call.text("database"));
+        yield Answers.empty();
+      }
       case "split" ->
           Answers.empty().set("statements", mapper.valueToTree(Scripts.split(call.text("sql"))));
       default ->

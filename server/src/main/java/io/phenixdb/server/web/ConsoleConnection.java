@@ -67,6 +67,10 @@ final class ConsoleConnection {
     return session.isOpen();
   }
 
+  boolean isIdleIn(String name) {
+    return database.name().equals(name) && !session.transaction().state().isBlock();
+  }
+
   /** Writes what every answer tells: the state of the transaction and the catalog's version. */
   void writeState(ObjectNode out) {
     TransactionState state = session.transaction().state();

@@ -80,6 +80,18 @@ final class ConsoleLogin {
     }
   }
 
+  /**
+   * Closes the connections to a database that are outside a transaction block, so that other tabs
+   * and pages that were left do not prevent its deletion.
+   */
+  void disconnectIdle(String database) {
+    connections.forEach((id, connection) -> {
+      if (connection.isIdleIn(database)) {
+        disconnect(id);
+      }
+    });
+  }
+
   /** Deletes the temporary files of sessions that a time limit or another session has ended. */
   void releaseEnded() {
     connections.values().stream().filter(one -> !one.isOpen()).forEach(ConsoleConnection::close);

@@ -20,6 +20,8 @@ export class Connection extends EventTarget {
   #lastOfEnded = 0;
   /** Whether a request that may change data has had no answer. */
   #unanswered = false;
+  /** The session is not opened before this has settled. */
+  #pause = Promise.resolve();
 
   /** @param database its name, or empty for the main one */
   constructor(database) {
@@ -33,7 +35,7 @@ export class Connection extends EventTarget {
   }
 
   async #open() {
-    this.#id ??= call('connect', {database: this.#database}).then(answer => answer.connection);
+    this.#id ??= this.#pause.then(() => call('connect', {database: this.#database})).then(answer => answer.connection);
     try {
       return await this.#id;
     } catch (e) {
@@ -169,6 +171,13 @@ export class Connection extends EventTarget {
   async rows(sql) {
     const {columns, rows} = await this.read(sql).catch(e => (e.state === '08003' ? this.read(sql) : Promise.reject(e)));
     return rows.map(row => Object.fromEntries(columns.map(({name}, i) => [name, row[i]])));
+  }
+
+  /** Runs an action, during which requests do not open a session. */
+  paused(action) {
+    const running = action();
+    this.#pause = running.catch(() => {});
+    return running;
   }
 
   /** Closes the session, which rolls its transaction back. */

@@ -1,3 +1,4 @@
+import {call} from './api.js';
 import {Connection} from './connection.js';
 import {confirmAction} from './dialog.js';
 import {button, h, select} from './dom.js';
@@ -66,9 +67,12 @@ export class Databases {
       }
       // A database is dropped from another one, once it has no sessions.
       this.#work.lose('The session was closed to drop its database.');
-      await this.#watch.leave();
-      const outside = new Connection('');
-      await outside.execute(`DROP DATABASE ${quotedName(name)}`).finally(() => outside.leave());
+      await this.#watch.paused(async () => {
+        await this.#watch.leave();
+        await call('disconnect-idle', {database: name});
+        const outside = new Connection('');
+        await outside.execute(`DROP DATABASE ${quotedName(name)}`).finally(() => outside.leave());
+      });
       openDatabase('');
     });
   }

@@ -201,6 +201,9 @@ class ConsoleSessionTest extends ServedConsole {
     assertEquals(List.of("0"), page.firstRow());
     page.click("Drop");
     page.fill("dialog input", "trial");
+    // A page that was left while it connected has left a session behind.
+    page.browser()
+        .evaluate("import('./api.js').then(api => api.call('connect', {database: 'trial'}))");
     page.reloadBy(() -> page.click("Drop the database"));
     assertEquals(List.of("shop"), page.texts(".databases option"));
     page.open(server.httpUrl() + "/console/?database=trial");
