@@ -75,6 +75,36 @@ public record StorageOptions(
     }
   }
 
+  /** For the main database of a server. */
+  public StorageOptions(
+      @Nullable Path directory,
+      boolean create,
+      Durability durability,
+      int groupMillis,
+      int segmentRows,
+      @Nullable Path coldDirectory,
+      boolean background,
+      Clock clock,
+      OperationOptions operations,
+      HotMemory hotMemory,
+      boolean readOnly,
+      @Nullable SharedLog shared) {
+    this(
+        directory,
+        create,
+        durability,
+        groupMillis,
+        segmentRows,
+        coldDirectory,
+        background,
+        clock,
+        operations,
+        hotMemory,
+        readOnly,
+        shared,
+        null);
+  }
+
   /** Of this machine alone. */
   public StorageOptions(
       @Nullable Path directory,
@@ -100,7 +130,6 @@ public record StorageOptions(
         operations,
         hotMemory,
         readOnly,
-        null,
         null);
   }
 
