@@ -30,6 +30,9 @@ export class Editor {
     // These load files that are not served.
     this.#ace.commands.removeCommands(['showSettingsMenu', 'openCommandPalette', 'gotoline', 'goToNextError', 'goToPreviousError']);
     this.#ace.renderer.setScrollMargin(6, 6);
+    // The gutter's buttons for folds and annotations are unused, and have no names.
+    this.#ace.renderer.on('afterRender', () => this.element.querySelectorAll('.ace_gutter-cell [tabindex]')
+      .forEach(unused => unused.removeAttribute('tabindex')));
     this.#ace.on('change', () => this.#unmark());
     Autocomplete.for(this.#ace).exactMatch = true;
   }

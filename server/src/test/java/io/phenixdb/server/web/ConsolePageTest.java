@@ -674,7 +674,6 @@ class ConsolePageTest {
     String nameless =
         """
         [...document.querySelectorAll('button, input, select, textarea, a, [tabindex="0"]')]
-          .filter(one => !one.matches('.ace_gutter [style*="display: none"]'))
           .filter(one => !(one.textContent.trim() || one.getAttribute('aria-label')
             || one.labels?.length || one.title))
           .map(one => one.outerHTML).join('\\n')\
