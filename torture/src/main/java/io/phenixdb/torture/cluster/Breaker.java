@@ -5,6 +5,7 @@ import io.phenixdb.storage.shard.replication.ClusterOptions;
 import io.phenixdb.torture.machine.Machine;
 import java.io.IOException;
 import java.util.Random;
+import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
 
 /** Brings faults about in a {@link Laboratory}. Confined to one thread at a time. */
@@ -37,7 +38,8 @@ final class Breaker {
     int[] alone = {node};
     return switch (fault) {
       case KILLED, DOWN_LONG -> kill(node);
-      case SEVERAL_KILLED -> random.nextBoolean() ? kill(node, other) : kill(all);
+      case SEVERAL_KILLED -> kill(node, other);
+      case ALL_KILLED -> kill(all);
       case POWER_CUT -> {
         Mending restart = kill(all);
         for (int each : all) {
@@ -101,9 +103,12 @@ final class Breaker {
   }
 
   private Mending kill(int... nodes) {
-    for (int node : nodes) {
-      laboratory.node(node).kill();
-    }
+    // A kill waits for the end of its process, during which the other nodes would go on.
+    IntStream.of(nodes)
+        .mapToObj(node ->
+            CompletableFuture.runAsync(laboratory.node(node)::kill, Thread.ofPlatform()::start))
+        .toList()
+        .forEach(CompletableFuture::join);
     return () -> laboratory.restart(nodes);
   }
 

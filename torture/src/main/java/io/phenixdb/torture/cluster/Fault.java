@@ -28,8 +28,10 @@ enum Fault {
   DOWN_LONG,
   /** The same, but it runs and is cut off. */
   CUT_OFF_LONG,
-  /** It and another one; now and then all three. */
+  /** It and another one. */
   SEVERAL_KILLED,
+  /** All nodes are killed at the same moment. */
+  ALL_KILLED,
   /** No node hears another one. */
   ALL_CUT_OFF,
   /** All nodes lose power, and the last write to the Raft log of each is torn. */
@@ -47,7 +49,7 @@ enum Fault {
 
   /** Whether a majority is healthy and connected, so that commits must continue. */
   boolean leavesMajority() {
-    return this != SEVERAL_KILLED && this != ALL_CUT_OFF && this != POWER_CUT;
+    return this != SEVERAL_KILLED && this != ALL_KILLED && this != ALL_CUT_OFF && this != POWER_CUT;
   }
 
   /** Whether only the leader can have it. */
@@ -58,7 +60,14 @@ enum Fault {
   /** Whether it ends after some seconds, whatever the other nodes do. */
   boolean isBrief() {
     return switch (this) {
-      case FROZEN_LONG, DOWN_LONG, CUT_OFF_LONG, SEVERAL_KILLED, POWER_CUT, DEPOSED, REPLIES_LOST ->
+      case FROZEN_LONG,
+          DOWN_LONG,
+          CUT_OFF_LONG,
+          SEVERAL_KILLED,
+          ALL_KILLED,
+          POWER_CUT,
+          DEPOSED,
+          REPLIES_LOST ->
           false;
       default -> true;
     };

@@ -5,6 +5,7 @@ import io.phenixdb.torture.campaign.Tally;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Random;
 import java.util.function.BooleanSupplier;
@@ -47,20 +48,30 @@ public final class NodeFaultsCampaign implements Campaign {
     List<Fault> faults = new ArrayList<>(List.of(Fault.values()));
     Collections.shuffle(faults, new Random(seed));
     faults.addFirst(Fault.POWER_CUT); // So that a case that is cut short has one, too.
-    run(seed, faults, work, tally);
+    List<Strain> strains = new ArrayList<>(Strain.all());
+    Collections.shuffle(strains, new Random(seed));
+    run(seed, faults, strains, work, tally);
   }
 
-  /** One case with some faults. */
-  void run(long seed, List<Fault> faults, Path work, Tally tally) throws Exception {
+  /** One case with some faults, of which each is followed by a strain until none is left. */
+  void run(long seed, List<Fault> faults, List<Strain> strains, Path work, Tally tally)
+      throws Exception {
     Trial.run(
         seed,
         new Laboratory.Setup(true, forwarding),
         work,
         tally,
         trial -> {
+          Iterator<Strain> next = strains.iterator();
           for (Fault fault : faults) {
             suffer(trial, fault);
             tally.count(fault.text());
+            if (next.hasNext()) {
+              Strain strain = next.next();
+              new StrainTrial(trial.laboratory(), tally, trial.random(), false).suffer(strain);
+              trial.client().awaitAll();
+              tally.count(strain.text());
+            }
             if (isLate.getAsBoolean()) {
               return;
             }

@@ -12,6 +12,9 @@ sealed interface ShardFault {
   /** A node of an earlier release stops, and starts with this one. Nodes count from 0. */
   record Upgrade(int node) implements ShardFault {}
 
+  /** All nodes are killed during unusual work. */
+  record Under(Strain strain) implements ShardFault {}
+
   /** Several nodes are killed or cut off together. */
   enum Outage implements ShardFault {
     /** All nodes of one zone. */
@@ -27,6 +30,7 @@ sealed interface ShardFault {
         .filter(fault -> fault.isBrief() || fault == Fault.POWER_CUT || fault == Fault.REPLIES_LOST)
         .map(OfNode::new)
         .forEach(all::add);
+    Strain.all().stream().map(Under::new).forEach(all::add);
     return all;
   }
 
@@ -34,6 +38,7 @@ sealed interface ShardFault {
   default String text() {
     return switch (this) {
       case OfNode(Fault fault) -> fault.text();
+      case Under(Strain strain) -> strain.text();
       case Upgrade _ -> "nodes upgraded";
       case Outage.ZONE -> "zone lost";
       case Outage.MAJORITY -> "majority of a shard lost";

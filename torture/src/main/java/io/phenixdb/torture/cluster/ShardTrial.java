@@ -129,6 +129,10 @@ final class ShardTrial {
           case ShardFault.OfNode(Fault kind) -> breaker.inflict(kind, victims[0]);
           case ShardFault.Upgrade(int node) -> breaker.upgrade(node);
           case ShardFault.Outage _ -> breaker.lose(victims);
+          case ShardFault.Under(Strain strain) -> {
+            new StrainTrial(laboratory, tally, random, true).suffer(strain);
+            yield () -> {};
+          }
         };
     Thread.sleep(random.nextInt(MIN_FAULT_MILLIS, MAX_FAULT_MILLIS));
     if (fault instanceof ShardFault.OfNode(Fault kind)
@@ -153,7 +157,7 @@ final class ShardTrial {
               ? random.nextInt(zones.size())
               : Integer.parseInt(leaders.get(random.nextInt(leaders.size()))) - 1;
       return switch (fault) {
-        case ShardFault.OfNode _ -> new int[] {node};
+        case ShardFault.OfNode _, ShardFault.Under _ -> new int[] {node};
         case ShardFault.Upgrade(int upgraded) -> new int[] {upgraded};
         case ShardFault.Outage.ZONE ->
             IntStream.range(0, zones.size())

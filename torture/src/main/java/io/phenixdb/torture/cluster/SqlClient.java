@@ -28,8 +28,12 @@ final class SqlClient implements AutoCloseable {
   private final Map<String, PreparedStatement> prepared = new HashMap<>();
 
   SqlClient(String url) throws SQLException {
+    this(url, TIMEOUTS);
+  }
+
+  SqlClient(String url, String timeouts) throws SQLException {
     this.url = url;
-    this.connection = DriverManager.getConnection(url + TIMEOUTS);
+    this.connection = DriverManager.getConnection(url + timeouts);
   }
 
   String url() {

@@ -28,7 +28,7 @@ class NodeFaultsTest {
             Fault.KILLED,
             Fault.REPLIES_LOST,
             Fault.POWER_CUT);
-    new NodeFaultsCampaign(() -> false).run(2, faults, work, tally);
+    new NodeFaultsCampaign(() -> false).run(2, faults, List.of(), work, tally);
     assertEquals(List.of(), tally.failures());
     assertEquals(1, tally.counts().get("equal hashes"));
     assertTrue(tally.counts().getOrDefault("databases renewed", 0L) > 0, "the disk was never full");
