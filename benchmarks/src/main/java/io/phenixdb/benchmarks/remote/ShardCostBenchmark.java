@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.concurrent.Callable;
+import java.util.function.ObjLongConsumer;
 
 /**
  * The CPU time of a transaction on all nodes of a cluster together, beside that on one server. 32
@@ -155,15 +156,22 @@ public final class ShardCostBenchmark implements Benchmark {
     /** {@code COPY} comes last, because its checkpoints go on after it. */
     private void measure(String layout, ShardWork work) throws Exception {
       for (Kind kind : EnumSet.complementOf(EnumSet.of(Kind.COPY))) {
-        measure(layout, kind, () -> work.run(kind, CLIENTS, quick ? 1 : MEASURED_SECONDS));
+        measure(layout, work, kind, () -> work.run(kind, CLIENTS, quick ? 1 : MEASURED_SECONDS));
       }
       figures.add(Measurement.single("recall of the vector search", layout, work.recall(), ""));
       work.startCopyTable();
-      measure(layout, Kind.COPY, () -> work.copyUpTo(quick ? QUICK_COPY_ROWS : MEASURED_COPY_ROWS));
+      measure(
+          layout,
+          work,
+          Kind.COPY,
+          () -> work.copyUpTo(quick ? QUICK_COPY_ROWS : MEASURED_COPY_ROWS));
       work.verify();
     }
 
-    private void measure(String layout, Kind kind, Callable<Long> transactions) throws Exception {
+    private void measure(String layout, ShardWork work, Kind kind, Callable<Long> transactions)
+        throws Exception {
+      long entriesBefore = work.entries();
+      ServerCounts earlier = ServerCounts.now();
       ServerCpu cpu = new ServerCpu();
       long before = cpu.micros();
       long start = System.nanoTime();
@@ -174,6 +182,15 @@ public final class ShardCostBenchmark implements Benchmark {
       costs.computeIfAbsent(layout, _ -> new EnumMap<>(Kind.class)).put(kind, micros);
       figures.add(Measurement.single(kind.title + ", CPU", layout, micros, "us"));
       figures.add(Measurement.single(kind.title, layout, count / seconds, "1/s"));
+      ServerCounts later = ServerCounts.now();
+      ObjLongConsumer<String> each =
+          (what, total) ->
+              figures.add(
+                  Measurement.single(kind.title + ", " + what, layout, (double) total / count, ""));
+      each.accept("writes to sockets and files", later.writes() - earlier.writes());
+      each.accept("Raft entries", work.entries() - entriesBefore);
+      each.accept("disk flushes", later.flushes() - earlier.flushes());
+      each.accept("thread switches", later.switchesSince(earlier));
     }
 
     void compare(Kind kind, String layout, String base, Goal goal) {

@@ -28,6 +28,7 @@ final class ShardWork implements AutoCloseable {
   private static final int COPIED_ROWS = 50_000;
   private static final int DIMENSIONS = 32;
   private static final int LINKS = 5;
+  private static final int DEADLOCK_TRIES = 10;
   private static final int NEAREST = 10;
   private static final int RECALL_QUERIES = 100;
 
@@ -68,6 +69,21 @@ final class ShardWork implements AutoCloseable {
         \\set b random(1, 4000000000000000000)
         INSERT INTO member VALUES (:a, :b);
         """),
+    PLAIN_TRANSFER(
+        "transfer, unprepared and in any order",
+        7,
+        """
+        \\set a random(1, :accounts)
+        \\set b random(1, :accounts)
+        BEGIN;
+        UPDATE account SET balance = balance - 1 WHERE id = :a;
+        UPDATE account SET balance = balance + 1 WHERE id = :b;
+        COMMIT;
+        """),
+    UUID_INSERT(
+        "insert with two unique UUID keys",
+        7,
+        "INSERT INTO ticket VALUES (gen_random_uuid(), gen_random_uuid());\n"),
     COPY("COPY of 1,000 rows", 4, ""),
     SEARCH(
         "vector search below a join", 4, "\\set a random(1, :items)\n" + nearest(":a", "") + ";\n"),
@@ -120,7 +136,8 @@ SELECT id FROM item WHERE MATCH (words) AGAINST ('w' || :a) ORDER BY MATCH (word
       for (String table :
           List.of(
               "account (id INT PRIMARY KEY, balance BIGINT, visits BIGINT)",
-              "member (id BIGINT PRIMARY KEY, card BIGINT UNIQUE)")) {
+              "member (id BIGINT PRIMARY KEY, card BIGINT UNIQUE)",
+              "ticket (id UUID PRIMARY KEY, code UUID UNIQUE)")) {
         statement.execute("CREATE TABLE " + table + distributed);
       }
       statement.execute(
@@ -204,7 +221,9 @@ SELECT id FROM item WHERE MATCH (words) AGAINST ('w' || :a) ORDER BY MATCH (word
     List<String> options =
         List.of(
             "--no-vacuum",
-            "--protocol=prepared",
+            kind == Kind.PLAIN_TRANSFER ? "--protocol=simple" : "--protocol=prepared",
+            // Two transfers in opposite orders can deadlock.
+            "--max-tries=" + (kind == Kind.PLAIN_TRANSFER ? DEADLOCK_TRIES : 1),
             "--client=" + clients,
             "--time=" + seconds,
             "--define=accounts=" + accounts,
@@ -253,11 +272,22 @@ SELECT id FROM item WHERE MATCH (words) AGAINST ('w' || :a) ORDER BY MATCH (word
     return (copiedRows - first) / 1_000;
   }
 
+  /** The entries of the shards' Raft logs so far, as the nodes reported them last. */
+  long entries() throws SQLException {
+    try (Statement statement = connection.createStatement();
+        ResultSet rows =
+            statement.executeQuery(
+                "SELECT SUM(n) FROM (SELECT MAX(applied_index) AS n FROM sys.shard_replicas GROUP BY shard_group) AS g")) {
+      return rows.next() ? rows.getLong(1) : 0;
+    }
+  }
+
   /** Fails unless each transaction so far was applied once. */
   void verify() throws SQLException {
     require("SELECT SUM(balance) FROM account", 0);
     require("SELECT SUM(visits) FROM account", done.getOrDefault(Kind.UPDATE, 0L));
     require("SELECT COUNT(DISTINCT card) FROM member", done.getOrDefault(Kind.INSERT, 0L));
+    require("SELECT COUNT(DISTINCT code) FROM ticket", done.getOrDefault(Kind.UUID_INSERT, 0L));
     require("SELECT COUNT(*) FROM " + copyTable(), copiedRows);
     require(
         "SELECT count(*) FROM GRAPH_TABLE (web MATCH (x WHERE x.id = 7)-[]->{2,2}(y) COLUMNS (y.id))",
