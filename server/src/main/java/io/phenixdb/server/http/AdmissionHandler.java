@@ -8,6 +8,7 @@ import io.phenixdb.storage.error.SqlState;
 import io.phenixdb.storage.runtime.schedule.Waiting;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.util.function.Supplier;
 import javax.servlet.ServletException;
 import javax.servlet.http.HttpServletRequest;
@@ -17,13 +18,16 @@ import org.eclipse.jetty.server.handler.HandlerWrapper;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Lets as many requests in as the limits say and refuses the others at once, with a hint when to
- * come again: 503 when the server is full, 429 when one client asks too often. A full server still
- * takes some short requests, so that clients can cancel, fetch and close.
+ * Lets as many requests in as the limits say, and queues the others. It refuses with a hint when to
+ * come again: 503 when the queue is full or stands still, 429 when one client asks too often. A
+ * full server still takes some short requests, so that clients can cancel, fetch and close.
  */
 final class AdmissionHandler extends HandlerWrapper {
   private static final int SHORT_BYTES = 128;
   private static final int TOO_MANY_REQUESTS = 429;
+
+  /** A burst of requests that all go on to wait for a lock frees a slot well within this time. */
+  private static final Duration QUEUE_PATIENCE = Duration.ofSeconds(5);
 
   private final RequestSlots slots;
   private final Supplier<ServerLimits> limits;
@@ -44,7 +48,7 @@ final class AdmissionHandler extends HandlerWrapper {
       refuse(base, response, TOO_MANY_REQUESTS, "too many requests from this client");
       return;
     }
-    RequestSlots.Slot slot = enter(request.getContentLengthLong());
+    RequestSlots.Slot slot = enterOrQueue(request.getContentLengthLong());
     if (slot == null) {
       refuse(base, response, HttpServletResponse.SC_SERVICE_UNAVAILABLE, "the server is busy");
       return;
@@ -113,6 +117,17 @@ final class AdmissionHandler extends HandlerWrapper {
           SqlState.TOO_MANY_CONNECTIONS, "the server is busy; try again in a second");
     }
     return slot;
+  }
+
+  private RequestSlots.@Nullable Slot enterOrQueue(long lengthBytes) {
+    try {
+      return enter(lengthBytes) instanceof RequestSlots.Slot slot
+          ? slot
+          : slots.take(QUEUE_PATIENCE);
+    } catch (InterruptedException stopping) {
+      Thread.currentThread().interrupt();
+      return null;
+    }
   }
 
   private RequestSlots.@Nullable Slot enter(long lengthBytes) {

@@ -166,7 +166,7 @@ public final class ServerCommand implements Callable<Integer> {
       names = "--max-requests",
       defaultValue = "200",
       description =
-          "requests handled at a time; one more is refused at once (default: ${DEFAULT-VALUE})")
+          "requests handled at a time; further ones queue (default: ${DEFAULT-VALUE})")
   private int maxRequests;
 
   @Option(

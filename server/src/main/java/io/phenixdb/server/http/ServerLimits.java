@@ -5,7 +5,7 @@ package io.phenixdb.server.http;
  *
  * @param connections open at a time
  * @param statements prepared at a time, each connection
- * @param requests handled at a time; one more is refused at once
+ * @param requests handled at a time; further ones queue
  * @param clientRequestsPerSecond of one client address, 0 for any number
  * @param statementMillis longest a statement may run, 0 for any time
  */

@@ -56,7 +56,7 @@ final class ServerSettings implements AutoCloseable {
               ServerLimits::withStatements),
           ofLimits(
               "max_requests",
-              "Requests handled at a time; one more is refused at once.",
+              "Requests handled at a time; further ones queue.",
               new Bounds(1, 10_000),
               ServerLimits::requests,
               ServerLimits::withRequests),

@@ -1,9 +1,16 @@
 package io.phenixdb.server.limit;
 
 import io.phenixdb.storage.runtime.schedule.Waiting;
+import static java.util.Objects.requireNonNull;
+
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.Queue;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.concurrent.locks.Condition;
-import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.IntSupplier;
 import org.jspecify.annotations.Nullable;
 
@@ -21,14 +28,19 @@ public final class RequestSlots {
   private final AtomicInteger running = new AtomicInteger();
   private final AtomicInteger reserved = new AtomicInteger();
   private final AtomicInteger waiting = new AtomicInteger();
-  private final ReentrantLock lock = new ReentrantLock(true);
-  private final Condition freed = lock.newCondition();
   private final AtomicInteger queued = new AtomicInteger();
+
+  /** The requests that wait for a slot, in the order of their arrival. Guarded by itself. */
+  private final Queue<CompletableFuture<Slot>> queue = new ArrayDeque<>();
+
+  /** When a request last left the queue with a slot. */
+  private volatile long movedNanos = System.nanoTime();
 
   /**
    * Slots whose limits may change at any time.
    *
-   * @param waitingLimit bounds the threads: further requests keep their slots while they wait
+   * @param waitingLimit bounds the threads: further requests keep their slots while they wait,
+   *     and further ones are not queued
    * @param onWaitingChange runs after {@link #waiting} has changed
    */
   public RequestSlots(IntSupplier limit, IntSupplier waitingLimit, Runnable onWaitingChange) {
@@ -79,7 +91,7 @@ public final class RequestSlots {
         if (left.equals(waiting)) {
           onWaitingChange.run();
         } else if (queued.get() > 0) {
-          wakeNext();
+          serveQueue();
         }
       }
     }
@@ -94,9 +106,9 @@ public final class RequestSlots {
     return false;
   }
 
-  /** A slot, or null if all are taken. */
+  /** A slot, or null if all are taken or owed to queued requests. */
   public @Nullable Slot tryTake() {
-    return tryCount(running, limit.getAsInt()) ? new Slot(running) : null;
+    return !hasQueue() && tryCount(running, limit.getAsInt()) ? new Slot(running) : null;
   }
 
   /** One of the slots for short requests, or null if all are taken. */
@@ -110,42 +122,85 @@ public final class RequestSlots {
     return new Slot(running);
   }
 
-  /** Waits in line for a slot. */
+  /** Waits in the queue for a slot. */
   public Slot take() throws InterruptedException {
-    lock.lock();
+    return requireNonNull(take(Duration.ofNanos(Long.MAX_VALUE)));
+  }
+
+  /**
+   * Waits in the queue for a slot.
+   *
+   * @param patience how long the queue may stand still
+   * @return null after that time, or at once if the queue is full
+   */
+  public @Nullable Slot take(Duration patience) throws InterruptedException {
+    if (tryTake() instanceof Slot free) {
+      return free;
+    } else if (!tryCount(queued, waitingLimit.getAsInt())) {
+      return null;
+    }
+    CompletableFuture<Slot> turn = new CompletableFuture<>();
+    Slot slot = null;
     try {
-      queued.incrementAndGet();
-      while (!tryCount(running, limit.getAsInt())) {
-        freed.await();
+      synchronized (queue) {
+        queue.add(turn);
       }
-      return new Slot(running);
+      onWaitingChange.run();
+      slot = await(turn, patience.toNanos());
+      return slot;
     } finally {
-      queued.decrementAndGet();
-      if (running.get() < limit.getAsInt()) {
-        freed.signal(); // The limit may have been raised.
+      if (slot == null) {
+        leave(turn);
       }
-      lock.unlock();
+      onWaitingChange.run();
     }
   }
 
-  private void wakeNext() {
-    lock.lock();
-    try {
-      if (running.get() < limit.getAsInt()) {
-        freed.signal();
+  private @Nullable Slot await(CompletableFuture<Slot> turn, long patienceNanos)
+      throws InterruptedException {
+    long arrivedNanos = System.nanoTime();
+    for (long left = patienceNanos; left > 0; ) {
+      serveQueue();
+      try {
+        return turn.get(left, TimeUnit.NANOSECONDS);
+      } catch (TimeoutException e) {
+        long now = System.nanoTime();
+        left = patienceNanos - Math.min(now - arrivedNanos, now - movedNanos);
+      } catch (ExecutionException e) {
+        throw new AssertionError("a turn never fails", e);
       }
-    } finally {
-      lock.unlock();
+    }
+    return null;
+  }
+
+  private void leave(CompletableFuture<Slot> turn) {
+    synchronized (queue) {
+      if (queue.remove(turn)) {
+        queued.decrementAndGet();
+      }
+    }
+    if (turn.isDone()) {
+      turn.resultNow().close();
     }
   }
 
-  /** Whether a request waits in line for a slot. */
+  private void serveQueue() {
+    synchronized (queue) {
+      while (!queue.isEmpty() && tryCount(running, limit.getAsInt())) {
+        movedNanos = System.nanoTime();
+        queued.decrementAndGet();
+        queue.remove().complete(new Slot(running));
+      }
+    }
+  }
+
+  /** Whether a request waits in the queue for a slot. */
   public boolean hasQueue() {
     return queued.get() > 0;
   }
 
-  /** The number of requests that have given up their slots, but still have a thread. */
+  /** The number of requests that have a thread but no slot. */
   public int waiting() {
-    return waiting.get();
+    return waiting.get() + queued.get();
   }
 }

@@ -97,7 +97,7 @@ class LimitsTest {
   }
 
   @Test
-  void aFullServerRefusesAtOnceAndStillCancels() throws Exception {
+  void aServerWhoseQueueStandsStillRefusesAndStillCancels() throws Exception {
     try (PhenixServer server = serve(new ServerLimits(10, 10, 1, 0, 0));
         Connection busy = DriverManager.getConnection(server.jdbcUrl());
         Connection other = DriverManager.getConnection(server.jdbcUrl());

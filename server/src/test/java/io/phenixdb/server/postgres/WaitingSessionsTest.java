@@ -104,17 +104,18 @@ class WaitingSessionsTest {
     }
   }
 
-  /** Starts the waiters one after the other, so that the server is never full of working ones. */
+  /** Starts all waiters at once, and returns when they wait. */
   private List<Future<?>> start(Port port, String sql, String counting) throws Exception {
     List<Future<?>> waiters = new ArrayList<>();
     while (waiters.size() < WAITERS) {
-      Future<?> waiter =
+      waiters.add(
           threads.submit(() -> {
             run(port, sql);
             return null;
-          });
-      waiters.add(waiter);
-      while (count(counting) < waiters.size()) {
+          }));
+    }
+    while (count(counting) < WAITERS) {
+      for (Future<?> waiter : waiters) {
         if (waiter.isDone()) {
           fail("the statement has not waited: " + waiter.get());
         }
