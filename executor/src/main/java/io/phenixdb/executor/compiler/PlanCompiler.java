@@ -635,6 +635,6 @@ public final class PlanCompiler implements PlanRunner {
 
   /** Types of an operator's output columns. */
   static List<DataType> types(PhysicalPlan plan) {
-    return plan.columns().stream().map(PlanColumn::type).toList();
+    return PlanColumn.types(plan.columns());
   }
 }

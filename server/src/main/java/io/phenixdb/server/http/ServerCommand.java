@@ -165,8 +165,7 @@ public final class ServerCommand implements Callable<Integer> {
   @Option(
       names = "--max-requests",
       defaultValue = "200",
-      description =
-          "requests handled at a time; further ones queue (default: ${DEFAULT-VALUE})")
+      description = "requests handled at a time; further ones queue (default: ${DEFAULT-VALUE})")
   private int maxRequests;
 
   @Option(

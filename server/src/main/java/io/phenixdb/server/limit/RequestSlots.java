@@ -1,8 +1,8 @@
 package io.phenixdb.server.limit;
 
-import io.phenixdb.storage.runtime.schedule.Waiting;
 import static java.util.Objects.requireNonNull;
 
+import io.phenixdb.storage.runtime.schedule.Waiting;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Queue;
@@ -39,8 +39,8 @@ public final class RequestSlots {
   /**
    * Slots whose limits may change at any time.
    *
-   * @param waitingLimit bounds the threads: further requests keep their slots while they wait,
-   *     and further ones are not queued
+   * @param waitingLimit bounds the threads: further requests keep their slots while they wait, and
+   *     further ones are not queued
    * @param onWaitingChange runs after {@link #waiting} has changed
    */
   public RequestSlots(IntSupplier limit, IntSupplier waitingLimit, Runnable onWaitingChange) {

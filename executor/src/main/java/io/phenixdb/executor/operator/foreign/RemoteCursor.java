@@ -118,8 +118,7 @@ final class RemoteCursor implements BatchCursor {
 
   /** Reads the rest of the rows now. An error is kept for the cursor's own statement. */
   void spool() {
-    MaterializedRows rows =
-        new MaterializedRows(plan, plan.columns().stream().map(PlanColumn::type).toList(), context);
+    MaterializedRows rows = new MaterializedRows(plan, PlanColumn.types(plan.columns()), context);
     spooled = rows;
     try {
       for (Batch batch = fetch(); batch != null; batch = fetch()) {

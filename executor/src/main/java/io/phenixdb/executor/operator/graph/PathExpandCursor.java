@@ -51,7 +51,7 @@ final class PathExpandCursor implements BatchCursor {
     this.buffer = new Buffer(context.memory());
     this.found = new FoundPaths(buffer);
     this.outputs = new PathColumns(plan, program, finding, keys, context);
-    this.types = plan.columns().stream().map(PlanColumn::type).toList();
+    this.types = PlanColumn.types(plan.columns());
   }
 
   @Override

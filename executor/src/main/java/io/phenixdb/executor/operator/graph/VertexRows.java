@@ -52,7 +52,7 @@ final class VertexRows {
       return Batch.of(count, only);
     }
     List<PlanColumn> keyColumns = columns.subList(0, keyWidth);
-    List<DataType> types = keyColumns.stream().map(PlanColumn::type).toList();
+    List<DataType> types = PlanColumn.types(keyColumns);
     List<Batch> parts = new ArrayList<>();
     int[] places = new int[count];
     int total = 0;

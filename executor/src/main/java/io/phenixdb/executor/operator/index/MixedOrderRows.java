@@ -7,6 +7,8 @@ import io.phenixdb.storage.engine.read.TableReader;
 import io.phenixdb.storage.index.key.IndexCursor;
 import io.phenixdb.storage.index.key.KeyEncoder;
 import io.phenixdb.storage.index.key.KeyRange;
+import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -37,7 +39,8 @@ final class MixedOrderRows implements Candidates.RowIds {
     this.index = index;
     this.ranges = ranges;
     this.descending = descending;
-    this.leading = index.columns().stream().limit(width).mapToInt(Integer::intValue).toArray();
+    this.leading = new int[width];
+    Arrays.setAll(leading, index.columns()::get);
   }
 
   @Override
@@ -66,15 +69,20 @@ final class MixedOrderRows implements Candidates.RowIds {
     KeyRange value = KeyRange.startingWith(key);
     KeyRange rest =
         descending ? KeyRange.ALL.endingAt(key.before()) : KeyRange.ALL.startingAt(key.after());
-    List<KeyRange> own =
-        ranges.reversed().stream().map(value::intersect).filter(range -> !range.isEmpty()).toList();
-    // NULL may be read out of the order of the keys, so only the ranges up to this value are cut.
-    ranges =
-        ranges.stream()
-            .dropWhile(range -> range.intersect(value).isEmpty())
-            .map(range -> range.intersect(value).isEmpty() ? range : range.intersect(rest))
-            .filter(range -> !range.isEmpty())
-            .toList();
-    return table.scanIndex(index, own, !descending);
+    List<KeyRange> own = new ArrayList<>();
+    List<KeyRange> left = new ArrayList<>();
+    for (KeyRange range : ranges) {
+      KeyRange part = range.intersect(value);
+      if (!part.isEmpty()) {
+        own.add(part);
+      }
+      // NULL may be read out of the order of the keys, so only the ranges up to this value are cut.
+      KeyRange remainder = part.isEmpty() ? range : range.intersect(rest);
+      if (!own.isEmpty() && !remainder.isEmpty()) {
+        left.add(remainder);
+      }
+    }
+    ranges = left;
+    return table.scanIndex(index, own.reversed(), !descending);
   }
 }

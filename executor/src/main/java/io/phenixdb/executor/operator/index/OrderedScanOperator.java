@@ -89,8 +89,10 @@ public final class OrderedScanOperator implements Operator {
   /** The ranges in the order in which they are read, or null when a leading column is not fixed. */
   private @Nullable List<KeyRange> ranges(ExecutionContext context) {
     List<KeyBox> boxes = bounds.boxes(context);
-    if (!boxes.stream().allMatch(box -> box.fixes(order.position()))) {
-      return null;
+    for (KeyBox box : boxes) {
+      if (!box.fixes(order.position())) {
+        return null;
+      }
     }
     SortKey first = order.keys().getFirst();
     if (first.nullsFirst() == first.descending()) {

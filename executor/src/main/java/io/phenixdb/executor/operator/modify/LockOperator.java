@@ -99,7 +99,7 @@ public record LockOperator(
     private int[] claim(Batch batch, int from, int to) {
       Transaction transaction = context.transaction();
       if (to - from < MIN_BATCH_ROWS || !transaction.catalog().sharding().hasShards()) {
-        return IntStream.range(from, to).filter(row -> claim(batch, row)).toArray();
+        return claimSingly(batch, from, to);
       } else if (plan.locked() == ModifyPlan.Locked.SKIP) {
         return claimFree(batch, from, to);
       }
@@ -111,6 +111,17 @@ public record LockOperator(
         claimInOrder(batch, from, to, free);
       }
       return IntStream.range(from, to).toArray();
+    }
+
+    private int[] claimSingly(Batch batch, int from, int to) {
+      int[] locked = new int[to - from];
+      int count = 0;
+      for (int row = from; row < to; row++) {
+        if (claim(batch, row)) {
+          locked[count++] = row;
+        }
+      }
+      return Arrays.copyOf(locked, count);
     }
 
     /** Locks each row that was busy on its own, and the free rows between them together. */

@@ -151,8 +151,7 @@ final class ModificationRun implements BatchCursor {
     }
     ModifyPlan.OfTable plan = modification.plan();
     MaterializedRows all =
-        new MaterializedRows(
-            plan, plan.input().columns().stream().map(PlanColumn::type).toList(), context);
+        new MaterializedRows(plan, PlanColumn.types(plan.input().columns()), context);
     input = Cursors.closing(input, all::close);
     all.addAll(rows);
     return Cursors.closing(all.read(), all::close);

@@ -72,6 +72,15 @@ public record WithModifications(
     }
   }
 
+  private boolean isTriggered(Triggers triggers) {
+    for (Step step : steps) {
+      if (step instanceof Step.Change(Modification change) && change.isTriggered(triggers)) {
+        return true;
+      }
+    }
+    return false;
+  }
+
   /** One execution. It owns the cursors and the working tables of the steps. */
   private static final class Run implements AutoCloseable {
     private final WithModifications statement;
@@ -87,12 +96,7 @@ public record WithModifications(
       this.context = context;
       this.writer = DirectWriter.ofParts(context, triggers);
       this.memory = new Buffer(context.memory());
-      this.onDemand =
-          statement.callsVolatile
-              || statement.steps.stream()
-                  .anyMatch(step ->
-                      step instanceof Step.Change(Modification change)
-                          && change.isTriggered(triggers));
+      this.onDemand = statement.callsVolatile || statement.isTriggered(triggers);
     }
 
     ModifyResult all() {
@@ -124,8 +128,7 @@ public record WithModifications(
 
     private void define(PhysicalPlan.NamedQuery part) {
       MaterializedRows rows =
-          new MaterializedRows(
-              part, part.plan().columns().stream().map(PlanColumn::type).toList(), context);
+          new MaterializedRows(part, PlanColumn.types(part.plan().columns()), context);
       tables.add(rows);
       if (onDemand) {
         rows.addOnDemand(openNext());

@@ -6,11 +6,13 @@ import java.util.Set;
 
 /** Drops rows that live in a tier that the statement may not touch. */
 public final class TierFilter {
+  private static final int TIERS = Tier.values().length;
+
   private TierFilter() {}
 
   /** Whether a set of tiers leaves nothing out. */
   public static boolean all(Set<Tier> tiers) {
-    return tiers.size() == Tier.values().length;
+    return tiers.size() == TIERS;
   }
 
   /** Moves the row ids in the given tiers to the front, in order; returns their number. */

@@ -43,9 +43,7 @@ record BroadcastRows(List<Batch> batches) implements FragmentCodecs.Value {
 
   /** Makes them a working table. Its memory and files belong to the resources of the context. */
   void install(PhysicalPlan.WorkingTable table, ExecutionContext context) {
-    MaterializedRows rows =
-        new MaterializedRows(
-            table, table.columns().stream().map(PlanColumn::type).toList(), context);
+    MaterializedRows rows = new MaterializedRows(table, PlanColumn.types(table.columns()), context);
     batches.forEach(rows::add);
     context.setWorkingTable(table.name(), rows);
   }

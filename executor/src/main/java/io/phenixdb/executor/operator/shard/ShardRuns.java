@@ -101,7 +101,7 @@ final class ShardRuns implements Morsels {
    *     so an update that shifts the keys of a small table then works as it does without shards.
    */
   BatchCursor rows(boolean joinsBatches) {
-    List<DataType> types = operators.getFirst().columns().stream().map(PlanColumn::type).toList();
+    List<DataType> types = PlanColumn.types(operators.getFirst().columns());
     return new BatchCursor() {
       private int current;
       private @Nullable Batch ahead;

@@ -32,7 +32,7 @@ final class CheckedCursor implements BatchCursor {
   CheckedCursor(CheckedOperator operator, BatchCursor input) {
     this.operator = operator;
     this.input = input;
-    this.types = operator.plan().columns().stream().map(PlanColumn::type).toList();
+    this.types = PlanColumn.types(operator.plan().columns());
   }
 
   @Override

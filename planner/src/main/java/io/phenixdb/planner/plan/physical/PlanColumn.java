@@ -1,6 +1,7 @@
 package io.phenixdb.planner.plan.physical;
 
 import io.phenixdb.storage.column.type.DataType;
+import java.util.Arrays;
 import java.util.List;
 import java.util.function.IntPredicate;
 import java.util.stream.IntStream;
@@ -16,6 +17,13 @@ public record PlanColumn(String name, DataType type, boolean nullable) {
     return IntStream.range(0, columns.size())
         .mapToObj(i -> positions.test(i) ? columns.get(i).orNull() : columns.get(i))
         .toList();
+  }
+
+  /** The types of some columns. Short statements call this in each run, so it uses no stream. */
+  public static List<DataType> types(List<PlanColumn> columns) {
+    DataType[] types = new DataType[columns.size()];
+    Arrays.setAll(types, i -> columns.get(i).type());
+    return List.of(types);
   }
 
   /** The column as an outer join returns it. */

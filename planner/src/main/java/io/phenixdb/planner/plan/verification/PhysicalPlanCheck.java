@@ -148,6 +148,6 @@ record PhysicalPlanCheck(PhysicalPlan plan) {
   }
 
   private static List<DataType> types(PhysicalPlan plan) {
-    return plan.columns().stream().map(PlanColumn::type).toList();
+    return PlanColumn.types(plan.columns());
   }
 }

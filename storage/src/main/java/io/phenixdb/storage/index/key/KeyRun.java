@@ -1,6 +1,8 @@
 package io.phenixdb.storage.index.key;
 
+import java.util.Arrays;
 import java.util.function.LongPredicate;
+import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -13,6 +15,10 @@ import org.jspecify.annotations.Nullable;
 public abstract sealed class KeyRun permits HeapRun, MappedRun {
   private static final int MARK_PAGE_BITS = 12;
   private static final int MARK_PAGE_WORDS = (1 << MARK_PAGE_BITS) / Long.SIZE;
+
+  /** Stands for each page whose entries are all dead. A scan passes such a page in one step. */
+  private static final long[] ALL_DEAD =
+      LongStream.generate(() -> -1).limit(MARK_PAGE_WORDS).toArray();
 
   /** Entries that are examined to estimate how many are dead. */
   private static final int SAMPLES = 64;
@@ -153,7 +159,11 @@ public abstract sealed class KeyRun permits HeapRun, MappedRun {
       page = new long[MARK_PAGE_WORDS];
       pages[(int) (entry >>> MARK_PAGE_BITS)] = page;
     }
-    page[(int) (entry >>> 6) % MARK_PAGE_WORDS] |= 1L << entry;
+    int word = (int) (entry >>> 6) % MARK_PAGE_WORDS;
+    page[word] |= 1L << entry;
+    if (page[word] == -1 && Arrays.equals(page, ALL_DEAD)) {
+      pages[(int) (entry >>> MARK_PAGE_BITS)] = ALL_DEAD;
+    }
   }
 
   /** Lets the snapshots from a row's end on skip its entry. */
@@ -179,6 +189,11 @@ public abstract sealed class KeyRun permits HeapRun, MappedRun {
     long entry = start;
     while ((pages != null || ended != null) && (end - entry) * step > 0) {
       long[] page = pages == null ? null : pages[(int) (entry >>> MARK_PAGE_BITS)];
+      if (page == ALL_DEAD) {
+        long first = entry >>> MARK_PAGE_BITS << MARK_PAGE_BITS;
+        entry = step > 0 ? first + (1 << MARK_PAGE_BITS) : first - 1;
+        continue;
+      }
       long word = page == null ? 0 : page[(int) (entry >>> 6) % MARK_PAGE_WORDS];
       word |= ended == null ? 0 : ended.invisible(entry, snapshot);
       int marked =
