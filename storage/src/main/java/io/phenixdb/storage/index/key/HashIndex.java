@@ -181,8 +181,8 @@ public final class HashIndex {
   private void addLongs(
       ColumnVector[] key, int first, KeyEncoder encoder, long[] rowIds, long loadRows) {
     long[] keys = ((LongColumn) key[0]).values();
-    if (keys[first] > maxKey && serial.add(keys, first, rowIds)) {
-      maxKey = keys[rowIds.length - 1];
+    if ((onlySerial || keys[first] > maxKey) && serial.add(keys, first, rowIds, loadRows)) {
+      maxKey = Math.max(maxKey, keys[rowIds.length - 1]);
       return;
     }
     prepareFor(loadRows);

@@ -192,9 +192,9 @@ class KeyIndexTest {
     ListedRows rows = new ListedRows(false, true, null);
     rows.index.reserve(70_000);
     long reserved = rows.index.memoryBytes();
-    rows.addAll(LongStream.range(0, 70_000).map(value -> 3 * value).toArray());
+    rows.addAll(LongStream.range(0, 70_000).map(value -> 300 * value).toArray());
     assertEquals(reserved, rows.index.memoryBytes());
-    assertEquals(List.of(70_000L), rows.found(3 * 69_999));
+    assertEquals(List.of(70_000L), rows.found(300 * 69_999));
   }
 
   @Test
@@ -204,7 +204,7 @@ class KeyIndexTest {
     rows.addAll(LongStream.range(0, 40_000).toArray());
     rows.addAll(LongStream.range(40_000, 41_000).toArray());
     rows.addAll(LongStream.range(50_000, 51_000).toArray());
-    assertTrue(rows.index.memoryBytes() < empty + 100);
+    assertTrue(rows.index.memoryBytes() < empty + 150, "two stretches");
     LongStream.rangeClosed(1, 42_000).forEach(rows.dead::add);
     assertFalse(rows.index.sweep(), "one step looks at a limited number of rows");
     while (!rows.index.sweep()) {
@@ -213,9 +213,34 @@ class KeyIndexTest {
     assertEquals(empty, rows.index.memoryBytes());
   }
 
+  @Test
+  void keysWithGapsFromSeveralLoadersTakeLessThanAByteEach() {
+    ListedRows rows = new ListedRows(false, true, null);
+    for (long part = 0; part < 20; part++) {
+      for (long loader : new long[] {2_000_000, 0, 1_000_000}) {
+        long first = loader + 6_000 * part;
+        rows.addAll(LongStream.range(first, first + 6_000).filter(key -> key % 3 == 0).toArray());
+      }
+    }
+    assertTrue(rows.index.memoryBytes() < 120_000);
+    assertEquals(List.of(2_002L), rows.found(3));
+    assertEquals(List.of(), rows.found(4));
+    rows.addAll(new long[] {3, 4});
+    assertEquals(List.of(2_002L, 120_001L), rows.found(3).stream().sorted().toList());
+    assertEquals(List.of(120_002L), rows.found(4));
+  }
+
   @ParameterizedTest
-  @ValueSource(longs = {-20_000, Long.MIN_VALUE, Long.MAX_VALUE - 5_000})
-  void loadsOfSerialAndOtherKeysAreFoundAsInAModel(long start) {
+  @CsvSource({
+    "-20000,1",
+    "-9223372036854775808,1",
+    "9223372036854770807,1",
+    "-20001,3",
+    "-9223372036854775807,40",
+    "9223372036854750000,5",
+    "7,200"
+  })
+  void loadsOfSerialAndOtherKeysAreFoundAsInAModel(long start, int maxStep) {
     Random random = new Random(start);
     ListedRows rows = new ListedRows(false, true, new ScratchFiles(folder, mappings));
     TreeMap<Long, List<Long>> model = new TreeMap<>();
@@ -223,11 +248,12 @@ class KeyIndexTest {
     for (int step = 1; step <= 60; step++) {
       long[] keys = new long[1 + random.nextInt(700)];
       long first = random.nextInt(4) == 0 ? next - random.nextInt(900) : next + random.nextInt(2);
-      Arrays.setAll(keys, i -> first + i);
+      int widest = random.nextInt(4) == 0 ? 1 : maxStep;
+      Arrays.setAll(keys, i -> i == 0 ? first : keys[i - 1] + 1 + random.nextInt(widest));
       if (random.nextInt(4) == 0) {
         keys[random.nextInt(keys.length)]--;
       }
-      next = first + keys.length;
+      next = keys[keys.length - 1] + 1;
       for (int i = 0; i < keys.length; i++) {
         model.computeIfAbsent(keys[i], unused -> new ArrayList<>()).add(rows.below() + i);
       }
@@ -247,7 +273,9 @@ class KeyIndexTest {
           expected.isEmpty() ? 0 : expected.getLast(),
           rows.index.find(key, new KeyEncoder(), alive));
     });
-    assertEquals(List.of(), rows.found(start + 1_000_000));
+    for (long key : model.keySet()) {
+      assertTrue(model.containsKey(key + 1) || rows.found(key + 1).isEmpty());
+    }
   }
 
   /** A search looks into each run, unless keys ascend: there must never be many of them. */
