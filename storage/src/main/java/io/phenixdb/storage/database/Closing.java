@@ -13,6 +13,8 @@ import org.slf4j.LoggerFactory;
 final class Closing {
   private static final Logger LOGGER = LoggerFactory.getLogger(Closing.class);
 
+  private static final long MAX_KEPT_LOG_BYTES = 1 << 20;
+
   private Closing() {}
 
   /**
@@ -32,6 +34,17 @@ final class Closing {
     }
   }
 
+  /**
+   * A server may have thousands of closed databases, and a log file can be larger than the rows.
+   */
+  private static void releaseLargeLog(StorageDatabase.Parts parts) {
+    if (parts.options().home() != null
+        && parts.log().counters().bytesWritten() > MAX_KEPT_LOG_BYTES) {
+      parts.log().endFile();
+      parts.checkpointer().checkpoint();
+    }
+  }
+
   /** Called when nothing is committed any more. */
   static void close(
       StorageDatabase.Parts parts, HeatWatch heatWatch, SegmentCompaction compaction) {
@@ -40,6 +53,7 @@ final class Closing {
         if (parts.checkpointer().close() && parts.options().background()) {
           compaction.mergeTiny();
         }
+        releaseLargeLog(parts);
         heatWatch.save();
         KeyFiles keyFiles = parts.keyFiles();
         if (keyFiles != null) {

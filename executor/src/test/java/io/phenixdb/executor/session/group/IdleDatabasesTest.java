@@ -64,6 +64,19 @@ class IdleDatabasesTest {
   }
 
   @Test
+  void aClosedDatabaseKeepsNoLargeLogAndRecoversLaterCommits() throws IOException {
+    create(1, "CREATE TABLE t AS SELECT repeat(md5(n::text), 32) FROM generate_series(1, 2000) n");
+    server.idle();
+    try (Stream<Path> files = Files.list(server.directory.resolve("databases/d0/wal"))) {
+      assertEquals(0, files.mapToLong(file -> file.toFile().length() >> 20).sum());
+    }
+    server.run("d0", "INSERT INTO t VALUES ('later')");
+    try (TestServer recovered = new TestServer(server.crashInto(folder.resolve("crashed")))) {
+      assertEquals("2001", recovered.value("d0", "SELECT count(*) FROM t"));
+    }
+  }
+
+  @Test
   void aSessionOrAJavaFunctionKeepsADatabaseOpen() {
     create(3);
     var _ = server.main().sibling("d1").functions();
