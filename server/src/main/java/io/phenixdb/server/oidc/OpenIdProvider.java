@@ -4,15 +4,10 @@ import com.nimbusds.jose.JOSEException;
 import com.nimbusds.jose.JOSEObjectType;
 import com.nimbusds.jose.JWSAlgorithm;
 import com.nimbusds.jose.KeySourceException;
-import com.nimbusds.jose.jwk.source.JWKSourceBuilder;
-import com.nimbusds.jose.jwk.source.RateLimitReachedException;
 import com.nimbusds.jose.proc.BadJOSEException;
 import com.nimbusds.jose.proc.DefaultJOSEObjectTypeVerifier;
 import com.nimbusds.jose.proc.JWSVerificationKeySelector;
 import com.nimbusds.jose.proc.SecurityContext;
-import com.nimbusds.jose.util.DefaultResourceRetriever;
-import com.nimbusds.jose.util.JSONObjectUtils;
-import com.nimbusds.jose.util.ResourceRetriever;
 import com.nimbusds.jwt.JWTClaimsSet;
 import com.nimbusds.jwt.proc.DefaultJWTClaimsVerifier;
 import com.nimbusds.jwt.proc.DefaultJWTProcessor;
@@ -20,7 +15,6 @@ import io.phenixdb.executor.session.IdentityProvider;
 import io.phenixdb.executor.setting.SettingDefinition;
 import io.phenixdb.storage.error.DatabaseException;
 import io.phenixdb.storage.error.SqlState;
-import java.io.IOException;
 import java.net.URI;
 import java.text.ParseException;
 import java.time.InstantSource;
@@ -34,19 +28,11 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * An OpenID Connect provider. Its keys are discovered at the first login, so that a server starts
- * while the provider is down. They are cached, and fetched again for an unknown key id.
- * Thread-safe.
+ * while the provider is down. Thread-safe.
  */
 public final class OpenIdProvider implements IdentityProvider {
-  private static final int TIMEOUT_MILLIS = 5_000;
-  private static final int MAX_DOCUMENT_BYTES = 1 << 20;
-  private static final Set<String> LOOPBACK = Set.of("localhost", "127.0.0.1", "[::1]");
-
   private final Options options;
-  private final InstantSource clock;
-  private final ResourceRetriever documents =
-      new DefaultResourceRetriever(TIMEOUT_MILLIS, TIMEOUT_MILLIS, MAX_DOCUMENT_BYTES);
-  private volatile @Nullable DefaultJWTProcessor<SecurityContext> processor;
+  private final DefaultJWTProcessor<SecurityContext> processor;
 
   /**
    * Which tokens are accepted, and what their claims mean. A dot in the name of a claim may select
@@ -59,7 +45,7 @@ public final class OpenIdProvider implements IdentityProvider {
       URI issuer, String audience, String roleClaim, Map<String, String> settings) {
     public Options {
       settings = Map.copyOf(settings);
-      if (!isSafe(issuer)) {
+      if (!ProviderKeys.isSafe(issuer)) {
         throw new IllegalArgumentException("the OpenID issuer must be an https URL, not " + issuer);
       }
       for (String name : settings.keySet()) {
@@ -74,22 +60,14 @@ public final class OpenIdProvider implements IdentityProvider {
   /** A provider that has not been contacted yet. */
   public OpenIdProvider(Options options, InstantSource clock) {
     this.options = options;
-    this.clock = clock;
-  }
-
-  private static boolean isSafe(URI url) {
-    return url.getHost() != null
-        && ("https".equals(url.getScheme())
-            || ("http".equals(url.getScheme()) && LOOPBACK.contains(url.getHost())));
+    this.processor = processor(options, clock);
   }
 
   @Override
   public Claims verify(String token) {
     JWTClaimsSet claims;
     try {
-      claims = processor().process(token, null);
-    } catch (RateLimitReachedException e) {
-      throw refused("its key is unknown");
+      claims = processor.process(token, null);
     } catch (KeySourceException e) {
       throw unreachable(e);
     } catch (ParseException | BadJOSEException | JOSEException e) {
@@ -127,38 +105,14 @@ public final class OpenIdProvider implements IdentityProvider {
         : claims.get(name);
   }
 
-  private DefaultJWTProcessor<SecurityContext> processor() {
-    DefaultJWTProcessor<SecurityContext> known = processor;
-    if (known == null) {
-      known = discover();
-      processor = known;
-    }
-    return known;
-  }
-
-  private DefaultJWTProcessor<SecurityContext> discover() {
+  private static DefaultJWTProcessor<SecurityContext> processor(
+      Options options, InstantSource clock) {
     String issuer = options.issuer().toString();
     Set<JWSAlgorithm> algorithms = new HashSet<>(JWSAlgorithm.Family.RSA);
     algorithms.addAll(JWSAlgorithm.Family.EC);
     DefaultJWTProcessor<SecurityContext> created = new DefaultJWTProcessor<>();
-    try {
-      URI document =
-          URI.create(issuer.replaceFirst("/$", "") + "/.well-known/openid-configuration");
-      Map<String, Object> metadata =
-          JSONObjectUtils.parse(documents.retrieveResource(document.toURL()).getContent());
-      URI keys = JSONObjectUtils.getURI(metadata, "jwks_uri");
-      if (!issuer.equals(metadata.get("issuer")) || keys == null || !isSafe(keys)) {
-        throw new IOException("its configuration names another issuer, or no https URL of keys");
-      }
-      created.setJWSKeySelector(
-          new JWSVerificationKeySelector<>(
-              algorithms,
-              JWKSourceBuilder.<SecurityContext>create(keys.toURL(), documents)
-                  .refreshAheadCache(false)
-                  .build()));
-    } catch (IOException | ParseException e) {
-      throw unreachable(e);
-    }
+    created.setJWSKeySelector(
+        new JWSVerificationKeySelector<>(algorithms, new ProviderKeys(options.issuer(), clock)));
     created.setJWSTypeVerifier(
         new DefaultJOSEObjectTypeVerifier<>(
             JOSEObjectType.JWT,

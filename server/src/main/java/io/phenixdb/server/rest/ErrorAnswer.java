@@ -61,6 +61,7 @@ final class ErrorAnswer {
       default ->
           switch (state) {
             case "42501" -> HttpServletResponse.SC_FORBIDDEN;
+            case "08006" -> HttpServletResponse.SC_SERVICE_UNAVAILABLE;
             case "57014" -> HttpServletResponse.SC_REQUEST_TIMEOUT;
             default -> HttpServletResponse.SC_BAD_REQUEST;
           };
