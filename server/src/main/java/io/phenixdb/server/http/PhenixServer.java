@@ -164,7 +164,7 @@ public final class PhenixServer implements AutoCloseable {
     RequestObserver observer = new RequestObserver(prometheus);
     observer.setHandler(stalled);
     URI collector = options.traces();
-    this.tracing = collector == null ? null : new Tracing(collector);
+    this.tracing = collector == null ? null : new Tracing(collector, System.getenv());
     if (tracing != null) {
       tracing.setHandler(stalled);
       observer.setHandler(tracing);

@@ -15,13 +15,21 @@ import io.opentelemetry.sdk.resources.Resource;
 import io.opentelemetry.sdk.trace.SdkTracerProvider;
 import io.opentelemetry.sdk.trace.export.BatchSpanProcessor;
 import io.phenixdb.executor.session.PastStatement;
+import io.phenixdb.storage.error.DatabaseException;
+import io.phenixdb.storage.error.SqlState;
 import java.io.IOException;
 import java.net.URI;
+import java.net.URLDecoder;
+import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import javax.servlet.ServletException;
 import javax.servlet.http.HttpServletRequest;
 import javax.servlet.http.HttpServletResponse;
@@ -46,6 +54,8 @@ public final class Tracing extends HandlerWrapper implements AutoCloseable {
   private static final AttributeKey<String> QUERY = AttributeKey.stringKey("db.query.text");
   private static final AttributeKey<String> SQLSTATE =
       AttributeKey.stringKey("db.response.status_code");
+  private static final Pattern HEADER =
+      Pattern.compile("([\\w.-]+)\\s*=\\s*((?:[ -$&-~]|%[2-7]\\p{XDigit})*+)");
   private static final int SERVER_ERROR = 500;
   private static final Set<String> METHODS = Set.of("GET", "HEAD", "POST");
   private static final Set<String> ROUTES =
@@ -67,10 +77,19 @@ public final class Tracing extends HandlerWrapper implements AutoCloseable {
   private final SdkTracerProvider provider;
   private final Tracer tracer;
 
-  /** Sends to an endpoint that takes OTLP over HTTP, such as {@code http://host:4318/v1/traces}. */
-  public Tracing(URI endpoint) {
+  /**
+   * Sends to an endpoint that takes OTLP over HTTP, such as {@code http://host:4318/v1/traces}.
+   *
+   * @param environment may give the headers of the requests, in OpenTelemetry's variables
+   * @throws DatabaseException 22023 if such a variable is malformed
+   */
+  public Tracing(URI endpoint, Map<String, String> environment) {
+    Map<String, String> headers = headers(environment);
     OtlpHttpSpanExporter exporter =
-        OtlpHttpSpanExporter.builder().setEndpoint(endpoint.toString()).build();
+        OtlpHttpSpanExporter.builder()
+            .setEndpoint(endpoint.toString())
+            .setHeaders(() -> headers)
+            .build();
     this.provider =
         SdkTracerProvider.builder()
             .setResource(
@@ -81,6 +100,31 @@ public final class Tracing extends HandlerWrapper implements AutoCloseable {
             .addSpanProcessor(BatchSpanProcessor.builder(exporter).build())
             .build();
     this.tracer = provider.get("io.phenixdb");
+  }
+
+  /** Reads {@code name=value} pairs, separated by commas, whose values are percent-encoded. */
+  private static Map<String, String> headers(Map<String, String> environment) {
+    String variable =
+        environment.getOrDefault("OTEL_EXPORTER_OTLP_TRACES_HEADERS", "").isBlank()
+            ? "OTEL_EXPORTER_OTLP_HEADERS"
+            : "OTEL_EXPORTER_OTLP_TRACES_HEADERS";
+    Map<String, String> headers = new HashMap<>();
+    for (String pair : environment.getOrDefault(variable, "").split(",", -1)) {
+      if (pair.isBlank()) {
+        continue;
+      }
+      Matcher header = HEADER.matcher(pair.strip());
+      if (!header.matches()) { // The message leaves the pair out, which may be a secret.
+        throw new DatabaseException(
+            SqlState.INVALID_ARGUMENT,
+            variable
+                + " must be name=value pairs, separated by commas, with percent-encoded values");
+      }
+      headers.put(
+          header.group(1),
+          URLDecoder.decode(header.group(2).replace("+", "%2B"), StandardCharsets.UTF_8));
+    }
+    return headers;
   }
 
   @Override

@@ -9,8 +9,10 @@ import com.sun.net.httpserver.HttpServer;
 import io.phenixdb.executor.EmbeddedDatabase;
 import io.phenixdb.executor.session.Database;
 import io.phenixdb.executor.session.DatabaseOptions;
+import io.phenixdb.executor.session.PastStatement;
 import io.phenixdb.server.http.PhenixServer;
 import io.phenixdb.server.http.ServerOptions;
+import io.phenixdb.storage.error.DatabaseException;
 import java.io.ByteArrayOutputStream;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -24,6 +26,8 @@ import java.sql.DriverManager;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.HexFormat;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -31,6 +35,31 @@ import org.junit.jupiter.api.Test;
 @Tag("long")
 class TracingTest {
   private static final String TRACE = "0af7651916cd43dd8448eb211c80319c";
+
+  @Test
+  void theEnvironmentGivesTheHeadersForTheCollector() throws Exception {
+    CompletableFuture<String> received = new CompletableFuture<>();
+    HttpServer collector =
+        HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
+    collector.createContext(
+        "/",
+        exchange -> {
+          received.complete(exchange.getRequestHeaders().getFirst("Authorization"));
+          exchange.sendResponseHeaders(200, -1);
+          exchange.close();
+        });
+    collector.start();
+    URI endpoint = URI.create("http://127.0.0.1:" + collector.getAddress().getPort() + "/");
+    String variable = "OTEL_EXPORTER_OTLP_HEADERS";
+    try (Tracing tracing =
+        new Tracing(endpoint, Map.of(variable, "a=b, authorization=Basic%20x+y=="))) {
+      tracing.statement(new PastStatement(1, "ann", "SELECT 1", 0, 1, null, null, null));
+    } finally {
+      collector.stop(0);
+    }
+    assertEquals("Basic x+y==", received.getNow("none"));
+    assertThrows(DatabaseException.class, () -> new Tracing(endpoint, Map.of(variable, "a=%0A")));
+  }
 
   @Test
   void spansOfRequestsAndFailedStatementsReachTheCollector() throws Exception {
